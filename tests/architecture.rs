@@ -249,8 +249,9 @@ fn platform_names(sources: &[Source]) -> Vec<String> {
 /// Front ends reach a home through the client alone, and the service has no network.
 fn bypasses(sources: &[Source]) -> Vec<String> {
     let mut broken = Vec::new();
-    // `Keeper` is released with a method that takes a request.
-    for source in sources.iter().filter(|source| source.file != "http/keeper.rs") {
+    // `Keeper` is released with a method that takes a request. The phone app's `Reply` is that of HTTP.
+    let exempt = ["http/keeper.rs", "http/page/app/gate.rs", "http/page/app/mod.rs"];
+    for source in sources.iter().filter(|source| !exempt.contains(&source.file.as_str())) {
         let is_in = |module: &str| source.module.first().is_some_and(|own| own == module);
         let has = |name: &&str| source.tokens.iter().any(|token| token == name);
         let mut named: Vec<&str> = Vec::new();

@@ -62,6 +62,11 @@ function warn(text, again) {
 }
 
 const worker = new Worker(new URL("worker.js", import.meta.url), { type: "module" });
+// Cached code is compiled while the worker starts. Otherwise the worker downloads it, with progress.
+(async () => {
+  const response = fetch(new URL("knack.wasm", import.meta.url), { cache: "only-if-cached", mode: "same-origin" });
+  worker.postMessage({ cached: await WebAssembly.compileStreaming(response) });
+})().catch(() => worker.postMessage({ cached: null }));
 const tabs = new BroadcastChannel("knack");
 tabs.addEventListener("message", () => location.replace(`${BASE}/`));
 /** @type {Map<number, {resolve: (answer: Answer) => void, reject: (error: Error) => void}>} */
@@ -92,7 +97,8 @@ worker.addEventListener("message", ({ data: { id, response, failure, progress } 
 async function ask(path, form) {
   const encoded = new Response(form);
   const headers = { "accept-language": navigator.languages.join(","), "content-type": encoded.headers.get("content-type") ?? "" };
-  const body = new Uint8Array(await encoded.arrayBuffer().catch(() => Promise.reject(new Error(say("file")))));
+  const bytes = await encoded.arrayBuffer().catch(() => Promise.reject(new Error(say("file"))));
+  const body = new Uint8Array(bytes);
   asked += 1;
   const message = { head: { method: form === undefined ? "GET" : "POST", path, headers }, body };
   worker.postMessage({ id: asked, message, hasProfile: !inApp(location).startsWith("/start") }, [body.buffer]);

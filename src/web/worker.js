@@ -33,13 +33,14 @@ function report(arrived) {
   postMessage({ progress: { done: (bytes.done - bytes.from) / (bytes.to - bytes.from), bytes: bytes.done } });
 }
 
+/** The code, if the page has found it in the cache. @type {Promise<WebAssembly.Module | null>} */
+const fromPage = new Promise((resolve) => addEventListener("message", ({ data }) => "cached" in data && resolve(data.cached)));
+
 async function compile() {
-  const url = new URL("knack.wasm", import.meta.url);
-  // Counting the bytes takes time.
-  const cached = await fetch(url, { cache: "only-if-cached", mode: "same-origin" }).catch(() => null);
-  if (cached?.ok) return WebAssembly.compileStreaming(cached);
+  const cached = await fromPage;
+  if (cached) return cached;
   expect(FILES.code.bytes);
-  const response = await fetch(url).catch(() => null);
+  const response = await fetch(new URL("knack.wasm", import.meta.url)).catch(() => null);
   if (!response?.ok) throw new Offline();
   const reader = response.clone().body?.getReader();
   const compiled = WebAssembly.compileStreaming(response);
@@ -268,6 +269,7 @@ let queue = Promise.resolve();
 
 // A panic ends the instance. The next request starts another from the vault, which has all that was confirmed.
 addEventListener("message", ({ data: { id, message, hasProfile } }) => {
+  if (!message) return;
   queue = queue.then(async () => {
     try {
       const wanted = message.head.path === "/prepare" ? FOR_CV : !serve && hasProfile && FOR_PROFILE;

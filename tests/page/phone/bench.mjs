@@ -25,7 +25,7 @@ const NOTE_REQUEST = `addEventListener("knack:screen", () => {
 
 const [guild, clinic] = [new Hub(), new Home()];
 const context = await lastingBrowser(join(clinic.folder, "browser"));
-const chromium = context.browser();
+const chromium = context.browser() ?? assert.fail("no browser");
 const session = await chromium.newBrowserCDPSession();
 
 /** @type {Record<string, number[]>} */

@@ -42,11 +42,15 @@ async function write(who, text) {
   await who.press(/^Send$/);
 }
 
-/** The texts that the employer has from her, once one of them is there. @param {string} last */
+/**
+ * The texts that the employer has from her, once one of them is there.
+ * @param {string} last
+ * @returns {Promise<string[]>}
+ */
 function received(last) {
   return eventually(async () => {
     const texts = (await clinic.ask("inquiry", "show", "1")).letters.map((/** @type {{text: string}} */ letter) => letter.text);
-    return texts.includes(last) && /** @type {string[]} */ (texts);
+    return texts.includes(last) && texts;
   });
 }
 
@@ -57,6 +61,10 @@ test("an unreadable CV and an interrupted download say so, and the next attempt 
   await phone.look("unreadable");
   await phone.upload({ name: "cv.png", mimeType: "image/png", buffer: await phone.page.screenshot() });
   await phone.sees(/cannot read photos and scans/);
+  await phone.upload(join(CVS, "icu-nurse.pdf"));
+  await phone.page.reload();
+  await phone.idle();
+  await phone.sees(/Knack does not store your CV, so please choose it again/);
   await phone.close();
 
   guild.breaks = (path) => (/^\/app\/files\/\w+$/.test(path) ? "before" : undefined);

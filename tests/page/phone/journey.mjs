@@ -177,6 +177,9 @@ test("she collects a certificate from the school's link, and an employer verifie
     return scan(paper, (await paper.getByRole("img", { name: "QR code" }).count()) - 1);
   });
   await visit(async (phone) => {
+    await phone.sees(/Your certificate is kept in a Knack profile[\s\S]+Invitation link/);
+    await phone.look("arrival");
+    await phone.follow("I already have a profile");
     await phone.look("sign-in");
     await phone.fill("Sign-in key", key);
     await phone.press(/^Sign in$/);
@@ -314,6 +317,7 @@ test("the same CV gives the same claims as on the desktop", async () => {
 });
 
 test("she turns discreet, then hides, and the employer finds nothing", async () => {
+  await online(clinic, () => found(clinic, "nurse in Leeds", 1));
   await visit(async (phone) => {
     await phone.go("/others-see");
     await phone.page.getByRole("switch", { name: "My employer must not recognise me" }).click();
@@ -321,7 +325,7 @@ test("she turns discreet, then hides, and the employer finds nothing", async () 
     await phone.look("discreet");
     await phone.proceed();
   });
-  await online(clinic, () => eventually(async () => !/"areas?":\[?"/.test(JSON.stringify(await found(clinic, "nurse", 1)))));
+  await online(clinic, () => found(clinic, "nurse in Leeds", 0).then(() => found(clinic, "nurse", 1)));
   await visit(async (phone) => {
     await phone.press("Hide my profile");
     await phone.sees(/Nobody can find you/);

@@ -199,8 +199,8 @@ fn compose(hub: &HubSettings, due: &DueMail) -> Mail {
     let url = hub.url.as_ref().filter(|_| may_hide);
     if let Some(url) = url.filter(|_| crate::app_files::AppFiles::find().is_ok()) {
         let lead = pick(
-            "If you use Knack on your phone, open it here. If you have applied for a job, your reply leaves only then".to_owned(),
-            "Wenn Sie Knack auf dem Handy nutzen, öffnen Sie es hier. Nach einer Bewerbung geht Ihre Antwort erst dann hinaus".to_owned(),
+            "If you use Knack on your phone, open it here. After an application, this also sends your name and CV".to_owned(),
+            "Wenn Sie Knack auf dem Handy nutzen, öffnen Sie es hier. Nach einer Bewerbung gehen damit auch Ihr Name und Ihr Lebenslauf hinaus".to_owned(),
         );
         let screen = if matches!(due.kind, MailKind::Waiting) { "inbox" } else { "home" };
         text.push_str(&format!("\n{lead}:\n{url}{}/{screen}\n", knackmesh_protocol::vault::APP_PATH));

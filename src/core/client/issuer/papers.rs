@@ -234,14 +234,14 @@ impl Papers {
             PaperLanguage::English => format!(
                 "Dear {name},\n\n{opening} Open it to print it.\n\n{checking}\
                  If you like, you can also keep a digital copy, which employers can verify. We issue it with Knack, a free \
-                 program for computers that keeps your certificates and lets employers find you by your skills. \
-                 If you do not have it, ask us for it.\n\n{ways}{terms}\n\nKind regards\n{issuer_name}\n"
+                 program that keeps your certificates and lets employers find you by your skills. \
+                 If you want it on a computer, ask us for it.\n\n{ways}{terms}\n\nKind regards\n{issuer_name}\n"
             ),
             PaperLanguage::German => format!(
                 "Guten Tag {name},\n\n{opening} Öffnen Sie ihn zum Drucken.\n\n{checking}\
                  Wenn Sie möchten, können Sie auch eine digitale Fassung behalten, die Arbeitgeber prüfen können. Wir stellen sie \
-                 mit Knack aus, einem kostenlosen Programm für Computer, das Ihre Zertifikate aufbewahrt und mit dem Arbeitgeber \
-                 Sie anhand Ihrer Kenntnisse finden. Wenn Sie es nicht haben, fragen Sie uns danach.\n\n\
+                 mit Knack aus, einem kostenlosen Programm, das Ihre Zertifikate aufbewahrt und mit dem Arbeitgeber \
+                 Sie anhand Ihrer Kenntnisse finden. Für Ihren Computer erhalten Sie es von uns.\n\n\
                  {ways}{terms}\n\nMit freundlichen Grüßen\n{issuer_name}\n"
             ),
         };
@@ -303,8 +303,8 @@ impl Papers {
             (Vec::new(), pickup.code.as_deref().and_then(|code| self.app_link(code)));
         if let Some(link) = &link {
             paragraphs.push(self.say(
-                "On your phone, open this link. You install nothing:",
-                "Öffnen Sie auf dem Handy diesen Link. Sie installieren nichts:",
+                "On your phone, open this link. You install nothing. If it asks for an invitation, ask us for one:",
+                "Öffnen Sie auf dem Handy diesen Link. Sie installieren nichts. Wird eine Einladung verlangt, fragen Sie uns danach:",
             ));
             paragraphs.extend([link, self.say("Or on a computer:", "Oder am Computer:")]);
         }

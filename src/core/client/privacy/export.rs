@@ -120,7 +120,7 @@ impl Privacy<'_> {
     /// # Errors
     /// When a profile cannot be read.
     pub async fn export(&self) -> Result<DataExport, Error> {
-        let scope = "All that Knack holds on you on this computer. It leaves out your secret keys and passwords, so it is no \
+        let scope = "All that Knack holds on you here. It leaves out your secret keys and passwords, so it is no \
                      backup, and what you hold on other people as an employer or issuer.";
         let (mut export, homes) = (DataExport::new("My data", scope), self.client.home()?.profiles()?);
         for (number, home) in (1..).zip(&homes) {

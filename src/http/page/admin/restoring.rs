@@ -13,10 +13,11 @@ pub(super) async fn show(site: &Site, form: Form) -> Outcome {
     let (language, is_blank) = (form.language, site.status().await?.blank);
     let title = language.say("restore");
     let body = html! {
-        div.head { h1 { (title) } p { (language.say("restore-how")) } }
+        div.head { h1 { (title) } }
         (form.summary())
         @if is_blank {
             form.panel.flow method="post" action="/restore" enctype="multipart/form-data" {
+                p { (language.say("restore-how")) }
                 (file_field(&form, "file", "restore-file", "", false))
                 (form.field("phrase", "backup-phrase").kind("password").required())
                 p.actions { button.main-action { (language.say("restore-now")) } a href="/" { (language.say("not-now")) } }

@@ -4,7 +4,11 @@ use axum::{body::Body, http::Response};
 use knackmesh_core::vault::VaultError;
 use knackmesh_protocol::{pickup, vault::SignInKey};
 
-use super::{App, Device, Form, Language, Stage, go, screens, signed_out};
+use super::{
+    App, Device, Form, Language, Stage, go,
+    screens::{self, Arrival},
+    signed_out,
+};
 use crate::{
     api::{Code, Error, hub::site::JOIN_PATH},
     client::{self, Client, hub::UseHub},
@@ -48,10 +52,17 @@ impl App {
         form
     }
 
+    pub(super) fn arrival(&self) -> Arrival {
+        Arrival {
+            has_certificate: !self.device.collection.is_empty(),
+            lacks_invitation: self.device.invitation.is_empty() && self.gate.needs_invitation(),
+        }
+    }
+
     /// The keys are made, and kept by the browser, before an invitation is used up for them.
     pub(super) async fn welcome(&mut self, language: Language) -> Answer {
         self.prepare().await?;
-        Ok(screens::welcome(&self.invitation_form(language), self.gate.origin()))
+        Ok(screens::welcome(&self.invitation_form(language), self.gate.origin(), self.arrival()))
     }
 
     async fn prepare(&mut self) -> Result<(), Error> {
@@ -91,7 +102,7 @@ impl App {
         match Box::pin(joined).await {
             Err(error) if [Code::HUB_CODE, Code::HUB_ADDRESS].contains(&error.code) => {
                 form.error("invitation", &error);
-                return Ok(screens::welcome(&form, &origin));
+                return Ok(screens::welcome(&form, &origin, self.arrival()));
             }
             joined => drop(joined?),
         }
@@ -104,7 +115,7 @@ impl App {
     pub(super) async fn restore(&mut self, mut form: Form) -> Answer {
         let Some(file) = form.sent.files.pop() else {
             form.fault("file", form.language.say("choose-file"));
-            return Ok(screens::restore(&form));
+            return Ok(screens::restore(&form, self.arrival()));
         };
         self.empty_home().await?;
         let client = Client::init(self.home.dir())?;
@@ -112,7 +123,7 @@ impl App {
         client.release().await;
         if let Err(error) = staged.and_then(|archive| client.admin().adopt(archive)) {
             form.error(if error.code == Code::WRONG_PASSPHRASE { "phrase" } else { "file" }, &error);
-            return Ok(screens::restore(&form));
+            return Ok(screens::restore(&form, self.arrival()));
         }
         self.keep_new_home()?;
         self.create(form).await

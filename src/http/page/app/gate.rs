@@ -70,6 +70,13 @@ impl Gate {
         self.browser.origin()
     }
 
+    /// Whether the hub says that it takes members only by invitation.
+    pub fn needs_invitation(&self) -> bool {
+        let reply = self.browser.request(REQUEST_PATH, Some(&wire::encode(&Request::Info))).ok();
+        let response = reply.and_then(|reply| wire::decode(&reply.body, MESSAGE_BYTES_MAX).ok());
+        matches!(response, Some(Response::Info(info)) if info.invited_only)
+    }
+
     pub fn vault_of(&self, key: SignInKey, copy: Option<Sealed>) -> Vault {
         let browser = self.browser.clone();
         Vault::new(key, copy, move |body: &[u8]| browser.request(REQUEST_PATH, Some(body)))

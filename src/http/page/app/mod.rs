@@ -161,8 +161,11 @@ impl App {
             (true, "/sign-out", _) => self.sign_out().await.map(|()| signed_out(go("/")))?,
             (true, "/start", Stage::New) => self.create(visit.form().await?).await?,
             (true, "/restore", Stage::New) => self.restore(visit.form().await?).await?,
-            (false, "/restore", Stage::New) => screens::restore(&self.invitation_form(language)),
+            (false, "/restore", Stage::New) => {
+                screens::restore(&self.invitation_form(language), self.arrival())
+            }
             (false, "/start", Stage::New) => self.welcome(language).await?,
+            (false, "/", Stage::New) if !self.device.collection.is_empty() => go("/start"),
             (false, "/sign-in", Stage::New | Stage::Created) => screens::sign_in(&Form::new(language), stage),
             (false, "/key", Stage::Created | Stage::SignedIn) => self.key_screen(language),
             (true, "/key", Stage::Created) => go("/sign-in"),

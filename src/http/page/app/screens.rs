@@ -42,35 +42,49 @@ fn host(origin: &str) -> &str {
     origin.split_once("://").map_or(origin, |(_, host)| host)
 }
 
+/// How somebody without a profile on this device has come.
+#[derive(Clone, Copy)]
+pub(super) struct Arrival {
+    /// By a school's link.
+    pub has_certificate: bool,
+    pub lacks_invitation: bool,
+}
+
 /// Hidden unless it is wrong or missing.
-fn invitation(form: &Form) -> Markup {
+fn invitation(form: &Form, arrival: Arrival) -> Markup {
     html! {
-        @if form.is_faulty("invitation") { (form.field("invitation", "app-invitation").hint("app-invitation-hint").required()) }
+        @if arrival.lacks_invitation || form.is_faulty("invitation") { (form.field("invitation", "app-invitation").hint("app-invitation-hint").required()) }
         @else { input type="hidden" name="invitation" value=(form.sent.get("invitation")); }
     }
 }
 
-pub(super) fn welcome(form: &Form, origin: &str) -> Response<Body> {
-    let (language, title) = (form.language, form.language.say("app-welcome"));
+pub(super) fn welcome(form: &Form, origin: &str, arrival: Arrival) -> Response<Body> {
+    let (heading, what) = if arrival.has_certificate {
+        ("collect-title", "app-collect-what")
+    } else {
+        ("app-welcome", "app-welcome-what")
+    };
+    let (language, title) = (form.language, form.language.say(heading));
     let body = html! {
-        div.head { h1 { (title) } p { (language.say("app-welcome-what")) } }
+        div.head { h1 { (title) } p { (language.say(what)) } }
+        p { a href="/sign-in" { (language.say("app-have-key")) } }
         (form.summary())
         div.note.care {
             strong { (language.with("app-trust", [("hub", host(origin).into())])) }
             p { (language.say("app-trust-why")) }
         }
         form.flow.narrow method="post" action="/start" {
-            (invitation(form))
+            (invitation(form, arrival))
             p.actions { button.main-action { (language.say("app-create")) } }
             p.hint { (language.say("app-download")) }
         }
         (hubs::explanation(language))
-        p.actions { a href="/sign-in" { (language.say("app-have-key")) } a href="/restore" { (language.say("restore")) } }
+        p { a href="/restore" { (language.say("restore")) } }
     };
     page(form, "/start", title, body)
 }
 
-pub(super) fn restore(form: &Form) -> Response<Body> {
+pub(super) fn restore(form: &Form, arrival: Arrival) -> Response<Body> {
     let (language, title) = (form.language, form.language.say("restore"));
     let body = html! {
         div.head { h1 { (title) } p { (language.say("restore-how")) } }
@@ -78,7 +92,7 @@ pub(super) fn restore(form: &Form) -> Response<Body> {
         form.panel.flow method="post" action="/restore" enctype="multipart/form-data" {
             (file_field(form, "file", "restore-file", "", false))
             (form.field("phrase", "backup-phrase").kind("password").required())
-            (invitation(form))
+            (invitation(form, arrival))
             p.hint { (language.say("app-restore-replaces")) }
             p.actions { button.main-action { (language.say("restore-now")) } a href="/start" { (language.say("not-now")) } }
         }

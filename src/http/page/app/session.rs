@@ -29,6 +29,8 @@ use crate::{
 
 /// How often a request is run, while other devices save first.
 const ATTEMPTS: usize = 4;
+/// Changes that are run again even if a part of them was saved.
+const REPEATABLE: [&str; 2] = ["/collect", "/hide"];
 /// A screen that only reads may show what was loaded, or fetched, this long ago.
 const FRESH: Duration = Duration::from_secs(5);
 /// Between two passes while an erasure waits for confirmations.
@@ -258,7 +260,9 @@ impl App {
                     let _ = self.exchange(false).await;
                     return Ok(response.map(Body::from));
                 }
-                Err(VaultError::Conflict) if !attempt.has_saved => obstacle = self.refresh().await?,
+                Err(VaultError::Conflict) if !attempt.has_saved || REPEATABLE.contains(&visit.path()) => {
+                    obstacle = self.refresh().await?
+                }
                 Err(VaultError::TooLarge | VaultError::Denied(_))
                     if attempt.has_withdrawn && visit.path() == "/hide" =>
                 {

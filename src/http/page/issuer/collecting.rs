@@ -86,7 +86,7 @@ pub(super) async fn result(site: &Site, language: Language, id: &str) -> Outcome
         .as_deref()
         .map(|did| names.stated(language, did, collection.issuer_name.as_deref()));
     let forget = |name: &str| html! { form method="post" action={ "/collect/" (id) } { button.as-link { (language.say(name)) } } };
-    let body = html! {
+    let body = html! { div.flow #collection data-live="news" {
         @match collection.state {
             CollectionState::Collected => {
                 div.done role="status" {
@@ -113,7 +113,7 @@ pub(super) async fn result(site: &Site, language: Language, id: &str) -> Outcome
                 (forget("collect-dismiss"))
             }
         }
-    };
+    } };
     Screen::of(title, PLACE, body)
 }
 

@@ -150,6 +150,12 @@ pub(super) async fn read_title(site: &Site, mut form: Form) -> Outcome {
 
 pub(super) async fn check(site: &Site, language: Language) -> Outcome {
     let draft = site.profile().draft.clone();
+    // Reloading the phone app's page ends what it had read.
+    if draft.is_none() && crate::system::IS_BROWSER {
+        let mut form = Form::new(language);
+        form.fault("files", language.say("app-cv-again"));
+        return cv(site, &form).await;
+    }
     draw_check(site, &editor::filled(site, language, draft.as_ref()).await?)
 }
 

@@ -2,11 +2,12 @@
 
 app-welcome = Von Arbeitgebern gefunden werden
 app-welcome-what = Laden Sie Ihren Lebenslauf hoch oder geben Sie Ihren Beruf ein, prüfen Sie das Ergebnis und veröffentlichen Sie es ohne Ihren Namen. Arbeitgeber schreiben Ihnen hier, und Sie entscheiden, wer mehr erfährt.
+app-collect-what = Ihr Zertifikat wird in einem Knack-Profil aufbewahrt. Melden Sie sich an, wenn Sie hier eines haben, oder legen Sie eines an. Veröffentlicht wird nur, was Sie freigeben.
 app-trust = Sie vertrauen { $hub } Ihre Daten an
 app-trust-why = Ihr Lebenslauf wird auf diesem Gerät gelesen, und der Hub speichert Ihre Daten nur verschlüsselt. Der Hub stellt aber auch diese App bereit. Ein unehrlicher Hub könnte deshalb Ihren Schlüssel abgreifen und alles lesen. Knack auf einem Computer braucht dieses Vertrauen nicht.
 app-trust-short = Ihr Schlüssel wird nicht an den Hub gesendet. Sie vertrauen dem Hub aber, denn er stellt diese App bereit.
 app-create = Mein Profil anlegen
-app-download = Zum Lesen eines Lebenslaufs werden einmalig bis zu 17 MB an Berufs- und Kenntnislisten geladen.
+app-download = Der erste Besuch lädt bis zu 20 MB, vor allem Listen von Berufen und Fähigkeiten.
 app-have-key = Ich habe schon ein Profil
 app-invitation = Einladungslink
 app-invitation-hint = Dieser Hub nimmt Mitglieder nur mit Einladung auf. Bitten Sie die Betreiber oder Ihre Schule um einen Link.
@@ -47,6 +48,7 @@ app-offline = Der Hub ist nicht erreichbar. Sie sehen den letzten Stand dieses G
 app-hidden-unsaved = Der Hub wurde angewiesen, Ihr Profil zu verbergen, obwohl Ihr Speicher dort voll ist.
 app-mail-why = Von einer Anfrage erfahren Sie nur, wenn Sie diese App öffnen. Eine E-Mail kann Sie benachrichtigen. Sie enthält einen Link, der Ihr Profil verbirgt, falls Sie Ihren Schlüssel verlieren.
 app-mail = E-Mails erhalten
+app-cv-again = Knack speichert Ihren Lebenslauf nicht. Bitte wählen Sie ihn erneut.
 app-wallet-link = Das ist ein Link für eine Wallet-App. Die Handy-App holt nur mit einem Code ab, der mit KNACK1 beginnt. Fragen Sie Ihre Schule danach.
 sample-phone = Handy-App ausprobieren
 doctor-phone-app = Die Handy-App ist nicht installiert

@@ -2,11 +2,12 @@
 
 app-welcome = Be found by employers
 app-welcome-what = Upload your CV or type your job title, check the result, and publish it without your name. Employers write to you here, and you decide who learns more.
+app-collect-what = Your certificate is kept in a Knack profile. Sign in if you have one here, or create one. Nothing is published unless you choose that.
 app-trust = You trust { $hub } with your data
 app-trust-why = Your CV is read on this device, and the hub stores your data only encrypted. But the hub also provides this app, so a dishonest hub could take your key and read everything. Knack on a computer does not need that trust.
 app-trust-short = Your key is not sent to the hub. You do trust the hub, because it provides this app.
 app-create = Create my profile
-app-download = Reading a CV downloads up to 17 MB of job and skill lists once.
+app-download = The first visit downloads up to 20 MB, most of it lists of jobs and skills.
 app-have-key = I already have a profile
 app-invitation = Invitation link
 app-invitation-hint = This hub takes members by invitation. Ask the people who run it, or your school, for a link.
@@ -47,6 +48,7 @@ app-offline = The hub cannot be reached. You see what this device saved last, an
 app-hidden-unsaved = The hub was told to hide your profile, although your storage there is full.
 app-mail-why = You learn of a request only when you open this app. An e-mail can tell you, and has a link that hides your profile if you lose your key.
 app-mail = Get e-mails
+app-cv-again = Knack does not store your CV, so please choose it again.
 app-wallet-link = This is a link for a wallet app. The phone app collects only with a code that begins with KNACK1. Ask your school for it.
 sample-phone = Try the phone app
 doctor-phone-app = The phone app is not installed
