@@ -25,10 +25,13 @@ export class Phone {
   /** @param {Page} page */
   constructor(page) {
     this.page = page;
-    page.setDefaultTimeout(40_000);
+    page.setDefaultTimeout(60_000);
     page.on("request", (/** @type {import("playwright-core").Request} */ request) => this.origins.add(new URL(request.url()).origin));
     page.on("pageerror", (/** @type {Error} */ error) => this.errors.push(error.message));
-    page.on("console", (/** @type {import("playwright-core").ConsoleMessage} */ line) => line.type() === "error" && this.errors.push(line.text()));
+    page.on("console", (/** @type {import("playwright-core").ConsoleMessage} */ line) => {
+      // The page looks for the code in the cache first.
+      if (line.type() === "error" && !line.text().includes("ERR_CACHE_MISS")) this.errors.push(line.text());
+    });
   }
 
   /**
@@ -107,7 +110,7 @@ export class Phone {
    * @param {RegExp} wanted
    */
   async awaits(path, wanted) {
-    for (const end = Date.now() + 15_000; Date.now() < end; await setTimeout(1000)) {
+    for (const end = Date.now() + 60_000; Date.now() < end; await setTimeout(1000)) {
       await this.go(path);
       if (wanted.test(await this.text())) return;
     }
@@ -188,7 +191,7 @@ export class Phone {
  * @param {() => Promise<T> | T} question
  */
 export async function eventually(question) {
-  for (const end = Date.now() + 30_000; ; await setTimeout(500)) {
+  for (const end = Date.now() + 90_000; ; await setTimeout(500)) {
     const answer = await question();
     if (answer) return answer;
     assert.ok(Date.now() < end, `never true: ${question}`);

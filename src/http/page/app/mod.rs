@@ -1,7 +1,7 @@
 //! The phone app: the holder's screens and her node in a browser, on a home that lives in a vault at her hub.
 //!
 //! Invariants: the vault is the home, and the browser's storage only a cache. A change runs on the newest version, and is saved
-//! before anything that follows from it is sent ([`gate`]) or confirmed ([`session`]).
+//! before anything that follows from it is sent (`gate`) or confirmed (`session`).
 
 mod account;
 mod gate;
