@@ -52,6 +52,7 @@ pub mod published;
 
 pub mod headers;
 pub mod inquiry;
+pub mod interview;
 pub mod letter;
 pub mod ranking;
 pub mod recall;

@@ -28,12 +28,16 @@ use crate::{
     vocabulary::{Vocabulary, licence},
 };
 
+mod identifiers;
+mod introduction;
 mod month;
 mod selection;
 
 pub use self::{
+    identifiers::Identifier,
+    introduction::{CareerStage, Introduction, IntroductionError},
     month::{Month, NotAMonth},
-    selection::Selection,
+    selection::{Selection, is_detail_claim},
 };
 
 /// A commitment's salt: 256 fresh random bits, so that nobody can guess the credential behind it or link two views.
@@ -175,9 +179,12 @@ pub struct Content {
     terms: Terms,
     #[serde(skip_serializing_if = "Vec::is_empty")]
     proofs: Vec<String>,
-    /// How many of `claims` are skills. The others state the area and the hours.
+    /// How many of `claims` are skills. The introduction follows them.
     #[serde(skip)]
     skills: usize,
+    /// Where the area and the hours begin.
+    #[serde(skip)]
+    place: usize,
 }
 
 #[derive(Deserialize)]
@@ -255,21 +262,10 @@ impl TryFrom<ContentDraft> for Content {
             Err(SummaryError::Proofs)
         } else {
             let ContentDraft { claims, headline, terms, proofs } = d;
-            Ok(Content { skills: count_skills(&claims), claims, headline, terms, proofs })
+            let (skills, place) = selection::boundaries(&claims);
+            Ok(Content { skills, place, claims, headline, terms, proofs })
         }
     }
-}
-
-/// The number of claims before the optional area and hours. The first claim is always a skill.
-fn count_skills(claims: &[Claim]) -> usize {
-    let without_last = |count: usize, is_meant: fn(&SkillId) -> bool| match &claims[..count] {
-        [_, .., last] if last.backing.is_none() && last.level == Level::MIN && is_meant(&last.skill) => {
-            count - 1
-        }
-        _ => count,
-    };
-    let before_hours = without_last(claims.len(), |id| Hours::of_id(id).is_some());
-    without_last(before_hours, |id| Area::of_id(id).is_some())
 }
 
 /// Each proof is within its bound and proves a claim, and no claim names another.
@@ -314,7 +310,7 @@ impl Content {
         ContentDraft { claims, headline, terms: self.terms, proofs: Vec::new() }.try_into()
     }
 
-    /// The same without these claims and their proofs. Own words, the place and the terms stay.
+    /// The same without these claims and their proofs. Own words, the introduction, the place and the terms stay.
     ///
     /// # Errors
     /// When no claim is left.
@@ -334,7 +330,7 @@ impl Content {
             kept.iter().map(|&claim| Claim { proof: None, ..claim.clone() }).collect();
         let headline = selection::headline(&claims, &self.own_words(), vocabulary);
         if !claims.is_empty() {
-            claims.extend_from_slice(self.place_claims());
+            claims.extend_from_slice(&self.claims[self.skills..]);
         }
         Content::try_from(ContentDraft { claims, headline, terms: self.terms.clone(), proofs: Vec::new() })?
             .with_proofs(proofs)
@@ -359,14 +355,19 @@ impl Content {
         ContentDraft { claims, headline: self.headline, terms: self.terms, proofs }.try_into()
     }
 
-    /// The claims, best first as the holder's node drafted them, without the area and the hours.
+    /// The claims, best first as the holder's node drafted them, without the introduction, the area and the hours.
     pub fn claims(&self) -> &[Claim] {
         &self.claims[..self.skills]
     }
 
     /// The area and the hours in the form in which they travel, and in which queries filter by them.
     pub fn place_claims(&self) -> &[Claim] {
-        &self.claims[self.skills..]
+        &self.claims[self.place..]
+    }
+
+    /// What the person says about themselves.
+    pub fn introduction(&self) -> Introduction {
+        Introduction::of_ids(self.claims[self.skills..self.place].iter().map(Claim::skill))
     }
 
     /// Roughly where the person lives.

@@ -232,7 +232,7 @@ pub enum Action {
         /// Its name.
         name: String,
     },
-    /// Has a confirmation code sent to an e-mail address.
+    /// Signed by a member or an employer's node: has a confirmation code sent to an e-mail address.
     Notify {
         /// The address; empty to end notifications.
         address: String,
@@ -321,6 +321,11 @@ pub enum Action {
     },
     /// Has the hub connect to the node in a collection code, which a browser cannot dial.
     Dial(HubAddress),
+    /// Signed by a member or an employer's node with a confirmed address: a reply in these conversations causes an e-mail.
+    Watch {
+        /// Their keys.
+        conversations: Vec<PublicKey>,
+    },
 }
 
 /// What a hub fetches for a member.
@@ -389,9 +394,12 @@ impl Action {
     pub fn may_be_proxied(&self) -> bool {
         use Action::{
             Confirm, Folder, Guest, Invite, Join, Notify, Open, Proxy, Search, StatusList, Upload, Vault,
+            Watch,
         };
-        let has_key =
-            matches!(self, Upload { .. } | Folder { .. } | StatusList { .. } | Invite | Vault { .. });
+        let has_key = matches!(
+            self,
+            Upload { .. } | Folder { .. } | StatusList { .. } | Invite | Vault { .. } | Watch { .. }
+        );
         !has_key
             && !matches!(
                 self,

@@ -19,6 +19,7 @@ mod marks;
 mod messages;
 mod nodes;
 mod relays;
+mod subscribers;
 mod tables;
 mod vaults;
 
@@ -409,6 +410,8 @@ impl Hub {
                 vaults::expire(storage, now, &key)?;
             } else if Table::Mailbox.has(&key) {
                 self.close_idle(storage, &key)?;
+            } else if Table::Subscriber.has(&key) {
+                self.remove_subscriber(storage, &key)?;
             } else {
                 storage.remove(&key)?;
             }
@@ -557,7 +560,7 @@ impl Hub {
             }
             Action::Reply { conversation, message, erasure } => {
                 self.reply(storage, now, &account?.view, &conversation, &message, erasure)?;
-                done(Vec::new())
+                done(self.notify_watcher(storage, now, &conversation)?)
             }
             Action::Fetch { member } => {
                 require(is_member || member != signer, Denial::NotMember)?;
@@ -598,10 +601,16 @@ impl Hub {
                 Response::StatusList(self.status_list(storage, &folder.name(), &name)?).into()
             }
             Action::Notify { address, language } => {
-                self.notify(storage, now, from, account?, address, language)?
+                let account = self.addressee(storage, now, signer)?;
+                self.notify(storage, now, from, account, address, language)?
             }
             Action::Confirm { code } => {
-                self.confirm(storage, now, account?, &code)?;
+                let account = self.addressee(storage, now, signer)?;
+                self.confirm(storage, now, account, &code)?;
+                done(Vec::new())
+            }
+            Action::Watch { conversations } => {
+                self.watch(storage, now, &signer, &conversations)?;
                 done(Vec::new())
             }
             Action::Forward { to, request } => {

@@ -1,10 +1,32 @@
-//! The bounds of saved jobs.
+//! The bounds of saved jobs, introductions and interviews.
 
 limits! {
     /// Saved jobs of one home.
     SAVED_JOBS_MAX: usize = 200;
     /// Matches that one saved job keeps: the best.
-    SAVED_JOB_MATCHES_MAX: usize = 500;
+    SAVED_JOB_MATCHES_MAX: usize = 1000;
     /// A saved job with the text of its advert, as JSON.
     SAVED_JOB_BYTES_MAX: usize = 262_144;
+    /// A recruiter's note on one candidate.
+    CANDIDATE_NOTE_BYTES_MAX: usize = 16_384;
+    /// How long a mark or note on somebody who is no match any more is kept.
+    CANDIDATE_MARK_TTL_MS: u64 = 15_552_000_000;
+    /// Message templates of one home.
+    TEMPLATES_MAX: usize = 100;
+    /// Exports of the shortlist that are recorded and not reported as deleted.
+    EXPORTS_MAX: usize = 1000;
+    /// The characters of an introduction.
+    INTRODUCTION_CHARS_MAX: usize = 280;
+    /// The claims that carry its text.
+    INTRODUCTION_PARTS_MAX: usize = 4;
+    /// The length of an interview, in minutes.
+    INTERVIEW_MINUTES_MAX: u32 = 1440;
+    /// The number of a proposal for an interview.
+    INTERVIEW_ROUND_MAX: u32 = 9999;
+    /// Conversations in one `watch` order.
+    WATCHED_MAX: usize = 500;
+    /// Conversations that a hub begins to watch for one employer in a day.
+    WATCHES_PER_DAY: u32 = 5000;
+    /// The least time between two e-mails about replies to one employer.
+    EMPLOYER_MAIL_EVERY_MS: u64 = 900_000;
 }

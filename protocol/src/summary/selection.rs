@@ -2,13 +2,16 @@
 
 use std::{cmp::Reverse, collections::BTreeSet};
 
-use super::{Backing, Claim, Content, ContentDraft, Month, Opening, Salt, SummaryError, Terms};
+use super::{
+    Backing, Claim, Content, ContentDraft, Introduction, Month, Opening, Salt, SummaryError, Terms,
+    introduction,
+};
 use crate::{
     credential::VerifiedCredential,
     key::SecretKey,
     keywords::OwnWords,
-    limits::{CLAIMS_MAX, HEADLINE_BYTES_MAX, OCCUPATIONS_MAX},
-    place::{Area, Hours},
+    limits::{CLAIMS_MAX, HEADLINE_BYTES_MAX, INTRODUCTION_PARTS_MAX, OCCUPATIONS_MAX},
+    place::{Area, Hours, is_place_claim},
     skill::{Level, SkillId},
     time::Timestamp,
     vocabulary::{Vocabulary, licence},
@@ -21,6 +24,8 @@ pub struct Selection {
     openings: Vec<Opening>,
     /// The area and the hours, which follow the claims and count towards their limit.
     place: Vec<Claim>,
+    /// Likewise, before them.
+    introduction: Vec<Claim>,
     words: OwnWords,
     is_discreet: bool,
 }
@@ -95,6 +100,11 @@ impl Selection {
         self.place = ids.map(|id| Claim::bare(id, Level::MIN)).collect();
     }
 
+    /// States an introduction. Its career stage and each part of its text take the room of one claim.
+    pub fn set_introduction(&mut self, introduction: &Introduction) {
+        self.introduction = introduction.ids().into_iter().map(|id| Claim::bare(id, Level::MIN)).collect();
+    }
+
     /// States own job titles and keywords. They take no claim's room, only that of labels in the headline.
     pub fn set_words(&mut self, words: OwnWords) {
         self.words = words;
@@ -114,7 +124,7 @@ impl Selection {
 
     /// How many claims fit.
     pub fn room(&self) -> usize {
-        CLAIMS_MAX - self.place.len()
+        CLAIMS_MAX - self.place.len() - self.introduction.len()
     }
 
     /// Whether there is a claim of `skill`.
@@ -162,6 +172,7 @@ impl Selection {
         self.sort();
         let headline = headline(&self.claims, &self.words, vocabulary);
         if !self.claims.is_empty() {
+            self.claims.append(&mut self.introduction);
             self.claims.append(&mut self.place);
         }
         Ok((
@@ -198,6 +209,24 @@ impl Selection {
         self.openings.push(Opening { skill: skill.clone(), credential: credential.id(), salt });
         self.claims.push(Claim { skill, level, tier, backing: Some(backing), proof: None });
     }
+}
+
+/// Whether an id carries an introduction, an area or hours. Earlier releases take these for skills, and name them in inquiries.
+pub fn is_detail_claim(id: &SkillId) -> bool {
+    is_place_claim(id) || introduction::is_part(id)
+}
+
+/// Where the skills end, and where the area and the hours begin. The first claim is always a skill.
+pub(super) fn boundaries(claims: &[Claim]) -> (usize, usize) {
+    let without_last = |count: usize, is_meant: fn(&SkillId) -> bool| match &claims[..count] {
+        [_, .., last] if last.backing.is_none() && last.level == Level::MIN && is_meant(&last.skill) => {
+            count - 1
+        }
+        _ => count,
+    };
+    let before_hours = without_last(claims.len(), |id| Hours::of_id(id).is_some());
+    let place = without_last(before_hours, |id| Area::of_id(id).is_some());
+    ((0..=INTRODUCTION_PARTS_MAX).fold(place, |count, _| without_last(count, introduction::is_part)), place)
 }
 
 fn section(claim: &Claim, all: &[Claim]) -> Section {

@@ -7,8 +7,9 @@ use knackmesh_protocol::{
         rules::{Effect, Hub, Mail, MailKind, Next, Work},
         series::Tombstones,
     },
+    id::Id,
     key::SecretKey,
-    limits::{MAIL_CODE_TRIES, MAIL_CODES_PER_DAY},
+    limits::{EMPLOYER_MAIL_EVERY_MS, MAIL_CODE_TRIES, MAIL_CODES_PER_DAY},
 };
 
 use super::rules_fixture::*;
@@ -247,4 +248,39 @@ fn a_refused_mail_is_not_repeated_and_unsubscribing_deletes_only_the_address() {
     let mailbox = bench.status(&member);
     assert_eq!((mailbox.mail.as_str(), mailbox.waiting, mailbox.series > 0), ("", 1, true));
     assert_eq!(kinds_after(&mut bench, 15), [], "nor is the end of the series announced");
+}
+
+#[test]
+fn an_employer_is_mailed_about_watched_replies_and_applications_at_a_limited_rate() {
+    let (member, employer, [watched, other]) = (key(1), key(4), [key(5), key(6)]);
+    let mut bench = Bench::with_member(&member);
+    bench.hub.settings_mut().mail = true;
+    assert_eq!(bench.order(&employer, notify("hr@example.org")), denied(Denial::NotMember));
+    bench.order(&employer, Action::Guest);
+    let (code, watch) =
+        (ask_for_code(&mut bench, &employer), Action::Watch { conversations: vec![watched.public()] });
+    assert_eq!(bench.order(&employer, watch.clone()), denied(Denial::Code));
+    bench.order(&employer, Action::Confirm { code });
+    assert_eq!(bench.order(&employer, watch), DONE);
+    for (number, conversation) in [(1, &watched), (2, &other)] {
+        bench.put(1, conversation, &member, message(number));
+    }
+
+    assert_eq!(bench.reply(&member, &other, message(3), false), DONE);
+    assert_eq!(send_mails(&mut bench).len(), 0);
+    bench.reply(&member, &watched, message(4), false);
+    assert_eq!(send_mails(&mut bench).len(), 1);
+
+    bench.order(&employer, Action::Receive { member: None });
+    let application =
+        Action::Send { to: node(&employer), topic: Id::of(b"job"), message: message(5), notifies: true };
+    assert_eq!(bench.order(&member, application), DONE);
+    assert_eq!(send_mails(&mut bench).len(), 0);
+    bench.wait(EMPLOYER_MAIL_EVERY_MS);
+    let mails = send_mails(&mut bench);
+    assert_eq!(mails.len(), 1);
+
+    assert!(bench.hub.unsubscribe(&mut bench.storage, &mails[0].token).unwrap());
+    bench.reply(&member, &watched, message(6), false);
+    assert_eq!(kinds_after(&mut bench, 5), []);
 }

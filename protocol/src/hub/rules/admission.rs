@@ -185,6 +185,7 @@ impl Hub {
     pub fn remove_employer(&self, storage: &mut dyn Storage, node: &NodeId) -> Result<bool> {
         hosting::end_all_of(storage, node)?;
         folders::remove_of(storage, node)?;
+        node.key().map_or(Ok(()), |key| self.end_subscription(storage, &key))?;
         storage.remove(&employer_key(node))
     }
 

@@ -27,6 +27,10 @@ pub fn forget_consents(storage: &mut dyn Storage) -> Result<()> {
         (account.recipient, account.pending) = (None, None);
         account.save(storage)?;
     }
+    for (key, account) in storage.rows::<Account>(&Table::Subscriber.key(&[]), ALL)? {
+        mail::fetched(storage, &account.view)?;
+        storage.remove(&key)?;
+    }
     for (key, _) in storage.rows::<PublicKey>(&Table::Token.key(&[]), ALL)? {
         storage.remove(&key)?;
     }

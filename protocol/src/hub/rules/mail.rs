@@ -36,6 +36,8 @@ pub struct Mail {
     pub kind: MailKind,
     /// For its "Hide me" link: 32 hexadecimal digits, which do not reveal the member's view.
     pub token: String,
+    /// Whether it goes to an employer without a mailbox, who has no profile to hide.
+    pub is_for_employer: bool,
     view: PublicKey,
 }
 
@@ -117,7 +119,7 @@ fn is_address(address: &str) -> bool {
 /// A message has arrived; says whether that makes an e-mail due.
 pub(super) fn arrived(storage: &mut dyn Storage, now: Timestamp, view: &PublicKey) -> Result<bool> {
     let key = waiting_key(view);
-    let has_address = Account::load(storage, view)?.is_some_and(|account| account.recipient.is_some());
+    let has_address = Account::load_any(storage, view)?.is_some_and(|account| account.recipient.is_some());
     let is_due = has_address && !storage.contains(&key)?;
     if is_due {
         storage.write(&key, &Notification { view: *view, kind: MailKind::Waiting }, Some(now))?;
@@ -127,6 +129,12 @@ pub(super) fn arrived(storage: &mut dyn Storage, now: Timestamp, view: &PublicKe
 
 pub(super) fn fetched(storage: &mut dyn Storage, view: &PublicKey) -> Result<()> {
     storage.remove(&waiting_key(view)).map(|_| ())
+}
+
+/// An employer's node fetches while nobody looks at it, so an e-mail that has not left stays due.
+pub(super) fn cancel_reminder(storage: &mut dyn Storage, key: &PublicKey) -> Result<()> {
+    let row = storage.read::<Notification>(&waiting_key(key))?;
+    if row.is_some_and(|row| row.kind == MailKind::Reminder) { fetched(storage, key) } else { Ok(()) }
 }
 
 pub(super) fn series_ended(storage: &mut dyn Storage, view: &PublicKey) -> Result<()> {
@@ -151,10 +159,11 @@ impl Hub {
             return Ok(Vec::new());
         }
         let mail = |(_, Notification { view, kind }): (Vec<u8>, Notification)| {
-            let recipient = Account::load(storage, &view)?.and_then(|account| account.recipient);
-            let Recipient { address, language } =
-                recipient.ok_or_else(|| damaged("an e-mail has no address"))?;
-            Ok(Mail { token: self.token(&view, &address), address, language, kind, view })
+            let account = Account::load_any(storage, &view)?;
+            let (Recipient { address, language }, is_for_employer) = account
+                .and_then(|account| Some((account.recipient?, account.is_subscriber)))
+                .ok_or_else(|| damaged("an e-mail has no address"))?;
+            Ok(Mail { token: self.token(&view, &address), address, language, kind, is_for_employer, view })
         };
         super::clock::due_rows::<Notification>(storage, Work::Mails, now, limit)?
             .into_iter()
@@ -192,7 +201,7 @@ impl Hub {
     /// Deletes the address that a token was sent to; false for an unknown token. A code for another address stays valid.
     pub fn unsubscribe(&self, storage: &mut dyn Storage, token: &str) -> Result<bool> {
         let Some(view) = storage.read::<PublicKey>(&token_key(token))? else { return Ok(false) };
-        let Some(mut account) = Account::load(storage, &view)? else { return Ok(false) };
+        let Some(mut account) = Account::load_any(storage, &view)? else { return Ok(false) };
         let pending = account.pending.take();
         self.forget_address(storage, &mut account)?;
         account.pending = pending;
@@ -204,7 +213,7 @@ impl Hub {
     pub fn check_token(&self, storage: &dyn Storage, token: &str) -> Result<Option<Hiding>> {
         let Some(view) = storage.read::<PublicKey>(&token_key(token))? else { return Ok(None) };
         let is_published = deposits::load(storage, &view)?.is_some();
-        let recipient = Account::load(storage, &view)?.and_then(|account| account.recipient);
+        let recipient = Account::load_any(storage, &view)?.and_then(|account| account.recipient);
         Ok(recipient.map(|recipient| Hiding { language: recipient.language, is_published }))
     }
 

@@ -6,7 +6,7 @@ use super::{
     EMPLOYER_CODE_PREFIX, Failure, Hub, Result, admission, deposits, hosting,
     mail::{Pending, Recipient},
     marks::DAY_MS,
-    messages, require,
+    messages, require, subscribers,
     tables::Table,
 };
 use crate::{
@@ -21,17 +21,20 @@ use crate::{
     time::Timestamp,
 };
 
-/// What is kept of a member.
+/// What is kept of a member, or of an employer who gets e-mails.
 #[derive(Serialize, Deserialize)]
 pub(super) struct Account {
     pub view: PublicKey,
     pub node: NodeId,
     /// The day of the last order, in days since 1970.
-    day: u64,
+    pub day: u64,
     /// The first sequence of the latest series that was ever deposited.
     pub series: u64,
     pub recipient: Option<Recipient>,
     pub pending: Option<Pending>,
+    /// It has no mailbox, and `view` is the key of its node.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub is_subscriber: bool,
 }
 
 fn account_key(view: &PublicKey) -> Vec<u8> {
@@ -39,13 +42,24 @@ fn account_key(view: &PublicKey) -> Vec<u8> {
 }
 
 impl Account {
+    pub fn new(view: PublicKey, node: NodeId, now: Timestamp) -> Account {
+        let day = now.unix_ms() / DAY_MS;
+        Account { view, node, day, series: 0, recipient: None, pending: None, is_subscriber: false }
+    }
+
+    /// A member's or a subscriber's.
+    pub fn load_any(storage: &dyn Storage, key: &PublicKey) -> Result<Option<Account>> {
+        Account::load(storage, key)?.map_or_else(|| storage.read(&subscribers::key(key)), |one| Ok(Some(one)))
+    }
+
     pub fn load(storage: &dyn Storage, view: &PublicKey) -> Result<Option<Account>> {
         storage.read(&account_key(view))
     }
 
     pub fn save(&self, storage: &mut dyn Storage) -> Result<()> {
         let idle = Timestamp::from_unix_ms((self.day + 1) * DAY_MS + MAILBOX_IDLE_MS);
-        storage.write(&account_key(&self.view), self, Some(idle))
+        let key = if self.is_subscriber { subscribers::key(&self.view) } else { account_key(&self.view) };
+        storage.write(&key, self, Some(idle))
     }
 }
 
@@ -143,7 +157,8 @@ impl Hub {
                     let openings = self.allowance(now, "openings", &[&party], HUB_OPENINGS_PER_PARTY.into());
                     require(storage.spend(&[openings])?, Denial::Busy)?;
                 }
-                Account { view, node, day: now.unix_ms() / DAY_MS, series: 0, recipient: None, pending: None }
+                self.end_subscription(storage, &view)?;
+                Account::new(view, node, now)
             }
         };
         storage.write(&admission::member_key(&account.node, &view), &view, None)?;

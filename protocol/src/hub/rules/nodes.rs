@@ -145,7 +145,11 @@ impl Hub {
         messages::append(storage, &queue, &head, message.as_bytes())?;
         self.schedule_push(storage, now, to)?;
         let member = storage.read::<Option<PublicKey>>(&self.receiver(to))?.flatten().filter(|_| *notifies);
-        let is_mail_due = member.map(|view| mail::arrived(storage, now, &view)).transpose()? == Some(true);
+        let is_mail_due = match (member, to.key().filter(|_| *notifies)) {
+            (Some(view), _) => mail::arrived(storage, now, &view)?,
+            (None, Some(node)) => self.notify_employer(storage, now, &node)?,
+            (None, None) => false,
+        };
         Ok([Effect::RelayDue].into_iter().chain(is_mail_due.then_some(Effect::MailDue)).collect())
     }
 
@@ -190,6 +194,7 @@ impl Hub {
         node: &NodeId,
         member: Option<PublicKey>,
     ) -> Result<Response> {
+        node.key().map_or(Ok(()), |key| super::subscribers::visit(storage, now, &key))?;
         if self.is_admitted(storage, node)? {
             // Both have then named the other.
             let admission = |view: &PublicKey| Table::Admitted.key(&[&node_key(node), view.as_bytes()]);

@@ -65,6 +65,8 @@ pub(super) enum Table {
     Employer = b'e',
     /// By node: the first hubs for which this one stands by.
     First = b'f',
+    /// By a node's key: the e-mail address of an employer without a mailbox.
+    Subscriber = b'g',
     /// By view, side, receiver and number: what is known of a message.
     Head = b'h',
     /// By the hash of the code.
