@@ -1,9 +1,9 @@
 //! What singles the owner out, in the words of `knack preview` and `knack publish`.
 
-use knackmesh_protocol::{text::counted, vocabulary::Vocabulary};
+use knackmesh_protocol::{summary::Identifier, text::counted, vocabulary::Vocabulary};
 
 use super::screen::STRONG;
-use crate::client::privacy::{Crowd, Exposure, Fact};
+use crate::client::privacy::{Crowd, Exposure, Fact, Warning};
 
 pub(super) fn fact(fact: &Fact) -> String {
     match fact {
@@ -20,13 +20,28 @@ pub(super) fn fact(fact: &Fact) -> String {
         Fact::CredentialTitles => "the titles of your credentials".to_owned(),
         Fact::Proofs => "the attached proofs".to_owned(),
         Fact::OwnWords => "your own job titles and keywords".to_owned(),
+        Fact::Introduction => "your introduction; read it once more for names and contact details".to_owned(),
+        Fact::CareerStage => "your career stage".to_owned(),
         Fact::Area => "your area".to_owned(),
         Fact::Available => "the day from which you are available".to_owned(),
         other => format!("{other:?}"),
     }
 }
 
+pub(super) fn warning(warning: &Warning) -> String {
+    let kind = match warning.kind {
+        Identifier::Contact => "contact details",
+        Identifier::Name => "a name",
+        _ => "a hint at your age",
+    };
+    format!("\"{}\" in your introduction looks like {kind}", warning.text)
+}
+
 pub(super) fn print(exposure: &Exposure) {
+    if !exposure.warnings.is_empty() {
+        data!("{STRONG}Anybody will be able to read this{STRONG:#}");
+        exposure.warnings.iter().for_each(|one| data!("  ! {}", warning(one)));
+    }
     let (links, facts): (Vec<_>, Vec<_>) = exposure.facts.iter().partition(|one| one.links_profiles());
     if !links.is_empty() {
         data!("{STRONG}Anybody could link your profiles by{STRONG:#}");

@@ -1,8 +1,9 @@
-//! `knack job save`, `saved`, `candidates`, `contact` and `fill`.
+//! `knack job save`, `saved`, `candidates`, `rate`, `contact` and `fill`.
 
 use std::{path::PathBuf, process::ExitCode};
 
 use clap::Subcommand;
+use knackmesh_protocol::{summary::CareerStage, text::shown};
 use serde_json::json;
 
 use super::{
@@ -15,7 +16,8 @@ use crate::{
     api::{Error, InviteOrder, place},
     client::{
         Client,
-        hiring::{self, Candidate, SavedJob, Selection, Stage},
+        hiring::{self, Candidate, Filter, Order, SavedJob, Selection, Stage, Support},
+        search::Thumb,
     },
     home::Home,
 };
@@ -96,14 +98,35 @@ struct Number {
 #[command(after_help = "\
 Examples:
   knack job candidates 1 --search
+  knack job candidates 1 --meets 3 --proof certificate --sort nearest
   knack job candidates 1 --stage interested")]
 pub struct Candidates {
     #[command(flatten)]
     number: Number,
 
-    /// matches, contacted, interested, shortlist or closed
+    /// matches, contacted, interested, shortlist, closed or not-a-fit
     #[arg(long, value_name = "STAGE", default_value = "matches")]
     stage: Stage,
+
+    /// Only matches who list at least so many required skills
+    #[arg(long, value_name = "COUNT", default_value_t = 0, hide_default_value = true)]
+    meets: usize,
+
+    /// Only matches with a certificate for something that the job asks for: on-request, or certificate for a verified one
+    #[arg(long, value_name = "PROOF")]
+    proof: Option<Support>,
+
+    /// Only matches who live within this distance
+    #[arg(long, value_name = "KM")]
+    within: Option<u32>,
+
+    /// Only matches at this career stage: training, entry, experienced or senior
+    #[arg(long, value_name = "STAGE")]
+    career: Option<CareerStage>,
+
+    /// The order of matches: new, best, nearest, updated or good-fits
+    #[arg(long, value_name = "ORDER", default_value = "new")]
+    sort: Order,
 
     /// Search the network first
     #[arg(long)]
@@ -116,6 +139,39 @@ pub struct Candidates {
     /// Maximum number of candidates
     #[arg(long, value_name = "N", default_value_t = 20)]
     top: usize,
+}
+
+/// Mark candidates as a good fit or not a fit, or note something on them
+///
+/// Nobody is told. Not a fit hides a match. Either verdict reorders the other matches by how much they resemble these.
+#[derive(Debug, clap::Args)]
+#[command(group = clap::ArgGroup::new("change").required(true).multiple(true), after_help = "\
+Examples:
+  knack job rate 1 z6MkhaXg..ta2doK --not-a-fit
+  knack job rate 1 z6MkhaXg..ta2doK --good-fit --note 'Ask about night shifts'")]
+pub struct Rate {
+    #[command(flatten)]
+    number: Number,
+
+    /// Pseudonyms, as `knack job candidates` prints them
+    #[arg(value_name = "PERSON", required = true)]
+    people: Vec<String>,
+
+    /// List them, and people like them, earlier
+    #[arg(long, group = "change", conflicts_with_all = ["not_a_fit", "clear"])]
+    good_fit: bool,
+
+    /// Hide them, and list people like them later
+    #[arg(long, group = "change", conflicts_with = "clear")]
+    not_a_fit: bool,
+
+    /// Take the verdict back
+    #[arg(long, group = "change")]
+    clear: bool,
+
+    /// Replace the note on them
+    #[arg(long, value_name = "TEXT", group = "change")]
+    note: Option<String>,
 }
 
 /// Contact matches of a saved job, in the name of your organisation
@@ -235,7 +291,20 @@ impl Candidates {
         if self.search {
             client.hiring().search(number).await?;
         }
-        let selection = update!(Selection { skip: self.skip, most: self.top, ..Selection::of(self.stage) });
+        let filter = update!(Filter {
+            meets: self.meets,
+            proof: self.proof,
+            within_km: self.within,
+            career: self.career,
+            ..Filter::default()
+        });
+        let selection = update!(Selection {
+            skip: self.skip,
+            most: self.top,
+            filter,
+            order: self.sort,
+            ..Selection::of(self.stage)
+        });
         let page = client.hiring().candidates(number, &selection).await?;
         if self.stage == Stage::Matches && page.job.counts.new > 0 {
             client.hiring().mark_seen(number).await?;
@@ -255,6 +324,25 @@ impl Candidates {
     }
 }
 
+impl Rate {
+    pub async fn run(self, home: &Home, screen: &Screen) -> Outcome {
+        let (client, number) = (client(home), self.number.job);
+        let people = pseudonyms(&client, number, &Stage::ALL, self.people).await?;
+        let fit = [(self.good_fit, Thumb::Up), (self.not_a_fit, Thumb::Down)]
+            .into_iter()
+            .find_map(|(is, thumb)| is.then_some(thumb));
+        if fit.is_some() || self.clear {
+            client.hiring().rate(number, people.clone(), fit).await?;
+        }
+        for (note, person) in self.note.iter().cycle().zip(&people) {
+            client.hiring().set_note(number, person, note).await?;
+        }
+        let page = client.hiring().candidates(number, &Selection::people(people)).await?;
+        screen.show(&page, || print_candidates(&page.candidates));
+        Ok(ExitCode::SUCCESS)
+    }
+}
+
 impl Contact {
     pub async fn run(self, home: &Home, screen: &Screen) -> Outcome {
         let (client, number) = (client(home), self.number.job);
@@ -266,7 +354,7 @@ impl Contact {
                     .await?;
                 page.candidates.into_iter().filter(|one| one.can_be_contacted).map(|one| one.view).collect()
             }
-            None => pseudonyms(&client, number, &[Stage::Matches], self.people).await?,
+            None => pseudonyms(&client, number, &Stage::ALL, self.people).await?,
         };
         let contact = update!(hiring::Contact {
             message: self.message,
@@ -357,7 +445,12 @@ fn print_candidates(candidates: &[Candidate]) {
         lines.add_row([
             short(&one.view),
             one.name.clone().unwrap_or_default(),
-            if one.is_new { "new".to_owned() } else { one.state.to_string() },
+            match (one.state.stage(), one.fit) {
+                (Stage::NotAFit, _) => "not a fit".to_owned(),
+                (Stage::Matches, Some(Thumb::Up)) => "good fit".to_owned(),
+                _ if one.is_new => "new".to_owned(),
+                _ => one.state.to_string(),
+            },
             one.inquiry.map(|number| number.to_string()).unwrap_or_default(),
             profile
                 .and_then(|profile| profile.distance_km)
@@ -370,4 +463,12 @@ fn print_candidates(candidates: &[Candidate]) {
         ]);
     }
     data!("{lines}");
+    for one in candidates {
+        let said = one.profile.as_ref().map(|profile| super::profile::introduced(&profile.introduction));
+        let note =
+            one.note.as_deref().filter(|note| !note.is_empty()).map(|note| format!("note: {}", shown(note)));
+        for line in said.flatten().into_iter().chain(note) {
+            data!("{}  {line}", short(&one.view));
+        }
+    }
 }

@@ -8,11 +8,13 @@ mod decline;
 mod end;
 mod inbox;
 mod inquire;
+mod interview;
 mod message;
 pub(super) mod names;
 mod organisation;
 mod rules;
 mod sent;
+mod template;
 
 use std::{collections::BTreeMap, fs::File, io::Read, path::Path, process::ExitCode};
 
@@ -21,7 +23,8 @@ use knackmesh_protocol::{letter::lines, limits::LETTER_TEXT_BYTES_MAX};
 pub use self::{
     accept::Args as Accept, block::Args as Block, check_website::Args as CheckWebsite, cv::Args as Cv,
     decline::Args as Decline, end::Args as End, inbox::Args as Inbox, inquire::Args as Inquire,
-    message::Args as Message, organisation::Args as Organisation, rules::Args as Rules, sent::Args as Sent,
+    interview::Args as Interview, message::Args as Message, organisation::Args as Organisation,
+    rules::Args as Rules, sent::Args as Sent, template::Args as Template,
 };
 use super::{
     Outcome, Screen, client,
@@ -84,6 +87,9 @@ async fn list(home: &Home, screen: &Screen, sent: bool) -> Outcome {
         }
         print_rows(&rows, sent, &tracked);
     });
+    if sent {
+        super::shortlist::remind(home, screen).await;
+    }
     let is_at_hub = sent && tracked.latest().any(|delivery| matches!(delivery, Delivery::AtHub { .. }));
     if is_at_hub && client(home).admin().node_status().await?.is_none() {
         screen.say("no node runs for this home: answers wait at the hub until you start one with `knack up`");
@@ -221,6 +227,7 @@ fn print_one(report: &InquiryReport, tracking: &Tracking, issuers: &BTreeMap<Str
         lines(&letter.text).iter().for_each(|line| data!("  {line}"));
     }
     print_cv(row, tracking);
+    tracking.details.interview.iter().for_each(|one| data!("interview  {}", interview::line(one)));
     if let Some(presented) = &report.presented {
         let skills = presented.skills.iter().map(ToString::to_string).collect::<Vec<_>>().join(", ");
         data!("presented  by {}", presented.holder);

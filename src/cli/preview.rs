@@ -115,6 +115,9 @@ fn print(p: &PreviewReport, hubs: &[Membership], vocabulary: &Vocabulary) {
             data!("  {kind:<11} {}", texts.join(", "));
         }
     }
+    super::profile::introduced(&p.content.introduction())
+        .iter()
+        .for_each(|line| data!("  about you   {line}"));
     let terms = p.content.terms();
     let list = |items: Vec<String>| if items.is_empty() { "not stated".to_owned() } else { items.join(", ") };
     data!("  region      {}", list(terms.region.iter().map(ToString::to_string).collect()));

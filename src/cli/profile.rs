@@ -6,6 +6,7 @@ use knackmesh_protocol::{
     keywords::OwnWords,
     place::Lookup,
     skill::Level,
+    summary::Introduction,
     terms::{Availability, Region, WorkMode},
     text::shown,
 };
@@ -86,6 +87,14 @@ pub struct Args {
     #[arg(long, value_name = "WORD", value_delimiter = ',')]
     keyword: Vec<String>,
 
+    /// A few sentences about your work, published as text; at most 280 characters; `none` removes it
+    #[arg(long, value_name = "TEXT")]
+    introduction: Option<String>,
+
+    /// Your career stage: training, entry, experienced or senior; `none` removes it
+    #[arg(long, value_name = "STAGE")]
+    career: Option<String>,
+
     /// The title of a certificate on paper, claimed without proof; `knack import PHOTO` drafts it
     #[arg(long, value_name = "TITLE")]
     certificate: Option<String>,
@@ -111,7 +120,7 @@ pub struct Args {
     certified_level: Vec<String>,
 
     /// My employer must not recognise me: leave out issuers, months and titles of credentials, own job titles and
-    /// keywords, the area and the availability date
+    /// keywords, the introduction, the career stage, the area and the availability date
     #[arg(long, value_name = "yes|no", value_parser = clap::builder::BoolishValueParser::new(), hide_possible_values = true)]
     discreet: Option<bool>,
 
@@ -147,6 +156,8 @@ struct Report<'a> {
     paper_certificates: &'a [PaperRow],
     #[serde(skip_serializing_if = "OwnWords::is_empty")]
     own_words: &'a OwnWords,
+    #[serde(skip_serializing_if = "Introduction::is_empty")]
+    introduction: &'a Introduction,
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     discreet: bool,
 }
@@ -187,6 +198,8 @@ impl Args {
             drop: self.drop,
             titles: self.title,
             keywords: self.keyword,
+            introduction: self.introduction.map(|text| if text == "none" { String::new() } else { text }),
+            career: change(self.career.as_deref(), |name| Ok(name.parse()?))?,
             ..ProfileEdit::default()
         });
         let on_reading = |reading: Reading<'_>| {
@@ -217,7 +230,8 @@ impl Args {
                 .await?;
         }
         let profile = session.wallet().edit_profile(edit, &on_reading).await?;
-        let own = session.wallet().own_words().await?;
+        let (own, introduction) =
+            (session.wallet().own_words().await?, session.wallet().introduction().await?);
         let papers = session.wallet().declare(Vec::new()).await?;
         for (skills, own) in [(self.own_level, true), (self.certified_level, false)] {
             for skill in skills {
@@ -235,6 +249,7 @@ impl Args {
             place: (place != Place::default()).then(|| (&place).into()),
             paper_certificates: &papers,
             own_words: &own,
+            introduction: &introduction,
         };
         screen.show(&report, || {
             let list = |items: Vec<String>| if items.is_empty() { "-".to_owned() } else { items.join(", ") };
@@ -259,6 +274,7 @@ impl Args {
                     data!("{kind:<10} {}", texts.join(", "));
                 }
             }
+            introduced(&introduction).iter().for_each(|line| data!("about you  {line}"));
             if exposure.discreet {
                 data!("discreet   yes: `knack preview` shows what is left out");
             }
@@ -280,6 +296,17 @@ impl Args {
         }
         Ok(ExitCode::SUCCESS)
     }
+}
+
+/// The career stage and the text in one line.
+pub(super) fn introduced(introduction: &Introduction) -> Option<String> {
+    let text = Some(introduction.text()).filter(|text| !text.is_empty()).map(|text| format!("\"{text}\""));
+    introduction
+        .career()
+        .map(|stage| format!("career stage: {stage}"))
+        .into_iter()
+        .chain(text)
+        .reduce(|a, b| format!("{a}; {b}"))
 }
 
 /// The change that an option asks for: a new value, or its removal for `none`.

@@ -111,8 +111,13 @@ impl Args {
         let hubs = session.publication().hubs().await?;
         let clocks: Vec<String> =
             session.hub().list().await?.used().filter_map(|hub| hub.clock_notice()).collect();
-        let facts =
-            session.privacy().exposure(session.publication().state().await?.published.as_ref()).await?.facts;
+        let exposed =
+            session.privacy().exposure(session.publication().state().await?.published.as_ref()).await?;
+        exposed
+            .warnings
+            .iter()
+            .for_each(|one| screen.say(&format!("published: {}", super::exposure::warning(one))));
+        let facts = exposed.facts;
         for fact in
             facts.iter().filter(|fact| fact.links_profiles() || matches!(fact, Fact::HiddenIssuer { .. }))
         {

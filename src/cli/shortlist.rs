@@ -11,7 +11,11 @@ use super::{
 };
 use crate::{
     api::ListedRow,
-    client::search::export::{consent, csv, html, skills},
+    client::{
+        hiring::{Export, ExportFormat, ExportRecord},
+        issuer::PaperLanguage,
+        search::export::{consent, skills},
+    },
     home::Home,
 };
 
@@ -25,7 +29,8 @@ Examples:
   knack shortlist add 1 3 --note 'night shifts'
   knack shortlist add --inquiry 2
   knack shortlist list
-  knack shortlist export --as csv --out people.csv")]
+  knack shortlist export --as xlsx --job 1
+  knack shortlist exports")]
 pub struct Args {
     #[command(subcommand)]
     action: Action,
@@ -55,7 +60,9 @@ enum Action {
         #[arg(value_name = "N")]
         number: u64,
     },
-    /// Export the shortlist to a file
+    /// Export the shortlist with names, skills and their proof, contact details, notes and CVs
+    ///
+    /// The file states when you must delete it. It is recorded, so that `knack shortlist exports` names it after an erasure request.
     Export {
         /// The format
         #[arg(long = "as", value_name = "FORM", default_value = "csv")]
@@ -64,51 +71,144 @@ enum Action {
         /// The file to write [default: shortlist.FORM]
         #[arg(long, value_name = "FILE")]
         out: Option<PathBuf>,
+
+        /// Only the shortlist of this saved job
+        #[arg(long, value_name = "N")]
+        job: Option<u64>,
+
+        /// The language of the headings [default: en]
+        #[arg(long, value_name = "LANGUAGE", value_parser = super::pickup::languages())]
+        language: Option<PaperLanguage>,
+    },
+    /// List the exported files, and which of them you must delete
+    Exports {
+        /// Record that you have deleted this one, with all its copies
+        #[arg(long, value_name = "N")]
+        deleted: Option<u64>,
     },
 }
 
 #[derive(Clone, Copy, Debug, ValueEnum)]
 enum Form {
+    /// The entries as they are stored
     Json,
+    /// A table for scripts
     Csv,
+    /// A dossier to print, with the CVs in it
     Html,
+    /// An Excel workbook
+    Xlsx,
+    /// A ZIP archive with a JSON Resume and the CV of each person
+    JsonResume,
+    /// A ZIP archive with the last three
+    Zip,
 }
 
 impl Args {
     pub async fn run(self, home: &Home, screen: &Screen) -> Outcome {
-        let (rows, export) = {
-            let client = client(home);
-            let search = client.search();
-            match self.action {
-                Action::Add { note, inquiry: Some(inquiry), .. } => {
-                    (search.shortlist_accepted(inquiry, &note).await?, None)
-                }
-                Action::Add { ranks, note, .. } => (search.shortlist_ranks(ranks, &note).await?, None),
-                Action::List => (search.shortlist().await?, None),
-                Action::Remove { number } => (search.remove_from_shortlist(number).await?, None),
-                Action::Export { form, out } => (search.shortlist().await?, Some((form, out))),
+        let rows = match self.action {
+            Action::Add { note, inquiry: Some(inquiry), .. } => {
+                client(home).search().shortlist_accepted(inquiry, &note).await?
             }
+            Action::Add { ranks, note, .. } => client(home).search().shortlist_ranks(ranks, &note).await?,
+            Action::List => client(home).search().shortlist().await?,
+            Action::Remove { number } => client(home).search().remove_from_shortlist(number).await?,
+            Action::Export { form, out, job, language } => {
+                let export = update!(Export {
+                    format: form.into(),
+                    job,
+                    language: language.unwrap_or_default(),
+                    ..Export::default()
+                });
+                return write(home, screen, export, out).await;
+            }
+            Action::Exports { deleted } => return exports(home, screen, deleted).await,
         };
-        let Some((form, out)) = export else {
-            screen.show(&rows, || match rows.is_empty() {
-                true => screen.say("the shortlist is empty: `knack shortlist add RANK`"),
-                false => print(&rows),
-            });
-            return Ok(ExitCode::SUCCESS);
-        };
-        let (text, ending) = match form {
-            Form::Json => (serde_json::to_string_pretty(&rows).unwrap_or_default() + "\n", "json"),
-            Form::Csv => (csv(&rows)?, "csv"),
-            Form::Html => (html(&rows), "html"),
-        };
-        let out = out.unwrap_or_else(|| PathBuf::from(format!("shortlist.{ending}")));
-        write_whole(&out, text.as_bytes())?;
-        let written = Written { file: out.display().to_string() };
-        screen.show(&written, || data!("{}", written.file));
-        screen.say(
-            "this file does not expire: delete it when the first of these candidates is removed from the shortlist",
-        );
+        screen.show(&rows, || match rows.is_empty() {
+            true => screen.say("the shortlist is empty: `knack shortlist add RANK`"),
+            false => print(&rows),
+        });
+        remind(home, screen).await;
         Ok(ExitCode::SUCCESS)
+    }
+}
+
+impl From<Form> for ExportFormat {
+    fn from(form: Form) -> ExportFormat {
+        match form {
+            Form::Json => ExportFormat::Json,
+            Form::Csv => ExportFormat::Csv,
+            Form::Html => ExportFormat::Html,
+            Form::Xlsx => ExportFormat::Xlsx,
+            Form::JsonResume => ExportFormat::JsonResume,
+            Form::Zip => ExportFormat::Zip,
+        }
+    }
+}
+
+async fn write(home: &Home, screen: &Screen, export: Export, out: Option<PathBuf>) -> Outcome {
+    let out = out.unwrap_or_else(|| PathBuf::from(format!("shortlist.{}", export.format.extension())));
+    let file = Some(std::path::absolute(&out).unwrap_or_else(|_| out.clone()).display().to_string());
+    let exported = client(home).hiring().export(update!(Export { file, ..export })).await?;
+    if let Err(error) = write_whole(&out, &exported.file.bytes) {
+        if let Some(record) = exported.record.filter(|_| !out.exists()) {
+            client(home).hiring().forget_export(record.number).await?;
+        }
+        return Err(error.into());
+    }
+    let written = Written { file: out.display().to_string() };
+    screen.show(&written, || data!("{}", written.file));
+    screen.say(&match exported.record {
+        Some(record) => format!(
+            "this file does not expire: delete it by {}, or earlier if `knack shortlist exports` says so",
+            instant(record.delete_by)
+        ),
+        None => "the shortlist is empty".to_owned(),
+    });
+    Ok(ExitCode::SUCCESS)
+}
+
+async fn exports(home: &Home, screen: &Screen, deleted: Option<u64>) -> Outcome {
+    let client = client(home);
+    if let Some(number) = deleted {
+        client.hiring().forget_export(number).await?;
+    }
+    let records = client.hiring().exports().await?;
+    screen.show(&records, || {
+        if records.is_empty() {
+            return screen.say("no export is recorded");
+        }
+        let mut lines = table(["#", "file", "made", "people", "delete"]);
+        for one in &records {
+            lines.add_row([
+                one.number.to_string(),
+                one.file.clone(),
+                instant(one.at),
+                one.people.to_string(),
+                due(one),
+            ]);
+        }
+        data!("{lines}");
+    });
+    Ok(ExitCode::SUCCESS)
+}
+
+fn due(record: &ExportRecord) -> String {
+    match (record.erasure_requested, record.is_due) {
+        (true, _) => "now: a candidate asked for erasure".to_owned(),
+        (false, true) => "now: the retention period has ended".to_owned(),
+        (false, false) => format!("by {}", instant(record.delete_by)),
+    }
+}
+
+/// Names the exports that must be deleted now.
+pub(super) async fn remind(home: &Home, screen: &Screen) {
+    for one in client(home).hiring().exports().await.unwrap_or_default().iter().filter(|one| one.is_due) {
+        let ExportRecord { file, number, .. } = one;
+        screen.say(&format!(
+            "delete {file} and its copies {}; then `knack shortlist exports --deleted {number}`",
+            due(one)
+        ));
     }
 }
 

@@ -12,8 +12,9 @@ pub mod admin {
 /// Saved jobs: their matches, and the pipeline from first contact to a filled position.
 pub mod hiring {
     pub use knackmesh_core::client::hiring::{
-        Candidate, CandidateClaim, CandidatePage, CandidateProfile, CandidateState, Contact, Hiring,
-        JobDraft, RequirementFit, SavedJob, Selection, Stage, StageCounts, Support,
+        Candidate, CandidateClaim, CandidatePage, CandidateProfile, CandidateState, Contact, Export,
+        ExportFormat, ExportRecord, Exported, Filter, Hiring, JobDraft, Order, RequirementFit, SavedJob,
+        Selection, Stage, StageCounts, Support,
     };
 }
 
@@ -36,8 +37,9 @@ pub mod hub {
 /// Inquiries between a searcher and a candidate, and their messages.
 pub mod inquiry {
     pub use knackmesh_core::client::inquiry::{
-        Accept, Acceptance, Askers, Attachment, Inquiries, InviteOrder, JobDetails, OrganisationProfile,
-        Rules, Standing, VerificationFile, WebsiteCheck, WebsiteState,
+        Accept, Acceptance, Askers, Attachment, Conversation, DeliveryState, Inquiries, Interview,
+        InviteOrder, JobDetails, LastMessage, MessageKind, OrganisationProfile, Proposal, Rules, Standing,
+        Template, VerificationFile, WebsiteCheck, WebsiteState,
     };
 }
 
@@ -99,7 +101,7 @@ pub mod openid4vp {
 pub mod privacy {
     pub use knackmesh_core::client::privacy::{
         Caution, Crowd, DataExport, Erase, ErasePlan, EraseReport, Exposure, Fact, Privacy, Recipient,
-        Section, Step, Unconfirmed,
+        Section, Step, Unconfirmed, Warning,
     };
 }
 

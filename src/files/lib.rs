@@ -9,6 +9,7 @@
 
 mod archive;
 mod bundle;
+pub mod calendar;
 pub mod document;
 pub mod encoding;
 pub mod mail;

@@ -20,6 +20,9 @@ pub struct Erasure {
     pub views: BTreeSet<PublicKey>,
     pub inquiries: Vec<u64>,
     pub shortlist: Vec<u64>,
+    /// The files that were exported with that data.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub exports: Vec<String>,
 }
 
 impl Thread {

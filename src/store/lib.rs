@@ -74,7 +74,7 @@ pub use self::attachments::attachment_item;
 use self::database::{Database, Form};
 pub use self::erasure::Erasure;
 pub use self::postings::KeptPosting;
-pub use self::saved_jobs::Match;
+pub use self::saved_jobs::{Mark as CandidateMark, Marks, Match, MatchFacts};
 pub use self::trends::Origin;
 pub use self::{
     archive::{Restored, add_to_archive, mark_restored, pack, unpack},

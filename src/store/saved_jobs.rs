@@ -1,5 +1,7 @@
 //! Saved jobs, the published summaries that match them, and the inquiries that were sent for them.
 
+mod marks;
+
 use std::collections::BTreeSet;
 
 use knackmesh_protocol::{
@@ -9,13 +11,14 @@ use knackmesh_protocol::{
     limits::SERIES_MAX_MS,
     ranking::{ScoreLine, Term},
     signed::Signed,
-    summary::Summary,
+    summary::{CareerStage, Summary},
     time::Timestamp,
     wire,
 };
 use rusqlite::{OptionalExtension, Params, Row, params};
 use serde::{Deserialize, Serialize};
 
+pub use self::marks::{Mark, Marks};
 use super::{Store, StoreError, database::Database, decode, integer, natural};
 
 pub(super) const TABLES: &str = "
@@ -55,6 +58,22 @@ pub struct Match {
     pub lines: Vec<ScoreLine>,
     /// False if the job has a place and the summary states no area.
     pub is_nearby: bool,
+    /// The default in a row of an earlier release, until the job is searched again.
+    #[serde(default)]
+    pub facts: MatchFacts,
+}
+
+/// What filters and other orders need of a match.
+#[derive(Clone, Debug, Default, Serialize, Deserialize)]
+pub struct MatchFacts {
+    /// How many required skills it meets.
+    pub met: usize,
+    pub km: Option<u32>,
+    /// Whether a certificate stands behind something that the job asks for, and whether one is verified.
+    pub has_certificate: bool,
+    pub has_verified: bool,
+    pub career: Option<CareerStage>,
+    pub updated: Timestamp,
 }
 
 /// What counting and sorting need of a match.
@@ -163,7 +182,32 @@ impl SavedJobs<'_> {
         Ok(history)
     }
 
+    /// Puts matches in another order, best first.
+    pub fn set_ranks(&self, job: u64, matches: &[Match]) -> Result<(), StoreError> {
+        let sql = "update job_matches set rank = ?3 where job = ?1 and view = ?2 and rank != ?3";
+        (0_i64..).zip(matches).try_for_each(|(rank, one)| {
+            self.change(sql, params![integer(job), one.summary.body().view().to_string(), rank])
+        })
+    }
+
+    /// By pseudonym. No summary is decoded.
+    pub fn match_facts(&self, job: u64) -> Result<Vec<(String, MatchFacts)>, StoreError> {
+        #[derive(Deserialize)]
+        struct Facts {
+            #[serde(default)]
+            facts: MatchFacts,
+        }
+        let sql = "select view, value from job_matches where job = ?1";
+        let rows: Vec<(String, Vec<u8>)> =
+            self.rows(sql, [integer(job)], |row| Ok((row.get(0)?, row.get(1)?)))?;
+        rows.into_iter()
+            .map(|(view, value)| Ok((view, decode::<Facts>(&value, "job_matches")?.facts)))
+            .collect()
+    }
+
+    /// Its marks go too.
     pub fn clear_matches(&self, job: u64) -> Result<(), StoreError> {
+        self.clear_marks(job)?;
         self.change("delete from job_members where job = ?1", [integer(job)])?;
         self.change("delete from job_matches where job = ?1", [integer(job)])
     }
@@ -191,11 +235,14 @@ impl SavedJobs<'_> {
         self.change(sql, [integer(job), integer(now.unix_ms())])
     }
 
-    /// Deletes a pseudonym from the matches of all jobs. Returns whether it was there, and writes nothing otherwise.
+    /// Deletes a pseudonym from the matches of all jobs; the greatest ceiling stands for an erasure. Returns whether it was there, and writes nothing otherwise.
     pub fn forget(&self, view: &PublicKey, ceiling: u64) -> Result<bool, StoreError> {
         let withdrawn = "job_members where digest = ?1 and sequence <= ?2";
         let was_member = self.delete_any(withdrawn, params![digest(view), integer(ceiling)])?;
-        Ok(self.delete_any("job_matches where view = ?1", params![view.to_string()])? || was_member)
+        let was_marked = self.forget_marks(&view.to_string(), ceiling == u64::MAX)?;
+        Ok(self.delete_any("job_matches where view = ?1", params![view.to_string()])?
+            || was_member
+            || was_marked)
     }
 
     /// Deletes the matches that have expired. Returns whether there were any, and writes nothing otherwise.
@@ -207,6 +254,8 @@ impl SavedJobs<'_> {
 
     /// Deletes the addressee of an inquiry from the matches of the job that it was sent for.
     pub fn forget_asked(&self, inquiry: u64, view: &PublicKey) -> Result<(), StoreError> {
+        self.job_of(inquiry)?
+            .map_or(Ok(()), |job| self.put_mark(job, &view.to_string(), &Mark::default()))?;
         let sql = "delete from job_members where digest = ?2 and job = (select job from job_inquiries where inquiry = ?1)";
         self.change(sql, params![integer(inquiry), digest(view)])?;
         let sql = "delete from job_matches where view = ?2 and job = (select job from job_inquiries where inquiry = ?1)";

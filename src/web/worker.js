@@ -257,10 +257,26 @@ async function start() {
   };
 }
 
-/** The device's present offset from UTC, as a POSIX time zone. */
+/** The device's time zone for the coming year, as a POSIX rule: an interview may lie beyond a change of the clocks. */
 function zone() {
-  const minutes = new Date().getTimezoneOffset();
-  return `LOC${minutes < 0 ? "-" : ""}${Math.floor(Math.abs(minutes) / 60)}:${String(Math.abs(minutes) % 60).padStart(2, "0")}`;
+  const HALF_HOUR = 1800000;
+  const clock = (/** @type {number} */ minutes) =>
+    `${minutes < 0 ? "-" : ""}${Math.floor(Math.abs(minutes) / 60)}:${String(Math.abs(minutes) % 60).padStart(2, "0")}`;
+  const start = Math.floor(Date.now() / HALF_HOUR) * HALF_HOUR;
+  /** @type {{from: number, to: number, rule: string}[]} */
+  const changes = [];
+  let from = new Date(start).getTimezoneOffset();
+  for (let at = start; at < start + 378 * 48 * HALF_HOUR && changes.length < 2; at += HALF_HOUR) {
+    const to = new Date(at).getTimezoneOffset();
+    if (to === from) continue;
+    const wall = new Date(at - from * 60000);
+    const day = (Date.UTC(2001, wall.getUTCMonth(), wall.getUTCDate()) - Date.UTC(2001, 0, 0)) / (48 * HALF_HOUR);
+    changes.push({ from, to, rule: `J${day}/${clock(wall.getUTCHours() * 60 + wall.getUTCMinutes())}` });
+    from = to;
+  }
+  const [spring, autumn] = changes.sort((a, b) => b.from - a.from);
+  if (!spring || !autumn) return `LOC${clock(new Date().getTimezoneOffset())}`;
+  return `LOC${clock(spring.from)}DST${clock(spring.to)},${spring.rule},${autumn.rule}`;
 }
 
 /** @type {Awaited<ReturnType<typeof start>> | undefined} */

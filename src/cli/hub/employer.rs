@@ -12,6 +12,7 @@ use crate::{Outcome, Screen, api::hub::employer::JoinedHub, client, home::Home};
 #[command(after_help = "\
 Examples:
   knack hub join https://guild.example/join#employer-CODE
+  knack hub join guild.example --mail jobs@example.org
   knack hub join
   knack hub join --leave 12D3KooW...")]
 pub struct Args {
@@ -21,6 +22,12 @@ pub struct Args {
     /// Stop asking this hub: its peer id, name or domain
     #[arg(long, value_name = "HUB", conflicts_with = "invitation")]
     leave: Option<String>,
+    /// Have the hub e-mail you when its members reply or apply; `none` ends that. In place of an invitation, name a joined hub
+    #[arg(long, value_name = "ADDRESS", requires = "invitation")]
+    mail: Option<String>,
+    /// The language of those e-mails: en or de
+    #[arg(long, value_name = "LANGUAGE", default_value = "en", requires = "mail")]
+    language: String,
 }
 
 impl Args {
@@ -32,6 +39,20 @@ impl Args {
                 data!("left: {}", label(&left));
                 screen.say("a running node may still ask it until you restart it");
             });
+        } else if let Some(address) = &self.mail {
+            let mut hub = self.invitation.join(" ");
+            if hub.contains('#') {
+                hub = client.hub().join(&hub).await?.node;
+            }
+            let joined = client
+                .hub()
+                .set_joined_mail(&hub, if address == "none" { "" } else { address }, &self.language)
+                .await?;
+            screen.show(&joined, || data!("{}", label(&joined)));
+            if !joined.mail.is_empty() {
+                screen.say("next: `knack hub confirm CODE`, with the code from the e-mail");
+                screen.say("the hub learns which conversations are yours; replies that do not pass through it cause no e-mail");
+            }
         } else if self.invitation.is_empty() {
             let hubs = client.hub().joined().await?;
             screen.show(&hubs, || {
@@ -60,5 +81,11 @@ impl Args {
 }
 
 fn label(hub: &JoinedHub) -> String {
-    if hub.name.is_empty() { hub.node.clone() } else { format!("{} ({})", hub.name, hub.node) }
+    let name = if hub.name.is_empty() { hub.node.clone() } else { format!("{} ({})", hub.name, hub.node) };
+    match (&hub.mail_ended, hub.mail.as_str()) {
+        (Some(address), _) => format!("{name}: it has stopped notifying {address}"),
+        (None, "") => name,
+        (None, address) if hub.mail_confirmed => format!("{name}: notifies {address}"),
+        (None, address) => format!("{name}: a code was sent to {address}"),
+    }
 }

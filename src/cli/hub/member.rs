@@ -77,8 +77,17 @@ pub struct Confirm {
 
 impl Confirm {
     pub async fn run(self, home: &Home, screen: &Screen) -> Outcome {
-        let hub = client(home).hub().confirm_mail(&self.code).await?;
-        screen.show(&hub, || data!("{} notifies {}", hub.name, hub.mail));
+        let client = client(home);
+        let is_employers =
+            client.hub().joined().await?.iter().any(|hub| !hub.mail.is_empty() && !hub.mail_confirmed);
+        match client.hub().confirm_mail(&self.code).await {
+            Ok(hub) => screen.show(&hub, || data!("{} notifies {}", hub.name, hub.mail)),
+            Err(_) if is_employers => {
+                let hub = client.hub().confirm_joined_mail(&self.code).await?;
+                screen.show(&hub, || data!("{} notifies {}", hub.name, hub.mail));
+            }
+            Err(error) => return Err(error.into()),
+        }
         Ok(ExitCode::SUCCESS)
     }
 }

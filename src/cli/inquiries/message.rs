@@ -14,8 +14,12 @@ pub struct Args {
     number: u64,
 
     /// The message
-    #[arg(value_name = "TEXT", value_parser = written)]
-    text: String,
+    #[arg(value_name = "TEXT", value_parser = written, required_unless_present = "template")]
+    text: Option<String>,
+
+    /// Send this template of `knack inquiry template` instead
+    #[arg(long, value_name = "NAME", conflicts_with = "text")]
+    template: Option<String>,
 
     #[command(flatten)]
     unsealed: Unsealed,
@@ -24,7 +28,11 @@ pub struct Args {
 impl Args {
     pub async fn run(self, home: &Home, screen: &Screen) -> Outcome {
         self.unsealed.record(home, self.number).await?;
-        let report = client(home).inquiry().write(self.number, &self.text).await?;
+        let text = match &self.template {
+            Some(name) => client(home).inquiry().fill_template(self.number, name).await?,
+            None => self.text.unwrap_or_default(),
+        };
+        let report = client(home).inquiry().write(self.number, &text).await?;
         answered(home, screen, &report).await
     }
 }

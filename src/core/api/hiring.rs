@@ -1,5 +1,6 @@
 //! Saved jobs and their candidates.
 
+pub mod export;
 pub(crate) mod methods;
 
 use std::{fmt, str::FromStr};
@@ -9,7 +10,7 @@ use knackmesh_protocol::{
     place::{Area, Hours, Within},
     ranking::{ScoreLine, Term},
     skill::{Level, SkillId},
-    summary::Terms,
+    summary::{CareerStage, Introduction, Terms},
     terms::WorkMode,
     time::Timestamp,
 };
@@ -18,6 +19,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::api::{
     Code, Error, Exit, InviteOrder, inquiry::details::JobDetails, jobs::Advert, rfc3339, schemas,
+    search::feedback::Thumb,
 };
 
 /// The type of the webhook's event for new matches.
@@ -36,6 +38,8 @@ impl Code {
     pub const NOT_A_CANDIDATE: Code = Code::new("not_a_candidate");
     /// The person was contacted about the job before.
     pub const ALREADY_CONTACTED: Code = Code::new("already_contacted");
+    /// A note on a candidate is too long.
+    pub const NOTE_TOO_LONG: Code = Code::new("note_too_long");
 }
 
 /// What a saved job looks for.
@@ -103,9 +107,9 @@ pub struct SavedJob {
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[non_exhaustive]
 pub struct StageCounts {
-    /// Published profiles that match, contacted or not.
+    /// Published profiles that match, and are neither contacted nor dismissed.
     pub matches: usize,
-    /// Matches that were found since the last visit, and are not contacted.
+    /// Those of them that were found since the last visit.
     pub new: usize,
     /// People who have not answered yet.
     pub contacted: usize,
@@ -115,6 +119,9 @@ pub struct StageCounts {
     pub shortlist: usize,
     /// People who declined or did not answer in time, and conversations that ended.
     pub closed: usize,
+    /// Matches that were dismissed.
+    #[serde(default)]
+    pub not_a_fit: usize,
     /// Conversations with an unread reply.
     pub unread: usize,
 }
@@ -128,16 +135,17 @@ impl StageCounts {
             Stage::Interested => self.interested,
             Stage::Shortlist => self.shortlist,
             Stage::Closed => self.closed,
+            Stage::NotAFit => self.not_a_fit,
         }
     }
 }
 
-/// A stage of a job's pipeline. A contacted person remains among the matches, and is in exactly one other stage.
+/// A stage of a job's pipeline. Each candidate is in exactly one.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "snake_case")]
 #[non_exhaustive]
 pub enum Stage {
-    /// Their published profile matches.
+    /// Their published profile matches, and they are not contacted.
     #[default]
     Matches,
     /// They have not answered yet.
@@ -148,12 +156,20 @@ pub enum Stage {
     Shortlist,
     /// They declined or did not answer, or the conversation ended.
     Closed,
+    /// They were dismissed, and are not told.
+    NotAFit,
 }
 
 impl Stage {
     #[doc(hidden)]
-    pub const ALL: [Stage; 5] =
-        [Stage::Matches, Stage::Contacted, Stage::Interested, Stage::Shortlist, Stage::Closed];
+    pub const ALL: [Stage; 6] = [
+        Stage::Matches,
+        Stage::Contacted,
+        Stage::Interested,
+        Stage::Shortlist,
+        Stage::Closed,
+        Stage::NotAFit,
+    ];
 
     /// Its name in JSON and on the command line.
     pub const fn as_str(self) -> &'static str {
@@ -163,7 +179,30 @@ impl Stage {
             Stage::Interested => "interested",
             Stage::Shortlist => "shortlist",
             Stage::Closed => "closed",
+            Stage::NotAFit => "not_a_fit",
         }
+    }
+}
+
+/// Reads the name that a value has in JSON, also with hyphens.
+fn named<T: serde::de::DeserializeOwned>(text: &str) -> Result<T, Error> {
+    serde_json::from_value(text.replace('-', "_").into())
+        .map_err(|e| Error::new(Exit::Usage, e.to_string(), "name one of them"))
+}
+
+impl FromStr for Order {
+    type Err = Error;
+
+    fn from_str(text: &str) -> Result<Order, Error> {
+        named(text)
+    }
+}
+
+impl FromStr for Support {
+    type Err = Error;
+
+    fn from_str(text: &str) -> Result<Support, Error> {
+        named(text)
     }
 }
 
@@ -171,7 +210,7 @@ impl FromStr for Stage {
     type Err = Error;
 
     fn from_str(text: &str) -> Result<Stage, Error> {
-        Stage::ALL.into_iter().find(|stage| stage.as_str() == text).ok_or_else(|| {
+        Stage::ALL.into_iter().find(|stage| stage.as_str() == text.replace('-', "_")).ok_or_else(|| {
             let message = format!("the stages are {}", Stage::ALL.map(Stage::as_str).join(", "));
             Error::new(Exit::Usage, message, "name one of them")
         })
@@ -192,6 +231,45 @@ pub struct Selection {
     pub most: usize,
     /// When the present visit began: matches first seen since then still count as new.
     pub since: Option<Timestamp>,
+    /// Which of the matches, or of the dismissed ones, are listed.
+    #[serde(default)]
+    pub filter: Filter,
+    /// Their order.
+    #[serde(default)]
+    pub order: Order,
+}
+
+/// Conditions on matches. The default has none.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct Filter {
+    /// At least so many required skills.
+    pub meets: usize,
+    /// At least this stands behind something that the job asks for.
+    pub proof: Option<Support>,
+    /// An area within so many kilometres.
+    pub within_km: Option<u32>,
+    /// This career stage.
+    pub career: Option<CareerStage>,
+}
+
+/// An order of matches. The best meet the most requirements; among equals, good fits and people like them come first.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
+#[schemars(rename = "CandidateOrder")]
+#[serde(rename_all = "snake_case")]
+#[non_exhaustive]
+pub enum Order {
+    /// New ones, then the best.
+    #[default]
+    New,
+    /// The best first.
+    Best,
+    /// The nearest first.
+    Nearest,
+    /// The latest profile first.
+    Updated,
+    /// Good fits, then the best.
+    GoodFits,
 }
 
 impl Selection {
@@ -214,7 +292,7 @@ pub struct CandidatePage {
     pub job: SavedJob,
     /// How many there are on all pages.
     pub total: usize,
-    /// Of matches: those not contacted first, then nearby ones, new ones, and the best. Otherwise the latest first.
+    /// Matches in the order that was asked for. Otherwise unread ones, then the latest first.
     pub candidates: Vec<Candidate>,
 }
 
@@ -236,8 +314,14 @@ pub struct Candidate {
     pub inquiry: Option<u64>,
     /// Whether it has an unread reply.
     pub unread: bool,
-    /// The notes on a shortlisted person.
+    /// The notes on them; never null for a shortlisted person.
     pub note: Option<String>,
+    /// `up` for a good fit, `down` for not a fit.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub fit: Option<Thumb>,
+    /// Whether they have said yes, and are not shortlisted.
+    #[serde(default)]
+    pub can_be_shortlisted: bool,
     /// Null once it is withdrawn, expired or erased.
     pub profile: Option<CandidateProfile>,
 }
@@ -269,6 +353,8 @@ pub enum CandidateState {
     Ended,
     /// Their data was erased, on request or at the end of retention.
     Erased,
+    /// They are not a fit, and were not contacted.
+    Dismissed,
 }
 
 impl CandidateState {
@@ -276,6 +362,7 @@ impl CandidateState {
     pub const fn stage(self) -> Stage {
         match self {
             Self::Matched => Stage::Matches,
+            Self::Dismissed => Stage::NotAFit,
             Self::Queued | Self::Waiting => Stage::Contacted,
             Self::Interested | Self::Applied => Stage::Interested,
             Self::Shortlisted => Stage::Shortlist,
@@ -328,12 +415,21 @@ pub struct CandidateProfile {
     #[serde(default, skip_serializing_if = "OwnWords::is_empty")]
     #[schemars(with = "schemas::OwnWords")]
     pub own_words: OwnWords,
+    /// Their introduction and career stage.
+    #[serde(default, skip_serializing_if = "Introduction::is_empty")]
+    #[schemars(with = "schemas::Introduction")]
+    pub introduction: Introduction,
 }
 
 impl CandidateProfile {
     /// How many of the required skills they list.
     pub fn met(&self) -> usize {
         self.required.iter().filter(|fit| fit.met_by.is_some()).count()
+    }
+
+    /// Whether they list at least half of the required skills, and so may be selected without a closer look.
+    pub fn meets_half(&self) -> bool {
+        2 * self.met() >= self.required.len()
     }
 }
 

@@ -2,6 +2,8 @@
 
 pub mod delivery;
 pub mod details;
+pub mod inbox;
+pub mod interview;
 
 use std::fmt;
 

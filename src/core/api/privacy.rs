@@ -1,6 +1,12 @@
 //! What singles the owner out, exports of personal data, and erasing everything.
 
-use knackmesh_protocol::{key::PublicKey, skill::SkillId, summary::Content, text::counted, time::Timestamp};
+use knackmesh_protocol::{
+    key::PublicKey,
+    skill::SkillId,
+    summary::{Content, Identifier},
+    text::counted,
+    time::Timestamp,
+};
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
@@ -34,6 +40,27 @@ pub struct Exposure {
     pub returns: bool,
     /// Whether the profile has no hub, so that its summary names the owner's node.
     pub direct: bool,
+    /// The parts of the draft's introduction that look like a name, contact details or an age. Some may be missed.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub warnings: Vec<Warning>,
+}
+
+/// A part of an introduction that may identify its writer.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
+#[schemars(rename = "IntroductionWarning")]
+#[non_exhaustive]
+pub struct Warning {
+    /// `contact`, `name` or `years`.
+    #[schemars(with = "String")]
+    pub kind: Identifier,
+    /// The words.
+    pub text: String,
+}
+
+impl Warning {
+    pub(crate) fn of(content: &Content) -> Vec<Warning> {
+        content.introduction().identifiers().into_iter().map(|(kind, text)| Warning { kind, text }).collect()
+    }
 }
 
 /// Something in a summary that can single its holder out.
@@ -64,6 +91,10 @@ pub enum Fact {
     Proofs,
     /// Own job titles and keywords.
     OwnWords,
+    /// The introduction.
+    Introduction,
+    /// The career stage.
+    CareerStage,
     /// The area.
     Area,
     /// The day from which the owner is available.
@@ -269,6 +300,8 @@ pub(crate) struct CandidateRecord {
     pub summaries: Vec<Content>,
     pub matches: Vec<Value>,
     pub results: Vec<Value>,
+    #[serde(default)]
+    pub exports: Vec<Value>,
 }
 
 methods! {

@@ -225,6 +225,25 @@ pub(crate) struct Points {
     points: i64,
 }
 
+/// What somebody says about themselves. It is neither searched nor scored.
+#[derive(serde::Serialize, JsonSchema)]
+pub struct Introduction {
+    /// At most 280 characters; may be empty.
+    pub text: String,
+    #[schemars(with = "Option<CareerStage>")]
+    pub career: Option<knackmesh_protocol::summary::CareerStage>,
+}
+
+/// How far somebody is in their career, by their own choice.
+#[derive(JsonSchema)]
+#[schemars(rename_all = "snake_case")]
+pub enum CareerStage {
+    Training,
+    Entry,
+    Experienced,
+    Senior,
+}
+
 /// Job titles and keywords in a person's own words.
 #[derive(serde::Serialize, JsonSchema)]
 pub struct OwnWords {
@@ -328,7 +347,7 @@ struct Annotated<T> {
 
 impl<T: JsonSchema> JsonSchema for TrackedInquiry<T> {
     fn schema_name() -> Cow<'static, str> {
-        T::schema_name()
+        format!("Tracked{}", T::schema_name()).into()
     }
 
     fn json_schema(generator: &mut SchemaGenerator) -> Schema {

@@ -200,6 +200,7 @@ pub struct SharedCredential {
 
 /// What the holder of a portfolio says. Nobody confirms it.
 #[derive(Clone, Debug, Serialize, Deserialize, JsonSchema)]
+#[schemars(rename = "PortfolioWords")]
 #[non_exhaustive]
 pub struct OwnWords {
     /// The holder's name.

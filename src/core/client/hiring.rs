@@ -1,5 +1,7 @@
 //! Saved jobs: their matches, and the pipeline from first contact to a filled position.
 
+mod dossier;
+mod export;
 pub mod finding;
 mod upkeep;
 
@@ -7,24 +9,27 @@ use std::collections::BTreeMap;
 
 use knackmesh_protocol::{id::Id, key::PublicKey, limits::LETTER_TEXT_BYTES_MAX};
 
+pub use self::export::{Export, Exported};
 use super::{
     Client,
     inquiry::{JobDetails, normalised},
     jobs::{Advert, Input, OwnPosting},
 };
 pub use crate::api::hiring::{
-    Candidate, CandidateClaim, CandidatePage, CandidateProfile, CandidateState, Contact, JobDraft,
-    RequirementFit, SavedJob, Selection, Stage, StageCounts, Support,
+    Candidate, CandidateClaim, CandidatePage, CandidateProfile, CandidateState, Contact, Filter, JobDraft,
+    Order, RequirementFit, SavedJob, Selection, Stage, StageCounts, Support,
+    export::{ExportFormat, ExportRecord},
 };
 use crate::{
     api::{
         Error, InquiryRow, InviteOrder,
         hiring::methods::{
-            AcknowledgeMatchEvent, ContactMatches, DeleteJob, FillPosition, GetJob, JobOfInquiry,
-            LinkPosting, ListCandidates, ListJobs, ListMatchEvents, MarkSeen, SaveJob, SearchJob,
-            SetShortlisted, ShortlistViews,
+            AcknowledgeMatchEvent, ContactMatches, DeleteJob, FillPosition, ForgetExport, GetJob,
+            JobOfInquiry, LinkPosting, ListCandidates, ListExports, ListJobs, ListMatchEvents, MarkSeen,
+            RateCandidates, SaveJob, SearchJob, SetNote, SetShortlisted, ShortlistViews,
         },
         inquiry::delivery::Event,
+        search::feedback::Thumb,
     },
     service::{hiring, jobs::applicants::pay_text},
     taxonomies,
@@ -172,7 +177,41 @@ impl Hiring<'_> {
         Ok(rows)
     }
 
-    /// Shortlists somebody who said yes, or replaces the note on them.
+    /// Marks candidates as a good fit or as not a fit, or takes that back. Nobody is told.
+    ///
+    /// Not a fit moves a match to [`Stage::NotAFit`]. Either verdict reorders the other matches by how much they resemble these.
+    ///
+    /// # Errors
+    /// When somebody is no candidate of the job, or its position is filled.
+    pub async fn rate(&self, number: u64, people: Vec<String>, fit: Option<Thumb>) -> Result<(), Error> {
+        self.client.call(&RateCandidates { number, people, fit }).await
+    }
+
+    /// Replaces the note on a candidate at any stage. It goes with them to the shortlist.
+    ///
+    /// # Errors
+    /// When the person is no candidate of the job, or the note is too long.
+    pub async fn set_note(&self, number: u64, view: &str, note: &str) -> Result<(), Error> {
+        self.client.call(&SetNote { number, view: view.to_owned(), note: normalised(note) }).await
+    }
+
+    /// The files that were exported with candidates' data and are not reported as deleted, the latest first.
+    ///
+    /// # Errors
+    /// When the home cannot be read.
+    pub async fn exports(&self) -> Result<Vec<ExportRecord>, Error> {
+        self.client.call_if_known(&ListExports {}).await
+    }
+
+    /// Records that an export and its copies are deleted. No file is touched.
+    ///
+    /// # Errors
+    /// When there is no such export.
+    pub async fn forget_export(&self, number: u64) -> Result<(), Error> {
+        self.client.call(&ForgetExport { number }).await
+    }
+
+    /// Shortlists somebody who said yes, or replaces the note on them. On shortlisting, an empty note keeps an earlier one.
     ///
     /// # Errors
     /// When the person has not said yes, or their retention period has ended.

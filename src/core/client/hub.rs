@@ -17,6 +17,7 @@ mod search;
 mod series;
 pub mod set_up;
 mod sponsorship;
+mod subscription;
 pub mod synchronisation;
 mod transport;
 

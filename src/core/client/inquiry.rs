@@ -1,6 +1,7 @@
 //! Inquiries between a searcher and a candidate, and their messages.
 
 mod delivery;
+mod inbox;
 mod organisation;
 
 use knackmesh_protocol::{signed::Signed, summary::Summary};
@@ -16,6 +17,8 @@ pub use crate::api::{
             Acceptance, Attachment, JobDetails, OrganisationProfile, Standing, VerificationFile,
             WebsiteCheck, WebsiteState,
         },
+        inbox::{Conversation, DeliveryState, LastMessage, MessageKind, Template},
+        interview::{Interview, Proposal},
     },
 };
 use crate::{

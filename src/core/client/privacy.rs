@@ -11,7 +11,7 @@ use knackmesh_protocol::{summary::Content, vocabulary::licence};
 pub use self::export::{DataExport, Section};
 use super::{Client, inquiry::Rules, publication::Publish, search::Query};
 pub use crate::api::privacy::{
-    Caution, Crowd, Erase, ErasePlan, EraseReport, Exposure, Fact, Recipient, Step, Unconfirmed,
+    Caution, Crowd, Erase, ErasePlan, EraseReport, Exposure, Fact, Recipient, Step, Unconfirmed, Warning,
 };
 use crate::{
     api::{
@@ -47,7 +47,7 @@ pub struct Privacy<'a> {
 
 impl Privacy<'_> {
     /// Has later publications and applications leave out what a staff file holds: issuers, months and titles of credentials,
-    /// proofs, own job titles and keywords, the area and the availability date. What is published stays until it is replaced.
+    /// proofs, own job titles and keywords, the introduction, the career stage, the area and the availability date. What is published stays until it is replaced.
     ///
     /// # Errors
     /// When the home cannot be written.
@@ -83,6 +83,8 @@ impl Privacy<'_> {
             ),
             (Fact::Proofs, !content.proofs().is_empty()),
             (Fact::OwnWords, !content.own_words().is_empty()),
+            (Fact::Introduction, !content.introduction().text().is_empty()),
+            (Fact::CareerStage, content.introduction().career().is_some()),
             (Fact::Area, content.area().is_some()),
             (Fact::Available, content.terms().available.is_some()),
         ];
@@ -109,7 +111,7 @@ impl Privacy<'_> {
             }
         }
         facts.sort();
-        Ok(Exposure { facts, ..exposure })
+        Ok(Exposure { facts, warnings: Warning::of(content), ..exposure })
     }
 
     /// Counts the others who publish the draft's occupation of the highest level in its area, or else its region. The home's

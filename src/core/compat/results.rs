@@ -39,6 +39,7 @@ fn candidate(row: ResultRow) -> Candidate {
     }
     Candidate {
         own_words: Default::default(),
+        introduction: Default::default(),
         weak_match: false,
         area,
         distance,

@@ -1,8 +1,11 @@
 //! Saved jobs: storing them, posting links, and the events of the webhook.
 
+mod exports;
 pub(crate) mod fit;
+mod marks;
 mod matching;
 mod pipeline;
+pub(crate) mod stages;
 
 use std::collections::BTreeMap;
 
@@ -112,15 +115,10 @@ impl OpenHome {
         if let Some(job) = self.store.saved_jobs().job_of(inquiry)? {
             return Ok(Some(job));
         }
-        let Some(applicant) = self.applicants(None)?.into_iter().find(|one| one.inquiry == inquiry) else {
+        if !self.store.is_answer_to_application(inquiry)? {
             return Ok(None);
-        };
-        for number in self.store.saved_jobs().numbers(false)? {
-            if self.job_record(number)?.postings.contains(&applicant.posting) {
-                return Ok(Some(number));
-            }
         }
-        Ok(None)
+        Ok(self.stages()?.job_of(inquiry))
     }
 
     pub(crate) fn shortlist_views(&self, _: ShortlistViews) -> Result<BTreeMap<u64, String>, StoreError> {

@@ -3,6 +3,8 @@
 pub(crate) mod conversation;
 pub(crate) mod delivery;
 pub(crate) mod erasure;
+pub(crate) mod inbox;
+mod interview;
 mod organisation;
 pub(crate) mod presented;
 mod reply;

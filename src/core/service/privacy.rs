@@ -133,7 +133,14 @@ impl OpenHome {
             record.results.push(json!({ "result": one, "feedback": self.thumb_of(one.rank)? }));
         }
         for job in self.store.saved_jobs().numbers(false)? {
+            let marks = self.store.saved_jobs().marks(job)?;
             for view in &views {
+                if let Some(mark) = marks.of(&view.to_string()) {
+                    let title = self.saved_job(job)?.0.title;
+                    record
+                        .matches
+                        .push(json!({ "job": title, "good_fit": mark.is_good_fit, "note": mark.note }));
+                }
                 let Some(found) = self.store.saved_jobs().matched(job, &view.to_string())? else { continue };
                 let title = self.saved_job(job)?.0.title;
                 record.matches.push(json!({ "job": title, "points": found.points, "reasons": found.lines }));
@@ -141,6 +148,11 @@ impl OpenHome {
             }
         }
         record.summaries.dedup();
+        let people: Vec<String> = views.iter().map(ToString::to_string).chain(record.dids.clone()).collect();
+        let exports = self.exports_with(&people, false)?.into_iter();
+        record.exports.extend(
+            exports.map(|one| json!({ "at": one.at.to_string(), "until": one.delete_by.to_string() })),
+        );
         record.views = views.into_iter().collect();
         let held =
             record.inquiries.len() + record.shortlist.len() + record.results.len() + record.matches.len();

@@ -8,6 +8,7 @@ mod ods;
 mod package;
 mod record;
 mod row_set;
+pub mod spreadsheet;
 mod workbook;
 pub mod writer;
 mod xls;

@@ -4,6 +4,7 @@
 //! `openapi.json`. A script brings a token; a browser that was let in may ask as well.
 
 mod contracts;
+mod conversations;
 mod courses;
 mod demand;
 mod growth;
@@ -65,6 +66,7 @@ operations! {
     GET "/peers", Read => home::peers, "Connected nodes, as `knack node peers`";
     GET "/profile", Read => home::profile, "The self-asserted profile, as `knack profile`";
     GET "/profile/words", Read => wallet::own_words, "The own job titles and keywords, as in `knack profile`";
+    GET "/profile/introduction", Read => wallet::introduction, "The introduction and the career stage, as in `knack profile`";
     GET "/place", Read => search::place, "The town, travel distance and hours, as in `knack profile`";
     POST "/place", Publish => search::set_place, "Replace the town, travel distance and hours; nothing is published yet";
     GET "/credentials", Read => home::credentials,
@@ -116,8 +118,13 @@ operations! {
     POST "/withdraw", Publish => publication::withdraw, "End the publication, as `knack withdraw`";
 
     GET "/shortlist", Read => search::shortlist, "The shortlist, as `knack shortlist list`";
+    POST "/shortlist/export", Export => hiring::export, "Export the shortlist and record that, as `knack shortlist export`";
+    GET "/shortlist/exports", Read => hiring::exports, "The exports that are not reported as deleted, as `knack shortlist exports`";
+    POST "/shortlist/exports/{number}/deleted", Export => hiring::forget_export, "Report an export as deleted";
     GET "/joined-hubs", Read => joined_hubs::list, "The members-only hubs that searches ask, as `knack hub join`";
     POST "/joined-hubs", Publish => joined_hubs::join, "Join a members-only hub as an employer, as `knack hub join LINK`";
+    POST "/joined-hubs/mail", Publish => joined_hubs::set_mail, "Have a joined hub e-mail about replies, as `knack hub join --mail`";
+    POST "/joined-hubs/confirm", Publish => joined_hubs::confirm, "Confirm that address, as `knack hub confirm`";
     POST "/query", Query => search::query, "Search the network for candidates, as `knack query`";
     POST "/query/feedback", Query => search::feedback, "Re-sort the last results by thumbs up and down, as `knack feedback`";
 
@@ -167,6 +174,8 @@ operations! {
         "At most 256 candidates of one stage, as `knack job candidates`; new matches stay new";
     POST "/saved-jobs/{number}/contact", Inquire => hiring::contact, "Contact matches, as `knack job contact`";
     POST "/saved-jobs/{number}/shortlist", Inquire => hiring::shortlist, "Shortlist a candidate, or remove one";
+    POST "/saved-jobs/{number}/rate", Inquire => hiring::rate, "Mark candidates as a good fit or not a fit, as `knack job rate`";
+    POST "/saved-jobs/{number}/note", Inquire => hiring::note, "Replace the note on a candidate, as `knack job rate --note`";
     POST "/saved-jobs/{number}/posting", Publish => hiring::posting, "Post a saved job, as `knack job saved post`";
     POST "/saved-jobs/{number}/fill", Inquire => hiring::fill, "Mark the position as filled, as `knack job fill`";
     POST "/saved-jobs/{number}/delete", Publish => hiring::delete, "Delete a saved job, as `knack job saved delete`";
@@ -190,6 +199,13 @@ operations! {
     GET "/inbox", Read => inquiring::received, "Inquiries that this home received, as `knack inquiry inbox`";
     GET "/inbox/{number}", Read => inquiring::show,
         "A received inquiry, as `knack inquiry show N`; it is not marked as read";
+    GET "/conversations", Read => conversations::list, "Conversations with their last message, stage and delivery, the latest first";
+    POST "/conversations/{number}/interview", Inquire => conversations::propose, "Propose an interview, as `knack inquiry interview --at`";
+    POST "/conversations/{number}/interview/answer", Inquire => conversations::answer, "Accept or call off an interview";
+    POST "/conversations/{number}/interview/calendar", Inquire => conversations::calendar,
+        "The interview as an iCalendar file; an employer's is recorded as an export";
+    GET "/templates", Read => conversations::templates, "Templates for messages, as `knack inquiry template`";
+    POST "/templates", Inquire => conversations::change_template, "Add, replace or delete a template";
     GET "/rules", Read => inquiring::rules, "The rules for incoming inquiries, as `knack inquiry rules`";
     POST "/inquire", Inquire => inquiring::inquire, "Send inquiries to results of the last query, as `knack inquiry send`";
     POST "/message", Inquire => inquiring::message, "Send a message in an accepted inquiry, as `knack inquiry message`";

@@ -45,14 +45,38 @@ pub(super) fn moment(language: Language, at: Timestamp) -> String {
     format!("{day}, {}", clock(&zoned))
 }
 
-/// The same, as short as it gets: `Tue 18:00` or `6 Jan 18:00`, in two parts.
+/// `Thursday, 14 January 2027, 10:00–10:45`, and how many minutes the reader's clock is ahead of UTC then.
+pub(super) fn span(language: Language, start: Timestamp, minutes: u32) -> (String, i32) {
+    let (from, to) = (local(start), local(start.plus_ms(u64::from(minutes) * 60_000)));
+    let text =
+        format!("{}, {}, {}–{}", weekday(language, &from), day(language, start), clock(&from), clock(&to));
+    (text, from.offset().seconds() / 60)
+}
+
+/// A past instant in a list: `09:42` today, then `Friday`, then `6 Jan`.
+pub(super) fn ago(language: Language, at: Timestamp) -> String {
+    let zoned = local(at);
+    if zoned.date() == local(now()).date() {
+        clock(&zoned)
+    } else if now().since_ms(at) < CLEAR_MS {
+        weekday(language, &zoned)
+    } else {
+        day_and_month(language, &zoned)
+    }
+}
+
+fn day_and_month(language: Language, at: &ZonedDateTime) -> String {
+    let month: String = language.say(&format!("month-{}", at.month())).chars().take(3).collect();
+    language.with("date-short", [("day", at.day().into()), ("month", month.into())])
+}
+
+/// An instant as short as it gets: `Tue 18:00` or `6 Jan 18:00`, in two parts.
 pub(super) fn short(language: Language, at: Timestamp) -> (String, String) {
     let zoned = local(at);
     let day: String = if at.since_ms(now()) < CLEAR_MS {
         weekday(language, &zoned).chars().take(language.weekday_letters()).collect()
     } else {
-        let month: String = language.say(&format!("month-{}", zoned.month())).chars().take(3).collect();
-        language.with("date-short", [("day", zoned.day().into()), ("month", month.into())])
+        day_and_month(language, &zoned)
     };
     (day, clock(&zoned))
 }

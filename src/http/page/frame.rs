@@ -20,6 +20,7 @@ const STYLE: &str = concat!(
     include_str!("assets/inquiry.css"),
     include_str!("assets/jobs.css"),
     include_str!("assets/hiring.css"),
+    include_str!("assets/desk.css"),
     include_str!("assets/issuer.css"),
     include_str!("assets/app.css"),
 );

@@ -10,6 +10,7 @@ use super::{
     site::{Answer, Outcome, Screen, Site},
     words::Language,
 };
+use crate::api::Error;
 
 /// What the owner uses Knack for. It selects a menu, and restricts nothing.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -76,6 +77,9 @@ pub(super) async fn first(site: &Site, language: Language) -> Outcome {
     if let Some(landing) = site.0.sample.landing() {
         return Ok(landing);
     }
+    if !crate::system::IS_BROWSER {
+        assume_recruiter(site).await?;
+    }
     match Preferences::read(site.home()).role {
         None if site.status().await?.blank => welcome(site, language).await,
         None | Some(Role::Work) => visibility::show(site, language).await,
@@ -83,7 +87,18 @@ pub(super) async fn first(site: &Site, language: Language) -> Outcome {
     }
 }
 
+/// Somebody who has saved a job without choosing a role hires people.
+pub(super) async fn assume_recruiter(site: &Site) -> Result<(), Error> {
+    if Preferences::read(site.home()).role.is_none() && !site.client().hiring().list().await?.is_empty() {
+        Preferences::change(site.home(), |preferences| preferences.role = Some(Role::Hire))?;
+    }
+    Ok(())
+}
+
 pub(super) async fn welcome(site: &Site, language: Language) -> Outcome {
+    if let Some(tour) = site.0.sample.welcome(language) {
+        return tour;
+    }
     let title = language.say("welcome");
     let body = html! {
         div.head { h1 { (title) } p { (language.say("welcome-what")) } }

@@ -188,6 +188,10 @@ pub(super) async fn framed(
     let of_profile = state.as_ref().filter(|_| role == Role::Work && screen.place != Screen::NO_MENU);
     let unpublished = super::profile::changes::banner(site, language, of_profile, here).await;
     let direct = super::admin::hubs::direct_notice(site, language, here).await;
+    let exports = match role == Role::Hire && !IS_BROWSER {
+        true => super::hiring::shortlist::reminder(site, language, here).await,
+        false => maud::Markup::default(),
+    };
     let (switcher, replaced) = super::profiles::switcher(site, language, here).await;
     let frame = Frame {
         switcher,
@@ -197,7 +201,7 @@ pub(super) async fn framed(
         role,
         here,
         name: site.client().inquiry().organisation_name().await.ok().flatten(),
-        banner: maud::html! { (site.0.sample.banner(language)) (replaced) (unpublished) (direct) },
+        banner: maud::html! { (site.0.sample.banner(language)) (replaced) (unpublished) (direct) (exports) },
     };
     (status, frame.around(&screen)).into_response()
 }

@@ -5,12 +5,16 @@ use std::collections::BTreeMap;
 use knackmesh_protocol::{id::Id, key::PublicKey};
 use serde::{Deserialize, Serialize};
 
-use super::{CandidatePage, JobDraft, SavedJob, Selection};
+use super::{
+    CandidatePage, JobDraft, SavedJob, Selection,
+    export::{Background, ExportRecord},
+};
 use crate::api::{
     InviteOrder,
     inquiry::{delivery::Event, details::JobDetails},
     jobs::Advert,
     method::methods,
+    search::feedback::Thumb,
 };
 
 methods! {
@@ -26,6 +30,14 @@ methods! {
     ContactMatches "hiring_contact" { number: u64, invite: InviteOrder, details: JobDetails } -> Vec<u64>;
     /// Shortlists a person with a note, or removes them without one.
     SetShortlisted "hiring_shortlist" { number: u64, view: String, note: Option<String> } -> ();
+    RateCandidates "hiring_rate" { number: u64, people: Vec<String>, fit: Option<Thumb> } -> ();
+    SetNote "hiring_note" { number: u64, view: String, note: String } -> ();
+    /// By their numbers on the shortlist: of all on it, or of those of one job.
+    GetBackgrounds "hiring_backgrounds" { job: Option<u64> } -> BTreeMap<u64, Background>;
+    /// Records a file with these entries of the shortlist. Without a name it gets one with this extension.
+    RecordExport "hiring_record_export" { entries: Vec<u64>, file: Option<String>, extension: String } -> ExportRecord;
+    ListExports "hiring_exports" {} -> Vec<ExportRecord>;
+    ForgetExport "hiring_forget_export" { number: u64 } -> ();
     /// Returns the numbers of the inquiries that were ended.
     FillPosition "hiring_fill" { number: u64, message: String, hired: Vec<String> } -> Vec<u64>;
     JobOfInquiry "hiring_job_of" { inquiry: u64 } -> Option<u64>;

@@ -107,6 +107,8 @@ pub(crate) struct DueMail {
     pub kind: MailKind,
     /// For the links "Hide me" and "Unsubscribe"; empty in a confirmation.
     pub hide_token: String,
+    #[serde(default)]
+    pub is_for_employer: bool,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]

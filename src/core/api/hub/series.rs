@@ -28,6 +28,9 @@ pub struct HubReceipt {
     pub node: String,
     /// Its domain or name.
     pub label: String,
+    /// Its name, or else its domain.
+    #[serde(default)]
+    pub name: String,
     /// Whether it has confirmed.
     pub confirmed: bool,
     /// Why it has not, where that is known.
@@ -132,6 +135,7 @@ impl HubReceipt {
         HubReceipt {
             node: node.to_string(),
             label: hub.domain_or_name(),
+            name: knackmesh_protocol::text::shown(&super::membership::label_of(&hub.hub, &hub.name)),
             confirmed: confirmed.contains(node),
             trouble: None,
         }

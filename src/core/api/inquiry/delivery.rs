@@ -7,7 +7,10 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize, Serializer};
 use serde_json::{Value, json};
 
-use super::details::{JobDetails, WebsiteCheck};
+use super::{
+    details::{JobDetails, WebsiteCheck},
+    interview::Interview,
+};
 use crate::api::{
     Code, DeletionRow, InquiryRow,
     method::{Method, methods},
@@ -117,6 +120,9 @@ pub struct Details {
     /// The owner has asked the employer for erasure since she accepted, so the employer keeps no further message.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub erasure_requested: bool,
+    /// The latest proposal for an interview.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub interview: Option<Interview>,
 }
 
 /// A CV that was sent or received.
@@ -198,6 +204,7 @@ impl Tracked {
                 unsealed: false,
                 awaits_applicant: false,
                 erasure_requested: false,
+                interview: None,
             },
         };
         self.0.get(&number).unwrap_or(&NOTHING)

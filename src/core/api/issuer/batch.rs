@@ -65,7 +65,7 @@ pub struct BatchRow {
 /// A row that gets no badge.
 #[derive(Clone, Debug, Serialize, JsonSchema)]
 #[non_exhaustive]
-#[schemars(rename = "SkippedRow")]
+#[schemars(rename = "SkippedPerson")]
 pub struct Skipped {
     /// The line of the table.
     pub line: u64,

@@ -59,7 +59,7 @@ pub enum Standing {
 
 /// A place in a status list.
 #[derive(Clone, Debug, Serialize, Deserialize, JsonSchema)]
-#[schemars(rename = "Place")]
+#[schemars(rename = "StatusPlace")]
 pub struct StatusRow {
     /// What the list is for.
     #[schemars(with = "String")]

@@ -112,6 +112,8 @@ pub enum Change {
     Available,
     /// Own job titles and keywords.
     Words,
+    /// The introduction or the career stage.
+    Introduction,
 }
 
 impl PublicationState {
@@ -142,6 +144,7 @@ impl PublicationState {
             (Change::Modes, was.modes != is.modes),
             (Change::Available, was.available != is.available),
             (Change::Words, old.own_words() != new.own_words()),
+            (Change::Introduction, old.introduction() != new.introduction()),
         ];
         changes.extend(terms.into_iter().filter_map(|(change, differs)| differs.then_some(change)));
         changes

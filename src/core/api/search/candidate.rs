@@ -7,6 +7,7 @@ use knackmesh_protocol::{
     peer::{Found, Outcome},
     place::{Area, Hours, Town},
     ranking::{Ranker, Reason, ScoreLine},
+    summary::Introduction,
     time::Timestamp,
     vocabulary::Vocabulary,
 };
@@ -89,6 +90,10 @@ pub struct Candidate {
     #[serde(default, skip_serializing_if = "OwnWords::is_empty")]
     #[schemars(with = "schemas::OwnWords")]
     pub own_words: OwnWords,
+    /// Their introduction and career stage.
+    #[serde(default, skip_serializing_if = "Introduction::is_empty")]
+    #[schemars(with = "schemas::Introduction")]
+    pub introduction: Introduction,
     /// Whether the query names an occupation, and neither theirs nor their title, skills or proof is like it.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub weak_match: bool,
@@ -149,6 +154,7 @@ impl SearchReport {
                 ranker.iter().flat_map(|ranker| ranker.lines(summary, &found.standing)).collect();
             Candidate {
                 own_words: summary.content().own_words(),
+                introduction: summary.content().introduction(),
                 weak_match: names_occupation && !score_lines.iter().any(shows_fit),
                 row,
                 area,

@@ -1,6 +1,9 @@
-//! The owner's own job titles and keywords.
+//! The owner's own job titles, keywords and introduction.
 
-use knackmesh_protocol::keywords::{OwnWords, OwnWordsError};
+use knackmesh_protocol::{
+    keywords::{OwnWords, OwnWordsError},
+    summary::{Introduction, IntroductionError},
+};
 
 use crate::api::{Code, Error, Exit, method::methods};
 
@@ -9,6 +12,8 @@ impl Code {
     pub const OWN_WORD_INVALID: Code = Code::new("own_word_invalid");
     /// There are more job titles or keywords than a profile holds.
     pub const OWN_WORDS_FULL: Code = Code::new("own_words_full");
+    /// The introduction is too long, or there is no such career stage.
+    pub const INTRODUCTION_INVALID: Code = Code::new("introduction_invalid");
 }
 
 methods! {
@@ -16,6 +21,15 @@ methods! {
     GetOwnWords "profile.words.get" {} -> OwnWords;
     /// Replaces them.
     SetOwnWords "profile.words.set" { words: OwnWords } -> OwnWords;
+    GetIntroduction "profile.introduction.get" {} -> Introduction;
+    SetIntroduction "profile.introduction.set" { introduction: Introduction } -> ();
+}
+
+impl From<IntroductionError> for Error {
+    fn from(error: IntroductionError) -> Error {
+        Error::new(Exit::Usage, error.to_string(), "see `knack profile --help`")
+            .with_code(Code::INTRODUCTION_INVALID)
+    }
 }
 
 impl From<OwnWordsError> for Error {

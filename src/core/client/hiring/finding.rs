@@ -129,6 +129,7 @@ impl Hiring<'_> {
                 explanation: row.explanation.clone(),
                 score_lines: row.score_lines.clone(),
                 own_words: row.own_words.clone(),
+                introduction: row.introduction.clone(),
             }
         };
         let profiles: Vec<_> = report.results.iter().map(profile).collect();

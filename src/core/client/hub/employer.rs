@@ -49,7 +49,8 @@ impl Hubs<'_> {
         if self.order(&hub, &key, Action::Join { code }).await? != Response::Done {
             return Err(unexpected());
         }
-        let admission = Admission { hub, name: info.name, joined: now(), is_guest: false };
+        let admission =
+            Admission { hub, name: info.name, joined: now(), is_guest: false, mail: Default::default() };
         self.client.call(&AddJoinedHub { admission: admission.clone() }).await?;
         self.client.jobs().follow_hubs().await?;
         Ok(admission.into())
@@ -72,19 +73,30 @@ impl Hubs<'_> {
         }
     }
 
-    /// Forgets a joined hub, by its peer id, name or domain. The hub is not told, and a connection to it lasts until the node stops.
+    /// Forgets a joined hub, by its peer id, name or domain. The hub is asked to delete the e-mail address, and told nothing
+    /// else. A connection to it lasts until the node stops.
     ///
     /// # Errors
     /// When no joined hub has this id or name.
     pub async fn leave_joined(&self, hub: &str) -> Result<JoinedHub, Error> {
-        let is_meant =
-            |known: &Admission| known.hub.node.to_string() == hub || known.name == hub || known.is_at(hub);
-        let admission = self.admissions().await?.into_iter().find(is_meant);
-        let admission = admission.ok_or_else(|| {
-            Error::new(Exit::Refused, format!("no joined hub is called {hub}"), "`knack hub join` lists them")
-        })?;
+        let admission = self.admission(hub).await?;
+        if !JoinedHub::from(admission.clone()).mail.is_empty()
+            && let Err(error) = self.set_joined_mail(hub, "", "en").await
+        {
+            tracing::warn!(%error, "the hub still has the e-mail address; the link in its e-mails deletes it");
+        }
         self.client.call(&RemoveJoinedHub { node: admission.hub.node.clone() }).await?;
         self.client.jobs().follow_hubs().await?;
         Ok(admission.into())
+    }
+
+    /// A joined hub, by its peer id, name or domain.
+    pub(super) async fn admission(&self, hub: &str) -> Result<Admission, Error> {
+        let is_meant =
+            |known: &Admission| known.hub.node.to_string() == hub || known.name == hub || known.is_at(hub);
+        let admission = self.admissions().await?.into_iter().find(is_meant);
+        admission.ok_or_else(|| {
+            Error::new(Exit::Refused, format!("no joined hub is called {hub}"), "`knack hub join` lists them")
+        })
     }
 }

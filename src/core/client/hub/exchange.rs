@@ -199,6 +199,13 @@ impl Hubs<'_> {
                 Err(error) => result = Err(error),
             }
         }
+        let is_sending = visit.channel.parcels.iter().any(|(number, _)| !visit.progress.contains_key(number));
+        if is_sending
+            && visit.channel.inquiry.is_some()
+            && let Err(error) = Box::pin(self.watch(&visit.channel.hub, vec![key.public()])).await
+        {
+            debug!(%error, "a hub does not watch a conversation");
+        }
         // A conversation that the hub refuses holds up only itself.
         let mut stalled = BTreeSet::new();
         for (number, inquiry) in &visit.channel.parcels {

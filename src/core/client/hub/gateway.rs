@@ -118,7 +118,7 @@ impl Hubs<'_> {
             Err(error) if is_guest && error.code != Code::HUB_FULL => return Err(error),
             _ => {}
         }
-        let admission = Admission { hub, name: info.name, joined: now(), is_guest };
+        let admission = Admission { hub, name: info.name, joined: now(), is_guest, mail: Default::default() };
         self.client.call(&AddJoinedHub { admission: admission.clone() }).await?;
         Ok(admission.into())
     }

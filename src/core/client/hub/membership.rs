@@ -133,6 +133,7 @@ impl Hubs<'_> {
         end(temporary).await?;
         let Membership { hub, mail, .. } = confirmed?;
         self.change_membership(&hub.node, Change::Mail { address: mail, confirmed: true }).await?;
+        Box::pin(self.watch_all(&hub)).await?;
         self.hub_row(&hub.node).await
     }
 
@@ -429,7 +430,7 @@ fn plain(text: &str) -> String {
 }
 
 /// What a denial of `notify` means.
-fn about_mail(error: Error, address: &str, language: &str) -> Error {
+pub(super) fn about_mail(error: Error, address: &str, language: &str) -> Error {
     if error.code == Code::HUB_ILLEGAL && !address.is_empty() && ["en", "de"].contains(&language) {
         Error::new(Exit::Refused, format!("the address {address} was refused"), "check it, or give another")
             .with_code(Code::HUB_MAIL_REFUSED)
@@ -442,7 +443,7 @@ fn about_mail(error: Error, address: &str, language: &str) -> Error {
     }
 }
 
-fn check_address(address: &str) -> Result<(), Error> {
+pub(super) fn check_address(address: &str) -> Result<(), Error> {
     let address = address.trim();
     let is_address = address.len() <= HUB_TEXT_BYTES_MAX
         && !address.contains(|c: char| c.is_whitespace() || c.is_control())

@@ -173,6 +173,15 @@ fn compose(hub: &HubSettings, due: &DueMail) -> Mail {
                 ),
             ),
         ),
+        MailKind::Waiting if due.is_for_employer => (
+            pick(format!("News from candidates at {name}"), format!("Neues von Bewerbenden bei {name}")),
+            pick(
+                "A reply, an application or a request has come. Open Messages in Knack to read it.\n"
+                    .to_owned(),
+                "Eine Antwort, Bewerbung oder Anfrage ist da. Öffnen Sie in Knack die Nachrichten.\n"
+                    .to_owned(),
+            ),
+        ),
         MailKind::Waiting => (
             pick(
                 format!("Something is waiting for you at {name}"),
@@ -197,7 +206,7 @@ fn compose(hub: &HubSettings, due: &DueMail) -> Mail {
     // An address that is not confirmed yet may be a stranger's.
     let may_hide = !matches!(due.kind, MailKind::Confirmation { .. }) && !due.hide_token.is_empty();
     let url = hub.url.as_ref().filter(|_| may_hide);
-    if let Some(url) = url.filter(|_| crate::app_files::AppFiles::find().is_ok()) {
+    if let Some(url) = url.filter(|_| !due.is_for_employer && crate::app_files::AppFiles::find().is_ok()) {
         let lead = pick(
             "If you use Knack on your phone, open it here. After an application, this also sends your name and CV".to_owned(),
             "Wenn Sie Knack auf dem Handy nutzen, öffnen Sie es hier. Nach einer Bewerbung gehen damit auch Ihr Name und Ihr Lebenslauf hinaus".to_owned(),
@@ -207,9 +216,13 @@ fn compose(hub: &HubSettings, due: &DueMail) -> Mail {
     }
     let unsubscribe = url.map(|url| format!("{url}/unsubscribe/{}", due.hide_token));
     if let Some((url, unsubscribe)) = url.zip(unsubscribe.as_ref()) {
-        let lead =
-            pick("Hide me from employers".to_owned(), "Mein Profil vor Arbeitgebern verbergen".to_owned());
-        text.push_str(&format!("\n{lead}:\n{url}/hide/{}\n", due.hide_token));
+        if !due.is_for_employer {
+            let lead = pick(
+                "Hide me from employers".to_owned(),
+                "Mein Profil vor Arbeitgebern verbergen".to_owned(),
+            );
+            text.push_str(&format!("\n{lead}:\n{url}/hide/{}\n", due.hide_token));
+        }
         let lead = pick("Stop these e-mails".to_owned(), "Diese E-Mails abbestellen".to_owned());
         text.push_str(&format!("\n{lead}:\n{unsubscribe}\n"));
     }

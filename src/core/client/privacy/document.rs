@@ -1,8 +1,9 @@
 //! An export as one HTML page, without script or outside files.
 
 use knackmesh_protocol::{
-    place::{Area, Hours, is_place_claim},
+    place::{Area, Hours},
     skill::SkillId,
+    summary::is_detail_claim,
     terms::Availability,
     time::Timestamp,
     vocabulary::{Vocabulary, licence},
@@ -21,7 +22,7 @@ const STYLE: &str = "body{font:1rem/1.5 system-ui,sans-serif;margin:1rem auto;pa
 /// The members that a reader looks for, in this order. The others are folded away.
 const FIRST: &str = "candidate_number role title job name credential known_as with to by held_by act label skill level issuer verified \
     state from at until kept_until valid_from valid_until purpose text contact mail note sought points \
-    score cv headline town travel_km hours region languages modes available terms place own_words \
+    score cv headline town travel_km hours region languages modes available terms place own_words introduction career \
     paper_certificates summary claims skills shown letters files";
 
 /// What a claim is called.
@@ -31,6 +32,7 @@ pub(super) fn label(id: &SkillId, vocabulary: &Vocabulary) -> String {
     area.filter(|area: &Area| area.id() == *id)
         .map(place::described)
         .or(hours)
+        .or_else(|| is_detail_claim(id).then(|| "a part of the introduction".to_owned()))
         .unwrap_or_else(|| vocabulary.display_name(id).into_owned())
 }
 
@@ -101,7 +103,7 @@ fn claim(members: &Map<String, Value>, export: &DataExport) -> Option<String> {
     let level = members
         .get("level")
         .and_then(Value::as_u64)
-        .filter(|_| !licence::is_exact(&id) && !is_place_claim(&id));
+        .filter(|_| !licence::is_exact(&id) && !is_detail_claim(&id));
     let line = escaped(&level.map_or_else(|| name.to_owned(), |level| format!("{name}, level {level} of 5")));
     let stated = |name: &str| {
         members

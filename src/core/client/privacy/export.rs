@@ -152,6 +152,9 @@ impl Privacy<'_> {
             json!({ "candidate_number": numbers, "pseudonyms": record.views, "dids": record.dids, "held_by": held_by }),
         )?;
         export.add("Profile", &record.summaries)?;
+        let introductions =
+            record.summaries.iter().map(|one| one.introduction()).filter(|one| !one.is_empty());
+        export.add("Introduction", introductions.collect::<Vec<_>>())?;
         let mut conversations = Vec::new();
         for &number in &record.inquiries {
             let mut shown = conversation(client, number).await?;
@@ -182,6 +185,7 @@ impl Privacy<'_> {
         listed.retain(|row| record.shortlist.contains(&row.number));
         export.add("Shortlist and notes", listed)?;
         export.add("Matches with saved jobs", record.matches)?;
+        export.add("Files exported with this data", record.exports)?;
         export.add("Last search", record.results)?;
         export.labelled(client)
     }
@@ -212,6 +216,7 @@ async fn add_profile(export: &mut DataExport, client: &Client, number: usize) ->
     let mut profile = encode(&wallet.profile(ProfileOrder::default()).await?)?;
     profile["place"] = encode(&PlaceReport::from(&wallet.place().await?))?;
     profile["own_words"] = encode(&wallet.own_words().await?)?;
+    profile["introduction"] = encode(&wallet.introduction().await?)?;
     profile["paper_certificates"] = encode(&wallet.declare(Vec::new()).await?)?;
     profile["discreet"] = json!(client.privacy().is_discreet().await?);
     export.add("Profile", profile)?;

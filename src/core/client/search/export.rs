@@ -17,10 +17,10 @@ pub fn skills(row: &ListedRow) -> String {
 }
 
 /// The columns of a file, and a row of it.
-const COLUMNS: [&str; 10] =
+pub(crate) const COLUMNS: [&str; 10] =
     ["number", "holder", "skills", "sought", "why", "checks", "contact", "note", "consent", "kept_until"];
 
-fn cells(row: &ListedRow) -> [String; COLUMNS.len()] {
+pub(crate) fn cells(row: &ListedRow) -> [String; COLUMNS.len()] {
     let term = |term: &knackmesh_protocol::ranking::Term| format!("{} ({})", term.term, term.points);
     let check = |row: &crate::api::ChecksRow| {
         let verdict = if row.recognised { "verified and recognised" } else { "verified" };

@@ -69,6 +69,8 @@ pub struct ConfirmedProfile {
     pub terms: Terms,
     pub place: Place,
     pub words: WordsEdit,
+    /// `None` leaves it as it is.
+    pub introduction: Option<knackmesh_protocol::summary::Introduction>,
 }
 
 impl ProfileDraft {
@@ -189,7 +191,7 @@ impl Wallet<'_> {
     /// Saves a profile. Nothing is saved if it adds to more claims than can be published.
     #[doc(hidden)]
     pub async fn save_profile(&self, profile: ConfirmedProfile) -> Result<(), Error> {
-        let ConfirmedProfile { claims, shown, terms, place, words } = profile;
+        let ConfirmedProfile { claims, shown, terms, place, words, introduction } = profile;
         let words = self.edited_words(&words).await?;
         let held = self.profile(ProfileOrder::default()).await?.claims;
         let is_dropped = |id: &SkillId| shown.contains(id) && claims.iter().all(|(kept, _)| kept != id);
@@ -212,6 +214,7 @@ impl Wallet<'_> {
         };
         self.profile(order).await?;
         self.store_words(words).await?;
+        self.store_introduction(introduction).await?;
         self.set_place(place).await.map(drop)
     }
 }

@@ -4,7 +4,7 @@ use knackmesh_protocol::{
     extraction::Merged,
     keywords::{OwnWords, is_same},
     skill::{Level, SkillId},
-    summary::Terms,
+    summary::{CareerStage, Introduction, Terms},
     terms::{Availability, Language, Region, WorkMode},
     text::shown,
     titles,
@@ -15,7 +15,7 @@ use super::Wallet;
 use crate::{
     api::{
         Error, Exit, ProfileOrder, ProfileReport,
-        wallet::words::{GetOwnWords, SetOwnWords},
+        wallet::words::{GetIntroduction, GetOwnWords, SetIntroduction, SetOwnWords},
     },
     service::{names, publication::words},
     taxonomies,
@@ -43,6 +43,10 @@ pub struct ProfileEdit {
     pub titles: Vec<String>,
     /// Keywords to add, likewise.
     pub keywords: Vec<String>,
+    /// Replaces the introduction, which is published as free text; an empty one removes it.
+    pub introduction: Option<String>,
+    /// `Some(None)` removes the career stage.
+    pub career: Option<Option<CareerStage>>,
 }
 
 /// Changes to the own words: those in `drop` go, then the others are added.
@@ -82,6 +86,7 @@ impl Wallet<'_> {
         let before = self.profile(ProfileOrder::default()).await?.terms;
         let terms = edit.terms(before.clone());
         let vocabulary = taxonomies::vocabulary(self.client.home()?);
+        let introduction = self.edited_introduction(edit.introduction.as_deref(), edit.career).await?;
         let ProfileEdit { claim: typed, mut drop, titles, mut keywords, .. } = edit;
         let mut claim = Vec::new();
         for (name, level) in typed {
@@ -99,7 +104,32 @@ impl Wallet<'_> {
         let report =
             self.profile(ProfileOrder { terms: (terms != before).then_some(terms), claim, drop }).await?;
         self.store_words(edited).await?;
+        self.store_introduction(introduction).await?;
         Ok(report)
+    }
+
+    /// The owner's introduction and career stage. [`Wallet::edit_profile`] changes them.
+    ///
+    /// # Errors
+    /// When the home cannot be read.
+    pub async fn introduction(&self) -> Result<Introduction, Error> {
+        self.client.call_if_known(&GetIntroduction {}).await
+    }
+
+    /// `None` if the edit changes nothing.
+    pub(super) async fn edited_introduction(
+        &self,
+        text: Option<&str>,
+        career: Option<Option<CareerStage>>,
+    ) -> Result<Option<Introduction>, Error> {
+        let before = self.introduction().await?;
+        let after = Introduction::new(text.unwrap_or(before.text()), career.unwrap_or(before.career()))?;
+        Ok((after != before).then_some(after))
+    }
+
+    pub(super) async fn store_introduction(&self, introduction: Option<Introduction>) -> Result<(), Error> {
+        let Some(introduction) = introduction else { return Ok(()) };
+        self.client.call(&SetIntroduction { introduction }).await
     }
 
     /// The owner's own job titles and keywords. [`Wallet::edit_profile`] changes them.

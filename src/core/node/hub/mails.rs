@@ -99,7 +99,8 @@ impl Node {
             return self.respond_as_hub(requester, Response::Denied(Denial::Busy)).await;
         }
         let (number, kind) = (server.mails.number(), MailKind::Confirmation { code });
-        let mail = DueMail { number, address, language, kind, hide_token: String::new() };
+        let mail =
+            DueMail { number, address, language, kind, hide_token: String::new(), is_for_employer: false };
         let deadline = Instant::now() + CONFIRMATION_TIMEOUT;
         server
             .mails
@@ -136,6 +137,7 @@ impl Node {
                     rules::MailKind::Ending(at) => MailKind::SeriesEnds { at },
                 },
                 hide_token: mail.token.clone(),
+                is_for_employer: mail.is_for_employer,
             });
             mails.notifications.insert(number, mail);
         }

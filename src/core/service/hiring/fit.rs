@@ -71,6 +71,17 @@ impl<'a> Criteria<'a> {
         (does_the_work || has_the_skills || coverage.meeting(occupation).is_some()).then_some(met)
     }
 
+    /// The claims that meet something which the job asks for; all of them if it asks for no skill.
+    pub fn relevant(&self, holdings: &[Holding]) -> Vec<SkillId> {
+        let Advert { required, preferred, .. } = self.advert;
+        if required.is_empty() && preferred.is_empty() {
+            return holdings.iter().map(|held| held.skill.clone()).collect();
+        }
+        let coverage = Coverage::new(holdings, self.vocabulary);
+        let needs = required.iter().chain(preferred).chain(self.work.iter().map(|(need, _)| need));
+        needs.filter_map(|need| Some(coverage.meeting(need)?.held.skill.clone())).collect()
+    }
+
     /// The required and the preferred skills, each with the claim that meets it.
     pub fn fits(&self, holdings: &[Holding], claims: &[CandidateClaim]) -> [Vec<RequirementFit>; 2] {
         let coverage = Coverage::new(holdings, self.vocabulary);

@@ -1,6 +1,6 @@
 //! Turning the summaries that a search found into a job's matches.
 
-use std::{cmp::Reverse, collections::BTreeMap};
+use std::collections::BTreeMap;
 
 use knackmesh_protocol::{
     key::PublicKey,
@@ -15,10 +15,10 @@ use knackmesh_protocol::{
 
 use super::fit::{Criteria, holdings};
 use crate::{
-    api::{Error, hiring::JobDraft},
+    api::{Error, hiring::JobDraft, search::confirmation},
     clock::now,
     service::OpenHome,
-    store::Match,
+    store::{Match, MatchFacts},
 };
 
 impl OpenHome {
@@ -28,11 +28,15 @@ impl OpenHome {
     }
 
     pub(crate) fn matched_summaries(&self, number: u64) -> Result<Vec<Signed<Summary>>, Error> {
-        let (jobs, mut summaries) = (self.store.saved_jobs(), Vec::new());
+        Ok(self.stored_matches(number)?.into_iter().map(|kept| kept.summary).collect())
+    }
+
+    pub(super) fn stored_matches(&self, number: u64) -> Result<Vec<Match>, Error> {
+        let (jobs, mut matches) = (self.store.saved_jobs(), Vec::new());
         for head in jobs.match_heads(number, now())? {
-            summaries.extend(jobs.matched(number, &head.view)?.map(|kept| kept.summary));
+            matches.extend(jobs.matched(number, &head.view)?);
         }
-        Ok(summaries)
+        Ok(matches)
     }
 
     /// Replaces a job's matches by those of `leads` that fit it, scored by `query`. Returns whether any is new.
@@ -57,7 +61,8 @@ impl OpenHome {
         let ranker = ranking::Ranker::new(query, &self.vocabulary, at);
         let (mut matches, mut farther_away) = (Vec::new(), 0);
         for summary in newest.into_values() {
-            let Some(met) = criteria.judge(&holdings(summary.body())) else { continue };
+            let held = holdings(summary.body());
+            let Some(met) = criteria.judge(&held) else { continue };
             let (area, region) = (summary.body().content().area(), &summary.body().content().terms().region);
             let is_reached = within.is_none_or(|within| match (area, region) {
                 (Some(area), _) => within.reaches(area),
@@ -68,24 +73,34 @@ impl OpenHome {
                 farther_away += 1;
                 continue;
             }
-            let km = area.zip(record.draft.advert.town).map_or(u32::MAX, |(area, town)| area.km_from(town));
+            let km = area.zip(record.draft.advert.town).map(|(area, town)| area.km_from(town));
             let standing = self.published_standing(summary.body());
             let lines = ranker.lines(summary.body(), &standing);
             let ranking::Score { points, terms } = lines.as_slice().into();
             let is_nearby = within.is_none() || area.is_some();
-            matches.push((
-                (Reverse((is_nearby, met, points)), km),
-                Match { summary, points, terms, lines, is_nearby },
-            ));
+            let relevant = criteria.relevant(&held);
+            let mut backed = standing.iter().filter(|one| relevant.contains(&one.skill));
+            let facts = MatchFacts {
+                met,
+                km,
+                has_certificate: backed.clone().any(|one| one.named || one.award.is_some()),
+                has_verified: backed.any(|one| one.award.is_some()),
+                career: summary.body().content().introduction().career(),
+                updated: confirmation::of(summary.body()).unwrap_or(summary.body().issued()),
+            };
+            matches.push(Match { summary, points, terms, lines, is_nearby, facts });
         }
-        matches.sort_by_key(|(order, _)| *order);
+        self.sort_matches(&mut matches, &pipeline.marks);
         (record.searched, record.farther_away) = (Some(at), farther_away);
         record.is_partial = is_partial.unwrap_or(record.is_partial);
         record.has_more = matches.len() > SAVED_JOB_MATCHES_MAX;
         self.put_record(number, &record)?;
-        let best: Vec<Match> = matches.into_iter().take(SAVED_JOB_MATCHES_MAX).map(|(_, one)| one).collect();
+        matches.truncate(SAVED_JOB_MATCHES_MAX);
+        if !pipeline.marks.is_empty() {
+            self.store.saved_jobs().tidy_marks(number, &pipeline.open_views(), at)?;
+        }
         let has_webhook = self.home.config()?.page.webhook.is_some();
-        Ok(self.store.saved_jobs().set_matches(number, &best, at, has_webhook)?)
+        Ok(self.store.saved_jobs().set_matches(number, &matches, at, has_webhook)?)
     }
 
     /// The claims as they count without a presentation. No published proof counts if the witness policy objects to one.

@@ -1,6 +1,6 @@
 //! A job's candidates, and moving them through its stages.
 //!
-//! A stage is not stored. It follows from the matches, the conversations and the shortlist, so whatever erases those
+//! A stage is not stored. It follows from the matches, their marks, the conversations and the shortlist, so whatever erases those
 //! also changes the pipeline.
 
 use std::{
@@ -23,17 +23,22 @@ use crate::{
     api::{
         Code, Error, Exit, InquiryState, SkillRow,
         hiring::{
-            Candidate, CandidateClaim, CandidatePage, CandidateProfile, CandidateState, Stage, StageCounts,
-            Support,
+            Candidate, CandidateClaim, CandidatePage, CandidateProfile, CandidateState, Filter, Order,
+            Selection, Stage, StageCounts, Support,
             methods::{ContactMatches, FillPosition, ListCandidates, SetShortlisted},
         },
+        search::feedback::Thumb,
     },
     clock::now,
     service::OpenHome,
+    store::{CandidateMark as Mark, Marks, MatchFacts},
 };
 
 /// Everybody who has to do with a job, by pseudonym.
-pub(super) struct Pipeline(BTreeMap<String, Entry>);
+pub(super) struct Pipeline {
+    entries: BTreeMap<String, Entry>,
+    pub marks: Marks,
+}
 
 struct Entry {
     /// Without its profile.
@@ -46,33 +51,74 @@ struct Entry {
 impl Pipeline {
     pub fn counts(&self) -> StageCounts {
         let count =
-            |is_meant: &dyn Fn(&Entry) -> bool| self.0.values().filter(|entry| is_meant(entry)).count();
-        let [matches, contacted, interested, shortlist, closed] =
+            |is_meant: &dyn Fn(&Entry) -> bool| self.entries.values().filter(|entry| is_meant(entry)).count();
+        let [matches, contacted, interested, shortlist, closed, not_a_fit] =
             Stage::ALL.map(|stage| count(&|entry| entry.is_at(stage)));
         let (new, unread) = (count(&|entry| entry.candidate.is_new), count(&|entry| entry.candidate.unread));
-        StageCounts { matches, new, contacted, interested, shortlist, closed, unread }
+        StageCounts { matches, new, contacted, interested, shortlist, closed, not_a_fit, unread }
     }
 
     pub fn is_erased(&self, view: &str) -> bool {
-        self.0.get(view).is_some_and(|entry| entry.candidate.state == CandidateState::Erased)
+        self.entries.get(view).is_some_and(|entry| entry.candidate.state == CandidateState::Erased)
     }
 
     fn entry(&self, view: &str) -> Result<&Entry, Error> {
-        self.0.get(view).ok_or_else(not_a_candidate)
+        self.entries.get(view).ok_or_else(not_a_candidate)
     }
 
-    fn at(&self, stage: Stage) -> Vec<&Entry> {
-        let mut entries: Vec<_> = self.0.values().filter(|entry| entry.is_at(stage)).collect();
-        entries.sort_by_key(|Entry { candidate, matched, .. }| {
-            match matched.filter(|_| stage == Stage::Matches) {
-                Some((is_nearby, rank)) => {
-                    (!candidate.can_be_contacted, !is_nearby, !candidate.is_new, rank, None)
-                }
-                None => (!candidate.unread, false, false, 0, candidate.inquiry.map(Reverse)),
-            }
+    /// Nothing is noted about somebody whose data was erased.
+    pub fn markable(&self, view: &str) -> Result<&Candidate, Error> {
+        Some(&self.entry(view)?.candidate).filter(|_| !self.is_erased(view)).ok_or_else(not_a_candidate)
+    }
+
+    /// All but those whose conversation is over.
+    pub fn open_views(&self) -> Vec<String> {
+        self.entries
+            .iter()
+            .filter(|(_, entry)| !entry.is_at(Stage::Closed))
+            .map(|(view, _)| view.clone())
+            .collect()
+    }
+
+    fn at(&self, selection: &Selection, facts: &BTreeMap<String, MatchFacts>) -> Vec<&Entry> {
+        let Selection { stage, filter, order, .. } = selection;
+        let mut entries: Vec<_> = self.entries.values().filter(|entry| entry.is_at(*stage)).collect();
+        if !is_of_matches(*stage) {
+            entries.sort_by_key(|entry| (!entry.candidate.unread, Reverse(entry.candidate.inquiry)));
+            return entries;
+        }
+        let none = MatchFacts::default();
+        let facts = |entry: &Entry| facts.get(&entry.candidate.view).unwrap_or(&none);
+        entries.retain(|entry| passes(filter, facts(entry)));
+        entries.sort_by_cached_key(|entry| {
+            let (is_nearby, rank) = entry.matched.unwrap_or_default();
+            let first = match order {
+                Order::New => 2 * u64::from(!is_nearby) + u64::from(!entry.candidate.is_new),
+                Order::Best => 0,
+                Order::Nearest => facts(entry).km.map_or(u64::MAX, u64::from),
+                Order::Updated => u64::MAX - facts(entry).updated.unix_ms(),
+                Order::GoodFits => u64::from(entry.candidate.fit != Some(Thumb::Up)),
+            };
+            (first, rank)
         });
         entries
     }
+}
+
+fn is_of_matches(stage: Stage) -> bool {
+    matches!(stage, Stage::Matches | Stage::NotAFit)
+}
+
+fn passes(filter: &Filter, facts: &MatchFacts) -> bool {
+    let has_proof = match filter.proof {
+        Some(Support::Certificate) => facts.has_verified,
+        Some(Support::OnRequest) => facts.has_certificate,
+        _ => true,
+    };
+    has_proof
+        && facts.met >= filter.meets
+        && filter.within_km.is_none_or(|most| facts.km.is_some_and(|km| km <= most))
+        && filter.career.is_none_or(|stage| facts.career == Some(stage))
 }
 
 impl Entry {
@@ -86,13 +132,15 @@ impl Entry {
             inquiry: None,
             unread: false,
             note: None,
+            fit: None,
+            can_be_shortlisted: false,
             profile: None,
         };
         Entry { candidate, matched: None, was_accepted: false }
     }
 
     fn is_at(&self, stage: Stage) -> bool {
-        if stage == Stage::Matches { self.matched.is_some() } else { self.candidate.state.stage() == stage }
+        self.candidate.state.stage() == stage
     }
 }
 
@@ -103,42 +151,18 @@ impl OpenHome {
         record: &Record,
         since: Option<Timestamp>,
     ) -> Result<Pipeline, Error> {
-        let mut asked: BTreeMap<u64, bool> = self.store.saved_jobs().inquiries(number)?.into_iter().collect();
-        let mut notes = BTreeMap::new();
-        if asked.values().any(|is_shortlisted| *is_shortlisted) {
-            let listed = self.store.shortlist.all(now())?.into_iter();
-            notes.extend(listed.map(|(_, listed)| (listed.view.to_string(), listed.note)));
-        }
-        let mut applications = BTreeSet::new();
-        for key in &record.postings {
-            applications.extend(self.applicants(Some(*key))?.iter().map(|applicant| applicant.inquiry));
-        }
-        for inquiry in &applications {
-            asked.entry(*inquiry).or_default();
-        }
-
+        let (stages, marks) = (self.stages_of(number, record)?, self.store.saved_jobs().marks(number)?);
         let mut entries = BTreeMap::<String, Entry>::new();
-        for standing in self.standings(&asked.keys().copied().collect::<Vec<_>>())? {
-            let is_flagged = asked.get(&standing.number) == Some(&true) && !standing.erased;
-            let note = notes.get(&standing.with).filter(|_| is_flagged).cloned();
-            let state = match standing.state {
-                _ if standing.erased => CandidateState::Erased,
-                InquiryState::Underway => CandidateState::Queued,
-                InquiryState::Waiting => CandidateState::Waiting,
-                InquiryState::Undeliverable => CandidateState::Undeliverable,
-                InquiryState::Unanswered => CandidateState::Unanswered,
-                InquiryState::Accepted if note.is_some() => CandidateState::Shortlisted,
-                InquiryState::Accepted if applications.contains(&standing.number) => CandidateState::Applied,
-                InquiryState::Accepted => CandidateState::Interested,
-                InquiryState::Declined => CandidateState::Declined,
-                InquiryState::Ended => CandidateState::Ended,
-            };
+        for standing in self.standings(&stages.inquiries())? {
+            let (state, note) = (stages.state(&standing), stages.note(&standing).cloned());
             let entry =
                 entries.entry(standing.with.clone()).or_insert_with(|| Entry::new(standing.with.clone()));
             // Of two conversations with one person the later counts, unless only the earlier is shortlisted.
             if entry.candidate.state != CandidateState::Shortlisted {
                 entry.was_accepted = standing.was_accepted;
                 let candidate = &mut entry.candidate;
+                candidate.can_be_shortlisted =
+                    standing.state == InquiryState::Accepted && state.stage() == Stage::Interested;
                 (candidate.state, candidate.name, candidate.note) = (state, standing.name, note);
                 (candidate.inquiry, candidate.unread) =
                     (Some(standing.number), standing.unread && !standing.erased);
@@ -155,7 +179,19 @@ impl OpenHome {
                     matches!(candidate.state, CandidateState::Matched | CandidateState::Undeliverable);
             }
         }
-        Ok(Pipeline(entries))
+        for Entry { candidate, .. } in entries.values_mut() {
+            let Some(mark) = marks.of(&candidate.view).filter(|_| candidate.state != CandidateState::Erased)
+            else {
+                continue;
+            };
+            candidate.fit = mark.is_good_fit.map(|is_good| if is_good { Thumb::Up } else { Thumb::Down });
+            candidate.note =
+                candidate.note.take().or_else(|| Some(mark.note.clone()).filter(|note| !note.is_empty()));
+            if candidate.state == CandidateState::Matched && candidate.fit == Some(Thumb::Down) {
+                (candidate.state, candidate.is_new) = (CandidateState::Dismissed, false);
+            }
+        }
+        Ok(Pipeline { entries, marks })
     }
 
     pub(crate) fn candidates(
@@ -165,8 +201,11 @@ impl OpenHome {
     ) -> Result<CandidatePage, Error> {
         let record = self.job_record(number)?;
         let pipeline = self.pipeline(number, &record, selection.since)?;
+        let needs_facts = selection.filter != Filter::default()
+            || matches!(selection.order, Order::Nearest | Order::Updated);
+        let facts = if needs_facts { self.store.saved_jobs().match_facts(number)? } else { Vec::new() };
         let entries = match selection.people.as_slice() {
-            [] => pipeline.at(selection.stage),
+            [] => pipeline.at(&selection, &facts.into_iter().collect()),
             people => people.iter().map(|view| pipeline.entry(view)).collect::<Result<_, _>>()?,
         };
         let criteria = Criteria::new(&record.draft.advert, &self.vocabulary);
@@ -184,9 +223,11 @@ impl OpenHome {
             let shown = kept
                 .map(|kept| (kept.summary, (kept.terms, kept.lines)))
                 .or(offered.map(|summary| (*summary, Default::default())));
-            // With a yes, the profile may be kept for the retention period.
+            // With a yes or an application, the profile may be kept for the retention period.
             let may_show = |summary: &Summary| {
-                entry.was_accepted || (summary.is_current(now()) && !has_withdrawn(&summary.view()))
+                entry.was_accepted
+                    || candidate.state == CandidateState::Applied
+                    || (summary.is_current(now()) && !has_withdrawn(&summary.view()))
             };
             candidate.profile =
                 shown.filter(|(summary, _)| may_show(summary.body())).map(|(summary, terms)| {
@@ -210,23 +251,7 @@ impl OpenHome {
         (explanation, score_lines): (Vec<Term>, Vec<ScoreLine>),
     ) -> CandidateProfile {
         let content = summary.content();
-        let claim = |standing: knackmesh_protocol::ranking::Standing| {
-            let shown = presented.iter().find(|row| row.skill == standing.skill);
-            CandidateClaim {
-                label: shown.map_or_else(
-                    || content.label(&standing.skill, &self.vocabulary),
-                    |row| row.label.clone(),
-                ),
-                level: shown.and_then(|row| row.level).unwrap_or(standing.level),
-                support: match standing.named {
-                    _ if shown.is_some() || standing.award.is_some() => Support::Certificate,
-                    true => Support::OnRequest,
-                    false => Support::SelfDeclared,
-                },
-                skill: standing.skill,
-            }
-        };
-        let claims: Vec<_> = self.published_standing(summary).into_iter().map(claim).collect();
+        let claims = self.candidate_claims(summary, presented);
         let [required, preferred] = criteria.fits(&holdings(summary), &claims);
         CandidateProfile {
             claims,
@@ -240,7 +265,29 @@ impl OpenHome {
             explanation,
             score_lines,
             own_words: content.own_words(),
+            introduction: content.introduction(),
         }
+    }
+
+    /// The claims of a summary, with what its proofs and a presentation have shown.
+    pub(super) fn candidate_claims(&self, summary: &Summary, presented: &[SkillRow]) -> Vec<CandidateClaim> {
+        let claim = |standing: knackmesh_protocol::ranking::Standing| {
+            let shown = presented.iter().find(|row| row.skill == standing.skill);
+            CandidateClaim {
+                label: shown.map_or_else(
+                    || summary.content().label(&standing.skill, &self.vocabulary),
+                    |row| row.label.clone(),
+                ),
+                level: shown.and_then(|row| row.level).unwrap_or(standing.level),
+                support: match standing.named {
+                    _ if shown.is_some() || standing.award.is_some() => Support::Certificate,
+                    true => Support::OnRequest,
+                    false => Support::SelfDeclared,
+                },
+                skill: standing.skill,
+            }
+        };
+        self.published_standing(summary).into_iter().map(claim).collect()
     }
 
     /// Sends a request to each of `invite.people`, or to nobody.
@@ -253,6 +300,14 @@ impl OpenHome {
                 let message = format!("{view} was already contacted about this job");
                 let hint = "nothing was sent; leave that person out";
                 return Err(Error::new(Exit::Refused, message, hint).with_code(Code::ALREADY_CONTACTED));
+            }
+            if let Some(mark) = pipeline.marks.of(&view) {
+                let is_good_fit = mark.is_good_fit.filter(|is_good| *is_good);
+                self.store.saved_jobs().put_mark(
+                    number,
+                    &view,
+                    &Mark { is_asked: true, is_good_fit, ..mark.clone() },
+                )?;
             }
             summaries
                 .push(self.store.saved_jobs().matched(number, &view)?.ok_or_else(not_a_candidate)?.summary);
@@ -280,8 +335,10 @@ impl OpenHome {
             Error::new(Exit::NotVerified, "this person has not said yes", "contact them first")
                 .with_code(Code::CANDIDATE_UNVERIFIED)
         })?;
-        if note.is_some() {
-            return self.list_accepted(inquiry, note);
+        if let Some(note) = note {
+            super::marks::check_note(&note)?;
+            let is_listed = pipeline.entry(&view)?.candidate.state == CandidateState::Shortlisted;
+            return self.list_accepted(inquiry, Some(note).filter(|note| is_listed || !note.is_empty()));
         }
         self.store.saved_jobs().link(number, inquiry, false)?;
         let others = self.standings(&self.store.saved_jobs().shortlisted()?)?;
@@ -301,12 +358,7 @@ impl OpenHome {
         let mut record = self.open_record(number)?;
         let pipeline = self.pipeline(number, &record, None)?;
         hired.iter().try_for_each(|view| pipeline.entry(view).map(drop))?;
-        let mut inquiries: BTreeSet<u64> =
-            self.store.saved_jobs().inquiries(number)?.into_iter().map(|(inquiry, _)| inquiry).collect();
-        for key in &record.postings {
-            inquiries.extend(self.applicants(Some(*key))?.iter().map(|applicant| applicant.inquiry));
-        }
-        let mut open = self.standings(&Vec::from_iter(inquiries))?;
+        let mut open = self.standings(&self.stages_of(number, &record)?.inquiries())?;
         open.retain(|one| {
             matches!(one.state, InquiryState::Underway | InquiryState::Waiting | InquiryState::Accepted)
                 && !one.erased

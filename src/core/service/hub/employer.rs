@@ -3,7 +3,10 @@
 use knackmesh_protocol::{id::NodeId, limits::JOINED_HUBS_MAX};
 
 use crate::{
-    api::{Error, Exit, hub::employer::Admission},
+    api::{
+        Error, Exit,
+        hub::employer::{Admission, SetSubscription},
+    },
     service::OpenHome,
 };
 
@@ -24,13 +27,22 @@ impl OpenHome {
     pub(crate) fn add_joined_hub(&self, admission: Admission) -> Result<(), Error> {
         let mut hubs = self.all_joined_hubs()?;
         match hubs.iter_mut().find(|known| known.hub.node == admission.hub.node) {
-            Some(known) => *known = Admission { joined: known.joined, ..admission },
+            Some(known) => *known = Admission { joined: known.joined, mail: known.mail.clone(), ..admission },
             None => hubs.push(admission),
         }
         if hubs.len() > JOINED_HUBS_MAX {
             let message = format!("an employer joins at most {JOINED_HUBS_MAX} hubs");
             return Err(Error::new(Exit::Refused, message, "leave one with `knack hub join --leave HUB`"));
         }
+        Ok(self.store.set(SETTING, &hubs)?)
+    }
+
+    pub(crate) fn set_subscription(
+        &self,
+        SetSubscription { node, mail }: SetSubscription,
+    ) -> Result<(), Error> {
+        let mut hubs = self.all_joined_hubs()?;
+        hubs.iter_mut().filter(|known| known.hub.node == node).for_each(|known| known.mail = mail.clone());
         Ok(self.store.set(SETTING, &hubs)?)
     }
 

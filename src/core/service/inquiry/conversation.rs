@@ -10,9 +10,9 @@ use knackmesh_protocol::{
     letter::{Letter, LetterError, Tidings},
     limits::{LETTER_DELIVERY_MS, LETTERS_MAX},
     message::Request as PeerRequest,
-    place::is_place_claim,
     signed::Signed,
     skill::SkillId,
+    summary::is_detail_claim,
     text::shown,
 };
 
@@ -118,7 +118,7 @@ impl OpenHome {
         let listed = self.trust.list.get(&other).and_then(|entry| entry.name.clone());
         let organisation = || asked.organisation(&self.verifier()).map(|organisation| organisation.name);
         let role = asked.invitation().map(|invitation| invitation.role.as_str()).unwrap_or_default();
-        let skills = asked.skills().iter().filter(|skill| !is_place_claim(skill));
+        let skills = asked.skills().iter().filter(|skill| !is_detail_claim(skill));
         Ok(InquiryRow {
             number,
             sent: thread.sent,
@@ -233,7 +233,7 @@ impl OpenHome {
         Ok(thread)
     }
 
-    fn write(&mut self, number: u64, tidings: Tidings) -> Result<InquiryReply, Error> {
+    pub(super) fn write(&mut self, number: u64, tidings: Tidings) -> Result<InquiryReply, Error> {
         let mut thread = self.thread(number)?;
         let is_ending = tidings == Tidings::Ended;
         let may = match thread.state {

@@ -127,6 +127,7 @@ impl OpenHome {
             job: job.filter(|job| *job != JobDetails::default()),
             website_check: self.store.inquiries.website_check(thread.other().did().as_str())?,
             cv,
+            interview: super::interview::of(thread).filter(|_| is_retained),
             unsealed: self.is_unsealed(thread)?,
             awaits_applicant: matches!(thread.state, Progress::Underway | Progress::Delivered)
                 && now() < asked.reply_by()
@@ -148,15 +149,18 @@ impl OpenHome {
             let tracking = Tracking { details: Details::default(), ..tracked.of(row.number).clone() };
             events.push(event(id, kind, at, &tracking.annotate(row)));
         }
-        for (id, Erasure { at, signer_sha256, views, inquiries, shortlist }) in
+        for (id, Erasure { at, signer_sha256, views, inquiries, shortlist, exports }) in
             self.store.queued_erasures()?
         {
             let reason = if signer_sha256.is_some() { "recalled" } else { "retention_ended" };
             let views: Vec<String> = views.iter().map(PublicKey::to_string).collect();
-            let data = json!({
+            let mut data = json!({
                 "reason": reason, "inquiries": inquiries, "shortlist": shortlist, "views": views,
                 "signer_sha256": signer_sha256,
             });
+            if !exports.is_empty() {
+                data["exports"] = json!(exports);
+            }
             events.push(event(id, "data.deleted", at, &data));
         }
         Ok(events)

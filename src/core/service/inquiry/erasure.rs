@@ -71,8 +71,13 @@ impl OpenHome {
         for view in views.iter().chain([&holder]) {
             self.store.saved_jobs().forget(view, u64::MAX)?;
         }
+        let people: Vec<String> = views.iter().chain([&holder]).map(ToString::to_string).collect();
+        erasure.exports = self.exports_with(&people, true)?.into_iter().map(|export| export.file).collect();
         // A request to our DID is reported even if nothing was left here: other systems may have copies.
-        if views.is_empty() && recall.body().seeker != self.identity.root.public() {
+        if views.is_empty()
+            && erasure.exports.is_empty()
+            && recall.body().seeker != self.identity.root.public()
+        {
             return Ok(());
         }
         self.report_erasure(recall.id(), &erasure)
@@ -117,6 +122,9 @@ impl OpenHome {
         self.erase_shortlisted(&mut erasure, |listed| listed.until <= at)?;
         self.store.inquiries.tidy(at)?;
         if !erasure.views.is_empty() {
+            let people: Vec<String> = erasure.views.iter().map(ToString::to_string).collect();
+            erasure.exports =
+                self.exports_with(&people, false)?.into_iter().map(|export| export.file).collect();
             self.report_erasure(Id::of(&wire::encode(&erasure)), &erasure)?;
         }
         self.commit_erasure()?;

@@ -166,21 +166,25 @@ impl OpenHome {
         let mut standings = Vec::new();
         for &number in numbers {
             let Some(thread) = self.store.inquiries.get(number)? else { continue };
-            let is_retained = self.is_retained(number, &thread)?;
-            let cv = self.store.inquiries.attachment(number)?.filter(|_| thread.sent && is_retained);
-            standings.push(Standing {
-                number,
-                sent: thread.sent,
-                with: thread.other().did().to_string(),
-                state: state_of(&thread),
-                name: thread.stated_name().filter(|_| is_retained),
-                unread: thread.has_news,
-                has_cv: cv.is_some_and(|(file, held)| held == file.size),
-                was_accepted: thread.state == Progress::Accepted || thread.acceptance().is_some(),
-                erased: !is_retained || self.store.inquiries.journal(number)?.erased.is_some(),
-            });
+            standings.push(self.standing(number, &thread)?);
         }
         Ok(standings)
+    }
+
+    pub(super) fn standing(&self, number: u64, thread: &Thread) -> Result<Standing, Error> {
+        let is_retained = self.is_retained(number, thread)?;
+        let cv = self.store.inquiries.attachment(number)?.filter(|_| thread.sent && is_retained);
+        Ok(Standing {
+            number,
+            sent: thread.sent,
+            with: thread.other().did().to_string(),
+            state: state_of(thread),
+            name: thread.stated_name().filter(|_| is_retained),
+            unread: thread.has_news,
+            has_cv: cv.is_some_and(|(file, held)| held == file.size),
+            was_accepted: thread.state == Progress::Accepted || thread.acceptance().is_some(),
+            erased: !is_retained || self.store.inquiries.journal(number)?.erased.is_some(),
+        })
     }
 
     /// Ends the sent inquiries among `numbers` that are still open, with a message unless that is empty. Returns those ended.

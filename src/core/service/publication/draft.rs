@@ -29,8 +29,8 @@ use crate::{
     store::StoreError,
 };
 
-const DISCREETLY: &str = "issuers, months and titles of credentials, own job titles and keywords, the area and the availability \
-                          date: your profile is discreet";
+const DISCREETLY: &str = "issuers, months and titles of credentials, own job titles and keywords, the introduction, the career \
+                          stage, the area and the availability date: your profile is discreet";
 
 /// What the holder says besides credentials, as it is kept.
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
@@ -268,6 +268,8 @@ impl OpenHome {
             selection.set_discreet();
             (own, titled, profile.terms.available) = (OwnWords::default(), selection.remove_titles(), None);
             left_out.push(DISCREETLY.to_owned());
+        } else {
+            selection.set_introduction(&self.introduction()?);
         }
         selection.set_words(own.clone());
         let mut all = selection.clone();
@@ -310,6 +312,12 @@ impl OpenHome {
         unsaid.extend(revealing);
         selection.set_words(own);
         excess.extend(selection.truncate());
+        if let Some(rest) = self.introduction_without(&hidden, &unsaid)?.filter(|_| !is_discreet) {
+            selection.set_introduction(&rest);
+            let line = "your introduction: it names something that you leave out".to_owned();
+            left_out.push(line.clone());
+            unusable.push(line);
+        }
         let excess = (!excess.is_empty()).then(|| {
             let limit = format!("{} claims or {OCCUPATIONS_MAX} occupations", selection.room());
             format!(

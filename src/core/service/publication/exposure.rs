@@ -21,6 +21,7 @@ impl OpenHome {
         Ok(Exposure {
             discreet: self.is_discreet()?,
             facts: Vec::new(),
+            warnings: Vec::new(),
             // Earlier releases had no switch.
             published_openly: self.store.setting(PUBLISHED_OPENLY)?.unwrap_or(true) && was_published,
             returns: was_published && publication.is_none_or(|one| one.summary.body().expires() <= now()),

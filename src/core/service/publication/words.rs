@@ -4,6 +4,7 @@ use knackmesh_protocol::{
     keywords::{OwnWords, is_same},
     query::Words,
     skill::SkillId,
+    summary::Introduction,
     titles, wire,
 };
 
@@ -13,6 +14,7 @@ use crate::{
 };
 
 const SETTING: &str = "own_words";
+pub(crate) const INTRODUCTION: &str = "introduction";
 
 impl OpenHome {
     pub(crate) fn own_words(&self) -> Result<OwnWords, StoreError> {
@@ -23,6 +25,22 @@ impl OpenHome {
         self.store.set(SETTING, &words)?;
         self.store.flush()?;
         Ok(words)
+    }
+
+    pub(crate) fn introduction(&self) -> Result<Introduction, StoreError> {
+        Ok(self.store.setting(INTRODUCTION)?.unwrap_or_default())
+    }
+
+    /// The introduction without its text, if that names a claim or a word which is left out.
+    pub(super) fn introduction_without(
+        &self,
+        hidden: &[SkillId],
+        unsaid: &[String],
+    ) -> Result<Option<Introduction>, StoreError> {
+        let whole = self.introduction()?;
+        let mut names = hidden.iter().map(|id| self.short_label(id)).chain(unsaid.iter().cloned());
+        let reveals = names.any(|name| name.parse::<Words>().is_ok_and(|words| words.occur_in(whole.text())));
+        Ok(reveals.then(|| Introduction::new("", whole.career()).unwrap_or_default()))
     }
 
     /// Whether a name is the label of a claim.

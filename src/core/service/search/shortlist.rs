@@ -146,8 +146,10 @@ impl OpenHome {
             let message = format!("the retention period of inquiry {number} has ended");
             return Err(Error::new(Exit::NotVerified, message, "send a new inquiry"));
         }
+        let mut note = note;
         if let Some(job) = job {
             self.store.saved_jobs().link(job, number, true)?;
+            note = note.or(self.take_note(job, &summary.body().view().to_string())?);
         }
         self.list(holder, &summary, until, report.row.role, acceptance.contact.clone(), note, &found)
     }

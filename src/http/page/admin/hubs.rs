@@ -12,8 +12,11 @@ use super::{
 };
 use crate::{
     api::{
-        Code,
-        hub::membership::{HubList, HubRole, HubRow},
+        Code, Error,
+        hub::{
+            employer::JoinedHub,
+            membership::{HubList, HubRole, HubRow},
+        },
     },
     system::IS_BROWSER,
 };
@@ -71,7 +74,8 @@ fn entry(form: &Form, hub: &HubRow) -> Markup {
             } @else {
                 (state(language, hub))
                 @if !hub.contact.is_empty() { p { (language.with("hubs-operator", [("contact", hub.contact.as_str().into())])) } }
-                (mail(form, hub))
+                @let address = Address { node: &hub.node, mail: &hub.mail, is_confirmed: hub.mail_confirmed, ended: hub.mail_ended.as_deref() };
+                @if hub.offers_mail || !hub.mail.is_empty() { (mail(form, &address, "hubs-mail-hint")) } @else { p.soft { (language.say("hubs-mail-none")) } }
                 @if !IS_BROWSER {
                     p { a href={ "/settings/hubs/leave?hub=" (hub.node) } { (language.with("hubs-leave", [("hub", hub.name.as_str().into())])) } }
                 }
@@ -106,14 +110,40 @@ fn state(language: Language, hub: &HubRow) -> Markup {
     }
 }
 
-fn mail(form: &Form, hub: &HubRow) -> Markup {
+/// The hubs that an employer has joined, with the address that each notifies.
+pub(super) fn joined(form: &Form, hubs: &[JoinedHub]) -> Markup {
+    html! {
+        @if !hubs.is_empty() {
+            section #joined-hubs {
+                h2 { (form.language.say("hubs-joined")) }
+                p { (form.language.say("hubs-joined-why")) }
+                ul.list {
+                    @for hub in hubs {
+                        @let address = Address { node: &hub.node, mail: &hub.mail, is_confirmed: hub.mail_confirmed, ended: hub.mail_ended.as_deref() };
+                        li.panel.flow { h3 { (hub.label) } (mail(form, &address, "hubs-joined-hint")) }
+                    }
+                }
+            }
+        }
+    }
+}
+
+/// An e-mail address at a hub.
+struct Address<'a> {
+    node: &'a str,
+    mail: &'a str,
+    is_confirmed: bool,
+    ended: Option<&'a str>,
+}
+
+fn mail(form: &Form, hub: &Address<'_>, hint: &str) -> Markup {
     let language = form.language;
     let (address, code) = (format!("mail-{}", hub.node), format!("code-{}", hub.node));
-    let say = |name| language.with(name, [("address", hub.mail.as_str().into())]);
+    let say = |name| language.with(name, [("address", hub.mail.into())]);
     html! {
         @if !hub.mail.is_empty() {
-            p { (say(if hub.mail_confirmed { "hubs-mail-on" } else { "hubs-mail-sent" })) }
-            @if !hub.mail_confirmed {
+            p { (say(if hub.is_confirmed { "hubs-mail-on" } else { "hubs-mail-sent" })) }
+            @if !hub.is_confirmed {
                 form.flow method="post" action="/settings/hubs/confirm" {
                     (form.field(&code, "hubs-mail-code").required())
                     button name="hub" value=(hub.node) { (language.say("hubs-mail-confirm")) }
@@ -122,16 +152,14 @@ fn mail(form: &Form, hub: &HubRow) -> Markup {
             form method="post" action="/settings/hubs/mail/end" {
                 button.slim name="hub" value=(hub.node) { (language.say("hubs-mail-end")) }
             }
-        } @else if hub.offers_mail {
-            @if let Some(address) = &hub.mail_ended {
-                p { (language.with("hubs-mail-ended", [("address", address.as_str().into())])) }
+        } @else {
+            @if let Some(address) = hub.ended {
+                p { (language.with("hubs-mail-ended", [("address", address.into())])) }
             }
             form.flow method="post" action="/settings/hubs/mail" {
-                (form.field(&address, "hubs-mail").hint("hubs-mail-hint").kind("email").required())
+                (form.field(&address, "hubs-mail").hint(hint).kind("email").required())
                 button name="hub" value=(hub.node) { (language.say("hubs-mail-send")) }
             }
-        } @else {
-            p.soft { (language.say("hubs-mail-none")) }
         }
     }
 }
@@ -177,13 +205,30 @@ pub(super) async fn add(site: &Site, mut form: Form) -> Outcome {
     if form.has_faults() { settings::show(site, form).await } else { done() }
 }
 
+/// Whether a form is about a hub that was joined as an employer, and not used as a member.
+async fn is_joined(site: &Site, hub: &str) -> Result<bool, Error> {
+    Ok(!IS_BROWSER && site.client().hub().list().await?.used().all(|used| used.node != hub))
+}
+
+/// Returns the way back to the hub's entry.
+async fn change_mail(site: &Site, form: &Form, address: &str) -> Outcome {
+    let (hubs, hub, language) = (site.client().hub(), form.sent.get("hub"), form.language.tag());
+    match is_joined(site, hub).await? {
+        true => hubs.set_joined_mail(hub, address, language).await.and_then(|_| to_joined()),
+        false => hubs.set_mail(Some(hub), address, language).await.and_then(|_| done()),
+    }
+}
+
+fn to_joined() -> Outcome {
+    Ok(Answer::Go("/settings#joined-hubs".to_owned()))
+}
+
 pub(super) async fn set_mail(site: &Site, mut form: Form) -> Outcome {
-    let hub = form.sent.get("hub").to_owned();
-    let field = format!("mail-{hub}");
+    let field = format!("mail-{}", form.sent.get("hub"));
     let address = form.required(&field);
     if !form.has_faults() {
-        match site.client().hub().set_mail(Some(&hub), &address, form.language.tag()).await {
-            Ok(_) => return done(),
+        match change_mail(site, &form, &address).await {
+            Ok(back) => return Ok(back),
             Err(error) => form.error(&field, &error),
         }
     }
@@ -191,11 +236,10 @@ pub(super) async fn set_mail(site: &Site, mut form: Form) -> Outcome {
 }
 
 pub(super) async fn end_mail(site: &Site, mut form: Form) -> Outcome {
-    let hub = form.sent.get("hub").to_owned();
-    let Err(error) = site.client().hub().set_mail(Some(&hub), "", form.language.tag()).await else {
-        return done();
-    };
-    form.error("", &error);
+    match change_mail(site, &form, "").await {
+        Ok(back) => return Ok(back),
+        Err(error) => form.error("", &error),
+    }
     settings::show(site, form).await
 }
 
@@ -203,8 +247,12 @@ pub(super) async fn confirm(site: &Site, mut form: Form) -> Outcome {
     let field = format!("code-{}", form.sent.get("hub"));
     let code = form.required(&field);
     if !form.has_faults() {
-        match site.client().hub().confirm_mail(&code).await {
-            Ok(_) => return done(),
+        let confirmed = match is_joined(site, form.sent.get("hub")).await? {
+            true => site.client().hub().confirm_joined_mail(&code).await.and_then(|_| to_joined()),
+            false => site.client().hub().confirm_mail(&code).await.and_then(|_| done()),
+        };
+        match confirmed {
+            Ok(back) => return Ok(back),
             Err(error) if error.code == Code::HUB_CODE => {
                 form.fault(&field, form.language.say("hubs-mail-wrong"))
             }

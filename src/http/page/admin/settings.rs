@@ -35,6 +35,8 @@ pub(super) async fn show(site: &Site, form: Form) -> Outcome {
     let rules = answering::rules(site, language).await?;
     let hubs = site.client().hub().list().await?;
     let has_hub = hubs.used().next().is_some();
+    let mut joined = site.client().hub().joined().await?;
+    joined.retain(|one| hubs.used().all(|used| used.node != one.node));
     let title = language.say("nav-settings");
     let body = html! {
         div.head { h1 { (title) } }
@@ -45,6 +47,7 @@ pub(super) async fn show(site: &Site, form: Form) -> Outcome {
         } @else {
             (joining::section(&form, &condition))
         }
+        (hubs::joined(&form, &joined))
         (hubs::section(&form, &hubs))
         (backup::section(&form, &status))
         (rules)

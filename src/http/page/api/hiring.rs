@@ -1,15 +1,21 @@
 //! Saved jobs and their candidates.
 
+use knackmesh_protocol::summary::CareerStage;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use super::input::{Body, Page, Path, query_parameters};
 use crate::{
-    api::{Error, InquiryRow, place},
+    api::{Error, InquiryRow, place, schemas},
     client::{
         Client,
-        hiring::{CandidatePage, Contact, JobDraft, SavedJob, Selection, Stage},
+        hiring::{
+            CandidatePage, Contact, Export, ExportFormat, ExportRecord, Exported, Filter, JobDraft, Order,
+            SavedJob, Selection, Stage, Support,
+        },
+        issuer::PaperLanguage,
         jobs::Input,
+        search::Thumb,
     },
 };
 
@@ -37,7 +43,55 @@ query_parameters! {
     struct StageFilter {
         /// `matches` if it is left out.
         stage: Option<Stage>,
+        /// Of matches: those who list at least so many required skills.
+        meets: Option<usize>,
+        /// Of matches: those with at least this behind something that the job asks for.
+        proof: Option<Support>,
+        /// Of matches: those who live within so many kilometres.
+        within_km: Option<u32>,
+        /// Of matches: those at this career stage.
+        #[schemars(with = "Option<schemas::CareerStage>")]
+        career: Option<CareerStage>,
+        /// The order of matches; `new` if it is left out.
+        order: Option<Order>,
     }
+}
+
+#[derive(Deserialize, JsonSchema)]
+#[serde(deny_unknown_fields)]
+pub(super) struct CandidateRating {
+    /// Their pseudonyms.
+    people: Vec<String>,
+    /// `up` for a good fit, `down` for not a fit. Without it, their verdict is taken back.
+    fit: Option<Thumb>,
+}
+
+#[derive(Deserialize, JsonSchema)]
+#[serde(deny_unknown_fields)]
+pub(super) struct CandidateNote {
+    /// Their pseudonym.
+    person: String,
+    note: String,
+}
+
+#[derive(Deserialize, JsonSchema)]
+#[serde(deny_unknown_fields)]
+pub(super) struct ShortlistExport {
+    #[serde(default)]
+    format: ExportFormat,
+    /// Only the shortlist of this saved job.
+    job: Option<u64>,
+    /// German headings.
+    #[serde(default)]
+    german: bool,
+    /// The name under which it is recorded, such as where you store it.
+    file: Option<String>,
+}
+
+#[derive(Deserialize, JsonSchema)]
+pub(super) struct ExportNumber {
+    /// The number of the export.
+    number: u64,
 }
 
 /// A request to matches. What is left out is as for `knack job contact`.
@@ -125,6 +179,14 @@ pub(super) async fn candidates(
     let selection = update!(Selection {
         skip: page.start(),
         most: Page::ROWS,
+        filter: update!(Filter {
+            meets: filter.meets.unwrap_or(0),
+            proof: filter.proof,
+            within_km: filter.within_km,
+            career: filter.career,
+            ..Filter::default()
+        }),
+        order: filter.order.unwrap_or_default(),
         ..Selection::of(filter.stage.unwrap_or_default())
     });
     client.hiring().candidates(at.number, &selection).await
@@ -155,6 +217,42 @@ pub(super) async fn shortlist(
         false => client.hiring().shortlist(at.number, &change.person, &change.note).await?,
     }
     client.hiring().job(at.number).await
+}
+
+pub(super) async fn rate(
+    client: Client,
+    Path(at): Path<JobNumber>,
+    Body(rating): Body<CandidateRating>,
+) -> Result<SavedJob, Error> {
+    client.hiring().rate(at.number, rating.people, rating.fit).await?;
+    client.hiring().job(at.number).await
+}
+
+pub(super) async fn note(
+    client: Client,
+    Path(at): Path<JobNumber>,
+    Body(note): Body<CandidateNote>,
+) -> Result<SavedJob, Error> {
+    client.hiring().set_note(at.number, &note.person, &note.note).await?;
+    client.hiring().job(at.number).await
+}
+
+pub(super) async fn export(client: Client, Body(asked): Body<ShortlistExport>) -> Result<Exported, Error> {
+    let ShortlistExport { format, job, german, file } = asked;
+    let language = if german { PaperLanguage::German } else { PaperLanguage::English };
+    client.hiring().export(update!(Export { format, job, language, file, ..Export::default() })).await
+}
+
+pub(super) async fn exports(client: Client) -> Result<Vec<ExportRecord>, Error> {
+    client.hiring().exports().await
+}
+
+pub(super) async fn forget_export(
+    client: Client,
+    Path(at): Path<ExportNumber>,
+) -> Result<Vec<ExportRecord>, Error> {
+    client.hiring().forget_export(at.number).await?;
+    client.hiring().exports().await
 }
 
 pub(super) async fn posting(

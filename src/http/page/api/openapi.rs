@@ -14,7 +14,7 @@ pub(super) fn document(operations: &[Operation]) -> Value {
     for operation in operations {
         paths[operation.path][operation.method.as_str().to_lowercase()] = describe(operation, &mut schemas);
     }
-    json!({
+    let mut document = json!({
         "openapi": "3.1.0",
         "info": {
             "title": "Knackmesh",
@@ -31,7 +31,9 @@ pub(super) fn document(operations: &[Operation]) -> Value {
             },
             "schemas": schemas.finish(),
         },
-    })
+    });
+    merge_constants(&mut document);
+    document
 }
 
 fn permissions() -> String {
@@ -143,6 +145,11 @@ impl Schemas {
             let known = schemas.entry(&name).or_insert_with(|| schema.clone());
             assert!(*known == schema, "two schemas are named {name}");
         }
+        let mut variants = Map::new();
+        schemas.iter_mut().for_each(|(name, schema)| name_variants(name, schema, &mut variants));
+        for (name, variant) in variants {
+            assert!(schemas.insert(name.clone(), variant).is_none(), "two schemas are named {name}");
+        }
         schemas.sort_keys();
         schemas
     }
@@ -164,6 +171,84 @@ fn tighten(schema: &mut Value) {
     if ["oneOf", "anyOf", "allOf", "additionalProperties"].iter().all(|key| schema.get(key).is_none()) {
         schema["additionalProperties"] = false.into();
     }
+}
+
+/// Turns each union of strings into an `enum`, with their descriptions as a list. Generated clients know only the first constant.
+fn merge_constants(value: &mut Value) {
+    match value {
+        Value::Array(items) => return items.iter_mut().for_each(merge_constants),
+        Value::Object(members) => members.values_mut().for_each(merge_constants),
+        _ => return,
+    }
+    let is_of_strings =
+        |all: &&Vec<Value>| all.iter().all(|one| one["const"].is_string() || one["enum"][0].is_string());
+    let Some(all) = value["oneOf"].as_array().filter(is_of_strings) else { return };
+    let names = all
+        .iter()
+        .flat_map(|one| one["enum"].as_array().cloned().unwrap_or_else(|| vec![one["const"].clone()]));
+    let line =
+        |one: &Value| Some(format!("\n- `{}`: {}", one["const"].as_str()?, one["description"].as_str()?));
+    let lines: String = all.iter().filter_map(line).collect();
+    let description = format!("{}\n{lines}", value["description"].as_str().unwrap_or_default());
+    *value =
+        json!({ "type": "string", "enum": names.collect::<Vec<_>>(), "description": description.trim() });
+}
+
+/// Moves the objects of each union in a schema to `named`, since generators of clients need a class for each. A variant is named
+/// after its tag, or else after the first field that it alone requires.
+fn name_variants(name: &str, schema: &mut Value, named: &mut Map<String, Value>) {
+    for (field, property) in schema.get_mut("properties").and_then(Value::as_object_mut).into_iter().flatten()
+    {
+        name_variants(&joined(name, field), property, named);
+    }
+    let Some(key) = ["oneOf", "anyOf"].into_iter().find(|key| schema[key].is_array()) else { return };
+    let all = schema[key].as_array().cloned().unwrap_or_default();
+    let required = |variant: &Value| -> Vec<String> {
+        variant["required"]
+            .as_array()
+            .into_iter()
+            .flatten()
+            .filter_map(Value::as_str)
+            .map(String::from)
+            .collect()
+    };
+    let is_tag = |field: &String| all.iter().all(|variant| variant["properties"][field]["const"].is_string());
+    let (tag, mut mapping) = (all.iter().flat_map(required).find(is_tag), Map::new());
+    for (at, variant) in all.iter().enumerate().filter(|(_, variant)| variant["properties"].is_object()) {
+        let is_own = |field: &String| all.iter().filter(|other| required(other).contains(field)).count() == 1;
+        let label = match &tag {
+            Some(tag) => variant["properties"][tag]["const"].as_str().map(String::from),
+            None => required(variant).into_iter().find(is_own),
+        };
+        let label = label.unwrap_or_else(|| "value".to_owned());
+        let name = joined(name, &label);
+        let mut variant = variant.clone();
+        for (field, property) in variant["properties"].as_object_mut().into_iter().flatten() {
+            if property["properties"].is_object() {
+                *property = reference(
+                    &joined(&name, if *field == label { "fields" } else { field }),
+                    property.take(),
+                    named,
+                );
+            }
+        }
+        schema[key][at] = reference(&name, variant, named);
+        mapping.insert(label, schema[key][at]["$ref"].clone());
+    }
+    if let Some(tag) = tag {
+        schema["discriminator"] = json!({ "propertyName": tag, "mapping": mapping });
+    }
+}
+
+fn reference(name: &str, schema: Value, named: &mut Map<String, Value>) -> Value {
+    assert!(named.insert(name.to_owned(), schema).is_none(), "two schemas are named {name}");
+    json!({ "$ref": format!("#{SCHEMAS}/{name}") })
+}
+
+/// `Delivery` and `at_hub` make `DeliveryAtHub`.
+fn joined(name: &str, part: &str) -> String {
+    let words = part.split(['_', '-']).flat_map(|word| word.split_at_checked(1));
+    words.fold(name.to_owned(), |name, (first, rest)| name + &first.to_uppercase() + rest)
 }
 
 /// Turns the schema of an `Option<T>` into that of `T`.

@@ -48,6 +48,10 @@ pub(super) struct ProfileChange {
     /// Keywords to add, likewise.
     #[serde(default)]
     keywords: Vec<String>,
+    /// Replaces the introduction, which is published as text; an empty one removes it.
+    introduction: Option<String>,
+    /// `training`, `entry`, `experienced` or `senior`; `none` removes it.
+    career: Option<String>,
     /// Claims, job titles and keywords to drop, by name or URI.
     #[serde(default)]
     drop: Vec<String>,
@@ -103,6 +107,11 @@ pub(super) async fn own_words(client: Client) -> Result<schemas::OwnWords, Error
     Ok(schemas::OwnWords { titles: words.titles().to_vec(), keywords: words.keywords().to_vec() })
 }
 
+pub(super) async fn introduction(client: Client) -> Result<schemas::Introduction, Error> {
+    let own = client.wallet().introduction().await?;
+    Ok(schemas::Introduction { text: own.text().to_owned(), career: own.career() })
+}
+
 pub(super) async fn edit_profile(
     client: Client,
     Body(change): Body<ProfileChange>,
@@ -118,6 +127,8 @@ pub(super) async fn edit_profile(
         drop: change.drop,
         titles: change.titles,
         keywords: change.keywords,
+        introduction: change.introduction,
+        career: change.career.map(|name| (name != "none").then(|| name.parse()).transpose()).transpose()?,
         ..ProfileEdit::default()
     });
     let on_reading = |reading: Reading<'_>| match reading {

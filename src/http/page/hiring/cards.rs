@@ -4,7 +4,8 @@ use knackmesh_protocol::{growth::has_levels, place::Town};
 use maud::{Markup, html};
 
 use super::{
-    card::{Backing, Card},
+    card::{self, Backing, Card},
+    frame::sentence,
     labels::Labels,
     parts,
     requirements::fit_name,
@@ -19,8 +20,8 @@ use crate::{
 
 /// People on one page.
 pub(super) const PAGE: usize = 20;
-/// How many "Select first" selects.
-const FIRST: usize = 10;
+/// The most that "Select best" selects.
+pub(super) const FIRST: usize = 10;
 
 /// Shows profiles to the reader of one screen.
 #[derive(Clone, Copy)]
@@ -40,7 +41,7 @@ pub(super) struct Compared<'a> {
 }
 
 impl Cards<'_> {
-    fn card(&self, label: &str, profile: &CandidateProfile) -> Card {
+    pub fn card(&self, label: &str, profile: &CandidateProfile) -> Card {
         let claim =
             |one: &CandidateClaim| (one.skill.clone(), one.label.clone(), Some(one.level), backing(one));
         Card::new(
@@ -51,9 +52,18 @@ impl Cards<'_> {
             profile.claims.iter().map(claim),
         )
         .at(update!(AreaAndHours { area: profile.area, hours: profile.hours, ..AreaAndHours::default() }))
-        .in_words(profile.own_words.clone())
+        .in_words(profile.own_words.clone(), profile.introduction.clone())
         .seen_from(self.town)
         .confirmed_at(profile.confirmed)
+    }
+
+    /// What they call their work, or else their occupation.
+    pub fn title(&self, profile: &CandidateProfile) -> Option<String> {
+        let occupations = profile.claims.iter().filter(|claim| claim.skill.is_occupation());
+        let main = occupations.min_by_key(|claim| std::cmp::Reverse(claim.level));
+        let main =
+            || main.map(|claim| card::name(self.site, self.language, &claim.skill, claim.label.clone()));
+        profile.own_words.titles().first().cloned().or_else(main).map(|title| sentence(&title))
     }
 
     /// The card, and which requirements it meets.
@@ -85,7 +95,7 @@ impl Cards<'_> {
         }
     }
 
-    fn similar(&self, fit: &RequirementFit) -> Option<String> {
+    pub fn similar(&self, fit: &RequirementFit) -> Option<String> {
         let name = Labels::new(self.site, self.language).named(&fit.similar.as_ref()?.label);
         Some(self.language.with("hire-similar", [("skill", name.into())]))
     }
@@ -173,18 +183,17 @@ pub(super) fn checkbox(language: Language, view: &str, label: &str, is_checked: 
     }
 }
 
-/// Those of a page's selectable people whom the address selects.
-pub(super) fn selected<'v>(sent: &Sent, selectable: &[&'v str]) -> Vec<&'v str> {
-    let first = sent.get("select").parse().unwrap_or(0);
-    let is_selected =
-        |(at, view): &(usize, &&str)| *at < first || sent.all("person").any(|person| person == **view);
-    selectable.iter().enumerate().filter(is_selected).map(|(_, view)| *view).collect()
+/// Those of a page's selectable people whom the address selects: by name, or as the first of the `strong` ones.
+pub(super) fn selected<'v>(sent: &Sent, selectable: &[&'v str], strong: &[&str]) -> Vec<&'v str> {
+    let best = &strong[..strong.len().min(sent.get("select").parse().unwrap_or(0))];
+    let is_selected = |view: &&str| best.contains(view) || sent.all("person").any(|person| person == *view);
+    selectable.iter().copied().filter(is_selected).collect()
 }
 
 /// What can be done with the selected people. It stays in view.
 #[derive(Default)]
 pub(super) struct Bar<'a> {
-    /// The address of the page, ready for one more parameter, and how many people on it can be selected.
+    /// The address of the page, ready for one more parameter, and how many people on it meet half of what is required.
     pub select: Option<(&'a str, usize)>,
     pub compare: Option<&'a str>,
     pub contact: Option<&'a str>,
@@ -194,19 +203,26 @@ pub(super) struct Bar<'a> {
 }
 
 pub(super) fn bar(language: Language, bar: &Bar<'_>) -> Markup {
-    let contact = |people: usize| language.with("hire-contact", [("people", people.into())]);
     html! {
         form.selection #people method="get" action=[bar.contact.or(bar.compare)] {
             @if let Some((name, value)) = &bar.hidden { input type="hidden" name=(name) value=(value); }
             @if let Some((here, people)) = bar.select.filter(|(_, people)| *people > 1) {
-                a.button href={ (here) "select=" (FIRST) } {
-                    (language.with("hire-select-first", [("people", people.min(FIRST).into())]))
+                a.button href={ (here) "select=" (FIRST) } title=(language.say("hire-select-best-why")) {
+                    (language.with("hire-select-best", [("people", people.min(FIRST).into())]))
                 }
             }
             @if let Some(compare) = bar.compare { button formaction=(compare) { (language.say("hire-compare")) } }
-            @if bar.contact.is_some() {
-                button.main-action data-none=(contact(0)) data-one=(contact(1)) data-many=(contact(2)) { (contact(bar.selected)) }
-            }
+            @if bar.contact.is_some() { (contact_button(language, bar.selected, false)) }
+        }
+    }
+}
+
+/// The script keeps its count.
+pub(super) fn contact_button(language: Language, selected: usize, has_focus: bool) -> Markup {
+    let contact = |people: usize| language.with("hire-contact", [("people", people.into())]);
+    html! {
+        button.main-action name="do" value="contact" autofocus[has_focus] data-none=(contact(0)) data-one=(contact(1)) data-many=(contact(2)) {
+            (contact(selected))
         }
     }
 }
@@ -217,13 +233,13 @@ pub(super) fn skipped(sent: &Sent) -> usize {
 }
 
 /// Says how many there are, and leads to the pages beside this one. `here` is ready for one more parameter.
-pub(super) fn pager(language: Language, here: &str, skip: usize, total: usize) -> Markup {
-    let (page, last) = (skip / PAGE + 1, (skip + PAGE).min(total));
+pub(super) fn pager(language: Language, here: &str, (skip, rows): (usize, usize), total: usize) -> Markup {
+    let (page, last) = (skip / rows + 1, (skip + rows).min(total));
     html! {
-        @if total > PAGE || skip > 0 {
+        @if total > rows || skip > 0 {
             nav.actions aria-label=(language.say("hire-pages")) {
                 @if skip > 0 {
-                    a href={ (here) "page=" ((page - 1).min(total.div_ceil(PAGE))) } rel="prev" { (language.say("hire-previous")) }
+                    a href={ (here) "page=" ((page - 1).min(total.div_ceil(rows))) } rel="prev" { (language.say("hire-previous")) }
                 }
                 @if skip < total {
                     span { (language.with("hire-range", [("first", (skip + 1).into()), ("last", last.into()), ("all", total.into())])) }

@@ -17,6 +17,7 @@ use crate::{
         inquiry::JobDetails,
         jobs::Advert,
     },
+    page::inquiry::templates,
 };
 
 const DAY_MS: u64 = 24 * 60 * 60 * 1000;
@@ -26,7 +27,10 @@ const KEEP_DAYS: [u32; 4] = [14, 30, 60, 180];
 pub(super) async fn show(site: &Site, number: u64, mut form: Form) -> Outcome {
     let advert = site.client().hiring().draft(number).await?.advert;
     let greeting = form.language.with("hire-greeting", [("title", advert.title.as_str().into())]);
-    form.sent.set("message", with_advert(greeting, &advert));
+    let template = templates::own(site, form.sent.get("template")).await?;
+    let message =
+        template.map_or_else(|| with_advert(greeting, &advert), |one| one.filled(None, &advert.title));
+    form.sent.set("message", message);
     form.sent.set("reply", (InviteOrder::REPLY_BY_MS / DAY_MS).to_string());
     form.sent.set("keep", InviteOrder::RETENTION_DAYS.to_string());
     screen(site, number, &advert, form).await
@@ -100,7 +104,8 @@ async fn screen(site: &Site, number: u64, advert: &Advert, mut form: Form) -> Ou
         return pipeline::show(site, number, form).await;
     }
     let again: Vec<String> = people.iter().map(|one| format!("person={}", one.view)).collect();
-    let employer = match employer(site, &format!("/hire/{number}/contact?{}", again.join("&"))).await? {
+    let here = format!("/hire/{number}/contact?{}", again.join("&"));
+    let employer = match employer(site, &here).await? {
         Ok(name) => name,
         Err(detour) => return Ok(detour),
     };
@@ -117,6 +122,7 @@ async fn screen(site: &Site, number: u64, advert: &Advert, mut form: Form) -> Ou
                     h2 #read { (language.say("hire-they-read")) }
                     (job_facts(language, &employer, advert))
                     (form.field("message", "hire-message").lines(10))
+                    (templates::menu(language, &site.client().inquiry().templates().await?, false, &format!("{here}&")))
                     (form.field("reply", "hire-reply-within").options(days(REPLY_DAYS)))
                     (form.field("keep", "hire-keep-for").options(days(KEEP_DAYS)))
                 }

@@ -1,16 +1,21 @@
 //! Hire people: saved jobs with their candidates, Search, and the shortlist.
 
+mod acting;
 mod cards;
 mod closing;
 mod contacting;
+mod details;
 mod editing;
 pub(super) mod finding;
+pub(super) mod marks;
+mod matrix;
 mod pipeline;
 mod points;
 mod requirements;
 mod results;
 mod saved;
-mod shortlist;
+pub(super) mod shortlist;
+mod view;
 
 use super::{
     admin::recognising,
@@ -26,6 +31,7 @@ screens! { v:
     post "/hire" => saved::create(&v.site, form::Form::of(v.language, v.sent)).await,
     get "/hire/new" => saved::new_job(&v.site, &form::Form::new(v.language)).await,
     get "/hire/{job}" => pipeline::show(&v.site, v.number(1), form::Form::of(v.language, v.sent)).await,
+    post "/hire/{job}/act" => acting::act(&v.site, v.number(1), form::Form::of(v.language, v.sent)).await,
     post "/hire/{job}/search" => pipeline::search(&v.site, v.number(1), &v.sent).await,
     get "/hire/{job}/compare" => pipeline::compare(&v.site, v.number(1), form::Form::of(v.language, v.sent)).await,
     post "/hire/{job}/shortlist" => pipeline::shortlist(&v.site, v.number(1), form::Form::of(v.language, v.sent)).await,
@@ -49,7 +55,7 @@ screens! { v:
 
     get "/shortlist" => shortlist::show(&v.site, v.language).await,
     post "/shortlist" => shortlist::change(&v.site, &v.sent).await,
-    get "/shortlist/{name}" => shortlist::save(&v.site, v.segment(1)).await,
+    get "/shortlist/{name}" => shortlist::save(&v.site, v.language, v.segment(1), &v.sent).await,
 }
 
 /// The menu entry of all screens of saved jobs.

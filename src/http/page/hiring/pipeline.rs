@@ -1,102 +1,128 @@
 //! A saved job's screen: its candidates, stage by stage.
 
-use knackmesh_protocol::{place::Within, time::Timestamp};
+use knackmesh_protocol::{limits::SAVED_JOB_MATCHES_MAX, place::Within};
 use maud::{Markup, html};
 
 use super::{
     JOBS,
     cards::{self, Bar, Cards, Compared},
-    dates, facts,
+    dates,
+    details::Details,
+    facts,
     form::Form,
     hosting,
-    labels::Labels,
+    matrix::Matrix,
     parts::{Names, tag},
-    points, requirements, saved,
+    places, saved,
     sent::Sent,
+    shortlist,
     site::{Answer, Outcome, Screen, Site},
     to_job,
+    view::{FILTERS, ROWS, View},
     words::Language,
 };
 use crate::{
     api::{Code, Error},
     client::{
-        hiring::{Candidate, CandidatePage, CandidateState, JobDraft, SavedJob, Selection, Stage},
+        hiring::{Candidate, CandidatePage, JobDraft, SavedJob, Selection, Stage},
         jobs::OwnPosting,
     },
     clock::now,
 };
 
-/// The address has `tab`, `page`, `select` and `since`, the start of the visit: new matches keep their mark during it.
+/// The list beside the details of one person. Without room for both, the details are shown if the address names somebody.
 pub(super) async fn show(site: &Site, number: u64, form: Form) -> Outcome {
-    let (language, hiring) = (form.language, site.client().hiring());
-    let stage: Stage = form.sent.get("tab").parse().unwrap_or_default();
-    let since = form.sent.get("since").parse().ok().map(Timestamp::from_unix_ms);
-    let skip = cards::skipped(&form.sent);
-    let page = match hiring
-        .candidates(number, &update!(Selection { skip, since, most: cards::PAGE, ..Selection::of(stage) }))
-        .await
-    {
+    let (language, hiring, sent) = (form.language, site.client().hiring(), &form.sent);
+    let view = View { number, sent };
+    let (stage, selection) = (view.stage(), view.selection());
+    site.client().hub().start_fetching().await;
+    let page = match hiring.candidates(number, &selection).await {
         Err(error) if error.code == Code::SAVED_JOB_NOT_FOUND => return Ok(Answer::Nothing),
         page => page?,
     };
+    crate::page::navigation::assume_recruiter(site).await?;
     let CandidatePage { job, total, candidates, .. } = &page;
     if stage == Stage::Matches && job.counts.new > 0 && !form.has_faults() {
-        if since.is_none() && skip == 0 && form.sent.get("select").is_empty() {
-            return Ok(Answer::Go(format!("/hire/{number}?since={}", now().unix_ms())));
+        if selection.since.is_none()
+            && ["page", "select", "open", "focus"].iter().all(|name| sent.get(name).is_empty())
+        {
+            return Ok(Answer::Go(view.address(&["since"], &[("since", &now().unix_ms().to_string())])));
         }
         hiring.mark_seen(number).await?;
     }
+    if candidates.is_empty() && *total > 0 && !form.has_faults() {
+        return Ok(Answer::Go(view.address(&["page"], &[("page", &total.div_ceil(ROWS).to_string())])));
+    }
     let (draft, posting) = (hiring.draft(number).await?, hiring.posting(job).await?);
     let (names, is_connected) = (Names::read(site).await?, site.status().await?.peers > 0);
-
-    let visit = since.map(|since| format!("since={}&", since.unix_ms())).unwrap_or_default();
-    let tab = |stage: Stage| format!("/hire/{number}?{visit}tab={}", stage.as_str());
-    let can_select = |one: &Candidate| match stage {
-        Stage::Matches => one.can_be_contacted,
-        Stage::Closed => false,
-        _ => one.profile.is_some() && *total > 1,
+    let opened =
+        candidates.iter().find(|one| one.view == sent.get(if form.has_faults() { "noted" } else { "open" }));
+    let (shown, focus) =
+        (opened.or(candidates.first()), if form.has_faults() { "" } else { sent.get("focus") });
+    let cards = Cards { site, language, town: draft.advert.town };
+    let matrix = Matrix {
+        cards,
+        view: &view,
+        page: &page,
+        draft: &draft,
+        names: &names,
+        shown: shown.map(|one| one.view.as_str()),
+        focus,
     };
-    let selectable: Vec<&str> =
-        candidates.iter().filter(|one| can_select(one)).map(|one| one.view.as_str()).collect();
-    let selected = cards::selected(&form.sent, &selectable);
-    let here = format!("{}&page={}&", tab(stage), skip / cards::PAGE + 1);
-    let (compare, contact) = (format!("/hire/{number}/compare"), format!("/hire/{number}/contact"));
-    let bar = Bar {
-        select: Some((&here, selectable.len())),
-        compare: Some(&compare),
-        contact: (stage == Stage::Matches).then_some(contact.as_str()),
-        hidden: Some(("tab", stage.as_str().to_owned())),
-        selected: selected.len(),
-    };
-    let unconfirmed = hosting::unconfirmed(site, language).await?;
-    let shown = Cards { site, language, town: draft.advert.town };
+    let details = shown.map(|one| {
+        let row = format!("open:{}", one.view);
+        let ticks = sent.all("person").map(|view| ("person", view));
+        Details {
+            back: view.address(&[], &ticks.chain([("focus", row.as_str())]).collect::<Vec<_>>()),
+            label: names.person(language, &one.view),
+            typed: opened.filter(|_| form.has_faults()).map(|_| sent.verbatim("note")),
+            is_filled: job.filled.is_some(),
+            cards,
+            one,
+            focus,
+        }
+    });
+    let exports = html! { @if stage == Stage::Shortlist { (shortlist::exports(language, Some(number))) } };
     let body = html! {
-        (head(site, language, job, &draft, posting.as_ref()))
-        (unconfirmed)
+        (head(language, job, &draft, posting.as_ref()))
+        (hosting::unconfirmed(site, language).await?)
         (form.summary())
         nav.stages aria-label=(language.say("hire-stages")) {
             @for other in Stage::ALL {
-                a href=(tab(other)) aria-current=[(other == stage).then_some("page")] {
-                    (stage_name(language, other)) " " (job.counts.of(other))
+                a href=(view.tab(other)) aria-current=[(other == stage).then_some("page")] {
+                    (stage_name(language, other)) " " span { (job.counts.of(other)) }
                     @if other == Stage::Matches && job.counts.new > 0 {
                         " " b { "(" (language.with("hire-tab-new", [("n", job.counts.new.into())])) ")" }
                     }
                 }
             }
         }
-        section aria-labelledby="stage" {
-            h2.quiet #stage { (stage_name(language, stage)) }
-            @if *total == 0 { div.empty { (nobody(language, job, stage, is_connected)) } } @else {
-                ol.list {
-                    @for one in candidates {
-                        @let tick = can_select(one).then(|| selected.contains(&one.view.as_str()));
-                        li.panel.match { (candidate(shown, number, one, &names.person(language, &one.view), tick, &form)) }
+        div.desk.opened[opened.is_some() && !form.has_faults()].alone[shown.is_none()] {
+            section aria-labelledby="stage" {
+                h2.quiet #stage { (stage_name(language, stage)) }
+                (matrix.filters())
+                form #people method="post" action={ "/hire/" (number) "/act" } {
+                    // Enter on a tick would press the first button.
+                    button hidden disabled {}
+                    (view.hidden(&[]))
+                    @if let Some(one) = opened { input type="hidden" name="opened" value=(one.view); }
+                    @for one in candidates { input type="hidden" name="row" value=(one.view); }
+                    (undo(language, sent, &names))
+                    @if *total > 0 {
+                        (matrix.table())
+                        (cards::pager(language, &format!("{}&", view.address(&["tab", "page"], &[("tab", stage.as_str())])), (selection.skip, ROWS), *total))
+                        (matrix.bar(&exports))
                     }
                 }
+                @if *total == 0 && view.is_filtered() && job.counts.of(stage) > 0 {
+                    div.empty { p { (language.say("desk-filtered")) } a href=(view.address(&FILTERS, &[])) { (language.say("desk-unfilter")) } }
+                } @else if *total == 0 {
+                    div.empty { (nobody(language, job, stage, is_connected)) }
+                }
             }
-            (cards::pager(language, &format!("{}&", tab(stage)), skip, *total))
-            @if !selectable.is_empty() { (cards::bar(language, &bar)) }
+            @if let Some(details) = details { (details.render()) }
         }
+        @if stage == Stage::Shortlist && *total > 0 { p.hint { (language.say("shortlist-file")) " " a href="/shortlist#exports" { (language.say("exports-title")) } } }
         @if stage == Stage::Matches && job.filled.is_none() { (search_state(language, job)) }
         p { a.button.slim.grave href={ "/hire/" (number) "/delete" } { (language.say("hire-delete")) } }
     };
@@ -104,110 +130,58 @@ pub(super) async fn show(site: &Site, number: u64, form: Form) -> Outcome {
 }
 
 fn stage_name(language: Language, stage: Stage) -> String {
-    language.say(&format!("hire-stage-{}", stage.as_str()))
+    language.say(&format!("hire-stage-{}", stage.as_str().replace('_', "-")))
 }
 
-fn head(
-    site: &Site,
-    language: Language,
-    job: &SavedJob,
-    draft: &JobDraft,
-    posting: Option<&OwnPosting>,
-) -> Markup {
-    let labels = Labels::new(site, language);
-    let required = requirements::names(language, labels, &draft.advert.required);
+/// Says who was just dismissed, and takes it back.
+fn undo(language: Language, sent: &Sent, names: &Names) -> Markup {
+    let (count, first) = (sent.all("undo").count(), names.person(language, sent.get("undo")));
     html! {
-        div.job-head {
-            div.row-head {
-                h1 { (job.title) " " span.soft { "· " (saved::location(language, job)) } }
-                @if job.filled.is_none() {
-                    div.actions {
-                        a.button href={ "/hire/" (job.number) "/edit" } { (language.say("hire-edit")) }
-                        @if posting.is_none() { a.button href={ "/hire/" (job.number) "/post" } { (language.say("hire-post")) } }
-                        a.button href={ "/hire/" (job.number) "/fill" } { (language.say("hire-filled")) }
-                    }
-                }
-            }
-            @if job.town.is_none() && job.filled.is_none() {
-                p.note {
-                    (language.say("hire-no-town")) " "
-                    a href={ "/hire/" (job.number) "/edit" } { (language.say("hire-add-town")) }
-                }
-            }
-            @if !required.is_empty() { p.soft { (language.say("hire-required")) ": " (required.join(", ")) } }
-            @if !job.unread.is_empty() && job.filled.is_none() {
-                p.soft.small { (language.say("hire-unread")) ": " (job.unread.join("; ")) }
-            }
-            @if let Some(at) = job.filled {
-                p { (tag("good", &language.with("hire-filled-on", [("day", dates::day(language, at).into())]))) }
-            }
-            @if let Some(posting) = posting {
-                @let day = posting.closes.map_or_else(|| dates::day(language, posting.expires), |day| facts::day_text(day, language));
-                form.actions method="post" action={ "/hire/" (job.number) "/withdraw" } {
-                    (hosting::posted_tag(language, day, posting.hub.as_ref()))
-                    button.as-link.slim { (language.say("hire-withdraw")) }
-                }
-                @if let Some(hub) = &posting.hub { (hosting::standing(language, hub, Some(posting.key), &format!("/hire/{}", job.number))) }
+        @if count > 0 {
+            p.dismissed role="status" {
+                @for view in sent.all("undo") { input type="hidden" name="dismissed" value=(view); }
+                (language.with("desk-dismissed", [("n", count.into()), ("who", first.into())])) " "
+                button.as-link name="do" value="undo" { (language.say("desk-undo")) }
             }
         }
     }
 }
 
-/// `tick` is `None` for somebody who cannot be selected.
-fn candidate(
-    cards: Cards<'_>,
-    job: u64,
-    one: &Candidate,
-    label: &str,
-    tick: Option<bool>,
-    form: &Form,
-) -> Markup {
-    let (language, stage) = (cards.language, one.state.stage());
-    let kind = match one.state {
-        CandidateState::Undeliverable => "care",
-        _ if matches!(stage, Stage::Interested | Stage::Shortlist) => "good",
-        _ => "none",
-    };
-    let whom = html! { span.quiet { ": " (label) } };
+fn head(language: Language, job: &SavedJob, draft: &JobDraft, posting: Option<&OwnPosting>) -> Markup {
+    let (advert, here) = (&draft.advert, format!("/hire/{}", job.number));
+    let hours = advert.hours.map(|hours| places::hours(language, hours));
+    let about: Vec<String> = std::iter::once(saved::location(language, job)).chain(hours).collect();
     html! {
-        div.side {
-            @if let Some(is_checked) = tick { (cards::checkbox(language, &one.view, label, is_checked)) }
-            @if one.is_new { b.new-mark { (language.say("hire-new-mark")) } }
-            @if stage != Stage::Matches { (tag(kind, &language.say(&format!("hire-state-{}", one.state)))) }
-            @if let Some(inquiry) = one.inquiry {
-                a href={ "/inbox/" (inquiry) } {
-                    (language.say(if one.unread { "hire-read-reply" } else { "hire-conversation" })) (whom)
-                }
-            }
-        }
-        div.about {
-            @match &one.profile {
-                Some(profile) => {
-                    (cards.profile(label, profile))
-                    @if !profile.score_lines.is_empty() {
-                        details { summary { (language.say("specialists")) } (points::table(language, &profile.score_lines)) }
+        div.job-head {
+            div.title {
+                h1 { (job.title) }
+                p.soft { (about.join(" · ")) }
+                @if let Some(at) = job.filled {
+                    (tag("good", &language.with("hire-filled-on", [("day", dates::day(language, at).into())])))
+                } @else {
+                    div.actions {
+                        a.button href={ (here) "/edit" } { (language.say("hire-edit")) }
+                        @if posting.is_none() { a.button href={ (here) "/post" } { (language.say("hire-post")) } }
+                        a.button href={ (here) "/fill" } { (language.say("hire-filled")) }
                     }
                 }
-                None => {
-                    p { b { (label) } }
-                    @if one.state != CandidateState::Erased { p.soft { (language.say("hire-profile-gone")) } }
-                }
             }
-            @if let (Stage::Interested | Stage::Shortlist, Some(inquiry)) = (stage, one.inquiry) {
-                @let refused = (form.has_faults() && form.sent.get("candidate") == one.view).then(|| form.sent.verbatim("note"));
-                form.flow method="post" action={ "/hire/" (job) "/shortlist" } {
-                    input type="hidden" name="candidate" value=(one.view);
-                    @if stage == Stage::Shortlist {
-                        div.field {
-                            label for={ "note-" (inquiry) } { (language.say("hire-notes")) (whom) }
-                            textarea id={ "note-" (inquiry) } name="note" rows="2" { (refused.or(one.note.as_deref()).unwrap_or_default()) }
-                        }
-                        div.actions {
-                            button.slim { (language.say("hire-save-notes")) (whom) }
-                            button.slim.as-link name="remove" value="1" { (language.say("shortlist-remove")) (whom) }
-                        }
-                    } @else {
-                        button.slim { (language.say("hire-add-to-shortlist")) (whom) }
+            div.remarks {
+                @if let Some(posting) = posting {
+                    @let day = posting.closes.map_or_else(|| dates::day(language, posting.expires), |day| facts::day_text(day, language));
+                    form.actions method="post" action={ (here) "/withdraw" } {
+                        (hosting::posted_tag(language, day, posting.hub.as_ref()))
+                        button.as-link { (language.say("hire-withdraw")) }
+                    }
+                    @if let Some(hub) = &posting.hub { (hosting::standing(language, hub, Some(posting.key), &here)) }
+                }
+                @if job.town.is_none() && job.filled.is_none() {
+                    p { (language.say("hire-no-town")) " " a href={ (here) "/edit" } { (language.say("hire-add-town")) } }
+                }
+                @if !job.unread.is_empty() && job.filled.is_none() {
+                    details {
+                        summary { (language.with("desk-unread-lines", [("n", job.unread.len().into())])) }
+                        ul { @for line in &job.unread { li { (line) } } }
                     }
                 }
             }
@@ -218,13 +192,16 @@ fn candidate(
 /// Why a stage is empty, and what to do about it.
 fn nobody(language: Language, job: &SavedJob, stage: Stage, is_connected: bool) -> Markup {
     if stage != Stage::Matches {
-        return html! { p { (language.say(&format!("hire-empty-{}", stage.as_str()))) } };
+        return html! { p { (language.say(&format!("hire-empty-{}", stage.as_str().replace('_', "-")))) } };
     }
     if job.filled.is_some() {
         return html! { p { (language.say("hire-empty-filled")) } };
     }
+    let counts = job.counts;
+    let has_had_any =
+        counts.contacted + counts.interested + counts.shortlist + counts.closed + counts.not_a_fit > 0;
     html! {
-        h3 { (language.say("hire-empty-matches")) }
+        h3 { (language.say(if has_had_any { "hire-empty-rest" } else { "hire-empty-matches" })) }
         @if !is_connected { (cards::not_connected(language)) }
         @if job.farther_away > 0 {
             p { (language.with("hire-farther", [("people", job.farther_away.into())])) }
@@ -234,7 +211,7 @@ fn nobody(language: Language, job: &SavedJob, stage: Stage, is_connected: bool) 
                 }
                 button name="distance" value="any" { (language.say("hire-widen-any")) }
             }
-        } @else if is_connected && job.searched.is_some() && !job.partial {
+        } @else if is_connected && job.searched.is_some() && !job.partial && !has_had_any {
             p { (language.say("hire-empty-nobody")) }
         }
     }
@@ -249,7 +226,8 @@ fn search_state(language: Language, job: &SavedJob) -> Markup {
                     None => { (language.say("hire-not-searched")) }
                 }
                 @if job.partial { " " (language.say("found-partial")) }
-                @if job.has_more { " " (language.with("hire-has-more", [("people", job.counts.matches.into())])) }
+                @if job.has_more { " " (language.with("hire-has-more", [("people", SAVED_JOB_MATCHES_MAX.into())])) }
+                @if job.distance_km.is_some() { " " (language.say("desk-no-area")) }
                 @if job.counts.matches > 0 && job.farther_away > 0 {
                     " " (language.with("hire-farther", [("people", job.farther_away.into())]))
                 }

@@ -56,7 +56,9 @@ pub(super) async fn show(site: &Site, language: Language, number: u64, sent: &Se
     let unproven: Vec<&str> = unproven.map(|row| row.view.as_str()).collect();
     let selectable: Vec<&str> =
         rows.iter().map(|(row, _)| row.view.as_str()).chain(unproven.iter().copied()).collect();
-    let selected = cards::selected(sent, &selectable);
+    let strong = rows.iter().filter(|(_, profile)| profile.meets_half());
+    let strong: Vec<&str> = strong.map(|(row, _)| row.view.as_str()).collect();
+    let selected = cards::selected(sent, &selectable, &strong);
     if total == 0 {
         search.unknown.iter().for_each(|sentence| form.fault("skill", sentence.clone()));
     }
@@ -66,7 +68,7 @@ pub(super) async fn show(site: &Site, language: Language, number: u64, sent: &Se
     let (here, compare) =
         (format!("/find/{number}?page={}&", skip / cards::PAGE + 1), format!("/find/{number}/compare"));
     let bar = Bar {
-        select: Some((&here, selectable.len())),
+        select: Some((&here, strong.len())),
         compare: (total > 1).then_some(compare.as_str()),
         contact: Some("/ask"),
         hidden: Some(("search", number.to_string())),
@@ -107,7 +109,7 @@ pub(super) async fn show(site: &Site, language: Language, number: u64, sent: &Se
                     }
                 }
             }
-            (cards::pager(language, &format!("/find/{number}?"), skip, total))
+            (cards::pager(language, &format!("/find/{number}?"), (skip, cards::PAGE), total))
             @if !selectable.is_empty() { (cards::bar(language, &bar)) }
         }
         (coverage(language, report))

@@ -21,15 +21,20 @@ use crate::{
 };
 
 pub(super) async fn list(site: &Site, language: Language) -> Outcome {
+    site.client().hub().start_fetching().await;
     let jobs = site.client().hiring().list().await?;
     if jobs.is_empty() {
         return new_job(site, &Form::new(language)).await;
     }
     let (title, unconfirmed) = (language.say("nav-jobs"), super::hosting::unconfirmed(site, language).await?);
+    let joined = site.client().hub().joined().await?;
     let body = html! {
         div.row-head { h1 { (title) } a.button.main-action href="/hire/new" { (language.say("hire-new")) } }
         (unconfirmed)
         ul.panel.ruled-list #jobs data-live="news" { @for job in &jobs { li { (line(language, job)) } } }
+        @if !joined.is_empty() && joined.iter().all(|hub| !hub.mail_confirmed) {
+            p { a href="/settings#joined-hubs" { (language.say("hubs-joined-offer")) } }
+        }
         p { a href="/shortlist" { (language.say("hire-all-shortlists")) } }
     };
     Screen::of(title, JOBS, body)

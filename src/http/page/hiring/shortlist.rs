@@ -1,4 +1,4 @@
-//! The shortlist of all jobs and searches, and its export.
+//! The shortlist of all jobs and searches, its exports, and the reminder to delete them.
 
 use maud::{Markup, html};
 
@@ -12,14 +12,22 @@ use super::{
 };
 use crate::{
     api::{Error, Exit, ListedRow},
-    client::search::export::{csv, html as to_print},
+    client::hiring::{Export, ExportFormat, ExportRecord},
+    page::issuer::downloads::paper_language,
 };
+
+const FORMATS: [(&str, ExportFormat); 4] = [
+    ("xlsx", ExportFormat::Xlsx),
+    ("html", ExportFormat::Html),
+    ("json-resume", ExportFormat::JsonResume),
+    ("zip", ExportFormat::Zip),
+];
 
 pub(super) async fn show(site: &Site, language: Language) -> Outcome {
     let rows = site.client().search().shortlist().await?;
     let (names, views) = (Names::read(site).await?, site.client().hiring().shortlist_views().await?);
     let who = |row: &ListedRow| names.person(language, views.get(&row.number).unwrap_or(&row.holder));
-    let title = language.say("hire-stage-shortlist");
+    let (title, files) = (language.say("hire-stage-shortlist"), site.client().hiring().exports().await?);
     let body = html! {
         div.head { h1 { (title) } p { (language.say("shortlist-how")) } }
         @if rows.is_empty() {
@@ -30,11 +38,15 @@ pub(super) async fn show(site: &Site, language: Language) -> Outcome {
             }
         } @else {
             ul.panel.ruled-list { @for row in &rows { li { (line(language, Labels::new(site, language), row, &who(row))) } } }
-            p.actions {
-                a.button.slim href="/shortlist/shortlist.csv" download="shortlist.csv" { (language.say("shortlist-table")) }
-                a.button.slim href="/shortlist/shortlist.html" download="shortlist.html" { (language.say("shortlist-page")) }
-            }
+            p.actions { (exports(language, None)) }
             p.hint { (language.say("shortlist-file")) }
+        }
+        @if !files.is_empty() {
+            section #exports {
+                h2 { (language.say("exports-title")) }
+                p.soft { (language.say("exports-how")) }
+                ul.panel.ruled-list { @for file in &files { li { (export_line(language, file)) } } }
+            }
         }
     };
     Screen::of(title, super::JOBS, body)
@@ -74,26 +86,99 @@ fn line(language: Language, labels: Labels<'_>, row: &ListedRow, who: &str) -> M
     }
 }
 
-/// The list as a file to be saved.
-pub(super) async fn save(site: &Site, name: &str) -> Outcome {
-    let rows = site.client().search().shortlist().await?;
-    let (kind, text) = match name {
-        "shortlist.csv" => ("text/csv; charset=utf-8", csv(&rows)?),
-        "shortlist.html" => ("text/html; charset=utf-8", to_print(&rows)),
-        _ => return Ok(Answer::Nothing),
-    };
-    Ok(Answer::File(kind, name.to_owned(), text.into_bytes()))
+/// A link for each form, to the shortlist of one job or of all.
+pub(super) fn exports(language: Language, job: Option<u64>) -> Markup {
+    html! {
+        b { (language.say("exports-as")) }
+        @for (name, _) in FORMATS {
+            a.button.slim href={ "/shortlist/export?as=" (name) @if let Some(job) = job { "&job=" (job) } } download {
+                (language.say(&format!("exports-as-{name}")))
+            }
+        }
+    }
 }
 
-/// Puts whoever agreed on the list, with what was proven, or takes somebody off.
+fn export_line(language: Language, file: &ExportRecord) -> Markup {
+    let (made, until) = (dates::moment(language, file.at), dates::day(language, file.delete_by));
+    let state = match (file.erasure_requested, file.is_due) {
+        (true, _) => tag("bad", &language.say("exports-erasure")),
+        (false, true) => tag("bad", &language.say("exports-overdue")),
+        (false, false) => tag("none", &language.with("exports-until", [("day", until.into())])),
+    };
+    html! {
+        div.row-head { h3 { (file.file) } (state) }
+        form.actions method="post" action="/shortlist" {
+            span.soft { (language.with("found", [("people", file.people.into())])) " · " (made) }
+            button.slim name="deleted" value=(file.number) { (language.say("exports-deleted")) span.quiet { ": " (file.file) } }
+        }
+    }
+}
+
+/// Names the files that must be deleted now, on every screen of a recruiter but the one that lists them.
+pub(crate) async fn reminder(site: &Site, language: Language, here: &str) -> Markup {
+    let files = if here.starts_with("/shortlist") {
+        Vec::new()
+    } else {
+        site.client().hiring().exports().await.unwrap_or_default()
+    };
+    let due: Vec<_> = files.iter().filter(|file| file.is_due).collect();
+    let names: Vec<&str> =
+        due.iter().take(3).map(|file| file.file.as_str()).chain((due.len() > 3).then_some("…")).collect();
+    let message =
+        if due.iter().any(|file| file.erasure_requested) { "exports-due-erasure" } else { "exports-due" };
+    html! {
+        @if !due.is_empty() {
+            p.note.bad #exports-due {
+                b { (language.with(message, [("files", names.join(", ").into())])) } " "
+                a href="/shortlist#exports" { (language.say("exports-title")) }
+            }
+        }
+    }
+}
+
+/// The list as a file to be saved. Two names are those of earlier releases.
+pub(super) async fn save(site: &Site, language: Language, name: &str, sent: &Sent) -> Outcome {
+    let asked = FORMATS.into_iter().find(|(name, _)| *name == sent.get("as"));
+    let (format, file) = match (name, asked) {
+        ("export", Some((_, format))) => (format, None),
+        ("shortlist.csv", _) => (ExportFormat::Csv, Some(name.to_owned())),
+        ("shortlist.html", _) => (ExportFormat::Html, Some(name.to_owned())),
+        _ => return Ok(Answer::Nothing),
+    };
+    let kind = match format {
+        ExportFormat::Csv => "text/csv; charset=utf-8",
+        ExportFormat::Html => "text/html; charset=utf-8",
+        ExportFormat::Xlsx => "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet",
+        _ => "application/zip",
+    };
+    let export = update!(Export {
+        format,
+        job: sent.parsed("job")?,
+        language: paper_language(language),
+        file,
+        ..Export::default()
+    });
+    let named = |skill: &_, label: &str| super::card::name(site, language, skill, label.to_owned());
+    let file = site.client().hiring().export_named(export, &named).await?.file;
+    Ok(Answer::File(kind, file.name, file.bytes))
+}
+
+/// Puts whoever agreed on the list, with what was proven, takes somebody off, or notes that an export is deleted.
 pub(super) async fn change(site: &Site, sent: &Sent) -> Outcome {
     let number = |name| sent.get(name).parse::<u64>().ok();
+    if let Some(export) = number("deleted") {
+        site.client().hiring().forget_export(export).await?;
+        return Ok(Answer::Go("/shortlist#exports".to_owned()));
+    }
     let search = site.client().search();
     match (number("inquiry"), number("remove")) {
         (Some(inquiry), _) => search.shortlist_accepted(inquiry, sent.get("note")).await?,
         (None, Some(number)) => search.remove_from_shortlist(number).await?,
         _ => return Err(Error::new(Exit::Usage, "the form is incomplete", "go back, and choose somebody")),
     };
+    if let Some(back) = sent.local_path("back") {
+        return Ok(Answer::Go(back.to_owned()));
+    }
     let job = match number("inquiry") {
         Some(inquiry) => site.client().hiring().job_of_inquiry(inquiry).await?,
         None => None,

@@ -41,7 +41,7 @@ pub(super) fn asked(site: &Site, conversation: &Conversation<'_>) -> Markup {
     html! {
         div.row-head #request data-live="news" {
             div.head { h1 { (row.role) } }
-            (inbox::state(language, row, tracking))
+            (inbox::state(language, row))
         }
         div.split {
             div.flow {
@@ -51,7 +51,7 @@ pub(super) fn asked(site: &Site, conversation: &Conversation<'_>) -> Markup {
                 }
                 @if row.state == InquiryState::Waiting { (choices(form, row.number, tracking.details.unsealed)) }
                 @if row.state == InquiryState::Declined && report.letters.is_empty() { p.note { (language.say("said-no")) } }
-                (conversation.messages())
+                (conversation.messages(&Markup::default()))
                 @if tracking.details.erasure_requested { p.note { (language.say("answer-erasure-requested")) } }
                 (conversation.ending())
             }

@@ -10,9 +10,14 @@ use knackmesh_protocol::{
 use maud::{Markup, html};
 
 use super::{
-    super::{labels::Labels, tools::projects::invitations},
+    super::{
+        hiring::marks::{self, Proof},
+        labels::Labels,
+        places,
+        tools::projects::invitations,
+    },
     conversation::{self, Conversation},
-    dates,
+    dates, desk,
     form::Form,
     frame, inbox,
     names::Names,
@@ -20,11 +25,15 @@ use super::{
     recognising,
     sent::Sent,
     site::{Answer, Outcome, Screen, Site},
+    templates,
     words::Language,
 };
 use crate::{
     api::{Error, Exit, InquiryState, InviteOrder, PresentedReport},
-    client::inquiry::JobDetails,
+    client::{
+        hiring::{CandidateState, Selection},
+        inquiry::{self, JobDetails},
+    },
     clock::now,
 };
 
@@ -199,18 +208,56 @@ pub(super) async fn send(site: &Site, language: Language, sent: Sent) -> Outcome
     screen(site, &form).await
 }
 
-/// A request that the owner sent: its state, the candidate's answer, and the messages.
-pub(super) async fn answered(site: &Site, conversation: &Conversation<'_>) -> Result<Markup, Error> {
+/// A request that the owner sent: its stage, the candidate's answer, and the messages.
+pub(super) async fn answered(
+    site: &Site,
+    conversation: &Conversation<'_>,
+    listed: Option<&inquiry::Conversation>,
+) -> Result<Markup, Error> {
     let Conversation { report, tracking, names, form, other, .. } = conversation;
     let (row, language, labels) = (&report.row, form.language, Labels::new(site, form.language));
-    let issuers = site.client().inquiry().issuer_names(row.number).await?;
+    let (issuers, own) =
+        (site.client().inquiry().issuer_names(row.number).await?, site.client().inquiry().templates().await?);
+    let (stage, job) = (listed.and_then(|one| one.stage), listed.and_then(|one| one.saved_job));
     let is_waiting = matches!(row.state, InquiryState::Underway | InquiryState::Waiting);
     let holds = |shown: &PresentedReport| shown.checks.iter().any(|row| !row.has_failed());
     let can_shortlist = row.state == InquiryState::Accepted
         && report.presented.as_ref().map_or(tracking.erased.is_none(), holds);
+    let candidate = match job {
+        Some(job) => site
+            .client()
+            .hiring()
+            .candidates(job, &Selection::people(vec![row.with.clone()]))
+            .await?
+            .candidates
+            .pop(),
+        None => None,
+    };
+    let note =
+        listed.and_then(|one| one.note.clone()).or(candidate.as_ref().and_then(|one| one.note.clone()));
+    let profile = candidate.as_ref().and_then(|one| one.profile.as_ref());
+    let here = format!("/inbox/{}", row.number);
     Ok(html! {
-        div.flow #answer data-live="news" {
-            div.row-head { div.head { h1 { (other) } p { (language.with("answer-job", [("job", row.role.as_str().into())])) } } (inbox::state(language, row, tracking)) }
+        header.flow #answer data-live="news" {
+            div.identity {
+                (marks::face(&row.with, tracking.details.name.as_deref()))
+                div {
+                    h2 { (other) }
+                    p {
+                        @match job.zip(candidate.as_ref()) {
+                            Some((job, one)) => { a href={ "/hire/" (job) "?tab=" (one.state.stage().as_str()) "&open=" (row.with) } { (row.role) } }
+                            None => { (row.role) }
+                        }
+                        @if let Some(km) = profile.and_then(|profile| profile.distance_km) { " · " (places::km_away(language, km)) }
+                    }
+                }
+                @if let Some(stage) = stage { (marks::stage(language, stage)) }
+            }
+            @if let Some(profile) = profile.filter(|profile| !profile.required.is_empty()) {
+                ul.chips aria-label=(language.say("hire-required")) {
+                    @for fit in &profile.required { li { (Proof::of_fit(fit).mark(Some(language))) (labels.of(&fit.skill)) } }
+                }
+            }
             @if tracking.details.awaits_applicant {
                 p.note { (language.say("answer-awaits-applicant")) }
                 (inbox::delivery(language, tracking.latest.as_ref()))
@@ -225,18 +272,23 @@ pub(super) async fn answered(site: &Site, conversation: &Conversation<'_>) -> Re
             @if report.recalled.is_some() { p.note { (language.say("answer-recalled")) } }
             @else if tracking.erased.is_some() { p.note { (language.say("answer-expired")) } }
         }
-        (conversation.messages())
-        div.flow #proof data-live="news" {
-            @if let Some(presented) = &report.presented { (shown(language, labels, row.number, presented, names, &issuers)) }
-            @else if can_shortlist { p.note { (language.say("answer-bare")) } }
+        div #shortlisting data-live=[(!can_shortlist).then_some("news")] {
             @if can_shortlist {
-                form.line.two method="post" action="/shortlist" {
-                    div.field { label for="note" { (language.say("answer-notes")) } input #note name="note"; }
-                    button name="inquiry" value=(row.number) { (language.say("answer-shortlist")) }
+                form.jot method="post" action="/shortlist" {
+                    input type="hidden" name="back" value=(here);
+                    div.field { label for="note" { (language.say("answer-notes")) } textarea #note name="note" rows="1" { (note.unwrap_or_default()) } }
+                    button name="inquiry" value=(row.number) {
+                        (language.say(if stage == Some(CandidateState::Shortlisted) { "hire-save-notes" } else { "answer-shortlist" }))
+                    }
                 }
             }
         }
-        details {
+        (conversation.messages(&templates::menu(language, &own, true, &format!("{here}{}", desk::query(&form.sent, &[])))))
+        div.flow #proof data-live="news" {
+            @if let Some(presented) = &report.presented { (shown(language, labels, row.number, presented, names, &issuers)) }
+            @else if can_shortlist { p.note { (language.say("answer-bare")) } }
+        }
+        details open[report.letters.is_empty() && tracking.erased.is_none()] {
             summary { (language.say("asked-text")) }
             div.panel { (conversation.job()) (conversation.terms(labels)) }
         }

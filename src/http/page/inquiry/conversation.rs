@@ -1,17 +1,18 @@
 //! One conversation: the parts that both sides see, and what they can do in it.
 
-use knackmesh_protocol::{headers::Headers, letter::lines, limits::LETTER_TEXT_BYTES_MAX};
+use knackmesh_protocol::{headers::Headers, interview::Slot, letter::lines, limits::LETTER_TEXT_BYTES_MAX};
 use maud::{Markup, html};
 
 use super::{
     super::{jobs::facts, labels::Labels, places, tools::projects::invitations},
-    answering, asking, dates,
+    answering, asking, dates, desk,
     form::Form,
-    frame, inbox,
+    frame, inbox, interview,
     names::Names,
     parts::tag,
     sent::Sent,
     site::{Answer, Outcome, Screen, Site},
+    templates,
     words::Language,
 };
 use crate::{
@@ -20,6 +21,7 @@ use crate::{
         inquiry::delivery::{Delivery, Tracking},
     },
     client::inquiry::JobDetails,
+    system::IS_BROWSER,
 };
 
 /// What the screen of a conversation is made from.
@@ -34,6 +36,20 @@ pub(super) struct Conversation<'c> {
     pub projects: Vec<(String, String)>,
 }
 
+/// A conversation with the message of the template that the address names.
+pub(super) async fn open(site: &Site, number: u64, mut form: Form) -> Outcome {
+    form.sent.remove("text");
+    if !IS_BROWSER
+        && let Some(template) = templates::named(site, form.language, form.sent.get("template")).await?
+    {
+        let inquiries = site.client().inquiry();
+        let (role, standing) =
+            (inquiries.show(number, true).await?.row.role, inquiries.standings(&[number]).await?.pop());
+        form.sent.set("text", template.filled(standing.and_then(|one| one.name).as_deref(), &role));
+    }
+    show(site, number, &form).await
+}
+
 /// Shows a conversation, and marks it as read.
 pub(super) async fn show(site: &Site, number: u64, form: &Form) -> Outcome {
     let (inquiries, language) = (site.client().inquiry(), form.language);
@@ -44,11 +60,19 @@ pub(super) async fn show(site: &Site, number: u64, form: &Form) -> Outcome {
     let other = inbox::who(language, &report.row, &names, tracking.details.name.as_deref());
     let projects = if report.row.sent { invitations::projects(site).await? } else { Vec::new() };
     let conversation = Conversation { report: &report, tracking, names: &names, form, other, projects };
-    let body = match report.row.sent {
-        true => asking::answered(site, &conversation).await?,
-        false => answering::asked(site, &conversation),
-    };
-    let body = html! { p { a href="/inbox" { (language.say("inbox-back")) } } (form.summary()) (body) };
+    if report.row.sent && !IS_BROWSER {
+        let all = inquiries.conversations(true).await?;
+        let listed = all.iter().find(|one| one.inquiry.number == number);
+        let pane = html! { (form.summary()) (asking::answered(site, &conversation, listed).await?) };
+        let body = desk::render(site, language, &form.sent, &all, Some((number, pane))).await?;
+        return Screen::with_form(
+            format!("{} · {}", conversation.other, report.row.role),
+            "/inbox",
+            form,
+            body,
+        );
+    }
+    let body = html! { p { a href="/inbox" { (language.say("inbox-back")) } } (form.summary()) (answering::asked(site, &conversation)) };
     Screen::with_form(report.row.role.clone(), "/inbox", form, body)
 }
 
@@ -98,8 +122,9 @@ impl Conversation<'_> {
             && !self.tracking.details.erasure_requested
     }
 
-    /// What both wrote, and the box for the next message. Both appear without a reload.
-    pub(super) fn messages(&self) -> Markup {
+    /// What both wrote, the interview, and the box for the next message with its `tools`. All appear without a reload.
+    pub(super) fn messages(&self, tools: &Markup) -> Markup {
+        let (number, proposed) = (self.report.row.number, self.tracking.details.interview.as_ref());
         let (language, letters) = (self.form.language, &self.report.letters);
         let acceptance = letters.iter().rposition(|letter| letter.kind == "accepted");
         html! {
@@ -113,6 +138,7 @@ impl Conversation<'_> {
                     }
                 }
             }
+            (interview::card(language, number, proposed, self.is_open()))
             // A draft must survive an incoming message, so the box is live only while it is absent.
             div #write data-live=[(!self.is_open()).then_some("news")] {
                 @if self.is_open() || self.form.is_faulty("text") {
@@ -121,8 +147,9 @@ impl Conversation<'_> {
                         (self.form.field("text", "letter-text").lines(3).required())
                         (invitations::field(self.form, &self.projects))
                         @if self.form.is_faulty("unsealed") { (unsealed_tick(self.form)) }
-                        p.actions { button.main-action name="do" value="write" { (language.say("letter-send")) } }
+                        div.actions { button.main-action name="do" value="write" { (language.say("letter-send")) } (tools) }
                     }
+                    (interview::proposing(self.form, number, proposed))
                 }
             }
         }
@@ -134,14 +161,15 @@ impl Conversation<'_> {
             "accepted" => Headers::read(&letter.text),
             _ => (Headers::default(), letter.text.as_str()),
         };
-        let cv = self.cv().filter(|_| has_cv);
+        let (cv, step) = (self.cv().filter(|_| has_cv), Slot::read(text).filter(|_| letter.kind == "wrote"));
         html! {
             div.row-head {
                 h3 { @if letter.own { (language.say("letter-you")) } @else { (self.other) } }
                 span.small.soft { (dates::moment(language, letter.at)) }
             }
             @if letter.kind != "wrote" { p.soft { (language.say(&format!("letter-{}", letter.kind))) } }
-            (written(language, text, letter.own))
+            @if let Some((step, slot, _)) = &step { (interview::step(language, *step, slot)) }
+            (written(language, step.map_or(text, |(.., message)| message), letter.own))
             @if !headers.name.is_empty() || letter.contact.is_some() || cv.is_some() {
                 dl.facts {
                     @if !headers.name.is_empty() { div { dt { (language.say("letter-name")) } dd { (headers.name) } } }
@@ -257,6 +285,10 @@ pub(super) async fn act(site: &Site, language: Language, sent: Sent) -> Outcome 
             }
             to.push_str("#letters");
             ("text", inquiries.write(number, &text).await.map(drop))
+        }
+        "propose" | "accept-time" | "cancel-time" => {
+            to.push_str("#interview");
+            (if action == "propose" { "day" } else { "" }, interview::act(site, number, &action, &form).await)
         }
         "end" => ("", inquiries.end(number).await.map(drop)),
         _ => return Err(incomplete()),

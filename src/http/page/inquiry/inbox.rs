@@ -11,16 +11,21 @@ use super::{
         navigation::Role,
         preferences::Preferences,
     },
-    dates, frame,
+    dates, desk, frame,
     names::Names,
     parts::tag,
     sent::Sent,
     site::{Outcome, Screen, Site},
     words::Language,
 };
-use crate::api::{
-    InquiryRow, InquiryState,
-    inquiry::delivery::{Delivery, Tracking},
+use crate::{
+    api::{
+        InquiryRow, InquiryState,
+        inquiry::delivery::{Delivery, Tracking},
+    },
+    client::inquiry::{Conversation, MessageKind},
+    page::hiring::marks,
+    system::IS_BROWSER,
 };
 
 /// Conversations on one page.
@@ -39,16 +44,28 @@ fn section(row: &InquiryRow) -> (u8, &'static str) {
 pub(super) async fn show(site: &Site, language: Language, asked: &Sent) -> Outcome {
     site.client().hub().start_fetching().await;
     let inquiries = site.client().inquiry();
-    let mut rows = [inquiries.list(false).await?, inquiries.list(true).await?].concat();
-    rows.sort_by_key(|row| (section(row), !row.news, Reverse(row.number)));
+    let (received, sent) = (inquiries.conversations(false).await?, inquiries.conversations(true).await?);
+    let (role, title) = (Preferences::read(site.home()).role, language.say("inbox-title"));
+    let is_hiring = role == Some(Role::Hire);
+    if !IS_BROWSER
+        && !sent.is_empty()
+        && (received.is_empty() || (is_hiring && asked.get("tab") != "received"))
+    {
+        let body = html! {
+            (desk::render(site, language, asked, &sent, None).await?)
+            @if !received.is_empty() { p { a href="/inbox?tab=received" { (language.with("inbox-received", [("n", received.len().into())])) } } }
+            (applying::pending(site, language, &Names::read(site).await?).await?)
+        };
+        return Screen::of(title, "/inbox", body);
+    }
+    let mut rows = if is_hiring { received } else { [received, sent].concat() };
+    rows.sort_by_key(|one| (section(&one.inquiry), !one.inquiry.news, Reverse((one.at, one.inquiry.number))));
     let pages = rows.len().div_ceil(PAGE).max(1);
     let page = asked.parsed::<usize>("page")?.unwrap_or(1).clamp(1, pages);
     let rows = rows.chunks(PAGE).nth(page - 1).unwrap_or_default();
-    let tracked = inquiries.track(rows.iter().map(|row| row.number).collect()).await?;
+    let tracked = inquiries.track(rows.iter().map(|one| one.inquiry.number).collect()).await?;
     let names = Names::read(site).await?;
     let applications = applying::pending(site, language, &names).await?;
-    let is_hiring = Preferences::read(site.home()).role == Some(Role::Hire);
-    let title = language.say("inbox-title");
     let body = html! {
         div.head { h1 { (title) } p { (language.say(if is_hiring { "inbox-how-hiring" } else { "inbox-how" })) } }
         div.flow #inquiries data-live="news" {
@@ -60,27 +77,51 @@ pub(super) async fn show(site: &Site, language: Language, asked: &Sent) -> Outco
                 }
             }
             (applications)
-            @for rows in rows.chunk_by(|a, b| section(a) == section(b)) {
+            @for rows in rows.chunk_by(|a, b| section(&a.inquiry) == section(&b.inquiry)) {
                 section {
-                    h2 { (language.say(section(&rows[0]).1)) }
-                    ul.panel.ruled-list { @for row in rows { li { (line(language, row, tracked.of(row.number), &names)) } } }
+                    h2 { (language.say(section(&rows[0].inquiry).1)) }
+                    ul.panel.ruled-list { @for row in rows { li { (line(language, row, tracked.of(row.inquiry.number), &names)) } } }
                 }
             }
         }
-        @if pages > 1 {
-            p.actions {
-                @if page > 1 { a href={ "/inbox?page=" (page - 1) } { (language.say("inbox-previous")) } }
-                span { (language.with("inbox-page", [("page", page.into()), ("pages", pages.into())])) }
-                @if page < pages { a href={ "/inbox?page=" (page + 1) } { (language.say("inbox-next")) } }
-            }
-        }
+        (pager(language, &format!("/inbox{}", desk::query(asked, &["page"])), page, pages))
         @if !is_hiring { p.actions { a href="/settings#rules" { (language.say("rules")) } } }
     };
     Screen::of(title, "/inbox", body)
 }
 
-fn line(language: Language, row: &InquiryRow, tracking: &Tracking, names: &Names) -> Markup {
-    let details = &tracking.details;
+/// `here` is ready for one more parameter.
+pub(super) fn pager(language: Language, here: &str, page: usize, pages: usize) -> Markup {
+    html! {
+        @if pages > 1 {
+            p.actions {
+                @if page > 1 { a href={ (here) "page=" (page - 1) } { (language.say("inbox-previous")) } }
+                span { (language.with("inbox-page", [("page", page.into()), ("pages", pages.into())])) }
+                @if page < pages { a href={ (here) "page=" (page + 1) } { (language.say("inbox-next")) } }
+            }
+        }
+    }
+}
+
+/// The last message in a line: its text, or else what it does.
+pub(super) fn last_words(language: Language, one: &Conversation) -> String {
+    let Some(last) = &one.last else { return String::new() };
+    let text = match (last.kind, &one.interview) {
+        (MessageKind::Interview, Some(interview)) => {
+            let state = language.say(&format!("interview-{}", interview.state.as_str()));
+            return format!("{state}: {}", dates::moment(language, interview.start));
+        }
+        _ if !last.text.is_empty() => last.text.clone(),
+        (MessageKind::Applied, _) => language.say("letter-applied"),
+        (MessageKind::Accepted, _) => language.say("letter-accepted"),
+        (MessageKind::Ended, _) => language.say("letter-ended"),
+        _ => language.say("letter-request"),
+    };
+    if last.is_own { format!("{}: {text}", language.say("letter-you")) } else { text }
+}
+
+fn line(language: Language, one: &Conversation, tracking: &Tracking, names: &Names) -> Markup {
+    let (row, details) = (&one.inquiry, &tracking.details);
     let facts = details
         .job
         .iter()
@@ -93,12 +134,13 @@ fn line(language: Language, row: &InquiryRow, tracking: &Tracking, names: &Names
                 a href={ "/inbox/" (row.number) } { (row.role) }
                 @if row.news { " " span.count { (language.say("new")) } }
             }
-            (state(language, row, tracking))
+            @match one.stage { Some(stage) => { (marks::stage(language, stage)) } None => { (state(language, row)) } }
         }
         p {
             (who(language, row, names, details.name.as_deref()))
             @for fact in facts.filter(|fact| !fact.is_empty()) { " · " (fact) }
         }
+        @if one.last.is_some() { p.last-words { span { (last_words(language, one)) } time datetime=(one.at.to_rfc3339_seconds()) { (dates::ago(language, one.at)) } } }
         (delivery(language, if tracking.is_queued() { Some(&Delivery::Queued) } else { tracking.latest.as_ref() }))
         @if details.unsealed { p { (tag("care", &language.say("unsealed-mark"))) } }
         @if has_lost_cv { p { (tag("bad", &language.say("letter-cv-failed"))) } }
@@ -134,24 +176,18 @@ pub(super) fn who(language: Language, row: &InquiryRow, names: &Names, stated: O
     }
 }
 
-/// A conversation's state, for the employer or for the candidate.
-pub(super) fn state(language: Language, row: &InquiryRow, tracking: &Tracking) -> Markup {
-    let (kind, name) = match (row.state, row.sent) {
-        _ if tracking.erased.is_some() => ("none", "state-erased"),
-        _ if tracking.details.awaits_applicant => ("good", "state-applied"),
-        (InquiryState::Waiting, false) => {
+/// A conversation's state for the candidate.
+pub(super) fn state(language: Language, row: &InquiryRow) -> Markup {
+    let (kind, name) = match row.state {
+        InquiryState::Waiting | InquiryState::Underway => {
             let until = dates::day(language, row.reply_by);
             return html! { span.small.soft { (language.with("inbox-due", [("until", until.into())])) } };
         }
-        (InquiryState::Waiting | InquiryState::Underway, _) => ("none", "state-waiting"),
-        (InquiryState::Undeliverable, _) => ("care", "state-undeliverable"),
-        (InquiryState::Unanswered, true) => ("none", "state-silent"),
-        (InquiryState::Unanswered, false) => ("none", "state-late"),
-        (InquiryState::Accepted, true) => ("good", "state-accepted"),
-        (InquiryState::Accepted, false) => ("good", "state-agreed"),
-        (InquiryState::Declined, true) => ("none", "state-declined"),
-        (InquiryState::Declined, false) => ("none", "state-refused"),
-        (InquiryState::Ended, _) => ("none", "state-ended"),
+        InquiryState::Undeliverable => ("care", "state-undeliverable"),
+        InquiryState::Unanswered => ("none", "state-late"),
+        InquiryState::Accepted => ("good", "state-agreed"),
+        InquiryState::Declined => ("none", "state-refused"),
+        InquiryState::Ended => ("none", "state-ended"),
     };
     tag(kind, &language.say(name))
 }

@@ -21,7 +21,7 @@ use crate::{
 /// People in one archive. The logo is in every file, and the archive is made in memory.
 pub(super) const PEOPLE_AN_ARCHIVE: u64 = 100;
 
-pub(super) fn paper_language(language: Language) -> PaperLanguage {
+pub(crate) fn paper_language(language: Language) -> PaperLanguage {
     if language == Language::German { PaperLanguage::German } else { PaperLanguage::English }
 }
 

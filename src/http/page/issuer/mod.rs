@@ -5,7 +5,7 @@ pub(super) mod awarding;
 mod certificates;
 mod class_list;
 pub(super) mod collecting;
-mod downloads;
+pub(super) mod downloads;
 mod mailing;
 mod publishing;
 mod recipients;

@@ -6,7 +6,7 @@ use knackmesh_protocol::{
     keywords::OwnWords,
     place::Town,
     skill::{Level, SkillId},
-    summary::{Content, Terms},
+    summary::{Content, Introduction, Terms},
     time::Timestamp,
     vocabulary::licence,
 };
@@ -26,6 +26,7 @@ pub(crate) struct Card {
     pub occupations: Vec<CardSkill>,
     pub skills: Vec<CardSkill>,
     pub words: OwnWords,
+    pub introduction: Introduction,
     pub terms: Terms,
     pub area_and_hours: AreaAndHours,
     /// The town from which the distance is given.
@@ -64,7 +65,7 @@ impl Backing {
 pub(crate) type Titles = BTreeMap<SkillId, String>;
 
 /// A claim's name in the reader's language, or `fallback` where that says more than the id.
-pub(super) fn name(site: &Site, language: Language, skill: &SkillId, fallback: String) -> String {
+pub(crate) fn name(site: &Site, language: Language, skill: &SkillId, fallback: String) -> String {
     let vocabulary = site.vocabulary();
     let is_known = vocabulary.get(skill).is_some()
         || vocabulary.occupation(skill).is_some()
@@ -104,7 +105,7 @@ impl Card {
         });
         Card::new(site, language, label, content.terms().clone(), claims)
             .at(AreaAndHours::of(content))
-            .in_words(content.own_words())
+            .in_words(content.own_words(), content.introduction())
     }
 
     /// With certificates under the titles that their issuers wrote.
@@ -121,8 +122,8 @@ impl Card {
         Card { area_and_hours, ..self }
     }
 
-    pub(crate) fn in_words(self, words: OwnWords) -> Card {
-        Card { words, ..self }
+    pub(crate) fn in_words(self, words: OwnWords, introduction: Introduction) -> Card {
+        Card { words, introduction, ..self }
     }
 
     pub(crate) fn confirmed_at(self, confirmed: Option<Timestamp>) -> Card {
@@ -135,29 +136,39 @@ impl Card {
 
     /// "Nurse, experienced · near Bremen · part time", without the parts that are not stated.
     pub(crate) fn headline(&self, language: Language) -> String {
+        let title = self.occupations.first().map(|one| one.titled(language));
+        sentence(&title.into_iter().chain(self.whereabouts(language)).collect::<Vec<_>>().join(" · "))
+    }
+
+    /// The place and the hours.
+    pub(crate) fn whereabouts(&self, language: Language) -> Vec<String> {
         let area = self.area_and_hours.area.map(|area| match self.from {
             Some(from) => places::distance(language, area, from),
             None => places::area(language, area),
         });
         let parts = [
-            self.occupations.first().map(|one| one.titled(language)),
             area.or_else(|| self.region(language)),
             self.area_and_hours.hours.map(|hours| places::hours(language, hours)),
         ];
-        sentence(&parts.into_iter().flatten().collect::<Vec<_>>().join(" · "))
+        parts.into_iter().flatten().collect()
     }
 
     fn region(&self, language: Language) -> Option<String> {
         self.terms.region.as_ref().map(|region| places::region(language, region))
     }
 
-    /// Everything on the card. It has no heading and no control, so that it fits into any list.
-    pub(crate) fn render(&self, language: Language) -> Markup {
+    /// The career stage, country, languages, modes of work and dates.
+    pub(crate) fn facts(&self, language: Language) -> Vec<String> {
         let modes: Vec<String> =
             self.terms.modes.iter().map(|mode| language.say(&format!("mode-{}", mode.name()))).collect();
         let available = |day| format!("{} {}", language.say("card-available"), day_text(day, language));
         let confirmed = |at| language.with("hire-confirmed", [("days", confirmation::days_since(at).into())]);
+        let career = |stage| {
+            language
+                .with("card-career", [("stage", crate::page::hiring::marks::career(language, stage).into())])
+        };
         let facts = [
+            self.introduction.career().map(career).unwrap_or_default(),
             self.area_and_hours.area.and_then(|_| self.region(language)).unwrap_or_default(),
             match places::languages(language, &self.terms.languages) {
                 spoken if spoken.is_empty() => spoken,
@@ -167,7 +178,12 @@ impl Card {
             self.terms.available.map(available).unwrap_or_default(),
             self.confirmed.map(confirmed).unwrap_or_default(),
         ];
-        let facts: Vec<String> = facts.into_iter().filter(|fact| !fact.is_empty()).collect();
+        facts.into_iter().filter(|fact| !fact.is_empty()).collect()
+    }
+
+    /// Everything on the card. It has no heading and no control, so that it fits into any list.
+    pub(crate) fn render(&self, language: Language) -> Markup {
+        let facts = self.facts(language);
         // The headline has the first occupation; it is listed again only for its certificate.
         let is_said = self.occupations.first().is_some_and(|one| one.backing == Backing::SelfDeclared);
         let mut groups: BTreeMap<Backing, BTreeMap<Reverse<Option<Level>>, Vec<&str>>> = BTreeMap::new();
@@ -184,6 +200,7 @@ impl Card {
                         (facts.join(" · "))
                     }
                 }
+                @if !self.introduction.text().is_empty() { p { q { (self.introduction.text()) } } }
                 @if !groups.is_empty() || !self.words.is_empty() {
                     dl.facts {
                         @for (name, texts) in [("profile-own-titles", self.words.titles()), ("profile-keywords", self.words.keywords())] {

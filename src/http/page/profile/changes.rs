@@ -23,7 +23,11 @@ pub(super) async fn read(
     let wallet = site.client().wallet();
     let (profile, place) = (wallet.profile(ProfileOrder::default()).await?, wallet.place().await?);
     let own_levels = site.client().publication().own_levels().await?;
-    let words = (wallet.own_words().await?, site.client().privacy().is_discreet().await?);
+    let words = (
+        wallet.own_words().await?,
+        wallet.introduction().await?,
+        site.client().privacy().is_discreet().await?,
+    );
     let inputs =
         (&state.published, profile, place, words, own_levels, status.credentials, now().unix_ms() / FRESH_MS);
     let key = blake3::hash(&serde_json::to_vec(&inputs).unwrap_or_default());
@@ -80,6 +84,7 @@ pub(super) async fn list(
             Change::Languages => return language.say("changes-languages"),
             Change::Modes => return language.say("changes-modes"),
             Change::Words => return language.say("changes-words"),
+            Change::Introduction => return language.say("changes-introduction"),
             Change::Available => return language.say("changes-available"),
         };
         let fallback = match &state.published {

@@ -16,6 +16,7 @@ use maud::{Markup, html};
 
 use super::{
     form::Form,
+    introduction,
     labels::{self, Labels, Wanted},
     own_words, parts, places,
     site::Site,
@@ -46,6 +47,7 @@ pub(super) async fn filled(
     let draft = draft.unwrap_or(&empty);
     fill_skills(site, &mut form, &profile.claims, draft);
     own_words::fill(&mut form, &wallet.own_words().await?, &draft.offers);
+    introduction::fill(&mut form, &wallet.introduction().await?);
 
     let (terms, sent) = (&profile.terms, &mut form.sent);
     if let Some(town) = draft.town.or(place.town) {
@@ -180,6 +182,7 @@ pub(super) fn fields(site: &Site, form: &Form) -> Markup {
             (labels::picker(form, "add", "profile-add", Wanted::Either).hint("profile-add-hint"))
         }
         (own_words::fields(form))
+        (introduction::fields(form))
     }
 }
 
@@ -233,12 +236,17 @@ pub(super) async fn save(site: &Site, form: &mut Form, needs_claim: bool) {
         hide_area: !form.sent.get("hide-area").is_empty(),
         ..Place::default()
     });
-    let terms = terms(form);
+    let (terms, introduction) = (terms(form), introduction::read(form));
     if form.has_faults() {
         return;
     }
     let count = claims.len();
-    match site.client().wallet().save_profile(ConfirmedProfile { claims, shown, terms, place, words }).await {
+    match site
+        .client()
+        .wallet()
+        .save_profile(ConfirmedProfile { claims, shown, terms, place, words, introduction })
+        .await
+    {
         Err(error) if error.code == Code::PROFILE_FULL => {
             let values =
                 [("n", count.into()), ("most", CLAIMS_MAX.into()), ("titles", OCCUPATIONS_MAX.into())];

@@ -29,6 +29,8 @@ fn fact(language: Language, fact: &Fact) -> String {
         Fact::Issuers | Fact::Proofs => language.say("fact-issuers"),
         Fact::CredentialTitles => language.say("fact-titles"),
         Fact::OwnWords => language.say("fact-words"),
+        Fact::Introduction => language.say("fact-introduction"),
+        Fact::CareerStage => language.say("fact-career"),
         Fact::Area => language.say("fact-area"),
         Fact::Available => language.say("fact-available"),
         other => format!("{other:?}"),

@@ -4,6 +4,7 @@ pub(super) mod card;
 pub(super) mod changes;
 mod editor;
 mod exposure;
+mod introduction;
 mod levels;
 pub(super) mod memory;
 pub(super) mod overview;

@@ -88,6 +88,7 @@ async fn draw(site: &Site, form: &Form) -> Outcome {
         }
     };
     let exposed = site.client().privacy().exposure(preview.as_ref().map(|preview| &preview.content)).await?;
+    let warnings = exposed.warnings.clone();
     let (is_discreet, exposed) = (exposed.discreet, exposure::section(site, language, &exposed, sent).await);
     let Some(preview) = preview else {
         let body = html! {
@@ -117,6 +118,7 @@ async fn draw(site: &Site, form: &Form) -> Outcome {
                         h2 #shown { (language.say(if unpublished.is_empty() { "review-card" } else { "review-draft" })) }
                         div.flow { (card(&preview.content)) (issuers(site, language, &preview.content, &names, &titles)) }
                     }
+                    (super::introduction::warnings(language, all, &preview.content, &warnings))
                     @if excess > 0 { p.note.care { (language.with("review-excess", [("n", excess.into())])) } }
                     p { a href="/profile" { (language.say("review-edit")) } }
                 }

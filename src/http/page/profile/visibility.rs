@@ -133,7 +133,7 @@ async fn hidden_since(site: &Site) -> Result<Option<Hiding>, Error> {
 
 fn visible(language: Language, until: Timestamp, publication: &PublicationState) -> (String, Markup) {
     let confirmed = publication.deposited_at.iter().filter(|hub| hub.confirmed);
-    let hubs = confirmed.map(|hub| hub.label.as_str()).collect::<Vec<_>>().join(", ");
+    let hubs = confirmed.map(|hub| hub.name.as_str()).collect::<Vec<_>>().join(", ");
     let who = match publication.members_only {
         true => language.with("home-visible-members", [("hub", hubs.as_str().into())]),
         false => language.say("home-visible-who"),

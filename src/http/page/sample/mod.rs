@@ -2,8 +2,9 @@
 
 mod launcher;
 mod serving;
+mod tour;
 
-use std::sync::Arc;
+use std::sync::{Arc, atomic::Ordering};
 
 use axum::{
     extract::{Request, State},
@@ -63,25 +64,31 @@ impl Sample {
     /// The first screen, where it is not the role's usual one.
     pub(super) fn landing(&self) -> Option<Answer> {
         match self {
-            Sample::Inside(Role::Hire, entrances) => Some(Answer::Go(entrances.landing.clone())),
+            Sample::Inside(Role::Hire, entrances) => {
+                let has_begun = entrances.has_begun.load(Ordering::Relaxed);
+                Some(Answer::Go(if has_begun { entrances.landing.clone() } else { "/welcome".to_owned() }))
+            }
             _ => None,
         }
     }
 
+    /// What stands in place of the question for a role.
+    pub(super) fn welcome(&self, language: Language) -> Option<Outcome> {
+        matches!(self, Sample::Inside(..)).then(|| tour::show(language))
+    }
+
     /// In the sample each role has a home of its own, so choosing a role leads there.
     pub(super) fn switch(&self, to: Role) -> Option<Outcome> {
-        match self {
-            Sample::Outside(_) => None,
-            Sample::Inside(role, _) if *role == to => Some(Ok(Answer::Go("/".to_owned()))),
-            Sample::Inside(_, entrances) => Some(entrances.link(to).map(Answer::Leave)),
-        }
+        let Sample::Inside(role, entrances) = self else { return None };
+        entrances.has_begun.store(true, Ordering::Relaxed);
+        Some(if *role == to { Ok(Answer::Go("/".to_owned())) } else { entrances.link(to).map(Answer::Leave) })
     }
 
     pub(super) fn banner(&self, language: Language) -> Markup {
         let Sample::Inside(current, entrances) = self else { return Markup::default() };
         html! {
             section.sample-banner aria-label=(language.say("sample-data")) {
-                p { b { (language.say("sample-data")) } " " (language.say("sample-invented")) }
+                p { b { (language.say("sample-data")) } " " (language.say("sample-invented")) " " a.wide-only href="/welcome" { (language.say("tour-title")) } }
                 form method="post" action="/role" {
                     span { (language.say("sample-view-as")) }
                     @for role in Role::ALL {

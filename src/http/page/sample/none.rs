@@ -16,6 +16,10 @@ impl Sample {
         None
     }
 
+    pub(super) fn welcome(&self, _language: Language) -> Option<Outcome> {
+        None
+    }
+
     pub(super) fn switch(&self, _to: Role) -> Option<Outcome> {
         None
     }

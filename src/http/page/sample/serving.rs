@@ -32,6 +32,8 @@ pub struct Entrances {
     school: Home,
     /// The address of the recruiter's first screen.
     pub(super) landing: String,
+    /// Whether the visitor has chosen a role.
+    pub(super) has_begun: std::sync::atomic::AtomicBool,
     /// The web UI from which the sample was started.
     pub(super) origin: Option<SocketAddr>,
     /// The invitation to the phone app, if that is built.
@@ -112,6 +114,7 @@ fn start_pages(
         recruiter: recruiter.home.clone(),
         school: school.home.clone(),
         landing: format!("/hire/{job}"),
+        has_begun: false.into(),
         origin,
         phone,
     });

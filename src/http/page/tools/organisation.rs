@@ -141,11 +141,16 @@ pub(super) async fn look(site: &Site, mut form: Form) -> Outcome {
         }
         let labels = Labels::new(site, form.language);
         let body = html! {
-            (results::summary(form.language, &found.analysis))
-            (parts::notes(&form.language.say("maps-notes"), &found.notes))
-            (columns)
-            (names::panel(&form, &found.maps, labels))
             (results::plan(&form, &found.analysis))
+            @if !found.notes.is_empty() {
+                details.note.care #assumed {
+                    summary { (form.language.with("maps-notes-count", [("n", found.notes.len().into())])) }
+                    ul lang="en" { @for note in &found.notes { li { (note) } } }
+                }
+            }
+            (results::summary(form.language, &found.analysis))
+            (names::panel(&form, &found.maps, labels))
+            (columns)
             (results::skills(form.language, labels, &found.analysis))
             @for map in &found.maps { (results::map(form.language, labels, &map.view)) }
         };

@@ -3,6 +3,7 @@
 use knackmesh_protocol::{
     place::{self, Hours, Town},
     skill::Level,
+    summary::CareerStage,
 };
 use serde::Deserialize;
 
@@ -23,6 +24,8 @@ pub(super) struct Person {
     skills: String,
     pub answer: Answer,
     pub stage: Stage,
+    pub career: Option<CareerStage>,
+    pub introduction: Option<String>,
 }
 
 /// What a person says to a request.
@@ -60,6 +63,8 @@ pub(super) struct Employer {
     pub name: String,
     pub contact: String,
     pub adverts: Vec<String>,
+    /// The name of a credential that the recruiter adds to the first job.
+    pub credential: Option<String>,
 }
 
 #[derive(Debug, Deserialize)]
@@ -87,6 +92,11 @@ impl Person {
         matches!(self.stage, Stage::Contacted | Stage::Shortlisted)
     }
 
+    /// Whether their certificates are verified in the recruiter's list, before any reply.
+    pub(super) fn publishes_proofs(&self) -> bool {
+        !self.is_contacted() && self.answer != Answer::Visitor
+    }
+
     pub(super) fn languages(&self) -> impl Iterator<Item = &str> {
         self.languages.split(';')
     }
@@ -108,7 +118,8 @@ impl Person {
 
 pub(super) fn people() -> Result<Vec<Person>, Error> {
     let table = include_str!("people.tsv").as_bytes();
-    let mut reader = csv::ReaderBuilder::new().delimiter(b'\t').comment(Some(b'#')).from_reader(table);
+    let mut reader =
+        csv::ReaderBuilder::new().delimiter(b'\t').comment(Some(b'#')).flexible(true).from_reader(table);
     reader.deserialize().collect::<Result<_, _>>().map_err(invalid)
 }
 

@@ -34,7 +34,7 @@ const EMPLOYER_MESSAGES: [&str; 2] = [
     "Thank you, we have noted that and will send you an invitation.",
 ];
 
-/// Answers requests, and one message in each conversation.
+/// Answers requests and one message in each conversation, and accepts interviews.
 pub(super) async fn as_person(client: Client, mut news: watch::Receiver<usize>, person: Person) {
     // Different for different people, so that replies arrive one by one.
     let delay = DELAY + Duration::from_millis(500) * (person.name.bytes().map(u32::from).sum::<u32>() % 8);
@@ -49,6 +49,12 @@ pub(super) async fn as_person(client: Client, mut news: watch::Receiver<usize>, 
 async fn read_requests(client: &Client, person: &Person) -> Result<(), Error> {
     for row in client.inquiry().list(false).await?.into_iter().filter(|row| row.news) {
         let report = client.inquiry().show(row.number, false).await?;
+        if let Some(proposed) =
+            client.inquiry().interview(row.number).await?.filter(|one| one.can_be_accepted)
+        {
+            client.inquiry().accept_interview(row.number, proposed.round, "").await?;
+            continue;
+        }
         match report.row.state {
             InquiryState::Waiting => answer(client, row.number, person).await?,
             InquiryState::Accepted if messages(&report, false) > 0 && messages(&report, true) == 0 => {

@@ -3,7 +3,12 @@
 use std::time::{Duration, Instant};
 
 use knackmesh_protocol::{
-    consent::Present, limits::LEASE_MAX_MS, role::Cost, summary::Terms, vocabulary::Vocabulary,
+    consent::Present,
+    credential::Format,
+    limits::LEASE_MAX_MS,
+    role::Cost,
+    summary::Terms,
+    vocabulary::{Vocabulary, licence},
 };
 
 use super::{
@@ -12,15 +17,18 @@ use super::{
     replies,
 };
 use crate::{
-    api::{Error, InquiryState, ProfileOrder, place::Place},
+    api::{Error, InquiryState, ProfileOrder, ProofsOrder, place::Place},
     client::{
         hiring::Contact,
         inquiry::OrganisationProfile,
         issuer::{Certificate, CollectionState},
         jobs::{
+            Advert,
             course_files::{GainLine, OfferFile, OfferLine},
             inputs::Input,
         },
+        publication::Publish,
+        wallet::profile::ProfileEdit,
     },
     demo::{Actor, PATIENCE, broken, inquiries},
 };
@@ -64,8 +72,12 @@ pub(super) async fn school(
             certificate.skills = vec![course.skill.clone()];
             certificate.level = Some(level);
             certificate.issuer_name = Some(school.name.clone());
+            let student = people.iter().find(|(_, person)| person.name == *name);
+            if student.is_some_and(|(_, person)| person.publishes_proofs()) {
+                certificate.format = Format::SdJwt;
+            }
             let code = actor.client.issuer().create_pickup(certificate).await?.code.unwrap_or_default();
-            if let Some((student, _)) = people.iter().find(|(_, person)| person.name == *name) {
+            if let Some((student, _)) = student {
                 collect(student, &code).await?;
             }
             done += 1;
@@ -110,12 +122,19 @@ pub(super) async fn profile(actor: &Actor, person: &Person, recruiter: &Actor) -
     });
     actor.named(actor.client.wallet().profile(ProfileOrder { terms, claim, drop: Vec::new() }).await)?;
     actor.client.wallet().set_place(place).await?;
+    let (introduction, career) = (person.introduction.clone(), Some(person.career));
+    let edit = update!(ProfileEdit { introduction, career, ..ProfileEdit::default() });
+    actor.client.wallet().edit_profile(edit, &|_| {}).await?;
     // Those who were contacted show their certificates with their reply; the others show them to every searcher.
     let present = if person.is_contacted() { Present::Ask } else { Present::Anyone };
+    let has_proofs = person.publishes_proofs() && actor.client.admin().status().await?.credentials > 0;
+    let proofs = ProofsOrder { attach: has_proofs, linkable: has_proofs };
+    let publish =
+        update!(Publish { lease_ms: LEASE_MAX_MS, present: Some(present), proofs, ..Publish::default() });
     let mut summaries = recruiter.node.summaries.clone();
     let (before, until) = (*summaries.borrow(), Instant::now() + PATIENCE);
     while Instant::now() < until {
-        actor.publish(LEASE_MAX_MS, Some(present)).await?;
+        actor.named(actor.client.publication().announce(publish.clone()).await)?;
         // Gossip is best effort, and a node that keeps no summaries does not reconcile them.
         let arrival = tokio::time::timeout(GOSSIP_WAIT, summaries.wait_for(|held| *held > before));
         if arrival.await.is_ok_and(|held| held.is_ok()) {
@@ -141,7 +160,11 @@ pub(super) async fn recruiter(actor: &Actor, employer: &Employer) -> Result<u64,
     introduce(actor, &employer.contact).await?;
     let mut first = None;
     for text in &employer.adverts {
-        let job = actor.client.hiring().save_advert(text).await?;
+        let mut draft = actor.client.hiring().read(&Input::new("advert.txt", text.as_bytes())?)?;
+        let credential =
+            employer.credential.as_deref().filter(|_| first.is_none()).and_then(licence::credential_id);
+        draft.advert.required.splice(..0, credential.map(Advert::need));
+        let job = actor.client.hiring().save(draft).await?;
         actor.client.hiring().post(job.number).await?;
         first.get_or_insert(job.number);
     }

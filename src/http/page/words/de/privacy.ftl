@@ -1,6 +1,6 @@
 discreet = Mein Arbeitgeber darf mich nicht erkennen
 discreet-tag = Diskret
-discreet-what = Lässt weg, was in einer Personalakte steht: Aussteller, Datum und Titel Ihrer Nachweise, Ihre eigenen Berufsbezeichnungen und Stichwörter, Ihre Gegend und Ihren Starttermin. Suchen nach einem Ort oder nach nachgewiesenen Kenntnissen finden Sie dann vielleicht nicht. Nachweise können Sie weiterhin zeigen, wenn Sie antworten.
+discreet-what = Lässt weg, was in einer Personalakte steht: Aussteller, Datum und Titel Ihrer Nachweise, Ihre eigenen Berufsbezeichnungen und Stichwörter, Ihre Vorstellung und Karrierestufe, Ihre Gegend und Ihren Starttermin. Suchen nach einem Ort oder nach nachgewiesenen Kenntnissen finden Sie dann vielleicht nicht. Nachweise können Sie weiterhin zeigen, wenn Sie antworten.
 discreet-limits = Auch dann können seltene Kenntnisse oder Sprachen Sie verraten, ebenso die Zeitpunkte, zu denen Sie Ihr Profil veröffentlichen und verbergen. Wem Sie einen Nachweis zeigen, der erfährt, wer Sie sind, und Ihr Arbeitgeber kann Ihnen unter anderem Namen schreiben.
 discreet-direct = Ohne Hub sehen verbundene Computer Ihre IP-Adresse.
 discreet-hub = Ihr Profil nennt Ihren Hub. Der Hub sieht Ihre IP-Adresse, Arbeitgeber nicht.
@@ -120,3 +120,5 @@ profiles-visible = Ihr Profil „{ $name }“ ist sichtbar.
 profiles-sent = Diese haben Daten aus Ihrem Profil „{ $name }“: { $who }
 home-unpublished-here = Von hier aus ist nichts veröffentlicht
 error-choose-credentials = Wählen Sie, welche Nachweise Sie zeigen, oder keinen.
+fact-introduction = Ihre Vorstellung
+fact-career = Ihre Karrierestufe

@@ -221,7 +221,6 @@ maps-catalogue = Kurskatalog (optional)
 maps-catalogue-hint = Eine Tabelle mit Kursen und Preisen, für einen Weiterbildungsplan mit Kosten.
 maps-scale = Bewertungsskala der Exporte (optional)
 maps-scale-hint = Geben Sie die schlechteste und die beste Bewertung ein, etwa 1-4 oder 6-1. Sie gilt für die Dateien, die Sie jetzt wählen.
-maps-notes = Übersprungen oder angenommen
 maps-source-consent = Erhebung mit Einwilligung der Belegschaft
 maps-source-employer = Eigene Daten des Arbeitgebers, ohne Einwilligung der Belegschaft
 maps-staff = { $people } Beschäftigte am { $day }.
@@ -268,3 +267,7 @@ evidence-person-hint = Für Ergebnistabellen mit mehreren Personen.
 evidence-results = Bestanden: { $passed }. Nicht bestanden: { $failed }.
 tools-reference = Tätigkeitsnachweis
 tools-reference-what = Bestätigen Sie Tätigkeit, Zeitraum und Kenntnisse einer Person so, dass der nächste Arbeitgeber sie prüfen kann.
+maps-notes-count = { $n ->
+    [one] 1 Punkt wurde übersprungen oder angenommen
+   *[other] { $n } Punkte wurden übersprungen oder angenommen
+}

@@ -221,7 +221,6 @@ maps-catalogue = Course catalogue (optional)
 maps-catalogue-hint = A spreadsheet of courses with their prices, for a costed training plan.
 maps-scale = Rating scale of the exports (optional)
 maps-scale-hint = Enter the worst and the best rating, such as 1-4. It applies to the files that you choose now.
-maps-notes = Skipped or assumed
 maps-source-consent = Survey with the consent of the staff
 maps-source-employer = Employer's own data, without the staff's consent
 maps-staff = { $people } staff on { $day }.
@@ -268,3 +267,7 @@ evidence-person-hint = For tables of results that list several people.
 evidence-results = Passed: { $passed }. Failed: { $failed }.
 tools-reference = Employment reference
 tools-reference-what = Confirm somebody’s job title, dates and skills, so that the next employer can check them.
+maps-notes-count = { $n ->
+    [one] 1 thing was skipped or assumed
+   *[other] { $n } things were skipped or assumed
+}

@@ -1,0 +1,157 @@
+//! What an export of the shortlist is made from, and the record of the files that were made.
+//!
+//! A record holds digests of pseudonyms and DIDs. It outlasts the people's data, since the files do.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use knackmesh_protocol::{id::Id, limits::EXPORTS_MAX, time::Timestamp};
+use serde::{Deserialize, Serialize};
+
+use crate::{
+    api::{
+        Code, Error, Exit,
+        hiring::{
+            export::{Background, ExportRecord},
+            methods::RecordExport,
+        },
+    },
+    clock::{now, today},
+    service::OpenHome,
+    store::StoreError,
+};
+
+const SETTING: &str = "shortlist_exports";
+
+#[derive(Default, Serialize, Deserialize)]
+struct Exports {
+    last_number: u64,
+    files: Vec<(ExportRecord, BTreeSet<Id>)>,
+}
+
+fn digest(person: &str) -> Id {
+    Id::of(person.as_bytes())
+}
+
+impl OpenHome {
+    pub(crate) fn backgrounds(&self, job: Option<u64>) -> Result<BTreeMap<u64, Background>, Error> {
+        let stages = job.map_or_else(|| self.stages(), |job| self.stages_of(job, &self.job_record(job)?))?;
+        let inquiries = match job {
+            Some(_) => stages.inquiries(),
+            None => self.store.inquiries.all(true)?.into_iter().map(|(number, _)| number).collect(),
+        };
+        let mut standings = self.standings(&inquiries)?;
+        standings.retain(|one| one.was_accepted && stages.note(one).is_some());
+        let latest: BTreeMap<_, _> = standings.into_iter().map(|one| (one.with.clone(), one)).collect();
+        let mut all = BTreeMap::new();
+        for (number, listed) in self.store.shortlist.all(now())? {
+            let mut background = Background { view: listed.view.to_string(), ..Background::default() };
+            if let Some(standing) = latest.get(&background.view) {
+                let thread = self.thread(standing.number)?;
+                let proven =
+                    self.presented(standing.number, &thread)?.map(|report| report.skills).unwrap_or_default();
+                (background.name, background.inquiry) = (standing.name.clone(), Some(standing.number));
+                background.issuers = self.presented_issuers(standing.number)?;
+                if let Some(summary) = &thread.summary {
+                    background.claims = self.candidate_claims(summary.body(), &proven);
+                    background.content = Some(summary.body().content().clone());
+                }
+            }
+            if job.is_none() || background.inquiry.is_some() {
+                all.insert(number, background);
+            }
+        }
+        Ok(all)
+    }
+
+    pub(crate) fn record_export(&self, order: RecordExport) -> Result<ExportRecord, Error> {
+        let mut listed = self.store.shortlist.all(now())?;
+        listed.retain(|(number, _)| order.entries.contains(number));
+        let Some(until) =
+            listed.iter().map(|(_, one)| one.until).min().filter(|_| listed.len() == order.entries.len())
+        else {
+            let error =
+                Error::new(Exit::Refused, "the shortlist has changed, so nothing was exported", "try again");
+            return Err(error.with_code(Code::NOT_SHORTLISTED));
+        };
+        let people = listed.iter().flat_map(|(_, one)| [one.view.to_string(), one.holder.clone()]).collect();
+        let name = |number| {
+            order.file.unwrap_or_else(|| format!("shortlist-{}-{number}.{}", today(), order.extension))
+        };
+        self.note_export(name, people, listed.len(), until)
+    }
+
+    /// `people` are pseudonyms and DIDs. A file of the same name and people is recorded once.
+    pub(crate) fn note_export(
+        &self,
+        name: impl FnOnce(u64) -> String,
+        people: Vec<String>,
+        count: usize,
+        delete_by: Timestamp,
+    ) -> Result<ExportRecord, Error> {
+        let mut exports = self.stored_exports()?;
+        exports.last_number += 1;
+        let (number, digests) = (exports.last_number, people.iter().map(|one| digest(one)).collect());
+        let file = name(number);
+        exports.files.retain(|(old, of)| old.file != file || *of != digests || old.erasure_requested);
+        if exports.files.len() >= EXPORTS_MAX {
+            let message = format!("{EXPORTS_MAX} exports are recorded and not deleted");
+            let hint = "delete some, and say so: `knack shortlist exports --deleted N`";
+            return Err(Error::new(Exit::Refused, message, hint).with_code(Code::EXPORTS_FULL));
+        }
+        let record = ExportRecord {
+            number,
+            file,
+            at: now(),
+            people: count,
+            delete_by,
+            erasure_requested: false,
+            is_due: false,
+        };
+        exports.files.push((record.clone(), digests));
+        self.store.set(SETTING, &exports)?;
+        Ok(record)
+    }
+
+    pub(crate) fn exports(&self) -> Result<Vec<ExportRecord>, StoreError> {
+        let row = |(record, _): (ExportRecord, _)| ExportRecord {
+            is_due: record.erasure_requested || record.delete_by <= now(),
+            ..record
+        };
+        Ok(self.stored_exports()?.files.into_iter().rev().map(row).collect())
+    }
+
+    pub(crate) fn forget_export(&self, number: u64) -> Result<(), Error> {
+        let mut exports = self.stored_exports()?;
+        if exports.files.extract_if(.., |(record, _)| record.number == number).count() == 0 {
+            let error = Error::new(
+                Exit::Usage,
+                format!("there is no export {number}"),
+                "see `knack shortlist exports`",
+            );
+            return Err(error.with_code(Code::EXPORT_NOT_FOUND));
+        }
+        Ok(self.store.set(SETTING, &exports)?)
+    }
+
+    /// The exports that hold any of these pseudonyms or DIDs. With `is_requested` they must be deleted from now on.
+    pub(crate) fn exports_with(
+        &self,
+        people: &[String],
+        is_requested: bool,
+    ) -> Result<Vec<ExportRecord>, StoreError> {
+        let (mut exports, mut found) = (self.stored_exports()?, Vec::new());
+        let people: BTreeSet<Id> = people.iter().map(|one| digest(one)).collect();
+        for (record, _) in exports.files.iter_mut().filter(|(_, of)| !of.is_disjoint(&people)) {
+            record.erasure_requested |= is_requested;
+            found.push(record.clone());
+        }
+        if is_requested && !found.is_empty() {
+            self.store.set(SETTING, &exports)?;
+        }
+        Ok(found)
+    }
+
+    fn stored_exports(&self) -> Result<Exports, StoreError> {
+        Ok(self.store.setting(SETTING)?.unwrap_or_default())
+    }
+}

@@ -1,0 +1,122 @@
+//! Interviews. Their state is not stored: it follows from the letters, so it travels and is erased with them.
+
+use knackmesh_protocol::{
+    id::Id,
+    interview::{Agreement, Slot, Step},
+    letter::Tidings,
+    limits::{HEADER_VALUE_BYTES_MAX, INTERVIEW_MINUTES_MAX, INTERVIEW_ROUND_MAX},
+    text::shown,
+    wire,
+};
+
+use crate::{
+    api::{
+        Code, Error, Exit, InquiryReport,
+        inquiry::{
+            details::{Attachment, normalised},
+            interview::{AnswerInterview, GetCalendar, Interview, ProposeInterview},
+        },
+        search::number::person,
+    },
+    clock::now,
+    files::calendar::Event,
+    service::OpenHome,
+    store::{Progress, Thread},
+};
+
+fn agreement(thread: &Thread) -> Option<Agreement> {
+    let employer = thread.inquiry.body().seeker();
+    Agreement::of(thread.letters.iter().filter_map(|letter| match letter.body().tidings() {
+        Tidings::Wrote { text } => Some((letter.body().from() == employer, text.as_str())),
+        _ => None,
+    }))
+}
+
+pub(super) fn of(thread: &Thread) -> Option<Interview> {
+    let Agreement { slot, is_employers, step, .. } = agreement(thread)?;
+    let (is_own, is_to_come) = (is_employers == thread.sent, now() < slot.start);
+    let state = if thread.state == Progress::Ended && is_to_come { Step::Cancelled } else { step };
+    let Slot { round, start, offset_minutes, minutes, place, .. } = slot;
+    let can_be_accepted = state == Step::Proposed && !is_own && is_to_come;
+    Some(Interview { state, round, is_own, can_be_accepted, start, offset_minutes, minutes, place })
+}
+
+fn not_open(number: u64) -> Error {
+    let message =
+        format!("inquiry {number} has no such proposal for an interview, or it is not open to this answer");
+    Error::new(Exit::Refused, message, format!("see `knack inquiry interview {number}`"))
+        .with_code(Code::INTERVIEW_NOT_OPEN)
+}
+
+impl OpenHome {
+    pub(crate) fn propose_interview(&mut self, order: ProposeInterview) -> Result<InquiryReport, Error> {
+        let ProposeInterview { number, proposal } = order;
+        let round =
+            agreement(&self.thread(number)?).map_or(1, |last| (last.slot.round + 1).min(INTERVIEW_ROUND_MAX));
+        let slot =
+            Slot::new(round, proposal.start, proposal.offset_minutes, proposal.minutes, &proposal.place);
+        let slot = slot.filter(|slot| now() < slot.start).ok_or_else(|| {
+            let message = format!(
+                "an interview lies in the future, lasts 1 to {INTERVIEW_MINUTES_MAX} minutes, and its place has at most \
+                 {HEADER_VALUE_BYTES_MAX} bytes"
+            );
+            Error::new(Exit::Usage, message, "correct it; nothing was sent").with_code(Code::INTERVIEW_INVALID)
+        })?;
+        self.take_step(number, &slot, Step::Proposed, &proposal.message)
+    }
+
+    pub(crate) fn answer_interview(&mut self, order: AnswerInterview) -> Result<InquiryReport, Error> {
+        let AnswerInterview { number, round, accepts, message } = order;
+        let thread = self.thread(number)?;
+        let may = |one: &Interview| {
+            one.round == round && if accepts { one.can_be_accepted } else { one.state != Step::Cancelled }
+        };
+        let open = of(&thread).filter(may).and(agreement(&thread)).ok_or_else(|| not_open(number))?;
+        self.take_step(number, &open.slot, if accepts { Step::Accepted } else { Step::Cancelled }, &message)
+    }
+
+    fn take_step(
+        &mut self,
+        number: u64,
+        slot: &Slot,
+        step: Step,
+        message: &str,
+    ) -> Result<InquiryReport, Error> {
+        self.write(number, Tidings::Wrote { text: slot.write(step, &normalised(message.trim())) })?;
+        Ok(self.inquiry(number)?.0)
+    }
+
+    /// An employer's file names the candidate, so it is recorded as an export.
+    pub(crate) fn calendar(&self, GetCalendar { number, title }: GetCalendar) -> Result<Attachment, Error> {
+        let (report, thread) = self.inquiry(number)?;
+        let interview = of(&thread).filter(|_| !report.letters.is_empty()).ok_or_else(|| not_open(number))?;
+        let (name, other) = (
+            format!("interview-{number}.ics"),
+            thread.stated_name().unwrap_or_else(|| person(&report.row.with)),
+        );
+        let contact = match thread.sent {
+            true => report.letters.iter().rev().find_map(|letter| letter.contact.clone()).unwrap_or_default(),
+            false => report.contact,
+        };
+        if let Some(end) = self.store.inquiries.retention_end(number, &thread)?.filter(|_| thread.sent) {
+            self.note_export(|_| name.clone(), vec![report.row.with], 1, end)?;
+        }
+        let (status, version) = match interview.state {
+            Step::Proposed => ("TENTATIVE", 0),
+            Step::Accepted => ("CONFIRMED", 1),
+            _ => ("CANCELLED", 2),
+        };
+        let event = Event {
+            uid: &format!("{}@knackmesh", wire::hex(&Id::of(&thread.inquiry.id().0).0[..16])),
+            sequence: 3 * (interview.round - 1) + version,
+            written: now(),
+            start: interview.start,
+            end: interview.start.plus_ms(u64::from(interview.minutes) * 60_000),
+            status,
+            summary: &format!("{title}: {}, {}", shown(&other), report.row.role),
+            location: &interview.place,
+            description: &contact,
+        };
+        Ok(Attachment::new(name, event.to_ics()))
+    }
+}

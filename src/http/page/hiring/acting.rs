@@ -1,0 +1,91 @@
+//! The buttons of a job's screen. Each saves the open notes, does its one thing, and leads back to where it was pressed.
+
+use super::{
+    form::Form,
+    pipeline,
+    sent::Sent,
+    site::{Answer, Outcome, Site},
+    view::View,
+};
+use crate::{
+    api::Error,
+    client::{hiring::Stage, inquiry::normalised, search::Thumb},
+};
+
+pub(super) async fn act(site: &Site, number: u64, mut form: Form) -> Outcome {
+    match carry_out(site, &View { number, sent: &form.sent }).await {
+        Ok(Some(address)) => return Ok(Answer::Go(address)),
+        Ok(None) => form.fault("", form.language.say("hire-select-somebody")),
+        Err(error) => form.error("", &error),
+    }
+    pipeline::show(site, number, form).await
+}
+
+/// The address to go on to; `None` if the button needs a selection and there is none.
+async fn carry_out(site: &Site, view: &View<'_>) -> Result<Option<String>, Error> {
+    let (hiring, number, sent) = (site.client().hiring(), view.number, view.sent);
+    if normalised(sent.get("note")) != normalised(sent.get("note-before")) {
+        hiring.set_note(number, sent.get("noted"), sent.get("note")).await?;
+    }
+    let buttons = ["open", "good", "bad", "clear", "contact", "shortlist", "unlist", "select", "do"];
+    let pressed = buttons.into_iter().map(|name| (name, sent.get(name))).find(|(_, value)| !value.is_empty());
+    let (name, value) = pressed.unwrap_or_default();
+    let ticked: Vec<&str> = sent.all("person").collect();
+    let elsewhere = |screen: &str, people: &[&str]| {
+        let mut query = form_urlencoded::Serializer::new(String::new());
+        let query = query.extend_pairs(people.iter().map(|view| ("person", view))).finish();
+        (!people.is_empty()).then(|| format!("/hire/{number}/{screen}?{query}"))
+    };
+    let rate = async |people: &[&str], fit| {
+        hiring.rate(number, people.iter().map(|view| (*view).to_owned()).collect(), fit).await
+    };
+    let (mut open, mut gone) = (sent.get("opened"), Vec::new());
+    let focus = match (name, value) {
+        ("contact", _) => return Ok(elsewhere("contact", &[value])),
+        ("do", "contact" | "compare") => return Ok(elsewhere(value, &ticked)),
+        ("shortlist", _) => {
+            hiring.shortlist(number, value, sent.get("note")).await?;
+            return Ok(Some(
+                view.address(&["tab", "page"], &[("tab", Stage::Shortlist.as_str()), ("open", value)]),
+            ));
+        }
+        ("select", _) => return Ok(Some(view.address(&[], &[("select", value), ("focus", "bar")]))),
+        ("unlist", _) => {
+            open = "";
+            hiring.remove_from_shortlist(number, value).await.map(|()| String::new())?
+        }
+        ("good", _) => rate(&[value], Some(Thumb::Up)).await.map(|()| format!("good:{value}"))?,
+        ("clear", _) => rate(&[value], None).await.map(|()| format!("good:{value}"))?,
+        ("do", "undo") => {
+            let people: Vec<&str> = sent.all("dismissed").collect();
+            rate(&people, None).await.map(|()| format!("open:{}", people.first().unwrap_or(&"")))?
+        }
+        ("do", "dismiss") if ticked.is_empty() => return Ok(None),
+        ("bad", _) | ("do", "dismiss") => {
+            gone = if name == "bad" { vec![value] } else { ticked.clone() };
+            let next = following(sent, &gone);
+            open = if gone.contains(&open) { next } else { open };
+            rate(&gone, Some(Thumb::Down)).await.map(|()| format!("bad:{next}"))?
+        }
+        ("open", _) => {
+            open = value;
+            format!("open:{value}")
+        }
+        _ => {
+            open = sent.get("noted");
+            "note".to_owned()
+        }
+    };
+    let mut with = vec![("open", open), ("focus", &focus)];
+    with.extend(gone.iter().map(|view| ("undo", *view)));
+    with.extend(ticked.iter().filter(|view| !gone.contains(view)).map(|view| ("person", *view)));
+    with.retain(|(_, value)| !value.is_empty());
+    Ok(Some(view.address(&[], &with)))
+}
+
+/// The row after the first of those that leave, or else the one before it.
+fn following<'s>(sent: &'s Sent, gone: &[&str]) -> &'s str {
+    let rows: Vec<&str> = sent.all("row").collect();
+    let (before, after) = rows.split_at(rows.iter().position(|view| gone.contains(view)).unwrap_or(0));
+    after.iter().chain(before.iter().rev()).find(|view| !gone.contains(view)).copied().unwrap_or_default()
+}

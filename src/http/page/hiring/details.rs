@@ -1,0 +1,173 @@
+//! The pane beside the list: one candidate, what can be done with them, and the notes.
+
+use knackmesh_protocol::growth::has_levels;
+use maud::{Markup, html};
+
+use super::{
+    cards::Cards,
+    labels::Labels,
+    marks::{self, Proof, stroke},
+    parts, points,
+    requirements::fit_name,
+    words::Language,
+};
+use crate::client::{
+    hiring::{Candidate, CandidateClaim, CandidateProfile, CandidateState, RequirementFit, Stage},
+    search::Thumb,
+};
+
+/// Its controls belong to the list's form, so that any button saves the notes and keeps the selection.
+pub(super) struct Details<'d> {
+    pub cards: Cards<'d>,
+    pub one: &'d Candidate,
+    pub label: String,
+    pub is_filled: bool,
+    /// Notes that were refused.
+    pub typed: Option<&'d str>,
+    /// The address of the list, for screens that show only one of the two.
+    pub back: String,
+    pub focus: &'d str,
+}
+
+impl Details<'_> {
+    pub fn render(&self) -> Markup {
+        let (language, one) = (self.cards.language, self.one);
+        let title = one.profile.as_ref().and_then(|profile| self.cards.title(profile));
+        let card = one.profile.as_ref().map(|profile| self.cards.card("", profile));
+        let (heading, other) = match title {
+            Some(title) if one.name.is_none() => (title, Some(self.label.clone())),
+            title => (self.label.clone(), title),
+        };
+        let facts = other.into_iter().chain(card.iter().flat_map(|card| card.whereabouts(language)));
+        html! {
+            section.detail.dossier #detail aria-labelledby="person" {
+                a.back href=(self.back) autofocus[self.focus.starts_with("open:")] { (language.say("desk-back")) }
+                header {
+                    div.identity {
+                        (marks::face(&one.view, one.name.as_deref()))
+                        div { h2 #person { (heading) } p { (facts.collect::<Vec<_>>().join(" · ")) } }
+                    }
+                    @if one.inquiry.is_some() { p { (marks::stage(language, one.state)) } }
+                    div.actions { (self.actions()) }
+                }
+                @match (&one.profile, &card) {
+                    (Some(profile), Some(card)) => {
+                        @if !profile.introduction.text().is_empty() {
+                            section { h3 { (language.say("desk-own-words")) } p { q { (profile.introduction.text()) } } }
+                        }
+                        (self.skills(profile))
+                        @let facts = card.facts(language);
+                        @if !facts.is_empty() { section { p.soft { (facts.join(" · ")) } } }
+                    }
+                    _ => { @if one.state != CandidateState::Erased { section { p.soft { (language.say("hire-profile-gone")) } } } }
+                }
+                (self.notes())
+                @if let Some(profile) = one.profile.as_ref().filter(|profile| !profile.score_lines.is_empty()) {
+                    section {
+                        details {
+                            summary { (language.say("desk-why")) }
+                            p.soft { (language.say("desk-why-how")) }
+                            (points::table(language, &profile.score_lines))
+                        }
+                    }
+                }
+            }
+        }
+    }
+
+    fn actions(&self) -> Markup {
+        let (language, one) = (self.cards.language, self.one);
+        let button = |name: &str, text: &str| html! { button form="people" name=(name) value=(one.view) { (language.say(text)) } };
+        html! {
+            @if one.can_be_contacted { (button("contact", "desk-contact")) }
+            @if let Some(inquiry) = one.inquiry {
+                a.button href={ "/inbox/" (inquiry) } { (language.say(if one.unread { "hire-read-reply" } else { "hire-conversation" })) }
+            } @else {
+                @for (name, thumb, symbol) in [("good", Thumb::Up, "up"), ("bad", Thumb::Down, "down")] {
+                    button form="people" name=(if one.fit == Some(thumb) { "clear" } else { name }) value=(one.view) aria-pressed=(one.fit == Some(thumb)) {
+                        (stroke(symbol)) (language.say(&format!("desk-{name}")))
+                    }
+                }
+            }
+            @if one.can_be_shortlisted { (button("shortlist", "hire-add-to-shortlist")) }
+            @if one.state.stage() == Stage::Shortlist { (button("unlist", "shortlist-remove")) }
+        }
+    }
+
+    /// Each skill once: beside the requirement that it meets, or among the others.
+    fn skills(&self, profile: &CandidateProfile) -> Markup {
+        let (language, site) = (self.cards.language, self.cards.site);
+        let fits = || profile.required.iter().chain(&profile.preferred);
+        let is_said = |claim: &&CandidateClaim| {
+            fits().any(|fit| fit.met_by.as_ref().is_some_and(|one| one.skill == claim.skill))
+        };
+        let mut others: Vec<_> = profile.claims.iter().filter(|claim| !is_said(claim)).collect();
+        others.sort_by_key(|claim| Proof::ALL.iter().position(|proof| *proof == Proof::of(claim.support)));
+        let words: Vec<&str> = profile
+            .own_words
+            .titles()
+            .iter()
+            .skip(1)
+            .chain(profile.own_words.keywords())
+            .map(String::as_str)
+            .collect();
+        html! {
+            @for (name, fits) in [("hire-required", &profile.required), ("hire-preferred", &profile.preferred)] {
+                @if !fits.is_empty() {
+                    section { h3 { (language.say(name)) } ul.needs { @for fit in fits { li { (self.requirement(fit)) } } } }
+                }
+            }
+            @if !others.is_empty() || !words.is_empty() {
+                section {
+                    h3 { (language.say(if fits().next().is_some() { "desk-other-skills" } else { "desk-skills" })) }
+                    ul.chips {
+                        @for claim in others {
+                            li { (Proof::of(claim.support).mark(Some(language))) span { (super::card::name(site, language, &claim.skill, claim.label.clone())) (level(language, claim)) } }
+                        }
+                        @for word in words { li { (word) } }
+                    }
+                }
+            }
+        }
+    }
+
+    fn requirement(&self, fit: &RequirementFit) -> Markup {
+        let language = self.cards.language;
+        let labels = Labels::new(self.cards.site, language);
+        html! {
+            (Proof::of_fit(fit).mark(Some(language)))
+            span {
+                (fit_name(language, labels, fit))
+                @if let Some(claim) = &fit.met_by {
+                    @if claim.skill != fit.skill { small { " · " (labels.named(&claim.label)) } }
+                    (level(language, claim))
+                }
+                @if let Some(similar) = self.cards.similar(fit) { small { " · " (similar) } }
+            }
+        }
+    }
+
+    fn notes(&self) -> Markup {
+        let (language, one) = (self.cards.language, self.one);
+        let (saved, is_shortlisted) =
+            (one.note.as_deref().unwrap_or_default(), one.state.stage() == Stage::Shortlist);
+        html! {
+            @if one.state != CandidateState::Erased && (is_shortlisted || !self.is_filled) {
+                section {
+                    h3 { label for="note" { (language.say("hire-notes")) } " " span { "· " (language.say("desk-notes-who")) } }
+                    input type="hidden" form="people" name="noted" value=(one.view);
+                    input type="hidden" form="people" name="note-before" value=(saved);
+                    div.jot {
+                        textarea #note form="people" name="note" rows="2" { (self.typed.unwrap_or(saved)) }
+                        button form="people" name="do" value="note" autofocus[self.focus == "note"] aria-label=(language.say("hire-save-notes")) { (language.say("hire-save")) }
+                    }
+                    @if self.focus == "note" { p.soft role="status" { (language.say("our-saved")) } }
+                }
+            }
+        }
+    }
+}
+
+fn level(language: Language, claim: &CandidateClaim) -> Markup {
+    html! { @if has_levels(&claim.skill) { small { " · " (parts::level(language, claim.level)) } } }
+}

@@ -1,0 +1,91 @@
+//! The small pictures of a recruiter's lists: what proves a skill, who a row is, and where they stand.
+
+use knackmesh_protocol::summary::CareerStage;
+use maud::{Markup, html};
+
+use super::words::Language;
+use crate::client::hiring::{CandidateState, RequirementFit, Support};
+
+/// Told by shape and not by colour: the more ink, the more proof.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Proof {
+    Verified,
+    OnRequest,
+    Declared,
+    Similar,
+    Missing,
+}
+
+impl Proof {
+    pub const ALL: [Proof; 5] =
+        [Proof::Verified, Proof::OnRequest, Proof::Declared, Proof::Similar, Proof::Missing];
+
+    pub fn of(support: Support) -> Proof {
+        match support {
+            Support::Certificate => Proof::Verified,
+            Support::OnRequest => Proof::OnRequest,
+            _ => Proof::Declared,
+        }
+    }
+
+    pub fn of_fit(fit: &RequirementFit) -> Proof {
+        let unmet = if fit.similar.is_some() { Proof::Similar } else { Proof::Missing };
+        fit.met_by.as_ref().map_or(unmet, |claim| Proof::of(claim.support))
+    }
+
+    /// Its class, and the end of its message's name.
+    const fn name(self) -> &'static str {
+        match self {
+            Proof::Verified => "verified",
+            Proof::OnRequest => "request",
+            Proof::Declared => "declared",
+            Proof::Similar => "similar",
+            Proof::Missing => "missing",
+        }
+    }
+
+    pub fn say(self, language: Language) -> String {
+        language.say(&format!("proof-{}", self.name()))
+    }
+
+    /// Without a language it is a decoration beside its own name.
+    pub fn mark(self, language: Option<Language>) -> Markup {
+        let symbol = if self == Proof::Verified { "good" } else { self.name() };
+        html! {
+            svg class={ "mark " (self.name()) } role=[language.map(|_| "img")] aria-hidden=[language.is_none().then_some("true")] {
+                @if let Some(language) = language { title { (self.say(language)) } }
+                use href={ "#" (symbol) } {}
+            }
+        }
+    }
+}
+
+/// A line drawing from the sheet.
+pub(crate) fn stroke(name: &str) -> Markup {
+    html! { svg.i.stroke aria-hidden="true" { use href={ "#" (name) } {} } }
+}
+
+/// Initials once a name is given; until then nine panes that are drawn from the pseudonym.
+pub(crate) fn face(view: &str, name: Option<&str>) -> Markup {
+    if let Some(name) = name {
+        let mut letters =
+            name.split_whitespace().filter_map(|word| word.chars().find(|c| c.is_alphanumeric()));
+        let initials: String =
+            letters.next().into_iter().chain(letters.next_back()).flat_map(char::to_uppercase).collect();
+        return html! { span.face.named aria-hidden="true" { (initials) } };
+    }
+    let digest = blake3::hash(view.as_bytes());
+    let lit = (0..9).filter(|pane| digest.as_bytes()[*pane] & 1 == 1);
+    let path: String =
+        lit.map(|pane| format!("M{}.5 {}.5h5v5h-5z", 6 + pane % 3 * 6, 6 + pane / 3 * 6)).collect();
+    html! { svg.face viewBox="0 0 30 30" aria-hidden="true" { path d=(path) {} } }
+}
+
+/// Where a candidate stands, as every screen words it.
+pub(crate) fn stage(language: Language, state: CandidateState) -> Markup {
+    html! { span class={ "pill " (state.stage().as_str()) } { (language.say(&format!("hire-state-{state}"))) } }
+}
+
+pub(crate) fn career(language: Language, stage: CareerStage) -> String {
+    language.say(&format!("career-{stage}"))
+}

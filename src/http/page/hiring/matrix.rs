@@ -1,0 +1,250 @@
+//! The list of a job's candidates: its filters, a row of marks for each person, and the bar that acts on the selected ones.
+
+use knackmesh_protocol::summary::CareerStage;
+use maud::{Markup, html};
+
+use super::{
+    cards::{self, Cards},
+    labels::Labels,
+    marks::{self, Proof, stroke},
+    parts::{self, Names},
+    requirements,
+    view::{FILTERS, ORDERS, View},
+    words::Language,
+};
+use crate::client::{
+    hiring::{Candidate, CandidatePage, JobDraft, Stage},
+    search::Thumb,
+};
+
+/// Requirements that get a column. The others are in the details of a person.
+const COLUMNS_MAX: usize = 6;
+const DISTANCES: [u32; 5] = [10, 20, 30, 50, 100];
+
+pub(super) struct Matrix<'m> {
+    pub cards: Cards<'m>,
+    pub view: &'m View<'m>,
+    pub page: &'m CandidatePage,
+    pub draft: &'m JobDraft,
+    pub names: &'m Names,
+    /// Whose details are shown.
+    pub shown: Option<&'m str>,
+    /// The button that was pressed last, as `NAME:PSEUDONYM`, which gets the focus back.
+    pub focus: &'m str,
+}
+
+impl Matrix<'_> {
+    fn is_of_matches(&self) -> bool {
+        matches!(self.view.stage(), Stage::Matches | Stage::NotAFit)
+    }
+
+    pub fn filters(&self) -> Markup {
+        let (language, sent, advert) = (self.cards.language, self.view.sent, &self.draft.advert);
+        if !self.is_of_matches() || self.page.job.counts.of(self.view.stage()) == 0 {
+            return Markup::default();
+        }
+        let all = advert.required.len();
+        let meets = (1..=all).rev().map(|n| {
+            (
+                n.to_string(),
+                language.with(if n == all { "desk-meets-all" } else { "desk-meets" }, [("n", n.into())]),
+            )
+        });
+        let proofs = ["certificate", "verified"]
+            .map(|name| (name.to_owned(), language.say(&format!("desk-proof-{name}"))));
+        let nearer = DISTANCES
+            .into_iter()
+            .filter(|km| advert.town.is_some() && self.draft.distance_km.is_none_or(|most| *km < most));
+        let nearer = nearer.map(|km| (km.to_string(), language.with("desk-within", [("km", km.into())])));
+        let careers = CareerStage::ALL.map(|stage| (stage.to_string(), marks::career(language, stage)));
+        let choices: [Vec<_>; 4] = [meets.collect(), proofs.into(), nearer.collect(), careers.into()];
+        html! {
+            div.filters-button {
+                (language.with("found", [("people", self.page.total.into())]))
+                button type="button" popovertarget="filters" { (language.say("desk-filter")) }
+            }
+            form.filters #filters popover method="get" action={ "/hire/" (self.view.number) } {
+                (self.view.hidden(&["meets", "proof", "km", "career", "sort", "page"]))
+                @for (name, options) in FILTERS.into_iter().zip(choices).filter(|(_, options)| !options.is_empty()) {
+                    select name=(name) aria-label=(language.say(&format!("desk-by-{name}"))) {
+                        option value="" { (language.say(&format!("desk-any-{name}"))) }
+                        @for (value, text) in options { option value=(value) selected[value == sent.get(name)] { (text) } }
+                    }
+                }
+                select.sort name="sort" aria-label=(language.say("desk-sort")) {
+                    @for (name, _) in ORDERS { option value=(name) selected[name == sent.get("sort")] { (language.say(&format!("desk-sort-{name}"))) } }
+                }
+                button { (language.say("desk-apply")) }
+            }
+        }
+    }
+
+    fn can_select(&self, one: &Candidate) -> bool {
+        match self.view.stage() {
+            Stage::Matches => one.can_be_contacted,
+            Stage::Closed | Stage::NotAFit => false,
+            _ => one.profile.is_some() && self.page.total > 1,
+        }
+    }
+
+    /// Those whom "Select best" takes.
+    fn strong(&self) -> Vec<&str> {
+        let is_strong = |one: &&Candidate| {
+            self.can_select(one) && one.profile.as_ref().is_some_and(|profile| profile.meets_half())
+        };
+        self.page
+            .candidates
+            .iter()
+            .filter(is_strong)
+            .map(|one| one.view.as_str())
+            .take(cards::FIRST)
+            .collect()
+    }
+
+    fn selected(&self) -> Vec<&str> {
+        let (sent, strong) = (self.view.sent, self.strong());
+        let is_selected = |one: &&Candidate| match sent.get("select") {
+            "" => sent.all("person").any(|person| person == one.view),
+            "good" => one.fit == Some(Thumb::Up),
+            count => strong.iter().take(count.parse().unwrap_or(0)).any(|view| *view == one.view),
+        };
+        self.page
+            .candidates
+            .iter()
+            .filter(|one| self.can_select(one))
+            .filter(is_selected)
+            .map(|one| one.view.as_str())
+            .collect()
+    }
+
+    pub fn table(&self) -> Markup {
+        let (language, advert, selected) = (self.cards.language, &self.draft.advert, self.selected());
+        let labels = Labels::new(self.cards.site, language);
+        let needs = [&advert.required[..], &advert.preferred[..]].concat();
+        let columns = requirements::names(language, labels, &needs[..needs.len().min(COLUMNS_MAX)]);
+        html! {
+            table.matrix role="table" aria-label=(language.say("desk-table")) {
+                thead role="rowgroup" { tr role="row" {
+                    th.tick role="columnheader" scope="col" { span.quiet { (language.say("hire-select")) } }
+                    th.who role="columnheader" scope="col" { (language.with("found", [("people", self.page.total.into())])) }
+                    @if advert.town.is_some() { th.far role="columnheader" scope="col" { (language.say("desk-distance")) } }
+                    @if !advert.required.is_empty() { th.has role="columnheader" scope="col" { (language.say("desk-has")) } }
+                    @for (at, name) in columns.iter().enumerate() {
+                        @let name = if at < advert.required.len() { name.clone() } else { language.with("desk-preferred", [("name", name.as_str().into())]) };
+                        th.need.extra[at >= advert.required.len()] role="columnheader" scope="col" title=(name) { span { (name) } }
+                    }
+                    @if self.is_of_matches() {
+                        th.yes role="columnheader" scope="col" { (language.say("desk-good")) }
+                        th.no role="columnheader" scope="col" { (language.say("desk-bad")) }
+                    } @else {
+                        th.at role="columnheader" scope="col" { (language.say("desk-stage")) }
+                    }
+                } }
+                tbody role="rowgroup" {
+                    @for one in &self.page.candidates { (self.row(one, columns.len(), selected.contains(&one.view.as_str()))) }
+                }
+            }
+        }
+    }
+
+    fn row(&self, one: &Candidate, columns: usize, is_selected: bool) -> Markup {
+        let (language, advert, profile) = (self.cards.language, &self.draft.advert, one.profile.as_ref());
+        let label = self.names.person(language, &one.view);
+        let title = profile.and_then(|profile| self.cards.title(profile));
+        let career = profile
+            .and_then(|profile| profile.introduction.career())
+            .map(|stage| marks::career(language, stage));
+        let (first, second) = match (&one.name, title) {
+            (Some(_), title) => (label.clone(), [title, career]),
+            (None, Some(title)) => (title, [career, Some(parts::person(&one.view))]),
+            (None, None) => (label.clone(), [career, None]),
+        };
+        let fits: Vec<_> =
+            profile.iter().flat_map(|profile| profile.required.iter().chain(&profile.preferred)).collect();
+        let has_focus = |name: &str| {
+            self.focus.strip_suffix(one.view.as_str()).and_then(|rest| rest.strip_suffix(':')) == Some(name)
+        };
+        html! {
+            tr role="row" data-person=(one.view) aria-current=[(self.shown == Some(&one.view)).then_some("true")] {
+                td.tick role="cell" {
+                    @if self.can_select(one) {
+                        label { input type="checkbox" name="person" value=(one.view) form="people" checked[is_selected] aria-label={ (language.say("hire-select")) " " (label) }; }
+                    }
+                }
+                th.who role="rowheader" scope="row" {
+                    button name="open" value=(one.view) autofocus[has_focus("open")] {
+                        (marks::face(&one.view, one.name.as_deref()))
+                        span {
+                            b { (first) } " "
+                            small {
+                                @if one.is_new { em.new-mark { (language.say("hire-new-mark")) } " " }
+                                @if one.unread { em { (language.say("desk-unread")) } " " }
+                                (second.into_iter().flatten().collect::<Vec<_>>().join(" · "))
+                            }
+                        }
+                    }
+                }
+                @if advert.town.is_some() {
+                    td.far role="cell" { @if let Some(km) = profile.and_then(|profile| profile.distance_km) { "~" (km) " km" } }
+                }
+                @if !advert.required.is_empty() {
+                    td.has role="cell" { @if let Some(profile) = profile { b.all[profile.met() == profile.required.len()] { (profile.met()) "/" (profile.required.len()) } } }
+                }
+                @for at in 0..columns { td.need role="cell" { @if let Some(fit) = fits.get(at) { (Proof::of_fit(fit).mark(Some(language))) } } }
+                @if self.is_of_matches() {
+                    @for (class, name, thumb, symbol) in [("yes", "good", Thumb::Up, "up"), ("no", "bad", Thumb::Down, "down")] {
+                        @let text = language.say(&format!("desk-{name}"));
+                        td class=(class) role="cell" {
+                            button name=(if one.fit == Some(thumb) { "clear" } else { name }) value=(one.view) title=(text) aria-label={ (text) ": " (label) }
+                                aria-pressed=(one.fit == Some(thumb)) autofocus[has_focus(name)] { (stroke(symbol)) }
+                        }
+                    }
+                } @else {
+                    td.at role="cell" { (marks::stage(language, one.state)) }
+                }
+            }
+        }
+    }
+
+    /// The key to the marks, and what can be done with the selected people. It stays in view.
+    pub fn bar(&self, more: &Markup) -> Markup {
+        let (language, advert, is_matches) =
+            (self.cards.language, &self.draft.advert, self.view.stage() == Stage::Matches);
+        let hidden = (advert.required.len() + advert.preferred.len()).saturating_sub(COLUMNS_MAX);
+        let (strong, can_select) =
+            (self.strong().len(), self.page.candidates.iter().any(|one| self.can_select(one)));
+        html! {
+            div.below {
+                (key(language, hidden))
+                @if can_select || !more.0.is_empty() {
+                    div.bulk {
+                        (more)
+                        @if is_matches && strong > 1 {
+                            button.as-link name="select" value=(cards::FIRST) title=(language.say("hire-select-best-why")) {
+                                (language.with("hire-select-best", [("people", strong.into())]))
+                            }
+                        }
+                        @if is_matches && self.page.candidates.iter().any(|one| one.fit == Some(Thumb::Up)) {
+                            button.as-link name="select" value="good" { (language.say("desk-select-good")) }
+                        }
+                        @if can_select { button.apart.wide-only name="do" value="compare" { (language.say("hire-compare")) } }
+                        @if is_matches {
+                            button.wide-only name="do" value="dismiss" { (language.say("desk-bad")) }
+                            (cards::contact_button(language, self.selected().len(), self.focus == "bar"))
+                        }
+                    }
+                }
+            }
+        }
+    }
+}
+
+fn key(language: Language, hidden: usize) -> Markup {
+    html! {
+        ul.key aria-label=(language.say("desk-key")) {
+            @for proof in Proof::ALL { li { (proof.mark(None)) (proof.say(language)) } }
+            @if hidden > 0 { li { (language.with("desk-more-needs", [("n", hidden.into())])) } }
+            li.wide-only data-keys hidden { (language.say("desk-keys")) }
+        }
+    }
+}

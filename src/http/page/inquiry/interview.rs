@@ -1,0 +1,123 @@
+//! An interview in a conversation: its card, the form that proposes a time, and its calendar file. Both parties see the same.
+
+use knackmesh_protocol::{
+    interview::{Slot, Step},
+    time::Timestamp,
+};
+use maud::{Markup, html};
+
+use super::{
+    dates,
+    form::Form,
+    parts::tag,
+    site::{Answer, Outcome, Site},
+    words::Language,
+};
+use crate::{
+    api::Error,
+    client::inquiry::{Interview, Proposal},
+    clock::now,
+    page::issuer::downloads::paper_language,
+};
+
+const MINUTES: [u32; 6] = [15, 30, 45, 60, 90, 120];
+
+/// "Thursday, 14 January 2027, 10:00–10:45" in the reader's time, with the proposer's if that differs.
+pub(super) fn when(language: Language, start: Timestamp, minutes: u32, offset_minutes: i32) -> String {
+    let (own, own_offset) = dates::span(language, start, minutes);
+    if own_offset == offset_minutes {
+        return own;
+    }
+    let there = (i64::try_from(start.unix_ms() / 60_000).unwrap_or(0) + i64::from(offset_minutes))
+        .rem_euclid(24 * 60);
+    language.with(
+        "interview-zones",
+        [("own", own.into()), ("there", format!("{:02}:{:02}", there / 60, there % 60).into())],
+    )
+}
+
+/// What a letter says about a slot.
+pub(super) fn step(language: Language, step: Step, slot: &Slot) -> Markup {
+    html! {
+        p { b { (language.say(&format!("interview-{}", step.as_str()))) ": " } (when(language, slot.start, slot.minutes, slot.offset_minutes)) }
+        @if step == Step::Proposed && !slot.place.is_empty() { p { (slot.place) } }
+    }
+}
+
+pub(super) fn card(language: Language, number: u64, interview: Option<&Interview>, is_open: bool) -> Markup {
+    let Some(one) = interview else { return html! { div #interview data-live="news" {} } };
+    let is_to_come = now() < one.start;
+    let (kind, message) = match one.state {
+        Step::Accepted => ("good", "interview-accepted"),
+        Step::Proposed if !is_to_come => ("none", "interview-passed"),
+        Step::Proposed => ("none", if one.is_own { "interview-waiting" } else { "interview-yours" }),
+        _ => ("care", "interview-cancelled"),
+    };
+    html! {
+        div #interview data-live="news" {
+            form.slot method="post" action="/inbox" {
+                input type="hidden" name="number" value=(number);
+                input type="hidden" name="round" value=(one.round);
+                p { @if kind == "none" { b { (language.say(message)) } } @else { (tag(kind, &language.say(message))) } }
+                h2 { (when(language, one.start, one.minutes, one.offset_minutes)) }
+                @if !one.place.is_empty() { p { (one.place) } }
+                div.actions {
+                    @if is_open && one.can_be_accepted { button name="do" value="accept-time" { (language.say("interview-accept")) } }
+                    @if is_to_come && one.state != Step::Proposed {
+                        a.button href={ "/inbox/" (number) "/interview.ics" } download {
+                            (language.say(if one.state == Step::Accepted { "interview-calendar" } else { "interview-calendar-cancel" }))
+                        }
+                    }
+                    @if is_open && is_to_come && one.state != Step::Cancelled {
+                        button.as-link name="do" value="cancel-time" { (language.say(if one.can_be_accepted { "interview-decline" } else { "interview-cancel" })) }
+                    }
+                }
+            }
+        }
+    }
+}
+
+pub(super) fn proposing(form: &Form, number: u64, interview: Option<&Interview>) -> Markup {
+    let (language, is_refused) = (form.language, form.is_faulty("day"));
+    let mut first = Form::new(language);
+    first.sent.set("minutes", interview.map_or(Proposal::MINUTES, |one| one.minutes).to_string());
+    first.sent.set("where", interview.map(|one| one.place.clone()).unwrap_or_default());
+    let form = if is_refused { form } else { &first };
+    let lengths = MINUTES.map(|n| (n.to_string(), language.with("interview-minutes", [("n", n.into())])));
+    html! {
+        details.proposing open[is_refused] {
+            summary { (language.say(if interview.is_some() { "interview-propose-other" } else { "interview-propose" })) }
+            form.flow method="post" action="/inbox" {
+                input type="hidden" name="number" value=(number);
+                div.line {
+                    (form.field("day", "interview-day").kind("date").required())
+                    (form.field("time", "interview-time").kind("time").required())
+                    (form.field("minutes", "interview-length").options(lengths))
+                }
+                (form.field("where", "interview-where").hint("interview-where-hint"))
+                button name="do" value="propose" { (language.say("interview-send")) }
+            }
+        }
+    }
+}
+
+pub(super) async fn act(site: &Site, number: u64, action: &str, form: &Form) -> Result<(), Error> {
+    let (inquiries, sent) = (site.client().inquiry(), &form.sent);
+    let round = sent.parsed("round")?.unwrap_or_default();
+    let done = match action {
+        "accept-time" => inquiries.accept_interview(number, round, "").await,
+        "cancel-time" => inquiries.cancel_interview(number, round, "").await,
+        _ => {
+            let at = Proposal::at(&format!("{} {}", sent.get("day"), sent.get("time")))?;
+            let (minutes, place) =
+                (sent.parsed("minutes")?.unwrap_or(at.minutes), sent.get("where").to_owned());
+            inquiries.propose_interview(number, update!(Proposal { minutes, place, ..at })).await
+        }
+    };
+    done.map(drop)
+}
+
+pub(super) async fn calendar(site: &Site, language: Language, number: u64) -> Outcome {
+    let file = site.client().inquiry().calendar(number, paper_language(language)).await?;
+    Ok(Answer::File("text/calendar; charset=utf-8", file.name, file.bytes))
+}
