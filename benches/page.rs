@@ -35,7 +35,11 @@ const CREDENTIALS: usize = 10_000;
 const SUMMARIES: usize = 100_000;
 const RUNS: usize = 9;
 const ADVERT: &str = "tests/page/cases/job-nurse.txt";
-const PATHS: &str = "/home /profile /badges /others-see /jobs /inbox /seen-by /hire /hire/1?since=0 /find /shortlist /our-organisation \
+/// More people match it than a job keeps.
+const COMMON_ADVERT: &str =
+    "Team member\n\nRequirements\n- Communication\n- Project management\n- Quality standards\n";
+const PATHS: &str = "/home /profile /badges /others-see /jobs /inbox /seen-by /hire /hire/1?since=0 /hire/2?since=0 \
+    /hire/2?since=0&page=20 /hire/2?since=0&meets=1&sort=nearest /find /shortlist /our-organisation \
     /certificates /recipients /announce /courses /settings /tools /suggest?people=1&q=wou /places?q=brem";
 
 fn main() -> Result<()> {
@@ -113,6 +117,13 @@ fn measure(home: &Path) -> Result<()> {
     if !knack(home).args(["job", "save", ADVERT]).output()?.status.success() {
         return Err("the job was not saved".into());
     }
+    let advert = home.join("advert.txt");
+    std::fs::write(&advert, COMMON_ADVERT)?;
+    let saved = knack(home).args(["--json", "job", "save"]).arg(advert).output()?.stdout;
+    println!(
+        "job 2 has {} matches",
+        serde_json::from_slice::<serde_json::Value>(&saved)?["counts"]["matches"]
+    );
     let link = String::from_utf8(knack(home).args(["open", "--print"]).output()?.stdout)?;
     let (host, path) = link.trim().trim_start_matches("http://").split_once('/').ok_or("no address")?;
     let first = get(host, &format!("/{path}"), "")?;
@@ -133,7 +144,7 @@ fn measure(home: &Path) -> Result<()> {
         }
         let first = times[0];
         times.sort_unstable();
-        println!("{path:<28} median {:>5}  first {first:>5}", times[RUNS / 2]);
+        println!("{path:<38} median {:>5}  first {first:>5}", times[RUNS / 2]);
     }
     Ok(())
 }

@@ -93,6 +93,14 @@ fn answers_are_as_described_and_as_commands_print_them() {
     theirs.call("post", "saved-jobs/1", &job);
     theirs.call("post", "saved-jobs/1/search", &json!({}));
     let person = theirs.get("saved-jobs/1/candidates")["candidates"][0]["view"].clone();
+    let rated = theirs.post("saved-jobs/1/rate", json!({ "people": [person], "fit": "down" }));
+    assert_eq!((&rated["counts"]["matches"], &rated["counts"]["not_a_fit"]), (&json!(0), &json!(1)));
+    theirs.post("saved-jobs/1/rate", json!({ "people": [person], "fit": "up" }));
+    theirs.post("saved-jobs/1/note", json!({ "person": person, "note": "near" }));
+    assert_eq!(
+        theirs.get("saved-jobs/1/candidates?meets=2&order=good_fits")["candidates"][0]["note"],
+        "near"
+    );
     theirs.call("post", "saved-jobs/1/contact", &json!({ "people": [person] }));
     let request = until("the request for the job comes", || {
         own.get("inbox").as_array()?.iter().find(|row| row["role"] == "First aider").cloned()
@@ -101,6 +109,27 @@ fn answers_are_as_described_and_as_commands_print_them() {
     until("the yes comes", || (theirs.get("saved-jobs")[0]["counts"]["interested"] == 1).then_some(()));
     let listed = theirs.call("post", "saved-jobs/1/shortlist", &json!({ "person": person, "note": "calm" }));
     assert_eq!(listed["counts"]["shortlist"], 1);
+    assert_eq!(
+        theirs.post("shortlist/export", json!({ "job": 1 }))["record"],
+        theirs.get("shortlist/exports")[0]
+    );
+    assert_eq!(theirs.post("shortlist/exports/1/deleted", json!({})), json!([]));
+    assert_eq!(
+        theirs.post("templates", json!({ "name": "Thanks", "text": "Thank you." })),
+        theirs.get("templates")
+    );
+    theirs.post("conversations/1/interview", json!({ "at": "2099-01-14T10:00+01:00" }));
+    until("the proposal comes", || own.get(&format!("inbox/{}", number("Medic"))).get("interview").cloned());
+    let interview = format!("conversations/{}/interview", number("Medic"));
+    assert_eq!(
+        theirs.refused("post", "conversations/1/interview/answer", &json!({ "round": 1, "accept": true })).0,
+        422
+    );
+    assert_eq!(
+        own.post(&format!("{interview}/answer"), json!({ "round": 1, "accept": true }))["state"],
+        "accepted"
+    );
+    own.post(&format!("{interview}/calendar"), json!({}));
     theirs.call("post", "saved-jobs/1/posting", &json!({ "withdraw": true }));
     theirs.call("post", "saved-jobs/1/fill", &json!({ "hired": [person] }));
     assert_eq!(theirs.call("post", "saved-jobs/1/delete", &json!({})), json!([]));
@@ -167,13 +196,21 @@ fn answers_are_as_described_and_as_commands_print_them() {
     std::fs::write(hub.home().join("hub.toml"), settings).expect("written");
     hub.up(&[]);
     own.call("post", "hubs", &json!({ "address": hub.listen()[1], "mail": "ada@example.org" }));
-    let code = until("the code is sent", || {
+    let mailed_code = || {
         let text = std::fs::read_to_string(&mails).ok()?;
         Some(text.split_once("in Knack:")?.1.split_whitespace().next()?.to_owned())
-    });
+    };
+    let code = until("the code is sent", mailed_code);
     assert_eq!(own.call("post", "hubs/confirm", &json!({ "code": code }))["mail_confirmed"], true);
     assert_eq!(own.get("hubs")["hubs"][0]["role"], "first");
     assert_eq!(own.call("post", "hubs/leave", &json!({}))["hub"]["role"], "left");
+    let code = hub.json(&["hub", "invite", "--employer"])["code"].clone();
+    let invitation = format!("{}#{}", hub.listen()[1], code.as_str().expect("a code"));
+    let joined = own.post("joined-hubs", json!({ "invitation": invitation }));
+    std::fs::remove_file(&mails).expect("removed");
+    own.post("joined-hubs/mail", json!({ "hub": joined["node"], "address": "jobs@example.org" }));
+    let code = until("the employer's code is sent", mailed_code);
+    assert_eq!(own.post("joined-hubs/confirm", json!({ "code": code }))["mail_confirmed"], true);
     Story::Hiring.assert_covered(&[&own, &theirs]);
 }
 
@@ -249,6 +286,12 @@ fn every_operation_has_its_own_id_and_describes_its_path_parameters() {
     let mut home = Knack::new("home");
     home.up(&[]);
     let (description, mut ids) = (Script::of(&home).description, BTreeSet::new());
+    for name in description["components"]["schemas"].as_object().expect("schemas").keys() {
+        assert!(
+            !name.ends_with(|c: char| c.is_ascii_digit()),
+            "{name} is numbered, since two types have one name"
+        );
+    }
     for (path, methods) in description["paths"].as_object().expect("paths") {
         let named: BTreeSet<_> =
             path.split('/').filter_map(|part| part.strip_prefix('{')?.strip_suffix('}')).collect();

@@ -127,3 +127,36 @@ fn the_web_ui_offers_a_cv_s_words_unticked_and_saves_those_that_are_ticked() {
     assert_eq!(profile["claims"].as_array().map(Vec::len), Some(3), "{profile}");
     assert!(browser.get("/others-see").contains("Loxone · Zappi"));
 }
+
+#[test]
+fn an_introduction_is_previewed_with_warnings_and_left_out_where_it_reveals_too_much() {
+    let home = Knack::new("home");
+    let written = "I am Kim Example, kim@example.org. I like Python.";
+    home.json(&[
+        "profile",
+        "--claim",
+        "Python=4",
+        "--claim",
+        "SQL=3",
+        "--introduction",
+        written,
+        "--career",
+        "senior",
+    ]);
+    let preview = home.run(&["preview"]).ok();
+    let said = preview.stdout + &preview.stderr;
+    for part in [
+        written,
+        "senior",
+        "\"Kim Example\" in your introduction",
+        "\"kim@example.org\" in your introduction",
+    ] {
+        assert!(said.contains(part), "{part}: {said}");
+    }
+    let draft = |more: &[&str]| home.run(&[&["preview"], more].concat()).ok().stdout;
+    assert!(!draft(&["--leave-out", "Python"]).contains("Kim"));
+    assert_eq!(home.run(&["profile", "--introduction", &"word ".repeat(80)]).code, Some(2));
+    assert!(draft(&[]).contains(written), "a refused text changes nothing");
+    home.json(&["profile", "--discreet"]);
+    assert!(!draft(&[]).contains("Kim") && !draft(&[]).contains("senior"));
+}

@@ -82,13 +82,11 @@ fn replies_move_through_the_stages_and_a_filled_position_tells_who_is_waiting() 
     publish(&mut silent, &employer, &["--claim", NURSE, "--claim", "infection control=5"]);
     counts_reach(&employer, "matches", 3);
     assert_eq!(candidates(&employer, "matches")[2]["view"], silent.view(), "no area: after those nearby");
-    let second_page = Visitor::of(&employer).get("/hire/1?page=2");
-    assert!(
-        second_page.contains("Previous page") && !second_page.contains("class=\"candidate\""),
-        "{second_page}"
-    );
+    let past_the_end = Visitor::of(&employer).get("/hire/1?page=2");
+    assert_eq!(past_the_end.matches("data-person=").count(), 3, "{past_the_end}");
 
     employer.json(&["job", "contact", "1", "--first", "10"]);
+    assert_eq!(candidates(&employer, "matches"), Vec::<Value>::new(), "contacted people are not matches");
     for home in [&keen, &declining, &silent] {
         assert_eq!(
             until("the request", || home.json(&["inbox"]).get(0).cloned())["role"],
@@ -140,8 +138,18 @@ fn replies_move_through_the_stages_and_a_filled_position_tells_who_is_waiting() 
     until("the posting ends", || (!postings()).then_some(()));
     assert_eq!(text(&keen.json(&["inquiry", "show", "1"])["state"]), "accepted");
 
+    let file = employer.file("shortlist.xlsx");
+    employer.json(&["shortlist", "export", "--as", "xlsx", "--job", "1", "--out", &file]);
+    assert_eq!(employer.json(&["shortlist", "exports"])[0]["is_due"], false);
+
     keen.json(&["withdraw", "--all"]);
     counts_reach(&employer, "shortlist", 0);
+    let reminder = employer.run(&["shortlist", "list"]).stderr;
+    assert!(reminder.contains(&file) && reminder.contains("asked for erasure"), "{reminder}");
+    assert!(
+        Visitor::of(&employer).get("/hire").contains("A candidate asked for erasure. Delete these files")
+    );
+    assert_eq!(employer.json(&["shortlist", "exports", "--deleted", "1"]), json!([]));
     let closed = candidates(&employer, "closed");
     let erased = closed.iter().find(|one| one["view"] == keen.view()).expect("a closed entry");
     assert_eq!(
@@ -149,4 +157,52 @@ fn replies_move_through_the_stages_and_a_filled_position_tells_who_is_waiting() 
         (&json!("erased"), &Value::Null, &Value::Null)
     );
     assert!(!store_holds(&employer, "prefers nights"));
+}
+
+#[test]
+fn verdicts_dismiss_and_reorder_and_filters_narrow_without_telling_anybody() {
+    let [mut employer, mut proven, mut ward, mut like_ward, mut children] =
+        Knack::cast(["employer", "proven", "ward", "like-ward", "children"]);
+    employer.up(&[]);
+    save_job(&employer);
+    employer.award(&proven, "infection control", 4);
+    for (home, town, more) in [
+        (&mut proven, "Achim, Germany", ["--career", "senior"]),
+        (&mut ward, "Bremen", ["--claim", "geriatrics=4"]),
+        (&mut like_ward, "Bremen", ["--claim", "geriatrics=4"]),
+        (&mut children, "Bremen", ["--claim", "paediatrics=4"]),
+    ] {
+        publish(home, &employer, &[&["--claim", NURSE, "--town", town], &more[..]].concat());
+    }
+    counts_reach(&employer, "matches", 4);
+    let listed = |options: &[&str]| -> Vec<String> {
+        let page = employer.json(&[&["job", "candidates", "1"], options].concat());
+        page["candidates"].as_array().expect("rows").iter().map(|one| text(&one["view"])).collect()
+    };
+    let best = || listed(&["--sort", "best"]);
+    for filter in [["--meets", "2"], ["--proof", "on-request"], ["--career", "senior"]] {
+        assert_eq!(listed(&filter), [proven.view()], "{filter:?}");
+    }
+    assert_eq!(listed(&["--sort", "nearest"])[3], proven.view());
+
+    let before = best();
+    employer.json(&["job", "rate", "1", &ward.view(), "--good-fit"]);
+    assert_eq!(best(), views_of(&[&proven, &ward, &like_ward, &children]));
+    employer.json(&["job", "rate", "1", &ward.view(), "--not-a-fit", "--note", "only day shifts"]);
+    employer.json(&["job", "candidates", "1", "--search"]);
+    assert_eq!(best(), views_of(&[&proven, &children, &like_ward]));
+    let dismissed = &candidates(&employer, "not-a-fit")[0];
+    assert_eq!((text(&dismissed["view"]), &dismissed["note"]), (ward.view(), &json!("only day shifts")));
+    assert_eq!(ward.json(&["inbox"]), json!([]));
+    employer.json(&["job", "rate", "1", &ward.view(), "--clear"]);
+    assert_eq!(best(), before);
+
+    assert!(store_holds(&employer, "only day shifts"));
+    ward.json(&["withdraw"]);
+    counts_reach(&employer, "matches", 3);
+    assert!(!store_holds(&employer, "only day shifts"));
+}
+
+fn views_of(homes: &[&Knack]) -> Vec<String> {
+    homes.iter().map(|home| home.view()).collect()
 }

@@ -1,6 +1,6 @@
 // From a hub's pasted link to an employer's search, while the member's computer is off.
 import assert from "node:assert/strict";
-import { existsSync, readFileSync } from "node:fs";
+import { existsSync, readFileSync, rmSync } from "node:fs";
 import { after, before, test } from "node:test";
 import { setTimeout } from "node:timers/promises";
 import { Home } from "./home.mjs";
@@ -41,10 +41,13 @@ async function look(page, name) {
   assert.ok(await page.evaluate("document.documentElement.scrollWidth <= innerWidth"), name);
 }
 
-/** The confirmation code in the hub's e-mail. */
-async function mailedCode() {
+/**
+ * A part of an e-mail from the hub, by default a confirmation code.
+ * @param {RegExp} [pattern]
+ */
+async function mailed(pattern = /in Knack:\s+(\S+)\s/) {
   for (const end = Date.now() + 30_000; Date.now() < end; await setTimeout(100)) {
-    const code = existsSync(guild.mails) && readFileSync(guild.mails, "utf8").match(/in Knack:\s+(\S+)\s/)?.[1];
+    const code = existsSync(guild.mails) && readFileSync(guild.mails, "utf8").match(pattern)?.[1];
     if (code) return code;
   }
   return assert.fail("no e-mail");
@@ -70,7 +73,7 @@ test("a pasted link makes a member, who is found while her computer is off", asy
   await page.getByRole("link", { name: "Hub settings" }).click();
   await page.getByLabel("Your e-mail address").fill("maren@example.org");
   await page.getByRole("button", { name: "Send me a code" }).click();
-  await page.getByLabel("Code from the e-mail").fill(await mailedCode());
+  await page.getByLabel("Code from the e-mail").fill(await mailed());
   await look(page, "settings");
   await page.getByRole("button", { name: "Confirm the address" }).click();
   await page.getByText("You get an e-mail at maren@example.org").waitFor();
@@ -84,4 +87,31 @@ test("a pasted link makes a member, who is found while her computer is off", asy
   await search.getByRole("combobox", { name: "Job title or skills" }).fill("carry out wound care");
   await search.getByLabel("Town", { exact: true }).first().press("Enter");
   await until(search, search.getByText(/\b[0-9A-Z]{3}-[0-9A-Z]{2}\b/));
+});
+
+test("an employer gets an e-mail about a reply while her computer is off", async () => {
+  clinic.run("node", "config", "set", "fetch.allow_loopback", "true");
+  await clinic.down();
+  await clinic.up(guild.listen[0]);
+  await clinic.ask("hub", "join", `${guild.origin}/join#${guild.run("hub", "invite", "--employer").code}`);
+  await clinic.ask("query", "carry out wound care");
+  await clinic.ask("inquiry", "send", "1", "--role", "Ward nurse", "--contact", "jobs@clinic.example");
+  rmSync(guild.mails);
+  const page = await enter(chromium, clinic);
+  await visit(page, "/settings");
+  await page.locator("#joined-hubs").getByLabel("Your e-mail address").fill("jobs@clinic.example");
+  await page.getByRole("button", { name: "Send me a code" }).click();
+  await page.getByLabel("Code from the e-mail").fill(await mailed(/To: <jobs@.*?in Knack:\s+(\S+)\s/s));
+  await look(page, "employer");
+  await page.getByRole("button", { name: "Confirm the address" }).click();
+  await page.getByText("You get an e-mail at jobs@clinic.example").waitFor();
+  await visit(page, "/inbox");
+  await until(page, page.getByText("At the hub"));
+  await clinic.down();
+
+  rmSync(guild.mails);
+  await nurse.up();
+  const [{ number }] = await nurse.ask("inbox");
+  await nurse.ask("inquiry", "accept", String(number), "--name", "Sam Example", "--contact", "sam@example.org", "--bare");
+  assert.doesNotMatch(await mailed(/(To: <jobs@clinic.example.*unsubscribe.*)/is), /Sam Example|Ward nurse/);
 });

@@ -69,15 +69,18 @@ test("a visitor contacts sample people, gets replies, and switches to the nurse 
     if (said.includes("\n}\n")) break;
   }
   const { url, homes } = JSON.parse(said);
-  const page = await (await chromium.newContext({ locale: "en-GB" })).newPage();
+  const page = await (await chromium.newContext({ locale: "en-GB", viewport: { width: 1280, height: 800 } })).newPage();
   await page.goto(url);
+  await page.getByRole("heading", { name: "Three things to try" }).waitFor({ timeout: START_MS });
+  await look(page, "welcome");
+  await page.getByRole("button", { name: "Start as the recruiter" }).click();
   await arrived(page, "Recruiter");
-  await page.getByRole("heading", { name: /^Registered Nurse/ }).waitFor();
+  await page.getByRole("heading", { name: /^Ward Nurse/ }).waitFor();
   for (const name of [/^Matches \d+ \(2 new\)/, "Contacted 2", "Interested 2", "Shortlist 1", "Closed 1"]) {
     await page.getByRole("link", { name }).waitFor();
   }
-  await page.getByText(/^Nurse, expert · /).first().waitFor();
-  await page.getByText("Infection Control on the Ward").first().waitFor();
+  for (const at of [0, 1, 2]) await page.locator("tr[data-person]").nth(at).getByRole("img", { name: "Verified" }).first().waitFor();
+  await page.locator("#detail li", { hasText: "Staatsexamen Pflegefachkraft" }).getByRole("img", { name: "Verified" }).waitFor();
   await look(page, "candidates");
   const stranger = await fetch(url);
   assert.equal(stranger.status, 401, "the link works once");
@@ -86,18 +89,24 @@ test("a visitor contacts sample people, gets replies, and switches to the nurse 
 
   const actions = new Actions();
   for (const at of [0, 1]) await actions.do(page.getByRole("checkbox").nth(at).check());
-  await actions.do(page.getByRole("button", { name: /^Contact/ }).click());
+  await actions.do(page.getByRole("button", { name: "Contact 2 people" }).click());
   await actions.do(page.locator("main .main-action").click());
   await until(page, page.getByRole("link", { name: "Interested 4" }));
   await actions.do(page.getByRole("link", { name: "Interested 4" }).click());
   await look(page, "interested");
-  await actions.do(page.getByRole("link", { name: /Lucia Ferrante/ }).click());
+  await actions.do(page.getByRole("button", { name: /Lucia Ferrante/ }).click());
+  await actions.do(page.locator("#detail").getByRole("link", { name: /^(Read new reply|Open conversation)/ }).click());
   await until(page, page.getByRole("link", { name: "Download CV" }));
   await page.getByText("lucia.ferrante@example.org").first().waitFor();
   t.diagnostic(`${actions.count} actions from the first screen to a reply`);
   await page.getByLabel("Your message").fill("Could we talk this week?");
   await page.getByRole("button", { name: "Send", exact: true }).click();
   await until(page, page.getByText("Afternoons suit me best"));
+  await page.getByText("Propose an interview").click();
+  await page.getByLabel("Day").fill(new Date(Date.now() + 7 * 86_400_000).toISOString().slice(0, 10));
+  await page.getByLabel("Time", { exact: true }).fill("14:00");
+  await page.getByRole("button", { name: "Send the proposal" }).click();
+  await until(page, page.getByRole("link", { name: "Add to calendar" }));
   await look(page, "conversation");
 
   await viewAs(page, "Nurse");
@@ -113,7 +122,7 @@ test("a visitor contacts sample people, gets replies, and switches to the nurse 
   await page.getByRole("link", { name: "Nursing Assistant" }).click();
   await until(page, page.getByText("We would like to meet you"));
   await menu(page, "Messages");
-  await page.getByRole("link", { name: "Registered Nurse" }).click();
+  await page.getByRole("link", { name: "Ward Nurse" }).click();
   await page.getByRole("link", { name: "I'm interested" }).click();
   await page.getByLabel("Your name").fill("Maren Okafor");
   await page.getByRole("button", { name: "Send my reply" }).click();
@@ -152,6 +161,7 @@ test("the welcome screen starts the sample beside a real home, and it ends with 
   await page.getByRole("button", { name: /^Explore with sample data/ }).click();
   await page.getByRole("progressbar").waitFor();
   await accessible(page);
+  await page.getByRole("button", { name: "Start as the recruiter" }).click({ timeout: START_MS });
   await arrived(page, "Recruiter");
   const sample = new URL(page.url()).origin;
 

@@ -13,13 +13,16 @@ const POSTS: [(&str, &str); 5] = [
     ("query", "/jobs/advert /query /query/feedback /saved-jobs /saved-jobs/{number}/search"),
     (
         "inquire",
-        "/end /inquire /message /saved-jobs/{number}/contact /saved-jobs/{number}/fill /saved-jobs/{number}/shortlist",
+        "/conversations/{number}/interview /conversations/{number}/interview/answer /conversations/{number}/interview/calendar \
+         /end /inquire /message /saved-jobs/{number}/contact /saved-jobs/{number}/fill /saved-jobs/{number}/note \
+         /saved-jobs/{number}/rate /saved-jobs/{number}/shortlist /templates",
     ),
     ("issue", "/issue /issue/batch /pickups /pickups/{number}/resend /pickups/{number}/revoke"),
     (
         "publish",
         "/accept /applications /applications/cancel /block /check-website /collect /courses /courses/withdraw /decline \
-         /hubs /hubs/confirm /hubs/leave /joined-hubs /levels /organisation /organisation/verification /place /postings \
+         /hubs /hubs/confirm /hubs/leave /joined-hubs /joined-hubs/confirm /joined-hubs/mail /levels \
+         /organisation /organisation/verification /place /postings \
          /postings/withdraw /publish /rules /saved-jobs/{number} /saved-jobs/{number}/delete /saved-jobs/{number}/posting \
          /withdraw",
     ),

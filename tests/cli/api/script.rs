@@ -30,13 +30,14 @@ pub const PERMISSIONS: [&str; 15] = [
 ];
 
 /// The keywords that [`differences`] checks, or that constrain nothing.
-const KEYWORDS: [&str; 15] = [
+const KEYWORDS: [&str; 16] = [
     "$ref",
     "additionalProperties",
     "anyOf",
     "const",
     "default",
     "description",
+    "discriminator",
     "enum",
     "format",
     "items",

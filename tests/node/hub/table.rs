@@ -22,17 +22,19 @@ use knackmesh::{
     api::{Code, Error, InquiryState, InviteOrder, ProfileOrder},
     client::{
         hub::UseHub,
-        inquiry::{Acceptance, Attachment, OrganisationProfile},
+        inquiry::{Acceptance, Attachment, OrganisationProfile, Proposal},
         issuer::{Certificate, CollectionState, PickupState},
         jobs::{Advert, ApplicationState, GainLine, Input, OfferFile, OfferLine},
         publication::Publish,
         search::Query,
+        wallet::ProfileEdit,
     },
     hub_settings::HubSettings,
     node::Running,
 };
 use knackmesh_protocol::{
     hub::request::{Action, Order, Request, Response},
+    interview::Step,
     limits::MESSAGE_BYTES_MAX,
     role::Cost,
     team::State,
@@ -41,18 +43,22 @@ use knackmesh_protocol::{
 };
 use tempfile::TempDir;
 
-const ROWS: [&str; 26] = [
+const ROWS: [&str; 30] = [
     "job posting",
     "course posting",
     "advert",
     "withdrawn posting",
     "profile",
+    "introduction",
     "withdrawn profile",
     "inquiry",
     "acceptance with CV",
     "decline",
     "employer's message",
     "holder's message",
+    "interview proposal",
+    "accepted interview",
+    "cancelled interview",
     "last message",
     "erasure request",
     "signed deletion",
@@ -72,6 +78,7 @@ const ROWS: [&str; 26] = [
 
 const ANY_PORT: &str = "/ip4/127.0.0.1/tcp/0";
 const PHRASE: &str = "nine slow boats sail east";
+const INTRODUCTION: &str = "I like small programs.";
 const ADVERT: &str = "We need somebody who writes Rust.";
 
 /// Waits until an expression has a value. An error in it counts as not yet.
@@ -387,6 +394,9 @@ async fn everything_arrives(column: Column) -> Result<(), Error> {
         .wallet()
         .profile(ProfileOrder { terms: None, claim: vec![("rust".to_owned(), level)], drop: Vec::new() })
         .await?;
+    let mut edit = ProfileEdit::default();
+    edit.introduction = Some(INTRODUCTION.to_owned());
+    person.wallet().edit_profile(edit, &|_| {}).await?;
     person.publication().publish(Publish::default()).await?;
     arrives!(
         story,
@@ -417,6 +427,8 @@ async fn everything_arrives(column: Column) -> Result<(), Error> {
 
     let organisation = story.begin(ORGANISATION).await;
     arrives!(story, "profile", organisation.search().search(Query::new("rust")).await?.results.len() == 1);
+    let found = organisation.search().search(Query::new("rust")).await?.results;
+    arrives!(story, "introduction", found[0].introduction.text() == INTRODUCTION);
     for role in ["Engineer", "Tester"] {
         organisation
             .inquiry()
@@ -475,6 +487,13 @@ async fn everything_arrives(column: Column) -> Result<(), Error> {
     organisation.team().assign("", Vec::new()).await?;
     organisation.team().finish("").await?;
     organisation.inquiry().write(sent, "Tuesday?").await?;
+    let mut proposal = Proposal::at("2099-01-13 10:00+01:00")?;
+    proposal.place = "Sample Street".to_owned();
+    organisation.inquiry().propose_interview(sent, proposal).await?;
+    let interview_is = async |client: &Client, number, state| {
+        let interview = client.inquiry().interview(number).await?;
+        Ok::<_, Error>(interview.is_some_and(|one| one.state == state && one.place == "Sample Street"))
+    };
     organisation.inquiry().end_with(applied, Some("The job is taken")).await?;
     organisation.jobs().withdraw_posting(job).await?;
     if column == Column::OrganisationWithoutHub {
@@ -494,15 +513,20 @@ async fn everything_arrives(column: Column) -> Result<(), Error> {
     let is_closed = |error: Error| error.code == Code::POSTING_CLOSED;
     arrives!(story, "withdrawn posting", person.jobs().posted_advert(job).await.is_err_and(is_closed));
     person.team().agree("").await?;
+    arrives!(story, "interview proposal", interview_is(&person, received, Step::Proposed).await?);
+    person.inquiry().accept_interview(received, 1, "").await?;
     person.inquiry().write(received, "Friday").await?;
     story.end(PERSON, person).await;
 
     let organisation = story.begin(ORGANISATION).await;
     arrives!(story, "holder's message", has_letter(&organisation, sent, "Friday").await?);
+    arrives!(story, "accepted interview", interview_is(&organisation, sent, Step::Accepted).await?);
+    organisation.inquiry().cancel_interview(sent, 1, "").await?;
     arrives!(story, "agreement", organisation.team().status("").await?.row.state == State::Complete);
     story.end(ORGANISATION, organisation).await;
 
     let person = story.begin(PERSON).await;
+    arrives!(story, "cancelled interview", interview_is(&person, received, Step::Cancelled).await?);
     arrives!(story, "outcome badge", person.team().status("").await?.awarded.len() == 1);
     person.publication().withdraw().await?;
     assert!(!person.inquiry().track(vec![received]).await?.of(received).details.erasure_requested);
@@ -534,7 +558,9 @@ async fn everything_arrives(column: Column) -> Result<(), Error> {
     for hub in &mut story.hubs {
         hub.stop().await;
         let stored = fs::read(hub.dir.path().join("home/own.db")).expect("the hub's store");
-        for secret in ["Sample CV.", "Sample Person", "Sample project", "Rust basics", "Tuesday?"] {
+        for secret in
+            ["Sample CV.", "Sample Person", "Sample project", "Rust basics", "Tuesday?", "Sample Street"]
+        {
             assert!(
                 !stored.windows(secret.len()).any(|window| window == secret.as_bytes()),
                 "the hub has {secret}"
