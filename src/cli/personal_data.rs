@@ -48,7 +48,9 @@ pub struct Candidate {
 
 impl Candidate {
     pub async fn run(self, home: &Home, screen: &Screen) -> Outcome {
-        save(&client(home).privacy().export_candidate(&self.who).await?, &self.out, screen)
+        let code = save(&client(home).privacy().export_candidate(&self.who).await?, &self.out, screen)?;
+        crate::shortlist::record_copy(home, screen, &self.who, &self.out).await;
+        Ok(code)
     }
 }
 

@@ -1,6 +1,9 @@
 //! `knack shortlist`.
 
-use std::{path::PathBuf, process::ExitCode};
+use std::{
+    path::{Path, PathBuf},
+    process::ExitCode,
+};
 
 use clap::{Subcommand, ValueEnum};
 
@@ -146,15 +149,26 @@ impl From<Form> for ExportFormat {
     }
 }
 
+fn absolute(file: &Path) -> String {
+    std::path::absolute(file).unwrap_or_else(|_| file.to_owned()).display().to_string()
+}
+
+/// Records a file that was written with one candidate's data.
+pub(super) async fn record_copy(home: &Home, screen: &Screen, who: &str, file: &Path) {
+    if let Err(error) = client(home).hiring().record_copy(who, &absolute(file)).await {
+        screen.say(&format!("you will not be reminded to delete this file: {}", error.message));
+    }
+}
+
 async fn write(home: &Home, screen: &Screen, export: Export, out: Option<PathBuf>) -> Outcome {
     let out = out.unwrap_or_else(|| PathBuf::from(format!("shortlist.{}", export.format.extension())));
-    let file = Some(std::path::absolute(&out).unwrap_or_else(|_| out.clone()).display().to_string());
+    let file = Some(absolute(&out));
     let exported = client(home).hiring().export(update!(Export { file, ..export })).await?;
     if let Err(error) = write_whole(&out, &exported.file.bytes) {
         if let Some(record) = exported.record.filter(|_| !out.exists()) {
             client(home).hiring().forget_export(record.number).await?;
         }
-        return Err(error.into());
+        return Err(error);
     }
     let written = Written { file: out.display().to_string() };
     screen.show(&written, || data!("{}", written.file));

@@ -178,6 +178,9 @@ for (const [round, way] of WAYS.entries()) {
     await page.locator(".thread").getByText("Shortlisted", { exact: true }).first().waitFor();
     assert.equal(await page.getByRole("textbox", { name: "Notes" }).inputValue(), "=1+1 prefers nights");
     assert.match(await page.locator(".talk[aria-current]").textContent() ?? "", new RegExp(`${NAME}.*${way.title}.*Shortlisted`));
+    await user.enter(page.getByRole("textbox", { name: "Notes" }), way.script ? "!" : "=1+1 prefers nights");
+    await user.follow("Download CV", "download");
+    if (way.script) await until(page, page.locator("#note", { hasText: "!" }));
     await user.follow("Ask for a call");
     assert.match(await page.getByLabel("Your message").inputValue(), new RegExp(`^Hello ${NAME}, .*${way.title}`));
     await user.toggle(page.getByText("Propose an interview"));
@@ -212,6 +215,9 @@ for (const [round, way] of WAYS.entries()) {
     await stage("Closed 4").waitFor();
     await until(his, his.getByText("The position has been filled."));
     await hers.reload();
+    const home = await hers.context().newPage();
+    await home.goto(new URL("/home", hers.url()).href);
+    await home.getByText("Interview confirmed: Thursday, 1 January 2099").first().waitFor();
     await hers.locator("#interview").getByText("Interview confirmed").waitFor();
     assert.equal(await hers.getByText("The position has been filled.").count(), 0);
     await Promise.all(chromium.contexts().map((context) => context.close()));
@@ -241,8 +247,27 @@ test("filters and orders keep to the address, and a template and the exports hav
   await user.look("templates");
 
   await page.goto(new URL("/shortlist", page.url()).href);
+  await page.getByRole("heading", { name: "cv-nurse.txt" }).first().waitFor();
   const files = await page.locator("#exports li").count();
   await user.look("exports");
   await user.press(/^I have deleted it/);
   assert.equal(await page.locator("#exports li").count(), files - 1);
+});
+
+test("a rejection closes a candidate, and an erasure request calls off an interview and names the files", async () => {
+  const [page, hers] = await Promise.all([recruiter, best[0]].map((home) => enter(chromium, home)));
+  const user = new User(page, { ...WAYS[0], keyboard: false });
+  await page.goto(new URL("/inbox?job=Staff+Nurse", page.url()).href);
+  await user.follow(NAME);
+  await user.follow("Turn down");
+  await user.press("Send and end the conversation");
+  await page.locator(".talk[aria-current] .pill.closed").waitFor();
+
+  await best[0].ask("withdraw", "--all");
+  await until(page, page.locator("#exports-due", { hasText: "asked for erasure" }));
+  await hers.goto(new URL("/inbox/1", hers.url()).href);
+  await hers.locator("#interview").getByText("Interview called off").waitFor();
+  await user.follow("Your exports");
+  await user.press(/^I have deleted all \d that are due/);
+  assert.equal(await page.getByText("Delete now").count(), 0);
 });

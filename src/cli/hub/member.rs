@@ -86,7 +86,7 @@ impl Confirm {
                 let hub = client.hub().confirm_joined_mail(&self.code).await?;
                 screen.show(&hub, || data!("{} notifies {}", hub.name, hub.mail));
             }
-            Err(error) => return Err(error.into()),
+            Err(error) => return Err(error),
         }
         Ok(ExitCode::SUCCESS)
     }

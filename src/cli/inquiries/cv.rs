@@ -27,6 +27,7 @@ impl Args {
         // A stranger's name alone could be that of a file which other programs obey.
         let out = self.out.unwrap_or_else(|| format!("inquiry-{}-{}", self.number, cv.name).into());
         write_new(&out, &cv.bytes)?;
+        crate::shortlist::record_copy(home, screen, &self.number.to_string(), &out).await;
         let report = json!({ "file": out.display().to_string(), "name": cv.name, "size": cv.bytes.len() });
         screen.show(&report, || data!("saved {}", out.display()));
         Ok(ExitCode::SUCCESS)

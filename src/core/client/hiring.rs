@@ -26,7 +26,7 @@ use crate::{
         hiring::methods::{
             AcknowledgeMatchEvent, ContactMatches, DeleteJob, FillPosition, ForgetExport, GetJob,
             JobOfInquiry, LinkPosting, ListCandidates, ListExports, ListJobs, ListMatchEvents, MarkSeen,
-            RateCandidates, SaveJob, SearchJob, SetNote, SetShortlisted, ShortlistViews,
+            RateCandidates, RecordCopy, SaveJob, SearchJob, SetNote, SetShortlisted, ShortlistViews,
         },
         inquiry::delivery::Event,
         search::feedback::Thumb,
@@ -201,6 +201,15 @@ impl Hiring<'_> {
     /// When the home cannot be read.
     pub async fn exports(&self) -> Result<Vec<ExportRecord>, Error> {
         self.client.call_if_known(&ListExports {}).await
+    }
+
+    /// Records among the exports a file that you save with one candidate's data, such as a CV. `who` is the number of a sent
+    /// inquiry, a pseudonym or a DID.
+    ///
+    /// # Errors
+    /// When there is no such candidate, or too many exports are recorded.
+    pub async fn record_copy(&self, who: &str, file: &str) -> Result<(), Error> {
+        self.client.call_if_known(&RecordCopy { who: who.to_owned(), file: file.to_owned() }).await
     }
 
     /// Records that an export and its copies are deleted. No file is touched.

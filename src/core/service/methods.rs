@@ -152,6 +152,7 @@ impl OpenHome {
             hiring::GetBackgrounds => self.backgrounds(params.job),
             hiring::ListExports => self.exports(),
             hiring::RateCandidates => self.rate_candidates(params),
+            hiring::RecordCopy => self.record_copy(params),
             hiring::RecordExport => self.record_export(params),
             hiring::SetNote => self.set_note(params),
             inbox::ListTemplates => self.templates(),

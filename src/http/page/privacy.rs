@@ -24,7 +24,15 @@ screens! { v:
     get "/erase" => ask_to_erase(&v.site, &Form::new(v.language)).await,
     post "/erase" => erase(&v.site, Form::of(v.language, v.sent)).await,
     ; computer:
-    get "/candidate-data.zip" => download(&v.site.client().privacy().export_candidate(v.sent.get("who")).await?, "candidate.zip"),
+    get "/candidate-data.zip" => download_candidate(&v.site, v.sent.get("who")).await,
+}
+
+#[cfg(not(target_os = "wasi"))]
+async fn download_candidate(site: &Site, who: &str) -> Outcome {
+    const NAME: &str = "candidate.zip";
+    let export = site.client().privacy().export_candidate(who).await?;
+    site.client().hiring().record_copy(who, NAME).await?;
+    download(&export, NAME)
 }
 
 fn download(export: &DataExport, name: &str) -> Outcome {

@@ -93,6 +93,14 @@ fn prints_as_released(home: &Knack, wanted: impl Fn(&str) -> bool) -> usize {
                 assert!(bytes.as_u64() >= then["store_bytes"].as_u64());
                 bytes.clone_from(&then["store_bytes"]);
             }
+            // The release counted contacted people as matches too.
+            for path in ["/0/counts", "/job/counts"] {
+                if let Some(counts) = now.pointer_mut(path) {
+                    counts["matches"] = json!(
+                        counts["matches"].as_u64().zip(counts["contacted"].as_u64()).map(|(a, b)| a + b)
+                    );
+                }
+            }
             assert!(holds(&now, then), "{} {command}: {now:#}\ninstead of {then:#}", home.name);
             compared += 1;
         }

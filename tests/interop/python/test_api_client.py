@@ -150,6 +150,7 @@ class GeneratedClient(unittest.TestCase):
         self.assertIn(f"Delete this file and every copy by {row['Delete by']}", page)
 
         archive = zipfile.ZipFile(io.BytesIO(self.export("json_resume")))
+        self.assertEqual(archive.namelist()[1], "01-1-1-b-Sam-b-Example-Jr/resume.json")
         readme, resume, cv = map(archive.read, archive.namelist())
         self.assertEqual((json.loads(resume)["basics"]["name"], cv.decode()), (NAME, CV))
         self.assertIn(row["Delete by"], readme.decode())

@@ -36,6 +36,8 @@ methods! {
     GetBackgrounds "hiring_backgrounds" { job: Option<u64> } -> BTreeMap<u64, Background>;
     /// Records a file with these entries of the shortlist. Without a name it gets one with this extension.
     RecordExport "hiring_record_export" { entries: Vec<u64>, file: Option<String>, extension: String } -> ExportRecord;
+    /// Records a file with data on one candidate, if that has a retention period.
+    RecordCopy "hiring_record_copy" { who: String, file: String } -> ();
     ListExports "hiring_exports" {} -> Vec<ExportRecord>;
     ForgetExport "hiring_forget_export" { number: u64 } -> ();
     /// Returns the numbers of the inquiries that were ended.

@@ -91,6 +91,6 @@ methods! {
     ProposeInterview "interview_propose" { number: u64, proposal: Proposal } -> InquiryReport;
     /// Accepts the proposal with this number, or else calls it off.
     AnswerInterview "interview_answer" { number: u64, round: u32, accepts: bool, message: String } -> InquiryReport;
-    /// `title` is the word for an interview.
-    GetCalendar "interview_calendar" { number: u64, title: String } -> Attachment;
+    /// `title` is the word for an interview, and `retention` leads the day by which an employer must delete the event.
+    GetCalendar "interview_calendar" { number: u64, title: String, retention: String } -> Attachment;
 }

@@ -1,6 +1,6 @@
 //! Handing a shortlist over to colleagues and other systems.
 
-use knackmesh_protocol::{follow_up::safe_name, skill::SkillId, time::Timestamp};
+use knackmesh_protocol::{skill::SkillId, time::Timestamp};
 use schemars::JsonSchema;
 use serde::Serialize;
 
@@ -157,7 +157,9 @@ fn folders(
 ) -> std::io::Result<Vec<(String, Vec<u8>)>> {
     let mut files = vec![("README.txt".to_owned(), format!("{}\n", words.notice(delete_by)).into_bytes())];
     for (number, person) in (1..).zip(people) {
-        let folder = safe_name(&format!("{number:02}-{}", person.name.replace(['/', '\\', '.'], " ")));
+        let words_of_name = person.name.split(|c: char| !c.is_alphanumeric()).filter(|word| !word.is_empty());
+        let name: String = words_of_name.collect::<Vec<_>>().join("-").chars().take(40).collect();
+        let folder = format!("{number:02}-{name}");
         files.push((format!("{folder}/resume.json"), serde_json::to_vec_pretty(&person.resume(words))?));
         files.extend(person.cv.iter().map(|cv| (format!("{folder}/cv/{}", cv.name), cv.bytes.clone())));
     }

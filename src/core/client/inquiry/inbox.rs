@@ -111,7 +111,12 @@ impl Inquiries<'_> {
     /// # Errors
     /// When none was proposed.
     pub async fn calendar(&self, number: u64, language: PaperLanguage) -> Result<Attachment, Error> {
-        let title = if language == PaperLanguage::German { "Vorstellungsgespräch" } else { "Interview" };
-        self.client.call(&GetCalendar { number, title: title.to_owned() }).await
+        let [title, retention] = match language {
+            PaperLanguage::German => ["Vorstellungsgespräch", "Zu löschen bis"],
+            _ => ["Interview", "Delete by"],
+        };
+        self.client
+            .call(&GetCalendar { number, title: title.to_owned(), retention: retention.to_owned() })
+            .await
     }
 }

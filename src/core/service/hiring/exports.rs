@@ -11,8 +11,9 @@ use crate::{
     api::{
         Code, Error, Exit,
         hiring::{
+            CandidateState,
             export::{Background, ExportRecord},
-            methods::RecordExport,
+            methods::{RecordCopy, RecordExport},
         },
     },
     clock::{now, today},
@@ -40,7 +41,10 @@ impl OpenHome {
             None => self.store.inquiries.all(true)?.into_iter().map(|(number, _)| number).collect(),
         };
         let mut standings = self.standings(&inquiries)?;
-        standings.retain(|one| one.was_accepted && stages.note(one).is_some());
+        standings.retain(|one| match job {
+            Some(_) => stages.state(one) == CandidateState::Shortlisted,
+            None => one.was_accepted && stages.note(one).is_some(),
+        });
         let latest: BTreeMap<_, _> = standings.into_iter().map(|one| (one.with.clone(), one)).collect();
         let mut all = BTreeMap::new();
         for (number, listed) in self.store.shortlist.all(now())? {
@@ -78,6 +82,16 @@ impl OpenHome {
             order.file.unwrap_or_else(|| format!("shortlist-{}-{number}.{}", today(), order.extension))
         };
         self.note_export(name, people, listed.len(), until)
+    }
+
+    pub(crate) fn record_copy(&self, RecordCopy { who, file }: RecordCopy) -> Result<(), Error> {
+        let (candidate, mut ends) = (self.find_candidate(&who)?, Vec::new());
+        for number in candidate.inquiries {
+            ends.extend(self.store.inquiries.retention_end(number, &self.thread(number)?)?);
+        }
+        let Some(end) = ends.into_iter().filter(|end| now() < *end).min() else { return Ok(()) };
+        let people = candidate.views.iter().map(ToString::to_string).chain(candidate.dids).collect();
+        self.note_export(|_| file, people, 1, end).map(drop)
     }
 
     /// `people` are pseudonyms and DIDs. A file of the same name and people is recorded once.

@@ -120,14 +120,15 @@ impl OpenHome {
         let is_acceptance = |letter: &&Letter| matches!(letter.tidings(), Tidings::Accepted { .. });
         let accepted = thread.letters.iter().map(Signed::body).rfind(is_acceptance).filter(|_| !thread.sent);
         let erasure = accepted.zip(outgoing.erasures.get(&asked.seeker()));
+        let erasure_requested =
+            erasure.is_some_and(|(accepted, since)| (accepted.written()..=now()).contains(since));
         let details = Details {
-            erasure_requested: erasure
-                .is_some_and(|(accepted, since)| (accepted.written()..=now()).contains(since)),
+            erasure_requested,
             name: thread.stated_name().filter(|_| is_retained),
             job: job.filter(|job| *job != JobDetails::default()),
             website_check: self.store.inquiries.website_check(thread.other().did().as_str())?,
             cv,
-            interview: super::interview::of(thread).filter(|_| is_retained),
+            interview: super::interview::of(thread, erasure_requested).filter(|_| is_retained),
             unsealed: self.is_unsealed(thread)?,
             awaits_applicant: matches!(thread.state, Progress::Underway | Progress::Delivered)
                 && now() < asked.reply_by()

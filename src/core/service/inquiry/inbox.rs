@@ -113,7 +113,13 @@ fn last_message(thread: &Thread, is_application: bool) -> (LastMessage, Timestam
         Tidings::Declined { text } => (MessageKind::Declined, text.as_str()),
         Tidings::Wrote { text } => Slot::read(text)
             .map_or((MessageKind::Wrote, text.as_str()), |(.., message)| (MessageKind::Interview, message)),
-        Tidings::Ended => (MessageKind::Ended, ""),
+        Tidings::Ended => match thread.letters.iter().rev().nth(1).map(|before| before.body()) {
+            Some(before) if before.from() == letter.from() => match before.tidings() {
+                Tidings::Wrote { text } if Slot::read(text).is_none() => (MessageKind::Ended, text.as_str()),
+                _ => (MessageKind::Ended, ""),
+            },
+            _ => (MessageKind::Ended, ""),
+        },
     };
     // The writer's clock must not keep a conversation at the top.
     let at = letter.written().clamp(thread.at.min(crate::clock::now()), crate::clock::now());

@@ -32,10 +32,12 @@ fn agreement(thread: &Thread) -> Option<Agreement> {
     }))
 }
 
-pub(super) fn of(thread: &Thread) -> Option<Interview> {
+/// After an erasure request the employer knows nothing of it.
+pub(super) fn of(thread: &Thread, is_erased: bool) -> Option<Interview> {
     let Agreement { slot, is_employers, step, .. } = agreement(thread)?;
     let (is_own, is_to_come) = (is_employers == thread.sent, now() < slot.start);
-    let state = if thread.state == Progress::Ended && is_to_come { Step::Cancelled } else { step };
+    let state =
+        if (is_erased || thread.state == Progress::Ended) && is_to_come { Step::Cancelled } else { step };
     let Slot { round, start, offset_minutes, minutes, place, .. } = slot;
     let can_be_accepted = state == Step::Proposed && !is_own && is_to_come;
     Some(Interview { state, round, is_own, can_be_accepted, start, offset_minutes, minutes, place })
@@ -49,6 +51,10 @@ fn not_open(number: u64) -> Error {
 }
 
 impl OpenHome {
+    fn interview(&self, number: u64, thread: &Thread) -> Result<Option<Interview>, Error> {
+        Ok(self.tracking(number, thread, &self.outgoing()?)?.details.interview)
+    }
+
     pub(crate) fn propose_interview(&mut self, order: ProposeInterview) -> Result<InquiryReport, Error> {
         let ProposeInterview { number, proposal } = order;
         let round =
@@ -71,7 +77,11 @@ impl OpenHome {
         let may = |one: &Interview| {
             one.round == round && if accepts { one.can_be_accepted } else { one.state != Step::Cancelled }
         };
-        let open = of(&thread).filter(may).and(agreement(&thread)).ok_or_else(|| not_open(number))?;
+        let open = self
+            .interview(number, &thread)?
+            .filter(may)
+            .and(agreement(&thread))
+            .ok_or_else(|| not_open(number))?;
         self.take_step(number, &open.slot, if accepts { Step::Accepted } else { Step::Cancelled }, &message)
     }
 
@@ -87,19 +97,26 @@ impl OpenHome {
     }
 
     /// An employer's file names the candidate, so it is recorded as an export.
-    pub(crate) fn calendar(&self, GetCalendar { number, title }: GetCalendar) -> Result<Attachment, Error> {
+    pub(crate) fn calendar(
+        &self,
+        GetCalendar { number, title, retention }: GetCalendar,
+    ) -> Result<Attachment, Error> {
         let (report, thread) = self.inquiry(number)?;
-        let interview = of(&thread).filter(|_| !report.letters.is_empty()).ok_or_else(|| not_open(number))?;
+        let interview = self
+            .interview(number, &thread)?
+            .filter(|_| !report.letters.is_empty())
+            .ok_or_else(|| not_open(number))?;
         let (name, other) = (
             format!("interview-{number}.ics"),
             thread.stated_name().unwrap_or_else(|| person(&report.row.with)),
         );
-        let contact = match thread.sent {
+        let mut contact = match thread.sent {
             true => report.letters.iter().rev().find_map(|letter| letter.contact.clone()).unwrap_or_default(),
             false => report.contact,
         };
         if let Some(end) = self.store.inquiries.retention_end(number, &thread)?.filter(|_| thread.sent) {
             self.note_export(|_| name.clone(), vec![report.row.with], 1, end)?;
+            contact = format!("{contact}\n{retention} {:.10}", end.to_rfc3339_seconds());
         }
         let (status, version) = match interview.state {
             Step::Proposed => ("TENTATIVE", 0),
@@ -115,7 +132,7 @@ impl OpenHome {
             status,
             summary: &format!("{title}: {}, {}", shown(&other), report.row.role),
             location: &interview.place,
-            description: &contact,
+            description: contact.trim(),
         };
         Ok(Attachment::new(name, event.to_ics()))
     }

@@ -139,7 +139,7 @@ impl Details<'_> {
             span {
                 (fit_name(language, labels, fit))
                 @if let Some(claim) = &fit.met_by {
-                    @if claim.skill != fit.skill { small { " · " (labels.named(&claim.label)) } }
+                    @if claim.skill != fit.skill && !fit.alternatives.contains(&claim.skill) { small { " · " (labels.named(&claim.label)) } }
                     (level(language, claim))
                 }
                 @if let Some(similar) = self.cards.similar(fit) { small { " · " (similar) } }

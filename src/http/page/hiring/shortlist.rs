@@ -28,6 +28,7 @@ pub(super) async fn show(site: &Site, language: Language) -> Outcome {
     let (names, views) = (Names::read(site).await?, site.client().hiring().shortlist_views().await?);
     let who = |row: &ListedRow| names.person(language, views.get(&row.number).unwrap_or(&row.holder));
     let (title, files) = (language.say("hire-stage-shortlist"), site.client().hiring().exports().await?);
+    let due: Vec<_> = files.iter().filter(|file| file.is_due).collect();
     let body = html! {
         div.head { h1 { (title) } p { (language.say("shortlist-how")) } }
         @if rows.is_empty() {
@@ -45,6 +46,12 @@ pub(super) async fn show(site: &Site, language: Language) -> Outcome {
             section #exports {
                 h2 { (language.say("exports-title")) }
                 p.soft { (language.say("exports-how")) }
+                @if due.len() > 1 {
+                    form method="post" action="/shortlist" {
+                        @for file in &due { input type="hidden" name="deleted" value=(file.number); }
+                        button { (language.with("exports-deleted-all", [("n", due.len().into())])) }
+                    }
+                }
                 ul.panel.ruled-list { @for file in &files { li { (export_line(language, file)) } } }
             }
         }
@@ -166,9 +173,15 @@ pub(super) async fn save(site: &Site, language: Language, name: &str, sent: &Sen
 /// Puts whoever agreed on the list, with what was proven, takes somebody off, or notes that an export is deleted.
 pub(super) async fn change(site: &Site, sent: &Sent) -> Outcome {
     let number = |name| sent.get(name).parse::<u64>().ok();
-    if let Some(export) = number("deleted") {
-        site.client().hiring().forget_export(export).await?;
+    if number("deleted").is_some() {
+        for export in sent.all("deleted").flat_map(str::parse) {
+            site.client().hiring().forget_export(export).await?;
+        }
         return Ok(Answer::Go("/shortlist#exports".to_owned()));
+    }
+    if let Some(job) = number("noted") {
+        site.client().hiring().set_note(job, sent.get("candidate"), sent.get("note")).await?;
+        return Ok(Answer::Go(sent.local_path("back").unwrap_or("/inbox").to_owned()));
     }
     let search = site.client().search();
     match (number("inquiry"), number("remove")) {

@@ -277,8 +277,14 @@ pub(super) async fn answered(
                 form.jot method="post" action="/shortlist" {
                     input type="hidden" name="back" value=(here);
                     div.field { label for="note" { (language.say("answer-notes")) } textarea #note name="note" rows="1" { (note.unwrap_or_default()) } }
-                    button name="inquiry" value=(row.number) {
-                        (language.say(if stage == Some(CandidateState::Shortlisted) { "hire-save-notes" } else { "answer-shortlist" }))
+                    @if stage == Some(CandidateState::Shortlisted) {
+                        button name="inquiry" value=(row.number) data-saves { (language.say("hire-save-notes")) }
+                    } @else {
+                        @if let Some(job) = job {
+                            input type="hidden" name="candidate" value=(row.with);
+                            button name="noted" value=(job) data-saves { (language.say("hire-save-notes")) }
+                        }
+                        button name="inquiry" value=(row.number) { (language.say("answer-shortlist")) }
                     }
                 }
             }

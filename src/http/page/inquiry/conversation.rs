@@ -147,7 +147,12 @@ impl Conversation<'_> {
                         (self.form.field("text", "letter-text").lines(3).required())
                         (invitations::field(self.form, &self.projects))
                         @if self.form.is_faulty("unsealed") { (unsealed_tick(self.form)) }
-                        div.actions { button.main-action name="do" value="write" { (language.say("letter-send")) } (tools) }
+                        div.actions {
+                            @let is_last = self.form.sent.get("template") == language.say("template-decline");
+                            @if is_last { button.main-action name="do" value="write-last" { (language.say("letter-send-last")) } }
+                            button.main-action[!is_last] name="do" value="write" { (language.say("letter-send")) }
+                            (tools)
+                        }
                     }
                     (interview::proposing(self.form, number, proposed))
                 }
@@ -255,6 +260,9 @@ pub(super) fn limit(form: &mut Form, field: &str, most: usize) {
 /// The CV, as a download that no browser displays or runs.
 pub(super) async fn cv(site: &Site, number: u64) -> Outcome {
     let cv = site.client().inquiry().cv(number).await?;
+    if !IS_BROWSER {
+        site.client().hiring().record_copy(&number.to_string(), &cv.name).await?;
+    }
     Ok(Answer::File("application/octet-stream", cv.name, cv.bytes))
 }
 
@@ -276,7 +284,7 @@ pub(super) async fn act(site: &Site, language: Language, sent: Sent) -> Outcome 
             to = "/inbox".to_owned();
             ("", inquiries.block(&number.to_string(), true).await.map(drop))
         }
-        "write" => {
+        "write" | "write-last" => {
             form.required("text");
             limit(&mut form, "text", LETTER_TEXT_BYTES_MAX);
             let text = invitations::text(site, &mut form).await;
@@ -284,7 +292,11 @@ pub(super) async fn act(site: &Site, language: Language, sent: Sent) -> Outcome 
                 return show(site, number, &form).await;
             }
             to.push_str("#letters");
-            ("text", inquiries.write(number, &text).await.map(drop))
+            let sent = match action == "write" {
+                true => inquiries.write(number, &text).await,
+                false => inquiries.end_with(number, Some(&text)).await,
+            };
+            ("text", sent.map(drop))
         }
         "propose" | "accept-time" | "cancel-time" => {
             to.push_str("#interview");

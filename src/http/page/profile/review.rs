@@ -122,7 +122,7 @@ async fn draw(site: &Site, form: &Form) -> Outcome {
                     @if excess > 0 { p.note.care { (language.with("review-excess", [("n", excess.into())])) } }
                     p { a href="/profile" { (language.say("review-edit")) } }
                 }
-                (stays(language))
+                (stays(language, !preview.content.introduction().text().is_empty()))
             }
             (exposed)
             (duration(form, &status, days_offered(&hubs)))
@@ -253,12 +253,12 @@ fn through_hubs(language: Language, hubs: &[Membership]) -> Markup {
     }
 }
 
-fn stays(language: Language) -> Markup {
+fn stays(language: Language, has_introduction: bool) -> Markup {
     html! {
         div.flow {
             section.stays {
                 h2 { (language.say("review-private")) }
-                ul { @for name in ["review-private-name", "review-private-cv", "review-private-rest"] { li { (language.say(name)) } } }
+                ul { @for name in [if has_introduction { "review-private-name-unless" } else { "review-private-name" }, "review-private-cv", "review-private-rest"] { li { (language.say(name)) } } }
             }
             p { a href="/profiles" { (language.say("profiles-link")) } }
         }

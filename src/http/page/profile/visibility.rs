@@ -1,8 +1,6 @@
 //! Home: am I visible, who is waiting for me, and which jobs are new.
 
-use std::cmp::Reverse;
-
-use knackmesh_protocol::{limits::LEASE_MAX_MS, time::Timestamp};
+use knackmesh_protocol::{interview::Step, limits::LEASE_MAX_MS, time::Timestamp};
 use maud::{Markup, html};
 
 use super::{
@@ -301,11 +299,15 @@ fn next(language: Language, until: Timestamp, has_hub: bool) -> Markup {
     }
 }
 
-/// Requests without an answer, and conversations with something unread.
+/// Requests without an answer, conversations with something unread, and interviews that are to come.
 async fn waiting(site: &Site, language: Language) -> Result<Markup, Error> {
-    let mut rows = site.client().inquiry().list(false).await?;
-    rows.retain(|row| row.news || row.state == InquiryState::Waiting);
-    rows.sort_by_key(|row| Reverse(row.at));
+    let mut rows = site.client().inquiry().conversations(false).await?;
+    for row in &mut rows {
+        row.interview.take_if(|one| one.state == Step::Cancelled || one.start < now());
+    }
+    rows.retain(|one| {
+        one.inquiry.news || one.inquiry.state == InquiryState::Waiting || one.interview.is_some()
+    });
     let names = Names::read(site).await?;
     let applications = applying::pending(site, language, &names).await?;
     Ok(html! {
@@ -314,13 +316,17 @@ async fn waiting(site: &Site, language: Language) -> Result<Markup, Error> {
             (applications)
             @if rows.is_empty() { @if applications.0.is_empty() { p.soft { (language.say("home-waiting-none")) } } } @else {
                 ul.panel.ruled-list {
-                    @for row in rows.iter().take(LISTED) {
+                    @for (row, interview) in rows.iter().take(LISTED).map(|one| (&one.inquiry, &one.interview)) {
                         li {
                             h3 { a href={ "/inbox/" (row.number) } { (row.role) } }
                             p {
                                 (names.of(language, &row.with)) " · "
-                                @match row.state {
-                                    InquiryState::Waiting => { (language.with("home-reply-by", [("day", dates::day(language, row.reply_by).into())])) }
+                                @match (row.state, interview) {
+                                    (_, Some(one)) => {
+                                        (language.say(&format!("interview-{}", one.state.as_str()))) ": " (dates::span(language, one.start, one.minutes).0)
+                                        @if row.news { " · " (language.say("home-new-message")) }
+                                    }
+                                    (InquiryState::Waiting, _) => { (language.with("home-reply-by", [("day", dates::day(language, row.reply_by).into())])) }
                                     _ => { (language.say("home-new-message")) }
                                 }
                             }

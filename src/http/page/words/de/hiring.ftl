@@ -157,7 +157,7 @@ hire-fill-how = { $people ->
    *[other] { $people } Personen warten auf Ihre Nachricht. Knack informiert sie, zieht die Ausschreibung zurück und beendet die Suche. Das ist endgültig.
 }
 hire-fill-who = Wer bekommt die Stelle?
-hire-fill-who-hint = Diese Personen erhalten die Nachricht nicht, und das Gespräch bleibt offen.
+hire-fill-who-hint = Diese Personen erhalten die Nachricht nicht, und das Gespräch bleibt offen. Termine mit allen anderen werden abgesagt.
 hire-fill-to-others = Nachricht an alle anderen
 hire-fill-message = Die Stelle ist inzwischen besetzt. Vielen Dank für Ihre Zeit.
 hire-fill-confirm = Senden und Stelle schließen
@@ -317,8 +317,8 @@ desk-select-good = Passende auswählen
 desk-key = Legende
 desk-keys = ↑ ↓ wechseln die Person
 desk-more-needs = { $n ->
-    [one] 1 weitere Anforderung in den Details
-   *[other] { $n } weitere Anforderungen in den Details
+    [one] 1 weitere Fähigkeit in den Details
+   *[other] { $n } weitere Fähigkeiten in den Details
 }
 desk-dismissed = { $n ->
     [one] { $who } ist als nicht passend ausgeblendet und erfährt es nicht.
@@ -349,6 +349,7 @@ exports-until = Zu löschen bis { $day }
 exports-overdue = Jetzt löschen: Die Aufbewahrungsfrist ist abgelaufen
 exports-erasure = Jetzt löschen: Eine Person verlangt die Löschung
 exports-deleted = Datei und Kopien sind gelöscht
+exports-deleted-all = Alle { $n } fälligen Dateien und ihre Kopien sind gelöscht
 exports-due = Die Aufbewahrungsfrist ist abgelaufen. Löschen Sie diese Dateien und ihre Kopien: { $files }
 exports-due-erasure = Eine Person verlangt die Löschung ihrer Daten. Löschen Sie diese Dateien und ihre Kopien: { $files }
 error-note-too-long = Diese Notizen sind zu lang. Kürzen Sie sie.

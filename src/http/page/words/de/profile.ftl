@@ -142,6 +142,7 @@ review-excess = Kenntnisse, die nicht mehr auf die Karte passen: { $n }. Entfern
 review-edit = Profil bearbeiten
 review-private = Wird nicht veröffentlicht
 review-private-name = Name, Adresse, E-Mail und Telefonnummer
+review-private-name-unless = Name, Adresse, E-Mail und Telefonnummer, sofern sie nicht in Ihrer Vorstellung stehen
 review-private-cv = Lebenslauf, die Arbeitgeber darin und Berufsjahre
 review-private-rest = Die Nachweise selbst
 review-guess = Könnte jemand erraten, dass Sie es sind?
@@ -228,7 +229,7 @@ home-backup-why = Sie haben keine Sicherung. Geht dieser Computer kaputt, sind I
 home-backup = Sicherung erstellen
 
 seen-title = Wer hat meine Daten?
-seen-all = Alle, die Ihren Namen, Kontaktdaten, Lebenslauf oder Nachweise erhalten haben. Sie können jeweils die Löschung verlangen.
+seen-all = Alle, die Ihren Namen, Kontaktdaten, Lebenslauf oder Nachweise erhalten haben. Sie können jeweils die Löschung verlangen. Das beendet auch das Gespräch und sagt einen Vorstellungstermin ab.
 seen-public = Alle im Knack-Netzwerk können Ihr Profil ohne Ihren Namen lesen, bis { $until }.
 seen-members = Wer Ihrem Hub beigetreten ist, kann Ihr Profil ohne Ihren Namen lesen, bis { $until }.
 seen-not-public = Ihr Profil ist nicht veröffentlicht.

@@ -157,7 +157,7 @@ hire-fill-how = { $people ->
    *[other] { $people } people are waiting to hear from you. Knack tells them, withdraws the posting and stops looking. This cannot be undone.
 }
 hire-fill-who = Who got the job?
-hire-fill-who-hint = They do not get this message, and your conversation stays open.
+hire-fill-who-hint = They do not get this message, and your conversation stays open. Interviews with everybody else are called off.
 hire-fill-to-others = Message to everybody else
 hire-fill-message = The position has been filled. Thank you for your time.
 hire-fill-confirm = Send and close the job
@@ -317,8 +317,8 @@ desk-select-good = Select good fits
 desk-key = Key to the marks
 desk-keys = ↑ ↓ move between people
 desk-more-needs = { $n ->
-    [one] 1 more requirement in the details
-   *[other] { $n } more requirements in the details
+    [one] 1 more skill in the details
+   *[other] { $n } more skills in the details
 }
 desk-dismissed = { $n ->
     [one] { $who } is hidden as not a fit, and is not told.
@@ -349,6 +349,7 @@ exports-until = Delete by { $day }
 exports-overdue = Delete now: the retention period has ended
 exports-erasure = Delete now: a candidate asked for erasure
 exports-deleted = I have deleted it and its copies
+exports-deleted-all = I have deleted all { $n } that are due, and their copies
 exports-due = The retention period has ended. Delete these files and their copies: { $files }
 exports-due-erasure = A candidate asked for erasure. Delete these files and their copies: { $files }
 error-note-too-long = These notes are too long. Shorten them.

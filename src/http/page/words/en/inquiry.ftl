@@ -94,6 +94,7 @@ letter-you = You
 letter-name = Name
 letter-text = Your message
 letter-send = Send
+letter-send-last = Send and end the conversation
 letter-end = End the conversation
 letter-end-why = Neither of you can write here afterwards.
 letter-accepted = Interested in this job

@@ -142,6 +142,7 @@ review-excess = Skills that do not fit on the card and are left out: { $n }. Rem
 review-edit = Edit my profile
 review-private = Not published
 review-private-name = Your name, address, e-mail and phone number
+review-private-name-unless = Your name, address, e-mail and phone number, unless your introduction contains them
 review-private-cv = Your CV, the employers in it and your years of experience
 review-private-rest = Your certificates themselves
 review-guess = Could somebody guess that it is you?
@@ -228,7 +229,7 @@ home-backup-why = You have no backup. If this computer breaks, your certificates
 home-backup = Make a backup
 
 seen-title = Who has my data
-seen-all = Everyone who got your name, contact details, CV or certificates. You can ask each of them to delete them.
+seen-all = Everyone who got your name, contact details, CV or certificates. You can ask each of them to delete them. That also ends your conversation, and calls off an interview.
 seen-public = Everyone on the Knack network can read your profile, without your name, until { $until }.
 seen-members = Those who have joined your hub can read your profile, without your name, until { $until }.
 seen-not-public = Your profile is not published.
