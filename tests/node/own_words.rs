@@ -157,6 +157,6 @@ fn an_introduction_is_previewed_with_warnings_and_left_out_where_it_reveals_too_
     assert!(!draft(&["--leave-out", "Python"]).contains("Kim"));
     assert_eq!(home.run(&["profile", "--introduction", &"word ".repeat(80)]).code, Some(2));
     assert!(draft(&[]).contains(written), "a refused text changes nothing");
-    home.json(&["profile", "--discreet"]);
+    home.json(&["profile", "--discreet", "yes"]);
     assert!(!draft(&[]).contains("Kim") && !draft(&[]).contains("senior"));
 }

@@ -83,7 +83,7 @@ fn replies_move_through_the_stages_and_a_filled_position_tells_who_is_waiting() 
     counts_reach(&employer, "matches", 3);
     assert_eq!(candidates(&employer, "matches")[2]["view"], silent.view(), "no area: after those nearby");
     let past_the_end = Visitor::of(&employer).get("/hire/1?page=2");
-    assert_eq!(past_the_end.matches("data-person=").count(), 3, "{past_the_end}");
+    assert!(past_the_end.contains("location: /hire/1?page=1"), "{past_the_end}");
 
     employer.json(&["job", "contact", "1", "--first", "10"]);
     assert_eq!(candidates(&employer, "matches"), Vec::<Value>::new(), "contacted people are not matches");

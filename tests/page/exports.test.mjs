@@ -121,6 +121,7 @@ test("HR exports show their reading, and an unknown column is named", async () =
     ["payroll.csv", "Police Officer; Librarian"],
   ]) {
     await show(join(CASES, file));
+    if (file !== "payroll.csv") await page.locator("#assumed summary").click();
     await see(said);
   }
   await show(["firm-a.csv", "firm-b.csv"].map((file) => join(CASES, file)));
@@ -129,6 +130,7 @@ test("HR exports show their reading, and an unknown column is named", async () =
   await page.getByLabel("Read as: Can do").selectOption("Skills");
   await look("staff-columns");
   await press("Update preview");
+  await page.locator("#assumed summary").click();
   await see("skills without a proficiency (1)");
 });
 

@@ -142,7 +142,7 @@ test("a named employer asks, a nurse replies with name and CV, and her data is d
   t.diagnostic(`the reply took ${actions.count} actions`);
 
   // The page that the employer has open changes by itself.
-  await employer.getByRole("heading", { name: "Maren Petersen", level: 1 }).waitFor();
+  await employer.getByRole("heading", { name: "Maren Petersen", level: 2 }).waitFor();
   await employer.getByText("maren@petersen.example").waitFor();
   await employer.getByRole("heading", { name: "Wound care, Weser Nursing School (not verified)" }).waitFor();
   await employer.getByRole("heading", { name: `${title}, Weser Nursing School (not verified)` }).waitFor();
@@ -156,7 +156,8 @@ test("a named employer asks, a nurse replies with name and CV, and her data is d
   await look(employer, "answer");
   await employer.getByLabel("Notes").fill(STRANGE);
   await employer.getByRole("button", { name: "Add to shortlist" }).click();
-  await employer.getByText(STRANGE).waitFor();
+  await employer.locator("#note", { hasText: STRANGE }).waitFor();
+  await employer.locator("#answer").getByText("Shortlisted").waitFor();
   await go(employer, "/inbox/1");
   await employer.getByLabel("Your message").fill("Tuesday at ten?");
   await employer.getByRole("button", { name: "Send", exact: true }).click();
@@ -192,14 +193,14 @@ test("after a yes without a certificate both can write, in German at 360 px too,
   await person.getByRole("button", { name: "Antwort senden" }).click();
   await person.getByLabel("Ihre Nachricht").fill("Gibt es Frühdienste?");
   await person.getByRole("button", { name: "Senden", exact: true }).click();
-  await employer.getByText("Gibt es Frühdienste?").waitFor();
+  await employer.locator("#letters").getByText("Gibt es Frühdienste?").waitFor();
   await employer.getByText("No certificates were sent").waitFor();
   await employer.getByLabel("Your message").fill("Yes.");
   await employer.getByRole("button", { name: "Send", exact: true }).click();
   await person.getByText("Yes.", { exact: true }).waitFor();
   assert.ok(await person.evaluate("document.documentElement.scrollWidth <= 360"));
   await person.getByRole("button", { name: "Gespräch beenden" }).click();
-  await employer.getByText("Ended the conversation").waitFor();
+  await employer.locator("#letters").getByText("Ended the conversation").waitFor();
 });
 
 test("who says no in silence, or may not be asked, looks like who does not answer", async () => {
@@ -218,6 +219,6 @@ test("who says no in silence, or may not be asked, looks like who does not answe
   await person.locator("#rules").getByRole("radio", { name: /^Nobody/, checked: true }).waitFor();
   await select(employer);
   await ask(employer, "Another nurse");
-  await employer.locator("main").getByText("No reply yet").nth(1).waitFor();
+  await employer.locator(".talk", { hasText: /Contacted.*Delivered/ }).nth(1).waitFor();
   assert.ok(nurse.run("inbox").every((/** @type {{role: string}} */ one) => one.role !== "Another nurse"));
 });

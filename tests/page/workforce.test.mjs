@@ -63,12 +63,14 @@ test("two exports become a merger analysis with a costed training plan", async (
   await show.click();
   await page.getByRole("heading", { name: /^Training plan: .*1,140/ }).waitFor();
   await page.getByText(/^No course covers: .*Security 3/).waitFor();
+  await page.locator("#assumed summary").click();
   await page.getByText("bakery: leavers were not counted (1)").waitFor();
   await page.getByText("<b>IT</b> (4)", { exact: true }).waitFor();
   assert.equal(await page.getByText("Employer's own data, without the staff's consent").count(), 4);
   assert.doesNotMatch(await page.content(), /Muster|dairy\.example/);
   await accessible(page);
 
+  await shot(page, "workforce-plan");
   await page.getByLabel("Security: Or type another").fill("cyber security");
   await page.keyboard.press("Escape");
   await page.getByRole("button", { name: "Save names" }).click();

@@ -111,6 +111,12 @@ pub(super) fn last_words(language: Language, one: &Conversation) -> String {
             let state = language.say(&format!("interview-{}", interview.state.as_str()));
             return format!("{state}: {}", dates::moment(language, interview.start));
         }
+        (MessageKind::Applied, _)
+            if one.inquiry.sent
+                && matches!(one.inquiry.state, InquiryState::Underway | InquiryState::Waiting) =>
+        {
+            language.say("letter-applied-only")
+        }
         _ if !last.text.is_empty() => last.text.clone(),
         (MessageKind::Applied, _) => language.say("letter-applied"),
         (MessageKind::Accepted, _) => language.say("letter-accepted"),

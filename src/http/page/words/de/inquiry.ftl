@@ -199,6 +199,7 @@ inbox-conversation = Das geöffnete Gespräch
 inbox-choose = Wählen Sie ein Gespräch, um es zu lesen.
 inbox-received = Anfragen an Ihr eigenes Profil ({ $n })
 letter-applied = Bewerbung auf diese Stelle
+letter-applied-only = Beworben: Name und Lebenslauf folgen
 letter-request = Anfrage zu dieser Stelle
 interview-proposed = Vorstellungstermin vorgeschlagen
 interview-accepted = Vorstellungstermin bestätigt

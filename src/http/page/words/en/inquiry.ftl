@@ -199,6 +199,7 @@ inbox-conversation = The open conversation
 inbox-choose = Choose a conversation to read it.
 inbox-received = Requests to your own profile ({ $n })
 letter-applied = Applied for this job
+letter-applied-only = Applied: name and CV to follow
 letter-request = Request about this job
 interview-proposed = Interview proposed
 interview-accepted = Interview confirmed
