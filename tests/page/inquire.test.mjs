@@ -170,6 +170,7 @@ test("a named employer asks, a nurse replies with name and CV, and her data is d
   await person.getByText("cv-nurse.txt").first().waitFor();
   await person.getByRole("button", { name: `Ask ${EMPLOYER} (not verified) to delete my data` }).click();
   await until(employer, employer.getByText("The candidate asked for deletion"));
+  await employer.reload();
   await employer.getByLabel("Your message").waitFor({ state: "hidden" });
   await look(employer, "deleted");
   assert.equal((await employer.request.get(new URL("/inbox/1/cv", employer.url()).href)).status(), 422);
