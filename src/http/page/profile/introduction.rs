@@ -27,7 +27,7 @@ pub(super) fn read(form: &mut Form) -> Option<Introduction> {
     read.map_err(|error| form.error("introduction", &error.into())).ok()
 }
 
-/// Below the card. No list finds every name, so the general warning is always there.
+/// Above the card. No list finds every name, so the general warning is always there.
 pub(super) fn warnings(
     language: Language,
     all: &Content,

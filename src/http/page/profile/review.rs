@@ -114,11 +114,11 @@ async fn draw(site: &Site, form: &Form) -> Outcome {
             input type="hidden" name="step" value=(sent.get("step"));
             div.split {
                 div.flow {
+                    (super::introduction::warnings(language, all, &preview.content, &warnings))
                     section.shown aria-labelledby="shown" {
                         h2 #shown { (language.say(if unpublished.is_empty() { "review-card" } else { "review-draft" })) }
                         div.flow { (card(&preview.content)) (issuers(site, language, &preview.content, &names, &titles)) }
                     }
-                    (super::introduction::warnings(language, all, &preview.content, &warnings))
                     @if excess > 0 { p.note.care { (language.with("review-excess", [("n", excess.into())])) } }
                     p { a href="/profile" { (language.say("review-edit")) } }
                 }
