@@ -24,10 +24,12 @@ pub struct Args {
 impl Args {
     pub async fn run(self, home: &Home, screen: &Screen) -> Outcome {
         let cv = client(home).inquiry().cv(self.number).await?;
+        // The record outlasts an erasure, and a CV is usually named after its person.
+        let recorded = self.out.clone().unwrap_or_else(|| format!("inquiry-{}-*", self.number).into());
         // A stranger's name alone could be that of a file which other programs obey.
         let out = self.out.unwrap_or_else(|| format!("inquiry-{}-{}", self.number, cv.name).into());
         write_new(&out, &cv.bytes)?;
-        crate::shortlist::record_copy(home, screen, &self.number.to_string(), &out).await;
+        crate::shortlist::record_copy(home, screen, &self.number.to_string(), &recorded).await;
         let report = json!({ "file": out.display().to_string(), "name": cv.name, "size": cv.bytes.len() });
         screen.show(&report, || data!("saved {}", out.display()));
         Ok(ExitCode::SUCCESS)

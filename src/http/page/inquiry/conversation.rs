@@ -261,7 +261,9 @@ pub(super) fn limit(form: &mut Form, field: &str, most: usize) {
 pub(super) async fn cv(site: &Site, number: u64) -> Outcome {
     let cv = site.client().inquiry().cv(number).await?;
     if !IS_BROWSER {
-        site.client().hiring().record_copy(&number.to_string(), &cv.name).await?;
+        // The record outlasts an erasure, and a CV is usually named after its person.
+        let ending = cv.name.rsplit('.').next().unwrap_or_default();
+        site.client().hiring().record_copy(&number.to_string(), &format!("CV {number} (*.{ending})")).await?;
     }
     Ok(Answer::File("application/octet-stream", cv.name, cv.bytes))
 }
