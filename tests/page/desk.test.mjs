@@ -8,6 +8,7 @@ import { accessible, browser, enter, shot, until } from "./visit.mjs";
 
 /** @typedef {import("playwright-core").Page} Page */
 /** @typedef {import("playwright-core").Locator} Locator */
+/** @typedef {import("playwright-core").BrowserContext} Context */
 
 const NEEDS = ["wound care", "infection control", "administer prescribed medication", "plan nursing care"];
 const TOWNS = ["Bremen", "Achim", "Stuhr", "Lilienthal", "Oyten"];
@@ -133,8 +134,9 @@ for (const [round, way] of WAYS.entries()) {
     await user.look("matches");
     if (way.width === 1280) {
       const bar = (await page.locator(".below").boundingBox())?.y ?? 0;
-      const boxes = await Promise.all((await rows.all()).map((row) => row.boundingBox()));
-      assert.ok(boxes.filter((box) => box && box.y + box.height <= bar).length >= 8, "eight are in view");
+      const boxes = await Promise.all((await rows.all()).map((/** @type {Locator} */ row) => row.boundingBox()));
+      const inView = (/** @type {{y: number, height: number} | null} */ box) => box && box.y + box.height <= bar;
+      assert.ok(boxes.filter(inView).length >= 8, "eight are in view");
     }
     assert.equal(await rows.first().getByRole("img", { name: /^(Verified|Certificate on request)$/ }).count(), 1);
     assert.equal(await rows.last().getByRole("img", { name: "Self-declared" }).count(), 0);
@@ -220,7 +222,7 @@ for (const [round, way] of WAYS.entries()) {
     await home.getByText("Interview confirmed: Thursday, 1 January 2099").first().waitFor();
     await hers.locator("#interview").getByText("Interview confirmed").waitFor();
     assert.equal(await hers.getByText("The position has been filled.").count(), 0);
-    await Promise.all(chromium.contexts().map((context) => context.close()));
+    await Promise.all(chromium.contexts().map((/** @type {Context} */ context) => context.close()));
   });
 }
 
@@ -233,7 +235,9 @@ test("filters and orders keep to the address, and a template and the exports hav
   await page.getByLabel("Order").selectOption("nearest");
   await user.press("Apply");
   assert.equal(await rows.count(), 5);
-  const distances = (await rows.locator(".far").allInnerTexts()).map((text) => Number(text.match(/\d+/)));
+  /** @type {string[]} */
+  const far = await rows.locator(".far").allInnerTexts();
+  const distances = far.map((text) => Number(text.match(/\d+/)));
   assert.deepEqual(distances, [...distances].sort((a, b) => a - b));
   await user.go(rows.first().getByRole("button", { name: /^Not a fit/ }));
   assert.equal(await rows.count(), 4);
