@@ -196,8 +196,9 @@ fn the_version_is_the_newest_of_the_changelog() {
 /// Every key that `config.toml` may have, with its default as TOML, or nothing where it has none.
 fn keys() -> BTreeMap<String, Option<String>> {
     let mut defaults = toml::Table::try_from(Config::default()).expect("TOML");
-    // A section without defaults, which is no field of `Config`.
+    // Sections that are no fields of `Config`.
     defaults.insert("ledgers".into(), toml::Table::new().into());
+    defaults.insert("model".into(), toml::Table::from_iter([("vision".into(), false.into())]).into());
     let mut keys = BTreeMap::new();
     for name in accepted("") {
         match defaults.get(&name) {

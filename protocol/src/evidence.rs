@@ -93,7 +93,7 @@ impl Default for Policy {
     }
 }
 
-const FILES: [(&str, &[&str]); 31] = [
+const FILES: [(&str, &[&str]); 38] = [
     ("Rust", &[".rs"]),
     ("Go", &[".go"]),
     ("Python", &[".py"]),
@@ -114,6 +114,13 @@ const FILES: [(&str, &[&str]); 31] = [
     ("R", &[".R", ".Rmd"]),
     ("Julia", &[".jl"]),
     ("Lua", &[".lua"]),
+    ("MATLAB", &[".m"]),
+    ("Objective-C", &[".mm"]),
+    ("Perl", &[".pl", ".pm"]),
+    ("Verilog", &[".v"]),
+    ("SystemVerilog", &[".sv"]),
+    ("VHDL", &[".vhd", ".vhdl"]),
+    ("Qt", &[".qml"]),
     ("CUDA", &[".cu"]),
     ("Solidity", &[".sol"]),
     ("Vue.js", &[".vue"]),

@@ -49,7 +49,7 @@ pub struct Args {
     #[arg(long, value_name = "SOURCE", requires = "since")]
     source: Option<TrendSource>,
 
-    /// Count dated schema.org JobPosting files for trends: JSON-LD, JSON Lines, saved pages, or folders of them
+    /// Count dated job postings for trends: tables, schema.org JSON-LD, JSON Lines, saved pages, or folders of them
     #[arg(long, value_name = "PATH", num_args = 1..)]
     #[arg(conflicts_with_all = ["roles", "occupation", "have", "since", "region"])]
     import: Vec<PathBuf>,
@@ -59,13 +59,16 @@ pub struct Args {
     forget_imported: bool,
 
     #[command(flatten)]
+    choices: super::columns::Choices,
+
+    #[command(flatten)]
     having: Having,
 }
 
 impl Args {
     pub async fn run(self, home: &Home, screen: &Screen) -> Outcome {
         if !self.import.is_empty() {
-            return trends::import(&self.import, home, screen).await;
+            return trends::import(&self.import, &self.choices, home, screen).await;
         }
         if self.forget_imported {
             client(home).jobs().forget_imported_postings().await?;

@@ -22,7 +22,7 @@ use crate::{
 /// Derive evidence of your skills from recorded work
 ///
 /// Reads a code repository, or a folder with documents and tables of results, counts the days of work for each skill,
-/// and quotes that work. Nothing is executed and nothing is sent. Somebody who knows you can sign the result with
+/// and quotes that work. Nothing is executed, and nothing is sent unless you have set a language model. Somebody who knows you can sign the result with
 /// `knack issuer mint`. Evidence gives at most level 3, and others see that the claim rests on evidence alone.
 #[derive(Debug, clap::Args)]
 #[command(after_help = "\
@@ -79,7 +79,11 @@ impl Tables {
         screen: &Screen,
     ) -> Result<Scan, Error> {
         let client = client(home);
-        let selection = Selection { person: self.person.clone(), choices: self.choices.read(&client).await? };
+        let selection = Selection {
+            person: self.person.clone(),
+            choices: self.choices.read(&client).await?,
+            model: super::model(home, screen).map(Into::into),
+        };
         let scan = Scan::of(dir, author, &selection, rules, &taxonomies::vocabulary(home))?;
         for (file, reading) in &scan.tables {
             columns::print(file, reading, screen);
@@ -95,7 +99,10 @@ impl Args {
             Action::Scan { dir, author, policy, tables } => {
                 let rules = Rules::read(policy.as_deref())?;
                 let scan = tables.scan((&dir, author.as_deref()), &rules, home, screen).await?;
-                screen.show(&scan, || print(&scan));
+                screen.show(&scan, || {
+                    print(&scan);
+                    print_drafts(&scan);
+                });
                 scan.notes.iter().for_each(|note| screen.say(note));
             }
             Action::Policy => {
@@ -112,7 +119,10 @@ fn print(scan: &Scan) {
     let report = &scan.report;
     scan.unrated.iter().for_each(|unrated| data!("{unrated}"));
     if report.rows.is_empty() {
-        data!("no evidence of a skill was found");
+        data!(
+            "no evidence of a skill was found{}",
+            if scan.drafts.is_empty() { "" } else { " by the rules" }
+        );
         return;
     }
     let mut lines = table(["skill", "level", "days with work", "from first to last", "records"]);
@@ -134,5 +144,16 @@ fn print(scan: &Scan) {
     if report.rows.iter().any(|row| row.level.is_some()) {
         let command = "knack issuer mint DIR --to DID --skill SKILL";
         data!("{WEAK}somebody who knows you can sign it, at the evidence tier: `{command}`{WEAK:#}");
+    }
+}
+
+fn print_drafts(scan: &Scan) {
+    let Some(model) = &scan.model else { return };
+    data!(
+        "\ndrafts of the model {model}, which count only if the attestor names them in `knack issuer mint --skill`:"
+    );
+    for row in &scan.drafts {
+        data!("{STRONG}{}{STRONG:#}, on {}", row.label, counted(row.days, "day"));
+        scan.passages(row).iter().for_each(|passage| data!("  {passage}"));
     }
 }

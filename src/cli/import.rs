@@ -94,6 +94,7 @@ impl Args {
             claim_all: self.claim_all,
             ..Import::default()
         });
+        super::model(home, screen);
         let bar = screen.counter("importing", self.files.len());
         let on_progress = |progress: Progress<'_>| match progress {
             Progress::Files { done, of } => {

@@ -279,6 +279,15 @@ fn client(home: &Home) -> Client {
     Client::lazy(home, |repair| Screen { json: false }.say(repair))
 }
 
+/// The owner's language model, with a warning if documents would leave the machine for it.
+fn model(home: &Home, screen: &Screen) -> Option<client::drafting::Model> {
+    let model = client(home).model()?;
+    if model.remote_host().is_some() {
+        screen.say(&format!("warning: documents that the rules cannot read leave this machine for {model}"));
+    }
+    Some(model)
+}
+
 /// A duration such as `24h`, `7d` or `500ms`, in milliseconds.
 fn duration_ms(text: &str) -> Result<u64, String> {
     let duration = humantime::parse_duration(text).map_err(|e| format!("{e}; write 90s, 24h, 7d or 2y"))?;

@@ -66,9 +66,10 @@ pub struct Args {
 impl Args {
     pub async fn run(mut self, home: &Home, screen: &Screen) -> Outcome {
         let rules = Rules::read(self.policy.as_deref())?;
-        let scan = self.tables.scan((&self.dir, self.author.as_deref()), &rules, home, screen).await?;
+        let mut scan = self.tables.scan((&self.dir, self.author.as_deref()), &rules, home, screen).await?;
         scan.notes.iter().for_each(|note| screen.say(note));
         scan.unrated.iter().for_each(|unrated| screen.say(&unrated.to_string()));
+        scan.confirm(&self.skill, &rules);
         if self.skill.is_empty() {
             let reached = scan.report.rows.iter().filter(|row| row.level.is_some());
             self.skill = reached.map(|row| row.skill.to_string()).collect();

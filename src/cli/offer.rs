@@ -5,7 +5,7 @@ use std::{path::PathBuf, process::ExitCode};
 use knackmesh_protocol::{role::Currency, text::shown};
 
 use super::{
-    Outcome, Screen, announced, client, columns, lasting_ms,
+    Outcome, Screen, announced, client, columns, lasting_ms, model,
     screen::{WEAK, counted, table},
     writing::{write_new, write_whole},
 };
@@ -125,9 +125,13 @@ impl Args {
                 let contents = drafts.file().to_post(register.as_deref(), &vocabulary, left_out)?;
                 return dated.post(contents, PostingOptions::default(), lease, home, screen).await;
             }
-            Action::New { from, currency, price, duration, choices, confirm, out } => {
-                (from, Defaults { currency, price, duration }, choices, confirm, out)
-            }
+            Action::New { from, currency, price, duration, choices, confirm, out } => (
+                from,
+                Defaults { currency, price, duration, model: model(home, screen).map(Into::into) },
+                choices,
+                confirm,
+                out,
+            ),
         };
         let client = client(home);
         let input = announced::input(&from)?.with_choices(choices.read(&client).await?);
@@ -153,9 +157,11 @@ impl Args {
         screen.show(&file, || print(&file));
         if !file.incomplete.is_empty() {
             let courses = counted(file.incomplete.len(), "course");
-            screen.say(&format!(
-                "to complete {courses}, add --price AMOUNT or --duration TIME, or fill in `gains`, `cost` and `days` under `incomplete` in the file of --out"
-            ));
+            let how = match file.incomplete.iter().all(|draft| draft.gains.is_empty()) {
+                true => "add a column `skills`, or fill in `gains`",
+                false => "add --price AMOUNT or --duration TIME, or fill in `gains`, `cost` and `days`",
+            };
+            screen.say(&format!("to complete {courses}, {how} under `incomplete` in the file of --out"));
         }
         let guessed = file.offers.iter().filter(|offer| offer.gains.iter().any(|gain| gain.guessed)).count();
         if guessed > 0 {

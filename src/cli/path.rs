@@ -2,7 +2,7 @@
 
 use std::{path::PathBuf, process::ExitCode};
 
-use knackmesh_protocol::{growth::By, role::Currency, text::shown};
+use knackmesh_protocol::{growth::By, role::Currency, text::shown, vocabulary::licence};
 
 use super::{
     Outcome, Screen, announced, client,
@@ -11,14 +11,15 @@ use super::{
 };
 use crate::{
     api::Error,
-    client::jobs::{Input, PathReport, PathRequest},
+    client::jobs::{Chosen, Input, LearningPath, OfferRow, PathRequest},
     home::Home,
     taxonomies,
 };
 
 /// Find the courses that close the gap to a job, by cost or by time
 ///
-/// Finds the cheapest or quickest set of courses that meets every requirement that can be met, in a feasible order.
+/// Of the courses whose subject and audience fit the job, finds the cheapest or quickest set that meets every requirement
+/// that can be met, in a feasible order.
 /// The path is computed locally: no school learns that you looked.
 #[derive(Debug, clap::Args)]
 #[command(after_help = "\
@@ -86,7 +87,7 @@ impl Args {
             ..PathRequest::default()
         });
         let report =
-            client(home).jobs().learning_path(&role, &request, &vocabulary, |note| screen.say(note)).await?;
+            client(home).jobs().explained_path(&role, &request, &vocabulary, |note| screen.say(note)).await?;
         screen.show(&report, || print(&report));
         Ok(ExitCode::SUCCESS)
     }
@@ -96,10 +97,11 @@ fn inputs(files: &[PathBuf]) -> Result<Vec<Input>, Error> {
     files.iter().map(|file| announced::input(file)).collect()
 }
 
-fn print(report: &PathReport) {
+fn print(path: &LearningPath) {
+    let report = &path.report;
     data!("{STRONG}{}{STRONG:#}: you are {} % ready", shown(&report.title), report.percent);
     if !report.steps.is_empty() {
-        let mut rows = table(["#", "take", "at", "cost", "days", "because it gives"]);
+        let mut rows = table(["#", "take", "at", "cost", "days", "because it gives", "why this course"]);
         for (at, step) in report.steps.iter().enumerate() {
             let mut gives = step.closes.clone();
             gives.extend(step.opens.iter().map(|later| format!("what {} asks for", shown(later))));
@@ -110,19 +112,41 @@ fn print(report: &PathReport) {
                 step.cost.to_string(),
                 step.days.to_string(),
                 gives.join(", "),
+                match path.reasons[at] {
+                    Chosen::Subject => "that is its subject",
+                    Chosen::Work => "it is for this kind of work",
+                    Chosen::Prerequisite => "a later course requires it",
+                    _ => "no course on that subject fits",
+                }
+                .to_owned(),
             ]);
         }
         data!("{rows}");
         let days = counted(report.days, "day");
         data!("{STRONG}{} and {days}{STRONG:#}; then you are {} % ready", report.cost, report.percent_after);
+        if let Some(occupation) = &path.experience {
+            data!("the job also asks for experience as {occupation}, which no course gives");
+        }
     } else if report.unoffered.is_empty() {
         data!("nothing is missing");
     }
-    if !report.unoffered.is_empty() {
-        let names = report.unoffered.iter().map(|row| format!("{} {}", row.label, row.level));
-        data!("{BAD}no course teaches{BAD:#} {}", names.collect::<Vec<_>>().join(", "));
+    let is_taught = |row: &&OfferRow| path.passed_over.iter().any(|course| course.skill == row.label);
+    let (unfit, untaught): (Vec<_>, Vec<_>) = report.unoffered.iter().partition(is_taught);
+    for (words, rows) in [("no course teaches", untaught), ("no course fits for", unfit)] {
+        let name = |row: &&OfferRow| match licence::is_exact(&row.skill) {
+            true => row.label.clone(),
+            false => format!("{} {}", row.label, row.level),
+        };
+        if !rows.is_empty() {
+            data!("{BAD}{words}{BAD:#} {}", rows.iter().map(name).collect::<Vec<_>>().join(", "));
+        }
     }
-    if report.best {
+    for course in &path.passed_over {
+        data!("{WEAK}passed over for {}: {}{WEAK:#}", course.skill, course.words());
+    }
+    if report.steps.is_empty() {
+        data!("{WEAK}compared {}{WEAK:#}", counted(report.offers, "course"));
+    } else if report.best {
         data!("{WEAK}optimal among {}{WEAK:#}", counted(report.offers, "course"));
     } else {
         data!("{WEAK}best found among {}, not proven optimal{WEAK:#}", counted(report.offers, "course"));

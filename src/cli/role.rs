@@ -20,6 +20,8 @@ use super::{
 };
 use crate::{
     api::{Code, Error, Exit},
+    batch::import::option,
+    client::drafting,
     client::jobs::{PostingOptions, RoleEdit, RoleFile, job_files::is_file_name},
     home::Home,
     taxonomies,
@@ -272,7 +274,24 @@ impl New {
             apply: self.apply.clone(),
             ..RoleEdit::default()
         });
-        edit.apply_to(announced::read_role(home, &named, vocabulary, screen)?, vocabulary)
+        let role = announced::read_role(home, &named, vocabulary, screen);
+        self.suggest(home, vocabulary, screen)?;
+        edit.apply_to(role?, vocabulary)
+    }
+
+    /// Prints the requirements that the owner's model reads in an advert in another language.
+    fn suggest(&self, home: &Home, vocabulary: &Vocabulary, screen: &Screen) -> Result<(), Error> {
+        let Some(file) = self.from.as_ref().filter(|file| file.is_file()) else { return Ok(()) };
+        let Some(model) = super::model(home, screen) else { return Ok(()) };
+        let (text, mut notes) = announced::input(file)?.text().map(|(text, _)| (text, Vec::new()))?;
+        if !text.trim_start().starts_with('{') {
+            for draft in drafting::advert_skills(&model, &text, vocabulary, &mut notes) {
+                let option = option("must", &format!("{}=3", vocabulary.label(&draft.skill)));
+                screen.say(&format!("{model} suggests {option}, from: {}", shown(&draft.passage)));
+            }
+        }
+        notes.iter().for_each(|note| screen.say(note));
+        Ok(())
     }
 }
 

@@ -241,6 +241,9 @@ fn print_plan(report: &Analysis) {
         data!("{rows}");
     }
     match &report.cost {
+        Some(_) if report.courses.is_empty() && !report.lacking.is_empty() => {
+            data!("no course fits, so there is no training plan")
+        }
         Some(cost) => data!("the training plan costs {GOOD}{cost}{GOOD:#}"),
         None if !report.lacking.is_empty() => {
             data!("for a costed training plan, add a course catalogue: --offers FILE")

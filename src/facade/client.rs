@@ -75,10 +75,10 @@ pub mod share {
 pub mod jobs {
     pub use knackmesh_core::client::jobs::{
         Advert, Applicant, Application, ApplicationPreview, ApplicationRow, ApplicationState, Assumed, Board,
-        BoardState, Catalogue, Comparable, DemandReport, DemandRow, Fit, GainLine, GapReport, GapRow,
-        HostingState, Input, Job, JobRow, Jobs, Matches, NeedLine, Noted, NoticeRow, OfferFile, OfferLine,
-        OfferRow, Offered, OwnPosting, PathReport, Posted, PostedAdvert, PostingAtHub, PostingOptions,
-        RoleEdit, RoleFile, Step, Voices, read_pay,
+        BoardState, Catalogue, Chosen, Comparable, DemandReport, DemandRow, Fit, GainLine, GapReport, GapRow,
+        HostingState, Input, Job, JobRow, Jobs, LearningPath, Matches, NeedLine, Noted, NoticeRow, OfferFile,
+        OfferLine, OfferRow, Offered, OwnPosting, PassedOver, PathReport, Posted, PostedAdvert, PostingAtHub,
+        PostingOptions, RoleEdit, RoleFile, Step, Unfit, Voices, read_pay,
     };
     pub use knackmesh_core::{
         api::jobs::trends::{

@@ -36,10 +36,9 @@ pub mod growth {
             course_files::{OfferFile, OfferLine, Offered},
             inputs::{Answering, holding, holdings_of},
             job_files::{NeedLine, RoleFile, usual_role},
+            learning_path::{OfferRow, PathReport, Step},
             postings::{Application, Board, Fit, Job},
-            report::{
-                DemandReport, DemandRow, GapReport, GapRow, OfferRow, PathReport, Step, Voices, readiness,
-            },
+            report::{DemandReport, DemandRow, GapReport, GapRow, Voices, readiness},
         },
         workforce::maps::{MapReport, Planned, WhatIfReport, map_in, map_of},
     };

@@ -12,6 +12,8 @@ mod bundle;
 pub mod calendar;
 pub mod document;
 pub mod encoding;
+pub mod evidence;
+pub mod layout;
 pub mod mail;
 pub mod ocr;
 pub mod pieces;

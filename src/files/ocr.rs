@@ -8,7 +8,10 @@ use std::{
 
 use knackmesh_protocol::limits::OCR_TIME_MAX_MS;
 
-use super::document::{self, DocumentError, pdf};
+use super::{
+    document::{self, DocumentError, pdf},
+    layout::Layout,
+};
 
 /// How to get the program.
 pub const INSTALL: &str = "install Tesseract: `sudo apt install tesseract-ocr` on Debian and Ubuntu, `brew install tesseract` on \
@@ -54,36 +57,56 @@ impl From<io::Error> for OcrError {
     }
 }
 
-/// The text of a photo, or of each picture of a scanned PDF. Empty for any other file.
-pub fn texts(bytes: &[u8]) -> Result<Vec<String>, OcrError> {
+/// A photo itself, or each picture of a scanned PDF. Empty for any other file.
+pub fn pictures(bytes: &[u8]) -> Result<Vec<Vec<u8>>, OcrError> {
     if [b"ftyphei", b"ftypmif", b"ftypavi"].iter().any(|brand| bytes.get(4..11) == Some(&brand[..])) {
         return Err(OcrError::Heif);
     }
-    let pictures = if is_picture(bytes) {
-        vec![bytes.to_vec()]
-    } else if is_scan(bytes) {
-        pdf::pictures::of(bytes)?
-    } else {
-        Vec::new()
-    };
-    if pictures.is_empty() {
-        return Ok(Vec::new());
-    }
+    Ok(match is_picture(bytes) {
+        true => vec![bytes.to_vec()],
+        false if is_scan(bytes) => pdf::pictures::of(bytes)?,
+        false => Vec::new(),
+    })
+}
+
+/// The media type of a picture in a format that vision models take.
+pub fn media_type(picture: &[u8]) -> Option<&'static str> {
+    let types = [(0, "image/jpeg"), (1, "image/png"), (4, "image/webp")];
+    types.into_iter().find(|(row, _)| has_signature(picture, SIGNATURES[*row])).map(|(_, name)| name)
+}
+
+/// How Tesseract divides a page into lines.
+#[derive(Clone, Copy, Debug)]
+pub enum Segmentation {
+    /// Into columns and paragraphs, after turning it upright.
+    Page,
+    /// Any text that it finds, also where ornaments make the page look like one picture.
+    Sparse,
+}
+
+/// The text of a picture, and its layout.
+pub fn recognise(picture: &[u8], segmentation: Segmentation) -> Result<(String, Layout), OcrError> {
     let installed = run(&["--list-langs"], &[])?;
     let languages: Vec<&str> =
         LANGUAGES.into_iter().filter(|code| installed.lines().any(|line| line.trim() == *code)).collect();
     let languages = if languages.is_empty() { LANGUAGES[0].to_owned() } else { languages.join("+") };
-    let recognise = |picture: &Vec<u8>| match is_picture(picture) {
-        // Mode 1 also turns a photo upright.
-        true => run(&["stdin", "stdout", "--psm", "1", "-l", &languages], picture),
-        false => Err(pdf::DAMAGED.into()),
+    if !is_picture(picture) {
+        return Err(pdf::DAMAGED.into());
+    }
+    let mode = match segmentation {
+        Segmentation::Page => "1",
+        Segmentation::Sparse => "11",
     };
-    pictures.iter().map(recognise).collect()
+    let arguments = ["stdin", "stdout", "--psm", mode, "-l", &languages, "-c", "tessedit_create_tsv=1"];
+    Ok(Layout::of_tsv(&run(&arguments, picture)?))
+}
+
+fn has_signature(bytes: &[u8], (at, magic): (usize, &[u8])) -> bool {
+    bytes.get(at..).is_some_and(|rest| rest.starts_with(magic)) && (at == 0 || bytes.starts_with(b"RIFF"))
 }
 
 fn is_picture(bytes: &[u8]) -> bool {
-    let has = |at: usize, magic: &[u8]| bytes.get(at..).is_some_and(|rest| rest.starts_with(magic));
-    SIGNATURES.iter().any(|&(at, magic)| has(at, magic) && (at == 0 || has(0, b"RIFF")))
+    SIGNATURES.into_iter().any(|signature| has_signature(bytes, signature))
 }
 
 fn is_scan(bytes: &[u8]) -> bool {

@@ -25,8 +25,8 @@ use std::{
 use knackmesh_protocol::key::SecretKey;
 
 pub use self::config::{
-    Config, FetchSettings, IssuerSettings, KeepingSettings, NetworkSettings, PageSettings, Reachable,
-    ReplicaSetting, free_port, listen_at,
+    Config, FetchSettings, IssuerSettings, KeepingSettings, ModelSettings, NetworkSettings, PageSettings,
+    Reachable, ReplicaSetting, free_port, listen_at,
 };
 use self::config::{ConfigFile, first_settings};
 pub use self::profiles::{MAIN_PROFILE, PROFILES, ProfileFile};
@@ -425,6 +425,12 @@ impl Home {
     #[doc(hidden)]
     pub fn ledgers(&self) -> Result<LedgerSettings, HomeError> {
         Ok(self.main().config_file()?.ledgers)
+    }
+
+    /// What `config.toml` says under `[model]`.
+    #[doc(hidden)]
+    pub fn model_settings(&self) -> Result<ModelSettings, HomeError> {
+        Ok(self.main().config_file()?.model)
     }
 
     fn config_file(&self) -> Result<ConfigFile, HomeError> {

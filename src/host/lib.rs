@@ -17,6 +17,7 @@ pub mod home;
 
 pub mod app_files;
 pub mod certificates;
+pub mod model;
 pub mod settings;
 pub mod vault;
 

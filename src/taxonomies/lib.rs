@@ -3,12 +3,16 @@
 //! Each version is a file, `taxonomies/NAME/VERSION.tsv` in the home: it is there whole or not at all. Earlier versions stay, so that
 //! ids which a later one dropped go on having names.
 //!
+//! Also what maps other people's names onto the taxonomy: German names, titles on a payroll, and the subjects of courses.
+//!
 //! This crate is internal and promises nothing. The stable API is what `knackmesh` re-exports.
 
 #![allow(missing_docs, reason = "`.ci/run docs` demands them of the re-exported items")]
 
 pub mod german;
 pub mod german_pack;
+pub mod job_titles;
+pub mod relevance;
 mod source;
 
 use std::{

@@ -181,7 +181,11 @@ fn only_dated_reports_of_own_work_count() {
     write(&dir, "note.docx", docx.finish().expect("an archive").into_inner());
 
     let report = home.json(&["evidence", "scan", &dir]);
-    assert_eq!(rows(&report), ["operate forklift 2", "manage payroll 1"], "{report:#}");
+    assert_eq!(
+        rows(&report),
+        ["operate forklift 2", "manage payroll 1", "operate welding equipment 0"],
+        "{report:#}"
+    );
     assert_eq!(report["rows"][1]["passages"][0]["day"], "2025-02-28");
     let notes: Vec<&str> =
         report["notes"].as_array().expect("notes").iter().filter_map(Value::as_str).collect();
@@ -303,4 +307,21 @@ fn unattended_minting_signs_only_what_is_new_and_loses_nothing() {
         .run(&["mint", &dir, "--to", &attestor.did(), "--policy", &policy, "--out", &quoted, "--quote"])
         .ok();
     assert!(fs::read_to_string(format!("{quoted}/sql.json")).expect("minted").contains("secret score: 1"));
+}
+
+#[test]
+fn a_repository_is_judged_by_the_content_of_its_files() {
+    let root = tempfile::tempdir().expect("a folder");
+    for (file, start) in [
+        ("main.cpp", "#include <QWidget>\n"),
+        ("app_es.ts", "<?xml version=\"1.0\"?>\n<TS language=\"es\">\n"),
+        ("counter.v", "module counter;\n"),
+    ] {
+        fs::write(root.path().join(file), start.to_owned() + &"line\n".repeat(50)).expect("written");
+        work(root.path(), file, "2025-01-10T10:00:00Z", BEA);
+    }
+    let report = scan(root.path(), Some(BEA), &Policy::default(), &Vocabulary::standard()).expect("read");
+    let mut labels: Vec<&str> = report.rows.iter().map(|row| row.label.as_str()).collect();
+    labels.sort_unstable();
+    assert_eq!(labels, ["C++", "Qt", "Verilog"]);
 }

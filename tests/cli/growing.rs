@@ -2,7 +2,7 @@
 
 use std::fs;
 
-use serde_json::Value;
+use serde_json::{Value, json};
 
 use crate::harness::{Knack, finish, knack, text};
 
@@ -264,4 +264,77 @@ fn any_job_title_is_read_and_the_reading_is_shown() {
         outcome.stderr.contains("was read as accountant") && outcome.stdout.contains("100 % ready"),
         "{outcome:?}"
     );
+}
+
+const ANALYST: &str = "Senior Financial Analyst\n\nRequirements\n- Financial analysis and forecasting\n- Mentor junior analysts\n";
+const WARDS: &str = "title,description,price,duration\nLeading hospital wards,\"For ward sisters and senior clinicians. You will \
+    learn to plan nursing care, apply infection control, manage hospital beds and mentor individuals.\",90 GBP,5 days\n";
+
+fn path_over(job: &str, courses: &str) -> Value {
+    let home = at_home(&[("job.txt", job), ("courses.csv", courses)]);
+    home.json(&[
+        "job",
+        "path",
+        &home.file("job.txt"),
+        "--offers",
+        &home.file("courses.csv"),
+        "--confirm",
+        "--as",
+        "accountant",
+    ])
+}
+
+#[test]
+fn subject_and_audience_count_before_the_price() {
+    let mentoring = "Mentoring at work,\"Learn to mentor junior colleagues in any team: set goals, give feedback and coach.\",120 GBP,2 days\n";
+    let path = path_over(ANALYST, &format!("{WARDS}{mentoring}"));
+    assert_eq!(
+        (&path["steps"][0]["title"], &path["reasons"]),
+        (&json!("Mentoring at work"), &json!(["subject"]))
+    );
+    // Where none fits, none is taken.
+    for path in [path, path_over(ANALYST, WARDS)] {
+        assert!(!path["steps"].to_string().contains("wards"), "{path}");
+        let unfit = &path["passed_over"][0];
+        assert_eq!(
+            (&unfit["title"], &unfit["why"]),
+            (&json!("Leading hospital wards"), &json!("other_field"))
+        );
+    }
+}
+
+#[test]
+fn one_short_course_makes_no_data_scientist() {
+    let job =
+        "Data Scientist\n\nRequirements\n- Python\n- SQL\n- Machine learning\n- Statistics\n- Data mining\n";
+    let courses = "title,gains,price,duration\nData science in a day,Python; SQL; machine learning; statistics; data mining,9 GBP,1 day\n";
+    let path = path_over(job, courses);
+    assert!(path["percent_after"].as_u64() < Some(80), "{path}");
+    assert_eq!(path["passed_over"][0]["why"], "too_short", "{path}");
+}
+
+#[test]
+fn a_course_in_an_unusual_language_is_passed_over() {
+    let courses = "title,description,gains,price,duration\n\
+        SQL,En este curso se aprende a consultar los datos de una empresa con el lenguaje y las herramientas,SQL,0 GBP,5 days\n\
+        SQL basics,Queries,SQL,90 GBP,5 days\nWelding,Joints,welding techniques,9 GBP,5 days\nPython,Scripts,Python,9 GBP,5 days\n";
+    let path = path_over("Data Analyst\n\nRequirements\n- SQL\n", courses);
+    assert_eq!(
+        (&path["steps"][0]["title"], &path["passed_over"][0]["why"]),
+        (&json!("SQL basics"), &json!("other_language"))
+    );
+}
+
+#[test]
+fn a_table_of_dated_postings_is_imported_once() {
+    let table = "Employer;Job Title;Date Posted;Description\nMill;Data Analyst;03/04/2026;Requirements: SQL\n\
+        Dairy;Data Analyst;25/04/2026;Requirements: SQL and Python\nBakery;Cook;soon;Requirements: HACCP\n";
+    let home = at_home(&[("postings.csv", table), ("renamed.csv", &table.replace("Date Posted", "Seen"))]);
+    let import = |name: &str, more: &[&str]| {
+        home.run(&[&["job", "demand", "--json", "--import", &home.file(name)], more].concat())
+    };
+    let report = import("postings.csv", &[]).ok().json();
+    assert!(report["added"] == 2 && report["skipped"][0].to_string().contains("4"), "{report}");
+    assert!(import("renamed.csv", &[]).stderr.contains("--column"));
+    assert_eq!(import("renamed.csv", &["--column", "Seen=date"]).ok().json()["known"], 2);
 }

@@ -24,6 +24,7 @@ mod importing;
 mod issuing;
 mod joining;
 mod logging;
+mod model;
 mod offers;
 mod opening;
 mod paper;

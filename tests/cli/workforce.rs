@@ -249,3 +249,43 @@ fn a_licence_counts_as_its_skill_and_a_course_below_the_level_is_named() {
         json!(["operate forklift 3 (Taster reaches level 1, at 650 GBP a place)"])
     );
 }
+
+#[test]
+fn grades_and_related_occupations_make_no_other_job() {
+    let hr = Knack::new("hr");
+    let firm = |name: &str, titles: [&str; 4]| {
+        written(&hr, name, &export(&titles.map(|title| (1, "All", title, ""))))
+    };
+    let first = firm(
+        "a.csv",
+        ["Area Sales Manager", "Sr. Network Engineer", "Network Engineer", "Sales Representative"],
+    );
+    let second = firm(
+        "b.csv",
+        ["Regional Sales Manager", "Senior Network Engineer", "Network Engineer II", "Sales Executive"],
+    );
+    let other = firm("c.csv", ["Cook", "Welder II", "Sr. Accountant", "RN"]);
+    let overlap =
+        |second: &str| hr.json(&["workforce", "whatif", &first, second])["overlap_percent"].as_u64();
+    assert!(overlap(&second) >= Some(75));
+    assert_eq!(overlap(&other), Some(0));
+}
+
+#[test]
+fn a_training_plan_takes_no_course_for_another_field() {
+    let hr = Knack::new("hr");
+    let staff = export(&[
+        (3, "Finance", "Accountant", "Excel"),
+        (4, "Finance", "Accountant", "Excel; mentor individuals"),
+    ]);
+    let courses = "title,gains,price,duration\nLeading hospital wards,mentor individuals,90 GBP,5 days\n\
+        Mentoring at work,mentor individuals,120 GBP,2 days\n";
+    let plan = hr.json(&[
+        "workforce",
+        "whatif",
+        &written(&hr, "staff.csv", &staff),
+        "--offers",
+        &written(&hr, "courses.csv", courses),
+    ]);
+    assert_eq!(plan["lacking"][0]["course"], "Mentoring at work", "{plan}");
+}

@@ -224,7 +224,8 @@ fn licences(clause: &Clause<'_>, topic: &Topic<'_>) -> Vec<Mention> {
 }
 
 fn phrases(clause: &Clause<'_>, topic: &Topic<'_>) -> Vec<Mention> {
-    let found = PHRASES.find(&clause.words).into_iter().filter_map(|found| {
+    let tables = topic.phrases.into_iter().chain([&*PHRASES]);
+    let found = tables.flat_map(|table| table.find(&clause.words)).filter_map(|found| {
         let skill = names::skill(found.pattern.label, topic.vocabulary)?;
         let source = match found.pattern {
             pattern if pattern.is_ambiguous && names::is_product(skill) => Source::Homonym,

@@ -7,6 +7,7 @@
 //! Specification: `spec/extraction.md`.
 
 mod clauses;
+mod context;
 mod keywords;
 mod layout;
 pub(crate) mod level;
@@ -29,11 +30,12 @@ pub(crate) use self::{
     names::{listed, namesakes},
     sections::prefix,
 };
-use self::{keywords::Keywords, sections::Outline, tally::Tally, topic::Topic};
 pub use self::{
+    context::{Context, Phrases},
     merging::{Merged, merge},
     names::phrased,
 };
+use self::{keywords::Keywords, sections::Outline, tally::Tally, topic::Topic};
 use crate::{
     keywords::Offers,
     limits::CLAIMS_MAX,
@@ -206,6 +208,12 @@ pub fn cv_sentences(text: &str) -> Vec<(String, usize)> {
         .into_iter()
         .map(|sentence| (sentence.text, sentence.line))
         .collect()
+}
+
+/// Whether a skill, by its label, is a personal trait.
+#[doc(hidden)]
+pub fn is_trait(label: &str) -> bool {
+    tally::is_trait(label)
 }
 
 /// Whether an entry of a list of skills can be offered as a keyword.

@@ -3,7 +3,9 @@
 use std::collections::BTreeSet;
 
 use super::{
-    Genre, Importance, Proposal, personal,
+    Genre, Importance, Proposal,
+    patterns::Table,
+    personal,
     sections::{Outline, Section},
     support, words,
 };
@@ -31,6 +33,8 @@ pub(super) struct Topic<'v> {
     pub occupations: Vec<Proposal>,
     /// A CV's job titles, to offer as its owner's own.
     pub titles: Vec<String>,
+    /// Phrases beside the built-in ones.
+    pub phrases: Option<&'static Table>,
     gist: Option<Embedding>,
     /// The skills that ESCO lists for the occupations.
     usual: BTreeSet<&'v SkillId>,
@@ -75,7 +79,19 @@ impl<'v> Topic<'v> {
         let usual = usual.map(|skill| &skill.id).collect();
         let forms =
             sentences.iter().flat_map(|text| words::split(text)).flat_map(|word| word.forms).collect();
-        Topic { genre, vocabulary, has_model, language, is_english, occupations, titles, gist, usual, forms }
+        Topic {
+            genre,
+            vocabulary,
+            has_model,
+            language,
+            is_english,
+            occupations,
+            titles,
+            phrases: None,
+            gist,
+            usual,
+            forms,
+        }
     }
 
     /// The cosine of a skill and the gist, in thousandths; 0 without a gist.

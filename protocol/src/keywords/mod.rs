@@ -200,6 +200,15 @@ fn is_mark(c: char) -> bool {
     matches!(c, '\u{300}'..='\u{36f}' | '’')
 }
 
+/// The words of a text without stop words, each with how rare it is among occupations; `None` if no label has it.
+#[doc(hidden)]
+pub fn rarities(text: &str) -> Vec<(String, Option<u32>)> {
+    let rated = |term: lexicon::Term| {
+        (term.word, lexicon::is_listed(&term.stem).then(|| lexicon::rarity(&term.stem)))
+    };
+    lexicon::terms(text).into_iter().map(rated).collect()
+}
+
 #[cfg(test)]
 mod tests {
     #![allow(clippy::unwrap_used)]

@@ -35,4 +35,14 @@ limits! {
     OCR_PICTURES_MAX: usize = 20;
     /// How long the recognition of one picture may take.
     OCR_TIME_MAX_MS: u64 = 120 * 1000;
+    /// Text in one request to a language model. A longer document takes several.
+    MODEL_TEXT_BYTES_MAX: usize = 8 * 1024;
+    /// Requests to a language model for one command.
+    MODEL_REQUESTS_MAX: usize = 2_000;
+    /// Skills that count of one answer of a language model.
+    MODEL_DRAFTS_MAX: usize = 12;
+    /// How long a language model may take for one answer.
+    MODEL_TIME_MAX_MS: u64 = 300 * 1000;
+    /// How long a rate limit of a language model is waited for, in all, for one request.
+    MODEL_WAIT_MAX_MS: u64 = 120 * 1000;
 }

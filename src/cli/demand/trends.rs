@@ -2,37 +2,52 @@
 
 use std::{path::PathBuf, process::ExitCode};
 
-use knackmesh_protocol::place;
+use knackmesh_protocol::{limits::CSV_FAULTS_MAX, place};
 
 use crate::{
     Outcome, Screen, announced,
     api::{
         Error, Exit,
         jobs::trends::{EMPLOYERS_MIN, SampleSize, SkillShare, Trend, TrendPeriod, TrendReport, TrendSource},
+        table::TableChoices,
     },
     client,
     client::jobs::posting_files::PostingFiles,
+    columns,
     home::Home,
     screen::{STRONG, WEAK, counted, table},
     taxonomies,
 };
 
-pub(super) async fn import(paths: &[PathBuf], home: &Home, screen: &Screen) -> Outcome {
+pub(super) async fn import(
+    paths: &[PathBuf],
+    choices: &columns::Choices,
+    home: &Home,
+    screen: &Screen,
+) -> Outcome {
     // Reading can take minutes, and is wasted on a home that is not set up.
     home.keys()?;
     let (vocabulary, mut files) = (taxonomies::vocabulary(home), PostingFiles::default());
     let paths = files.find(paths)?;
+    let client = client(home);
+    let choices = update!(TableChoices { is_shared: paths.len() > 1, ..choices.read(&client).await? });
     let progress = screen.counter("reading file", paths.len());
     for path in &paths {
-        files.add(announced::input(path), &vocabulary);
+        files.add(announced::input(path).map(|input| input.with_choices(choices.clone())), &vocabulary);
         progress.inc(1);
     }
     progress.finish_and_clear();
-    let report = client(home).jobs().import_postings(files).await?;
-    report.skipped.iter().for_each(|line| screen.say(&format!("skipped {line}")));
+    for (file, reading) in &files.tables {
+        columns::print(file, reading, screen);
+        client.remember_columns(reading).await?;
+    }
+    let report = client.jobs().import_postings(files).await?;
+    report.skipped.iter().take(CSV_FAULTS_MAX).for_each(|line| screen.say(&format!("skipped {line}")));
+    if report.skipped.len() > CSV_FAULTS_MAX {
+        screen.say(&format!("skipped {} more; --json lists all", report.skipped.len() - CSV_FAULTS_MAX));
+    }
     if report.added + report.known == 0 {
-        let hint =
-            "name files or folders with schema.org JobPosting data: JSON-LD, JSON Lines or saved pages";
+        let hint = "name files or folders with job postings: tables with a title and a date, JSON-LD, JSON Lines or saved pages";
         return Err(Error::new(Exit::Usage, "no job posting could be counted", hint));
     }
     screen.show(&report, || {
@@ -42,7 +57,10 @@ pub(super) async fn import(paths: &[PathBuf], home: &Home, screen: &Screen) -> O
             data!("{} without a recognised place: left out with --region", report.without_region);
         }
         if report.without_employer > 0 {
-            data!("{} without hiringOrganization: counted as one employer", report.without_employer);
+            data!(
+                "{} without an employer (hiringOrganization): counted as one employer",
+                report.without_employer
+            );
         }
     });
     screen.say("see the trends: `knack job demand --since 1y --source imported`");

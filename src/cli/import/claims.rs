@@ -19,15 +19,23 @@ use crate::{
 };
 
 pub(super) fn print(claims: &Claims, all: bool) {
+    let (drafted, found): (Vec<&Claim>, Vec<&Claim>) =
+        claims.skills.iter().partition(|claim| claim.is_drafted);
     let (known, unknown): (Vec<&Claim>, Vec<&Claim>) =
-        claims.skills.iter().partition(|claim| claim.skill.is_some());
+        found.into_iter().partition(|claim| claim.skill.is_some());
     match (&claims.certificate, claims.claimed) {
         (Some(certificate), _) => print_certificate(claims, certificate, &known),
         (None, true) => print_claimed(claims, &known),
         (None, false) => print_proposed(claims, &known, all),
     }
+    if !drafted.is_empty() {
+        data!(
+            "  a language model also proposes these; --claim-all leaves them out, so claim those that you have:"
+        );
+        drafted.into_iter().for_each(print_command);
+    }
     print_offers(&claims.offers, all);
-    claims.notes.iter().for_each(|note| data!("  {WEAK}{note}{WEAK:#}"));
+    claims.notes.iter().chain(&claims.model_notes).for_each(|note| data!("  {WEAK}{note}{WEAK:#}"));
     print_circumstances(claims);
     if claims.format == "text" && claims.language == "de" {
         data!(
@@ -74,7 +82,8 @@ fn print_certificate(claims: &Claims, certificate: &PaperCertificate, skills: &[
         }
         return;
     }
-    data!("  compare it with the paper; add it with --claim-all, or correct it and run:");
+    let all = if claims.is_drafted { "" } else { "add it with --claim-all, or " };
+    data!("  compare it with the paper; {all}correct it and run:");
     let quoted = |text: &str| format!("'{}'", text.replace('\'', r"'\''").trim_start_matches('-'));
     let title = quoted(if title.is_empty() { "TITLE" } else { title });
     let issuer = issuer.as_ref().map(|name| format!(" --issuer {}", quoted(name))).unwrap_or_default();
@@ -178,20 +187,22 @@ fn print_proposed(claims: &Claims, known: &[&Claim], all: bool) {
     data!("  claim those that you have, or all of them with --claim-all:");
     let count =
         if all { known.len() } else { SHOWN + known.iter().filter(|claim| is_occupation(claim)).count() };
-    for claim in known.iter().take(count) {
-        let Some(skill) = &claim.skill else { continue };
-        let command =
-            command(if claim.is_label_unique { title_of(claim) } else { skill.as_str() }, skill, claim.level);
-        let label =
-            if command.contains(title_of(claim)) { String::new() } else { format!("{}; ", title_of(claim)) };
-        data!("    {command}  {WEAK}({label}{}){WEAK:#}", source(claim));
-    }
+    known.iter().copied().take(count).for_each(print_command);
     if known.len() > count {
         data!("  {} more found; --all shows them", known.len() - count);
     }
     if known.iter().any(|claim| claim.level.is_none() && !is_licence(claim)) {
         data!("  {WEAK}LEVEL is 1 to 5; where none is stated, --claim-all takes {}{WEAK:#}", Level::UNSTATED);
     }
+}
+
+fn print_command(claim: &Claim) {
+    let Some(skill) = &claim.skill else { return };
+    let command =
+        command(if claim.is_label_unique { title_of(claim) } else { skill.as_str() }, skill, claim.level);
+    let label =
+        if command.contains(title_of(claim)) { String::new() } else { format!("{}; ", title_of(claim)) };
+    data!("    {command}  {WEAK}({label}{}){WEAK:#}", source(claim));
 }
 
 fn title_of(claim: &Claim) -> &str {

@@ -34,6 +34,8 @@ pub enum TableKind {
     Catalogue,
     /// Measured results of work.
     Results,
+    /// Dated job postings.
+    Postings,
 }
 
 macro_rules! roles {
@@ -71,7 +73,7 @@ roles! {
     Did "did",
     /// A personnel number.
     Id "id",
-    /// The date of an award or a result.
+    /// The date of an award, a result or a posting.
     Date "date",
     /// Whether somebody passed, or a test was passed.
     Outcome "outcome",
@@ -97,7 +99,7 @@ roles! {
     Left "left",
     /// A course's title.
     Title "title",
-    /// What a course is about.
+    /// What a course or a job is about.
     Description "description",
     /// Skills that a course requires.
     Prerequisites "prerequisites",
@@ -119,6 +121,14 @@ roles! {
     Measure "measure",
     /// A measured number. Without a column of measures, its heading names the measure.
     Value "value",
+    /// Who posted a job.
+    Employer "employer",
+    /// A town, or a whole address.
+    Location "location",
+    /// A state or a province.
+    Region "region",
+    /// A country.
+    Country "country",
 }
 
 impl fmt::Display for ColumnRole {
@@ -153,6 +163,9 @@ impl TableKind {
                 Ignore,
             ],
             TableKind::Results => &[Name, Date, Skill, Measure, Value, Outcome, Ignore],
+            TableKind::Postings => {
+                &[JobTitle, Date, Description, Skill, Employer, Location, Region, Country, Ignore]
+            }
         }
     }
 }

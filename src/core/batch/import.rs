@@ -375,6 +375,6 @@ fn remembered<'c>(choices: &'c TableChoices, digest: &str) -> Option<&'c Layout>
 }
 
 /// An option with its value, quoted for a shell.
-pub(crate) fn option(name: &str, value: &str) -> String {
+pub fn option(name: &str, value: &str) -> String {
     format!("--{name} '{}'", value.replace('\'', r"'\''"))
 }

@@ -12,17 +12,18 @@ pub(crate) mod courses;
 pub mod inputs;
 pub mod job_files;
 pub mod job_list;
+pub mod learning_path;
 mod matching;
 pub(crate) mod money;
 mod own_postings;
 mod planning;
 pub mod posting_files;
+mod posting_table;
 pub mod postings;
 pub mod report;
 mod selection;
 mod trends;
 
-pub(crate) use self::advert_facts::MONTHS;
 use knackmesh_protocol::{notice::Announced, role::Role, vocabulary::Vocabulary};
 
 pub use self::{
@@ -30,10 +31,11 @@ pub use self::{
     course_files::{GainLine, OfferFile, OfferLine, Offered},
     inputs::Input,
     job_files::{NeedLine, Noted, RoleEdit, RoleFile},
+    learning_path::{Chosen, LearningPath, OfferRow, PassedOver, PathReport, Step, Unfit},
     matching::{Assumed, Matches},
     planning::{Catalogue, Comparable},
     postings::{Application, Board, Fit, Job},
-    report::{DemandReport, DemandRow, GapReport, GapRow, OfferRow, PathReport, Step, Voices},
+    report::{DemandReport, DemandRow, GapReport, GapRow, Voices},
 };
 pub use self::{advert_facts::stated_pay, planning::PathRequest};
 use super::Client;

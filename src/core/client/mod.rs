@@ -14,6 +14,7 @@ macro_rules! reply {
 
 pub mod admin;
 mod connection;
+pub mod drafting;
 pub mod hiring;
 pub mod hub;
 pub mod inquiry;

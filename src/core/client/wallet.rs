@@ -7,6 +7,7 @@ mod import;
 pub mod openid;
 mod paper;
 pub mod profile;
+mod scans;
 pub mod source;
 
 use knackmesh_protocol::{

@@ -30,6 +30,20 @@ pub struct ListedPosting {
     pub addresses: Vec<Address>,
 }
 
+impl ListedPosting {
+    /// A posting of these texts, which may have HTML in them.
+    pub fn described(title: &str, description: &str, skills: &str) -> ListedPosting {
+        let skills = Some(skills.replace(['[', ']', '\'', '"'], "")).filter(|list| !list.trim().is_empty());
+        let value = serde_json::json!({ "title": title, "description": description, "skills": skills });
+        let posting::Posting { title, body } = posting::described(&|name: &str| &value[name]);
+        ListedPosting {
+            text: lines::normalise(&format!("{title}\n{body}")),
+            title,
+            ..ListedPosting::default()
+        }
+    }
+}
+
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Address {
     pub country: String,

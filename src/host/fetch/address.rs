@@ -18,6 +18,10 @@ pub(super) enum Place {
 }
 
 impl Place {
+    pub const PRIVATE: Place = Place::Closed("private");
+    /// Also the range of VPNs such as Tailscale.
+    pub const SHARED: Place = Place::Closed("shared by a carrier's customers");
+
     /// Where `address` leads.
     pub fn of(address: IpAddr) -> Self {
         match address {
@@ -31,8 +35,8 @@ fn of_v4(address: Ipv4Addr) -> Place {
     match address.octets() {
         [127, ..] => Place::Loopback,
         [0, ..] => Place::Closed("unspecified"),
-        [10, ..] | [172, 16..=31, ..] | [192, 168, ..] => Place::Closed("private"),
-        [100, 64..=127, ..] => Place::Closed("shared by a carrier's customers"),
+        [10, ..] | [172, 16..=31, ..] | [192, 168, ..] => Place::PRIVATE,
+        [100, 64..=127, ..] => Place::SHARED,
         [169, 254, ..] => Place::Closed("link-local"),
         [192, 0, 2, _] | [198, 51, 100, _] | [203, 0, 113, _] => Place::Closed("for documentation"),
         [192, 0, 0, _] | [192, 88, 99, _] => Place::Closed("of a protocol"),
@@ -57,7 +61,7 @@ fn of_v6(address: Ipv6Addr) -> Place {
             Place::Loopback => Place::Closed("loopback"),
             place => place,
         },
-        [0xfc00..=0xfdff, ..] => Place::Closed("private"),
+        [0xfc00..=0xfdff, ..] => Place::PRIVATE,
         [0xfe80..=0xfebf, ..] => Place::Closed("link-local"),
         [0xff00..=0xffff, ..] => Place::Closed("multicast"),
         [0x2001, 0xdb8, ..] | [0x3fff, 0..=0xfff, ..] => Place::Closed("for documentation"),

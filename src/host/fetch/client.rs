@@ -46,6 +46,8 @@ pub(super) struct Client {
     /// Whether a name must resolve here, to public addresses, before a proxy gets it.
     pub(super) checks_proxied_names: bool,
     allow_loopback: bool,
+    /// Whether the owner named the host, which may then resolve to any address.
+    is_host_trusted: bool,
     pub(super) timeout: Duration,
 }
 
@@ -65,7 +67,22 @@ impl Client {
         let configured = if config.ca.is_some() { authorities(config)? } else { Vec::new() };
         let (proxy, allow_loopback) = (ProxyRules::of_environment(), config.allow_loopback);
         let timeout = Duration::from_millis(config.timeout_ms.min(FETCH_TIMEOUT_MS));
-        Ok(Client { configured, proxy, checks_proxied_names: true, allow_loopback, timeout })
+        Ok(Client {
+            configured,
+            proxy,
+            checks_proxied_names: true,
+            allow_loopback,
+            is_host_trusted: false,
+            timeout,
+        })
+    }
+
+    /// Makes it the client of one server that the owner named. A near one is never reached through the proxy.
+    pub fn trust_host(&mut self, is_near: bool, timeout: Duration) {
+        (self.is_host_trusted, self.checks_proxied_names, self.timeout) = (true, false, timeout);
+        if is_near {
+            self.proxy = ProxyRules::new("", "");
+        }
     }
 
     /// What `url` gives, or what it redirects to.
@@ -112,7 +129,9 @@ impl Client {
         }
         let with = |is_local| {
             let roots = if is_local { self.local_roots() } else { RootCerts::WebPki };
-            call(&agent(roots, proxy, self.allow_loopback))
+            let guard =
+                (proxy.is_none() && !self.is_host_trusted).then(|| GuardedResolver::new(self.allow_loopback));
+            call(&agent(roots, proxy, guard))
         };
         let first = PREFERS_LOCAL.load(Ordering::Relaxed);
         match with(first) {
@@ -189,7 +208,9 @@ impl Client {
 }
 
 /// Keeps no connection and no cookie. ureq is built without decompression.
-fn agent(roots: RootCerts, proxy: Option<&Proxy>, allow_loopback: bool) -> Agent {
+///
+/// Without a guard it resolves only a name that the owner chose: that of the proxy, or of their own server.
+fn agent(roots: RootCerts, proxy: Option<&Proxy>, guard: Option<GuardedResolver>) -> Agent {
     let tls = TlsConfig::builder()
         .root_certs(roots)
         .unversioned_rustls_crypto_provider(Arc::new(rustls::crypto::ring::default_provider()))
@@ -205,12 +226,9 @@ fn agent(roots: RootCerts, proxy: Option<&Proxy>, allow_loopback: bool) -> Agent
         .user_agent(concat!("knackmesh/", env!("CARGO_PKG_VERSION")))
         .accept_encoding("identity")
         .build();
-    match proxy {
-        // It resolves only the proxy's name, which is the owner's choice and usually private.
-        Some(_) => Agent::new_with_config(settings),
-        None => {
-            Agent::with_parts(settings, DefaultConnector::default(), GuardedResolver::new(allow_loopback))
-        }
+    match guard {
+        Some(guard) => Agent::with_parts(settings, DefaultConnector::default(), guard),
+        None => Agent::new_with_config(settings),
     }
 }
 

@@ -16,6 +16,7 @@ mod cache;
 mod client;
 mod error;
 mod ledgers;
+mod own_server;
 mod posting;
 mod proxy;
 mod redaction;
@@ -52,6 +53,7 @@ use self::{
 pub use self::{
     error::FetchError,
     ledgers::LedgerSettings,
+    own_server::OwnServer,
     posting::Reply,
     redaction::{redacted, with_urls_redacted},
 };

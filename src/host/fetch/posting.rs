@@ -99,7 +99,7 @@ impl Fetcher {
 }
 
 impl Client {
-    fn exchange(
+    pub(super) fn exchange(
         &self,
         url: &Uri,
         headers: &[(&'static str, String)],

@@ -43,6 +43,7 @@ pub(super) struct ConfigFile {
     issuer: IssuerSettings,
     page: PageSettings,
     pub ledgers: LedgerSettings,
+    pub model: ModelSettings,
 }
 
 impl Default for ConfigFile {
@@ -57,13 +58,15 @@ impl Default for ConfigFile {
             issuer,
             page,
             ledgers: LedgerSettings::default(),
+            model: ModelSettings::default(),
         }
     }
 }
 
 impl From<ConfigFile> for Config {
     fn from(file: ConfigFile) -> Self {
-        let ConfigFile { listen, bootstrap, network, keeping, fetch, issuer, page, ledgers: _ } = file;
+        let ConfigFile { listen, bootstrap, network, keeping, fetch, issuer, page, ledgers: _, model: _ } =
+            file;
         Config { listen, bootstrap, network, keeping, fetch, issuer, page }
     }
 }
@@ -75,6 +78,20 @@ impl Config {
         let (issuer, page) = Default::default();
         Config { listen: Vec::new(), bootstrap: Vec::new(), network, issuer, page, ..self }
     }
+}
+
+/// What `config.toml` says under `[model]`.
+#[derive(Clone, Debug, Default, Deserialize)]
+#[serde(deny_unknown_fields, default)]
+pub struct ModelSettings {
+    /// The base of an OpenAI-compatible API, such as `http://localhost:11434/v1`. Without it no model is used.
+    pub url: Option<String>,
+    /// The model's name there.
+    pub name: Option<String>,
+    /// Whether it reads pictures.
+    pub vision: bool,
+    /// A file with the API key.
+    pub key_file: Option<PathBuf>,
 }
 
 /// What `config.toml` says under `[page]`.

@@ -42,6 +42,16 @@ pub(super) fn file_field(form: &Form, name: &str, label: &str, accept: &str, mul
     }
 }
 
+/// Says that documents may leave the machine, if the owner has set a model elsewhere.
+pub(crate) fn model_warning(site: &super::site::Site, language: Language) -> Markup {
+    let model = site.client().model();
+    html! {
+        @if let Some((name, host)) = model.as_ref().and_then(|model| Some((model.name(), model.remote_host()?))) {
+            p.note.care { (language.with("model-remote", [("model", name.to_owned().into()), ("host", host.to_owned().into())])) }
+        }
+    }
+}
+
 /// A level in a word.
 pub(super) fn level(language: Language, level: Level) -> String {
     language.say(&format!("level-{}", level.get()))

@@ -22,11 +22,7 @@ use crate::{
     api::{ImportOrder, InquiryState, IssueOrder, QueryReport, Refusal},
     client::{
         inquiry::Accept,
-        jobs::{
-            course_files::Offered,
-            inputs::holding,
-            report::{PathReport, readiness},
-        },
+        jobs::{PathReport, course_files::Offered, inputs::holding, report::readiness},
     },
 };
 

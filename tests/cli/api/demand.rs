@@ -20,7 +20,10 @@ fn a_script_imports_postings_and_reads_the_trends_that_the_command_prints() {
     let files = json!({ "files": [upload("job.json", posting.to_string()), upload("note.txt", "no job")] });
     let imported = script.post("demand/import", files.clone());
     assert_eq!(imported["added"], 1);
-    assert_eq!(imported["skipped"], json!(["note.txt: it has no schema.org JobPosting in JSON-LD"]));
+    assert_eq!(
+        imported["skipped"],
+        json!(["note.txt: it has no schema.org JobPosting in JSON-LD, and is no table"])
+    );
     assert_eq!(script.post("demand/import", files)["known"], 1);
 
     let trends = script.get("demand/trends?since=4w&region=DE");

@@ -124,6 +124,12 @@ pub struct Claims {
     /// Whether that certificate's expiry was calculated, is ambiguous, or could not be read. The notes say which.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     pub is_expiry_uncertain: bool,
+    /// Whether the owner's language model read the certificate. An import never takes it into the profile.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    pub is_drafted: bool,
+    /// What that model read, what of it was discarded, and why it failed.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub model_notes: Vec<String>,
     /// What its owner should check against the paper.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub notes: Vec<String>,
@@ -162,6 +168,9 @@ pub struct Claim {
     /// What became of it, if the claims were taken into the profile.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub outcome: Option<ClaimOutcome>,
+    /// Whether the owner's language model drafted it. An import never takes it into the profile.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    pub is_drafted: bool,
 }
 
 /// What became of a claim that was to be taken into the profile.

@@ -1,20 +1,14 @@
-//! Recorded work as files have it: repositories, documents, tables of results. Files are read, never run, and nothing is sent.
+//! Recorded work as files have it: repositories, documents, tables of results. Files are read and never run. Nothing is sent,
+//! except to a language model that the owner has set.
 
 mod commits;
-mod dates;
 mod documents;
 mod findings;
-mod generated;
 mod history;
-mod imports;
-mod manifests;
-mod packages;
 mod repository;
 mod result_columns;
 mod results;
 mod rules;
-mod statements;
-mod work;
 
 use std::{collections::BTreeMap, path::Path};
 
@@ -36,6 +30,7 @@ pub use self::{
     results::Selection,
     rules::Rules,
 };
+use crate::files::evidence::{contents, dates, generated, packages, statements, work};
 use crate::{
     api::{
         Code, Error, Exit, Refusal,
@@ -60,6 +55,12 @@ pub struct EvidenceRow {
     pub span_days: u32,
     /// Commits, documents or results.
     pub records: u32,
+}
+
+impl EvidenceRow {
+    pub(super) fn is_called(&self, name: &str) -> bool {
+        self.label.eq_ignore_ascii_case(name) || self.skill.as_str() == name
+    }
 }
 
 /// What was found in a folder.
@@ -112,6 +113,12 @@ pub struct Scan {
     pub notes: Vec<String>,
     /// How each table was read, by its file.
     pub tables: Vec<(String, TableReading)>,
+    /// Skills that only the owner's model found. They have no level until they are confirmed.
+    pub drafts: Vec<EvidenceRow>,
+    /// The model's name, if it drafted any.
+    pub model: Option<String>,
+    /// The drafts that were confirmed, and are among the rows.
+    pub(super) confirmed: Vec<SkillId>,
     pub(super) tallies: BTreeMap<SkillId, Tally>,
     passages: BTreeMap<SkillId, Vec<Passage>>,
 }
@@ -128,7 +135,7 @@ impl Scan {
         let (author, policy) = (author.unwrap_or_default().trim().to_lowercase(), &rules.policy);
         // East of Greenwich it may be tomorrow already.
         let today = dates::day_of(now()) + 1;
-        let mut findings = Findings::default();
+        let (mut findings, mut drafted) = (Findings::default(), Findings::default());
         let (commit, author) = match Location::find(dir) {
             Some(location) if location.is_top() || !author.is_empty() => {
                 let repository = Repository::open(location)?;
@@ -142,13 +149,15 @@ impl Scan {
                     (!author.is_empty())
                         .then(|| "the author was ignored: the folder is not in a repository".to_owned()),
                 );
-                documents::read(dir, rules, selection, vocabulary, today, &mut findings)?;
+                documents::read(dir, rules, selection, vocabulary, today, [&mut findings, &mut drafted])?;
                 check_person(selection, &findings)?;
                 (None, None)
             }
         };
-        let Findings { seen, passages, unrated, mut notes, tallies, tables, .. } = findings;
-        let row = |(skill, seen): (SkillId, Seen)| {
+        let Findings { seen, mut passages, unrated, mut notes, tallies, tables, .. } = findings;
+        drafted.seen.retain(|skill, _| !seen.contains_key(skill));
+        passages.extend(drafted.passages.into_iter().filter(|(skill, _)| drafted.seen.contains_key(skill)));
+        let mut row = |(skill, seen): (SkillId, Seen)| {
             let (label, mut level) =
                 (vocabulary.label(&skill).to_owned(), policy.level(seen.days(), seen.span_days()));
             if let Some(tally) = tallies.get(&skill).filter(|tally| rules.level_at_most(**tally) < level) {
@@ -166,10 +175,36 @@ impl Scan {
                 records: seen.records,
             }
         };
-        let mut rows: Vec<EvidenceRow> = seen.into_iter().map(row).collect();
-        rows.sort_by(|a, b| (b.level, b.days, &a.label).cmp(&(a.level, a.days, &b.label)));
+        let mut rows: Vec<EvidenceRow> = seen.into_iter().map(&mut row).collect();
+        let mut drafts: Vec<EvidenceRow> =
+            drafted.seen.into_iter().map(|seen| EvidenceRow { level: None, ..row(seen) }).collect();
+        for rows in [&mut rows, &mut drafts] {
+            rows.sort_by(|a, b| (b.level, b.days, &a.label).cmp(&(a.level, a.days, &b.label)));
+        }
+        let model =
+            selection.model.as_ref().filter(|_| !drafts.is_empty()).map(|model| model.name().to_owned());
         let report = EvidenceReport { policy: rules.digest().to_string(), commit, author, rows };
-        Ok(Scan { report, unrated: unrated.into_values().collect(), notes, tables, tallies, passages })
+        Ok(Scan {
+            report,
+            unrated: unrated.into_values().collect(),
+            notes,
+            tables,
+            drafts,
+            model,
+            confirmed: Vec::new(),
+            tallies,
+            passages,
+        })
+    }
+
+    /// Accepts the drafts with these labels or URIs. Their days then give a level by the policy, as any others do.
+    pub fn confirm(&mut self, skills: &[String], rules: &Rules) {
+        for draft in self.drafts.extract_if(.., |row| skills.iter().any(|name| row.is_called(name))) {
+            self.confirmed.push(draft.skill.clone());
+            self.report
+                .rows
+                .push(EvidenceRow { level: rules.policy.level(draft.days, draft.span_days), ..draft });
+        }
     }
 
     /// How a row's results fared, if it has any.
@@ -222,18 +257,33 @@ impl Serialize for Scan {
             commit: &'a Option<String>,
             author: &'a Option<String>,
             rows: Vec<Row<'a>>,
+            #[serde(skip_serializing_if = "Vec::is_empty")]
+            drafts: Vec<Row<'a>>,
+            #[serde(skip_serializing_if = "Option::is_none")]
+            model: &'a Option<String>,
             without_threshold: &'a [Unrated],
             notes: &'a [String],
             tables: BTreeMap<&'a str, &'a TableReading>,
         }
         let EvidenceReport { policy, commit, author, rows } = &self.report;
-        let rows = rows
-            .iter()
-            .map(|row| Row { row, passages: self.passages(row), results: self.tally(row) })
-            .collect();
+        let [rows, drafts] = [rows, &self.drafts].map(|rows| {
+            rows.iter()
+                .map(|row| Row { row, passages: self.passages(row), results: self.tally(row) })
+                .collect()
+        });
         let tables = self.tables.iter().map(|(file, reading)| (file.as_str(), reading)).collect();
-        Report { policy, commit, author, rows, without_threshold: &self.unrated, notes: &self.notes, tables }
-            .serialize(serializer)
+        Report {
+            policy,
+            commit,
+            author,
+            rows,
+            drafts,
+            model: &self.model,
+            without_threshold: &self.unrated,
+            notes: &self.notes,
+            tables,
+        }
+        .serialize(serializer)
     }
 }
 
@@ -248,4 +298,19 @@ pub fn names_did(dir: &Path, author: &str, did: &str) -> bool {
     let by = said(&["log", "-1", "--format=%aE%n%ae", "--", NAMED_IN]);
     text.is_some_and(|text| text.split_whitespace().any(|word| word == did))
         && by.is_some_and(|by| by.lines().any(|by| by.to_lowercase() == author.to_lowercase()))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::node::skill_named;
+
+    #[test]
+    fn every_skill_of_the_package_table_is_a_label_of_the_vocabulary() {
+        let vocabulary = Vocabulary::standard();
+        for name in packages::skills() {
+            let skill = skill_named(name, &vocabulary).ok();
+            assert_eq!(skill.as_ref().map(|skill| vocabulary.label(skill)), Some(name));
+        }
+    }
 }

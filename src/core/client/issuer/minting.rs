@@ -39,6 +39,8 @@ pub struct Minting {
     /// What each credential quotes. Passages can be private, so this is empty unless the attestor asks.
     quotations: BTreeMap<SkillId, String>,
     tallies: BTreeMap<SkillId, Tally>,
+    /// The skills that a model drafted.
+    drafted: Vec<SkillId>,
 }
 
 /// A credential for one skill.
@@ -68,7 +70,11 @@ impl Minting {
     /// [`Minting::new`], with error codes, and with passes and failures in the credentials.
     #[doc(hidden)]
     pub fn of_scan(scan: &Scan, dir: &Path, to: Did, skills: &[String]) -> Result<Self, Error> {
-        Ok(Minting { tallies: scan.tallies.clone(), ..Self::select(scan.report.clone(), dir, to, skills)? })
+        Ok(Minting {
+            tallies: scan.tallies.clone(),
+            drafted: scan.confirmed.clone(),
+            ..Self::select(scan.report.clone(), dir, to, skills)?
+        })
     }
 
     fn select(report: EvidenceReport, dir: &Path, to: Did, skills: &[String]) -> Result<Self, Error> {
@@ -82,17 +88,31 @@ impl Minting {
             return Err(Error::new(Exit::Refused, message, hint));
         }
         let reached = |name: &String| {
-            let is_it =
-                |row: &&EvidenceRow| row.label.eq_ignore_ascii_case(name) || row.skill.as_str() == name;
-            report.rows.iter().find(is_it).and_then(|row| Some((row.clone(), row.level?))).ok_or_else(|| {
-                let message =
-                    format!("the counts for `{name}` reach no level of the policy (nothing-reached)");
-                Error::new(Exit::Refused, message, "see which skills do: `knack issuer evidence scan DIR`")
+            report
+                .rows
+                .iter()
+                .find(|row| row.is_called(name))
+                .and_then(|row| Some((row.clone(), row.level?)))
+                .ok_or_else(|| {
+                    let message =
+                        format!("the counts for `{name}` reach no level of the policy (nothing-reached)");
+                    Error::new(
+                        Exit::Refused,
+                        message,
+                        "see which skills do: `knack issuer evidence scan DIR`",
+                    )
                     .with_code(Code::EVIDENCE_INSUFFICIENT)
-            })
+                })
         };
         let ticked = skills.iter().map(reached).collect::<Result<_, _>>()?;
-        Ok(Minting { report, ticked, to, quotations: BTreeMap::new(), tallies: BTreeMap::new() })
+        Ok(Minting {
+            report,
+            ticked,
+            to,
+            quotations: BTreeMap::new(),
+            tallies: BTreeMap::new(),
+            drafted: Vec::new(),
+        })
     }
 
     /// Puts the passages of `scan` into the credentials.
@@ -145,7 +165,9 @@ impl Minting {
         level: Level,
     ) -> Result<Map<String, Value>, Refusal> {
         let report = &self.report;
-        let results = self.tallies.get(&row.skill).map(|tally| format!("; {tally}")).unwrap_or_default();
+        let results = self.tallies.get(&row.skill).map(|tally| format!("; {tally}"));
+        let drafted = || "; found by a language model, and confirmed by the attestor".to_owned();
+        let results = results.or_else(|| self.drafted.contains(&row.skill).then(drafted)).unwrap_or_default();
         let issuance = Issuance {
             nonce: random_id()?,
             issuer: attestor.clone(),

@@ -8,6 +8,7 @@ use knackmesh_protocol::{
 };
 
 use super::money::{currencies, has, price};
+use crate::files::evidence::dates::MONTHS;
 use crate::service::jobs::applicants::pay_text;
 
 const PERIODS: [(Per, &str); 4] = [
@@ -33,21 +34,6 @@ const CLOSING_WORDS: &str =
     "by before until closing close closes deadline bis bewerbungsfrist bewerbungsschluss";
 /// Words after those among which the date begins.
 const DATE_WORDS: usize = 7;
-/// The names of each month in English and German, separated by spaces.
-pub(crate) const MONTHS: [&str; 12] = [
-    "january jan januar",
-    "february feb februar",
-    "march mar märz",
-    "april apr",
-    "may mai",
-    "june jun juni",
-    "july jul juli",
-    "august aug",
-    "september sep sept",
-    "october oct oktober okt",
-    "november nov",
-    "december dec dezember dez",
-];
 
 /// The job title in an advert's headline: without `(m/f/d)`, and without a department or town behind it.
 pub(super) fn title(headline: &str, town: Option<Town>) -> String {

@@ -1,16 +1,18 @@
 //! Reads a school's file into offers, drafts that lack a price or a duration, and notes on all that was left out.
 
-use std::{collections::BTreeMap, path::Path};
+use std::{collections::BTreeMap, path::Path, sync::Arc};
 
 use knackmesh_protocol::{
     extraction::{Genre, Proposal, extract},
     limits::{CSV_FAULTS_MAX, OFFER_GAINS_MAX},
-    linking::Linker,
+    linking::{Embedding, Linker},
     role::{Cost, Currency},
     skill::{Level, SkillId, Tier},
     summary::Terms,
+    terms::Language,
     text::{counted, shown},
-    vocabulary::Vocabulary,
+    titles,
+    vocabulary::{Vocabulary, licence},
 };
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
@@ -26,10 +28,21 @@ use super::{
 use crate::{
     api::{Code, Error, Exit, schemas, table::TableReading},
     batch::unquoted,
-    client::workforce::naming::sure_skill,
+    client::{
+        drafting::{self, Drafted, Model},
+        workforce::naming::sure_skill,
+    },
     files::encoding,
     node::skill_named,
+    taxonomies::relevance::{is_about, names_subject},
 };
+
+/// In a description of at most so many words, tools count beside the subject, and so do skills with this cosine to the
+/// title, in thousandths.
+const BRIEF_WORDS: usize = 60;
+const NEAR_TITLE: i32 = 250;
+/// A description names its subject within so many words.
+const OPENING_WORDS: usize = 150;
 
 /// What was read from a file. `knack course new` prints and saves this, and reads it again.
 #[derive(Debug, Default, Serialize, Deserialize, JsonSchema)]
@@ -57,6 +70,8 @@ pub struct Defaults {
     pub currency: Option<Currency>,
     pub price: Option<String>,
     pub duration: Option<String>,
+    /// It reads the descriptions in which the rules find no subject.
+    pub model: Option<Arc<Model>>,
 }
 
 /// A course that becomes an offer once its `cost` and `days` can be read.
@@ -72,6 +87,10 @@ pub struct Draft {
     pub cost: Option<Stated>,
     pub days: Option<Stated>,
     register: Option<String>,
+    /// The language of its description, unless that is English.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schemars(with = "Option<String>")]
+    language: Option<Language>,
 }
 
 /// A price or a duration as a school fills it in.
@@ -244,7 +263,7 @@ impl Reader<'_> {
     fn add(&mut self, mut draft: Draft, mark: Option<char>) {
         match (self.cost(&draft, mark), self.days(&draft)) {
             (Ok(cost), Ok(days)) if !draft.gains.is_empty() => {
-                let Draft { title, provider, gains, needs, register, .. } = draft;
+                let Draft { title, provider, gains, needs, register, language, .. } = draft;
                 self.found.offers.push(OfferLine {
                     title,
                     provider,
@@ -252,7 +271,7 @@ impl Reader<'_> {
                     needs,
                     cost,
                     days,
-                    terms: Terms::default(),
+                    terms: Terms { languages: language.into_iter().collect(), ..Terms::default() },
                     register,
                 });
             }
@@ -324,7 +343,12 @@ impl Reader<'_> {
         if let Some(url) = register.take_if(|url| !url.starts_with("https://")) {
             self.note(&course.title, &format!("`{}` is not an https address and was left out", shown(&url)));
         }
+        let language = Some(titles::language(&course.description)).filter(|language| *language != "en");
+        if let Some(language) = language {
+            self.note(&course.title, &format!("its language was taken from its description: {language}"));
+        }
         Ok(Draft {
+            language: language.and_then(|code| code.parse().ok()),
             title: shown(&course.title),
             provider: course.provider.as_deref().map(shown),
             gains,
@@ -339,7 +363,7 @@ impl Reader<'_> {
         let mut gains = self.skills(course, &course.teaches, course.level);
         if gains.is_empty() {
             let text = format!("{}\n{}\n{}", course.title, course.teaches.join("\n"), course.description);
-            gains = guessed(&text, self.linker.get_or_insert_with(Linker::new), self.vocabulary);
+            gains = self.described(&course.title, &text);
         }
         let mut seen = std::collections::BTreeSet::new();
         gains.retain(|gain| seen.insert(gain.skill.clone()));
@@ -353,6 +377,29 @@ impl Reader<'_> {
         } else {
             Ok(gains)
         }
+    }
+
+    /// The guessed skills of a description: by the rules, or else by the owner's model.
+    fn described(&mut self, title: &str, text: &str) -> Vec<GainLine> {
+        let (vocabulary, linker) = (self.vocabulary, self.linker.get_or_insert_with(Linker::new));
+        let (mut gains, side) = guessed(title, text, linker, vocabulary);
+        let mut notes = Vec::new();
+        if let Some(model) = self.defaults.model.as_deref().filter(|_| gains.is_empty()) {
+            let document = (text, drafting::Genre::Course);
+            for Drafted { skill, passage } in
+                drafting::skills(model, document, linker, vocabulary, &mut notes)
+            {
+                let label = vocabulary.label(&skill);
+                notes.push(format!("{model} drafted {label} from: {}", shown(&passage)));
+                gains.push(guess(&skill, None, vocabulary));
+            }
+        }
+        notes.extend(
+            (!side.is_empty())
+                .then(|| format!("side topics of its description do not count: {}", side.join("; "))),
+        );
+        notes.iter().for_each(|note| self.note(title, note));
+        gains
     }
 
     /// The skills with these names. A text that is no name is tried as a list, and an unknown name is noted.
@@ -406,13 +453,31 @@ impl Reader<'_> {
     }
 }
 
-/// What a description seems to teach.
-fn guessed(text: &str, linker: &mut Linker, vocabulary: &Vocabulary) -> Vec<GainLine> {
-    let line = |found: Proposal| GainLine {
-        label: Some(vocabulary.label(&found.skill).to_owned()),
-        skill: found.skill.to_string(),
-        level: found.level.unwrap_or_else(usual_level),
-        guessed: true,
+/// What a description seems to teach, and the labels of its side topics.
+fn guessed(
+    title: &str,
+    text: &str,
+    linker: &mut Linker,
+    vocabulary: &Vocabulary,
+) -> (Vec<GainLine>, Vec<String>) {
+    let is_brief = text.split_whitespace().nth(BRIEF_WORDS).is_none();
+    let end = text.match_indices(' ').nth(OPENING_WORDS).map_or(text.len(), |(at, _)| at);
+    let found = extract(&text[..end], Genre::Course, linker, vocabulary).skills;
+    // `Evening class B` names no subject, so its description alone tells.
+    let is_untitled = !names_subject(title);
+    let is_main = |Proposal { skill, .. }: &Proposal| {
+        let is_tool = vocabulary.label(skill).starts_with(char::is_uppercase);
+        let is_near =
+            || Embedding::of_text(title).cosine(&Embedding::of_concept(skill, vocabulary)) >= NEAR_TITLE;
+        is_about(title, skill, vocabulary)
+            || is_brief && !licence::is_exact(skill) && (is_untitled || is_tool || is_near())
     };
-    extract(text, Genre::Course, linker, vocabulary).skills.into_iter().map(line).collect()
+    let (main, side): (Vec<Proposal>, Vec<Proposal>) = found.into_iter().partition(is_main);
+    let main = main.into_iter().map(|found| guess(&found.skill, found.level, vocabulary)).collect();
+    (main, side.iter().map(|found| vocabulary.label(&found.skill).to_owned()).collect())
+}
+
+fn guess(skill: &SkillId, level: Option<Level>, vocabulary: &Vocabulary) -> GainLine {
+    let label = Some(vocabulary.label(skill).to_owned());
+    GainLine { label, skill: skill.to_string(), level: level.unwrap_or_else(usual_level), guessed: true }
 }

@@ -12,7 +12,7 @@ use super::{
     course_drafts::{OfferDrafts, currency_or_default},
     course_files::Offered,
     inputs::Input,
-    report::PathReport,
+    learning_path::{LearningPath, PathReport},
 };
 use crate::api::{Error, Exit};
 
@@ -79,8 +79,19 @@ impl Jobs<'_> {
         role: &Role,
         request: &PathRequest,
         vocabulary: &Vocabulary,
-        mut on_note: impl FnMut(&str),
+        on_note: impl FnMut(&str),
     ) -> Result<PathReport, Error> {
+        Ok(self.explained_path(role, request, vocabulary, on_note).await?.report)
+    }
+
+    /// The same, with why each course was chosen or passed over.
+    pub async fn explained_path(
+        &self,
+        role: &Role,
+        request: &PathRequest,
+        vocabulary: &Vocabulary,
+        mut on_note: impl FnMut(&str),
+    ) -> Result<LearningPath, Error> {
         let currency = request.currency.as_ref();
         let add = if request.confirm { Catalogue::add_with_guesses } else { Catalogue::add };
         let mut catalogue = Catalogue::default();
@@ -101,7 +112,7 @@ impl Jobs<'_> {
         }
         let courses = catalogue.in_currency(currency, &mut on_note)?;
         let holdings = self.holdings_with(&request.assumed, vocabulary, on_note).await?;
-        Ok(courses.path(role, &holdings, request.by, vocabulary))
+        Ok(courses.explained_path(role, &holdings, request.by, vocabulary))
     }
 }
 
@@ -188,9 +199,20 @@ impl Comparable {
         currency_or_default(chosen.or(common))
     }
 
-    /// The cheapest or quickest courses that close the gap between `holdings` and a role.
+    /// The cheapest or quickest fitting courses that close the gap between `holdings` and a role.
     pub fn path(&self, role: &Role, holdings: &[Holding], by: By, vocabulary: &Vocabulary) -> PathReport {
-        PathReport::new(role, holdings, &self.offers, by, self.free(), vocabulary)
+        self.explained_path(role, holdings, by, vocabulary).report
+    }
+
+    /// The same, with why each course was chosen or passed over.
+    pub fn explained_path(
+        &self,
+        role: &Role,
+        holdings: &[Holding],
+        by: By,
+        vocabulary: &Vocabulary,
+    ) -> LearningPath {
+        LearningPath::new(role, holdings, &self.offers, by, self.free(), vocabulary)
     }
 
     pub(crate) fn free(&self) -> Cost {

@@ -25,9 +25,11 @@ use super::{
     advert_facts, advert_reader,
     inputs::{Input, known_as},
     money::has,
+    posting_table,
 };
 use crate::{
-    api::{Error, Exit, jobs::trends::DatedJob},
+    api::{Error, Exit, jobs::trends::DatedJob, table::TableReading},
+    batch::import::option,
     clock::today,
     files::document::{
         DocumentError,
@@ -46,6 +48,9 @@ pub struct PostingFiles {
     /// Each with the name by which a report refers to it.
     pub(super) jobs: Vec<(String, DatedJob)>,
     pub(super) skipped: Vec<String>,
+    /// How each table was read, by its file.
+    #[doc(hidden)]
+    pub tables: Vec<(String, TableReading)>,
     /// Made at the first posting. Making one takes longer than reading an advert.
     linker: Option<Linker>,
     /// The addresses that were looked up.
@@ -85,22 +90,46 @@ impl PostingFiles {
             Err(error) => return self.skipped.push(shown(&error.message)),
         };
         let file = name_of(&input.name);
-        let Listing { postings, faults } = match Listing::read(&input.bytes) {
-            Ok(listing) => listing,
-            Err(DocumentError::TooLarge) => {
-                return self.skip(&file, "it is too large; split it into several files");
-            }
-            Err(error @ DocumentError::TextBeforeJson) => {
+        let listing = Listing::read(&input.bytes);
+        let is_listing =
+            listing.as_ref().is_ok_and(|found| !found.postings.is_empty() || !found.faults.is_empty());
+        let is_marked_up = input.bytes.trim_ascii_start().first().is_some_and(|byte| b"<{[".contains(byte));
+        let table = (!is_listing && !is_marked_up).then(|| posting_table::read(&input.bytes, &input.choices));
+        let (place, postings) = match (listing, table.flatten()) {
+            (Err(error @ DocumentError::TextBeforeJson), None | Some(Err(_))) => {
                 return self.skip(&file, &format!("{error}; {}", error.advice()));
             }
-            Err(error) => return self.skip(&file, &format!("{error}, not JSON-LD or a web page")),
+            (_, Some(Ok((postings, reading)))) => {
+                self.tables.push((file.clone(), reading));
+                ("row", postings)
+            }
+            (_, Some(Err(why))) => return self.skip(&file, &why),
+            (Ok(Listing { postings, faults }), None) if is_listing => {
+                faults.iter().for_each(|fault| self.skip(&file, fault));
+                ("posting", (1..).zip(postings).collect())
+            }
+            (Ok(_), None) => {
+                return self.skip(&file, "it has no schema.org JobPosting in JSON-LD, and is no table");
+            }
+            (Err(DocumentError::TooLarge), None) => {
+                return self.skip(&file, "it is too large; split it into several files");
+            }
+            (Err(error), None) => {
+                return self.skip(&file, &format!("{error}, not JSON-LD, a web page or a table"));
+            }
         };
-        if postings.is_empty() && faults.is_empty() {
-            self.skip(&file, "it has no schema.org JobPosting in JSON-LD");
-        }
-        faults.iter().for_each(|fault| self.skip(&file, fault));
-        for (number, posting) in (1..).zip(postings) {
-            let name = format!("{file}: posting {number} \"{}\"", shown(&posting.title));
+        for (number, posting) in postings {
+            let name = format!("{file}: {place} {number} \"{}\"", shown(&posting.title));
+            if place == "row" && posting.date.is_empty() {
+                self.skip(
+                    &name,
+                    &format!(
+                        "its date is empty; another column is chosen with {}",
+                        option("column", "HEADING=date")
+                    ),
+                );
+                continue;
+            }
             match self.dated(posting, vocabulary) {
                 Ok(job) => self.jobs.push((name, job)),
                 Err(why) => self.skip(&name, &why),
@@ -181,8 +210,9 @@ fn employer_key(name: &str) -> String {
 }
 
 /// The day as the posting writes it, in its own time zone. `03/04/2026` and dates without a year are refused.
-fn day(text: &str) -> Option<Availability> {
-    let text = text.trim().to_lowercase();
+pub(super) fn day(text: &str) -> Option<Availability> {
+    // Data frames write whole numbers so.
+    let text = text.trim().strip_suffix(".0").unwrap_or(text.trim()).to_lowercase();
     let of = |year: &str, month: &str, day: &str| format!("{year}-{month:0>2}-{day:0>2}").parse().ok();
     if text.bytes().all(|byte| byte.is_ascii_digit()) {
         let since_1970 = |unit_ms: u64| {

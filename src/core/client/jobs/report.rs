@@ -1,4 +1,4 @@
-//! What `knack job gap`, `knack job path` and `knack job demand` print.
+//! What `knack job gap` and `knack job demand` print.
 
 use std::{
     cmp::Reverse,
@@ -7,18 +7,16 @@ use std::{
 
 use knackmesh_protocol::{
     growth::{
-        Basis, By, Coverage, Credit, Gain, Gap, Holding, Line, Need, Opening, Readiness, State, demand, path,
-        requirements,
+        Basis, Coverage, Credit, Gap, Holding, Line, Need, Opening, Readiness, State, demand, requirements,
     },
     id::Id,
-    role::{Cost, Role},
+    role::Role,
     skill::{Level, SkillId, Tier},
     vocabulary::{Vocabulary, licence},
 };
 use schemars::JsonSchema;
 use serde::Serialize;
 
-use super::course_files::{Offered, courses_of};
 use crate::api::{jobs::selection::DemandCounts, schemas};
 
 /// What of a role somebody has and lacks.
@@ -307,120 +305,5 @@ impl DemandReport {
         };
         let DemandCounts { roles, organisations, skills } = counts;
         DemandReport { roles, organisations, skills: skills.into_iter().map(row).collect() }
-    }
-}
-
-/// The offers that close a gap.
-#[derive(Clone, Debug, Serialize, JsonSchema)]
-pub struct PathReport {
-    /// What the job is called.
-    pub title: String,
-    /// How ready one is now, in hundredths.
-    pub percent: u64,
-    /// How ready afterwards.
-    pub percent_after: u64,
-    /// What to take, in this order.
-    pub steps: Vec<Step>,
-    /// What they cost together.
-    #[schemars(with = "schemas::Cost")]
-    pub cost: Cost,
-    /// Days of all, one after the other.
-    pub days: u64,
-    /// Needs that no offer leads to.
-    pub unoffered: Vec<OfferRow>,
-    /// Whether no other path is better. If not, this is the best one found.
-    pub best: bool,
-    /// Offers that were compared.
-    pub offers: usize,
-}
-
-/// A skill with its level.
-#[derive(Clone, Debug, Serialize, JsonSchema)]
-#[schemars(rename = "SkillAtLevel")]
-pub struct OfferRow {
-    /// The skill.
-    #[schemars(with = "String")]
-    pub skill: SkillId,
-    /// What it is called.
-    pub label: String,
-    /// The level.
-    #[schemars(with = "schemas::Level")]
-    pub level: Level,
-}
-
-/// An offer on a path.
-#[derive(Clone, Debug, Serialize, JsonSchema)]
-#[schemars(rename = "PathStep")]
-pub struct Step {
-    /// What it is called.
-    pub title: String,
-    /// Who offers it.
-    pub provider: Option<String>,
-    /// What it costs.
-    #[schemars(with = "schemas::Cost")]
-    pub cost: Cost,
-    /// How many days it takes.
-    pub days: u32,
-    /// What the role needs and this gives first.
-    pub closes: Vec<String>,
-    /// Later steps that ask for what this gives.
-    pub opens: Vec<String>,
-    /// The page on which people register.
-    pub register: Option<String>,
-}
-
-impl PathReport {
-    /// The best way from `holdings` to a role over `offers`, which are all in the currency of `nothing`.
-    pub fn new(
-        role: &Role,
-        holdings: &[Holding],
-        offers: &[Offered],
-        by: By,
-        nothing: Cost,
-        vocabulary: &Vocabulary,
-    ) -> Self {
-        let required = requirements(role.must());
-        let covered = Coverage::new(holdings, vocabulary).holdings();
-        let found = path(&required, &covered, &courses_of(offers, vocabulary), by);
-        let percent = |holdings: &[Holding]| readiness(role, holdings, vocabulary).percent();
-        let label = |skill: &SkillId| vocabulary.need_name(skill);
-        let mut have = holdings.to_vec();
-        let mut steps = Vec::new();
-        for (place, at) in found.order.iter().enumerate() {
-            let Offered { provider, offer } = &offers[*at];
-            let mut after = have.clone();
-            after.extend(offer.gains().iter().map(Gain::holding));
-            let (before, now) = (Coverage::new(&have, vocabulary), Coverage::new(&after, vocabulary));
-            let newly_met = |need: &Need| now.meeting(need).filter(|_| before.meeting(need).is_none());
-            let closed = |need: &Need| Some(label_through(need.skill(), newly_met(need)?, vocabulary));
-            let later = found.order[place + 1..].iter().map(|at| &offers[*at].offer);
-            let opens = later.filter(|later| later.needs().iter().any(|need| newly_met(need).is_some()));
-            steps.push(Step {
-                title: offer.title().to_owned(),
-                provider: provider.clone(),
-                cost: offer.cost().clone(),
-                days: offer.days(),
-                closes: required.iter().filter_map(closed).collect(),
-                opens: opens.map(|later| later.title().to_owned()).collect(),
-                register: offer.register().map(str::to_owned),
-            });
-            have = after;
-        }
-        let unoffered = found.unoffered.iter().map(|need| OfferRow {
-            skill: need.skill().clone(),
-            label: label(need.skill()),
-            level: need.level(),
-        });
-        PathReport {
-            title: role.title().to_owned(),
-            percent: percent(holdings),
-            percent_after: percent(&have),
-            cost: Cost { amount: steps.iter().map(|step| step.cost.amount).sum(), ..nothing },
-            days: steps.iter().map(|step| u64::from(step.days)).sum(),
-            unoffered: unoffered.collect(),
-            best: found.is_best,
-            offers: offers.len(),
-            steps,
-        }
     }
 }

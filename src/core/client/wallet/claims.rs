@@ -5,6 +5,7 @@ use knackmesh_protocol::{
     extraction::{Merged, cv_sentences},
     keywords::Offers,
     limits::{CV_SKILLS_MAX, LANGUAGES_MAX},
+    linking::Linker,
     place,
     skill::{Level, SkillId},
     terms::Language,
@@ -12,13 +13,10 @@ use knackmesh_protocol::{
     vocabulary::{Kind, Vocabulary, licence},
 };
 
-use super::{
-    Claim, ClaimOutcome, Claims,
-    circumstances::Circumstances,
-    paper::{self, Reading, Source},
-};
+use super::{Claim, ClaimOutcome, Claims, circumstances::Circumstances, paper::Reading};
 use crate::{
     api::{Code, Error, Exit, Label, ProfileOrder, ProfileReport, skills::language_note},
+    client::drafting::{self, Drafted, Genre, Model},
     service::names,
     taxonomies::german,
 };
@@ -49,9 +47,9 @@ impl Claims {
         Ok(claims)
     }
 
-    /// The draft of a certificate on paper, with the skills that its subject names. `None` if the text is none.
-    pub(super) fn of_paper(file: &str, text: &str, source: Source, vocabulary: &Vocabulary) -> Option<Self> {
-        let Reading { certificate, subject, mut notes } = paper::read(text, source)?;
+    /// The draft of a certificate on paper, with the skills that its subject names.
+    pub(super) fn of_paper(file: &str, reading: Reading, vocabulary: &Vocabulary) -> Option<Self> {
+        let Reading { certificate, subject, mut notes } = reading;
         let is_expiry_uncertain = !notes.is_empty();
         let mut review = cv::review(CvFormat::Text, &format!("Skills\n{subject}"), vocabulary).ok()?;
         add_german(&mut review, &subject);
@@ -92,6 +90,7 @@ impl Claims {
                 sentence,
                 is_label_unique,
                 outcome: None,
+                is_drafted: false,
             }
         };
         Claims {
@@ -118,15 +117,55 @@ impl Claims {
             languages: Vec::new(),
             certificate: None,
             is_expiry_uncertain: false,
+            model_notes: Vec::new(),
+            is_drafted: false,
             notes: Vec::new(),
         }
     }
 
-    /// The order that takes them into a profile. Notes the outcome of each.
+    /// Adds what a model reads in a CV that is not in English. It gets no personal details.
+    pub(super) fn add_drafts(&mut self, model: &Model, text: &str, vocabulary: &Vocabulary) {
+        let lines: Vec<String> = cv_sentences(text).into_iter().map(|(sentence, _)| sentence).collect();
+        let document = (&*lines.join("\n"), Genre::Cv);
+        for Drafted { skill, passage } in
+            drafting::skills(model, document, &mut Linker::new(), vocabulary, &mut self.model_notes)
+        {
+            if self.skills.len() < CV_SKILLS_MAX
+                && self.skills.iter().all(|known| known.skill.as_ref() != Some(&skill))
+            {
+                let label = vocabulary.label(&skill).to_owned();
+                self.skills.push(Claim {
+                    is_label_unique: names::claim(&label, vocabulary).is_ok_and(|id| id == skill),
+                    name: label.clone(),
+                    label: Some(label),
+                    skill: Some(skill),
+                    level: None,
+                    unclear_level: None,
+                    place: format!("drafted by {model}"),
+                    sentence: Some(shown(&passage)),
+                    outcome: None,
+                    is_drafted: true,
+                });
+            }
+        }
+    }
+
+    /// The claims of a text in which the rules found nothing.
+    pub(super) fn none(file: &str, text: &str, vocabulary: &Vocabulary) -> Option<Self> {
+        Some(Claims::new(file, cv::review(CvFormat::Text, text, vocabulary).ok()?, vocabulary))
+    }
+
+    /// The order that takes them into a profile, without a model's drafts. Notes the outcome of each.
     pub(super) fn order(&mut self, profile: &ProfileReport) -> ProfileOrder {
-        let known = self.skills.iter().filter_map(|claim| Some((claim.skill.clone()?, claim.level)));
+        let known = self
+            .skills
+            .iter()
+            .filter(|claim| !claim.is_drafted)
+            .filter_map(|claim| Some((claim.skill.clone()?, claim.level)));
         let (order, outcomes) = profile.import(&known.collect::<Vec<_>>());
-        for (claim, merged) in self.skills.iter_mut().filter(|claim| claim.skill.is_some()).zip(outcomes) {
+        for (claim, merged) in
+            self.skills.iter_mut().filter(|claim| claim.skill.is_some() && !claim.is_drafted).zip(outcomes)
+        {
             claim.outcome = Some(match merged {
                 Merged::Claimed(level) => ClaimOutcome::Claimed(level),
                 Merged::Kept(level) => ClaimOutcome::Kept(level),

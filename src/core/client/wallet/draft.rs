@@ -121,7 +121,7 @@ impl ProfileDraft {
                 Some(id) if id.is_occupation() => self.offer(id, None, words, false),
                 Some(_)
                     if claim.working_language(vocabulary).is_some_and(|one| cv.languages.contains(&one)) => {}
-                Some(id) => self.offer(id, claim.level, words, true),
+                Some(id) => self.offer(id, claim.level, words, !claim.is_drafted),
             }
         }
         self.town = self.town.or(cv.town);

@@ -14,21 +14,22 @@ use knackmesh_protocol::{
     },
     limits::STATUS_AGE_DEFAULT_MS,
     pickup::has_code,
+    titles,
     vocabulary::Vocabulary,
 };
 
 use super::{
     Claims, File, ImportOutcome, ImportReport, Imported, PassedOver, Wallet,
-    paper::Source,
+    scans::{self, Scans},
     source::{self, Fetching},
 };
 use crate::{
     api::{Code, Error, Exit, ImportOrder, ImportedRow, LogOrder, ProfileOrder, Request},
+    client::drafting::Model,
     clock::now,
     fetch::Fetcher,
     files::{
-        Found,
-        ocr::{self, OcrError},
+        Found, ocr,
         pieces::{Piece, pieces},
     },
     home::Home,
@@ -36,11 +37,6 @@ use crate::{
     taxonomies,
     verify::Logs,
 };
-
-/// A picture that yields fewer claims is not taken for a CV.
-const CV_CLAIMS_MIN: usize = 4;
-const RETAKE: &str =
-    "photograph it flat and in even light as a JPEG, or type it: `knack profile --certificate TITLE`";
 
 /// The options of an import. By default nobody is asked, and the profile does not change.
 #[derive(Clone, Debug, Default)]
@@ -135,7 +131,11 @@ impl<'a> Importer<'a> {
         let home = wallet.client.home()?;
         let fetcher = options.fetch.then(|| source::fetcher(Some(home), false)).transpose()?;
         let logs = Logs::of(proofs.iter().map(File::proofs).collect::<Result<Vec<_>, _>>()?.concat());
-        let reader = Arc::new(Reader { home: home.clone(), vocabulary: OnceLock::new() });
+        let reader = Arc::new(Reader {
+            home: home.clone(),
+            model: wallet.client.model(),
+            vocabulary: OnceLock::new(),
+        });
         Ok(Importer { wallet, options, fetcher, logs, reader, on_progress, report: ImportReport::default() })
     }
 
@@ -172,10 +172,12 @@ impl<'a> Importer<'a> {
                 })),
                 Err(reason) => ImportOutcome::Refused { file: piece.name, reason },
             },
-            Held::Claims(mut claims) if self.options.claim_all => match self.claim(&mut claims).await {
-                Ok(()) => ImportOutcome::Claims(claims),
-                Err(reason) => ImportOutcome::Refused { file: claims.file, reason },
-            },
+            Held::Claims(mut claims) if self.options.claim_all && !claims.is_drafted => {
+                match self.claim(&mut claims).await {
+                    Ok(()) => ImportOutcome::Claims(claims),
+                    Err(reason) => ImportOutcome::Refused { file: claims.file, reason },
+                }
+            }
             Held::Claims(claims) => ImportOutcome::Claims(claims),
             Held::Refused(file, reason) => ImportOutcome::Refused { file, reason },
         }
@@ -234,6 +236,7 @@ enum Held {
 /// Opens files. The vocabulary is loaded for the first CV.
 struct Reader {
     home: Home,
+    model: Option<Model>,
     vocabulary: OnceLock<Vocabulary>,
 }
 
@@ -248,6 +251,7 @@ impl Reader {
         let read = self.read_data(file);
         let is_unread = read.as_ref().ok().is_none_or(|(held, scanned_pages)| match held[..] {
             [Held::Refused(..)] => true,
+            [Held::Claims(Claims { certificate: Some(ref paper), .. })] if !paper.title.is_empty() => false,
             // The text may be no more than a scanner's stamp.
             [Held::Claims(_)] => !scanned_pages.is_empty(),
             _ => false,
@@ -259,11 +263,13 @@ impl Reader {
         if !is_unread || !is_plain {
             return read;
         }
-        let held = match ocr::texts(&file.bytes) {
-            Ok(texts) if texts.is_empty() => return read,
-            Ok(texts) => self.read_pictures(&file.name, &texts),
-            Err(error) => Err(not_recognised(&file.name, &error)),
+        let held = match ocr::pictures(&file.bytes) {
+            Ok(pictures) if pictures.is_empty() => return read,
+            Ok(pictures) => self.scans().read(&file.name, &pictures),
+            Err(error) => Err(scans::not_recognised(&file.name, &error)),
         };
+        let held =
+            held.map(|(claims, passed_over)| (claims.into_iter().map(Held::Claims).collect(), passed_over));
         // A PNG may as well be a badge that has lost its credential.
         held.map_err(|error| match read {
             Err(baked) if is_image => {
@@ -274,27 +280,26 @@ impl Reader {
         })
     }
 
-    /// Each page that is a certificate, or else all pages as one CV.
-    fn read_pictures(&self, name: &str, texts: &[String]) -> Result<(Vec<Held>, Vec<String>), Error> {
-        let (mut held, mut passed_over) = (Vec::new(), Vec::new());
-        for (text, number) in texts.iter().zip(1..) {
-            let page = if texts.len() == 1 { name.to_owned() } else { format!("{name}#{number}") };
-            match Claims::of_paper(&page, text, Source::Picture, self.vocabulary()) {
-                Some(claims) => held.push(Held::Claims(claims)),
-                None => passed_over.push(format!("picture {number} (no certificate was recognised)")),
-            }
+    fn scans(&self) -> Scans<'_> {
+        Scans { model: self.model.as_ref(), vocabulary: self.vocabulary() }
+    }
+
+    /// A certificate or a CV. `pdf` is the file, if the text is all of it.
+    fn read_text(&self, name: &str, text: &str, pdf: &[u8]) -> Result<Claims, Error> {
+        if let Some(certificate) = self.scans().document(name, text, pdf) {
+            return Ok(certificate);
         }
-        if !held.is_empty() {
-            return Ok((held, passed_over));
-        }
-        let text = texts.join("\n");
-        let cv = Claims::read(name, CvFormat::Text, &text, self.vocabulary()).ok();
-        let Some(mut claims) = cv.filter(|cv| cv.skills.len() >= CV_CLAIMS_MIN) else {
-            let message = format!("{name}: neither a certificate nor a CV was recognised in the picture");
-            return Err(Error::new(Exit::NotVerified, message, RETAKE).with_code(Code::PICTURE_UNREADABLE));
+        let read = Claims::read(name, CvFormat::Text, text, self.vocabulary());
+        let Some(model) = self.model.as_ref().filter(|_| titles::language(text) != "en") else { return read };
+        let Some(mut claims) = read.clone().ok().or_else(|| Claims::none(name, text, self.vocabulary()))
+        else {
+            return read;
         };
-        claims.notes.push("it was read as a CV by text recognition, which misses words".to_owned());
-        Ok((vec![Held::Claims(claims)], Vec::new()))
+        claims.add_drafts(model, text, self.vocabulary());
+        match read {
+            Err(error) if claims.skills.is_empty() => Err(scans::with_notes(error, &claims.model_notes)),
+            _ => Ok(claims),
+        }
     }
 
     fn vocabulary(&self) -> &Vocabulary {
@@ -303,7 +308,7 @@ impl Reader {
 
     fn read_data(&self, file: &File) -> Result<(Vec<Held>, Vec<String>), Error> {
         let Found { parts, passed_over } = file.open()?;
-        let mut held = Vec::new();
+        let (mut held, whole) = (Vec::new(), if parts.len() == 1 { &file.bytes[..] } else { &[] });
         for part in parts {
             let name = part.name(&file.name);
             let opened = match part.opened {
@@ -335,11 +340,11 @@ impl Reader {
                     held.push(Held::Refused(name, error.with_code(Code::SHARE_COPY)));
                     continue;
                 }
-                let vocabulary = self.vocabulary();
-                let paper = (format == CvFormat::Text)
-                    .then(|| Claims::of_paper(&name, &opened.text, Source::Document, vocabulary));
-                let cv = || Claims::read(&name, format, &opened.text, vocabulary);
-                held.push(match paper.flatten().map_or_else(cv, Ok) {
+                let claims = match format {
+                    CvFormat::Text => self.read_text(&name, &opened.text, whole),
+                    _ => Claims::read(&name, format, &opened.text, self.vocabulary()),
+                };
+                held.push(match claims {
                     Ok(claims) => Held::Claims(claims),
                     Err(reason) => Held::Refused(name, reason),
                 });
@@ -354,12 +359,4 @@ impl Reader {
         }
         Ok((held, passed_over))
     }
-}
-
-fn not_recognised(name: &str, error: &OcrError) -> Error {
-    let (hint, code) = match error {
-        OcrError::NotInstalled => (ocr::INSTALL, Code::OCR_MISSING),
-        _ => (RETAKE, Code::PICTURE_UNREADABLE),
-    };
-    Error::new(Exit::NotVerified, format!("{name}: {error}"), hint).with_code(code)
 }

@@ -14,18 +14,21 @@ use schemars::JsonSchema;
 use serde::Serialize;
 
 use super::{
-    census::{Census, Side, Source, label},
+    census::{Census, Side, Source, label, own_id},
     chart,
     maps::{SkillRow, csv},
     shortfall::{self, JobRow, Shortfall, Want, in_words},
     training::{self, Booking},
 };
-use crate::{api::schemas, client::jobs::Offered, service::workforce::tally::Tally};
+use crate::{api::schemas, client::jobs::Offered, service::workforce::tally::Tally, taxonomies::job_titles};
 
 /// Shares of a staff are counted in millionths.
 const WHOLE: u64 = 1_000_000;
 /// The overlap with a known title from which a job is compared by its reading.
 const LIKE_TITLE: u32 = 700;
+
+/// The worth, in thousandths, from which one occupation counts as another.
+const RELATED: u32 = 500;
 
 /// What `knack workforce whatif` reports.
 #[derive(Clone, Debug, Serialize, JsonSchema)]
@@ -79,7 +82,8 @@ impl Analysis {
         let maps: Vec<&Census> = std::iter::once(first).chain(second).collect();
         let mut skills = side_by_side(&maps, |map| map.skills(vocabulary), level, vocabulary);
         let jobs = side_by_side(&maps, Census::jobs, level, vocabulary);
-        let alike = if second.is_some() { by_occupation(&jobs) } else { Vec::new() };
+        let alike =
+            if second.is_some() { by_occupation(&jobs, &twins(&maps), vocabulary) } else { Vec::new() };
         let overlap = |rows| overlap(rows, [&first.side, &second?.side], vocabulary);
         let (of_skills, of_jobs) = (overlap(&skills), overlap(&alike));
         if maps.iter().all(|map| map.side.source == Source::Consent) {
@@ -95,7 +99,7 @@ impl Analysis {
             findings.iter().flat_map(|finding| &finding.open).filter(|(_, row)| row.course.is_none());
         let mut seen = BTreeSet::new();
         let untaught = untaught.filter(|(need, _)| !offers.is_empty() && seen.insert(need));
-        let with_nearest = |need: &Need| {
+        let with_nearest = |(need, row): &(Need, Shortfall)| {
             let gains =
                 offers.iter().flat_map(|one| one.offer.gains().iter().map(move |gain| (gain, &one.offer)));
             let nearest = gains
@@ -109,7 +113,8 @@ impl Analysis {
                     offer.cost()
                 )
             });
-            in_words(need, &maps, vocabulary) + &lower.unwrap_or_default()
+            let unfit = || row.passed_over.first().map(|course| format!(" ({})", course.words()));
+            in_words(need, &maps, vocabulary) + &lower.or_else(unfit).unwrap_or_default()
         };
         Analysis {
             first: first.side.clone(),
@@ -118,7 +123,7 @@ impl Analysis {
             overlap_percent: of_skills.or(of_jobs),
             is_overlap_of_jobs: of_skills.is_none() && of_jobs.is_some(),
             is_planned: !wants.is_empty(),
-            unoffered: untaught.map(|(need, _)| with_nearest(need)).collect(),
+            unoffered: untaught.map(with_nearest).collect(),
             roles: findings.iter().map(|finding| finding.job.clone()).collect(),
             lacking: findings.iter().flat_map(|finding| &finding.open).map(|(_, row)| row.clone()).collect(),
             cost: (!offers.is_empty()).then_some(Cost { amount, ..nothing }),
@@ -220,32 +225,51 @@ fn side_by_side(
     rows
 }
 
-/// Jobs by the likeliest occupation of their titles, so that a grade makes no other job. Two occupations are one job if each is
-/// the second reading of a title of the other.
-fn by_occupation(jobs: &[SkillRow]) -> Vec<SkillRow> {
-    let readings = |job: &SkillRow| {
-        let read = (!job.skill.is_occupation())
-            .then(|| titles::read(&job.label, None))
-            .filter(|read| read.overlap >= LIKE_TITLE);
-        let mut ids = read.into_iter().flat_map(|read| read.occupations).map(|(id, _)| id);
-        (ids.next().unwrap_or_else(|| job.skill.clone()), ids.next())
+/// Pairs of occupations of which each is the other reading of a title of the other.
+fn twins(maps: &[&Census]) -> BTreeSet<(SkillId, SkillId)> {
+    let titled =
+        maps.iter().flat_map(|map| &map.groups).filter_map(|group| Some((&group.title, group.job.as_ref()?)));
+    let other = |(title, job): (&String, &SkillId)| {
+        let readings = titles::read(&job_titles::plain(title), None).occupations;
+        Some((job.clone(), readings.into_iter().map(|(id, _)| id).find(|id| id != job)?))
     };
-    let readings: Vec<(SkillId, Option<SkillId>)> = jobs.iter().map(readings).collect();
-    let pairs: BTreeSet<(&SkillId, &SkillId)> =
-        readings.iter().filter_map(|(first, second)| Some((first, second.as_ref()?))).collect();
-    let twins: BTreeMap<&SkillId, &SkillId> =
-        pairs.iter().copied().filter(|(a, b)| b < a && pairs.contains(&(*b, *a))).collect();
-    let mut merged = BTreeMap::<&SkillId, SkillRow>::new();
-    for (job, (id, _)) in jobs.iter().zip(&readings) {
-        let row = merged.entry(twins.get(id).copied().unwrap_or(id)).or_insert_with(|| SkillRow {
-            first: 0,
-            second: 0,
-            ..job.clone()
-        });
+    let pairs: BTreeSet<_> = BTreeSet::from_iter(titled).into_iter().filter_map(other).collect();
+    pairs.iter().filter(|(a, b)| pairs.contains(&(b.clone(), a.clone()))).cloned().collect()
+}
+
+/// Jobs by their occupations. One that is related to a larger one is the same job. An unsettled title has
+/// its likeliest reading, so that a grade makes no other job.
+fn by_occupation(
+    jobs: &[SkillRow],
+    twins: &BTreeSet<(SkillId, SkillId)>,
+    vocabulary: &Vocabulary,
+) -> Vec<SkillRow> {
+    let (mut merged, mut places) = (Vec::<SkillRow>::new(), BTreeMap::<SkillId, usize>::new());
+    for job in jobs {
+        let likeliest = || {
+            let plain = job_titles::plain(&job.label);
+            let read = Some(titles::read(&plain, None)).filter(|read| read.overlap >= LIKE_TITLE);
+            read.and_then(|read| Some(read.occupations.into_iter().next()?.0)).or_else(|| own_id(&plain))
+        };
+        let id = (!job.skill.is_occupation()).then(likeliest).flatten().unwrap_or_else(|| job.skill.clone());
+        let stands_in = |a: &SkillId, b: &SkillId| {
+            twins.contains(&(a.clone(), b.clone()))
+                || vocabulary.counts_for(a, b).is_some_and(|relation| relation.factor >= RELATED)
+        };
+        let related = || {
+            let mut larger = merged.iter().take_while(|_| id.is_occupation());
+            larger.position(|row| stands_in(&id, &row.skill) || stands_in(&row.skill, &id))
+        };
+        let at = places.get(&id).copied().or_else(related).unwrap_or(merged.len());
+        if at == merged.len() {
+            merged.push(SkillRow { skill: id.clone(), first: 0, second: 0, label: job.label.clone() });
+        }
+        places.insert(id, at);
+        let row = &mut merged[at];
         (row.first, row.second) =
             (row.first.saturating_add(job.first), row.second.saturating_add(job.second));
     }
-    merged.into_values().collect()
+    merged
 }
 
 /// The weighted Jaccard similarity of the shares of staff, in percent. Skills so rare that the smaller or coarser map could not

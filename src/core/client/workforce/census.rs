@@ -144,7 +144,8 @@ impl Census {
                 }
             }
             let job = Some(&person.title).filter(|title| !title.is_empty());
-            let job = job.and_then(|title| concept(namer.read(NameKind::Title, title), &mut own_names));
+            let job =
+                job.and_then(|title| concept(namer.read_title(title, &person.department), &mut own_names));
             if namer.count() > STAFF_NAMES_MAX {
                 return Err(format!(
                     "it has more than {STAFF_NAMES_MAX} different names; is a column of free text headed `Skill`?"

@@ -22,6 +22,7 @@ use crate::{
     batch::proficiency,
     service::names,
     taxonomies::german,
+    taxonomies::job_titles,
 };
 
 const SUGGESTIONS: usize = 4;
@@ -81,11 +82,20 @@ impl<'v> Namer<'v> {
         self.rows.len()
     }
 
+    /// A job title. A bare rank takes its service from the department, unless the owner has settled it.
+    pub fn read_title(&mut self, title: &str, department: &str) -> &NameRow {
+        let is_settled = self.settled.contains_key(&(NameKind::Title, name_key(title)));
+        let ranked = job_titles::with_service(title, department).filter(|_| !is_settled);
+        self.read(NameKind::Title, ranked.as_deref().unwrap_or(title))
+    }
+
     pub fn read(&mut self, kind: NameKind, name: &str) -> &NameRow {
         let row = self.rows.entry((kind, name_key(name))).or_insert_with_key(|key| {
             let sure = || match kind {
                 NameKind::Skill => sure_skill(name, self.vocabulary),
-                NameKind::Title => sure_title(name, self.vocabulary),
+                NameKind::Title => sure_title(name, self.vocabulary)
+                    .filter(|_| !job_titles::is_rank(name))
+                    .or_else(|| job_titles::occupation(name, self.vocabulary)),
                 NameKind::Level => None,
             };
             let (state, means) = match self.settled.get(key).cloned().ok_or_else(sure) {
@@ -114,9 +124,11 @@ impl<'v> Namer<'v> {
                 NameKind::Skill => {
                     like_skill(&row.name, linker.get_or_insert_with(Linker::new), self.vocabulary)
                 }
-                NameKind::Title => {
-                    titles::read(&row.name, None).occupations.into_iter().map(|(id, _)| id).collect()
-                }
+                NameKind::Title => titles::read(&job_titles::plain(&row.name), None)
+                    .occupations
+                    .into_iter()
+                    .map(|(id, _)| id)
+                    .collect(),
                 NameKind::Level => Vec::new(),
             };
             for label in ids.iter().map(|id| self.vocabulary.label(id).to_owned()) {
@@ -173,13 +185,16 @@ pub(crate) fn sure_skill(name: &str, vocabulary: &Vocabulary) -> Option<SkillId>
 
 fn sure_title(title: &str, vocabulary: &Vocabulary) -> Option<SkillId> {
     let labelled = vocabulary.occupations().iter().find(|one| one.label.eq_ignore_ascii_case(title));
-    labelled.map(|one| one.id.clone()).or_else(|| {
-        let reading = titles::read(title, None);
-        let (id, weight) = reading.occupations.into_iter().next()?;
-        (reading.overlap >= KNOWN_TITLE && weight >= CLEAR_TITLE)
-            .then_some(id)
-            .or_else(|| german::occupation(title).cloned())
-    })
+    labelled
+        .map(|one| one.id.clone())
+        .or_else(|| job_titles::listed(&[job_titles::plain(title)], vocabulary))
+        .or_else(|| {
+            let reading = titles::read(title, None);
+            let (id, weight) = reading.occupations.into_iter().next()?;
+            (reading.overlap >= KNOWN_TITLE && weight >= CLEAR_TITLE)
+                .then_some(id)
+                .or_else(|| german::occupation(title).cloned())
+        })
 }
 
 fn like_skill(name: &str, linker: &mut Linker, vocabulary: &Vocabulary) -> Vec<SkillId> {
@@ -226,9 +241,20 @@ pub fn settlement(
             None => names::resolve(meaning, vocabulary)?,
         }),
         (NameKind::Title, Ok(Sense::Concept(id))) if id.is_occupation() => Sense::Concept(id),
-        (NameKind::Title, _) => Sense::Concept(sure_title(meaning, vocabulary).ok_or_else(|| {
-            refuse("the name of one occupation", "find its name: `knack skill search WORDS`")
-        })?),
+        (NameKind::Title, _) => Sense::Concept(
+            sure_title(meaning, vocabulary)
+                .or_else(|| job_titles::occupation(meaning, vocabulary))
+                .ok_or_else(|| {
+                    let near = titles::read(meaning, None).occupations;
+                    let near: Vec<&str> = near.iter().take(3).map(|(id, _)| vocabulary.label(id)).collect();
+                    let hint = if near.is_empty() {
+                        "find its name: `knack skill search WORDS`".to_owned()
+                    } else {
+                        format!("write one of: {}", near.join("; "))
+                    };
+                    refuse("the name of one occupation", &hint)
+                })?,
+        ),
     };
     Ok(SettledName { kind, name, means })
 }

@@ -13,6 +13,7 @@ use serde::Serialize;
 use super::census::{Census, Group, Source, label};
 use crate::{
     api::workforce::name_key,
+    client::jobs::PassedOver,
     service::workforce::tally::{Tally, substitutes},
 };
 
@@ -58,12 +59,17 @@ pub struct Shortfall {
     pub lacking: u32,
     /// The course of the plan that teaches it.
     pub course: Option<String>,
+    /// Without one, the courses that name the skill and do not fit the job.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub passed_over: Vec<PassedOver>,
 }
 
 /// One job with its shortfalls.
 pub(super) struct Finding {
     pub job: JobRow,
     pub open: Vec<(Need, Shortfall)>,
+    /// All that the job asks for, with its occupation.
+    pub work: Vec<Need>,
 }
 
 /// The skills that meet a need.
@@ -161,10 +167,11 @@ pub(super) fn planned(want: &Want, maps: &[&Census], vocabulary: &Vocabulary) ->
             below_level,
             lacking: want.people - had,
             course: None,
+            passed_over: Vec::new(),
         };
         open.push((need.clone(), shortfall));
     }
-    Finding { job, open }
+    Finding { job, open, work: want.must.clone() }
 }
 
 /// Whether working in an occupation implies the need: an essential skill at a working level, or the licence that the law demands.
@@ -217,14 +224,16 @@ pub(super) fn usual(maps: &[&Census], level: Level, vocabulary: &Vocabulary) -> 
                 below_level: at_all.saturating_sub(had),
                 lacking: wanted.checked_sub(had).filter(|lacking| *lacking > 0)?,
                 course: None,
+                passed_over: Vec::new(),
             };
             Some((need, row))
         };
+        let work = skills.iter().chain([job]).cloned().map(Need::of).collect();
         let mut open: Vec<(Need, Shortfall)> = skills.into_iter().filter_map(shortfall).collect();
         open.sort_by_key(|(_, row)| std::cmp::Reverse(row.lacking));
         let short_by = open.first().map_or(0, |(_, row)| row.lacking);
         let job = JobRow { role, wanted, in_job: Some(wanted), short_by, presumed: 0 };
-        findings.push(Finding { job, open });
+        findings.push(Finding { job, open, work });
     }
     findings.sort_by_key(|finding| std::cmp::Reverse(finding.job.wanted));
     findings

@@ -3,8 +3,8 @@
 use std::collections::BTreeMap;
 
 use knackmesh_protocol::{
-    growth::{By, Course, Need, path},
-    role::Cost,
+    growth::{By, Course, Need},
+    role::{Cost, Offer},
     vocabulary::Vocabulary,
 };
 use schemars::JsonSchema;
@@ -13,7 +13,8 @@ use serde::Serialize;
 use super::shortfall::Finding;
 use crate::{
     api::schemas,
-    client::jobs::{Offered, course_files::courses_of},
+    client::jobs::{Offered, PassedOver, course_files::courses_of},
+    taxonomies::relevance::Goal,
 };
 
 /// A course of the training plan.
@@ -33,22 +34,31 @@ pub struct Booking {
     pub roles: Vec<String>,
 }
 
-/// For each job, the courses that are cheapest for one person who lacks everything, each for as many as lack what it teaches.
-/// Each shortfall gets the title of its course.
+/// For each job, the fitting courses that are cheapest for one person who lacks everything, each for as many as lack what it teaches.
+/// Each shortfall gets the title of its course, or else the courses that were passed over.
 pub(super) fn plan(findings: &mut [Finding], offers: &[Offered], vocabulary: &Vocabulary) -> Vec<Booking> {
-    let courses = courses_of(offers, vocabulary);
+    let (all, listed): (_, Vec<&Offer>) =
+        (courses_of(offers, vocabulary), offers.iter().map(|one| &one.offer).collect());
     let gives =
         |course: &Course, need: &Need| course.gains.iter().any(|gain| need.is_met_by(&gain.holding()));
     let (mut bookings, mut positions) = (Vec::<Booking>::new(), BTreeMap::new());
-    for Finding { job, open } in findings {
+    for Finding { job, open, work } in findings {
         let needs: Vec<Need> = open.iter().map(|(need, _)| need.clone()).collect();
-        let order = path(&needs, &[], &courses, By::Cost).order;
+        let choice = Goal::new(&job.role, work.iter().chain(&needs), vocabulary).choose(
+            &needs,
+            &[],
+            (&listed, &all),
+            By::Cost,
+        );
+        let (order, courses) = (choice.path.order.clone(), &choice.courses);
         let mut places = vec![0; order.len()];
-        for (need, row) in open {
+        for (number, (need, row)) in open.iter_mut().enumerate() {
             let steps = (0..order.len()).filter(|step| gives(&courses[order[*step]], need));
             if let Some(step) = steps.min_by_key(|step| courses[order[*step]].cost) {
                 places[step] = row.lacking.max(places[step]);
                 row.course = Some(offers[order[step]].offer.title().to_owned());
+            } else {
+                row.passed_over = PassedOver::of(&choice, (number, &row.need), offers, None);
             }
         }
         // Whoever takes a course takes its prerequisites first.

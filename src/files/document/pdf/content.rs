@@ -51,6 +51,12 @@ impl Page {
             || self.glyphs.iter().filter(|glyph| !glyph.is_mapped).count() * 2 > self.glyphs.len()
     }
 
+    /// The top, the width and the height of the paper for lines of this direction.
+    pub fn extent(&self, direction: i16) -> (f32, f32, f32) {
+        let (a, b) = (rotated(self.bounds.min, direction), rotated(self.bounds.max, direction));
+        (a.1.min(b.1), (a.0 - b.0).abs(), (a.1 - b.1).abs())
+    }
+
     /// Where the paper ends for lines of this direction.
     pub fn right_edge(&self, direction: i16) -> f32 {
         rotated(self.bounds.min, direction).0.max(rotated(self.bounds.max, direction).0)

@@ -24,6 +24,7 @@ use knackmesh_protocol::{
 use lopdf::{DecompressError, Dictionary, Object, ObjectId, Stream};
 
 use super::DocumentError;
+use crate::layout::{Layout, Line};
 
 pub(crate) const DAMAGED: DocumentError =
     DocumentError::Damaged("a PDF document that is damaged or incomplete");
@@ -113,6 +114,24 @@ pub(super) fn text(bytes: &[u8], unread: &mut Vec<usize>) -> Result<String, Docu
         }
     }
     if interpreter.is_illegible() { Err(DocumentError::UnmappedFonts) } else { Ok(text) }
+}
+
+/// The lines of the first page, in its main direction. `None` for more than two pages.
+pub(crate) fn layout(bytes: &[u8]) -> Option<Layout> {
+    let pdf = Pdf::load(bytes).ok()?;
+    let pages: Vec<ObjectId> = pdf.file.page_iter().take(3).collect();
+    let page = content::Interpreter::new(&pdf).page(*pages.first().filter(|_| pages.len() < 3)?).ok()?;
+    let (direction, spans) = spans::by_direction(&page)
+        .into_iter()
+        .max_by_key(|(_, spans)| spans.iter().map(|span| span.text.len()).sum::<usize>())?;
+    let (top, width, height) = page.extent(direction);
+    let line = |span: spans::Span| Line {
+        size: (span.right - span.left) / span.text.chars().count().max(1) as f32,
+        y: span.y - top,
+        text: super::lines::normalise(&span.text),
+        confidence: 100.0,
+    };
+    Some(Layout { lines: spans::rows(spans).into_iter().flatten().map(line).collect(), width, height })
 }
 
 /// An open file, with accessors that follow references.

@@ -76,8 +76,9 @@ pub(super) async fn list(client: Client, whose: Whose, page: Page) -> Result<Vec
 pub(super) async fn draft(client: Client, Body(body): Body<DraftCourses>) -> Result<OfferDrafts, Error> {
     let DraftCourses { file, currency, price, duration, confirm } = body;
     let (input, vocabulary) = (file.table(&client).await?, vocabulary(&client)?);
+    let model = client.model().map(Into::into);
     let read = move || {
-        Ok(OfferDrafts::read(&input, &Defaults { currency, price, duration }, &vocabulary)?
+        Ok(OfferDrafts::read(&input, &Defaults { currency, price, duration, model }, &vocabulary)?
             .with_faults(&vocabulary))
     };
     let mut drafts = blocking(read).await?;

@@ -38,7 +38,7 @@ query_parameters! {
 #[derive(Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
 pub(super) struct PostingUploads {
-    /// Files with schema.org `JobPosting` data: JSON-LD, JSON Lines or saved pages.
+    /// Tables of postings, or files with schema.org `JobPosting` data: JSON-LD, JSON Lines or saved pages.
     files: Vec<Upload>,
 }
 
@@ -70,9 +70,13 @@ pub(super) async fn import(
     Body(uploads): Body<PostingUploads>,
 ) -> Result<PostingImport, Error> {
     let vocabulary = vocabulary(&client)?;
+    let mut inputs = Vec::new();
+    for upload in uploads.files {
+        inputs.push(upload.table(&client).await);
+    }
     let files = blocking(move || {
         let mut files = PostingFiles::default();
-        uploads.files.into_iter().for_each(|upload| files.add(upload.input(), &vocabulary));
+        inputs.into_iter().for_each(|input| files.add(input, &vocabulary));
         Ok(files)
     })
     .await?;

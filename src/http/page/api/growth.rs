@@ -20,7 +20,7 @@ use crate::{
     api::{Error, NoticeRow, place, schemas},
     client::{
         Client,
-        jobs::{Assumed, GapReport, Input, PathReport, PathRequest, RoleEdit, RoleFile, postings},
+        jobs::{Assumed, GapReport, Input, LearningPath, PathRequest, RoleEdit, RoleFile, postings},
     },
 };
 
@@ -258,7 +258,7 @@ pub(super) async fn path(
     client: Client,
     Body(body): Body<FindPath>,
     notes: Notes,
-) -> Result<PathReport, Error> {
+) -> Result<LearningPath, Error> {
     let request = update!(PathRequest {
         catalogues: body.catalogues.into_iter().map(Upload::input).collect::<Result<_, _>>()?,
         any_issuer: body.any_issuer,
@@ -274,7 +274,7 @@ pub(super) async fn path(
     let job = body.job;
     computed(client, async move |client: &Client, vocabulary: &Vocabulary| {
         let (role, _) = job.read(client, vocabulary, &notes).await?;
-        client.jobs().learning_path(&role, &request, vocabulary, |note| notes.add(note)).await
+        client.jobs().explained_path(&role, &request, vocabulary, |note| notes.add(note)).await
     })
     .await
 }

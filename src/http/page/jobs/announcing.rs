@@ -47,6 +47,7 @@ pub(super) async fn show(site: &Site, form: &Form, said: &Markup) -> Outcome {
         }
         form.panel method="post" action="/announce/courses/draft" enctype="multipart/form-data" {
             h2 { (language.say("announce-new-courses")) }
+            (super::parts::model_warning(site, language))
             (growing::files(form, "courses", "grow-courses", true))
             (form.field("currency", "job-currency").hint("grow-currency-hint"))
             button.main-action { (language.say("courses-draft")) }

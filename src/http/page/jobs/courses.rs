@@ -6,7 +6,7 @@ use knackmesh_protocol::{
     skill::Level,
     summary::Terms,
     text::shown,
-    vocabulary::{Vocabulary, licence},
+    vocabulary::licence,
 };
 use maud::{Markup, html};
 
@@ -105,7 +105,7 @@ pub(super) async fn draft(site: &Site, language: Language, mut sent: Sent) -> Ou
     site.tables().keep_files(&mut sent);
     let choices = update!(TableChoices { is_shared: true, ..columns::choices(site.client(), &sent).await? });
     let (mut form, chosen) = (Form::of(language, sent.clone()), choices.clone());
-    let (read, readings) = site.work(move |site| uploaded(&sent, &chosen, site.vocabulary())).await?;
+    let (read, readings) = site.work(move |site| uploaded(site, &sent, &chosen)).await?;
     for (_, reading) in &readings {
         site.client().remember_columns(reading).await?;
     }
@@ -171,16 +171,17 @@ fn review(site: &Site, form: &Form, file: &OfferFile, said: &Markup) -> Outcome 
 
 /// The courses in the files of a form, and how its tables were read. A table that is refused is shown too, to be corrected.
 fn uploaded(
+    site: &Site,
     sent: &Sent,
     choices: &TableChoices,
-    vocabulary: &Vocabulary,
 ) -> (Result<OfferDrafts, Error>, Vec<(String, TableReading)>) {
-    let mut readings = Vec::new();
+    let (vocabulary, mut readings) = (site.vocabulary(), Vec::new());
     let mut read = || {
         let defaults = Defaults {
             currency: sent.parsed("currency")?,
             price: sent.parsed("price")?,
             duration: sent.parsed("duration")?,
+            model: site.client().model().map(Into::into),
         };
         let mut all = OfferDrafts::default();
         for file in sent.files.iter().filter(|file| file.field == "courses") {

@@ -24,8 +24,8 @@ use crate::{
     api::Error,
     api::table::TableChoices,
     client::jobs::{
-        Catalogue, Comparable, DemandReport, GapReport, GapRow, Input, Noted, Offered, PathReport,
-        job_files::usual_level,
+        Catalogue, Chosen, Comparable, DemandReport, GapReport, GapRow, Input, LearningPath, Noted, Offered,
+        Unfit, job_files::usual_level,
     },
 };
 
@@ -40,7 +40,7 @@ struct Found {
     /// Where there are several roles.
     demand: Option<DemandReport>,
     /// Where there are courses.
-    path: Option<PathReport>,
+    path: Option<LearningPath>,
     left_out: Vec<String>,
     notes: Vec<String>,
 }
@@ -191,7 +191,7 @@ fn compute(site: &Site, form: &mut Form, holdings: &[Holding], choices: &TableCh
         |Offered { offer, .. }: &Offered| format!("{}: it costs {}", shown(offer.title()), offer.cost());
     left_out.extend(courses.others.iter().map(priced));
     let by = if form.sent.get("by") == "days" { By::Days } else { By::Cost };
-    let path = (!courses.offers.is_empty()).then(|| courses.path(first, holdings, by, vocabulary));
+    let path = (!courses.offers.is_empty()).then(|| courses.explained_path(first, holdings, by, vocabulary));
     let demand = (roles.len() > 1).then(|| DemandReport::new(&roles, holdings, vocabulary));
     let gaps = roles.iter().map(|(_, role)| GapReport::new(role, holdings, vocabulary)).collect();
     Some(Found { gaps, demand, path, left_out, notes })
@@ -322,7 +322,13 @@ pub(super) fn asked_for(language: Language, labels: Labels<'_>, demand: &DemandR
 }
 
 /// A path, with `choices` of how it is found below it.
-pub(super) fn way(language: Language, labels: Labels<'_>, path: &PathReport, choices: &Markup) -> Markup {
+pub(super) fn way(
+    language: Language,
+    labels: Labels<'_>,
+    explained: &LearningPath,
+    choices: &Markup,
+) -> Markup {
+    let path = &explained.report;
     let days = |days: u64| language.with("courses-days", [("days", days.into())]);
     let named =
         |names: Vec<&String>| names.into_iter().map(|name| labels.named(name)).collect::<Vec<_>>().join(", ");
@@ -332,7 +338,7 @@ pub(super) fn way(language: Language, labels: Labels<'_>, path: &PathReport, cho
             @if path.steps.is_empty() { p { (language.say("grow-way-none")) } } @else {
                 p { (language.with("grow-way-sum", [("cost", cost_text(&path.cost, language).into()), ("days", days(path.days).into())])) }
                 ol.ruled-list {
-                    @for step in &path.steps {
+                    @for (step, reason) in path.steps.iter().zip(&explained.reasons) {
                         li {
                             h3 { (shown(&step.title)) }
                             p {
@@ -340,6 +346,12 @@ pub(super) fn way(language: Language, labels: Labels<'_>, path: &PathReport, cho
                                 (cost_text(&step.cost, language)) ", " (days(step.days.into()))
                             }
                             @if !step.closes.is_empty() { p.soft { (language.with("grow-gives", [("skills", named(step.closes.iter().collect()).into())])) } }
+                            p.soft { (language.say(match reason {
+                                Chosen::Subject => "grow-why-subject",
+                                Chosen::Work => "grow-why-work",
+                                Chosen::Prerequisite => "grow-why-prerequisite",
+                                _ => "grow-why-listed",
+                            })) }
                             // Schools write it, so it is a text and no link.
                             @if let Some(register) = step.register.as_ref().filter(|page| *page != NO_PAGE) { p.hint { (language.say("grow-register")) " " (shown(register)) } }
                         }
@@ -350,6 +362,23 @@ pub(super) fn way(language: Language, labels: Labels<'_>, path: &PathReport, cho
                 p.note {
                     (language.say("grow-unoffered")) " "
                     (named(path.unoffered.iter().map(|row| &row.label).collect()))
+                }
+            }
+            @if let Some(occupation) = explained.experience.as_ref().filter(|_| !path.steps.is_empty()) {
+                p.note { (language.with("grow-experience", [("name", labels.named(occupation).into())])) }
+            }
+            @if !explained.passed_over.is_empty() {
+                details open[path.steps.is_empty()] {
+                    summary { (language.say("grow-passed-over")) }
+                    ul { @for course in &explained.passed_over {
+                        @let why = match course.why {
+                            Unfit::OtherField => "grow-unfit-field",
+                            Unfit::OtherLanguage => "grow-unfit-language",
+                            Unfit::TooShort => "grow-unfit-short",
+                            _ => "grow-unfit-side",
+                        };
+                        li { (language.with(why, [("course", shown(&course.title).into()), ("skill", labels.named(&course.skill).into())])) }
+                    } }
                 }
             }
             @if !path.best { p.hint { (language.say("grow-way-unproven")) } }

@@ -259,7 +259,7 @@ fn way(site: &Site, language: Language, market: &Market, names: &Names, role: &R
         };
     };
     let by = if asked.get("by") == "days" { By::Days } else { By::Cost };
-    let path = courses.path(role, &market.holdings, by, site.vocabulary());
+    let path = courses.explained_path(role, &market.holdings, by, site.vocabulary());
     growing::way(language, Labels::new(site, language), &path, &choices)
 }
 

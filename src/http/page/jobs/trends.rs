@@ -14,6 +14,7 @@ use crate::{
     api::jobs::trends::{
         EMPLOYERS_MIN, PostingImport, SkillShare, Trend, TrendPeriod, TrendReport, TrendRow, TrendSource,
     },
+    api::table::TableChoices,
     client::jobs::{Input, posting_files::PostingFiles},
 };
 
@@ -28,10 +29,12 @@ pub(super) async fn show(site: &Site, form: Form) -> Outcome {
 
 pub(super) async fn import(site: &Site, mut form: Form) -> Outcome {
     let uploads = std::mem::take(&mut form.sent.files);
+    let choices = site.client().table_choices(TableChoices::default()).await?;
     let files = site.work(move |site| {
         let mut files = PostingFiles::default();
         for upload in uploads {
-            files.add(Input::new(upload.name, &upload.bytes[..]), site.vocabulary());
+            let input = Input::new(upload.name, &upload.bytes[..]);
+            files.add(input.map(|input| input.with_choices(choices.clone())), site.vocabulary());
         }
         files
     });

@@ -38,7 +38,7 @@ screens! { v:
     post "/profile" => overview::save(&v.site, form::Form::of(v.language, v.sent)).await,
     get "/profile/paper" => paper::show(&v.site, &form::Form::new(v.language)),
     post "/profile/paper" => paper::save(&v.site, form::Form::of(v.language, v.sent)).await,
-    get "/profile/upload" => upload::show(v.language),
+    get "/profile/upload" => upload::show(&v.site, v.language),
     post "/profile/upload" => upload::add(&v.site, v.language, v.sent).await,
     get "/seen-by" => seen_by::show(&v.site, v.language, &v.sent).await,
     post "/seen-by" => seen_by::recall(&v.site, v.language, &v.sent).await,
@@ -51,7 +51,7 @@ screens! { v:
     post "/start/title" => steps::read_title(&v.site, form::Form::of(v.language, v.sent)).await,
     ; computer:
     get "/badges" => overview::show(&v.site, v.language, &v.sent).await,
-    get "/badges/add" => upload::show(v.language),
+    get "/badges/add" => upload::show(&v.site, v.language),
     post "/badges/add" => upload::add(&v.site, v.language, v.sent).await,
     post "/badges/confirm" => upload::confirm(&v.site, &v.sent).await,
     post "/badges/terms" => overview::save_terms(&v.site, v.language, &v.sent).await,

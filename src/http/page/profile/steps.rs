@@ -100,6 +100,7 @@ pub(super) async fn cv(site: &Site, form: &Form) -> Outcome {
         (collecting::waiting(site, language).await?)
         form.flow.narrow method="post" action="/start/cv" enctype="multipart/form-data" {
             (form.summary())
+            (crate::page::parts::model_warning(site, language))
             (upload::drop_zone(form, "start-cv-title", "start-cv-kinds"))
             p.actions {
                 button.main-action data-no-script { (language.say("start-cv-read")) }

@@ -55,16 +55,17 @@ pub(super) fn drop_zone(form: &Form, label: &str, kinds: &str) -> Markup {
     }
 }
 
-pub(super) fn show(language: Language) -> Outcome {
-    draw(&Form::new(language), &Markup::default(), true)
+pub(super) fn show(site: &Site, language: Language) -> Outcome {
+    draw(site, &Form::new(language), &Markup::default(), true)
 }
 
-fn draw(form: &Form, results: &Markup, is_main: bool) -> Outcome {
+fn draw(site: &Site, form: &Form, results: &Markup, is_main: bool) -> Outcome {
     let (language, title) = (form.language, form.language.say("upload-title"));
     let body = html! {
         div.head { h1 { (title) } p { (language.say("upload-what")) } }
         (form.summary())
         (results)
+        (crate::page::parts::model_warning(site, language))
         form.flow.narrow method="post" action="/profile/upload" enctype="multipart/form-data" {
             (drop_zone(form, "upload-title", "upload-kinds"))
             p.actions {
@@ -130,7 +131,7 @@ pub(super) async fn add(site: &Site, language: Language, sent: Sent) -> Outcome 
     let mut form = Form::new(language);
     match receive(site, &mut form, sent).await? {
         Some(received) => answer(site, &form, &received).await,
-        None => draw(&form, &Markup::default(), true),
+        None => draw(site, &form, &Markup::default(), true),
     }
 }
 
@@ -138,7 +139,11 @@ pub(super) async fn add(site: &Site, language: Language, sent: Sent) -> Outcome 
 pub(super) async fn answer(site: &Site, form: &Form, received: &Received) -> Outcome {
     let Received { report: ImportReport { rows, passed_over, .. }, draft } = received;
     let is_cv = |row: &ImportOutcome| matches!(row, ImportOutcome::Claims(Claims { certificate: None, .. }));
-    if draft.is_some() && passed_over.is_empty() && rows.iter().all(is_cv) {
+    let read = rows
+        .iter()
+        .filter_map(|row| if let ImportOutcome::Claims(claims) = row { Some(claims) } else { None });
+    let notes: Vec<String> = read.flat_map(|claims| claims.model_notes.clone()).collect();
+    if draft.is_some() && passed_over.is_empty() && notes.is_empty() && rows.iter().all(is_cv) {
         return Ok(Answer::Go("/start/check".to_owned()));
     }
     let (language, names) = (form.language, Names::read(site).await?);
@@ -187,7 +192,8 @@ pub(super) async fn answer(site: &Site, form: &Form, received: &Received) -> Out
             }
         }
     };
-    draw(form, &results, !received.needs_email() && draft.is_none() && !has_new && papers.is_empty())
+    let results = html! { (crate::page::parts::notes(&language.say("model-notes"), &notes)) (results) };
+    draw(site, form, &results, !received.needs_email() && draft.is_none() && !has_new && papers.is_empty())
 }
 
 pub(crate) fn row(site: &Site, language: Language, outcome: &ImportOutcome, names: &Names) -> Markup {

@@ -33,12 +33,13 @@ struct Counted {
     choices: TableChoices,
 }
 
-pub(super) fn show(form: &Form, found: &Markup) -> Outcome {
+pub(super) fn show(site: &Site, form: &Form, found: &Markup) -> Outcome {
     let language = form.language;
     let title = language.say("tools-evidence");
     let body = html! {
         div.head { h1 { (title) } p { (language.say("evidence-how")) } }
         (form.summary())
+        (parts::model_warning(site, language))
         form.panel method="post" action=(PLACE) {
             (form.field("folder", "evidence-folder").hint("evidence-folder-hint").required())
             (form.field("author", "evidence-author").hint("evidence-author-hint"))
@@ -58,7 +59,7 @@ pub(super) async fn count(site: &Site, mut form: Form) -> Outcome {
     let choices = columns::choices(site.client(), &form.sent).await?;
     let (found, form, choices) =
         site.work(move |site| (read(site, &mut form, &choices), form, choices)).await?;
-    let Some((rules, scan)) = found else { return show(&form, &Markup::default()) };
+    let Some((rules, scan)) = found else { return show(site, &form, &Markup::default()) };
     for (_, reading) in &scan.tables {
         site.client().remember_columns(reading).await?;
     }
@@ -71,7 +72,7 @@ pub(super) async fn sign(site: &Site, mut form: Form) -> Outcome {
     let choices = columns::choices(site.client(), &form.sent).await?;
     let (found, form, choices) =
         site.work(move |site| (read(site, &mut form, &choices), form, choices)).await?;
-    let Some((rules, scan)) = found else { return show(&form, &Markup::default()) };
+    let Some((rules, scan)) = found else { return show(site, &form, &Markup::default()) };
     let (minting, mut counted) = site
         .work(move |_| {
             let mut counted = Counted { form, rules, scan, choices };
@@ -108,7 +109,11 @@ fn read(site: &Site, form: &mut Form, choices: &TableChoices) -> Option<(Rules, 
         text => Rules::parse(text, "the policy").map_err(|e| Error::from(e).with_code(Code::EVIDENCE_POLICY)),
     };
     let rules = rules.map_err(|error| form.error("policy", &error)).ok()?;
-    let selection = Selection { person: form.sent.parsed("person").ok().flatten(), choices: choices.clone() };
+    let selection = Selection {
+        person: form.sent.parsed("person").ok().flatten(),
+        choices: choices.clone(),
+        model: site.client().model().map(Into::into),
+    };
     let scan = Scan::of(&folder, Some(form.sent.get("author")), &selection, &rules, site.vocabulary());
     let field = |error: &Error| if error.code == Code::EVIDENCE_PERSON { "person" } else { "folder" };
     Some((rules, scan.map_err(|error| form.error(field(&error), &error)).ok()?))
@@ -125,7 +130,9 @@ impl Counted {
             Some(_) if skills.is_empty() => ("", "evidence-none-ticked"),
             Some(_) if sent.get("seen") != self.digest() => ("", "evidence-changed"),
             Some(to) => {
-                let minting = Minting::of_scan(&self.scan, Path::new(sent.get("folder")), to, &skills);
+                let mut scan = self.scan.clone();
+                scan.confirm(&skills, &self.rules);
+                let minting = Minting::of_scan(&scan, Path::new(sent.get("folder")), to, &skills);
                 let is_quoted = !sent.get("quote").is_empty();
                 let mut minting = minting.map_err(|error| self.form.error("", &error)).ok()?;
                 if is_quoted {
@@ -148,12 +155,17 @@ impl Counted {
         let asked = html! { @for name in ["folder", "author", "person", "policy"] { input type="hidden" name=(name) value=(self.form.sent.get(name)); } };
         let found = html! {
             @for unrated in &self.scan.unrated { (self.unrated(unrated)) }
-            @if rows.is_empty() { div.empty { h2 { (language.say("evidence-none")) } } } @else {
+            @if rows.is_empty() && self.scan.drafts.is_empty() { div.empty { h2 { (language.say("evidence-none")) } } } @else {
                 form.panel method="post" action="/evidence/sign" {
                     h2 { (language.say("evidence-found")) }
                     (asked) (columns::carried(&self.form.sent))
                     input type="hidden" name="seen" value=(self.digest());
                     div.choices { @for row in rows { (self.row(labels, row)) } }
+                    @if let Some(model) = &self.scan.model {
+                        h3 { (language.with("evidence-drafts", [("model", model.clone().into())])) }
+                        p.hint { (language.say("evidence-drafts-hint")) }
+                        div.choices { @for row in &self.scan.drafts { (self.row(labels, row)) } }
+                    }
                     ul.hint {
                         @for least in &self.rules.policy.levels {
                             @let level = parts::level(language, least.level);
@@ -161,7 +173,7 @@ impl Counted {
                         }
                     }
                     p.note { (language.say("evidence-tier")) }
-                    @if rows.iter().any(|row| row.level.is_some()) { (self.signing()) }
+                    @if rows.iter().chain(&self.scan.drafts).any(|row| row.level.is_some() || self.is_confirmable(row)) { (self.signing()) }
                 }
             }
             (parts::notes(&language.say("evidence-notes"), &self.scan.notes))
@@ -170,7 +182,7 @@ impl Counted {
                 form method="post" action=(PLACE) { (asked) (columns::panel(language, file, reading, &self.choices)) }
             }
         };
-        show(&self.form, &found)
+        show(site, &self.form, &found)
     }
 
     fn unrated(&self, unrated: &Unrated) -> Markup {
@@ -183,19 +195,26 @@ impl Counted {
         html! { div.note { p { (self.form.language.with("evidence-no-threshold", values)) } pre.raw { (unrated.example()) } } }
     }
 
+    /// Whether it is a draft that would reach a level.
+    fn is_confirmable(&self, row: &EvidenceRow) -> bool {
+        self.scan.drafts.iter().any(|draft| draft.skill == row.skill)
+            && self.rules.policy.level(row.days, row.span_days).is_some()
+    }
+
     fn row(&self, labels: Labels<'_>, row: &EvidenceRow) -> Markup {
         let language = self.form.language;
         let is_ticked = self.form.sent.all("skill").any(|skill| skill == row.skill.as_str());
         let counts = if self.scan.report.commit.is_some() { "evidence-commits" } else { "evidence-records" };
         html! {
             label.choice {
-                input type="checkbox" name="skill" value=(row.skill) checked[is_ticked] disabled[row.level.is_none()];
+                input type="checkbox" name="skill" value=(row.skill) checked[is_ticked] disabled[row.level.is_none() && !self.is_confirmable(row)];
                 span {
                     b {
-                        (labels.named(&row.label)) ", "
+                        (labels.named(&row.label))
                         @match row.level {
-                            Some(level) => { (parts::level(language, level)) " " small.soft { "(" (language.say("by-work")) ")" } }
-                            None => { (language.say("evidence-not-yet")) }
+                            Some(level) => { ", " (parts::level(language, level)) " " small.soft { "(" (language.say("by-work")) ")" } }
+                            None if self.is_confirmable(row) => {}
+                            None => { ", " (language.say("evidence-not-yet")) }
                         }
                     }
                     span.hint { (language.with(counts, [("records", row.records.into()), ("days", row.days.into()), ("span", row.span_days.into())])) }
@@ -205,7 +224,7 @@ impl Counted {
                 }
             }
             ul.hint.quoted {
-                @for passage in self.scan.passages(row) { li { q { (passage.text) } " " (passage.source) ", " (passage.day) } }
+                @for passage in self.scan.passages(row) { li { q { (passage.text) } " " (passage.source) ", " @if passage.day.is_empty() { (language.say("evidence-undated")) } @else { (passage.day) } } }
             }
         }
     }

@@ -32,7 +32,7 @@ const TOOLS: [(&str, &str); 10] = [
 
 #[cfg(not(target_os = "wasi"))]
 screens! { v:
-    get "/evidence" => evidence::show(&Form::new(v.language), &maud::Markup::default()),
+    get "/evidence" => evidence::show(&v.site, &Form::new(v.language), &maud::Markup::default()),
     post "/evidence" => evidence::count(&v.site, Form::of(v.language, v.sent)).await,
     post "/evidence/sign" => evidence::sign(&v.site, Form::of(v.language, v.sent)).await,
     get "/organisation" => organisation::show(v.language),

@@ -1,4 +1,4 @@
-//! What an author's own commits show: languages by file name, frameworks and fields by manifests and imports.
+//! What an author's own commits show: languages by name and content, frameworks and fields by manifests and imports.
 //!
 //! A framework counts once the author has added an import of it or a dependency on it. From there, every day counts on which they
 //! added lines to a file that imports it. Git runs three times, and each version of a file is read once.
@@ -17,6 +17,7 @@ use knackmesh_protocol::{
 };
 
 use super::{
+    contents,
     findings::Findings,
     generated,
     history::{self, Change, Commit},
@@ -46,11 +47,19 @@ struct Author {
 #[derive(Default)]
 struct Content {
     is_generated: bool,
+    /// The ending that its content calls for, if its own misleads.
+    correction: Option<&'static str>,
     uses: Vec<Use>,
 }
 
 /// The same bytes under another name may be in another language.
-type Contents<'c> = BTreeMap<(&'c str, Option<Syntax>), Content>;
+type Contents<'c> = BTreeMap<Version<'c>, Content>;
+/// A blob's id, the syntax of its imports, and its ending.
+type Version<'c> = (&'c str, Option<Syntax>, &'c str);
+
+fn version<'c>(id: &'c str, change: &'c Change) -> Version<'c> {
+    (id, Syntax::of(&change.path), contents::ending(&change.path))
+}
 
 pub(super) fn read(
     repository: &Repository,
@@ -183,7 +192,9 @@ impl Reader<'_> {
         change.added > 0
             && Path::new(&change.path).starts_with(self.folder)
             && !generated::by_path(&change.path)
-            && (Syntax::of(&change.path).is_some() || self.policy.skills_of(&change.path).next().is_some())
+            && (Syntax::of(&change.path).is_some()
+                || contents::is_unmarked(&change.path)
+                || self.policy.skills_of(&change.path).next().is_some())
     }
 
     fn contents<'c>(
@@ -199,15 +210,17 @@ impl Reader<'_> {
         {
             let syntax = Syntax::of(&change.path);
             let ids = change.new.iter().chain(change.old.iter().filter(|_| syntax.is_some()));
-            wanted.extend(ids.map(|id| (id.as_str(), syntax)).filter(|key| known.insert(*key)));
+            wanted.extend(ids.map(|id| version(id, change)).filter(|key| known.insert(*key)));
         }
-        let ids: Vec<&str> = wanted.iter().map(|(id, _)| *id).collect();
+        let ids: Vec<&str> = wanted.iter().map(|(id, ..)| *id).collect();
         let (mut contents, mut cut) = (Contents::new(), 0);
         history::blobs(repository, &ids, |at, text, is_cut| {
-            let syntax = wanted[at].1;
+            let (_, syntax, ending) = wanted[at];
+            let correction = contents::correction(ending, text);
             cut += usize::from(is_cut && syntax.is_some());
             let uses = syntax.map(|syntax| packages::uses(text, syntax)).unwrap_or_default();
-            contents.insert(wanted[at], Content { is_generated: generated::by_content(text), uses });
+            contents
+                .insert(wanted[at], Content { is_generated: generated::by_content(text), correction, uses });
         })?;
         if cut > 0 {
             let most = EVIDENCE_SOURCE_BYTES_MAX >> 20;
@@ -220,8 +233,7 @@ impl Reader<'_> {
 
     /// The imports or dependencies that a change adds. A new version number adds none.
     fn added<'c>(&self, change: &'c Change, contents: &'c Contents<'c>) -> Vec<&'c Use> {
-        let syntax = Syntax::of(&change.path);
-        let content = |id: &'c Option<String>| contents.get(&(id.as_deref()?, syntax));
+        let content = |id: &'c Option<String>| contents.get(&version(id.as_deref()?, change));
         let new = content(&change.new).filter(|new| !new.is_generated && self.is_relevant(change));
         let old: BTreeSet<&str> =
             content(&change.old).iter().flat_map(|old| &old.uses).map(|one| one.name.as_str()).collect();
@@ -248,14 +260,15 @@ impl Reader<'_> {
         let (mut by_name, mut by_use) = (BTreeMap::new(), BTreeSet::new());
         for change in &commit.changes {
             let syntax = Syntax::of(&change.path);
-            let content = change.new.as_deref().and_then(|id| contents.get(&(id, syntax)));
+            let content = change.new.as_deref().and_then(|id| contents.get(&version(id, change)));
             if generated::by_path(&change.path) || content.is_some_and(|content| content.is_generated) {
                 generated += 1;
                 continue;
             }
             lines += change.added;
             let Some(content) = content.filter(|_| self.is_relevant(change)) else { continue };
-            for skill in self.policy.skills_of(&change.path).filter_map(|name| self.skills.get(name)) {
+            let path = contents::judged_path(&change.path, content.correction);
+            for skill in self.policy.skills_of(&path).filter_map(|name| self.skills.get(name)) {
                 let largest: &mut &Change = by_name.entry(skill).or_insert(change);
                 if change.added > largest.added {
                     *largest = change;

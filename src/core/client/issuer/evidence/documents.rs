@@ -7,7 +7,6 @@ use std::{
 };
 
 use knackmesh_protocol::{
-    extraction::sentences,
     id::Id,
     limits::{EVIDENCE_FILES_MAX, EXTRACTION_BYTES_MAX},
     skill::SkillId,
@@ -23,10 +22,11 @@ use super::{
     repository::{is_bare, is_working_tree},
     results::{Results, Selection},
     statements,
-    work::{Work, other_kind},
+    work::{Shown, Work, other_kind},
 };
 use crate::{
     api::{Exit, Refusal},
+    client::drafting::{self, Drafted, Genre, Model},
     files::document::{self, Format},
 };
 
@@ -34,7 +34,13 @@ use crate::{
 const DEPTH_MAX: usize = 8;
 const TABLE_EXTENSIONS: [&str; 5] = ["csv", "tsv", "xlsx", "xls", "ods"];
 const UNDATED: &str = "it is undated: neither its first lines, its name nor its metadata has an unambiguous past date \
-                       such as 2026-06-30";
+                       such as 2026-06-30, so its skills earn no day";
+/// A document in which the rules find fewer skills goes to the model.
+const SKILLS_OF_A_REPORT: usize = 2;
+/// The start of a passage by which its line is found.
+const PLACING_CHARS: usize = 24;
+/// Documents wait for the order of day and month while they take less memory than so many of the longest.
+const WAITING_TEXTS: usize = 64;
 
 pub(super) fn read(
     top: &Path,
@@ -42,18 +48,23 @@ pub(super) fn read(
     selection: &Selection,
     vocabulary: &Vocabulary,
     today: u32,
-    findings: &mut Findings,
+    [findings, drafted]: [&mut Findings; 2],
 ) -> Result<(), Refusal> {
     let mut reader = Reader {
         top,
         today,
         findings,
+        drafted,
+        model: selection.model.as_deref(),
+        orders: BTreeSet::new(),
+        waiting: Vec::new(),
+        waiting_bytes: 0,
         results: Results::new(rules, selection, vocabulary, today),
         work: Work::new(vocabulary),
         files: 0,
         texts: BTreeMap::new(),
     };
-    reader.folder(top, 0).map_err(|e| {
+    reader.folder(top, 0).map(|()| reader.count_waiting()).map_err(|e| {
         Refusal::new(
             Exit::Usage,
             format!("{}: {e}", top.display()),
@@ -66,6 +77,14 @@ struct Reader<'a> {
     top: &'a Path,
     today: u32,
     findings: &'a mut Findings,
+    /// What the model found.
+    drafted: &'a mut Findings,
+    model: Option<&'a Model>,
+    /// Whether dates have the day first, by each document that shows it.
+    orders: BTreeSet<bool>,
+    /// Documents that do not show it: name, text and the date of the metadata.
+    waiting: Vec<(String, String, Option<u32>)>,
+    waiting_bytes: usize,
     results: Results<'a>,
     work: Work<'a>,
     files: usize,
@@ -128,13 +147,16 @@ impl Reader<'_> {
         let is_table = path
             .extension()
             .is_some_and(|own| TABLE_EXTENSIONS.iter().any(|one| own.eq_ignore_ascii_case(one)));
-        let tables = self.findings.tables.len();
+        let (tables, notes) = (self.findings.tables.len(), self.findings.notes.len());
         match self.results.add(name, &bytes, self.findings) {
             Ok(()) => return Ok(()),
             Err(why) if is_table => {
                 self.findings.note(name, format!("not read as a table of results: {why}"))
             }
-            Err(_) => self.findings.tables.truncate(tables),
+            Err(_) => {
+                self.findings.tables.truncate(tables);
+                self.findings.notes.truncate(notes);
+            }
         }
         self.document(name, &bytes)
     }
@@ -156,45 +178,87 @@ impl Reader<'_> {
         if start.len() < text.len() {
             self.findings.note(name, "it is too long: its end was not read");
         }
-        let calendar = Calendar::of(start, self.today);
-        let embedded = || document::saved(bytes).map(dates::day_of).filter(|day| *day <= self.today);
-        let file_name = name.rsplit('/').next().unwrap_or(name);
-        let day = calendar.document(start, file_name).or_else(embedded).ok_or(UNDATED)?;
         // The same words are one document, whatever their format and line breaks.
         let words: String = text.chars().filter(|c| c.is_alphanumeric()).collect();
         let first = self.texts.entry(Id::of(words.as_bytes())).or_insert_with(|| name.to_owned());
         if first != name {
             return Err(format!("it has the same text as {}", shown(first)));
         }
-        match self.count(name, start, day, &calendar) {
-            0 if titles::language(start) == "en" => {
-                Err("it reports no finished work with a known skill".to_owned())
+        let embedded = document::saved(bytes).map(dates::day_of).filter(|day| *day <= self.today);
+        let calendar = Calendar::of(&format!("{name}\n{start}"), self.today);
+        self.orders.extend(calendar.is_day_first);
+        if calendar.is_day_first.is_none()
+            && calendar.is_ambiguous
+            && self.waiting_bytes < EXTRACTION_BYTES_MAX * WAITING_TEXTS
+        {
+            self.waiting_bytes += start.len();
+            self.waiting.push((name.to_owned(), start.to_owned(), embedded));
+            return Ok(());
+        }
+        self.count(name, start, embedded, &calendar)
+    }
+
+    /// Counts the documents with dates such as `03/04/2026`, in the order of day and month that all the others have.
+    fn count_waiting(&mut self) {
+        let order = self.orders.first().copied().filter(|_| self.orders.len() == 1);
+        for (name, text, embedded) in std::mem::take(&mut self.waiting) {
+            let calendar = Calendar { is_day_first: order, ..Calendar::of("", self.today) };
+            if let Err(why) = self.count(&name, &text, embedded, &calendar) {
+                self.findings.note(&name, format!("skipped: {why}"));
             }
-            0 => Err("it is not in English, and only English reports of work are recognised".to_owned()),
-            _ => Ok(()),
         }
     }
 
-    /// Counts each skill once for each day of the document, and returns how many records that makes.
-    fn count(&mut self, name: &str, text: &str, mut day: u32, calendar: &Calendar) -> usize {
-        let mut records = BTreeSet::<(SkillId, u32)>::new();
-        let mut add = |skills: Vec<SkillId>, day: u32, passage: &str| {
-            for skill in skills {
-                self.findings.quote(&skill, day, name, passage);
-                records.insert((skill, day));
-            }
-        };
-        let title = text.lines().next().unwrap_or_default();
-        add(self.work.of_title(title), day, title);
-        for line in text.lines() {
-            day = calendar.entry(line).unwrap_or(day);
-            for sentence in sentences(line) {
-                for statement in statements::of(&sentence) {
-                    add(self.work.of_statement(statement), day, &sentence);
-                }
-            }
+    /// Counts each skill once for each day of a document.
+    fn count(
+        &mut self,
+        name: &str,
+        text: &str,
+        embedded: Option<u32>,
+        calendar: &Calendar,
+    ) -> Result<(), String> {
+        let mut day = calendar.document(text, name).or(embedded);
+        let days: Vec<Option<u32>> = text
+            .lines()
+            .map(|line| {
+                day = calendar.entry(line).or(day);
+                day
+            })
+            .collect();
+        let by_rules = self.work.of_document(text);
+        let found: BTreeSet<&SkillId> = by_rules.iter().map(|one| &one.skill).collect();
+        let drafts = if found.len() < SKILLS_OF_A_REPORT { self.drafts(name, text) } else { Vec::new() };
+        if by_rules.is_empty() && drafts.is_empty() {
+            return Err(match titles::language(text) {
+                "en" => "it reports no finished work with a known skill".to_owned(),
+                _ => "it is not in English, and only English reports of work are recognised".to_owned(),
+            });
         }
-        records.iter().for_each(|(skill, day)| self.findings.count(skill, *day));
-        records.len()
+        if days.contains(&None) {
+            self.findings.note(name, UNDATED);
+        }
+        for (shown, findings) in [(by_rules, &mut *self.findings), (drafts, &mut *self.drafted)] {
+            let mut records = BTreeSet::new();
+            for Shown { skill, line, sentence } in shown {
+                findings.quote(&skill, days[line], name, &sentence);
+                records.insert((skill, days[line]));
+            }
+            records.iter().for_each(|(skill, day)| findings.count(skill, *day));
+        }
+        Ok(())
+    }
+
+    /// What the owner's model reads in a document, without the passages that are plans or questions.
+    fn drafts(&mut self, name: &str, text: &str) -> Vec<Shown> {
+        let Some(model) = self.model else { return Vec::new() };
+        let (Work { vocabulary, linker }, mut notes) = (&mut self.work, Vec::new());
+        let drafts = drafting::skills(model, (text, Genre::Report), linker, vocabulary, &mut notes);
+        notes.iter().for_each(|note| self.findings.note(name, note));
+        let placed = |Drafted { skill, passage }| {
+            let start: String = drafting::letters(&passage).chars().take(PLACING_CHARS).collect();
+            let line = text.lines().position(|line| drafting::letters(line).contains(&start))?;
+            (!statements::is_unfinished(&passage)).then_some(Shown { skill, line, sentence: passage })
+        };
+        drafts.into_iter().filter_map(placed).collect()
     }
 }

@@ -11,7 +11,7 @@ use crate::api::table::TableReading;
 /// A quotation from the work: a sentence, a result, an import or a commit's subject.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 pub struct Passage {
-    /// The day of the work, as `2026-06-30`.
+    /// The day of the work, as `2026-06-30`; empty if it is undated.
     pub day: String,
     /// The file, relative to the scanned folder, with its line or commit.
     pub source: String,
@@ -20,7 +20,8 @@ pub struct Passage {
 
 impl fmt::Display for Passage {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "{}, {}: {}", self.day, self.source, self.text)
+        let day = if self.day.is_empty() { "undated" } else { &self.day };
+        write!(f, "{}, {}: {}", day, self.source, self.text)
     }
 }
 
@@ -94,12 +95,20 @@ pub(super) struct Findings {
 }
 
 impl Findings {
-    pub fn count(&mut self, skill: &SkillId, day: u32) {
-        self.seen.entry(skill.clone()).or_default().add(day);
+    pub fn count(&mut self, skill: &SkillId, day: impl Into<Option<u32>>) {
+        let seen = self.seen.entry(skill.clone()).or_default();
+        match day.into() {
+            Some(day) => seen.add(day),
+            None => seen.records = seen.records.saturating_add(1),
+        }
     }
 
-    pub fn quote(&mut self, skill: &SkillId, day: u32, source: &str, text: &str) {
-        let new = Passage { day: dates::iso(day), source: shown(source), text: shown(text) };
+    pub fn quote(&mut self, skill: &SkillId, day: impl Into<Option<u32>>, source: &str, text: &str) {
+        let new = Passage {
+            day: day.into().map(dates::iso).unwrap_or_default(),
+            source: shown(source),
+            text: shown(text),
+        };
         let kept = self.passages.entry(skill.clone()).or_default();
         match kept.iter_mut().find(|old| old.text == new.text) {
             Some(old) if *old < new => *old = new,

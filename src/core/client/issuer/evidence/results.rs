@@ -25,6 +25,8 @@ pub struct Selection {
     /// As a table's column of people writes it.
     pub person: Option<String>,
     pub choices: TableChoices,
+    /// It reads the documents in which the rules find little.
+    pub model: Option<std::sync::Arc<crate::client::drafting::Model>>,
 }
 
 pub(super) struct Results<'a> {

@@ -79,7 +79,10 @@ fn what_cannot_be_counted_is_named() {
             "jobs: posting 3 \"Cook\": datePosted \"2999-01-01\" is in the future",
         ]
     );
-    assert_eq!(read(b"Cook wanted").skipped, ["jobs: it has no schema.org JobPosting in JSON-LD"]);
+    assert_eq!(
+        read(b"Cook wanted").skipped,
+        ["jobs: it has no schema.org JobPosting in JSON-LD, and is no table"]
+    );
     assert!(read(b"[{\"a\": 1},").skipped[0].starts_with("jobs: invalid JSON: EOF"));
 }
 

@@ -84,7 +84,7 @@ const SAMPLES: [(&str, &str, &str, &str); 11] = [
 #[test]
 fn title_issuer_and_expiry_are_read_and_the_holder_is_not() {
     for (text, title, issuer, expires) in SAMPLES {
-        let Reading { certificate: read, subject, .. } = read(text, Source::Picture).unwrap();
+        let Reading { certificate: read, subject, .. } = read(text, Source::Picture, None).unwrap();
         let found = [read.title, read.issuer.unwrap_or_default(), read.expires.unwrap_or_default()];
         assert_eq!(found, [title, issuer, expires], "{text}");
         assert!(!subject.contains("Jo "), "{subject}");
@@ -92,8 +92,47 @@ fn title_issuer_and_expiry_are_read_and_the_holder_is_not() {
 }
 
 #[test]
+fn size_and_position_tell_the_title_from_the_name_and_the_hours() {
+    for (lines, title) in [
+        (
+            &[
+                ("Certificate of Completion", 20.0),
+                ("Jo Sample", 30.0),
+                ("has completed 12.5 total hours of", 10.0),
+                ("Spreadsheet Basics", 24.0),
+            ][..],
+            "Spreadsheet Basics",
+        ),
+        (
+            &[
+                ("Certificate", 12.0),
+                ("Data Analysis with", 24.0),
+                ("Spreadsheets", 24.0),
+                ("Jo White", 34.0),
+                ("Length 4 hours", 8.0),
+            ],
+            "Data Analysis with Spreadsheets",
+        ),
+    ] {
+        let placed = |(&(text, size), y): (&(&str, f32), u16)| Line {
+            text: text.to_owned(),
+            size,
+            y: f32::from(y),
+            confidence: 95.0,
+        };
+        let layout = Layout {
+            lines: lines.iter().zip((200..).step_by(60)).map(placed).collect(),
+            width: 1400.0,
+            height: 1000.0,
+        };
+        let text: Vec<&str> = lines.iter().map(|(text, _)| *text).collect();
+        assert_eq!(read(&text.join("\n"), Source::Picture, Some(&layout)).unwrap().certificate.title, title);
+    }
+}
+
+#[test]
 fn a_guessed_or_missing_expiry_is_reported() {
-    let notes = |text| read(text, Source::Picture).unwrap().notes.concat();
+    let notes = |text| read(text, Source::Picture, None).unwrap().notes.concat();
     assert_eq!(notes(SAMPLES[0].0), "");
     assert!(notes(SAMPLES[1].0).contains("36 months from 2026-05-02"));
     assert!(notes(SAMPLES[6].0).contains("2027-03-04 or 2027-04-03"));
@@ -108,7 +147,7 @@ fn a_cv_that_lists_certificates_is_none() {
         "Jo Sample\nAnalyst\nBuilt SQL reports, which I presented to the board.",
         "Jo has completed many projects in Rust and SQL.",
     ] {
-        assert!(read(text, Source::Document).is_none(), "{text}");
+        assert!(read(text, Source::Document, None).is_none(), "{text}");
     }
 }
 
@@ -119,7 +158,7 @@ proptest! {
     fn any_order_of_words_gives_a_valid_draft_or_none(picks in prop::collection::vec(any::<prop::sample::Index>(), 0..40)) {
         let pieces: Vec<&str> = SAMPLES.iter().flat_map(|one| one.0.split_inclusive([' ', '\n'])).collect();
         let text: String = picks.iter().map(|pick| *pick.get(&pieces)).collect();
-        if let Some(Reading { certificate, .. }) = read(&text, Source::Picture) {
+        if let Some(Reading { certificate, .. }) = read(&text, Source::Picture, None) {
             prop_assert!(certificate.title.split_whitespace().all(|word| text.contains(word)));
             prop_assert!(certificate.expires.is_none_or(|day| day.parse::<Date>().is_ok()));
         }

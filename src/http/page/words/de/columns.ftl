@@ -58,3 +58,7 @@ columns-role-provider = Anbieter
 columns-role-url = Link zur Anmeldung
 columns-role-measure = Messgröße
 columns-role-value = Messwert
+columns-role-employer = Arbeitgeber
+columns-role-location = Ort
+columns-role-region = Bundesland oder Region
+columns-role-country = Land

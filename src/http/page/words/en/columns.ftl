@@ -58,3 +58,7 @@ columns-role-provider = Provider
 columns-role-url = Registration link
 columns-role-measure = What was measured
 columns-role-value = Measured value
+columns-role-employer = Employer
+columns-role-location = Location
+columns-role-region = State or province
+columns-role-country = Country

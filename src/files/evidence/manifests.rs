@@ -11,7 +11,7 @@ use super::{
 const SECTIONS: &str = "dependencies dev-dependencies build-dependencies optional-dependencies dependency-groups packages dev-packages devDependencies peerDependencies require require-dev";
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(super) enum Manifest {
+pub enum Manifest {
     Cargo,
     Composer,
     Gemfile,

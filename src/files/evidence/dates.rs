@@ -2,7 +2,21 @@
 
 use knackmesh_protocol::time::Timestamp;
 
-use crate::client::jobs::MONTHS;
+/// The names of each month in English and German, separated by spaces.
+pub const MONTHS: [&str; 12] = [
+    "january jan januar",
+    "february feb februar",
+    "march mar märz",
+    "april apr",
+    "may mai",
+    "june jun juni",
+    "july jul juli",
+    "august aug",
+    "september sep sept",
+    "october oct oktober okt",
+    "november nov",
+    "december dec dezember dez",
+];
 
 const DAY_MS: u64 = 86_400_000;
 /// A document's own date is in so many first lines, on a line of at most so many words.
@@ -14,28 +28,30 @@ const OPENERS: &str = "on date dated datum am monday tuesday wednesday thursday 
 /// Words that mark a date as that of something else.
 const OTHER_DATES: &str = "born birth dob due deadline expiry expires until since next admitted founded";
 
-pub(super) fn day_of(at: Timestamp) -> u32 {
+pub fn day_of(at: Timestamp) -> u32 {
     u32::try_from(at.unix_ms() / DAY_MS).unwrap_or(u32::MAX)
 }
 
-pub(super) fn iso(day: u32) -> String {
+pub fn iso(day: u32) -> String {
     Timestamp::from_unix_ms(u64::from(day) * DAY_MS).to_string().chars().take(10).collect()
 }
 
 /// Whether a word in lower case can be part of a date or introduce one.
-pub(super) fn is_date_word(word: &str) -> bool {
+pub fn is_date_word(word: &str) -> bool {
     word.starts_with(|c: char| c.is_ascii_digit()) || month(word).is_some() || is_in(word, OPENERS)
 }
 
-pub(super) fn is_in(word: &str, list: &str) -> bool {
+pub fn is_in(word: &str, list: &str) -> bool {
     list.split(' ').any(|listed| listed == word)
 }
 
 /// Reads the dates of one document.
-pub(super) struct Calendar {
-    today: u32,
+pub struct Calendar {
+    pub today: u32,
+    /// Whether it has a date such as `03/04/2026`.
+    pub is_ambiguous: bool,
     /// Whether `03/04/2026` has the day first, where another date of the document shows it.
-    is_day_first: Option<bool>,
+    pub is_day_first: Option<bool>,
 }
 
 #[derive(Clone, Copy)]
@@ -48,14 +64,15 @@ struct Stated {
 
 impl Calendar {
     pub fn of(text: &str, today: u32) -> Self {
-        let (mut day_first, mut month_first) = (false, false);
-        for line in text.lines().filter(|line| line.contains(['/', '-'])) {
+        let (mut day_first, mut month_first, mut is_ambiguous) = (false, false, false);
+        for line in text.lines().filter(|line| line.contains(['/', '-', '_'])) {
             for (a, b, ..) in parts(line).windows(3).filter_map(year_last).filter(|date| !date.3) {
+                is_ambiguous |= a <= 12 && b <= 12;
                 day_first |= (13..=31).contains(&a) && b <= 12;
                 month_first |= (13..=31).contains(&b) && a <= 12;
             }
         }
-        Calendar { today, is_day_first: (day_first != month_first).then_some(day_first) }
+        Calendar { today, is_ambiguous, is_day_first: (day_first != month_first).then_some(day_first) }
     }
 
     /// The date of the whole document: a day in its head or its name, else the first entry's, else a month.
@@ -66,7 +83,8 @@ impl Calendar {
                 && !parts(line).iter().any(|part| is_in(&part.text, OTHER_DATES))
         };
         let head = text.lines().filter(|line| !line.is_empty()).take(HEAD_LINES).filter(is_heading);
-        let stated: Vec<Stated> = head.chain([file_name]).filter_map(|line| self.first(line)).collect();
+        let stated: Vec<Stated> =
+            head.chain(file_name.rsplit('/')).filter_map(|line| self.first(line)).collect();
         let day = stated.iter().find(|date| !date.is_month).map(|date| date.day);
         day.or_else(|| text.lines().find_map(|line| self.entry(line))).or(stated.first().map(|date| date.day))
     }
@@ -148,8 +166,9 @@ fn are_joined(second: &Part, third: &Part) -> bool {
 fn year_last(parts: &[Part]) -> Option<(u32, u32, u32, bool)> {
     let [a, b, c] = parts else { return None };
     // With a short year, only two digits each tell a date from a version number.
-    let short = || a.number(2, 2).and(b.number(2, 2)).and(c.number(2, 2)).map(|year| 2000 + year);
-    let year = c.number(4, 4).or_else(|| short().filter(|_| matches!(c.follows, '.' | '/')))?;
+    let digits = if c.follows == '/' { 1 } else { 2 };
+    let short = || a.number(digits, 2).and(b.number(digits, 2)).and(c.number(2, 2)).map(|year| 2000 + year);
+    let year = c.number(4, 4).or_else(|| short().filter(|_| matches!(c.follows, '.' | '/' | '-')))?;
     are_joined(b, c).then_some((a.number(1, 2)?, b.number(1, 2)?, year, b.follows == '.'))
 }
 

@@ -24,7 +24,7 @@ static TABLE: LazyLock<BTreeMap<&str, BTreeMap<&str, Vec<&str>>>> = LazyLock::ne
 
 /// How a file names the packages that it uses.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(super) enum Syntax {
+pub enum Syntax {
     Source(Language),
     Manifest(Manifest),
 }
@@ -36,19 +36,19 @@ impl Syntax {
 }
 
 /// An import or a dependency that the table knows.
-pub(super) struct Use {
+pub struct Use {
     pub name: String,
     pub line: String,
     pub skills: Vec<&'static str>,
 }
 
 /// The name of every skill in the table.
-pub(super) fn skills() -> BTreeSet<&'static str> {
+pub fn skills() -> BTreeSet<&'static str> {
     TABLE.values().flat_map(BTreeMap::values).flatten().copied().collect()
 }
 
 /// What a file uses, each name once.
-pub(super) fn uses(text: &str, syntax: Syntax) -> Vec<Use> {
+pub fn uses(text: &str, syntax: Syntax) -> Vec<Use> {
     let text = text.trim_start_matches('\u{feff}');
     let (language, named) = match syntax {
         Syntax::Source(language) => (language, language.imports(text)),
@@ -88,11 +88,9 @@ fn skills_of(table: &BTreeMap<&str, Vec<&'static str>>, name: &str) -> Vec<&'sta
 
 #[cfg(test)]
 mod tests {
-    use knackmesh_protocol::vocabulary::Vocabulary;
     use proptest::{prelude::*, test_runner::RngSeed};
 
     use super::*;
-    use crate::node::skill_named;
 
     /// A file, its content, and the first skill of each of its uses.
     const CASES: [(&str, &str, &[&str]); 27] = [
@@ -158,15 +156,6 @@ mod tests {
     fn imports_and_dependencies_are_read_and_comments_are_not() {
         for (path, text, expected) in CASES {
             assert_eq!(found(path, text), expected, "{path}: {text}");
-        }
-    }
-
-    #[test]
-    fn every_skill_of_the_table_is_a_label_of_the_vocabulary() {
-        let vocabulary = Vocabulary::standard();
-        for name in skills() {
-            let skill = skill_named(name, &vocabulary).ok();
-            assert_eq!(skill.as_ref().map(|skill| vocabulary.label(skill)), Some(name));
         }
     }
 

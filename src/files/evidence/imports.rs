@@ -2,7 +2,7 @@
 
 /// Languages that share a syntax for imports and a package registry.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(super) enum Language {
+pub enum Language {
     C,
     CSharp,
     Dart,
@@ -27,7 +27,7 @@ pub(super) type Named<'t> = (String, Option<&'t str>);
 impl Language {
     pub fn of(path: &str) -> Option<Self> {
         Some(match path.rsplit_once('.')?.1 {
-            "c" | "h" | "cc" | "cpp" | "hpp" | "cu" | "ino" => Self::C,
+            "c" | "h" | "cc" | "cpp" | "cxx" | "hpp" | "cu" | "ino" => Self::C,
             "cs" => Self::CSharp,
             "dart" => Self::Dart,
             "ex" | "exs" => Self::Elixir,

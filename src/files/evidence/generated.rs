@@ -41,7 +41,7 @@ const MARKS: [&str; 6] = [
     "generated code",
 ];
 
-pub(super) fn by_path(path: &str) -> bool {
+pub fn by_path(path: &str) -> bool {
     let rooted = format!("/{path}");
     let is_app_stub = rooted.contains("/android/app/") && rooted.contains("/MainActivity.");
     path.split('/').any(|part| is_in(part, FOLDERS))
@@ -51,7 +51,7 @@ pub(super) fn by_path(path: &str) -> bool {
 }
 
 /// Whether a comment at the top says so.
-pub(super) fn by_content(text: &str) -> bool {
+pub fn by_content(text: &str) -> bool {
     const HEAD_LINES: usize = 20;
     let comments = text
         .lines()

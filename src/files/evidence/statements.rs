@@ -5,7 +5,7 @@
 
 use super::dates::{is_date_word, is_in};
 
-const IRREGULAR: &str = "built cut did done drew drawn drove driven dug fed found gave given held kept laid led made met oversaw overseen put ran run said sent set sold taught told took taken undertook undertaken wrote written";
+const IRREGULAR: &str = "began bent got spent spun troubleshot rewrote built cut did done drew drawn drove driven dug fed found gave given held kept laid led made met oversaw overseen put ran run said sent set sold taught told took taken undertook undertaken wrote written";
 /// Words that end as a past tense does.
 const NOT_PAST: &str = "need feed speed seed proceed exceed indeed hundred shed embed";
 /// Verbs after which the work is still to do, or was not the writer's.
@@ -14,21 +14,23 @@ const IDLE: &str = "asked attended bought cancelled canceled considered delayed 
 const SUPPOSING: &str = "if unless suppose supposing imagine assume assuming whether example you usually typically traditionally historically often";
 /// Finite verbs of the present, and words that deny or defer.
 const UNFINISHED: &str = "is are has have be can cannot could may might must shall should will would no not none neither never nothing";
+/// Words by which an entry is about other people, or not done.
+const OPEN: &str = "he she they by will would should must could might i'll we'll need needs want plan hope next no not never";
 const FILLERS: &str = "also already just then again all both now";
 const TIMES: &str = "today yesterday this last morning afternoon evening night week month in at";
-pub(super) const PREPOSITIONS: &str = "about across after against as at before between by during for from in into of on over per regarding through to under using via with within without that which who where when because";
+pub const PREPOSITIONS: &str = "about across after against as at before between by during for from in into of on over per regarding through to under using via with within without that which who where when because";
 
 /// Something that was done.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(super) struct Statement {
-    /// In the past tense and in lower case.
+pub struct Statement {
+    /// In lower case.
     pub verb: String,
     /// The object, then whatever else the clause says.
     pub rest: String,
 }
 
 /// A word in lower case, without the punctuation around it.
-pub(super) fn key(word: &str) -> String {
+pub fn key(word: &str) -> String {
     word.trim_matches(|c: char| !c.is_alphanumeric()).to_lowercase().replace('’', "'")
 }
 
@@ -64,7 +66,7 @@ enum Voice<'w> {
 }
 
 /// The statements of one sentence.
-pub(super) fn of(sentence: &str) -> Vec<Statement> {
+pub fn of(sentence: &str) -> Vec<Statement> {
     let words: Vec<Word<'_>> =
         sentence.split_whitespace().map(|text| Word { text, key: key(text) }).collect();
     if sentence.ends_with('?') || words.iter().any(|word| word.is_in(SUPPOSING)) {
@@ -77,6 +79,26 @@ pub(super) fn of(sentence: &str) -> Vec<Statement> {
         found.extend(read.and_then(|(voice, verb)| statement(voice, &clause[verb..])));
     }
     found
+}
+
+/// Whether an English sentence is a plan, a question or a supposition.
+pub fn is_unfinished(sentence: &str) -> bool {
+    let is_open = |word: &str| is_in(word, "will i'll we'll should must would could if whether tomorrow");
+    sentence.ends_with('?') || sentence.split_whitespace().any(|word| is_open(&key(word)))
+}
+
+/// An entry in a list of work that was done, in whatever tense: `install a switch`, `Jira administration`.
+pub fn of_entry(sentence: &str) -> Option<Statement> {
+    let words: Vec<Word<'_>> =
+        sentence.split_whitespace().map(|text| Word { text, key: key(text) }).collect();
+    let is_open = |word: &Word<'_>| word.is_in(SUPPOSING) || word.is_in(OPEN);
+    let (first, rest) =
+        words.split_first().filter(|_| !sentence.ends_with('?') && !words.iter().any(is_open))?;
+    let is_idle = IDLE
+        .split(' ')
+        .any(|verb| first.key.len() > 2 && verb.starts_with(&first.key) && verb.len() <= first.key.len() + 3);
+    let rest: Vec<&str> = rest.iter().map(|word| word.text).collect();
+    (!is_idle).then(|| Statement { verb: first.key.clone(), rest: rest.join(" ") })
 }
 
 /// Splits at `and`, `but`, `then` or a comma where both sides have a verb.
@@ -105,6 +127,26 @@ fn clauses<'w>(words: &'w [Word<'w>]) -> Vec<&'w [Word<'w>]> {
 fn read<'w>(clause: &'w [Word<'w>], inherited: Option<Voice<'w>>) -> Option<(Voice<'w>, usize)> {
     let is_auxiliary = |word: &Word<'_>| word.is_filler() || word.is_in("has have had");
     let mut verbs = (0..clause.len()).filter(|at| clause[*at].is_past());
+    // `I was soldering`, `we have been testing`, `I was able to flash`
+    let is_continuous = |at: &usize| {
+        let (is_ing, is_been) = (clause[*at].key.ends_with("ing"), clause[at - 1].is_in("been"));
+        let lead = without_end(&clause[..*at], |word| is_auxiliary(word) || word.is_in("been"));
+        let is_own = |words: &[Word<'_>], verbs| matches!(words, [.., subject, verb] if subject.is_in("i we") && verb.is_in(verbs));
+        match lead {
+            [before @ .., able, to] if able.is_in("able") && to.is_in("to") => {
+                is_own(without_end(before, |word| word.is_filler()), "was were")
+            }
+            [before @ .., to] if to.is_in("to") => is_own(before, "managed started began continued"),
+            [.., last] => is_ing && (is_own(lead, "was were am") || is_been && last.is_in("i we i've we've")),
+            [] => false,
+        }
+    };
+    let continuous = (1..clause.len()).find(is_continuous);
+    if let Some(at) = continuous.filter(|at| {
+        !clause[*at].is_in("going planning hoping thinking trying waiting looking learning reading")
+    }) {
+        return Some((Voice::Own, at));
+    }
     let explicit = verbs.clone().find_map(|at| match without_end(&clause[..at], is_auxiliary) {
         [.., last] if last.is_in("i we i've we've") => Some((Voice::Own, at)),
         [subject @ .., last] if last.is_in("was were been") => {
@@ -167,6 +209,7 @@ fn statement(voice: Voice<'_>, predicate: &[Word<'_>]) -> Option<Statement> {
         }
     };
     let is_deferred = rest.first().is_some_and(|word| word.is_in("to no none nothing neither"));
+    let rest = rest.iter().take_while(|word| !word.is_in("will would i'll we'll should"));
     let words: Vec<&str> = object.iter().chain(rest).map(|word| word.text).collect();
     let rest = words.join(" ").trim_end_matches(['.', ',', '!']).to_owned();
     (!verb.is_in(IDLE) && (!is_deferred || !object.is_empty()))
@@ -197,6 +240,8 @@ mod tests {
                 &["reconciled the consolidated accounts"],
             ),
             ("The frame was cut and welded.", &["cut The frame", "welded The frame"]),
+            ("We have been soldering the boards.", &["soldering the boards"]),
+            ("I was finally able to flash the board.", &["flash the board"]),
             ("Catheter care completed at 14:00.", &["completed Catheter care at 14:00"]),
         ] {
             assert_eq!(read(sentence), expected, "{sentence}");
