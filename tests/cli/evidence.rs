@@ -183,7 +183,7 @@ fn only_dated_reports_of_own_work_count() {
     let report = home.json(&["evidence", "scan", &dir]);
     assert_eq!(
         rows(&report),
-        ["operate forklift 2", "manage payroll 1", "operate welding equipment 0"],
+        ["operate forklift 2", "manage payroll 1", "welding techniques 0"],
         "{report:#}"
     );
     assert_eq!(report["rows"][1]["passages"][0]["day"], "2025-02-28");

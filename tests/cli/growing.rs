@@ -267,8 +267,7 @@ fn any_job_title_is_read_and_the_reading_is_shown() {
 }
 
 const ANALYST: &str = "Senior Financial Analyst\n\nRequirements\n- Financial analysis and forecasting\n- Mentor junior analysts\n";
-const WARDS: &str = "title,description,price,duration\nLeading hospital wards,\"For ward sisters and senior clinicians. You will \
-    learn to plan nursing care, apply infection control, manage hospital beds and mentor individuals.\",90 GBP,5 days\n";
+const WARDS: &str = "title,gains,price,duration\nLeading hospital wards,plan nursing care; mentor individuals,90 GBP,5 days\n";
 
 fn path_over(job: &str, courses: &str) -> Value {
     let home = at_home(&[("job.txt", job), ("courses.csv", courses)]);
@@ -286,7 +285,8 @@ fn path_over(job: &str, courses: &str) -> Value {
 
 #[test]
 fn subject_and_audience_count_before_the_price() {
-    let mentoring = "Mentoring at work,\"Learn to mentor junior colleagues in any team: set goals, give feedback and coach.\",120 GBP,2 days\n";
+    let mentoring = "Mentoring at work,mentor individuals,120 GBP,2 days
+";
     let path = path_over(ANALYST, &format!("{WARDS}{mentoring}"));
     assert_eq!(
         (&path["steps"][0]["title"], &path["reasons"]),

@@ -220,7 +220,7 @@ impl<'v> Work<'v> {
             let is_product = self.vocabulary.get(&one.skill).is_some_and(is_product);
             let is_activity = ACTIVITIES.contains(self.vocabulary.label(&one.skill));
             let least = match (is_report, is_activity) {
-                (true, true) if one.sentence.split_whitespace().count() <= TITLE_WORDS => 1,
+                (true, true) if is_heading(&one.sentence) => 1,
                 (true, _) => RECURRING,
                 (false, true) => RECURRING_IN_NOTES,
                 (false, false) => usize::MAX,
@@ -313,6 +313,10 @@ impl Section {
             () => Section::Other,
         })
     }
+}
+
+fn is_heading(sentence: &str) -> bool {
+    !sentence.ends_with('.') && sentence.split_whitespace().count() <= TITLE_WORDS
 }
 
 fn is_product(skill: &Skill) -> bool {

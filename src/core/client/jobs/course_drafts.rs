@@ -465,12 +465,19 @@ fn guessed(
     let found = extract(&text[..end], Genre::Course, linker, vocabulary).skills;
     // `Evening class B` names no subject, so its description alone tells.
     let is_untitled = !names_subject(title);
-    let is_main = |Proposal { skill, .. }: &Proposal| {
+    let is_main = |Proposal { skill, words, .. }: &Proposal| {
+        // `IFRS update`
+        let is_acronym = |word: &&str| word.len() > 2 && word.chars().all(char::is_uppercase);
+        let initials: String = words.split(' ').filter_map(|word| word.chars().next()).collect();
+        let is_abbreviated =
+            words.split(' ').chain([&*initials]).filter(is_acronym).any(|word| title.contains(word));
         let is_tool = vocabulary.label(skill).starts_with(char::is_uppercase);
         let is_near =
             || Embedding::of_text(title).cosine(&Embedding::of_concept(skill, vocabulary)) >= NEAR_TITLE;
         is_about(title, skill, vocabulary)
-            || is_brief && !licence::is_exact(skill) && (is_untitled || is_tool || is_near())
+            || is_brief
+                && !licence::is_exact(skill)
+                && (is_untitled || is_abbreviated || is_tool || is_near())
     };
     let (main, side): (Vec<Proposal>, Vec<Proposal>) = found.into_iter().partition(is_main);
     let main = main.into_iter().map(|found| guess(&found.skill, found.level, vocabulary)).collect();
