@@ -466,6 +466,9 @@ fn guessed(
     // `Evening class B` names no subject, so its description alone tells.
     let is_untitled = !names_subject(title);
     let is_main = |Proposal { skill, words, .. }: &Proposal| {
+        // `Incident response`, on `cyber security incidents`
+        let qualifies =
+            |word: &str| word.len() > 4 && text.contains(&format!("{words} {}", word.to_lowercase()));
         // `IFRS update`
         let is_acronym = |word: &&str| word.len() > 2 && word.chars().all(char::is_uppercase);
         let initials: String = words.split(' ').filter_map(|word| word.chars().next()).collect();
@@ -477,7 +480,7 @@ fn guessed(
         is_about(title, skill, vocabulary)
             || is_brief
                 && !licence::is_exact(skill)
-                && (is_untitled || is_abbreviated || is_tool || is_near())
+                && (is_untitled || is_abbreviated || title.split(' ').any(qualifies) || is_tool || is_near())
     };
     let (main, side): (Vec<Proposal>, Vec<Proposal>) = found.into_iter().partition(is_main);
     let main = main.into_iter().map(|found| guess(&found.skill, found.level, vocabulary)).collect();
