@@ -197,6 +197,7 @@ impl Knack {
     }
 
     fn configure(&self) -> Result<()> {
+        self.run(&["node", "config", "set", "keeping.replica", "full"])?;
         self.run(&["node", "config", "set", "network.upnp", "false"]).map(drop)
     }
 

@@ -50,6 +50,7 @@ fn main() -> Result<()> {
         let (home, vocabulary) = (Home::find(Some(folder.clone()))?, Vocabulary::standard());
         fill_wallet(&home, &vocabulary)?;
         fill_summaries(&home, &vocabulary)?;
+        knack(&folder).args(["node", "config", "set", "keeping.replica", "full"]).output()?;
         knack(&folder).args(["node", "config", "set", "network.upnp", "false"]).output()?;
     }
     let mut node =

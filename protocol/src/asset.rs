@@ -63,3 +63,31 @@ pub(crate) fn text(gzip: &[u8]) -> String {
     assert!(read.is_ok() && out.len() == length, "an embedded file is damaged");
     String::from_utf8(out).unwrap_or_else(|e| panic!("an embedded file is no text: {e}"))
 }
+
+/// An index that was computed from the embedded files beforehand. A browser gets `None` and computes it, which spares the download.
+pub(crate) fn precomputed(name: &str) -> Option<Vec<u64>> {
+    Some(precomputed_bytes(name)?.as_chunks().0.iter().map(|number| u64::from_le_bytes(*number)).collect())
+}
+
+pub(crate) fn precomputed_bytes(name: &str) -> Option<&'static [u8]> {
+    if cfg!(target_os = "wasi") {
+        return None;
+    }
+    knackmesh_occupations::PRECOMPUTED.iter().find(|(known, _)| *known == name).map(|(_, bytes)| *bytes)
+}
+
+/// Compares a precomputed index with its source, or writes it.
+#[cfg(test)]
+pub(crate) fn assert_precomputed(name: &str, computed: &[u64]) {
+    let bytes: Vec<u8> = computed.iter().flat_map(|number| number.to_le_bytes()).collect();
+    let is_current = bless(&format!("{name}.u64"), &bytes) || precomputed_bytes(name) == Some(&bytes);
+    assert!(is_current, "{name} is outdated; KNACK_BLESS=1 rewrites it");
+}
+
+/// Writes a precomputed file if `KNACK_BLESS` is set, and says whether it is.
+#[cfg(test)]
+pub(crate) fn bless(file: &str, bytes: &[u8]) -> bool {
+    let path = format!("{}/occupations/precomputed/{file}", env!("CARGO_MANIFEST_DIR"));
+    let is_asked = std::env::var_os("KNACK_BLESS").is_some();
+    is_asked && std::fs::write(path, bytes).is_ok()
+}

@@ -396,6 +396,15 @@ impl<'de> Visitor<'de> for Item<'_> {
     }
 }
 
+/// A copy of an object without one member.
+pub(crate) fn without(object: &serde_json::Map<String, Value>, key: &str) -> serde_json::Map<String, Value> {
+    object
+        .iter()
+        .filter(|(name, _)| *name != key)
+        .map(|(name, value)| (name.clone(), value.clone()))
+        .collect()
+}
+
 #[cfg(test)]
 mod tests {
     #![allow(clippy::unwrap_used)]

@@ -208,6 +208,11 @@ impl Query {
 }
 
 impl Query {
+    /// Whether it finds people by the words of an unrecognised title. No shard has those people.
+    pub(crate) fn has_unsharded_words(&self) -> bool {
+        self.0.has_widening()
+    }
+
     /// The country in which everybody lives who matches, if the query asks for one.
     pub fn country(&self) -> Option<&str> {
         self.0.country()
@@ -291,6 +296,14 @@ impl Expr {
     /// Whether it is a word of an unrecognised title among these alternatives. It finds people, and the job scores them.
     pub(crate) fn widens(&self, alternatives: &[Expr]) -> bool {
         self.jobs_with(alternatives).any(|job| job.occupations.is_empty())
+    }
+
+    fn has_widening(&self) -> bool {
+        match self {
+            Expr::Or(parts) => parts.iter().any(|part| part.widens(parts) || part.has_widening()),
+            Expr::And(parts) => parts.iter().any(Expr::has_widening),
+            _ => false,
+        }
     }
 
     /// The jobs among these alternatives that have all words of this text.

@@ -21,6 +21,7 @@ pub mod licence;
 mod names;
 mod nearest;
 mod occupation;
+mod precomputed;
 mod related;
 mod standard;
 mod supplement;
@@ -28,7 +29,7 @@ mod table;
 mod tsv;
 pub mod usual;
 
-pub(crate) use self::standard::names_file;
+pub(crate) use self::standard::{esco_row, names_file};
 use self::{
     import::{Entry, Taxonomy},
     names::{NameIndex, fold, unqualified},

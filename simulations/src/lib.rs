@@ -5,7 +5,8 @@
 //! attack. Checks look at every output and stop the run with the seed and the instant at which a promise was broken.
 //!
 //! [`overlay`] is the lean mode beside it: hash-table look-ups alone, for a million nodes. [`hubs`] is another: inquiries
-//! among people who are seldom online, with and without a hub.
+//! among people who are seldom online, with and without a hub. [`capacity`] estimates what two ways of sharding do with
+//! millions of people who are members of hubs.
 //!
 //! Invariants: one scenario has one history, byte for byte, which [`World::trace_hash`](world::World::trace_hash)
 //! names; whatever is random comes from a stream named by seed, node and purpose, so that one node more leaves the others
@@ -53,4 +54,5 @@ pub mod plan;
 
 pub mod run;
 
+pub mod capacity;
 pub mod hubs;

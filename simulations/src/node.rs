@@ -95,6 +95,8 @@ pub struct Node {
     pub(crate) slow_ms: u64,
     group: Group,
     keeping: Keeping,
+    /// What the peer stored of its change to shards.
+    outgrown: Option<usize>,
     replication_factor: Option<NonZeroUsize>,
     hostile: Option<Box<Hostile>>,
     starts: u32,
@@ -168,6 +170,7 @@ impl Node {
             slow_ms: 0,
             group: group(scenario, number),
             keeping: scenario.keeping,
+            outgrown: None,
             replication_factor: None,
             hostile,
             starts: 0,
@@ -209,6 +212,7 @@ impl Node {
         self.site.runs = true;
         let peer = Peer::new(self.person.identity.clone(), fresh, self.store.memory(), now);
         let mut peer = peer.keeping(self.keeping);
+        peer.recall_outgrown(self.outgrown);
         if let Some(factor) = self.replication_factor {
             peer = peer.with_replication_factor(factor);
         }
@@ -218,7 +222,7 @@ impl Node {
 
     /// Ends the peer; only the store is left.
     pub fn stop(&mut self) {
-        self.peer = None;
+        self.outgrown = self.peer.take().map_or(self.outgrown, |peer| peer.outgrown());
         self.site.runs = false;
         self.wake = None;
         self.validating = None;

@@ -136,7 +136,7 @@ impl Population {
             awards: BTreeMap::new(),
         };
         let mut qualify = |person: &mut Person| match &self.market {
-            Some(market) => self.employ(person, market.career(&mut rng), &mut rng, now),
+            Some(market) => self.employ(person, market.career(None, &mut rng), &mut rng, now),
             None => {
                 let occupation = self.occupation(&mut stream(self.seed, node, "occupation"));
                 self.qualify(person, occupation, &mut rng, now);

@@ -50,6 +50,7 @@ enum Order {
 struct Shown {
     #[serde(flatten)]
     config: Config,
+    budget: crate::home::BudgetSettings,
     #[serde(skip_serializing_if = "LedgerSettings::is_empty")]
     ledgers: LedgerSettings,
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -76,6 +77,7 @@ impl Args {
         };
         let shown = Shown {
             config: home.config()?,
+            budget: home.budget_settings()?,
             ledgers: home.ledgers()?.redacted(),
             hub: HubSettings::load(home)?.map(HubSettings::redacted),
         };

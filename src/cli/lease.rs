@@ -79,7 +79,7 @@ pub(super) fn hub_warnings(hubs: &[Membership]) -> Vec<String> {
 }
 
 /// Prints each notice once. Never ends.
-pub(super) async fn announce(home: &Home, screen: &Screen) {
+pub(super) async fn announce(home: &Home, node: knackmesh_core::socket::Handle, screen: &Screen) {
     let mut last = None;
     loop {
         // A node that cannot answer now is asked again.
@@ -89,6 +89,6 @@ pub(super) async fn announce(home: &Home, screen: &Screen) {
             current.iter().filter(|_| current != last).for_each(|line| screen.say(line));
             last = current;
         }
-        tokio::time::sleep(EVERY).await;
+        node.rest(EVERY).await;
     }
 }

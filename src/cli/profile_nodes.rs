@@ -17,7 +17,7 @@ use crate::{
 };
 
 /// Between two looks for a new profile.
-const LOOK_EVERY: Duration = Duration::from_millis(500);
+const LOOK_EVERY: Duration = Duration::from_secs(1);
 /// Until the node of a profile is started again after a failure.
 const RETRY_AFTER: Duration = Duration::from_secs(30);
 

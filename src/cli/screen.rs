@@ -335,9 +335,14 @@ fn print_coverage(c: &CoverageRow, elapsed_ms: u64) {
         .index_age_seconds
         .map_or("never reconciled with a peer".to_owned(), |s| format!("reconciled {s} s ago"));
     data!(
-        "{STRONG}coverage{STRONG:#} asked {}: {} answered, {} unreachable, {} refused; own index {}, {age}; \
+        "{STRONG}coverage{STRONG:#} {}: {} answered, {} unreachable, {} refused; own index {}, {age}; \
          {} matched as stated, {} asked for proof, {} presented; {elapsed_ms} ms",
-        counted(c.asked, "node"),
+        // A node is asked once for each of its shards.
+        if c.cells.is_none() {
+            format!("asked {}", counted(c.asked, "node"))
+        } else {
+            format!("sent {}", counted(c.asked, "request"))
+        },
         c.answered,
         c.unreachable,
         c.refused,

@@ -47,6 +47,10 @@ impl Args {
             };
             let cells = counted(status.index.cells, "shard");
             data!("index      {}; {kept}, {cells} placed on it", counted(status.index.summaries, "summary"));
+            if status.index.replica == Replica::Cells && home.config().is_ok_and(|config| config.keeping.keeping().replica.is_none()) {
+                data!("capacity   the network has outgrown a full replica on this node, so a search by free text alone may miss people");
+                screen.say("`knack hub join ADDRESS` has a hub search for you; [budget] or [keeping] in config.toml raises the capacity");
+            }
             data!("holder     {}, {until}", counted(status.credentials, "credential"));
             if let Some(content) = &publication.published {
                 let vocabulary = taxonomies::vocabulary(home);

@@ -93,7 +93,12 @@ struct Ready {
 }
 
 /// Says when the node has been alone for a while, and what to do; and when it is alone no longer. Never ends.
-async fn company(network: Option<Network>, dials: bool, screen: &Screen) {
+async fn company(
+    network: Option<Network>,
+    node: knackmesh_core::socket::Handle,
+    dials: bool,
+    screen: &Screen,
+) {
     let began = Instant::now();
     let mut told = false;
     while let Some(network) = &network {
@@ -112,7 +117,8 @@ async fn company(network: Option<Network>, dials: bool, screen: &Screen) {
                 break;
             }
         }
-        tokio::time::sleep(Duration::from_millis(500)).await;
+        let pause = Duration::from_millis(500);
+        if told { node.rest(pause).await } else { tokio::time::sleep(pause).await }
     }
     std::future::pending().await
 }
@@ -253,7 +259,7 @@ impl Args {
                 None
             }
         };
-        let (network, news) = (running.network.clone(), running.news.clone());
+        let (network, news, node) = (running.network.clone(), running.news.clone(), running.handle.clone());
         let (mut restoring, mut door) = (None, None);
         let mut profiles = ProfileNodes::new(!self.no_page, self.notify.clone());
         let ended = async {
@@ -266,9 +272,9 @@ impl Args {
             tokio::select! {
                 () = ending.asked() => {}
                 archive = chosen => restoring = Some(archive),
-                () = company(network, !config.bootstrap.is_empty(), screen) => {}
+                () = company(network, node.clone(), !config.bootstrap.is_empty(), screen) => {}
                 () = tell(home, news, self.notify.as_deref(), screen) => {}
-                () = super::lease::announce(home, screen) => {}
+                () = super::lease::announce(home, node, screen) => {}
                 () = super::hub::operator::warn(home, screen) => {}
                 () = fitting::tell(home, screen) => {}
                 () = profiles.follow(home, screen) => {}

@@ -9,7 +9,8 @@ use serde::{Deserialize, Serialize, de::DeserializeOwned};
 use serde_json::Value;
 use tokio::{
     io::{AsyncBufReadExt, AsyncRead, AsyncReadExt, AsyncWrite, AsyncWriteExt, BufReader},
-    sync::{mpsc, oneshot},
+    sync::{mpsc, oneshot, watch},
+    time::{Instant, sleep, timeout},
 };
 
 use crate::{
@@ -23,6 +24,11 @@ use crate::{
 
 /// How long a node may leave a simple question unanswered before a command gives it up.
 const SILENCE_MAX: Duration = Duration::from_secs(15);
+
+/// A node is idle when for so long its store has not changed and the network has told it nothing.
+const IDLE_AFTER: Duration = Duration::from_secs(4);
+/// How often an idle node's periodic work is done.
+const IDLE_PAUSE: Duration = Duration::from_secs(15);
 
 /// A request on its way to a stand-in for a node, and where its answer goes.
 pub type Errand = (Request, oneshot::Sender<Result<Reply, Refusal>>);
@@ -47,7 +53,8 @@ pub struct Handle(Channel);
 
 #[derive(Clone, Debug)]
 enum Channel {
-    Node(mpsc::Sender<Pending>),
+    /// With the time of the node's last activity.
+    Node(mpsc::Sender<Pending>, watch::Sender<Instant>),
     /// Of [`Handle::new`], whose errands carry neither error codes nor typed methods.
     Errands(mpsc::Sender<Errand>),
 }
@@ -65,7 +72,24 @@ impl Handle {
     /// The handle of a node, and the node's end of it.
     pub(crate) fn of_node() -> (Self, mpsc::Receiver<Pending>) {
         let (sender, receiver) = mpsc::channel(QUEUE);
-        (Handle(Channel::Node(sender)), receiver)
+        (Handle(Channel::Node(sender, watch::Sender::new(Instant::now()))), receiver)
+    }
+
+    pub(crate) fn note_activity(&self) {
+        if let Channel::Node(_, activity) = &self.0 {
+            activity.send_replace(Instant::now());
+        }
+    }
+
+    /// Pauses periodic work: for `pause`, or on an idle node until something happens.
+    #[doc(hidden)]
+    pub async fn rest(&self, pause: Duration) {
+        let Channel::Node(_, activity) = &self.0 else { return sleep(pause).await };
+        let mut activity = activity.subscribe();
+        if activity.borrow().elapsed() < IDLE_AFTER.max(pause) {
+            return sleep(pause).await;
+        }
+        let _ = timeout(IDLE_PAUSE, activity.changed()).await;
     }
 
     /// Asks the node and waits.
@@ -78,14 +102,14 @@ impl Handle {
 
     pub(crate) async fn request(&self, request: Request) -> Result<Reply, Error> {
         match &self.0 {
-            Channel::Node(node) => round_trip(node, |sender| Pending::Request(request, sender)).await?,
+            Channel::Node(node, _) => round_trip(node, |sender| Pending::Request(request, sender)).await?,
             Channel::Errands(errands) => Ok(round_trip(errands, |sender| (request, sender)).await??),
         }
     }
 
     pub(crate) async fn call(&self, call: Call) -> Result<Value, Error> {
         match &self.0 {
-            Channel::Node(node) => round_trip(node, |sender| Pending::Call(call, sender)).await?,
+            Channel::Node(node, _) => round_trip(node, |sender| Pending::Call(call, sender)).await?,
             Channel::Errands(_) => Err(not_understood(call.method)),
         }
     }

@@ -25,8 +25,8 @@ use std::{
 use knackmesh_protocol::key::SecretKey;
 
 pub use self::config::{
-    Config, FetchSettings, IssuerSettings, KeepingSettings, ModelSettings, NetworkSettings, PageSettings,
-    Reachable, ReplicaSetting, free_port, listen_at,
+    BudgetSettings, Config, FetchSettings, IssuerSettings, KeepingSettings, ModelSettings, NetworkSettings,
+    PageSettings, Reachable, ReplicaSetting, free_port, listen_at,
 };
 use self::config::{ConfigFile, first_settings};
 pub use self::profiles::{MAIN_PROFILE, PROFILES, ProfileFile};
@@ -431,6 +431,12 @@ impl Home {
     #[doc(hidden)]
     pub fn model_settings(&self) -> Result<ModelSettings, HomeError> {
         Ok(self.main().config_file()?.model)
+    }
+
+    /// What `config.toml` says under `[budget]`.
+    #[doc(hidden)]
+    pub fn budget_settings(&self) -> Result<BudgetSettings, HomeError> {
+        Ok(self.main().config_file()?.budget)
     }
 
     fn config_file(&self) -> Result<ConfigFile, HomeError> {

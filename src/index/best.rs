@@ -10,7 +10,7 @@ use knackmesh_protocol::key::PublicKey;
 use super::schema::prefix_of;
 
 /// Matches that wait at least. Each batch raises the floor for the next.
-const BATCH: usize = if cfg!(test) { 8 } else { 4096 };
+const BATCH: usize = if cfg!(test) { 8 } else { 1024 };
 
 /// An order of equals, by a keyed hash of the view, so that no one is always last.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

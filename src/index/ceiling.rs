@@ -3,8 +3,10 @@
 //! Entries are computed when they are first met. A missing one is NaN and shows in the sum, so the inner loops have no
 //! branch.
 
+use std::cell::Ref;
+
 use knackmesh_protocol::{
-    ranking::{ClaimWeights, Concept, Focus, JobScorer, Potential, SCALE, Tally},
+    ranking::{ClaimWeights, Concept, Focus, JobScorer, PackedConcept, Potential, SCALE, Tally},
     skill::Level,
 };
 
@@ -32,27 +34,34 @@ impl<'q> Ceilings<'q> {
         Ceilings { request, skills: SkillCeiling::new(request), jobs, is_choice: request.shape.is_choice() }
     }
 
+    /// Computes the entries of all skills if there are many `matches`: in their order, each takes half the time.
+    pub fn prepare(&mut self, matches: usize) {
+        if matches < self.request.concepts.count() / 2 {
+            return;
+        }
+        for JobCeiling { scorer, packed, potentials, .. } in &mut self.jobs {
+            for (potential, concept) in
+                potentials.iter_mut().zip(&**packed).filter(|(one, _)| one.is_pending())
+            {
+                *potential = scorer.packed_potential(concept, None);
+            }
+        }
+    }
+
     /// At least what a document's claims and own words earn. The words are read only if it can reach `floor`.
     #[inline]
-    pub fn close(
-        &mut self,
-        claims: &Claims,
-        (segment, document): (u32, u32),
-        floor: f32,
-        signals: &mut Signals,
-    ) -> f32 {
+    pub fn close(&mut self, claims: &Claims, document: u32, floor: f32, signals: &mut Signals) -> f32 {
         let rows = claims.of(document);
         let mut ceiling = self.skills.as_mut().map_or(0.0, |skills| skills.of(rows, signals));
         for job in &mut self.jobs {
-            let tally = job.tally(rows, self.request, signals);
+            let tally = job.tally(rows, signals);
             let mut points = job.scorer.ceiling(&tally, job.focus(claims, document));
             if let Some(words) = &mut job.words {
                 let most = words.scorer.most();
                 let may_reach = !self.is_choice || points + most as f32 * MARGIN >= floor;
-                points +=
-                    if may_reach { words.points(claims.phrases.as_ref(), segment, document) } else { most }
-                        as f32
-                        * MARGIN;
+                points += if may_reach { words.points(claims.phrases.as_ref(), document) } else { most }
+                    as f32
+                    * MARGIN;
             }
             ceiling = join(ceiling, points, self.is_choice);
         }
@@ -103,7 +112,7 @@ impl SkillCeiling {
         let mut shares = vec![0.0_f32; request.concepts.count()];
         for (number, meetings) in &request.meetings {
             let share: u64 = meetings.iter().map(|met| request.skills[met.term].1 * met.factor).sum();
-            let at = if (*number as usize) < shares.len() { *number } else { UNKNOWN } as usize;
+            let at = request.place(*number) as usize;
             shares[at] = shares[at].max(share as f32 / 1000.0);
         }
         Some(SkillCeiling { levels, shares, strengths: vec![f32::NAN; CLASSES] })
@@ -137,28 +146,28 @@ pub(super) struct JobCeiling<'q> {
     scorer: &'q JobScorer,
     pub words: Option<Wording<'q>>,
     levels: Levels,
-    /// The numbers of the skills that meet a requirement, ascending.
-    asked: Vec<u32>,
     /// By skill.
+    packed: Ref<'q, [PackedConcept]>,
     potentials: Vec<Potential>,
     /// By class.
     weights: Vec<ClaimWeights>,
 }
 
 impl<'q> JobCeiling<'q> {
-    fn new(levels: Levels, scorer: &'q JobScorer, request: &Request<'_>) -> Self {
-        let concepts = request.concepts;
+    fn new(levels: Levels, scorer: &'q JobScorer, request: &Request<'q>) -> Self {
+        let (concepts, packed) = (request.concepts, request.concepts.packed());
         let asked = request.unknown.iter().map(Some).chain([None]);
         let mut potentials = vec![Potential::PENDING; concepts.count()];
         let unknown = asked.map(|id| scorer.potential(&Concept::unknown(false), id)).reduce(Potential::max);
         potentials[UNKNOWN as usize] = unknown.unwrap_or(Potential::PENDING);
-        let mut asked: Vec<u32> = scorer.asked().filter_map(|id| concepts.number(id)).collect();
-        asked.sort_unstable();
+        for (id, number) in scorer.asked().filter_map(|id| Some((id, concepts.number(id)?))) {
+            potentials[number as usize] = scorer.packed_potential(&packed[number as usize], Some(id));
+        }
         JobCeiling {
             scorer,
-            words: scorer.words().map(Wording::new),
+            words: scorer.words().map(|words| Wording::new(words, request.lexicon)),
             levels,
-            asked,
+            packed,
             potentials,
             weights: vec![ClaimWeights::PENDING; CLASSES],
         }
@@ -171,7 +180,7 @@ impl<'q> JobCeiling<'q> {
     }
 
     #[inline]
-    pub fn tally(&mut self, rows: &[Row], request: &Request<'_>, signals: &mut Signals) -> Tally {
+    pub fn tally(&mut self, rows: &[Row], signals: &mut Signals) -> Tally {
         loop {
             let mut tally = Tally::default();
             for row in rows {
@@ -180,22 +189,16 @@ impl<'q> JobCeiling<'q> {
             if !tally.is_pending() {
                 return tally;
             }
-            self.fill(rows, request, signals);
+            self.fill(rows, signals);
         }
     }
 
     #[cold]
-    fn fill(&mut self, rows: &[Row], request: &Request<'_>, signals: &mut Signals) {
+    fn fill(&mut self, rows: &[Row], signals: &mut Signals) {
         for (concept, class) in rows.iter().map(|row| (row.concept(), row.class())) {
             let potential = &mut self.potentials[concept as usize];
             if potential.is_pending() {
-                *potential = match request.concepts.meaning(concept) {
-                    Some(meaning) => {
-                        let is_asked = self.asked.binary_search(&concept).is_ok();
-                        self.scorer.potential(meaning, request.concepts.id(concept).filter(|_| is_asked))
-                    }
-                    None => self.scorer.potential(&Concept::unknown(false), None),
-                };
+                *potential = self.scorer.packed_potential(&self.packed[concept as usize], None);
             }
             if self.weights[class.0].is_pending() {
                 self.weights[class.0] = self.scorer.weights(class.weights(self.levels, signals));

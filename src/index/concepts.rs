@@ -2,11 +2,15 @@
 //!
 //! Only what the vocabulary knows gets a number of its own: made-up URIs cannot grow the table.
 
-use std::{cell::OnceCell, collections::HashMap, sync::Arc};
+use std::{
+    cell::{OnceCell, Ref, RefCell},
+    collections::HashMap,
+    sync::Arc,
+};
 
 use knackmesh_protocol::{
     query::Words,
-    ranking::{Concept, Focus, Hint, WEIGHTS_VERSION_4, WorkRole},
+    ranking::{Concept, Focus, Hint, PackedConcept, WEIGHTS_VERSION_4, WorkRole},
     skill::SkillId,
     summary::Summary,
     vocabulary::Vocabulary,
@@ -24,6 +28,8 @@ pub(super) struct Concepts {
     numbers: HashMap<Box<str>, u32>,
     /// From number 1 on, each with its meaning once a job asked for it.
     known: Vec<(SkillId, OnceCell<Concept>)>,
+    /// By number, as far as there were any at the last job.
+    packed: RefCell<Vec<PackedConcept>>,
     /// Ascending.
     hinting: Vec<u32>,
     /// The numbers whose labels have a word, ascending; as far as `worded` of them.
@@ -37,6 +43,7 @@ impl Concepts {
             vocabulary,
             numbers: HashMap::new(),
             known: Vec::new(),
+            packed: RefCell::default(),
             hinting: Vec::new(),
             by_word: HashMap::new(),
             worded: 0,
@@ -84,6 +91,16 @@ impl Concepts {
     /// What a number means for jobs; `None` for what the vocabulary does not know.
     pub fn meaning(&self, number: u32) -> Option<&Concept> {
         self.entry(number).map(|(id, meaning)| meaning.get_or_init(|| Concept::of(id, &self.vocabulary)))
+    }
+
+    /// The meaning of every number, side by side.
+    pub fn packed(&self) -> Ref<'_, [PackedConcept]> {
+        let done = self.packed.borrow().len();
+        for number in done..self.count() {
+            let meaning = self.id(number as u32).map(|id| Concept::of(id, &self.vocabulary));
+            self.packed.borrow_mut().push(meaning.unwrap_or_else(|| Concept::unknown(false)).packed());
+        }
+        Ref::map(self.packed.borrow(), Vec::as_slice)
     }
 
     /// The focus of a person's stated work; `None` under a ranking without jobs.

@@ -13,7 +13,8 @@ use tantivy::{Searcher, SegmentReader, TantivyError, index::SegmentId};
 
 use super::{
     concepts::Concepts,
-    phrases::Phrases,
+    phrases::{Lexicon, Phrases},
+    postings::{Entry, Posting, Postings},
     request::{Levels, Signals},
     schema::{ClaimColumns, Facts, Views, focus_column},
 };
@@ -27,9 +28,13 @@ pub(super) const CLASSES: usize = 1 << CLASS_BITS;
 const CLASS_BITS: u32 = 13;
 const _: () = assert!(WorkRole::ALL.len() * GRADES * GRADES * AGES <= CLASSES);
 
+/// Unused phrases that are not worth reading all segments again.
+const SPARE_PHRASES: usize = if cfg!(test) { 4 } else { 1 << 16 };
+
 /// The claims of every segment that a query has met.
 pub(super) struct Forward {
     pub concepts: Concepts,
+    pub lexicon: Lexicon,
     /// The month, since 1970-01, that ages count from.
     month: u32,
     /// By class, for a query that asks for the lowest level; each computed when it is first met.
@@ -41,6 +46,7 @@ impl Forward {
     pub fn new(vocabulary: Arc<Vocabulary>) -> Self {
         Forward {
             concepts: Concepts::new(vocabulary),
+            lexicon: Lexicon::default(),
             month: 0,
             weights: Vec::new(),
             segments: BTreeMap::new(),
@@ -50,6 +56,13 @@ impl Forward {
     /// Drops the segments that were merged away.
     pub fn retain(&mut self, searcher: &Searcher) {
         self.segments.retain(|id, _| searcher.segment_readers().iter().any(|s| s.segment_id() == *id));
+        // The lexicon still has the phrases of people who are gone.
+        let in_use: usize =
+            self.segments.values().flat_map(|claims| &claims.phrases).map(Phrases::count).sum();
+        if self.lexicon.count() > 2 * in_use + SPARE_PHRASES {
+            self.lexicon = Lexicon::default();
+            self.segments.clear();
+        }
     }
 
     /// The claims of each segment of `searcher` as of the month of `signals`; `None` for an empty one.
@@ -65,7 +78,7 @@ impl Forward {
         let mut all = Vec::new();
         for segment in searcher.segment_readers() {
             if !self.segments.contains_key(&segment.segment_id())
-                && let Some(claims) = Claims::read(segment, &mut self.concepts, &mut self.weights, signals)?
+                && let Some(claims) = Claims::read(segment, self, signals)?
             {
                 self.segments.insert(segment.segment_id(), Arc::new(claims));
             }
@@ -80,6 +93,7 @@ pub(super) struct Claims {
     pub columns: ClaimColumns,
     pub views: Views,
     pub phrases: Option<Phrases>,
+    pub postings: Postings,
     /// These three by document, apart because most matches need only one of them. `spans` has one more, to end the last.
     strongest: Vec<f32>,
     outlines: Vec<(Outline, Work)>,
@@ -146,8 +160,7 @@ impl Class {
 impl Claims {
     fn read(
         segment: &SegmentReader,
-        concepts: &mut Concepts,
-        weights: &mut [ClaimWeights],
+        Forward { concepts, lexicon, weights, .. }: &mut Forward,
         signals: &mut Signals,
     ) -> tantivy::Result<Option<Claims>> {
         let Some((views, columns)) = Views::open(segment)?.zip(ClaimColumns::open(segment)?) else {
@@ -160,6 +173,12 @@ impl Claims {
             let message =
                 format!("{} different skills are claimed; import fewer taxonomies", concepts.count());
             return Err(TantivyError::InvalidArgument(message));
+        }
+        if segment.max_doc() > Posting::DOCUMENTS_MAX {
+            return Err(TantivyError::InvalidArgument(format!(
+                "a segment has {} documents",
+                segment.max_doc()
+            )));
         }
         let skill = |number: &u64| skills.get(*number as usize).copied().unwrap_or_default();
         let people = segment.max_doc() as usize;
@@ -188,10 +207,20 @@ impl Claims {
             outlines.push((outline, work(numbers.iter().map(skill)).unwrap_or(TOO_MUCH_WORK)));
         }
         spans.push(Span { first_row: rows.len() as u32, focus: Focus::UNKNOWN });
+        let weights = &*weights;
+        let entries = (0..).zip(spans.windows(2)).flat_map(|(document, span)| {
+            rows[span[0].first_row as usize..span[1].first_row as usize].iter().map(move |row| Entry {
+                document,
+                concept: row.concept(),
+                level: row.class().facts(month).level,
+                strength: weights[row.class().0].strength(),
+            })
+        });
         Ok(Some(Claims {
+            postings: Postings::new(concepts.count(), entries),
             columns,
             views,
-            phrases: Phrases::open(segment)?,
+            phrases: Phrases::open(segment, lexicon)?,
             strongest,
             outlines,
             spans,

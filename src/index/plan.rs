@@ -29,7 +29,12 @@ use super::{
 
 /// The search that finds what `query` matches.
 pub(super) fn search(query: &Query, fields: &Fields) -> Box<dyn Search> {
-    translate(query.expr(), &Scope::default(), fields)
+    part(query.expr(), fields)
+}
+
+/// The same for a part of a query that no `tier:` or `issuer:` beside it narrows.
+pub(super) fn part(expr: &Expr, fields: &Fields) -> Box<dyn Search> {
+    translate(expr, &Scope::default(), fields)
 }
 
 /// The search for words that stand next to each other in one text.

@@ -16,7 +16,8 @@ use knackmesh_protocol::{
 };
 
 use super::{
-    concepts::Concepts,
+    concepts::{Concepts, UNKNOWN},
+    phrases::Lexicon,
     schema::{Facts, months_since_epoch},
 };
 
@@ -26,6 +27,7 @@ pub(super) type Levels = (Level, Level);
 /// The parts of a query that earn points.
 pub(super) struct Request<'q> {
     pub concepts: &'q Concepts,
+    pub lexicon: &'q Lexicon,
     pub shape: Shape,
     /// The levels and the share of each skill term.
     pub skills: Vec<(Levels, u64)>,
@@ -80,9 +82,10 @@ impl Shape {
 
 impl<'q> Request<'q> {
     /// Shares the points among what `query` asks for.
-    pub fn new(query: &'q Query, concepts: &'q Concepts) -> Self {
+    pub fn new(query: &'q Query, concepts: &'q Concepts, lexicon: &'q Lexicon) -> Self {
         let mut request = Request {
             concepts,
+            lexicon,
             shape: Shape::Sum(Vec::new()),
             skills: Vec::new(),
             meetings: HashMap::new(),
@@ -93,6 +96,11 @@ impl<'q> Request<'q> {
         };
         request.shape = request.shape(Shares::of(query, concepts.vocabulary()));
         request
+    }
+
+    /// The place in per-skill tables of a skill that is asked for: what the vocabulary does not know shares one.
+    pub fn place(&self, number: u32) -> u32 {
+        if (number as usize) < self.concepts.count() { number } else { UNKNOWN }
     }
 
     /// The id behind a number.

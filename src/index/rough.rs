@@ -1,6 +1,6 @@
 //! A rough ceiling of every match's score, without reading its claims: those would each be a cache miss.
 //!
-//! What the skills that are asked for can earn is summed term by term, from tantivy's posting lists. All else comes from
+//! What the skills that are asked for can earn is summed term by term, from the posting lists. All else comes from
 //! the person's outline in the forward index.
 
 use std::collections::BTreeMap;
@@ -8,31 +8,27 @@ use std::collections::BTreeMap;
 use knackmesh_protocol::{
     limits::QUERY_EXPANSION_MAX,
     ranking::{Evidence, Hint, JobScorer},
-    skill::{Level, SkillId},
+    skill::Level,
 };
-use tantivy::{SegmentReader, Term};
 
 use super::{
     ceiling::{MARGIN, join},
+    concepts::UNKNOWN,
     forward::Claims,
+    postings::STEPS,
     request::Request,
-    schema::Fields,
-    union::each_block,
 };
-
-/// Points in one unit of a sum. A sum that saturates is still above what one claim can earn for a whole query.
-const UNIT: u64 = 32;
 
 /// The rough ceilings of one query.
 pub(super) struct Rough<'q> {
-    /// The units that a claim of full strength earns, by the term of everybody who has such a claim.
-    terms: Vec<(Term, u16)>,
+    /// The points that a claim of full strength earns, by the number of its skill and the least level.
+    terms: BTreeMap<(u32, Level), u64>,
     /// The points of the skill terms that are not summed, for claims of full strength.
     assumed: f32,
     jobs: Vec<Job<'q>>,
     is_choice: bool,
     /// By document of the segment at hand.
-    sums: Vec<u16>,
+    sums: Vec<f32>,
 }
 
 struct Job<'q> {
@@ -45,7 +41,7 @@ struct Job<'q> {
 }
 
 impl<'q> Rough<'q> {
-    pub fn new(request: &'q Request<'q>, fields: &Fields) -> Self {
+    pub fn new(request: &'q Request<'q>) -> Self {
         let mut skills = vec![0; request.skills.len()];
         request.meetings.values().flatten().for_each(|met| skills[met.term] += 1);
         // Summing tells little where there is one term, and takes long for the thousand skills that have a common word.
@@ -54,33 +50,30 @@ impl<'q> Rough<'q> {
         let assumed = request.skills.iter().enumerate().filter(|(term, _)| is_assumed(*term));
         let assumed: u64 = assumed.map(|(term, (_, share))| most(*share, skills[term])).sum();
 
-        let mut points: BTreeMap<(&SkillId, Level), u64> = BTreeMap::new();
+        let mut points: BTreeMap<(u32, Level), u64> = BTreeMap::new();
         for (number, meetings) in &request.meetings {
-            let Some(id) = request.id(*number) else { continue };
             for met in meetings.iter().filter(|met| !is_assumed(met.term)) {
                 let ((min, _), share) = request.skills[met.term];
-                *points.entry((id, min)).or_default() += (share * met.factor).div_ceil(1000);
+                *points.entry((request.place(*number), min)).or_default() +=
+                    (share * met.factor).div_ceil(1000);
             }
         }
         for ((min, _), scorer) in &request.jobs {
             for id in scorer.asked() {
-                *points.entry((id, *min)).or_default() += scorer.required_points(id);
+                let unknown = request.unknown.contains(id).then_some(UNKNOWN);
+                let Some(number) = unknown.or_else(|| request.concepts.number(id)) else { continue };
+                *points.entry((number, *min)).or_default() += scorer.required_points(id);
             }
         }
-        let units = |points: u64| u16::try_from(points.div_ceil(UNIT)).unwrap_or(u16::MAX);
         let job = |(levels, scorer): &'q (_, JobScorer)| {
-            let concepts = request.concepts;
-            let hint = |number: &u32| concepts.meaning(*number).map(|concept| scorer.hint(concept));
-            let hints = concepts.hinting().iter().map(|number| hint(number).unwrap_or_default());
+            let (concepts, packed) = (request.concepts, request.concepts.packed());
+            let hints = concepts.hinting().iter().map(|number| scorer.packed_hint(&packed[*number as usize]));
             let hints = std::iter::once(Hint::default()).chain(hints).collect();
             let words = scorer.words().map_or(0.0, |words| words.most() as f32 * MARGIN);
             Job { scorer, words, counts_all_levels: *levels == (Level::MIN, Level::MAX), hints }
         };
         Rough {
-            terms: points
-                .into_iter()
-                .map(|((id, min), points)| (fields.grade(id, min), units(points)))
-                .collect(),
+            terms: points,
             assumed: assumed as f32,
             jobs: request.jobs.iter().map(job).collect(),
             is_choice: request.shape.is_choice(),
@@ -89,38 +82,32 @@ impl<'q> Rough<'q> {
     }
 
     /// For each of these documents of a segment, at least what its claims earn.
-    pub fn of(
-        &mut self,
-        segment: &SegmentReader,
-        claims: &Claims,
-        documents: &[u32],
-    ) -> tantivy::Result<Vec<f32>> {
-        if documents.is_empty() {
-            return Ok(Vec::new());
-        }
-        self.sums.clear();
-        self.sums.resize(if self.terms.is_empty() { 0 } else { segment.max_doc() as usize }, 0);
-        each_block(segment, self.terms.iter().map(|(term, _)| term), |at, block| {
-            let units = self.terms[at].1;
-            for document in block {
-                let sum = &mut self.sums[*document as usize];
-                *sum = sum.saturating_add(units);
-            }
-        })?;
+    pub fn of(&mut self, claims: &Claims, documents: &[u32]) -> Vec<f32> {
         let mut ceilings = vec![0.0; documents.len()];
         for job in &self.jobs {
             for (ceiling, document) in ceilings.iter_mut().zip(documents) {
                 *ceiling = join(*ceiling, job.ceiling(claims, *document), self.is_choice);
             }
         }
-        if !self.terms.is_empty() || self.assumed > 0.0 {
+        if self.assumed > 0.0 {
             for (ceiling, document) in ceilings.iter_mut().zip(documents) {
-                let units = self.sums.get(*document as usize).copied().unwrap_or(0);
-                *ceiling +=
-                    (f32::from(units) * UNIT as f32 + self.assumed) * claims.strongest(*document) * MARGIN;
+                *ceiling += self.assumed * claims.strongest(*document) * MARGIN;
             }
         }
-        Ok(ceilings)
+        let Some(last) = documents.last().filter(|_| !self.terms.is_empty()) else { return ceilings };
+        self.sums.clear();
+        self.sums.resize(*last as usize + 1, 0.0);
+        for ((number, min), points) in &self.terms {
+            let step = *points as f32 * claims.postings.strongest / STEPS as f32 * MARGIN;
+            for posting in claims.postings.of(*number) {
+                let Some(sum) = self.sums.get_mut(posting.doc_id() as usize) else { break };
+                *sum += step * (posting.steps() * u32::from(posting.reaches(*min))) as i32 as f32;
+            }
+        }
+        for (ceiling, document) in ceilings.iter_mut().zip(documents) {
+            *ceiling += self.sums[*document as usize];
+        }
+        ceilings
     }
 }
 

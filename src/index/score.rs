@@ -81,12 +81,11 @@ impl<'q> Scoring<'q> {
         let held: Vec<Vec<JobClaim<'_>>> =
             (0..request.jobs.len()).map(|job| self.job_claims(job, columns, signals)).collect();
         let scorers = || request.jobs.iter().map(|(_, scorer)| scorer).zip(&held);
-        let of_words =
-            |words: &mut Wording<'_>| words.points(claims.phrases.as_ref(), found.segment, found.document);
+        let of_words = |words: &mut Wording<'_>| words.points(claims.phrases.as_ref(), found.document);
         let words: Vec<u64> =
             ceilings.jobs.iter_mut().map(|job| job.words.as_mut().map_or(0, of_words)).collect();
         let closer = scorers().zip(&mut ceilings.jobs).zip(&words).map(|(((scorer, held), job), words)| {
-            let tally = job.tally(claims.of(found.document), request, signals);
+            let tally = job.tally(claims.of(found.document), signals);
             scorer.closer_ceiling(held, &tally, job.focus(claims, found.document)) + words
         });
         let closer: Vec<u64> = closer.collect();

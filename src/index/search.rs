@@ -1,4 +1,4 @@
-//! One query over all segments: tantivy finds the matches, `rough` and `ceiling` bound their scores, and `score` scores
+//! One query over all segments: `matching` finds the matches, `rough` and `ceiling` bound their scores, and `score` scores
 //! the few that can be among the `best`.
 
 use std::{collections::BTreeMap, sync::Arc};
@@ -19,6 +19,7 @@ use super::{
     best::{Best, Match, Shuffle},
     ceiling::Ceilings,
     forward::{Claims, Forward},
+    matching::{Matcher, all_of},
     plan,
     request::{Request, Signals},
     rough::Rough,
@@ -27,7 +28,7 @@ use super::{
 };
 
 /// For each result that is wanted, the matches that are looked at first.
-const PROMISING: usize = if cfg!(test) { 2 } else { 8 };
+const PROMISING: usize = if cfg!(test) { 2 } else { 16 };
 /// One in so many ceilings is in the sample that chooses them.
 const SAMPLED: usize = if cfg!(test) { 2 } else { 16 };
 /// Matches that are compared with one floor.
@@ -48,7 +49,11 @@ impl Snapshot<'_> {
     /// How many match.
     pub fn count(&self, query: &Query) -> tantivy::Result<usize> {
         let weight = self.weight(&*plan::search(query, self.fields))?;
-        self.searcher.segment_readers().iter().map(|segment| Ok(self.matches(&*weight, segment)?.len())).sum()
+        self.searcher
+            .segment_readers()
+            .iter()
+            .map(|segment| Ok(self.current(all_of(&*weight, segment)?, segment).len()))
+            .sum()
     }
 
     /// The best `limit` matches, at least one, and how many match.
@@ -65,15 +70,15 @@ impl Snapshot<'_> {
         if query.requirements().iter().any(|asked| matches!(asked, Requirement::Text(_))) {
             forward.concepts.read_labels();
         }
-        let request = Request::new(query, &forward.concepts);
-        let weight = self.weight(&*plan::search(query, self.fields))?;
+        let request = Request::new(query, &forward.concepts, &forward.lexicon);
+        let matcher = Matcher::new(query, &forward.concepts, self.fields, &self.searcher)?;
         let texts = request.texts.iter().map(|(words, _)| self.weight(&*plan::text(words, self.fields)));
         let texts: Vec<Box<dyn Weight>> = texts.collect::<tantivy::Result<_>>()?;
-        let (mut rough, mut found) = (Rough::new(&request, self.fields), Vec::new());
+        let (mut rough, mut found) = (Rough::new(&request), Vec::new());
         for ((ordinal, reader), claims) in (0..).zip(self.searcher.segment_readers()).zip(&segments) {
             let Some(claims) = claims else { continue };
-            let documents = self.matches(&*weight, reader)?;
-            let ceilings = rough.of(reader, claims, &documents)?;
+            let documents = self.current(matcher.documents(reader, &claims.postings)?, reader);
+            let ceilings = rough.of(claims, &documents);
             found.push(Matches { ordinal, reader, claims, documents, ceilings });
         }
         let mut selection = Selection {
@@ -84,11 +89,12 @@ impl Snapshot<'_> {
             signals,
             best: Best::new(limit, shuffle),
         };
+        let matched = found.iter().map(|matches| matches.documents.len()).sum();
+        selection.ceilings.prepare(matched);
         // The most promising first: the floor that they set rules out most others by their rough ceilings.
         let promising = threshold(&found, PROMISING * limit);
         selection.consider(&found, |rough| rough >= promising)?;
         selection.consider(&found, |rough| rough < promising)?;
-        let matched = found.iter().map(|matches| matches.documents.len()).sum();
         let view = |(segment, document): (u32, u32)| {
             Some(segments.get(segment as usize)?.as_ref()?.views.key(document))
         };
@@ -99,17 +105,15 @@ impl Snapshot<'_> {
         search.weight(EnableScoring::disabled_from_searcher(&self.searcher))
     }
 
-    /// The current documents of a segment that match, ascending.
-    fn matches(&self, weight: &dyn Weight, segment: &SegmentReader) -> tantivy::Result<Vec<u32>> {
-        let mut documents = Vec::new();
-        weight.for_each_no_score(segment, &mut |block| documents.extend_from_slice(block))?;
+    /// Those of a segment's documents that were neither replaced nor removed.
+    fn current(&self, mut documents: Vec<u32>, segment: &SegmentReader) -> Vec<u32> {
         if let Some(alive) = segment.alive_bitset() {
             keep(&mut documents, |document| alive.is_alive(document));
         }
         if let Some(outdated) = self.outdated.get(&segment.segment_id()) {
             keep(&mut documents, |document| !outdated.contains(document));
         }
-        Ok(documents)
+        documents
     }
 }
 
@@ -156,25 +160,20 @@ struct Selection<'q> {
 impl Selection<'_> {
     /// Takes the matches into account whose rough ceilings are `chosen`.
     fn consider(&mut self, found: &[Matches<'_>], is_chosen: impl Fn(f32) -> bool) -> tantivy::Result<()> {
-        let mut left = Vec::new();
+        let mut reaching = [0; CHUNK];
         for matches in found {
             let mut texts = Vec::new();
             for (documents, ceilings) in matches.documents.chunks(CHUNK).zip(matches.ceilings.chunks(CHUNK)) {
                 let floor = self.ceilings.floor_of_claims(self.best.floor() as f32);
-                let reaching = documents
-                    .iter()
-                    .zip(ceilings)
-                    .filter(|(_, rough)| **rough >= floor && is_chosen(**rough));
-                left.clear();
-                left.extend(reaching.map(|(document, _)| *document));
-                matches.claims.prefetch(&left);
-                for document in left.iter().copied() {
-                    let of_claims = self.ceilings.close(
-                        matches.claims,
-                        (matches.ordinal, document),
-                        floor,
-                        &mut self.signals,
-                    );
+                // Without a branch that depends on the ceiling.
+                let mut count = 0;
+                for (document, rough) in documents.iter().zip(ceilings) {
+                    reaching[count % CHUNK] = *document;
+                    count += usize::from((*rough >= floor) & is_chosen(*rough));
+                }
+                matches.claims.prefetch(&reaching[..count]);
+                for document in reaching[..count].iter().copied() {
+                    let of_claims = self.ceilings.close(matches.claims, document, floor, &mut self.signals);
                     if of_claims >= floor {
                         let texts = self.texts_of(document, matches.reader, &mut texts)?;
                         let ceiling = self.ceilings.with_texts(of_claims, texts) as u32;

@@ -53,6 +53,8 @@ const GOSSIP_HISTORY: usize = 10;
 const GOSSIP_CONTROL_IDS: usize = 1024;
 /// Bytes of one control message, which hold that many ids of 32 bytes and their framing.
 const GOSSIP_CONTROL_BYTES: usize = 48 * 1024;
+/// How often peer scores decay. Each time wakes an idle node.
+const SCORE_DECAY_EVERY: Duration = Duration::from_secs(10);
 /// Messages that wait to be sent on one connection.
 const GOSSIP_QUEUE: usize = 1024;
 
@@ -327,15 +329,21 @@ fn message_id(message: &gossipsub::Message) -> gossipsub::MessageId {
 fn scores(topics: &[IdentTopic]) -> gossipsub::PeerScoreParams {
     gossipsub::PeerScoreParams {
         topics: topics.iter().map(|name| (name.hash(), topic_scores())).collect(),
+        decay_interval: SCORE_DECAY_EVERY,
         app_specific_weight: 0.0,
         ip_colocation_factor_weight: 0.0,
         behaviour_penalty_weight: -1.0,
         behaviour_penalty_threshold: 6.0,
-        behaviour_penalty_decay: gossipsub::score_parameter_decay(Duration::from_secs(600)),
+        behaviour_penalty_decay: decay(),
         slow_peer_weight: 0.0,
         retain_score: Duration::from_secs(600),
         ..Default::default()
     }
+}
+
+/// The factor by which a penalty falls to a hundredth in ten minutes.
+fn decay() -> f64 {
+    gossipsub::score_parameter_decay_with_base(Duration::from_secs(600), SCORE_DECAY_EVERY, 0.01)
 }
 
 /// The scoring of one topic. Messages rejected on a topic without it cost their sender nothing.
@@ -347,7 +355,7 @@ pub(super) fn topic_scores() -> gossipsub::TopicScoreParams {
         mesh_message_deliveries_weight: 0.0,
         mesh_failure_penalty_weight: 0.0,
         invalid_message_deliveries_weight: -1.0,
-        invalid_message_deliveries_decay: gossipsub::score_parameter_decay(Duration::from_secs(600)),
+        invalid_message_deliveries_decay: decay(),
         ..Default::default()
     }
 }

@@ -6,6 +6,7 @@
 
 use std::{
     collections::{BTreeMap, BTreeSet, HashMap},
+    num::NonZeroUsize,
     time::{Duration, Instant, SystemTime, UNIX_EPOCH},
 };
 
@@ -58,7 +59,7 @@ pub(super) enum Lookup {
     /// The relays of such a peer.
     Whereabouts(PeerId),
     /// The peers nearest to a key, for the node.
-    Closest { token: u64, key: Vec<u8> },
+    Closest { token: u64, key: Vec<u8>, count: Option<NonZeroUsize> },
     /// Any further peers.
     Walk,
 }
@@ -150,8 +151,11 @@ impl Driver {
     }
 
     /// Looks for the peers nearest to a key, in the network or in the own routing table.
-    pub(super) fn closest(&mut self, token: u64, key: Vec<u8>, network: bool) {
-        if network && !self.peers.is_empty() && self.look_up(Lookup::Closest { token, key: key.clone() }) {
+    pub(super) fn closest(&mut self, token: u64, key: Vec<u8>, network: bool, count: Option<NonZeroUsize>) {
+        if network
+            && !self.peers.is_empty()
+            && self.look_up(Lookup::Closest { token, key: key.clone(), count })
+        {
             return;
         }
         let target = kad::KBucketKey::new(key.clone());
@@ -189,6 +193,7 @@ impl Driver {
         }
         let kad = &mut self.swarm.behaviour_mut().kad;
         let id = match &lookup {
+            Lookup::Closest { key, count: Some(count), .. } => kad.get_n_closest_peers(key.clone(), *count),
             Lookup::Place { key } | Lookup::Closest { key, .. } => kad.get_closest_peers(key.clone()),
             Lookup::Get { key, .. } => kad.get_record(RecordKey::from(key.clone())),
             Lookup::Peer(peer) => kad.get_closest_peers(*peer),
@@ -265,7 +270,7 @@ impl Driver {
                 self.put_on(key, peers);
                 None
             }
-            (Lookup::Closest { token, key }, QueryResult::GetClosestPeers(result)) => {
+            (Lookup::Closest { token, key, .. }, QueryResult::GetClosestPeers(result)) => {
                 let peers = match result {
                     Ok(GetClosestPeersOk { peers, .. })
                     | Err(GetClosestPeersError::Timeout { peers, .. }) => peers,

@@ -65,6 +65,11 @@ impl Requests {
         self.waiting.contains_key(peer) || self.sent.values().any(|(_, other)| other == peer)
     }
 
+    /// Whether a request waits for a connection.
+    pub(super) fn is_dialling(&self) -> bool {
+        !self.waiting.is_empty()
+    }
+
     /// Requests that have no response yet.
     pub(super) fn under_way(&self) -> usize {
         self.sent.len() + self.waiting()

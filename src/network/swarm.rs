@@ -1,4 +1,4 @@
-//! The task that runs the swarm: commands in, events out, and housekeeping twice a second.
+//! The task that runs the swarm: commands in, events out, and housekeeping.
 
 use std::{
     collections::{HashMap, VecDeque},
@@ -19,7 +19,7 @@ use libp2p::{
 use prometheus_client::{encoding::text::encode, registry::Registry};
 use tokio::{
     sync::mpsc,
-    time::{MissedTickBehavior, interval, timeout},
+    time::{sleep_until, timeout},
 };
 
 use crate::{
@@ -41,6 +41,8 @@ use crate::{
 
 /// Time between two rounds of housekeeping.
 const TICK: Duration = Duration::from_millis(500);
+/// The same when nothing is under way, and nothing but pings has happened for as long.
+const IDLE_TICK: Duration = Duration::from_secs(5);
 /// Connections that have not closed after this time are dropped.
 const CLOSE_TIMEOUT: Duration = Duration::from_secs(2);
 /// Events that may wait for room in the node's queue before the swarm rests.
@@ -171,16 +173,23 @@ impl Driver {
     /// While the node's queue is full the swarm rests, which slows peers down by the flow control of their
     /// connections; commands are taken nevertheless.
     pub(super) async fn run(mut self, mut orders: mpsc::Receiver<Order>, events: mpsc::Sender<Event>) {
-        let mut ticks = interval(TICK);
-        ticks.set_missed_tick_behavior(MissedTickBehavior::Delay);
+        let (mut ticked, mut active) = (Instant::now(), Instant::now());
+        self.on_tick(ticked);
+        let mut tick = std::pin::pin!(sleep_until((ticked + TICK).into()));
         let done = loop {
+            let is_idle = active + IDLE_TICK <= ticked && !self.is_waiting();
+            let next = (ticked + if is_idle { IDLE_TICK } else { TICK }).into();
+            if tick.deadline() != next {
+                tick.as_mut().reset(next);
+            }
             tokio::select! {
-                order = orders.recv() => match order {
+                order = orders.recv() => match order.inspect(|order| if !matches!(order, Order::Snapshot(_)) { active = Instant::now() }) {
                     Some(Order::Command(command)) => self.on_command(command),
                     // An error means that whoever asked has gone.
                     Some(Order::Snapshot(reply)) => drop(reply.send(self.snapshot())),
                     Some(Order::Role(order)) => self.on_role_order(order).await,
                     Some(Order::BecomeServer) => self.become_server(),
+                    Some(Order::Nearest(token, key, count)) => self.closest(token, key, true, Some(count)),
                     Some(Order::Shutdown(done)) => break Some(done),
                     None => break None,
                 },
@@ -188,9 +197,17 @@ impl Driver {
                     Ok(room) => if let Some(event) = self.outbox.pop_front() { room.send(event) },
                     Err(_) => break None,
                 },
-                event = self.swarm.select_next_some(), if self.outbox.len() < OUTBOX_MAX => self.on_swarm(event),
+                event = self.swarm.select_next_some(), if self.outbox.len() < OUTBOX_MAX => {
+                    if !matches!(event, SwarmEvent::Behaviour(BehaviourEvent::Ping(_))) {
+                        active = Instant::now();
+                    }
+                    self.on_swarm(event);
+                }
                 Some((place, found)) = self.named.next(), if !self.named.is_empty() => self.on_named(place, found),
-                _ = ticks.tick() => self.on_tick(Instant::now()),
+                () = &mut tick => {
+                    ticked = Instant::now();
+                    self.on_tick(ticked);
+                }
             }
         };
         self.close().await;
@@ -198,6 +215,12 @@ impl Driver {
             // An error means that whoever ordered the shutdown does not wait for it.
             let _ = done.send(());
         }
+    }
+
+    /// Whether a request or a first connection is waited for.
+    fn is_waiting(&self) -> bool {
+        let has_entries = !self.bootstrap.addresses.is_empty() || !self.remembered.is_empty();
+        self.requests.is_dialling() || has_entries && self.peers.is_empty()
     }
 
     /// Stops listening and says goodbye to every peer.
@@ -262,7 +285,7 @@ impl Driver {
             }
             Command::PutRecord { key, value, expires } => self.put_record(key, value, expires),
             Command::GetRecord { token, key } => self.get_record(token, key),
-            Command::Closest { token, key, network } => self.closest(token, key, network),
+            Command::Closest { token, key, network } => self.closest(token, key, network, None),
             Command::Subscribe { topics } => self.subscribe(topics),
             Command::StoreRecord { key, value, expires } => {
                 self.store_record(key, value, expires);

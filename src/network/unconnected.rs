@@ -28,14 +28,14 @@ impl Driver {
     /// A send fails only if whoever asked has gone.
     pub(super) async fn run(self, mut orders: mpsc::Receiver<Order>, events: mpsc::Sender<Event>) {
         let mut locators = Vec::new();
+        let send = |event| {
+            let events = events.clone();
+            tokio::spawn(async move { drop(events.send(event).await) });
+        };
         while let Some(order) = orders.recv().await {
             match order {
-                Order::Command(command) => {
-                    if let Some(event) = failure_of(command) {
-                        let events = events.clone();
-                        tokio::spawn(async move { drop(events.send(event).await) });
-                    }
-                }
+                Order::Command(command) => failure_of(command).into_iter().for_each(send),
+                Order::Nearest(token, ..) => send(Event::Closest { token, nodes: Vec::new(), place: 0 }),
                 Order::Snapshot(reply) => drop(reply.send(snapshot())),
                 Order::Role(RoleOrder::Restart(_, done)) => drop(done.send(Ok(()))),
                 Order::Role(RoleOrder::Sought(locator)) => locators.push(locator),

@@ -6,12 +6,7 @@
 use std::{
     fs,
     path::{Path, PathBuf},
-    sync::{
-        Arc, Mutex, MutexGuard, PoisonError,
-        mpsc::{self, RecvTimeoutError},
-    },
-    thread::{self, JoinHandle},
-    time::Duration,
+    sync::{Arc, Mutex, MutexGuard, PoisonError},
 };
 
 use knackmesh_protocol::{
@@ -23,6 +18,7 @@ use tracing::debug;
 use super::{
     StoreError,
     database::{Database, Form},
+    flusher::Flusher,
     integer, natural,
 };
 
@@ -53,14 +49,10 @@ const TOMBSTONE: i64 = 2;
 /// The system caches the file, so SQLite need only hold the upper levels of its trees: 2 MiB.
 const CACHE: &str = "pragma cache_size = -2048";
 
-/// The longest that a change waits for its commit.
-const COMMIT_EVERY: Duration = Duration::from_millis(500);
-
 pub(super) struct ItemTable {
     file: Arc<Committed>,
     dir: PathBuf,
-    /// The thread that commits, from the first change on. It ends when the sender is dropped.
-    committer: Option<(mpsc::Sender<()>, JoinHandle<()>)>,
+    flusher: Flusher,
 }
 
 struct Committed {
@@ -109,7 +101,10 @@ impl ItemTable {
         }
         database.read(|c| c.execute_batch(CACHE))?;
         let file = Arc::new(Committed { database, failure: Mutex::new(None) });
-        Ok(ItemTable { file, dir: dir.to_owned(), committer: None })
+        let committed = file.clone();
+        // The next change or commit reports a failure.
+        let flusher = Flusher::new(move || _ = committed.commit());
+        Ok(ItemTable { file, dir: dir.to_owned(), flusher })
     }
 
     /// Stores an item under the number `serial`, in place of what its view had.
@@ -247,20 +242,7 @@ impl ItemTable {
         let write =
             |_: &mut Option<String>| database.write(|c| c.prepare_cached(sql)?.execute(params).map(drop));
         self.marking(self.file.unless_failed(write))?;
-        if self.committer.is_none() {
-            let (file, (stop, stopped)) = (self.file.clone(), mpsc::channel());
-            let commit_regularly = move || {
-                while stopped.recv_timeout(COMMIT_EVERY) == Err(RecvTimeoutError::Timeout) {
-                    // The next change or commit reports a failure.
-                    let _ = file.commit();
-                }
-            };
-            match thread::Builder::new().name("items".into()).spawn(commit_regularly) {
-                Ok(thread) => self.committer = Some((stop, thread)),
-                Err(_) => return self.commit(),
-            }
-        }
-        Ok(())
+        if self.flusher.schedule() { Ok(()) } else { self.commit() }
     }
 
     fn marking<T>(&self, result: Result<T, StoreError>) -> Result<T, StoreError> {
@@ -275,11 +257,6 @@ impl ItemTable {
 
 impl Drop for ItemTable {
     fn drop(&mut self) {
-        if let Some((stop, thread)) = self.committer.take() {
-            drop(stop);
-            // So that the file is closed, and its lock free, when this returns.
-            let _ = thread.join();
-        }
         if let Err(error) = self.commit() {
             debug!(%error, "the last summaries from other nodes were not saved");
         }

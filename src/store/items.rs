@@ -37,6 +37,7 @@ use tempfile::TempDir;
 use super::sled;
 use super::{
     Published, StoreError, decode,
+    flusher::Flusher,
     item_table::{self, ItemTable},
     trees,
 };
@@ -48,6 +49,9 @@ const NODES: &str = "nodes";
 const NOTICES: &str = "notices";
 const SERIES: &str = "series";
 const SERIES_HEADS: &str = "series-heads";
+
+/// The key in [`NODES`] of the capacity that the network has outgrown.
+const OUTGROWN: &str = "outgrown";
 
 /// What must be free before a disk that refused something is tried again: several of sled's segments.
 const ROOM_BYTES: usize = 4 * 1024 * 1024;
@@ -95,6 +99,7 @@ pub struct KnownNode {
 /// An open folder.
 pub(super) struct Trees {
     items: ItemTable,
+    flusher: Flusher,
     pub db: sled::Db,
     pub cells: sled::Tree,
     pub nodes: sled::Tree,
@@ -112,7 +117,10 @@ impl Trees {
 
     fn over(db: sled::Db, dir: &Path) -> Result<Self, StoreError> {
         let tree = |name: &str| db.open_tree(name).map_err(|e| trees::refusal(dir, e));
+        let flushed = db.clone();
         Ok(Trees {
+            // After a failure, sled refuses the next change.
+            flusher: Flusher::new(move || _ = flushed.flush()),
             items: ItemTable::open(dir)?,
             cells: tree(CELLS)?,
             nodes: tree(NODES)?,
@@ -153,6 +161,14 @@ impl Trees {
     pub fn flush(&self) -> Result<(), StoreError> {
         self.db.flush().map_err(|e| self.refusal(e))?;
         self.items.commit()
+    }
+
+    /// Has a change of a tree flushed soon.
+    fn changed<T>(&self, change: sled::Result<T>) -> Result<(), StoreError> {
+        change
+            .and_then(|_| if self.flusher.schedule() { Ok(0) } else { self.db.flush() })
+            .map(drop)
+            .map_err(|e| self.refusal(e))
     }
 
     fn refusal(&self, e: sled::Error) -> StoreError {
@@ -284,12 +300,12 @@ impl Items {
             | Change::Recalled { .. }
             | Change::Team { .. }
             | Change::Survey { .. }
-            | Change::Disclosed { .. } => Ok(None),
+            | Change::Disclosed { .. } => return Ok(None),
         };
-        applied.map(|_| None).map_err(|e| self.trees.refusal(e))
+        self.trees.changed(applied).map(|()| None)
     }
 
-    /// Writes what was applied. It is written twice a second in any case.
+    /// Writes what was applied. It is written within half a second in any case.
     ///
     /// # Errors
     /// When the disk refuses: then it is not kept.
@@ -361,7 +377,7 @@ impl Items {
     /// When the disk refuses.
     pub fn keep_notice(&self, item: &NoticeItem) -> Result<(), StoreError> {
         let kept = self.trees.notices.insert(item.view().as_bytes(), item.encode());
-        kept.map(drop).map_err(|e| self.trees.refusal(e))
+        self.trees.changed(kept)
     }
 
     /// Forgets what is kept of a key.
@@ -369,7 +385,7 @@ impl Items {
     /// # Errors
     /// When the disk refuses.
     pub fn forget_notice(&self, view: &PublicKey) -> Result<(), StoreError> {
-        self.trees.notices.remove(view.as_bytes()).map(drop).map_err(|e| self.trees.refusal(e))
+        self.trees.changed(self.trees.notices.remove(view.as_bytes()))
     }
 
     /// The heads of the series of tombstones, as far as they can be read. Neighbours offer the others again.
@@ -390,13 +406,13 @@ impl Items {
     pub fn keep_series(&self, head: &Head, series: &Tombstones) -> Result<(), StoreError> {
         let kept = self.trees.series_heads.insert(head.id.0, wire::encode(head));
         let kept = kept.and_then(|_| self.trees.series.insert(head.id.0, wire::encode(series)));
-        kept.map(drop).map_err(|e| self.trees.refusal(e))
+        self.trees.changed(kept)
     }
 
     #[doc(hidden)]
     pub fn forget_series(&self, id: &Id) -> Result<(), StoreError> {
         let removed = self.trees.series.remove(id.0).and_then(|_| self.trees.series_heads.remove(id.0));
-        removed.map(drop).map_err(|e| self.trees.refusal(e))
+        self.trees.changed(removed)
     }
 
     /// The nodes met last, to join by after a restart.
@@ -406,6 +422,18 @@ impl Items {
     pub fn nodes(&self) -> Result<Vec<KnownNode>, StoreError> {
         let kept = self.trees.nodes.get(NODES).map_err(|e| self.trees.refusal(e))?;
         Ok(kept.map(|bytes| decode(&bytes, NODES)).transpose()?.unwrap_or_default())
+    }
+
+    /// What [`Items::set_outgrown`] stored. Without it the node is a full replica, which is complete only on evidence.
+    #[doc(hidden)]
+    pub fn outgrown(&self) -> Option<usize> {
+        decode(&self.trees.nodes.get(OUTGROWN).ok()??, NODES).ok()?
+    }
+
+    /// Stores whether the node has changed to shards, and at which capacity.
+    #[doc(hidden)]
+    pub fn set_outgrown(&self, capacity: Option<usize>) -> Result<(), StoreError> {
+        self.trees.changed(self.trees.nodes.insert(OUTGROWN, wire::encode(&capacity)))
     }
 
     /// Keeps them, at most [`PEERS_REMEMBERED_MAX`].
@@ -419,5 +447,5 @@ impl Items {
 
 pub(super) fn set_nodes(trees: &Trees, nodes: &[KnownNode]) -> Result<(), StoreError> {
     let nodes = wire::encode(&&nodes[..nodes.len().min(PEERS_REMEMBERED_MAX)]);
-    trees.nodes.insert(NODES, nodes).map(drop).map_err(|e| trees.refusal(e))
+    trees.changed(trees.nodes.insert(NODES, nodes))
 }

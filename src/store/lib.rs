@@ -18,6 +18,7 @@ mod credentials;
 mod database;
 mod disclosures;
 mod erasure;
+mod flusher;
 pub mod hub;
 mod inquiries;
 mod issued;
@@ -309,6 +310,12 @@ impl Store {
     /// Bytes on disk.
     pub fn size_bytes(&self) -> u64 {
         self.database.size_bytes()
+    }
+
+    /// How many rows were changed since the store was opened.
+    #[doc(hidden)]
+    pub fn changes(&self) -> u64 {
+        self.database.read(|c| Ok(c.total_changes())).unwrap_or_default()
     }
 
     /// Applies a change of the peer that is the owner's doing, whose pseudonym is `own`. Another changes nothing here.

@@ -9,6 +9,7 @@ pub type Error = std::convert::Infallible;
 pub type Result<T> = std::result::Result<T, Error>;
 pub type IVec = Arc<[u8]>;
 
+#[derive(Clone)]
 pub struct Db;
 
 impl Db {

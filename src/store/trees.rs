@@ -52,9 +52,10 @@ pub(super) fn open(dir: &Path) -> Result<sled::Db, StoreError> {
     private(dir)?;
     #[cfg(target_os = "wasi")]
     let open = || sled::Result::Ok(sled::Db);
+    // sled's own timer only collects garbage: changes are flushed by a `Flusher`.
     #[cfg(not(target_os = "wasi"))]
     let open =
-        || sled::Config::new().path(dir).cache_capacity(32 * 1024 * 1024).flush_every_ms(Some(500)).open();
+        || sled::Config::new().path(dir).cache_capacity(32 * 1024 * 1024).flush_every_ms(Some(30_000)).open();
     // sled has assertions where it reads a damaged file.
     let opened = panics::catch(open).ok_or_else(|| StoreError::Damaged(dir.to_owned()))?;
     opened.map_err(|e| refusal(dir, e))

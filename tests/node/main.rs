@@ -25,6 +25,7 @@ mod presentation;
 mod privacy;
 mod profiles;
 mod proofs;
+mod replication;
 mod replies;
 mod saved_jobs;
 mod silence;

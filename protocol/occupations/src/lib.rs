@@ -36,3 +36,19 @@ pub static LANGUAGE_COSTS: &[u8] = include_bytes!("../languages.u8");
 
 /// Gendered words of job titles, gzip-compressed: a language, either form normalised, and the masculine form.
 pub static GENDERS: &[u8] = include_bytes!("../genders.tsv.gz");
+
+/// Indexes that `knackmesh_protocol` would otherwise build at each start, by name: little-endian numbers of 64 bits.
+pub static PRECOMPUTED: [(&str, &[u8]); 9] = [
+    ("common-title", include_bytes!("../precomputed/common-title.u64")),
+    ("occupation-names", include_bytes!("../precomputed/occupation-names.u64")),
+    ("skill-names", include_bytes!("../precomputed/skill-names.u64")),
+    ("stem-counts", include_bytes!("../precomputed/stem-counts.u64")),
+    ("taxonomy", include_bytes!("../precomputed/taxonomy.u64")),
+    ("title-heads", include_bytes!("../precomputed/title-heads.u64")),
+    ("title-postings", include_bytes!("../precomputed/title-postings.u64")),
+    ("title-words", include_bytes!("../precomputed/title-words.u64")),
+    ("titles", include_bytes!("../precomputed/titles.u64")),
+];
+
+/// The texts of the precomputed `taxonomy`, one after the other.
+pub static TAXONOMY_TEXTS: &str = include_str!("../precomputed/taxonomy.txt");

@@ -64,7 +64,7 @@ impl Credential {
             return Ok(self);
         }
         // Without a frame no proof over RDF counts, and verification says why.
-        let Ok(frame) = Frame::of(&self.content.written) else { return Ok(self) };
+        let Ok(frame) = Frame::of(&mut self.content.written) else { return Ok(self) };
         if frame.tree.get("issuer").and_then(url_of) != Some(self.issuer()) {
             return Err(CredentialError::Issuer);
         }
@@ -85,8 +85,15 @@ impl Credential {
         let proofs = self.embedded_proofs();
         proofs.iter().all(covers)
             || proofs.iter().filter(|proof| covers(proof)).filter_map(Value::as_object).any(|proof| {
-                data_integrity::verify_one(&self.content.written, proofs, proof, binding, documents)
-                    .is_ok_and(|proof| self.is_the_issuers(&proof, documents))
+                data_integrity::verify_one(
+                    &self.content.written,
+                    self.frame(),
+                    proofs,
+                    proof,
+                    binding,
+                    documents,
+                )
+                .is_ok_and(|proof| self.is_the_issuers(&proof, documents))
             })
     }
 
@@ -96,7 +103,7 @@ impl Credential {
         binding: &Binding<'_>,
         documents: &Documents,
     ) -> Result<Proofs, ProofError> {
-        data_integrity::verify(&self.content.written, binding, documents)
+        data_integrity::verify_framed(&self.content.written, self.frame(), binding, documents)
     }
 
     /// The verification methods that its Data Integrity proofs name.

@@ -7,6 +7,7 @@
 use std::sync::LazyLock;
 
 use crate::{
+    asset::precomputed,
     linking::{Embedding, Hash},
     stems::{for_each_stem, normalised},
     vocabulary::Vocabulary,
@@ -20,7 +21,15 @@ const TERM_BYTES_MAX: usize = 24;
 const UNSCORED: &str = "senior sr snr junior jr jnr i ii iii iv m w f d h x v k";
 
 /// For each stem of a label, by its hash and sorted: the occupations whose names or essential skills have it.
-static COUNTS: LazyLock<Vec<(u64, u32)>> = LazyLock::new(|| {
+static COUNTS: LazyLock<Vec<u64>> = LazyLock::new(|| precomputed("stem-counts").unwrap_or_else(stem_counts));
+
+/// The mean of the occupations' labels: what all job titles have in common.
+static COMMON: LazyLock<Embedding> = LazyLock::new(|| {
+    precomputed("common-title").map_or_else(common_title, |numbers| Embedding::from_numbers(&numbers))
+});
+
+/// Pairs of a hash and a count.
+fn stem_counts() -> Vec<u64> {
     let vocabulary = Vocabulary::standard();
     let hashes = |text: &str, into: &mut Vec<u64>| {
         for_each_stem(&normalised(text), |stem, _| into.push(Hash::of(stem).0));
@@ -38,17 +47,16 @@ static COUNTS: LazyLock<Vec<(u64, u32)>> = LazyLock::new(|| {
         uses.extend(own.drain(..).map(|hash| (hash, 1)));
     }
     uses.sort_unstable();
-    let counted = |all: &[(u64, u32)]| (all[0].0, all.iter().map(|(_, count)| count).sum());
-    uses.chunk_by(|a, b| a.0 == b.0).map(counted).collect()
-});
+    let counted = |all: &[(u64, u64)]| [all[0].0, all.iter().map(|(_, count)| count).sum()];
+    uses.chunk_by(|a, b| a.0 == b.0).flat_map(counted).collect()
+}
 
-/// The mean of the occupations' labels: what all job titles have in common.
-static COMMON: LazyLock<Embedding> = LazyLock::new(|| {
+fn common_title() -> Embedding {
     let vocabulary = Vocabulary::standard();
     let labels: Vec<Embedding> =
         vocabulary.occupations().iter().map(|one| Embedding::of_text(&joined(&terms(&one.label)))).collect();
     Embedding::mixture(labels.iter().map(|label| (label, 1)))
-});
+}
 
 /// A normalised word with its stem.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -101,6 +109,21 @@ pub(crate) fn log_ratio(all: usize, some: usize) -> u32 {
 }
 
 fn count(stem: &str) -> Option<u32> {
-    let at = COUNTS.binary_search_by_key(&Hash::of(stem).0, |(hash, _)| *hash).ok()?;
-    Some(COUNTS[at].1)
+    let (pairs, _) = COUNTS.as_chunks::<2>();
+    let at = pairs.binary_search_by_key(&Hash::of(stem).0, |[hash, _]| *hash).ok()?;
+    Some(pairs[at][1] as u32)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::asset::assert_precomputed;
+
+    #[test]
+    fn the_precomputed_stems_are_those_of_the_taxonomy() {
+        let common = common_title();
+        assert_precomputed("stem-counts", &stem_counts());
+        assert_precomputed("common-title", &common.to_numbers());
+        assert_eq!(Embedding::from_numbers(&common.to_numbers()), common);
+    }
 }

@@ -1,4 +1,4 @@
-//! The bounds of ranked retrieval from shards.
+//! The bounds of retrieval from shards.
 
 limits! {
     /// Entries of one ranking.
@@ -9,4 +9,10 @@ limits! {
     RANK_JOBS_MAX: usize = 4;
     /// Summaries asked for by id in one request. So many of the largest fit into `LEADS_BYTES_MAX`.
     SUMMARY_IDS_MAX: usize = 60;
+    /// Nodes that a lookup finds for a shard whose people are also in other shards of the search.
+    NARROW_LOOKUP_NODES: usize = 3;
+    /// How long one lookup answers for all keys of a k-bucket that is not full.
+    SURVEY_MS: u64 = 600_000;
+    /// How long a completed reconciliation is evidence that a full replica is complete.
+    REPLICA_FRESH_MS: u64 = 600_000;
 }

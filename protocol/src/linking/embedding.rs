@@ -2,28 +2,24 @@
 //!
 //! Specification: `spec/ranking.md`, "Embeddings".
 
-use std::{collections::BTreeMap, sync::LazyLock};
+use std::sync::LazyLock;
 
-use knackmesh_words::dot;
+use knackmesh_words::{dot, dot_packed};
 
 use super::{
-    NAMES, SKILL_ROWS, WORDS,
+    SKILL_ROWS, WORDS,
     vectors::{self, DIMENSIONS, Sum},
 };
 use crate::{
     limits::LINKING_WORDS_MAX,
     skill::{OCCUPATION, SkillId},
     stems::normalised,
-    vocabulary::Vocabulary,
+    vocabulary::{Vocabulary, esco_row},
 };
 
 /// The UUID of each occupation, by its number.
 static OCCUPATIONS: LazyLock<Vec<&str>> =
     LazyLock::new(|| text_asset!("occupations/ids.txt", knackmesh_occupations::IDS).lines().collect());
-
-/// The row of each ESCO skill.
-static SKILLS: LazyLock<BTreeMap<&str, usize>> =
-    LazyLock::new(|| NAMES.lines().filter_map(|line| line.split('\t').next()).zip(0..).collect());
 
 /// Words from which a longer sentence weighs no more.
 const SENTENCE_WORDS: usize = 12;
@@ -34,6 +30,13 @@ const SENTENCE_WORDS: usize = 12;
 pub struct Embedding {
     components: [i16; DIMENSIONS],
     /// Rounded down, at least 1.
+    length: i32,
+}
+
+/// An embedding in half the memory, for tables that every query reads.
+#[derive(Clone, Debug)]
+pub(crate) struct Packed {
+    components: [i8; DIMENSIONS],
     length: i32,
 }
 
@@ -64,15 +67,15 @@ impl Embedding {
         if let Some(number) = occupation_number(id) {
             return Embedding::of_row(&super::CENTRED, number);
         }
-        match SKILLS.get(id.as_str()) {
-            Some(row) => Embedding::of_row(&SKILL_ROWS, *row),
+        match esco_row(id) {
+            Some(row) => Embedding::of_row(&SKILL_ROWS, row),
             None => Embedding::of_text(vocabulary.get(id).map_or("", |skill| &skill.label)),
         }
     }
 
     /// Whether a table has its embedding, whatever the vocabulary.
     pub(crate) fn has_row(id: &SkillId) -> bool {
-        occupation_number(id).is_some() || SKILLS.contains_key(id.as_str())
+        occupation_number(id).is_some() || esco_row(id).is_some()
     }
 
     /// The weighted sum of the parts, each scaled to the same length first.
@@ -90,13 +93,34 @@ impl Embedding {
 
     /// The cosine in thousandths, rounded towards zero.
     pub fn cosine(&self, other: &Embedding) -> i32 {
-        let product = 1000 * i64::from(dot(&self.components, &other.components));
-        (product / i64::from(self.length * other.length)).clamp(-1000, 1000) as i32
+        self.cosine_of(dot(&self.components, &other.components), other.length)
+    }
+
+    pub(crate) fn cosine_packed(&self, other: &Packed) -> i32 {
+        self.cosine_of(dot_packed(&self.components, &other.components), other.length)
+    }
+
+    fn cosine_of(&self, product: i32, length: i32) -> i32 {
+        (1000 * i64::from(product) / i64::from(self.length * length)).clamp(-1000, 1000) as i32
+    }
+
+    pub(crate) fn packed(&self) -> Packed {
+        Packed { components: self.components.map(|component| component as i8), length: self.length }
     }
 
     /// Every row of a table of signed bytes.
     pub(crate) fn of_rows(table: &[u8]) -> Vec<Embedding> {
         (0..table.len() / DIMENSIONS).map(|row| Embedding::of_row(table, row)).collect()
+    }
+
+    /// The embedding with these components, as they are precomputed.
+    pub(crate) fn from_numbers(numbers: &[u64]) -> Embedding {
+        Embedding::new(std::array::from_fn(|at| numbers.get(at).map_or(0, |number| *number as i16)))
+    }
+
+    #[cfg(test)]
+    pub(crate) fn to_numbers(&self) -> Vec<u64> {
+        self.components.iter().map(|component| *component as u64).collect()
     }
 
     fn of_row(table: &[u8], row: usize) -> Embedding {

@@ -19,7 +19,7 @@ use serde::Deserialize;
 
 pub use self::document::{named, read};
 pub use self::embedding::Embedding;
-pub(crate) use self::embedding::{Spread, occupation_id, occupation_number};
+pub(crate) use self::embedding::{Packed, Spread, occupation_id, occupation_number};
 pub(crate) use self::lookup::Hash;
 use self::{
     signals::Context,

@@ -184,6 +184,7 @@ impl Peer {
         lent: &Lent<'_>,
     ) -> Verdict {
         let party = Party::of(from);
+        self.replication.spend(bytes.len(), now);
         // Before anything is verified. What is lost so comes by other neighbours, or when nodes compare what they hold.
         if self.gossip.take(party, 1, GOSSIP, now, BUDGETS_MAX) != Some(true) {
             return Verdict::Ignore;

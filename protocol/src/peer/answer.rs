@@ -51,7 +51,7 @@ impl Peer {
             held: count(self.summaries()),
             reconciled: self.reconciled(),
             // A members-only hub has nothing of the network at large.
-            replica: if self.is_members_only() { Replica::None } else { self.replica },
+            replica: if self.is_members_only() { Replica::None } else { self.stated_replica(now) },
             cell: described,
         })
     }

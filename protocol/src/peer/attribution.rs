@@ -2,7 +2,7 @@
 
 use super::{
     CommandId, LookUpId, Peer, Pending, RequestId,
-    look_ups::{LookUp, Near, UnderWay},
+    look_ups::{LookUp, UnderWay},
 };
 
 impl Peer {
@@ -24,13 +24,13 @@ impl Peer {
 
     /// The search that began a lookup which has not ended.
     pub fn search_of_look_up(&self, look_up: LookUpId) -> Option<CommandId> {
-        match self.look_ups.get(&look_up)? {
-            UnderWay::Near(Near { what, .. }) | UnderWay::Crowded { what, .. } => match what {
-                LookUp::Seek { search, .. } => Some(*search),
-                _ => None,
-            },
-            UnderWay::Beside(crowded) => self.search_of_look_up(*crowded),
-            UnderWay::Around => None,
-        }
+        let what = match self.look_ups.get(&look_up)? {
+            UnderWay::Near(near) | UnderWay::Table(near) | UnderWay::Unjudged(near, _) => &near.what,
+            UnderWay::Survey(range) => &self.surveys.cause(*range)?.what,
+            UnderWay::Crowded { what, .. } => what,
+            UnderWay::Beside(crowded) => return self.search_of_look_up(*crowded),
+            UnderWay::Around => return None,
+        };
+        if let LookUp::Seek { search, .. } = what { Some(*search) } else { None }
     }
 }

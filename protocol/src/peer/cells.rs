@@ -1,4 +1,4 @@
-//! Cells that the node keeps: who is in each, what others ask to be stored there, and how much of the network is kept at all.
+//! Cells that the node keeps: who is in each, and what others ask to be stored there.
 //!
 //! A cell is kept from the first summary that was stored in it until its epoch is over or others are nearer. Its members are
 //! those summaries of the catalogue that belong there. A cell that is full is split: it keeps whom it has until they end, takes
@@ -59,18 +59,14 @@ impl Default for Keeping {
 #[derive(Default)]
 pub(super) struct Cells {
     kept: BTreeMap<Cell, Kept>,
-    /// How many summaries another node said that it holds which keeps everything, and when.
-    total: Option<(usize, Timestamp)>,
-    /// Since when only cells are kept.
-    narrowed: Timestamp,
     /// When what changes slowly is looked at next.
-    review_at: Timestamp,
+    pub review_at: Timestamp,
     /// What a simulation uses instead of [`CELL_REPLICAS`].
     replication_factor: Option<NonZeroUsize>,
 }
 
 /// Time between two looks at what changes slowly: how many there are in all, and what is left in the parts of a cell.
-const REVIEW_MS: u64 = 60_000;
+pub(super) const REVIEW_MS: u64 = 60_000;
 
 /// One cell that is kept.
 pub(super) struct Kept {
@@ -125,7 +121,7 @@ impl Cells {
     /// The clock was set back.
     pub fn set_back(&mut self, by_ms: u64) {
         let tended = self.kept.values_mut().map(|kept| &mut kept.tend_at);
-        tended.chain([&mut self.narrowed, &mut self.review_at]).for_each(|at| *at = at.minus_ms(by_ms));
+        tended.chain([&mut self.review_at]).for_each(|at| *at = at.minus_ms(by_ms));
     }
 
     pub fn forget(&mut self, cell: &Cell) {
@@ -206,17 +202,19 @@ impl Cells {
         });
     }
 
-    /// Hears from a node that keeps everything how much that is.
-    pub fn learn_total(&mut self, held: usize, now: Timestamp) {
-        self.total = Some((held, now));
+    /// Whether a cell is split, or has parts.
+    pub fn has_splits(&self) -> bool {
+        self.kept.values().any(|kept| kept.is_split || !kept.parts.is_empty())
     }
 
-    fn expire(&mut self, now: Timestamp) {
+    /// Forgets the parts that have ended, and merges cells with few left in them.
+    pub fn review(&mut self, now: Timestamp, merge_below: usize) {
         for kept in self.kept.values_mut() {
             kept.parts.retain(|_, until| *until > now);
             while kept.sent_on.first().is_some_and(|(expires, _)| *expires <= now) {
                 kept.sent_on.pop_first();
             }
+            kept.is_split &= kept.members.len() + kept.sent_on.len() >= merge_below;
         }
     }
 }
@@ -258,30 +256,12 @@ impl Kept {
 }
 
 impl Peer {
-    /// Has the peer keep as much of the network as `keeping` says.
-    pub fn keeping(mut self, keeping: Keeping) -> Self {
-        self.set_keeping(keeping);
-        self
-    }
-
-    /// The same for a peer that runs. Its caller subscribes to [`Peer::topics`] anew.
-    pub fn set_keeping(&mut self, keeping: Keeping) {
-        self.keeping = keeping;
-        self.replica = keeping.replica.unwrap_or_default();
-        self.catalogue.set_room(keeping.summaries_max);
-    }
-
     /// Has the peer place, repair and search `factor` replicas in each replica group of a shard, instead of [`CELL_REPLICAS`].
     ///
     /// For simulations: all nodes of a network must agree on it, or searchers ask nodes that publishers did not store on.
     pub fn with_replication_factor(mut self, factor: NonZeroUsize) -> Self {
         self.cells.replication_factor = Some(factor);
         self
-    }
-
-    /// How much of the network's summaries is kept now.
-    pub fn replica(&self) -> Replica {
-        self.replica
     }
 
     /// Cells that are kept, with what is said of each.
@@ -453,62 +433,14 @@ impl Peer {
     /// What the node says of a cell that it is asked for; `None` when it does not keep it.
     pub(super) fn describe(&self, now: Timestamp, cell: &Cell, lent: &Lent<'_>) -> Option<Descriptor> {
         let kept = self.cells.kept.get(cell).map(Kept::descriptor);
-        if self.replica != Replica::Full || !is_in_time(cell.epoch, now) {
+        if self.replica != Replica::Full || self.sessions.is_mostly_sharded() || !is_in_time(cell.epoch, now)
+        {
             return kept;
         }
         // Who keeps everything keeps every cell.
         let all = lent.index.nominate(&holders_of(&cell.skill)?, 0, now).matched;
         let parts = kept.map(|kept| kept.parts).unwrap_or_default();
         Some(Descriptor { count: u32::try_from(all).unwrap_or(u32::MAX), parts })
-    }
-
-    /// When [`Peer::review_replica`] may next change something.
-    pub(super) fn review_at(&self) -> Option<Timestamp> {
-        // Who was told to keep cells, and has no parts of them to watch, has nothing to decide.
-        let is_watching = (self.replica == Replica::Cells && self.keeping.replica.is_none())
-            || self.cells.kept.values().any(|kept| kept.is_split || !kept.parts.is_empty());
-        is_watching.then_some(self.cells.review_at)
-    }
-
-    /// Keeps less when there is no room for everything, and everything again when there is.
-    pub(super) fn review_replica(&mut self, now: Timestamp) {
-        let is_full =
-            self.replica == Replica::Full && self.catalogue.summaries() >= self.keeping.summaries_max;
-        if now < self.cells.review_at && !(is_full && self.keeping.replica.is_none()) {
-            return;
-        }
-        self.cells.review_at = now.plus_ms(REVIEW_MS);
-        self.cells.expire(now);
-        for kept in self.cells.kept.values_mut() {
-            if kept.is_split && kept.members.len() + kept.sent_on.len() < self.keeping.merge_below {
-                kept.is_split = false;
-            }
-        }
-        if self.keeping.replica.is_some() {
-            return;
-        }
-        let held = self.catalogue.summaries();
-        // Not at once, so that nobody swings to and fro.
-        let is_small = self.cells.total.is_some_and(|(total, at)| {
-            at >= self.cells.narrowed.plus_ms(CELL_TEND_MS) && total < self.keeping.summaries_max / 10 * 7
-        });
-        match self.replica {
-            Replica::Full if held >= self.keeping.summaries_max => {
-                self.replica = Replica::Cells;
-                self.cells.narrowed = now;
-                self.let_go_of_the_rest();
-                self.outputs.push(Output::Subscribe { topics: self.topics() });
-            }
-            Replica::Cells if is_small => {
-                self.replica = Replica::Full;
-                self.cells.total = None;
-                self.outputs.push(Output::Subscribe { topics: self.topics() });
-                for node in self.connected.clone() {
-                    self.sessions.due(node, message::Scope::All, now);
-                }
-            }
-            _ => {}
-        }
     }
 
     /// Drops every summary that is in no cell kept here, but for the own one and the leases of members.

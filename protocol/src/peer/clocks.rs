@@ -96,6 +96,7 @@ impl Peer {
         self.searches.values_mut().for_each(|search| search.set_back(by_ms));
         self.sessions.set_back(by_ms);
         self.places.set_back(by_ms);
+        self.replication.set_back(by_ms);
         self.cells.set_back(by_ms);
         self.joining.set_back(by_ms);
     }

@@ -27,10 +27,10 @@ pub struct Coverage {
     pub largest_index: usize,
     /// How many of those that answered keep everything they learn of.
     pub full_replicas: usize,
-    /// How much the own node keeps.
+    /// How much the own node keeps. A full replica is `Cells` here if neither it nor a node that answered is known to be complete.
     pub replica: Replica,
     /// What was reached of the cells that the query needs; `None` when it needed none: the own index is a full one, or the
-    /// query has no skill by which to choose cells.
+    /// query has an alternative without a skill.
     pub cells: Option<CellCoverage>,
 }
 
@@ -48,9 +48,9 @@ impl Coverage {
 pub struct CellCoverage {
     /// Cells asked.
     pub asked: usize,
-    /// Those of which at least one half answered.
+    /// Those of which at least one half answered, if only that it has nobody.
     pub answered: usize,
-    /// Those of which both halves answered, so that the answers could be compared.
+    /// Those of which both halves answered, or two replicas of the only half asked, so that the answers could be compared.
     pub compared: usize,
     /// Those of them whose halves named different people.
     pub differing: usize,

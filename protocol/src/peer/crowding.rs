@@ -62,6 +62,8 @@ pub(super) struct Neighbourhood {
     pub closer: usize,
     /// The replication factor: how many of the nearest are to keep the cell.
     pub factor: usize,
+    /// Only the very nearest were looked for, and nobody beside a crowd.
+    pub is_narrow: bool,
 }
 
 impl Neighbourhood {
@@ -127,6 +129,10 @@ impl Census {
             self.elsewhere.pop_front();
         }
         self.elsewhere.push_back(spacing);
+    }
+
+    pub fn has_estimate(&self) -> bool {
+        self.around.is_some() || !self.elsewhere.is_empty()
     }
 
     /// Of what is seen here and elsewhere, the wider: ids that crowd can only make it less.
@@ -195,7 +201,7 @@ fn distance(place: &[u8; 32], contact: &Contact) -> u64 {
 }
 
 /// The first 64 bits of a place.
-fn leading(place: &[u8; 32]) -> u64 {
+pub(super) fn leading(place: &[u8; 32]) -> u64 {
     place.iter().take(8).fold(0, |bits, byte| bits << 8 | u64::from(*byte))
 }
 

@@ -3,14 +3,17 @@
 //! Where more nodes are nearest than chance explains, the look-up goes on beside them before it is answered
 //! ([`crowding`](super::crowding)).
 
+use std::num::NonZeroUsize;
+
 use rand_core::Rng;
 
 use super::{
     CommandId, Contact, Lent, Output, Peer,
     contact::{LookUpId, Reach, place_in_table},
     crowding::{Aside, Neighbourhood},
+    surveys::Range,
 };
-use crate::{cell::Cell, id::Id, time::Timestamp};
+use crate::{cell::Cell, id::Id, limits::NARROW_LOOKUP_NODES, time::Timestamp};
 
 /// What a look-up of ours is for.
 #[derive(Clone, Debug)]
@@ -36,6 +39,12 @@ pub(super) enum UnderWay {
     Around,
     /// Those nearest to a cell's key.
     Near(Near),
+    /// The same in the routing table, which may spare a search the lookup.
+    Table(Near),
+    /// All nodes of a range.
+    Survey(Range),
+    /// A narrow lookup has ended before the first estimate of the network's size, without which no Sybil cluster is seen.
+    Unjudged(Near, Vec<Contact>),
     /// Those beside a crowd, for the look-up that found it.
     Beside(LookUpId),
     /// Nodes crowd near a key; so many look-ups beside them have not ended.
@@ -45,24 +54,66 @@ pub(super) enum UnderWay {
 /// Those nearest to a cell's key are looked for.
 #[derive(Debug)]
 pub(super) struct Near {
-    key: Id,
+    pub key: Id,
     reach: Reach,
+    /// It needs only the [`NARROW_LOOKUP_NODES`] nearest.
+    is_narrow: bool,
     pub what: LookUp,
+}
+
+impl Near {
+    /// The same, answered with all nearest nodes.
+    pub fn widened(self) -> Near {
+        Near { is_narrow: false, ..self }
+    }
 }
 
 impl Peer {
     pub(super) fn look_up(&mut self, now: Timestamp, cell: &Cell, reach: Reach, what: LookUp) {
+        self.look_around(now);
+        let key = cell.key();
+        self.begin_look_up(
+            key.0.to_vec(),
+            reach,
+            UnderWay::Near(Near { key, reach, is_narrow: false, what }),
+        );
+    }
+
+    /// The lookup of a search, which begins in the routing table.
+    pub(super) fn seek(&mut self, now: Timestamp, cell: &Cell, is_narrow: bool, what: LookUp) {
+        self.look_around(now);
+        let near = Near { key: cell.key(), reach: Reach::Network, is_narrow, what };
+        if self.connected.is_empty() {
+            return self.look_up_in_network(near);
+        }
+        self.begin_look_up(near.key.0.to_vec(), Reach::Known, UnderWay::Table(near));
+    }
+
+    pub(super) fn look_up_in_network(&mut self, near: Near) {
+        self.begin_look_up(near.key.0.to_vec(), Reach::Network, UnderWay::Near(near));
+    }
+
+    /// How many nodes are enough for a lookup of [`Output::Closest`], where that is fewer than usual. It may end when so many of the
+    /// nearest have answered. More do no harm.
+    pub fn nodes_wanted(&self, look_up: LookUpId) -> Option<NonZeroUsize> {
+        let is_narrow = matches!(self.look_ups.get(&look_up)?, UnderWay::Near(near) if near.is_narrow);
+        NonZeroUsize::new(NARROW_LOOKUP_NODES.min(self.cells.replication_factor())).filter(|_| is_narrow)
+    }
+
+    fn look_around(&mut self, now: Timestamp) {
         if !self.connected.is_empty() && self.census.looks_around(now) {
             let own = self.identity.node_id.as_bytes().to_vec();
             self.begin_look_up(own, Reach::Network, UnderWay::Around);
         }
-        let key = cell.key();
-        self.begin_look_up(key.0.to_vec(), reach, UnderWay::Near(Near { key, reach, what }));
     }
 
-    fn begin_look_up(&mut self, key: Vec<u8>, reach: Reach, under_way: UnderWay) -> LookUpId {
-        let look_up = LookUpId(self.next_look_up);
+    fn new_look_up(&mut self) -> LookUpId {
         self.next_look_up += 1;
+        LookUpId(self.next_look_up - 1)
+    }
+
+    pub(super) fn begin_look_up(&mut self, key: Vec<u8>, reach: Reach, under_way: UnderWay) -> LookUpId {
+        let look_up = self.new_look_up();
         self.look_ups.insert(look_up, under_way);
         self.outputs.push(Output::Closest { look_up, key, reach });
         look_up
@@ -74,7 +125,7 @@ impl Peer {
             UnderWay::Near(Near { what, .. }) | UnderWay::Crowded { what, .. } => {
                 matches!(what, LookUp::Tend(_) | LookUp::HandOn(_) | LookUp::TakeOver(_))
             }
-            UnderWay::Around | UnderWay::Beside(_) => false,
+            _ => false,
         };
         self.look_ups.values().filter(tends).count()
     }
@@ -93,36 +144,70 @@ impl Peer {
                 let own = place_in_table(self.identity.node_id.as_bytes());
                 self.census.saw_around(&own, nodes);
             }
-            Some(UnderWay::Near(near)) => self.found_near(now, look_up, near, (nodes, place), lent),
+            Some(UnderWay::Near(near)) if near.is_narrow && self.awaits_estimate() => {
+                self.look_ups.insert(look_up, UnderWay::Unjudged(near, nodes.to_vec()));
+                return;
+            }
+            Some(UnderWay::Near(near)) => self.found_in_network(now, near, (nodes, place), lent),
+            Some(UnderWay::Table(near)) => return self.consult_table(now, near, nodes, lent),
+            Some(UnderWay::Survey(range)) => self.end_survey(now, range, nodes, lent),
             Some(UnderWay::Beside(of)) => self.found_beside(now, of, nodes, lent),
-            Some(crowded @ UnderWay::Crowded { .. }) => {
-                self.look_ups.insert(look_up, crowded);
+            Some(waiting @ (UnderWay::Crowded { .. } | UnderWay::Unjudged(..))) => {
+                self.look_ups.insert(look_up, waiting);
             }
             None => {}
         }
+        if !self.awaits_estimate() {
+            let unjudged = self.look_ups.iter().filter(|(_, one)| matches!(one, UnderWay::Unjudged(..)));
+            for id in unjudged.map(|(id, _)| *id).collect::<Vec<_>>() {
+                if let Some(UnderWay::Unjudged(near, nodes)) = self.look_ups.remove(&id) {
+                    self.found_near(now, near, (&nodes, nodes.len()), lent);
+                }
+            }
+        }
     }
 
-    fn found_near(
+    fn awaits_estimate(&self) -> bool {
+        !self.census.has_estimate() && self.look_ups.values().any(|one| matches!(one, UnderWay::Around))
+    }
+
+    pub(super) fn found_in_network(
         &mut self,
         now: Timestamp,
-        look_up: LookUpId,
-        Near { key, reach, what }: Near,
+        near: Near,
+        found: (&[Contact], usize),
+        lent: &Lent<'_>,
+    ) {
+        // Alone, a node hears only of those that it knows.
+        if near.reach == Reach::Network && !self.connected.is_empty() {
+            self.census.saw(&place_in_table(&near.key.0), found.0);
+        }
+        self.found_near(now, near, found, lent);
+    }
+
+    pub(super) fn found_near(
+        &mut self,
+        now: Timestamp,
+        Near { key, reach, is_narrow, what }: Near,
         (nodes, place): (&[Contact], usize),
         lent: &Lent<'_>,
     ) {
         let place_of_key = place_in_table(&key.0);
-        // Alone, a node hears only of those that it knows.
-        if reach == Reach::Network && !self.connected.is_empty() {
-            self.census.saw(&place_of_key, nodes);
-        }
         let crowd = self.census.crowd(&place_of_key, nodes);
         let factor = self.cells.replication_factor();
-        let found =
-            Neighbourhood { nearest: nodes.to_vec(), place, crowd, factor, ..Neighbourhood::default() };
-        if !found.is_crowded() || reach == Reach::Known {
+        let found = Neighbourhood {
+            nearest: nodes.to_vec(),
+            place,
+            crowd,
+            factor,
+            is_narrow,
+            ..Neighbourhood::default()
+        };
+        // After a narrow lookup the search turns to the other replica group instead.
+        if !found.is_crowded() || reach == Reach::Known || is_narrow {
             return self.use_look_up(now, what, found, lent);
         }
-        let aside = self.census.beside(&key);
+        let (aside, look_up) = (self.census.beside(&key), self.new_look_up());
         let keys = aside.keys(&key, &mut self.rng);
         self.look_ups.insert(look_up, UnderWay::Crowded { found, aside, waiting: keys.len(), what });
         for key in keys {

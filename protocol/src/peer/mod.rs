@@ -40,9 +40,11 @@ mod placing;
 mod publication;
 mod rate_limit;
 mod reconciliation;
+mod replication;
 mod room;
 mod routing;
 mod search;
+mod surveys;
 mod teams;
 mod tending;
 mod withdrawing;
@@ -70,6 +72,7 @@ pub use placing::Placement;
 pub use publication::{Publication, PublishError, Published};
 pub use rate_limit::RateLimit;
 pub(crate) use reconciliation::storage_of;
+pub use replication::ReplicaBudget;
 pub use search::{Found, Outcome, Proof, SearchError, Specification, Withheld};
 pub use withdrawing::Withdrawn;
 
@@ -381,6 +384,7 @@ pub struct Peer {
     sessions: Sessions,
     keeping: Keeping,
     replica: Replica,
+    replication: replication::Replication,
     cells: Cells,
     /// Cells that were kept before the start, until they are taken up.
     recalled: Option<Vec<Cell>>,
@@ -388,6 +392,7 @@ pub struct Peer {
     hosting: Hosting,
     routes: Routes,
     look_ups: BTreeMap<LookUpId, UnderWay>,
+    surveys: surveys::Surveys,
     census: Census,
     next_look_up: u64,
     budgets: Budgets,
@@ -431,12 +436,14 @@ impl Peer {
             sessions: Sessions::default(),
             keeping: Keeping::default(),
             replica: Replica::default(),
+            replication: Default::default(),
             cells: Cells::default(),
             recalled: Some(memory.cells),
             places: Places::default(),
             hosting: Hosting::default(),
             routes: Routes::default(),
             look_ups: BTreeMap::new(),
+            surveys: Default::default(),
             census: Census::default(),
             next_look_up: 0,
             budgets: Budgets::default(),

@@ -68,6 +68,10 @@ pub(super) struct Sessions {
     met: BTreeSet<NodeId>,
     /// Connected nodes that do not keep everything.
     partial: BTreeSet<NodeId>,
+    /// Those of them that keep shards, or have not yet said that they keep nothing.
+    sharded: BTreeSet<NodeId>,
+    /// Connected nodes that agreed to compare everything.
+    whole: BTreeSet<NodeId>,
     /// Nodes that said lately that they keep everything, and so have every cell, and until when that is believed.
     full: BTreeMap<NodeId, Timestamp>,
     /// When a session was last completed.
@@ -127,7 +131,36 @@ impl Sessions {
             self.due.remove(&(node.clone(), scope));
         }
         self.met.remove(node);
-        self.partial.remove(node);
+        for nodes in [&mut self.partial, &mut self.sharded, &mut self.whole] {
+            nodes.remove(node);
+        }
+    }
+
+    pub fn has_met_shards(&self) -> bool {
+        !self.sharded.is_empty()
+    }
+
+    /// Whether at least half of the neighbours read no announcements, so that gossip cannot be relied on.
+    pub fn is_mostly_sharded(&self) -> bool {
+        self.has_met_shards() && self.sharded.len() >= self.whole.len()
+    }
+
+    /// A neighbour compared `scope`, and said what it keeps.
+    fn note_kept(&mut self, node: &NodeId, scope: &Scope, replica: Replica) {
+        match (scope, replica) {
+            (Scope::All, _) | (Scope::Withdrawals, Replica::Full) => {
+                self.partial.remove(node);
+                self.sharded.remove(node);
+                self.whole.insert(node.clone());
+            }
+            (Scope::Withdrawals, Replica::None) => _ = self.sharded.remove(node),
+            _ => {}
+        }
+    }
+
+    /// The node keeps more than it compared last.
+    pub fn forget_completed(&mut self) {
+        self.completed = None;
     }
 
     /// The clock was set back.
@@ -207,9 +240,9 @@ impl Peer {
         if as_of > now.plus_ms(crate::limits::CLOCK_SKEW_MAX_MS) {
             return Response::Refused(Refusal::NotCurrent);
         }
-        let replica = self.replica;
+        let replica = self.stated_replica(now);
         let is_kept = match scope {
-            Scope::All => replica == Replica::Full,
+            Scope::All => self.replica == Replica::Full,
             Scope::Withdrawals => true,
             Scope::Cell(cell) if !is_in_time(cell.epoch, now) => {
                 return Response::Refused(Refusal::NotCurrent);
@@ -382,8 +415,14 @@ impl Peer {
         if let Ok(Response::Reconciled { replica: Replica::Full, held, .. }) = &response {
             self.sessions.note_full(&with, now);
             if let Some(held) = held {
-                self.cells.learn_total(*held as usize, now);
+                self.replication.learn_total(*held as usize, now);
             }
+        }
+        if let (Ok(Response::Reconciled { replica, .. }), Some(session)) =
+            (&response, self.sessions.running.get(&with))
+            && session.awaiting == Some(request)
+        {
+            self.sessions.note_kept(&with, &session.scope.clone(), *replica);
         }
         let Sessions { running, refused, .. } = &mut self.sessions;
         let session = running.get_mut(&with).filter(|session| session.awaiting == Some(request));
@@ -527,6 +566,8 @@ impl Peer {
         let scope = self.sessions.running.remove(&with).map(|session| session.scope);
         if scope == Some(Scope::All) && self.connected.contains(&with) {
             self.sessions.partial.insert(with.clone());
+            self.sessions.sharded.insert(with.clone());
+            self.sessions.whole.remove(&with);
             self.sessions.due(with, Scope::Withdrawals, now);
         }
     }

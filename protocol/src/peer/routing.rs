@@ -6,13 +6,16 @@
 //! refuses is replaced by the next nearest at once, one that is silent after [`HEDGE_MS`]. Where a cell is split, its parts are
 //! asked too: first those that both halves name, then those of one alone, within [`SEARCH_CELLS_MAX`] cells.
 //!
+//! A job's people are in dozens of its shards. Of such a redundant shard one half is asked, after a narrow lookup. The other half is
+//! in reserve, for when the first is crowded or does not answer.
+//!
 //! Replicas answer with whole summaries, or, for a job or a collection, with ids and scores ([`ranked`]).
 
 mod offers;
 mod probe;
 mod ranked;
 
-use std::collections::{BTreeMap, BTreeSet, VecDeque};
+use std::collections::{BTreeMap, BTreeSet};
 
 use self::{
     probe::{Answer, Probe, Witness, less_informed},
@@ -20,7 +23,6 @@ use self::{
 };
 use super::{
     CommandId, Contact, Failure, Lent, Peer, Pending,
-    contact::Reach,
     coverage::CellCoverage,
     crowding::{Crowd, Neighbourhood},
     look_ups::LookUp,
@@ -30,7 +32,7 @@ use crate::{
     cell::{Cell, Epoch, Half, Path},
     id::NodeId,
     limits::{CROWD_ANSWERS, LEADS_MAX, ROUTE_MS, ROUTES_MAX, SEARCH_CELLS_MAX},
-    message::{Replica, Request, Response},
+    message::{Refusal, Request, Response},
     skill::SkillId,
     time::Timestamp,
 };
@@ -69,8 +71,11 @@ impl Routes {
         }
     }
 
-    fn to(&self, cell: &Cell, now: Timestamp) -> Option<&Neighbourhood> {
-        self.known.get(cell).filter(|(until, _)| now < *until).map(|(_, found)| found)
+    fn to(&self, cell: &Cell, now: Timestamp, is_narrow: bool) -> Option<&Neighbourhood> {
+        self.known
+            .get(cell)
+            .filter(|(until, found)| now < *until && (is_narrow || !found.is_narrow))
+            .map(|(_, found)| found)
     }
 }
 
@@ -83,8 +88,12 @@ pub(super) struct Routing {
     /// Cells that were not asked since there were too many.
     cut: usize,
     country: Option<String>,
-    /// Nothing but filters of claims is left of a query, or the node keeps everything.
+    /// Skills whose people are also in the search's other shards.
+    redundant: BTreeSet<SkillId>,
+    /// Whether shards are asked at all.
     is_used: bool,
+    /// They can answer only a part of the query, so connected nodes are asked too.
+    is_partial: bool,
     /// `Some` where replicas are asked for rankings.
     ranked: Option<Ranked>,
     /// Requests for the summaries that they named.
@@ -115,6 +124,10 @@ impl Routing {
     pub fn is_over(&self) -> bool {
         let is_heard = self.is_heard();
         self.ranked.as_ref().map_or(is_heard, |ranked| ranked.is_over(is_heard))
+    }
+
+    pub fn is_used(&self) -> bool {
+        self.is_used
     }
 
     /// Whether no cell that was asked can still answer.
@@ -154,14 +167,14 @@ impl Routing {
         self.probes.iter().map(|probe| probe.asked.len()).sum()
     }
 
-    /// Whether cells were to be asked and none answered.
+    /// Whether cells were to be asked, and none answered or they are not enough.
     pub fn has_failed(&self) -> bool {
-        self.is_used && self.probes.iter().all(|probe| probe.answers.is_empty())
+        self.is_used && (self.is_partial || self.probes.iter().all(|probe| probe.answers.is_empty()))
     }
 
     /// What was reached.
     pub fn coverage(&self) -> Option<CellCoverage> {
-        if !self.is_used {
+        if !self.is_used || self.is_partial {
             return None;
         }
         let mut coverage = CellCoverage { cut: self.cut, requests: self.fetches, ..CellCoverage::default() };
@@ -170,7 +183,14 @@ impl Routing {
             coverage.asked += 1;
             coverage.requests += pair.iter().map(|probe| probe.tries + probe.witnesses).sum::<usize>();
             coverage.crowded += usize::from(pair.iter().any(|probe| probe.crowd == Crowd::Evident));
-            match pair.map(Probe::first_word) {
+            let words = match pair {
+                [asked, reserve] | [reserve, asked] if reserve.is_reserve => {
+                    [asked.first_word(), asked.second_word()]
+                }
+                _ => pair.map(Probe::first_word),
+            };
+            match words {
+                [None, None] if pair.iter().any(|probe| probe.is_empty()) => coverage.answered += 1,
                 [None, None] => coverage.unreached.push(name.clone()),
                 [Some(one), Some(other)] => {
                     coverage.answered += 1;
@@ -190,7 +210,7 @@ impl Routing {
 }
 
 impl Peer {
-    /// Asks the cells that a query needs, where the own index is not enough.
+    /// Asks the cells that a query needs.
     pub(super) fn begin_routing(
         &mut self,
         now: Timestamp,
@@ -199,13 +219,10 @@ impl Peer {
         lent: &Lent<'_>,
     ) {
         let query = &search.specification.query;
-        if self.replica == Replica::Full {
-            return;
-        }
         // Without a skill in every alternative no cell has everybody: only nodes that keep everything can answer.
         let Some(skills) = query.covering_skills(|skill| lent.vocabulary.idf(skill)) else { return };
         let skills: Vec<SkillId> = skills.into_iter().cloned().collect();
-        search.routing.is_used = true;
+        (search.routing.is_used, search.routing.is_partial) = (true, query.has_unsharded_words());
         search.routing.country = query.country().map(str::to_owned);
         if let Some(shards) = query.overlapping_shards(lent.vocabulary) {
             return self.begin_ranked(now, id, search, shards, lent);
@@ -225,29 +242,39 @@ impl Peer {
             routing.cut += 1;
             return;
         }
-        routing.cells.insert(name, routing.probes.len());
-        for half in Half::BOTH {
-            let cell = Cell { skill: skill.clone(), path: path.clone(), half, epoch: Epoch::of(now) };
-            let probe = search.routing.probes.len();
-            let known = self.routes.to(&cell, now).cloned();
-            search.routing.probes.push(Probe {
-                from_memory: known.is_some(),
-                candidates: VecDeque::new(),
-                wanted: 1,
-                crowd: Crowd::None,
-                witness: Witness::None,
-                witnesses: 0,
-                cell: cell.clone(),
-                asked: Vec::new(),
-                tries: 0,
-                answers: Vec::new(),
-                is_over: false,
-                is_compared: false,
-            });
-            match known {
-                Some(found) => self.begin_probe(now, id, search, probe, &found),
-                None => self.look_up(now, &cell, Reach::Network, LookUp::Seek { search: id, probe }),
-            }
+        let (first, is_redundant) = (routing.probes.len(), routing.redundant.contains(&skill));
+        routing.cells.insert(name, first);
+        let cells = Half::BOTH.map(|half| Cell {
+            skill: skill.clone(),
+            path: path.clone(),
+            half,
+            epoch: Epoch::of(now),
+        });
+        let remembered = cells.iter().position(|cell| self.routes.to(cell, now, true).is_some());
+        routing.probes.extend(cells.map(|cell| Probe::new(cell, is_redundant)));
+        if is_redundant {
+            // Drawn, so that an attacker must surround both halves.
+            let half = remembered.unwrap_or_else(|| usize::from(self.random::<1>()[0] & 1));
+            return self.locate(now, id, search, first + half, true);
+        }
+        (first..first + 2).for_each(|probe| self.locate(now, id, search, probe, false));
+    }
+
+    /// Finds the replicas of one half of a cell, and asks them.
+    fn locate(&mut self, now: Timestamp, id: CommandId, search: &mut Search, probe: usize, is_narrow: bool) {
+        let Some(one) = search.routing.probes.get_mut(probe) else { return };
+        let known = self.routes.to(&one.cell, now, is_narrow).cloned();
+        (one.from_memory, one.is_reserve, one.is_over) = (known.is_some(), false, false);
+        match known {
+            Some(found) => self.begin_probe(now, id, search, probe, &found),
+            None => self.seek(now, &one.cell, is_narrow, LookUp::Seek { search: id, probe }),
+        }
+    }
+
+    /// Asks a half that was in reserve, with all precautions.
+    fn call_reserve(&mut self, now: Timestamp, id: CommandId, search: &mut Search, probe: usize) {
+        if search.routing.probes.get(probe).is_some_and(|one| one.is_reserve) {
+            self.locate(now, id, search, probe, false);
         }
     }
 
@@ -280,12 +307,15 @@ impl Peer {
         first.extend(found.beside.iter().cloned().chain(later));
         let Some(one) = search.routing.probes.get_mut(probe) else { return };
         one.candidates = found.beginning_with(&first, &self.identity.node_id);
+        one.is_narrow = found.is_narrow;
         one.wanted = if found.is_crowded() { 1 + CROWD_ANSWERS } else { 1 };
         one.crowd = found.crowd;
         for _ in 0..one.wanted {
             self.ask_probe(now, id, search, probe);
         }
-        if !found.is_crowded() {
+        if found.is_crowded() {
+            self.call_reserve(now, id, search, probe ^ 1);
+        } else {
             self.ask_witness(now, id, search, probe);
         }
     }
@@ -382,11 +412,13 @@ impl Peer {
         let next = if may_try { Self::next_candidate(search, probe, Some(0)) } else { None };
         let Some(one) = search.routing.probes.get_mut(probe) else { return };
         let Some(contact) = next else {
-            if one.from_memory && one.answers.is_empty() && one.asked.is_empty() {
+            let is_lost =
+                one.answers.is_empty() && one.asked.is_empty() && !(one.is_narrow && one.is_empty());
+            if one.from_memory && is_lost {
                 // Everybody who was remembered is gone: looked up anew, once.
-                (one.from_memory, one.tries) = (false, 0);
-                let cell = one.cell.clone();
-                self.look_up(now, &cell, Reach::Network, LookUp::Seek { search: id, probe });
+                (one.from_memory, one.tries, one.denials) = (false, 0, 0);
+                let (cell, is_narrow) = (one.cell.clone(), one.is_narrow);
+                self.seek(now, &cell, is_narrow, LookUp::Seek { search: id, probe });
             } else if one.asked.is_empty() {
                 one.is_over = true;
                 self.settle_pair(now, id, search, probe);
@@ -448,6 +480,7 @@ impl Peer {
         response: Result<Response, Failure>,
     ) {
         let Some(one) = search.routing.probes.get_mut(asked.probe) else { return };
+        one.denials += usize::from(is_denial(&response));
         one.witness = match response {
             Ok(Response::Leads(leads)) if leads.cell.is_some() => {
                 Witness::Says(asked.contact, leads.matched as usize)
@@ -473,7 +506,9 @@ impl Peer {
         let leads = match response {
             Ok(Response::Leads(leads)) if leads.cell.is_some() => leads,
             other => {
+                one.denials += usize::from(is_denial(&other));
                 match other {
+                    _ if is_denial(&other) => search.coverage.answered += 1,
                     Ok(_) => search.coverage.refused += 1,
                     Err(_) => search.coverage.unreachable += 1,
                 }
@@ -537,6 +572,11 @@ impl Peer {
         if !one.is_over || !other.is_over {
             return;
         }
+        let has_failed = |probe: &Probe| probe.answers.is_empty() && !probe.is_empty();
+        if has_failed(one) && has_failed(other) && (one.is_reserve || other.is_reserve) {
+            let reserve = first + usize::from(other.is_reserve);
+            return self.call_reserve(now, id, search, reserve);
+        }
         let less = less_informed(one, other);
         let (skill, path) = (one.cell.skill.clone(), one.cell.path.clone());
         let named = |probe: &Probe| -> BTreeSet<Path> {
@@ -564,6 +604,11 @@ impl Peer {
             self.ask_probe(now, id, search, less);
         }
     }
+}
+
+/// Whether a node says that nothing was stored in the shard.
+fn is_denial(response: &Result<Response, Failure>) -> bool {
+    matches!(response, Ok(Response::Refused(Refusal::NotKept)))
 }
 
 /// Leads that are enough from one replica.

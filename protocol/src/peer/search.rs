@@ -29,7 +29,7 @@ use crate::{
         LEADS_MAX, SEARCH_DEADLINE_MAX_MS, SEARCH_INQUIRIES_MAX, SEARCH_LEADS_MAX, SEARCH_NEEDS_MAX,
         SEARCH_NEEDS_PER_HOLDER_MAX, SEARCHES_MAX,
     },
-    message::{Request, Response},
+    message::{Replica, Request, Response},
     published::Published,
     query::Query,
     ranking::{self, Ranker, Score, ScoreStatement, Standing},
@@ -165,6 +165,8 @@ pub(super) struct Search {
     pub coverage: Coverage,
     pub routing: Routing,
     has_asked_connected: bool,
+    /// The largest indexes that connected nodes stated: of a full replica, and of a sharded node.
+    largest: (u32, u32),
     /// When those connected who have not answered are given up; never where the own index is no full one.
     silent_at: Option<Timestamp>,
     /// Joined hubs that have not answered. Nobody else knows their members, so their silence does not end the gathering early.
@@ -300,6 +302,7 @@ impl Peer {
             leads: BTreeMap::new(),
             known: BTreeMap::new(),
             has_asked_connected: false,
+            largest: (0, 0),
             silent_at: None,
             hubs_awaited: BTreeSet::new(),
             delegates: BTreeSet::new(),
@@ -313,14 +316,17 @@ impl Peer {
         search.coverage.matched = own.matched;
         own.summaries.into_iter().filter(|s| s.body().is_current(now)).for_each(|s| search.offer(s));
         let asks_network = if self.delegation.is_for_client(id) {
-            !self.answers_clients_alone()
+            !self.answers_clients_alone(now)
         } else {
             self.take_found(now, id, &mut search, lent);
             self.ask_joined_hubs(id, &mut search);
             search.delegates.is_empty() || !self.connected.is_subset(&search.delegates)
         };
         if asks_network {
-            self.begin_routing(now, id, &mut search, lent);
+            let is_alone = self.replica == Replica::Full && self.connected.is_empty();
+            if !self.may_be_complete() && !is_alone {
+                self.begin_routing(now, id, &mut search, lent);
+            }
             if search.routing.is_over() {
                 self.ask_connected(now, id, &mut search);
             }
@@ -353,7 +359,7 @@ impl Peer {
                 }
                 Phase::Proving => false,
             });
-            if gathered {
+            if gathered && !self.fall_back_to_shards(now, id, lent) {
                 self.inquire(now, id, lent);
             }
             let proven = self

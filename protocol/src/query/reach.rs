@@ -12,6 +12,8 @@ pub(crate) struct Shards {
     pub required: Vec<SkillId>,
     /// Those of similar work, the most telling first.
     pub further: Vec<SkillId>,
+    /// Those of either list whose people are also in other shards: all of a job's, but for its first.
+    pub redundant: BTreeSet<SkillId>,
 }
 
 impl Query {
@@ -75,8 +77,25 @@ impl Query {
             orders.flat_map(|order| order.into_iter().enumerate()).collect();
         places.sort_by_key(|(place, _)| *place);
         let mut seen = BTreeSet::new();
-        let further = places.into_iter().map(|(_, id)| id).filter(|id| seen.insert(id.clone())).collect();
-        Some(Shards { required, further })
+        let further: Vec<SkillId> =
+            places.into_iter().map(|(_, id)| id).filter(|id| seen.insert(id.clone())).collect();
+        let of_jobs = required.iter().filter(|id| rank(id).is_some_and(|place| place > 0));
+        let redundant = of_jobs.chain(&further).cloned().collect();
+        Some(Shards { required, further, redundant })
+    }
+
+    /// The skills whose shards a search may ask, in its order, each with whether one of its two replica groups is enough.
+    pub fn shards(&self, vocabulary: &Vocabulary) -> Vec<(SkillId, bool)> {
+        let Some(Shards { required, further, redundant }) = self.overlapping_shards(vocabulary) else {
+            let cover = self.covering_skills(|skill| vocabulary.idf(skill));
+            return cover.into_iter().flatten().map(|id| (id.clone(), false)).collect();
+        };
+        required
+            .into_iter()
+            .chain(further)
+            .map(|id| (redundant.contains(&id), id))
+            .map(|(is, id)| (id, is))
+            .collect()
     }
 
     /// The skill terms that are under no NOT.

@@ -3,7 +3,7 @@
 use std::sync::{Arc, LazyLock};
 
 use crate::{
-    linking::Embedding,
+    linking::{Embedding, Packed},
     skill::SkillId,
     vocabulary::{Vocabulary, licence},
 };
@@ -20,7 +20,25 @@ pub struct Concept {
     pub(super) names_work: bool,
 }
 
+/// A [`Concept`] without a pointer, for tables from which the bounds of scores are computed.
+#[derive(Clone, Debug)]
+#[non_exhaustive]
+pub struct PackedConcept {
+    pub(super) embedding: Packed,
+    pub(super) is_occupation: bool,
+    pub(super) names_work: bool,
+}
+
 impl Concept {
+    /// The same for a table.
+    pub fn packed(&self) -> PackedConcept {
+        PackedConcept {
+            embedding: self.embedding.packed(),
+            is_occupation: self.is_occupation,
+            names_work: self.names_work,
+        }
+    }
+
     /// What `id` means.
     pub fn of(id: &SkillId, vocabulary: &Vocabulary) -> Concept {
         let licence = licence::get(id);

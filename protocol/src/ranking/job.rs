@@ -13,7 +13,7 @@ use std::{cmp::Reverse, collections::BTreeMap};
 pub use self::{
     ceiling::{ClaimWeights, Focus, Potential, Tally, WorkRole},
     outline::{Hint, Outline},
-    words::{Fit, Phrase, WordScorer},
+    words::{Fit, Phrase, PhraseMeaning, WordScorer},
 };
 use super::{Concept, Reason, SCALE, ScoreLine, Scored, Standing, points, signals};
 use crate::{

@@ -26,13 +26,13 @@ use std::{borrow::Cow, cell::RefCell, collections::BTreeMap};
 
 use serde::{Deserialize, Serialize};
 
-pub use concept::Concept;
+pub use concept::{Concept, PackedConcept};
 pub use evidence::Evidence;
 pub use explanation::{Reason, ScoreLine};
 pub use feedback::Resemblance;
 pub use job::{
-    ClaimWeights, Fit, Focus, Hint, JobClaim, JobScorer, Outline, Phrase, Potential, Relevance, Tally,
-    WordScorer, WorkRole,
+    ClaimWeights, Fit, Focus, Hint, JobClaim, JobScorer, Outline, Phrase, PhraseMeaning, Potential,
+    Relevance, Tally, WordScorer, WorkRole,
 };
 pub use likeness::likeness;
 pub use shares::Shares;

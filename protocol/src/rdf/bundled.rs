@@ -148,11 +148,31 @@ pub(super) struct Contexts {
 #[derive(Default)]
 struct Words {
     terms: BTreeSet<Arc<str>>,
-    iris: BTreeSet<Arc<str>>,
-    /// Which of them belong together.
-    pairs: BTreeSet<(Arc<str>, Arc<str>)>,
-    /// Every term for each IRI, [`UNREAD`] included.
-    names: BTreeMap<Arc<str>, BTreeSet<Arc<str>>>,
+    /// Every term for each IRI, [`UNREAD`] included. IRIs begin alike, so they are found by their ends.
+    names: BTreeMap<Ending, Vec<Named>>,
+}
+
+/// An IRI with its terms.
+type Named = (Arc<str>, BTreeSet<Arc<str>>);
+/// The length and the last bytes of a text.
+type Ending = (usize, u64);
+
+fn ending(iri: &str) -> Ending {
+    (iri.len(), iri.as_bytes().last_chunk().map_or(0, |last| u64::from_le_bytes(*last)))
+}
+
+impl Words {
+    fn of(&self, iri: &str) -> Option<&BTreeSet<Arc<str>>> {
+        self.names.get(&ending(iri))?.iter().find(|(known, _)| **known == *iri).map(|(_, terms)| terms)
+    }
+
+    fn add(&mut self, iri: &Arc<str>, term: &Arc<str>) {
+        let alike = self.names.entry(ending(iri)).or_default();
+        match alike.iter_mut().find(|(known, _)| known == iri) {
+            Some((_, terms)) => _ = terms.insert(term.clone()),
+            None => alike.push((iri.clone(), BTreeSet::from([term.clone()]))),
+        }
+    }
 }
 
 /// How an IRI is used. Open Badges uses some for both a property and the type of its values.
@@ -289,8 +309,9 @@ impl Contexts {
         let secure =
             iri.strip_prefix("http://schema.org/").map(|name| format!("https://schema.org/{name}").into());
         let iri = secure.as_ref().unwrap_or(iri);
-        match (words.terms.get(text), words.iris.contains(iri)) {
-            (Some(term), true) => words.pairs.contains(&(term.clone(), iri.clone())),
+        let terms = words.of(iri).filter(|terms| terms.iter().any(|term| !UNREAD.contains(&&**term)));
+        match (words.terms.get(text), terms.is_some()) {
+            (Some(term), true) => terms.is_some_and(|terms| terms.contains(term)),
             (None, false) => match self.terms_for(iri) {
                 _ if is_spelled_out => true,
                 Some(terms) => terms.contains(text),
@@ -321,10 +342,10 @@ impl Contexts {
     }
 
     fn terms_for(&self, iri: &str) -> Option<&BTreeSet<Arc<str>>> {
-        let names = &self.words().names;
-        names.get(iri).or_else(|| {
-            names.get(&*format!("https://schema.org/{}", iri.strip_prefix("http://schema.org/")?))
-        })
+        let words = self.words();
+        words
+            .of(iri)
+            .or_else(|| words.of(&format!("https://schema.org/{}", iri.strip_prefix("http://schema.org/")?)))
     }
 
     fn words(&self) -> &Words {
@@ -360,11 +381,7 @@ impl Contexts {
             let is_read = !UNREAD.contains(&&**term);
             words.terms.extend(is_read.then(|| term.clone()));
             if let Name::Iri(iri) = &definition.name {
-                words.names.entry(iri.clone()).or_default().insert(term.clone());
-                if is_read {
-                    words.iris.insert(iri.clone());
-                    words.pairs.insert((term.clone(), iri.clone()));
-                }
+                words.add(iri, term);
             }
             if let Some(scoped) = &definition.scoped {
                 self.collect(&active, scoped, Scope::Property, words, seen);

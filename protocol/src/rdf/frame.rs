@@ -5,7 +5,10 @@
 //!
 //! Specification: `spec/rdf.md`, "Signed statements".
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::{
+    collections::{BTreeMap, BTreeSet},
+    sync::Arc,
+};
 
 use serde_json::{Map, Value, json};
 
@@ -15,7 +18,7 @@ use super::{
     bundled::{Contexts, Position},
     expand::Expander,
     node::{self, Item, RDF_FIRST, RDF_NIL, RDF_REST, RDF_TYPE},
-    term::{Literal, LiteralKind, Resource, Term},
+    term::{Literal, LiteralKind, Quad, Resource, Term},
 };
 use crate::{
     json,
@@ -44,20 +47,31 @@ pub(crate) struct Frame {
     pub custom: BTreeSet<String>,
     /// The IRIs of the types of the document's node.
     pub types: Vec<String>,
+    /// So that verification need not expand the document again.
+    pub(super) quads: Arc<Vec<Quad>>,
 }
 
 impl Frame {
-    /// Frames a plain document without its proofs.
-    pub(crate) fn of(document: &Map<String, Value>) -> Result<Self, RdfError> {
-        let mut unsecured = document.clone();
-        unsecured.shift_remove("proof");
-        let items = Expander::new(Contexts::bundled(), Form::Plain).document(&unsecured)?;
+    /// Frames a plain document without its proofs. They are taken out meanwhile, which is faster than copying the rest.
+    pub(crate) fn of(document: &mut Map<String, Value>) -> Result<Self, RdfError> {
+        let at = document.keys().position(|key| key == "proof");
+        let proof = document.shift_remove_entry("proof");
+        let frame = Frame::of_unsecured(document);
+        if let Some((at, (key, proof))) = at.zip(proof) {
+            document.shift_insert(at, key, proof);
+        }
+        frame
+    }
+
+    fn of_unsecured(unsecured: &Map<String, Value>) -> Result<Self, RdfError> {
+        let items = Expander::new(Contexts::bundled(), Form::Plain).document(unsecured)?;
         let [Item::Node(top)] = items.as_slice() else { return Err(RdfError::NotPlain("@graph".into())) };
         // Blank nodes are numbered from 1, in document order.
         let root = top.id.clone().filter(|id| !is_blank(id)).map_or(Resource::Blank(1), Resource::Iri);
         let quads = node::quads(items)?;
         let mut graph = Graph::default();
         for quad in quads.iter().filter(|quad| quad.graph.is_none()) {
+            graph.has_lists |= *quad.predicate == *RDF_FIRST;
             graph
                 .nodes
                 .entry(&quad.subject)
@@ -74,7 +88,8 @@ impl Frame {
             Term::Resource(Resource::Iri(iri)) => Some(iri.to_string()),
             _ => None,
         });
-        Ok(Frame { tree, custom: graph.custom(), types: types.collect() })
+        let (custom, types) = (graph.custom(), types.collect());
+        Ok(Frame { tree, custom, types, quads: Arc::new(quads) })
     }
 }
 
@@ -82,6 +97,7 @@ impl Frame {
 #[derive(Default)]
 struct Graph<'q> {
     nodes: BTreeMap<&'q Resource, BTreeMap<&'q str, BTreeSet<&'q Term>>>,
+    has_lists: bool,
 }
 
 impl<'q> Graph<'q> {
@@ -135,7 +151,8 @@ struct Framer<'q> {
 
 impl<'q> Framer<'q> {
     fn node(&mut self, node: &'q Resource) -> Result<Map<String, Value>, RdfError> {
-        let mut object = Map::new();
+        let statements = self.graph.nodes.get(node);
+        let mut object = Map::with_capacity(1 + statements.map_or(0, BTreeMap::len));
         if let Resource::Iri(id) = node {
             object.insert("id".into(), json!(**id));
         }
@@ -144,7 +161,7 @@ impl<'q> Framer<'q> {
         }
         self.path.push(node);
         let mut members: BTreeMap<&str, Vec<Value>> = BTreeMap::new();
-        for (&predicate, terms) in self.graph.nodes.get(node).into_iter().flatten() {
+        for (&predicate, terms) in statements.into_iter().flatten() {
             let key = if predicate == RDF_TYPE {
                 "type"
             } else {
@@ -164,6 +181,7 @@ impl<'q> Framer<'q> {
     fn list_or_value(&mut self, key: &str, term: &'q Term) -> Result<Value, RdfError> {
         let (mut list, mut rest) = (Vec::new(), term);
         while let Term::Resource(cell) = rest
+            && self.graph.has_lists
             && let Some((first, next)) = self.graph.only(cell, RDF_FIRST).zip(self.graph.only(cell, RDF_REST))
         {
             list.push(self.value(key, first)?);

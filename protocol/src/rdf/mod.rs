@@ -171,3 +171,10 @@ pub(crate) fn canonical_nquads_by<D: Digest>(
     let items = Expander::new(Contexts::bundled(), form).document(document)?;
     canonical::canonicalize::<D>(&node::quads(items)?)
 }
+
+impl Frame {
+    /// The canonical N-Quads of the framed document.
+    pub(crate) fn canonical_nquads<D: Digest>(&self) -> Result<String, RdfError> {
+        canonical::canonicalize::<D>(&self.quads)
+    }
+}

@@ -3,7 +3,10 @@
 //! Source: W3C JSON-LD 1.1 Processing Algorithms and API, sections 7.2 (node map generation) and 8.1 (object
 //! to RDF). Since quads are a set, nodes need not be merged first.
 
-use std::{collections::BTreeMap, sync::Arc};
+use std::{
+    collections::BTreeMap,
+    sync::{Arc, LazyLock},
+};
 
 use super::{
     RdfError,
@@ -16,6 +19,8 @@ pub(super) const RDF_FIRST: &str = "http://www.w3.org/1999/02/22-rdf-syntax-ns#f
 pub(super) const RDF_NIL: &str = "http://www.w3.org/1999/02/22-rdf-syntax-ns#nil";
 pub(super) const RDF_REST: &str = "http://www.w3.org/1999/02/22-rdf-syntax-ns#rest";
 pub(super) const RDF_TYPE: &str = "http://www.w3.org/1999/02/22-rdf-syntax-ns#type";
+
+static TYPE: LazyLock<Arc<str>> = LazyLock::new(|| RDF_TYPE.into());
 
 const ENDORSEMENT_SUBJECT: &str = "https://purl.imsglobal.org/spec/vc/ob/vocab.html#EndorsementSubject";
 const ENDORSEMENT_COMMENT: &str = "https://purl.imsglobal.org/spec/vc/ob/vocab.html#endorsementComment";
@@ -101,7 +106,7 @@ impl Node {
 /// # Errors
 /// [`RdfError::TooManyQuads`] and [`RdfError::TooLong`].
 pub(super) fn quads(items: Vec<Item>) -> Result<Vec<Quad>, RdfError> {
-    let mut dataset = Dataset::default();
+    let mut dataset = Dataset { quads: Vec::with_capacity(32), ..Dataset::default() };
     for item in items {
         dataset.item(item, None)?;
     }
@@ -133,7 +138,7 @@ impl Dataset {
         };
         for name in node.types.into_iter().flatten() {
             let object = Term::Resource(self.resource(name));
-            self.push(&subject, RDF_TYPE.into(), object, graph)?;
+            self.push(&subject, TYPE.clone(), object, graph)?;
         }
         for (predicate, items) in node.properties {
             for item in items {

@@ -65,7 +65,10 @@ pub(super) fn is_iri(text: &str) -> bool {
     let is_scheme = scheme.bytes().next().is_some_and(|b| b.is_ascii_alphabetic())
         && scheme.bytes().all(|b| b.is_ascii_alphanumeric() || b"+-.".contains(&b));
     let is_foreign = |c: char| c <= ' ' || c.is_whitespace() || c.is_control() || "<>\"{}|^`\\".contains(c);
-    is_scheme && !rest.chars().any(is_foreign)
+    let is_plain = |b: u8| {
+        b.is_ascii_graphic() && !matches!(b, b'<' | b'>' | b'"' | b'{' | b'}' | b'|' | b'^' | b'`' | b'\\')
+    };
+    is_scheme && (rest.bytes().all(is_plain) || !rest.chars().any(is_foreign))
 }
 
 /// Appends `text` as it stands between the quotes of a literal.

@@ -16,11 +16,12 @@ pub(super) struct TitleIndex {
     /// The hash of a feature in the upper half and a title's number in the lower, sorted.
     postings: Vec<u64>,
     /// Hashes of the words that name a person at work, sorted.
-    head_words: Vec<u32>,
+    head_words: Vec<u64>,
     /// Hashes of all words, sorted.
-    words: Vec<u32>,
+    words: Vec<u64>,
 }
 
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
 struct Title {
     occupation: u16,
     column: u8,
@@ -28,6 +29,20 @@ struct Title {
     weight: u32,
     /// The hash of its words in any order. Stems alone do not tell "engineer" from "engineering".
     spelling: u32,
+}
+
+impl Title {
+    /// The reverse of `pack`.
+    fn unpack(bits: u64) -> Title {
+        let (occupation, column) = ((bits >> 52) as u16, (bits >> 50 & 3) as u8);
+        Title { occupation, column, weight: (bits >> 32) as u32 % (1 << 18), spelling: bits as u32 }
+    }
+
+    #[cfg(test)]
+    fn pack(self) -> u64 {
+        let Title { occupation, column, weight, spelling } = self;
+        u64::from(occupation) << 52 | u64::from(column) << 50 | u64::from(weight) << 32 | u64::from(spelling)
+    }
 }
 
 /// How a text overlaps with the known titles, in thousandths.
@@ -46,7 +61,20 @@ impl TitleIndex {
     /// The index of a language, built on first use.
     pub fn of(language: usize) -> &'static TitleIndex {
         static INDEXES: [OnceLock<TitleIndex>; 9] = [const { OnceLock::new() }; 9];
-        INDEXES[language].get_or_init(|| TitleIndex::build(language))
+        INDEXES[language].get_or_init(|| {
+            let precomputed = (language == ENGLISH).then(TitleIndex::precomputed).flatten();
+            precomputed.unwrap_or_else(|| TitleIndex::build(language))
+        })
+    }
+
+    fn precomputed() -> Option<TitleIndex> {
+        Some(TitleIndex {
+            language: ENGLISH,
+            titles: asset::precomputed("titles")?.into_iter().map(Title::unpack).collect(),
+            postings: asset::precomputed("title-postings")?,
+            head_words: asset::precomputed("title-heads")?,
+            words: asset::precomputed("title-words")?,
+        })
     }
 
     fn build(language: usize) -> TitleIndex {
@@ -84,7 +112,7 @@ impl TitleIndex {
         uses.sort_unstable();
         let (mut words, mut head_words) = (Vec::new(), Vec::new());
         for all in uses.chunk_by(|a, b| a >> 1 == b >> 1) {
-            let (word, heads) = ((all[0] >> 1) as u32, all.iter().filter(|used| *used & 1 == 1).count());
+            let (word, heads) = (all[0] >> 1, all.iter().filter(|used| *used & 1 == 1).count());
             words.push(word);
             head_words.extend((heads >= least && 3 * heads > all.len()).then_some(word));
         }
@@ -93,12 +121,12 @@ impl TitleIndex {
 
     /// Whether a normalised word names a person at work.
     pub fn is_head_word(&self, word: &str) -> bool {
-        self.head_words.binary_search(&hash(word.as_bytes())).is_ok()
+        self.head_words.binary_search(&hash(word.as_bytes()).into()).is_ok()
     }
 
     /// Whether any title has this normalised word.
     pub fn has_word(&self, word: &str) -> bool {
-        self.words.binary_search(&hash(word.as_bytes())).is_ok()
+        self.words.binary_search(&hash(word.as_bytes()).into()).is_ok()
     }
 
     /// Compares a normalised text with every title.
@@ -157,4 +185,20 @@ fn spelling(words: &[&str]) -> u32 {
         .iter()
         .filter(|word| **word != "of")
         .fold(0, |sum: u32, word| sum.wrapping_add(hash(word.as_bytes())))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::asset::assert_precomputed;
+
+    #[test]
+    fn the_precomputed_index_is_that_of_the_english_titles() {
+        let index = TitleIndex::build(ENGLISH);
+        assert!(index.titles.iter().all(|title| Title::unpack(title.pack()) == *title));
+        assert_precomputed("titles", &index.titles.iter().map(|title| title.pack()).collect::<Vec<_>>());
+        assert_precomputed("title-postings", &index.postings);
+        assert_precomputed("title-heads", &index.head_words);
+        assert_precomputed("title-words", &index.words);
+    }
 }

@@ -66,13 +66,19 @@ pub(super) fn unqualified(folded: &str) -> Option<&str> {
 
 /// Places by folded name, the best rank first. Names are not kept, only their hashes: what is found is compared again.
 #[derive(Clone, Debug, Default)]
-pub(super) struct NameIndex(Vec<(u64, u8, u32)>);
+pub(super) struct NameIndex(pub Vec<u64>);
+
+/// An entry has the upper bits of the hash, then the rank, then the place.
+const PLACE_BITS: u32 = 24;
+const HASH_SHIFT: u32 = PLACE_BITS + 4;
 
 impl NameIndex {
-    /// An index of names, each folded, with its rank (the best is 0) and the place that it leads to.
+    /// An index of names, each folded, with its rank (the best is 0, the worst 15) and the place that it leads to.
     pub fn new(names: impl Iterator<Item = (u64, u8, usize)>) -> NameIndex {
-        let mut entries: Vec<(u64, u8, u32)> =
-            names.map(|(hash, rank, at)| (hash, rank, u32::try_from(at).unwrap_or(u32::MAX))).collect();
+        let entry = |(hash, rank, at): (u64, u8, usize)| {
+            key(hash) << HASH_SHIFT | u64::from(rank) << PLACE_BITS | at as u64
+        };
+        let mut entries: Vec<u64> = names.filter(|(.., at)| at >> PLACE_BITS == 0).map(entry).collect();
         entries.sort_unstable();
         entries.dedup();
         NameIndex(entries)
@@ -80,11 +86,16 @@ impl NameIndex {
 
     /// Places whose names have the hash of `folded`, with their ranks, the best first.
     pub fn find(&self, folded: &str) -> impl Iterator<Item = (u8, usize)> {
-        let hash = hash(folded);
-        let begin = self.0.partition_point(|entry| entry.0 < hash);
-        let found = self.0[begin..].iter().take_while(move |entry| entry.0 == hash);
-        found.map(|(_, rank, at)| (*rank, *at as usize))
+        let key = key(hash(folded));
+        let begin = self.0.partition_point(|entry| entry >> HASH_SHIFT < key);
+        let found = self.0[begin..].iter().take_while(move |entry| *entry >> HASH_SHIFT == key);
+        found.map(|entry| ((entry >> PLACE_BITS & 0xf) as u8, (entry % (1 << PLACE_BITS)) as usize))
     }
+}
+
+/// The part of a hash that an entry has. FNV's last byte reaches few of its upper bits, so both ends count.
+fn key(hash: u64) -> u64 {
+    (hash ^ hash << HASH_SHIFT) >> HASH_SHIFT
 }
 
 /// FNV-1a: quick, and the same everywhere.

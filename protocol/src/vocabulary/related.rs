@@ -60,7 +60,7 @@ impl Vocabulary {
         held: &SkillId,
     ) -> impl Iterator<Item = (&'static SkillId, Relation)> + use<> {
         let broader = supplement::get(held).into_iter().flat_map(|skill| &skill.broader);
-        self.related(held, |graph| &graph.by_held).chain(broader.map(|id| (id, SPECIFIC)))
+        self.related(held, Graph::by_held).chain(broader.map(|id| (id, SPECIFIC)))
     }
 
     fn aliases<'a>(&'a self, id: &'a SkillId) -> impl Iterator<Item = &'a SkillId> {
@@ -86,7 +86,7 @@ impl Vocabulary {
 struct Graph {
     table: Arc<Table>,
     by_asked: Vec<Vec<Edge>>,
-    by_held: Vec<Vec<Edge>>,
+    by_held: OnceLock<Vec<Vec<Edge>>>,
 }
 
 #[derive(Clone, Copy)]
@@ -102,23 +102,30 @@ impl Graph {
     }
 
     fn read(text: &str, table: Arc<Table>) -> Graph {
-        let mut by_held = vec![Vec::new(); table.skills.len() + table.occupations.len()];
-        let mut by_asked = Vec::with_capacity(by_held.len());
-        for (asked, line) in (0..).zip(text.lines()) {
+        let count = table.skills.len() + table.occupations.len();
+        let mut by_asked = Vec::with_capacity(count);
+        for line in text.lines() {
             let mut edges = Vec::new();
             for (column, cell) in (0..).zip(line.split('\t')) {
-                for held in standard::numbers(cell) {
-                    edges.push(Edge { other: held, column });
-                    by_held[held as usize].push(Edge { other: asked, column });
-                }
+                edges.extend(standard::numbers(cell).into_iter().map(|other| Edge { other, column }));
             }
             edges.sort_by_key(|edge| {
                 (edge.column, table.skills.get(edge.other as usize).map(|skill| skill.idf))
             });
             by_asked.push(edges);
         }
-        assert_eq!(by_asked.len(), by_held.len(), "related.tsv.gz was generated for another taxonomy");
-        Graph { table, by_asked, by_held }
+        assert_eq!(by_asked.len(), count, "related.tsv.gz was generated for another taxonomy");
+        Graph { table, by_asked, by_held: OnceLock::new() }
+    }
+
+    fn by_held(&self) -> &[Vec<Edge>] {
+        self.by_held.get_or_init(|| {
+            let mut by_held = vec![Vec::new(); self.by_asked.len()];
+            for (other, edges) in (0..).zip(&self.by_asked) {
+                edges.iter().for_each(|edge| by_held[edge.other as usize].push(Edge { other, ..*edge }));
+            }
+            by_held
+        })
     }
 
     fn position(&self, id: &SkillId) -> Option<usize> {

@@ -3,9 +3,9 @@
 //! `assets/README.md` says what the two files hold. The skills of ESCO stand in the order of `names.tsv`, which the
 //! reader of texts numbers them by; further concepts follow in the order of `taxonomy.tsv`.
 
-use std::sync::{Arc, OnceLock};
+use std::sync::{Arc, LazyLock};
 
-use super::{Framework, Kind, Names, Occupation, Skill, table::Table};
+use super::{Framework, Kind, Names, Occupation, Skill, precomputed, table::Table};
 use crate::{asset, id::Id, skill::SkillId};
 
 pub(crate) fn names_file() -> &'static [u8] {
@@ -21,13 +21,27 @@ pub(super) fn digest() -> Id {
     "78ebffe2a4cd25e9a2120551e9eeda90961cc061c12b533e5b3af2e2a4304f10".parse().unwrap_or(Id([0; 32]))
 }
 
-/// The table, read once and shared by all that ask.
+/// For each skill of the table, its line in `names.tsv` if it has one.
+pub(super) type Lines = Vec<Option<usize>>;
+
+/// Read once, and shared by all that ask.
+static STANDARD: LazyLock<(Arc<Table>, Lines)> = LazyLock::new(|| {
+    let (table, lines) = precomputed::read().unwrap_or_else(parse);
+    (Arc::new(table), lines)
+});
+
 pub(super) fn table() -> Arc<Table> {
-    static TABLE: OnceLock<Arc<Table>> = OnceLock::new();
-    TABLE.get_or_init(|| Arc::new(read(&asset::text(names_file()), &asset::text(taxonomy_file())))).clone()
+    STANDARD.0.clone()
 }
 
-fn read(names: &str, taxonomy: &str) -> Table {
+/// The line of an ESCO skill in `names.tsv`.
+pub(crate) fn esco_row(id: &SkillId) -> Option<usize> {
+    STANDARD.1[STANDARD.0.position(id)?]
+}
+
+pub(super) fn parse() -> (Table, Lines) {
+    let (names, taxonomy) = (asset::text(names_file()), asset::text(taxonomy_file()));
+    let esco_skills = names.lines().count();
     let mut names = names.lines();
     let mut rows: Vec<(Skill, Vec<u32>)> = Vec::with_capacity(24 * 1024);
     let mut occupations: Vec<Occupation> = Vec::new();
@@ -83,18 +97,14 @@ fn read(names: &str, taxonomy: &str) -> Table {
     occupations.sort_by(|a, b| a.id.cmp(&b.id));
     let mut skills: Vec<Skill> = rows.into_iter().map(|(skill, _)| skill).collect();
     skills.sort_by(|a, b| a.id.cmp(&b.id));
-    Table::new(skills, occupations)
+    let lines = order.into_iter().map(|number| Some(number as usize).filter(|line| *line < esco_skills));
+    (Table::standard(skills, occupations), lines.collect())
 }
 
 fn skill(id: SkillId, kind: &str, idf: &str, label: &str, alternatives: Names, everyday: usize) -> Skill {
-    let framework = match id.as_str() {
-        uri if uri.starts_with(ESCO) => Framework::Esco,
-        uri if uri.starts_with("urn:knackmesh:onet:") => Framework::Onet,
-        _ => Framework::Knack,
-    };
     Skill {
+        framework: framework(&id),
         id,
-        framework,
         kind: match kind.trim_end_matches('*') {
             "k" => Kind::Knowledge,
             "l" => Kind::Language,
@@ -108,6 +118,14 @@ fn skill(id: SkillId, kind: &str, idf: &str, label: &str, alternatives: Names, e
         idf: idf.parse().unwrap_or(super::IDF_UNKNOWN),
         everyday,
         is_first: kind.ends_with('*'),
+    }
+}
+
+pub(super) fn framework(id: &SkillId) -> Framework {
+    match id.as_str() {
+        uri if uri.starts_with(ESCO) => Framework::Esco,
+        uri if uri.starts_with("urn:knackmesh:onet:") => Framework::Onet,
+        _ => Framework::Knack,
     }
 }
 

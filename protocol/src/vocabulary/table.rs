@@ -10,7 +10,7 @@ use super::{
     import::Taxonomy,
     names::{fold, hash, hash_folded, unqualified},
 };
-use crate::{skill::SkillId, stems};
+use crate::{asset, skill::SkillId, stems};
 
 /// Ranks of names, the most telling first: a better one hides the others. Preferred labels come before everything else;
 /// what the first releases knew comes before what they did not, so that a name keeps its meaning.
@@ -49,12 +49,19 @@ pub(super) struct Table {
     occupation_names: OnceLock<NameIndex>,
     /// Skills by the stems of their labels.
     stems: OnceLock<NameIndex>,
+    /// It is the embedded table, whose indexes of names are precomputed.
+    is_standard: bool,
 }
 
 impl Table {
     /// A table of rows sorted by id.
     pub fn new(skills: Vec<Skill>, occupations: Vec<Occupation>) -> Table {
         Table { skills, occupations, ..Table::default() }
+    }
+
+    /// The embedded table.
+    pub fn standard(skills: Vec<Skill>, occupations: Vec<Occupation>) -> Table {
+        Table { is_standard: true, ..Table::new(skills, occupations) }
     }
 
     pub fn position(&self, id: &SkillId) -> Option<usize> {
@@ -147,14 +154,9 @@ impl Table {
 
     /// The skills that a folded name means, by equally good names; and the rank of these names.
     pub fn skills_named(&self, folded: &str) -> Option<(u8, Vec<usize>)> {
-        let index = self.skill_names.get_or_init(|| {
-            NameIndex::new(
-                self.skills
-                    .iter()
-                    .enumerate()
-                    .flat_map(|(at, skill)| ranked(skill).map(move |(name, rank)| (name, rank, at))),
-            )
-        });
+        let index = self
+            .skill_names
+            .get_or_init(|| self.precomputed("skill-names").unwrap_or_else(|| self.index_skills()));
         let has_name = |at: usize| {
             let skill = &self.skills[at];
             let mut names = std::iter::once(skill.label.as_str()).chain(skill.alternatives.iter()).map(fold);
@@ -165,22 +167,39 @@ impl Table {
 
     /// The same of occupations.
     pub fn occupations_named(&self, folded: &str) -> Option<(u8, Vec<usize>)> {
-        let index = self.occupation_names.get_or_init(|| {
-            NameIndex::new(self.occupations.iter().enumerate().flat_map(|(at, occupation)| {
-                let names = occupation.alternatives.iter().enumerate();
-                let names = names.map(move |(i, name)| {
-                    let rank = if i < occupation.everyday { rank::EVERYDAY } else { rank::ALTERNATIVE };
-                    (hash_folded(name), rank, at)
-                });
-                std::iter::once((hash_folded(&occupation.label), rank::PREFERRED, at)).chain(names)
-            }))
-        });
+        let index = self
+            .occupation_names
+            .get_or_init(|| self.precomputed("occupation-names").unwrap_or_else(|| self.index_occupations()));
         let has_name = |at: usize| {
             let occupation = &self.occupations[at];
             let names = std::iter::once(occupation.label.as_str()).chain(occupation.alternatives.iter());
             names.map(fold).any(|name| name == folded)
         };
         best(index.find(folded).filter(|(_, at)| has_name(*at)))
+    }
+
+    fn precomputed(&self, name: &str) -> Option<NameIndex> {
+        self.is_standard.then(|| asset::precomputed(name))?.map(NameIndex)
+    }
+
+    fn index_skills(&self) -> NameIndex {
+        NameIndex::new(
+            self.skills
+                .iter()
+                .enumerate()
+                .flat_map(|(at, skill)| ranked(skill).map(move |(name, rank)| (name, rank, at))),
+        )
+    }
+
+    fn index_occupations(&self) -> NameIndex {
+        NameIndex::new(self.occupations.iter().enumerate().flat_map(|(at, occupation)| {
+            let names = occupation.alternatives.iter().enumerate();
+            let names = names.map(move |(i, name)| {
+                let rank = if i < occupation.everyday { rank::EVERYDAY } else { rank::ALTERNATIVE };
+                (hash_folded(name), rank, at)
+            });
+            std::iter::once((hash_folded(&occupation.label), rank::PREFERRED, at)).chain(names)
+        }))
     }
 
     /// Skills whose labels have every stem of `text`, the shortest labels first.
@@ -282,4 +301,16 @@ fn best(found: impl Iterator<Item = (u8, usize)>) -> Option<(u8, Vec<usize>)> {
 /// Whether names of this rank are a skill's own; the others are what a classification lists, too.
 pub(super) const fn is_own(rank: u8) -> bool {
     rank <= rank::UNQUALIFIED
+}
+
+#[cfg(test)]
+mod tests {
+    use crate::{asset::assert_precomputed, vocabulary::standard};
+
+    #[test]
+    fn the_precomputed_names_are_those_of_the_taxonomy() {
+        let (table, _) = standard::parse();
+        assert_precomputed("skill-names", &table.index_skills().0);
+        assert_precomputed("occupation-names", &table.index_occupations().0);
+    }
 }

@@ -1,5 +1,6 @@
 //! Ranked retrieval: what a search of shards for a job finds and costs, also among slow, released and lying replicas.
 
+mod budget;
 mod network;
 mod newcomer;
 mod people;
@@ -101,6 +102,31 @@ fn rankings_that_come_just_before_half_the_deadline_are_still_fetched() {
     let mut network = Network::new(&PEOPLE, |_| Conduct::Honest);
     network.look_up_ms = 2430;
     assert!(find_the_best(&mut network, "electrician", 10).outcome.elapsed_ms > 2500);
+}
+
+#[test]
+fn most_shards_of_a_job_take_one_narrow_lookup_and_a_plain_skill_takes_two_whole_ones() {
+    let mut network = Network::new(&PEOPLE, |_| Conduct::Honest);
+    let searched = find_the_best(&mut network, &advert(), 10);
+    assert_eq!(searched.look_ups, [2, shards(&searched) - 1]);
+    assert_eq!(network.search(&query(&advert()), 10).look_ups, [0, 0]);
+    assert_eq!(network.search(&query("<urn:example:skill>"), 10).look_ups, [2, 0]);
+}
+
+#[test]
+fn the_other_replica_group_is_asked_where_one_is_gone() {
+    let mut network = Network::new(&PEOPLE, |_| Conduct::Honest);
+    network.finds_few = false;
+    let searched = find_the_best(&mut network, &advert(), 10);
+    assert_eq!(searched.look_ups, [shards(&searched) + 1, shards(&searched) - 1]);
+    assert!(searched.outcome.coverage.is_complete());
+}
+
+#[test]
+fn the_words_of_an_unknown_title_are_in_no_shard() {
+    let mut network = Network::new(&PEOPLE, |_| Conduct::Honest);
+    let searched = network.search(&query("lighthouse night shifts"), 10);
+    assert!(searched.look_ups != [0, 0] && !searched.outcome.coverage.is_complete());
 }
 
 #[test]

@@ -120,6 +120,8 @@ pub struct Searched {
     pub bytes: usize,
     /// Requests that a node did not understand.
     pub misunderstood: usize,
+    /// Whole lookups, and narrow ones.
+    pub look_ups: [usize; 2],
 }
 
 pub struct Network<'a> {
@@ -128,6 +130,8 @@ pub struct Network<'a> {
     pub conduct: Box<dyn Fn(u64) -> Conduct>,
     pub bait: Vec<Signed<Summary>>,
     pub look_up_ms: u64,
+    /// Whether narrow lookups find anybody.
+    pub finds_few: bool,
     searcher: Machine,
     /// One peer stands for all replicas of a shard.
     shards: BTreeMap<SkillId, Machine>,
@@ -144,6 +148,7 @@ impl<'a> Network<'a> {
             conduct: Box::new(conduct),
             bait: Vec::new(),
             look_up_ms: 100,
+            finds_few: true,
             searcher: Machine::new(Replica::None, Vec::new()),
             shards: BTreeMap::new(),
             kept: BTreeMap::new(),
@@ -157,7 +162,7 @@ impl<'a> Network<'a> {
         self.rankings.clear();
         let command = Command::Search(Specification::leads_only(query.clone(), top, 5000));
         let mut queue = BTreeMap::from([((self.now, 0), Input::Command(CommandId(1), command))]);
-        let (mut bytes, mut misunderstood, mut serial) = (0, 0, 0);
+        let (mut bytes, mut misunderstood, mut serial, mut look_ups) = (0, 0, 0, [0, 0]);
         loop {
             let next = queue.first_key_value().map(|((at, _), _)| *at);
             let input;
@@ -172,12 +177,15 @@ impl<'a> Network<'a> {
             for output in self.searcher.handle(self.now, input) {
                 let (after_ms, input) = match output {
                     Output::Reply(_, Reply::Found(outcome)) => {
-                        return Searched { outcome: *outcome.unwrap(), bytes, misunderstood };
+                        return Searched { outcome: *outcome.unwrap(), bytes, misunderstood, look_ups };
                     }
                     Output::Closest { look_up, key, .. } => {
                         let node =
                             |n| NodeId::from_bytes(Id::of(&[&key[..], &[n]].concat()).0.to_vec()).unwrap();
-                        let nodes = (0..4).map(|n| Contact::from(node(n))).collect();
+                        let wanted = self.searcher.peer.nodes_wanted(look_up);
+                        look_ups[usize::from(wanted.is_some())] += 1;
+                        let count = wanted.map_or(4, |few| few.get() as u8 * u8::from(self.finds_few));
+                        let nodes = (0..count).map(|n| Contact::from(node(n))).collect();
                         (self.look_up_ms, Input::Closest { look_up, nodes, place: 4 })
                     }
                     Output::Send { request, to, bytes: sent } => {

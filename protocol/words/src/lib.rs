@@ -26,3 +26,15 @@ pub fn dot(a: &[i16; 256], b: &[i16; 256]) -> i32 {
     }
     sum
 }
+
+/// The same with the second vector in half the memory.
+#[inline(never)]
+pub fn dot_packed(a: &[i16; 256], b: &[i8; 256]) -> i32 {
+    let run =
+        |(a, b): (&[i16], &[i8])| a.iter().zip(b).map(|(a, b)| i32::from(*a) * i32::from(*b)).sum::<i32>();
+    let mut sum = 0;
+    for runs in a.chunks_exact(32).zip(b.chunks_exact(32)) {
+        sum += run(runs);
+    }
+    sum
+}

@@ -16,7 +16,9 @@ impl World {
     /// A node looks for those nearest to a key.
     pub(crate) fn look_up(&mut self, from: u32, look_up: LookUpId, key: &[u8], reach: Reach) {
         let key = place_in_table(key);
-        let nearest = self.nearest(from, &key);
+        let mut nearest = self.nearest(from, &key);
+        let wanted = self.nodes[from as usize].peer.as_ref().and_then(|peer| peer.nodes_wanted(look_up));
+        nearest.truncate(wanted.map_or(CELL_NODES_MAX, usize::from));
         let own = distance(&self.nodes[from as usize].place_on_ring, &key);
         let is_nearer = |node: &&u32| distance(&self.nodes[**node as usize].place_on_ring, &key) < own;
         let place = nearest.iter().filter(is_nearer).count();
@@ -55,7 +57,7 @@ impl World {
 
     /// Counts what a look-up through the network says, and tells how long it takes, in milliseconds.
     ///
-    /// Each round learns of nodes that share some four bits more with the key, and at its end the nearest twenty have all been
+    /// Each round learns of nodes that share some four bits more with the key, and at its end all nodes that it names have been
     /// asked.
     fn ask_on_the_way(&mut self, from: u32, look_up: LookUpId, nearest: &[u32]) -> u64 {
         let others = self.network.ring.len().max(2);

@@ -1,6 +1,6 @@
 //! A labour market drawn from ESCO: people's occupations, skills and towns, and the jobs that employers search for.
 
-use std::rc::Rc;
+use std::{cell::OnceCell, rc::Rc};
 
 use knackmesh_protocol::{
     linking::Embedding,
@@ -36,12 +36,14 @@ pub(crate) struct Market {
     /// Positions in the vocabulary's occupations, the most common first. The seed decides the order.
     ranked: Vec<usize>,
     by_rank: Weights,
+    /// By position in the vocabulary's occupations.
+    related: Vec<OnceCell<Vec<SkillId>>>,
     towns: Vec<Town>,
     by_inhabitants: Weights,
 }
 
 /// What one person does, and where.
-pub(super) struct Career {
+pub(crate) struct Career {
     pub occupations: Vec<SkillId>,
     pub skills: Vec<SkillId>,
     pub town: Town,
@@ -56,6 +58,7 @@ impl Market {
         let towns: Vec<Town> = large.filter(|town| COUNTRIES.contains(&town.region().country())).collect();
         Market {
             by_rank: zipf(ranked.len(), scenario.zipf_thousandths),
+            related: vec![OnceCell::new(); ranked.len()],
             by_inhabitants: Weights::of(towns.iter().map(|town| town.inhabitants())),
             vocabulary,
             ranked,
@@ -63,8 +66,11 @@ impl Market {
         }
     }
 
-    pub(super) fn career(&self, rng: &mut ChaCha20Rng) -> Career {
-        let occupations = self.occupations(1 + usize::from(below(rng, 100) < SECOND_OCCUPATION_PERCENT), rng);
+    /// A career in the `main` occupation, or in a drawn one.
+    pub fn career(&self, main: Option<&SkillId>, rng: &mut ChaCha20Rng) -> Career {
+        let count = 1 + usize::from(below(rng, 100) < SECOND_OCCUPATION_PERCENT);
+        let main = main.and_then(|id| self.vocabulary.occupation(id)).unwrap_or_else(|| self.occupation(rng));
+        let occupations = self.occupations(main, count, rng);
         Career {
             skills: self.typical(&occupations, between(rng, TYPICAL_SKILLS), rng),
             occupations: occupations.iter().map(|occupation| occupation.id.clone()).collect(),
@@ -79,7 +85,8 @@ impl Market {
 
     /// The query that a node makes of an advert. One requirement in five is a skill that `common` draws.
     pub fn advert(&self, common: impl Fn(&mut ChaCha20Rng) -> SkillId, rng: &mut ChaCha20Rng) -> String {
-        let occupations = self.occupations(1 + place(rng, ADVERT_WEIGHTS.len()), rng);
+        let count = 1 + place(rng, ADVERT_WEIGHTS.len());
+        let occupations = self.occupations(self.occupation(rng), count, rng);
         let mut skills = self.typical(&occupations, between(rng, REQUIREMENTS), rng);
         for at in (4..skills.len()).step_by(5) {
             let skill = common(rng);
@@ -108,9 +115,14 @@ impl Market {
         &self.vocabulary.occupations()[self.ranked[self.by_rank.draw(rng)]]
     }
 
-    /// An occupation by Zipf's law, then related ones.
-    fn occupations(&self, count: usize, rng: &mut ChaCha20Rng) -> Vec<&Occupation> {
-        let mut drawn = vec![self.occupation(rng)];
+    /// An occupation, then related ones.
+    fn occupations<'m>(
+        &'m self,
+        main: &'m Occupation,
+        count: usize,
+        rng: &mut ChaCha20Rng,
+    ) -> Vec<&'m Occupation> {
+        let mut drawn = vec![main];
         let mut related = if count > 1 { self.related(drawn[0]) } else { Vec::new() };
         while drawn.len() < count && !related.is_empty() {
             drawn.push(related.swap_remove(place(rng, related.len())));
@@ -119,9 +131,12 @@ impl Market {
     }
 
     fn related(&self, to: &Occupation) -> Vec<&Occupation> {
-        let work = Embedding::of_concept(&to.id, &self.vocabulary);
-        let others = titles::nearest(&work, 0).filter(|id| *id != to.id);
-        others.filter_map(|id| self.vocabulary.occupation(&id)).take(RELATED).collect()
+        let at = self.vocabulary.occupations().partition_point(|other| other.id < to.id);
+        let ids = self.related[at].get_or_init(|| {
+            let work = Embedding::of_concept(&to.id, &self.vocabulary);
+            titles::nearest(&work, 0).filter(|id| *id != to.id).take(RELATED).collect()
+        });
+        ids.iter().filter_map(|id| self.vocabulary.occupation(id)).collect()
     }
 
     /// `count` different skills of these occupations, two in three of them essential. Where ESCO lists too few, related

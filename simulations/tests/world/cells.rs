@@ -14,13 +14,13 @@ use knackmesh_simulations::{
 
 use super::{HOUR_MS, MINUTE_MS, find_everyone, small, view, views};
 
-fn celled(seed: u64) -> Scenario {
+pub fn celled(seed: u64) -> Scenario {
     let keeping = Keeping { replica: Some(Replica::Cells), ..Keeping::default() };
     Scenario { keeping, employers: 10, professionals: 90, skills: 40, ..small(seed) }
 }
 
 /// A world in which everyone has published and is placed.
-fn placed(scenario: Scenario, lease_ms: u64) -> World {
+pub fn placed(scenario: Scenario, lease_ms: u64) -> World {
     let mut world = World::new(scenario);
     world.run_for(8000).unwrap();
     world.publish_all(lease_ms);

@@ -9,7 +9,9 @@ mod ending;
 mod gossip;
 mod hostile;
 mod inputs;
+mod look_ups;
 mod replay;
+mod replication;
 mod search;
 mod whole;
 

@@ -1,8 +1,18 @@
 //! The periodic work of a running node that spans several requests.
 
-use super::Client;
+use std::time::Duration;
+
+use super::{Client, connection::Connection};
 
 impl Client {
+    /// The pause between two rounds of periodic work. It is longer while the node is idle.
+    pub(super) async fn rest(&self, pause: Duration) {
+        match &self.connection {
+            Connection::Node(node) => node.rest(pause).await,
+            _ => tokio::time::sleep(pause).await,
+        }
+    }
+
     /// The periodic work beside a node, for as long as it is polled. [`Client::run`] includes it.
     ///
     /// It exchanges messages with hubs, renews postings, series, memberships and survey consents, searches for saved jobs,

@@ -1,9 +1,9 @@
-//! A node as a server: when it takes a server's limits, and whom it turned away.
+//! How much a node takes on: a laptop's budget or a server's limits, and whom it turned away.
 
 use knackmesh_protocol::limits::{SERVER_CONNECTIONS_INBOUND_MAX, SERVER_CONNECTIONS_PENDING_MAX};
 use tracing::{debug, warn};
 
-use super::Node;
+use super::{Node, NodeError, with_others};
 use crate::{
     api::{
         admin::{Reason, TurnedAway},
@@ -16,6 +16,8 @@ use crate::{
     },
     clock::now,
     descriptors,
+    home::Config,
+    network::Command,
     store::pickups::{PickupQuery, Stage},
     wallet_settings::Served,
 };
@@ -30,6 +32,26 @@ pub(super) fn depends_on(call: &Call) -> bool {
 }
 
 impl Node {
+    /// Sets what the peer replicates. A hub has no budget.
+    pub(super) fn set_replication(&mut self, config: &Config) -> Result<(), NodeError> {
+        let budget = self.own.home.budget_settings()?.budget(&config.keeping);
+        self.peer.set_keeping(self.mode.keeping());
+        self.peer.set_budget(budget.filter(|_| self.hub_server.is_none()));
+        self.peer.recall_outgrown(self.shelf.items.outgrown());
+        Ok(())
+    }
+
+    /// The peer has changed between a full replica and shards.
+    pub(super) async fn change_replication(&mut self, topics: Vec<String>) -> Result<(), NodeError> {
+        // A command without a network knows neither the configured capacity nor the budget.
+        if self.network.is_some()
+            && let Err(error) = self.shelf.items.set_outgrown(self.peer.outgrown())
+        {
+            warn!(%error, "the replication mode was not saved");
+        }
+        self.send(Command::Subscribe { topics: with_others(topics) }).await
+    }
+
     /// Gives a hub, and an issuer whose pickups wait, a server's limits.
     pub(super) async fn review_capacity(&mut self) {
         let Some(network) = self.network.clone() else { return };

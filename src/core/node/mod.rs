@@ -22,6 +22,7 @@ mod postings;
 mod publication;
 mod recovery;
 mod requests;
+mod running;
 mod search;
 mod summary_store;
 mod team;
@@ -63,7 +64,8 @@ use self::{
     team::Rounds,
 };
 pub use self::{
-    error::NodeError, opened::Opened, requests::read_query, summary_store::ShelfError, witness::Witness,
+    error::NodeError, opened::Opened, requests::read_query, running::Running, summary_store::ShelfError,
+    witness::Witness,
 };
 // Released under these paths.
 use crate::{
@@ -143,73 +145,6 @@ pub struct Node {
     witness: Option<Box<dyn Witness>>,
     /// Dropped last: whoever can open the home finds its other parts let go of.
     own: OpenHome,
-}
-
-/// A node that runs in this process.
-pub struct Running {
-    /// For asking it.
-    pub handle: Handle,
-    /// Where it listens.
-    pub listen: Vec<String>,
-    /// How many summaries it can answer with.
-    pub summaries: watch::Receiver<usize>,
-    /// How many inquiries have news for the owner.
-    pub news: watch::Receiver<usize>,
-    /// Its network, if it has one, to be looked at.
-    pub network: Option<Network>,
-    stop: watch::Sender<bool>,
-    task: tokio::task::JoinHandle<Result<(), NodeError>>,
-    attached: tokio::task::JoinSet<()>,
-}
-
-impl Running {
-    /// Runs `work` for as long as the node runs.
-    pub(crate) fn attach(&mut self, work: impl Future<Output = ()> + Send + 'static) {
-        let mut summaries = self.summaries.clone();
-        self.attached.spawn(async move {
-            // The node drops the sender when it ends.
-            tokio::select! {
-                () = work => {}
-                () = async { while summaries.changed().await.is_ok() {} } => {}
-            }
-        });
-    }
-
-    /// Stops the node and waits until it has let go of everything.
-    ///
-    /// # Errors
-    /// Why it had ended before, or what it could not make durable.
-    pub async fn stop(self) -> Result<(), NodeError> {
-        self.run_until(std::future::ready(())).await
-    }
-
-    /// Resolves when the node has ended: at a client's request, or by an error.
-    #[doc(hidden)]
-    pub async fn ended(&self) {
-        self.stop.closed().await;
-    }
-
-    /// Lets the node run until `signal` resolves, then stops it. A client may stop it earlier.
-    ///
-    /// # Errors
-    /// Why it ended before, or what it could not make durable.
-    pub async fn run_until(self, signal: impl Future<Output = ()>) -> Result<(), NodeError> {
-        let Running { stop, mut task, mut attached, .. } = self;
-        let ended = tokio::select! {
-            ended = &mut task => ended,
-            // Without its upkeep the node would look healthy, and exchange no messages with hubs.
-            Some(Err(panicked)) = attached.join_next() => {
-                let _ = stop.send(true);
-                task.await.and(Err(panicked))
-            }
-            () = signal => {
-                attached.shutdown().await;
-                let _ = stop.send(true);
-                task.await
-            }
-        };
-        ended.unwrap_or_else(|e| Err(NodeError::Control(std::io::Error::other(e))))
-    }
 }
 
 impl Node {
@@ -346,7 +281,7 @@ impl Node {
         let listener = socket::listen(&self.own.home)?;
         self.load_hub()?;
         self.mode = hub::client_mode::Mode::new(config, &self.own)?;
-        self.peer.set_keeping(self.mode.keeping());
+        self.set_replication(config)?;
         let mut settings = self.mode.role.restrict(self.network_config(config)?);
         if self.hub_server.is_some() && settings.reach == network::Reach::Tested {
             settings.reach = network::Reach::Always;
@@ -420,7 +355,7 @@ impl Node {
         sweep.set_missed_tick_behavior(tokio::time::MissedTickBehavior::Delay);
         self.tell_news();
         self.inputs.push_back(Input::Wake);
-        let mut pause = None;
+        let (mut pause, mut changes) = (None, 0);
         let result = loop {
             if !IS_BROWSER {
                 self.maintain_hub().await;
@@ -430,6 +365,9 @@ impl Node {
             }
             if let Err(e) = self.deliver().await {
                 break Err(e);
+            }
+            if std::mem::replace(&mut changes, self.own.store.changes()) != changes {
+                handle.note_activity();
             }
             let wake = self.peer.wake_at().map(|at| Instant::now() + at.until(now()));
             let refresh = self.refresh.map(|refresh| refresh.at);
@@ -448,7 +386,7 @@ impl Node {
                 }
             };
             tokio::select! {
-                event = events.recv() => match event {
+                event = events.recv() => match event.inspect(|_| handle.note_activity()) {
                     Some(event) => match self.of_notices(event).await {
                         Ok(Some(event)) => self.event(event).await,
                         Ok(None) => {}
@@ -634,9 +572,7 @@ impl Node {
                     self.send(network::Command::PutRecord { key, value, expires }).await?;
                 }
                 Output::Closest { look_up, key, reach } => self.closest(look_up, key, reach).await?,
-                Output::Subscribe { topics } => {
-                    self.send(network::Command::Subscribe { topics: with_others(topics) }).await?;
-                }
+                Output::Subscribe { topics } => self.change_replication(topics).await?,
                 Output::KeepRecord { key, value, expires } => {
                     self.send(network::Command::StoreRecord { key, value, expires }).await?;
                 }
@@ -651,6 +587,9 @@ impl Node {
         if self.network.is_none() {
             self.inputs.push_back(Input::Closest { look_up, nodes: Vec::new(), place: 0 });
             return Ok(());
+        }
+        if let Some((network, count)) = self.network.as_ref().zip(self.peer.nodes_wanted(look_up)) {
+            return Ok(network.find_nearest(look_up.0, key, count).await?);
         }
         let network = reach == Reach::Network;
         self.send(network::Command::Closest { token: look_up.0, key, network }).await

@@ -2,11 +2,17 @@
 
 use std::{
     net::{Ipv4Addr, SocketAddr, TcpListener, UdpSocket},
+    num::NonZeroU32,
     path::PathBuf,
     time::Duration,
 };
 
-use knackmesh_protocol::{key::Did, limits::SUMMARIES_MAX, message::Replica, peer::Keeping};
+use knackmesh_protocol::{
+    key::Did,
+    limits::SUMMARIES_MAX,
+    message::Replica,
+    peer::{Keeping, ReplicaBudget},
+};
 use serde::{Deserialize, Serialize};
 
 use crate::fetch::{FetchConfig, LedgerSettings};
@@ -44,6 +50,7 @@ pub(super) struct ConfigFile {
     page: PageSettings,
     pub ledgers: LedgerSettings,
     pub model: ModelSettings,
+    pub budget: BudgetSettings,
 }
 
 impl Default for ConfigFile {
@@ -59,14 +66,25 @@ impl Default for ConfigFile {
             page,
             ledgers: LedgerSettings::default(),
             model: ModelSettings::default(),
+            budget: BudgetSettings::default(),
         }
     }
 }
 
 impl From<ConfigFile> for Config {
     fn from(file: ConfigFile) -> Self {
-        let ConfigFile { listen, bootstrap, network, keeping, fetch, issuer, page, ledgers: _, model: _ } =
-            file;
+        let ConfigFile {
+            listen,
+            bootstrap,
+            network,
+            keeping,
+            fetch,
+            issuer,
+            page,
+            ledgers: _,
+            model: _,
+            budget: _,
+        } = file;
         Config { listen, bootstrap, network, keeping, fetch, issuer, page }
     }
 }
@@ -107,6 +125,39 @@ pub struct PageSettings {
 impl Default for PageSettings {
     fn default() -> Self {
         PageSettings { listen: (Ipv4Addr::LOCALHOST, 0).into(), webhook: None }
+    }
+}
+
+/// What `config.toml` says under `[budget]`: what a node spends on other people's summaries.
+#[derive(Clone, Copy, Debug, Serialize, Deserialize, PartialEq, Eq)]
+#[serde(deny_unknown_fields, default)]
+#[non_exhaustive]
+pub struct BudgetSettings {
+    /// Megabytes on disk.
+    #[serde(deserialize_with = "megabytes")]
+    pub disk_mb: NonZeroU32,
+    /// Megabytes a day, in both directions together.
+    #[serde(deserialize_with = "megabytes")]
+    pub daily_traffic_mb: NonZeroU32,
+}
+
+fn megabytes<'de, D: serde::Deserializer<'de>>(from: D) -> Result<NonZeroU32, D::Error> {
+    NonZeroU32::deserialize(from)
+        .map_err(|_| serde::de::Error::custom("expected whole megabytes, at least 1, such as 1000"))
+}
+
+impl Default for BudgetSettings {
+    fn default() -> Self {
+        const DEFAULT_MB: NonZeroU32 = NonZeroU32::new(500).expect("not zero");
+        BudgetSettings { disk_mb: DEFAULT_MB, daily_traffic_mb: DEFAULT_MB }
+    }
+}
+
+impl BudgetSettings {
+    /// The budget in the protocol's terms. There is none where the owner has configured `[keeping]`.
+    pub fn budget(self, keeping: &KeepingSettings) -> Option<ReplicaBudget> {
+        let [disk, daily] = [self.disk_mb, self.daily_traffic_mb].map(|mb| u64::from(mb.get()) * 1_000_000);
+        (*keeping == KeepingSettings::default()).then_some(ReplicaBudget::new(disk, daily))
     }
 }
 
@@ -355,5 +406,17 @@ mod tests {
         assert!(!read.listen.iter().any(|address| address.split('/').any(|part| part == "0")), "{first}");
         let more: Config = toml::from_str(&format!("{first}[issuer]\nname = \"School\"\n")).unwrap();
         assert_eq!((more.issuer.name.as_deref(), more.listen), (Some("School"), read.listen));
+    }
+
+    #[test]
+    fn the_default_budget_applies_unless_keeping_is_configured() {
+        let budget =
+            |text: &str| toml::from_str::<ConfigFile>(text).map(|file| file.budget.budget(&file.keeping));
+        let default = budget("").expect("legal").expect("a budget");
+        assert_eq!((default.full_summaries(), default.summaries()), (17_857, 50_000));
+        assert_eq!(budget("keeping.replica = 'full'"), Ok(None));
+        assert_eq!(budget("keeping.summaries = 100000"), Ok(None));
+        assert_eq!(budget("budget.disk_mb = 1"), Ok(Some(ReplicaBudget::new(1_000_000, 500_000_000))));
+        assert!(budget("budget.disk_mb = 0").is_err());
     }
 }

@@ -24,7 +24,7 @@ use crate::{
     json::items,
     key::VerifyingKey,
     limits::{PROOF_VALUE_BYTES_MAX, PROOFS_MAX},
-    rdf::RdfError,
+    rdf::{Frame, RdfError},
     text::shown,
     time::Timestamp,
 };
@@ -267,11 +267,21 @@ pub fn verify(
     expected: &Binding<'_>,
     known: &Documents,
 ) -> Result<Proofs, ProofError> {
+    verify_framed(document, None, expected, known)
+}
+
+/// As [`verify`]. The frame, if there is one, is that of this document.
+pub(super) fn verify_framed(
+    document: &Map<String, Value>,
+    frame: Option<&Frame>,
+    expected: &Binding<'_>,
+    known: &Documents,
+) -> Result<Proofs, ProofError> {
     let proofs = proofs_of(document)?;
     let mut outcome = Proofs::default();
     for proof in proofs {
         let proof = proof.as_object().ok_or(ProofError::Malformed("proof"))?;
-        match verify_one(document, proofs, proof, expected, known) {
+        match verify_one(document, frame, proofs, proof, expected, known) {
             Ok(verified) => outcome.verified.push(verified),
             Err(e) if e.is_unsupported() => outcome.not_checked.push(e),
             Err(e) => return Err(e),
@@ -326,6 +336,7 @@ fn proofs_of(document: &Map<String, Value>) -> Result<&[Value], ProofError> {
 
 pub(super) fn verify_one(
     document: &Map<String, Value>,
+    frame: Option<&Frame>,
     proofs: &[Value],
     proof: &Map<String, Value>,
     expected: &Binding<'_>,
@@ -369,7 +380,10 @@ pub(super) fn verify_one(
         return Err(ProofError::ContextNotPrefix);
     }
     let previous = previous_proofs(proof, proofs)?;
-    let input = (suite.signing_input)(document, proof, &previous, key.algorithm())?;
+    let input = match frame.filter(|_| suite.signs_rdf() && previous.is_empty()) {
+        Some(frame) => suites::rdfc::signing_input_of_frame((document, frame), proof, key.algorithm())?,
+        None => (suite.signing_input)(document, proof, &previous, key.algorithm())?,
+    };
     key.verify(&input, &signature).map_err(|_| ProofError::BadSignature)?;
     let Some(resolved) = resolved else { return Err(ProofError::KeyUnbound(shown(method))) };
     // Nothing holds longer than the key that it is signed with.

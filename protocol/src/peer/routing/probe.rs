@@ -28,6 +28,12 @@ pub(super) struct Probe {
     pub is_over: bool,
     /// It was asked again since its answer differed from the other half's.
     pub is_compared: bool,
+    /// It is asked only if the other half is crowded or fails.
+    pub is_reserve: bool,
+    /// Its candidates are those of a narrow lookup.
+    pub is_narrow: bool,
+    /// Nodes that said that nothing was stored in the shard.
+    pub denials: usize,
 }
 
 /// Another node that is to keep the cell, beside the one whose answer is taken.
@@ -71,6 +77,31 @@ pub(super) struct Word<'a> {
 }
 
 impl Probe {
+    pub fn new(cell: Cell, is_reserve: bool) -> Self {
+        Probe {
+            cell,
+            candidates: VecDeque::new(),
+            wanted: 1,
+            crowd: Crowd::None,
+            witness: Witness::None,
+            witnesses: 0,
+            from_memory: false,
+            asked: Vec::new(),
+            tries: 0,
+            answers: Vec::new(),
+            is_over: is_reserve,
+            is_compared: false,
+            is_reserve,
+            is_narrow: false,
+            denials: 0,
+        }
+    }
+
+    /// Whether most of the nodes asked say that the shard has nobody.
+    pub fn is_empty(&self) -> bool {
+        2 * self.denials > self.tries + self.witnesses
+    }
+
     pub fn is_crowded(&self) -> bool {
         self.wanted > 1
     }
@@ -88,6 +119,14 @@ impl Probe {
     /// What was said before the halves were compared.
     pub fn first_word(&self) -> Option<Word<'_>> {
         Word::of(if self.is_crowded() { &self.answers } else { self.answers.get(..1)? })
+    }
+
+    /// What another replica of the same half said.
+    pub fn second_word(&self) -> Option<Word<'_>> {
+        match &self.witness {
+            Witness::Ranked(answer) => Word::of(std::slice::from_ref(answer)),
+            _ => Word::of(self.answers.get(1..2)?),
+        }
     }
 
     /// What was said last.

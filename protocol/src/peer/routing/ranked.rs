@@ -119,7 +119,7 @@ impl Peer {
         now: Timestamp,
         id: CommandId,
         search: &mut Search,
-        Shards { mut required, further }: Shards,
+        Shards { mut required, further, redundant }: Shards,
         lent: &Lent<'_>,
     ) {
         let top = search.specification.top;
@@ -134,7 +134,7 @@ impl Peer {
         };
         let size = FIRST_WAVE.saturating_sub(required.len());
         required.extend(ranked.next_wave(now, search.gathers_until(), required.len(), size));
-        search.routing.ranked = Some(ranked);
+        (search.routing.ranked, search.routing.redundant) = (Some(ranked), redundant);
         for skill in required {
             self.add_cell(now, id, search, skill, Path::ALL);
         }

@@ -11,7 +11,7 @@ use crate::{
     hub::request::{self, Denial, Found, Response},
     id::NodeId,
     limits::{HUB_SEARCHES_MAX, LEADS_BYTES_MAX, LEADS_MAX},
-    message::{Envelope, Replica},
+    message::Envelope,
     peer::{CommandId, Lent, Peer},
     ranking::{self, Ranker},
     signed,
@@ -94,8 +94,8 @@ impl Peer {
     }
 
     /// Whether a hub's own index has everybody whom its clients may find.
-    pub(super) fn answers_clients_alone(&self) -> bool {
-        self.replica == Replica::Full || self.is_members_only()
+    pub(super) fn answers_clients_alone(&self, now: Timestamp) -> bool {
+        self.is_complete_replica(now) || self.is_members_only()
     }
 
     /// Makes the leads of a client's search into its response.
@@ -127,13 +127,8 @@ impl Peer {
             bytes <= LEADS_BYTES_MAX
         });
         search.coverage.cells = search.routing.coverage();
-        let has_caught_up = self.reconciled().is_some() || !self.joining.expected_anybody();
-        let has_room = self.summaries() < self.keeping.summaries_max;
-        let complete = match self.replica {
-            _ if self.is_members_only() => has_room,
-            Replica::Full => has_room && has_caught_up,
-            _ => search.coverage.is_complete(),
-        };
+        let complete =
+            if self.is_members_only() { self.has_spare_capacity() } else { search.coverage.is_complete() };
         let count = |number: usize| u32::try_from(number).unwrap_or(u32::MAX);
         let (matched, held) = (count(matched), count(self.summaries()));
         let found = Found { summaries: summaries.collect(), matched, held, complete };

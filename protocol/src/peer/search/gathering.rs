@@ -56,6 +56,36 @@ impl Peer {
         self.ask_for_leads(id, search, asked);
     }
 
+    /// When the connected nodes have answered: a full replica without evidence asks the shards, unless a complete one was among
+    /// them. Says whether the gathering goes on.
+    pub(super) fn fall_back_to_shards(&mut self, now: Timestamp, id: CommandId, lent: &Lent<'_>) -> bool {
+        let Some(mut search) = self.searches.remove(&id) else { return false };
+        // Before 0.4.0 a new node said `full` with an empty index.
+        if search.largest.0 < search.largest.1 / 2 {
+            search.coverage.full_replicas = 0;
+        }
+        let has_peers = !self.connected.is_empty();
+        let is_unproven = search.coverage.replica == Replica::Full
+            && search.coverage.full_replicas == 0
+            && !self.is_complete_replica(now)
+            && (has_peers || self.delegation.is_for_client(id));
+        let mut goes_on = false;
+        if is_unproven {
+            search.coverage.replica = Replica::Cells;
+            if search.coverage.answered > 0
+                && search.has_asked_connected
+                && !search.routing.is_used()
+                && now < search.gathers_until()
+            {
+                self.begin_routing(now, id, &mut search, lent);
+                goes_on = !search.routing.is_over();
+                search.silent_at = None;
+            }
+        }
+        self.searches.insert(id, search);
+        goes_on
+    }
+
     /// Leads from another node. Those we hold are not verified again; new ones are admitted like any other item.
     pub(in crate::peer) fn leads(
         &mut self,
@@ -78,6 +108,11 @@ impl Peer {
                 search.coverage.answered += 1;
                 search.coverage.largest_index = search.coverage.largest_index.max(leads.held as usize);
                 search.coverage.full_replicas += usize::from(leads.replica == Replica::Full);
+                match leads.replica {
+                    Replica::Full => search.largest.0 = search.largest.0.max(leads.held),
+                    Replica::Cells => search.largest.1 = search.largest.1.max(leads.held),
+                    Replica::None => {}
+                }
                 self.audience.note_answer(from);
                 self.take_leads(now, &mut search, from, &leads, lent);
             }

@@ -11,7 +11,7 @@ use super::{
 };
 use crate::{
     linking::Spread,
-    ranking::{Concept, SCALE},
+    ranking::{Concept, PackedConcept, SCALE},
     skill::{SkillId, Tier},
 };
 
@@ -105,7 +105,9 @@ impl ClaimWeights {
         self.0[ADDITIVE].is_nan()
     }
 
-    pub(super) fn strength(self) -> f32 {
+    /// The claim's strength, as a factor.
+    #[inline]
+    pub fn strength(self) -> f32 {
         self.0[ADDITIVE]
     }
 
@@ -214,7 +216,12 @@ impl Focus {
 impl JobScorer {
     /// What a claim of `concept` can earn. Its id can be left out unless it is among [`JobScorer::asked`].
     pub fn potential(&self, concept: &Concept, id: Option<&SkillId>) -> Potential {
-        let cosine = self.work.cosine(&concept.embedding);
+        self.packed_potential(&concept.packed(), id)
+    }
+
+    /// The same from a table.
+    pub fn packed_potential(&self, concept: &PackedConcept, id: Option<&SkillId>) -> Potential {
+        let cosine = self.work.cosine_packed(&concept.embedding);
         let ramp = |between| ramp(cosine, between);
         let proof = (self.rest * PROOF / 1000) as f32;
         let mut lanes = [0.0; 4];

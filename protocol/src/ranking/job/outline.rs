@@ -11,7 +11,7 @@ use super::{
 use crate::{
     limits::CLAIMS_MAX,
     linking::Spread,
-    ranking::{Concept, SCALE, signals},
+    ranking::{Concept, PackedConcept, SCALE, signals},
     skill::SkillId,
     vocabulary::licence,
 };
@@ -98,10 +98,15 @@ impl Hint {
 impl JobScorer {
     /// The hint of a claim of `concept`.
     pub fn hint(&self, concept: &Concept) -> Hint {
+        self.packed_hint(&concept.packed())
+    }
+
+    /// The same from a table.
+    pub fn packed_hint(&self, concept: &PackedConcept) -> Hint {
         if !concept.names_work {
             return Hint::default();
         }
-        let cosine = self.work.cosine(&concept.embedding);
+        let cosine = self.work.cosine_packed(&concept.embedding);
         let proof = (self.rest * PROOF / 1000) as f32 * ramp(cosine, PROVEN_OCCUPATION_RAMP);
         let part = if concept.is_occupation { Spread::part(cosine).max(0).unsigned_abs() } else { 0 };
         Hint(part << 16 | (proof.ceil() as u64).min(SCALE).div_ceil(UNIT) as u32)

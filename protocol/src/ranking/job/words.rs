@@ -11,7 +11,7 @@ use crate::{
         lexicon::{self, Term},
     },
     limits::{JOB_WORDS_MAX, KEYWORDS_MAX, OCCUPATIONS_MAX},
-    linking::Embedding,
+    linking::{Embedding, Packed},
     query::JobWords,
     skill::{Level, SkillId},
     summary::Content,
@@ -38,6 +38,25 @@ pub struct Phrase {
     pub is_title: bool,
     /// What its cosine with the job counts, in thousandths.
     pub weight: u32,
+}
+
+/// What the text of a phrase means, whatever the job. Computing it takes a hundred times as long as a [`Fit`] from it.
+#[derive(Clone, Debug)]
+#[non_exhaustive]
+pub struct PhraseMeaning {
+    vector: Packed,
+    /// Of its last word.
+    stem: Option<String>,
+}
+
+impl PhraseMeaning {
+    /// The meaning of a phrase's text.
+    pub fn of(text: &str) -> PhraseMeaning {
+        PhraseMeaning {
+            vector: lexicon::vector(text).packed(),
+            stem: lexicon::terms(text).pop().map(|term| term.stem),
+        }
+    }
 }
 
 /// How a phrase fits one job, whoever has it.
@@ -144,14 +163,17 @@ impl WordScorer {
 
     /// How the text of a phrase fits.
     pub fn fit(&self, text: &str, is_title: bool) -> Fit {
-        let vector = lexicon::vector(text);
+        self.fit_of(&PhraseMeaning::of(text), is_title)
+    }
+
+    /// The same from a meaning that is at hand.
+    pub fn fit_of(&self, PhraseMeaning { vector, stem }: &PhraseMeaning, is_title: bool) -> Fit {
         if is_title {
-            let cosine = self.titles.iter().map(|title| title.cosine(&vector)).max().unwrap_or(0);
+            let cosine = self.titles.iter().map(|title| title.cosine_packed(vector)).max().unwrap_or(0);
             return Fit { cosine: cosine as i16, asked: 0 };
         }
-        let stem = lexicon::terms(text).pop().map(|term| term.stem);
         let asked = self.keywords.iter().position(|(term, _)| Some(&term.stem) == stem.as_ref());
-        Fit { cosine: self.mixture.cosine(&vector) as i16, asked: asked.map_or(0, |at| 1 << at) }
+        Fit { cosine: self.mixture.cosine_packed(vector) as i16, asked: asked.map_or(0, |at| 1 << at) }
     }
 
     /// What a person earns: for each phrase its fit, whether it is a title, and its weight.

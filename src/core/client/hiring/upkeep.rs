@@ -50,7 +50,7 @@ impl Hiring<'_> {
     pub(in crate::client) async fn keep_searching(self) {
         let mut schedule = Schedule::default();
         loop {
-            tokio::time::sleep(TICK).await;
+            self.client.rest(TICK).await;
             let activity = match self.client.call(&TendJobs {}).await {
                 Ok(activity) => activity,
                 Err(error) => {

@@ -147,7 +147,7 @@ impl Hubs<'_> {
             if let Err(error) = self.read_postings(None, LIST_EVERY_MS).await {
                 debug!(%error, "a hub's postings were not read");
             }
-            tokio::time::sleep(LOOK_EVERY).await;
+            self.client.rest(LOOK_EVERY).await;
         }
     }
 

@@ -93,7 +93,7 @@ impl Issuer<'_> {
             if let Err(error) = self.send_queued().await {
                 debug!(%error, "e-mails were not sent");
             }
-            tokio::time::sleep(LOOK_EVERY).await;
+            self.client.rest(LOOK_EVERY).await;
         }
     }
 

@@ -134,7 +134,10 @@ impl Jobs<'_> {
                 let pause = retries.get(&posting).map_or(RETRY.0, |(_, pause)| RETRY.1.min(2 * *pause));
                 retries.insert(posting, (Instant::now() + pause, pause));
             }
-            tokio::time::sleep(RETRY.0).await;
+            match waiting.is_empty() {
+                true => self.client.rest(RETRY.0).await,
+                false => tokio::time::sleep(RETRY.0).await,
+            }
         }
     }
 

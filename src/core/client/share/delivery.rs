@@ -120,7 +120,10 @@ impl<'a> Shares<'a> {
             if compares && problems.is_empty() {
                 compared = Some(Instant::now());
             }
-            tokio::time::sleep(if problems.is_empty() { LOOK_EVERY } else { RETRY_EVERY }).await;
+            match problems.is_empty() {
+                true => self.client.rest(LOOK_EVERY).await,
+                false => tokio::time::sleep(RETRY_EVERY).await,
+            }
         }
     }
 

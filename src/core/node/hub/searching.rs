@@ -4,7 +4,6 @@ use knackmesh_protocol::{
     hub::request::{Denial, Found, Response, Search},
     key::PublicKey,
     limits::LEADS_MAX,
-    message::Replica,
     peer::{Command, CommandId, Coverage, Index, Input, Specification},
     signed::Signed,
     summary::{Content, Summary},
@@ -61,7 +60,7 @@ impl Node {
         let query = read_query(&query, &self.own.vocabulary)?.query;
         let own = self.shelf.nominate(&query, LEADS_MAX, now());
         let (mut leads, hubs) = (own.summaries, hubs.unwrap_or_default());
-        let is_whole = self.peer.replica() == Replica::Full
+        let is_whole = self.peer.is_complete_replica(now())
             && !self.peer.peers().is_empty()
             && own.matched <= leads.len();
         let mut is_cut = false;

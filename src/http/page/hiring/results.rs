@@ -231,6 +231,7 @@ fn coverage(language: Language, report: &SearchReport) -> Markup {
             p {
                 @match asked {
                     0 => { (language.with("complete-alone", [("entries", (*index_summaries).into())])) }
+                    asked if cells.is_some() => { (language.with("complete-requests", [("asked", (*asked).into()), ("answered", (*answered).into())])) }
                     asked => { (language.with("complete-asked", [("asked", (*asked).into()), ("answered", (*answered).into())])) }
                 }
                 @if let Some(missing) = missing { " " (language.with("complete-missing", [("people", missing.into())])) }

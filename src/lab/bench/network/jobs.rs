@@ -3,7 +3,7 @@
 //!
 //! The people have no nodes, so carriers place their summaries and nobody presents a credential.
 
-use std::collections::BTreeMap;
+use std::{collections::BTreeMap, time::Duration};
 
 use knackmesh_protocol::{
     cell::{Cell, Epoch, Half, Path},
@@ -20,7 +20,7 @@ use knackmesh_protocol::{
     vocabulary::Vocabulary,
 };
 use serde::Serialize;
-use tokio::time::Instant;
+use tokio::time::{Instant, sleep};
 
 use super::{
     Idle, Mode, PerDeed, Progress, Settings, Spread, Started,
@@ -45,6 +45,9 @@ const TOP: usize = 10;
 const DEADLINE_MS: u64 = 20_000;
 /// People whom one carrier places: so few that its rate limit in the shard of the commonest skill is enough.
 const CARRIED: usize = 32;
+
+/// The network is quiet when in this time each node reconciles once at most.
+const QUIET: Duration = Duration::from_secs(3);
 
 /// What was measured.
 #[derive(Clone, Debug, Serialize)]
@@ -75,7 +78,7 @@ pub struct Searches {
 /// The people, and the texts of the queries of each kind.
 struct Workload {
     summaries: Vec<Signed<Summary>>,
-    queries: [(&'static str, Vec<String>); 2],
+    queries: [(&'static str, Vec<String>); 3],
 }
 
 /// Runs a network that shards the index, places `people` in it and searches for them.
@@ -96,11 +99,12 @@ pub async fn measure_jobs(
         place(&started, settings, number, carried, &vocabulary).await?;
         progress(&format!("{} of {people} people placed", number * CARRIED + carried.len()));
     }
+    await_repair(&started).await;
     let idle = stages::leave_alone(&started, settings, &empty, Taken::now(), progress).await?;
     let mut searches = Vec::new();
     for (kind, texts) in &queries {
-        // Each search starts at another node, since a node remembers its lookups.
-        let first = searches.len() * texts.len();
+        // A node remembers its lookups. So each search starts at another node, but for the last kind, which returns to them.
+        let first = searches.len().min(1) * texts.len();
         searches.push(search(&started, &idle, (kind, texts), first, &summaries, &vocabulary).await?);
         progress(&format!("{kind} asked"));
     }
@@ -113,6 +117,19 @@ pub async fn measure_jobs(
         people,
         searches,
     })
+}
+
+/// Replicas reconcile each new shard within a minute. That would count as the traffic of an idle network, or of searches.
+async fn await_repair(started: &Started) {
+    let reconciled =
+        || started.watch.log().received().get(&Kind::Reconciliation).map_or(0, |count| count.messages);
+    loop {
+        let before = reconciled();
+        sleep(QUIET).await;
+        if reconciled() - before <= 2 * started.people.len() as u64 {
+            return;
+        }
+    }
 }
 
 impl Workload {
@@ -129,8 +146,11 @@ impl Workload {
         }
         let rng = &mut stream(settings.seed, 0, "jobs");
         let titles = (0..settings.queries).filter_map(|_| population.job_title(rng)).collect();
-        let adverts = (0..settings.queries).filter_map(|_| population.job_advert(rng)).collect();
-        Ok(Workload { summaries, queries: [("occupation", titles), ("advert", adverts)] })
+        let mut adverts = || (0..settings.queries).filter_map(|_| population.job_advert(rng)).collect();
+        Ok(Workload {
+            summaries,
+            queries: [("occupation", titles), ("advert", adverts()), ("second advert", adverts())],
+        })
     }
 }
 

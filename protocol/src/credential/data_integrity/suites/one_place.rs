@@ -88,7 +88,10 @@ fn collect<'a>(object: &'a Map<String, Value>, place: Place, named: &mut BTreeMa
     if let Some(id) = object.get("id").and_then(Value::as_str) {
         named.entry(id).or_default().push(Named { object, place });
     }
-    for (key, value) in object.iter().filter(|(key, _)| !OTHER_GRAPHS.contains(&key.as_str())) {
+    let is_nested = |value: &Value| value.is_object() || value.is_array();
+    for (key, value) in
+        object.iter().filter(|(key, value)| is_nested(value) && !OTHER_GRAPHS.contains(&key.as_str()))
+    {
         let is_subject = place == Place::Document && key == "credentialSubject";
         let below = if is_subject { Place::Subject } else { Place::Elsewhere };
         for item in flattened(value).into_iter().filter_map(Value::as_object) {

@@ -6,12 +6,13 @@
 //! Our own readers take the statements ([`crate::credential::Credential::statements`]).
 
 use serde_json::{Map, Value};
-use sha2::Sha384;
+use sha2::{Sha256, Sha384};
 
 use super::{super::ProofError, jcs::hashes, one_place};
 use crate::{
+    json,
     key::Algorithm,
-    rdf::{self, Form, RdfError},
+    rdf::{self, Form, Frame, RdfError},
     text::shown,
 };
 
@@ -26,10 +27,7 @@ pub(in super::super) fn texts(
     previous: &[&Value],
     algorithm: Algorithm,
 ) -> Result<Texts, ProofError> {
-    let context = document.get("@context").ok_or(ProofError::ContextNotPrefix)?;
-    let mut config = proof.clone();
-    config.shift_remove("proofValue");
-    config.insert("@context".into(), context.clone());
+    let config = proof_config(document, proof)?;
     let canonical = match algorithm {
         Algorithm::Es384 => rdf::canonical_nquads_by::<Sha384>,
         _ => rdf::canonical_nquads,
@@ -44,17 +42,44 @@ pub(crate) fn document_text(
     previous: &[&Value],
     canonical: impl Fn(&Map<String, Value>, Form) -> Result<String, RdfError>,
 ) -> Result<String, ProofError> {
-    let mut unsecured = document.clone();
-    unsecured.shift_remove("proof");
+    let mut unsecured = json::without(document, "proof");
     if !previous.is_empty() {
         let proofs = previous.iter().map(|proof| (*proof).clone()).collect();
         unsecured.insert("proof".into(), Value::Array(proofs));
     }
     let text = canonical(&unsecured, Form::Plain)?;
-    match one_place::scattered(&unsecured) {
-        Some(id) => Err(RdfError::NotPlain(shown(id)).into()),
-        None => Ok(text),
-    }
+    check_one_place(&unsecured).map(|()| text)
+}
+
+fn check_one_place(document: &Map<String, Value>) -> Result<(), ProofError> {
+    one_place::scattered(document).map_or(Ok(()), |id| Err(RdfError::NotPlain(shown(id)).into()))
+}
+
+fn proof_config(
+    document: &Map<String, Value>,
+    proof: &Map<String, Value>,
+) -> Result<Map<String, Value>, ProofError> {
+    let context = document.get("@context").ok_or(ProofError::ContextNotPrefix)?;
+    let mut config = json::without(proof, "proofValue");
+    config.insert("@context".into(), context.clone());
+    Ok(config)
+}
+
+/// As [`signing_input`] for a proof that depends on no other, from the document's frame.
+pub(in super::super) fn signing_input_of_frame(
+    (document, frame): (&Map<String, Value>, &Frame),
+    proof: &Map<String, Value>,
+    algorithm: Algorithm,
+) -> Result<Vec<u8>, ProofError> {
+    let config = proof_config(document, proof)?;
+    let (text, config) = match algorithm {
+        Algorithm::Es384 => {
+            (frame.canonical_nquads::<Sha384>()?, rdf::canonical_nquads_by::<Sha384>(&config, Form::Plain))
+        }
+        _ => (frame.canonical_nquads::<Sha256>()?, rdf::canonical_nquads(&config, Form::Plain)),
+    };
+    check_one_place(document)?;
+    Ok(hashes(&config?, &text, algorithm))
 }
 
 pub(in super::super) fn signing_input(

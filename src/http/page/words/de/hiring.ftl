@@ -212,6 +212,7 @@ points = Punkte. Eine seltene Kenntnis zählt mehr als eine häufige.
 points-all = Summe
 complete = Wie vollständig ist das?
 complete-alone = Sie sind nicht verbunden. Nur die { $entries } Profile auf diesem Computer wurden durchsucht.
+complete-requests = Anfragen an andere Computer: { $asked }; Antworten: { $answered }.
 complete-asked = { $asked ->
     [one] Knack hat 1 anderen Computer gefragt; Antworten: { $answered }.
    *[other] Knack hat { $asked } andere Computer gefragt; Antworten: { $answered }.

@@ -212,6 +212,7 @@ points = Points. A rare skill gives more than a common one.
 points-all = Total
 complete = How complete is this?
 complete-alone = You are not connected. Only the { $entries } profiles on this computer were searched.
+complete-requests = Requests to other computers: { $asked }, of which answered: { $answered }.
 complete-asked = { $asked ->
     [one] Knack asked 1 other computer, and { $answered } answered.
    *[other] Knack asked { $asked } other computers, and { $answered } answered.
