@@ -137,6 +137,17 @@ fn operators_keep_their_meaning_beside_a_title() {
 }
 
 #[test]
+fn a_skill_after_a_title_does_not_change_the_occupation() {
+    let occupations = |query: &str| read(query).notes.concat().split(['`', ';']).nth(2).unwrap().to_owned();
+    for (title, skill) in [("nurse", "wound care"), ("ICU nurse", "wound care"), ("nurse", "palliative care")]
+    {
+        assert_eq!(occupations(&format!("{title} {skill}")), occupations(title), "{title} {skill}");
+    }
+    assert!(occupations("nurse wound care").contains(NURSE));
+    assert!(occupations("manager supply chain management").contains("supply chain manager"));
+}
+
+#[test]
 fn a_reading_can_be_struck_out() {
     assert!(read("driver").notes[0].contains("cargo vehicle driver"));
     assert!(!read("driver without:\"cargo vehicle driver\"").notes[0].contains("cargo vehicle driver"));

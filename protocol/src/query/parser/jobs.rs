@@ -216,6 +216,14 @@ fn words_of(pieces: &[(String, Option<&Skill>)], is_kept: impl Fn(Option<&Skill>
         .join(" ")
 }
 
+/// The known title that only names of skills follow, each of several words.
+fn before_skills(pieces: &[(String, Option<&Skill>)]) -> Option<String> {
+    let skills =
+        pieces.iter().rev().take_while(|(words, skill)| skill.is_some() && words.contains(' ')).count();
+    let leading = words_of(&pieces[..pieces.len() - skills], |_| true);
+    (skills > 0 && titles::is_known(&leading)).then_some(leading)
+}
+
 /// The last word of `nurse in Yorkshire`: a name that is in no job title and names no skill or town.
 fn place_in<'t>(title: &'t str, vocabulary: &Vocabulary) -> Option<&'t str> {
     let (rest, last) = title.rsplit_once(' ')?;
@@ -233,6 +241,17 @@ fn job_of(title: &str, is_typed: bool, vocabulary: &Vocabulary) -> Option<Job> {
     let plain = words_of(&pieces, |skill| skill.is_none_or(|skill| !is_proper_name(skill)));
     let mut reading =
         titles::read(if !is_known && titles::is_preferred(&plain) { &plain } else { title }, None);
+    if !is_known && let Some(leading) = before_skills(&pieces) {
+        let alone = titles::read(&leading, None);
+        // ESCO asks wound care of nannies too, but `nurse wound care` seeks a nurse.
+        if alone
+            .occupations
+            .first()
+            .is_some_and(|(best, _)| reading.occupations.iter().any(|(id, _)| id == best))
+        {
+            reading = alone;
+        }
+    }
     // A chance likeness of letters makes no SAP consultant a forester.
     let has_product = pieces.iter().any(|(_, skill)| skill.is_some_and(is_proper_name));
     if !is_typed && !names_job(title, vocabulary)
