@@ -191,6 +191,8 @@ fn the_version_is_the_newest_of_the_changelog() {
     let changelog = Page::read(root(), "CHANGELOG.md".into());
     let newest = changelog.prose().find_map(|(_, line)| line.strip_prefix("## ")).expect("a release");
     assert_eq!(printed.trim_end(), format!("knack {newest}"));
+    let citation = fs::read_to_string(root().join("CITATION.cff")).expect("read");
+    assert!(citation.contains(&format!("\nversion: {newest}\n")), "CITATION.cff names another version");
 }
 
 /// Every key that `config.toml` may have, with its default as TOML, or nothing where it has none.

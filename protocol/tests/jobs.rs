@@ -144,6 +144,7 @@ fn a_skill_after_a_title_does_not_change_the_occupation() {
         assert_eq!(occupations(&format!("{title} {skill}")), occupations(title), "{title} {skill}");
     }
     assert!(occupations("nurse wound care").contains(NURSE));
+    assert!(occupations("teacher physical education").contains("physical education teacher"));
     assert!(occupations("manager supply chain management").contains("supply chain manager"));
 }
 

@@ -82,6 +82,30 @@ pub fn lost_on_both_ppm(first: u32, second: u32) -> u32 {
     1_000_000 - u32::try_from((through + 500_000) / 1_000_000).unwrap_or(0)
 }
 
+/// A latency model that an [extension](crate::extension) adds.
+pub trait Model {
+    /// The one-way latency of a transmission, in milliseconds. More than a minute counts as a minute.
+    fn latency_ms(&mut self, transmission: Transmission<'_>) -> u64;
+}
+
+/// A message between two nodes.
+#[non_exhaustive]
+pub struct Transmission<'a> {
+    /// The sender's node.
+    pub from: u32,
+    /// The receiver's node.
+    pub to: u32,
+    /// Milliseconds since the start of the run.
+    pub at_ms: u64,
+    /// What `network.latency` gives it, with jitter and the detour through a relay.
+    pub base_ms: u64,
+    /// The sender's random stream.
+    pub rng: &'a mut ChaCha20Rng,
+}
+
+/// The longest latency, in milliseconds.
+pub(crate) const LATENCY_MAX_MS: u64 = 60_000;
+
 /// How long one transmission takes.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Latency {

@@ -92,6 +92,11 @@ impl Ledger {
         self.current.get(view).and_then(|id| self.published.get(id))
     }
 
+    /// The node that last published for a view, whether that has ended or not.
+    pub(crate) fn publisher(&self, view: &PublicKey) -> Option<u32> {
+        self.latest.get(view).and_then(|id| self.published.get(id)).map(|truth| truth.node)
+    }
+
     /// The last publication of everybody who has ever made one.
     pub fn latest(&self) -> impl Iterator<Item = &Truth> {
         self.latest.values().filter_map(|id| self.published.get(id))

@@ -8,6 +8,8 @@
 //! among people who are seldom online, with and without a hub. [`capacity`] estimates what two ways of sharding do with
 //! millions of people who are members of hubs.
 //!
+//! [`extension`] lets another crate add attacks, latency models and metrics.
+//!
 //! Invariants: one scenario has one history, byte for byte, which [`World::trace_hash`](world::World::trace_hash)
 //! names; whatever is random comes from a stream named by seed, node and purpose, so that one node more leaves the others
 //! as they were; nothing iterates in an order that the run did not fix.
@@ -49,6 +51,8 @@ mod coming;
 mod measures;
 mod network;
 mod oracle;
+
+pub mod extension;
 
 pub mod plan;
 

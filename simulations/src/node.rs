@@ -105,6 +105,7 @@ pub struct Node {
 /// What a hostile node has besides.
 struct Hostile {
     behaviour: Box<dyn Behaviour>,
+    extension: Option<&'static str>,
     aims: Aims,
     whims: ChaCha20Rng,
     requests: u64,
@@ -118,6 +119,7 @@ impl Node {
         let hostile = match role {
             Role::Hostile(attack) => Some(Box::new(Hostile {
                 behaviour: attacks::behaviour(attack),
+                extension: None,
                 aims: Aims {
                     strike: scenario.start.plus_ms(scenario.strike_ms),
                     flood_per_s: scenario.flood_per_s,
@@ -175,6 +177,19 @@ impl Node {
             hostile,
             starts: 0,
         }
+    }
+
+    /// The same hostile node with the behaviour of an extension.
+    pub(crate) fn driven_by(mut self, added: Option<(&'static str, Box<dyn Behaviour>)>) -> Self {
+        if let (Some(hostile), Some((name, behaviour))) = (&mut self.hostile, added) {
+            (hostile.extension, hostile.behaviour) = (Some(name), behaviour);
+        }
+        self
+    }
+
+    /// The name of its attack, if that is an extension. Its [`role`](Node::role) then says only how it is placed.
+    pub fn extension(&self) -> Option<&'static str> {
+        self.hostile.as_ref()?.extension
     }
 
     /// The same node in a world with these parameters.
@@ -297,7 +312,7 @@ impl Hostile {
         person: &'a Person,
         neighbours: &'a [NodeId],
     ) -> (&'a mut dyn Behaviour, Stage<'a>) {
-        let Hostile { behaviour, aims, whims, requests } = self;
+        let Hostile { behaviour, aims, whims, requests, .. } = self;
         let content = person.content.as_ref().map(|(content, _)| content);
         let identity = &person.identity;
         let stage = Stage { now, identity, content, aims: *aims, neighbours, rng: whims, requests };

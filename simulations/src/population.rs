@@ -13,8 +13,10 @@ use knackmesh_protocol::{
     id::{Id, NodeId},
     key::{Did, SecretKey},
     peer::{Identity, Wallet},
+    place::Area,
     skill::{Level, SkillId},
     summary::{Backing, Content, Opening, Selection, Terms},
+    terms::Region,
     time::Timestamp,
     vocabulary::Vocabulary,
 };
@@ -22,7 +24,7 @@ use rand_chacha::ChaCha20Rng;
 
 use self::market::{Career, Market};
 use crate::{
-    attacks::{Attack, forge},
+    attacks::{Attack, Behaviour, forge},
     scenario::{Occupation, Profiles, Role, Scenario},
     streams::{Weights, below, bytes, place, stream},
 };
@@ -119,6 +121,17 @@ impl Population {
 
     /// The person of `node`, whose credentials were all signed before `now`.
     pub fn person(&self, scenario: &Scenario, node: u32, now: Timestamp) -> Person {
+        self.person_with(scenario, node, now, None)
+    }
+
+    /// The same person, whose claims a behaviour may change.
+    pub(crate) fn person_with(
+        &self,
+        scenario: &Scenario,
+        node: u32,
+        now: Timestamp,
+        mut behaviour: Option<&mut Box<dyn Behaviour>>,
+    ) -> Person {
         let identity = identity(self.seed, node);
         let mut rng = stream(self.seed, node, "person");
         let present = match scenario.ask_every {
@@ -136,10 +149,12 @@ impl Population {
             awards: BTreeMap::new(),
         };
         let mut qualify = |person: &mut Person| match &self.market {
-            Some(market) => self.employ(person, market.career(None, &mut rng), &mut rng, now),
+            Some(market) => {
+                self.employ(person, market.career(None, &mut rng), &mut rng, now, behaviour.take())
+            }
             None => {
                 let occupation = self.occupation(&mut stream(self.seed, node, "occupation"));
-                self.qualify(person, occupation, &mut rng, now);
+                self.qualify(person, occupation, &mut rng, now, behaviour.take());
             }
         };
         match scenario.role(node) {
@@ -220,14 +235,23 @@ impl Population {
         occupation: Option<&Occupation>,
         rng: &mut ChaCha20Rng,
         now: Timestamp,
+        behaviour: Option<&mut Box<dyn Behaviour>>,
     ) {
         let verified = self.certify(person, |rng| self.skill_of(occupation, rng), rng, now);
-        let bare = [(self.skill_of(occupation, rng), self.level(rng))];
-        person.content = self.draft(person, &verified, &bare, rng);
+        let bare = vec![(self.skill_of(occupation, rng), self.level(rng))];
+        let region = COUNTRIES[place(rng, COUNTRIES.len())].parse().ok();
+        self.draft(person, &verified, bare, (region, None), behaviour);
     }
 
     /// Claims of the career's occupations and skills and of one to three common skills. Some people hold credentials for a few.
-    fn employ(&self, person: &mut Person, career: Career, rng: &mut ChaCha20Rng, now: Timestamp) {
+    fn employ(
+        &self,
+        person: &mut Person,
+        career: Career,
+        rng: &mut ChaCha20Rng,
+        now: Timestamp,
+        behaviour: Option<&mut Box<dyn Behaviour>>,
+    ) {
         let Career { occupations, skills, town } = career;
         let mut verified = Vec::new();
         if below(rng, 100) < CERTIFIED_PERCENT && !skills.is_empty() {
@@ -236,14 +260,7 @@ impl Population {
         let common: Vec<SkillId> = (0..=below(rng, 3)).map(|_| self.skill(rng)).collect();
         let claimed = occupations.into_iter().chain(skills).chain(common);
         let bare: Vec<(SkillId, Level)> = claimed.map(|skill| (skill, self.level(rng))).collect();
-        let mut selection = Selection::new(&verified, &bare, &self.vocabulary, &person.identity.view);
-        selection.set_place(Some(town.area()), None);
-        let languages = "en".parse().into_iter().collect();
-        let terms = Terms { languages, region: Some(town.region()), ..Terms::default() };
-        match selection.content(terms, &self.vocabulary) {
-            Ok(content) => person.content = Some(content),
-            Err(error) => unreachable!("a profile of the model cannot be published: {error}"),
-        }
+        self.draft(person, &verified, bare, (Some(town.region()), Some(town.area())), behaviour);
     }
 
     /// Gives a person one or two credentials, for up to three drawn skills each.
@@ -270,16 +287,23 @@ impl Population {
         verified
     }
 
+    /// Sets what a person would publish. A behaviour that leaves no claim has nothing to publish.
     fn draft(
         &self,
-        person: &Person,
+        person: &mut Person,
         verified: &[VerifiedCredential],
-        bare: &[(SkillId, Level)],
-        rng: &mut ChaCha20Rng,
-    ) -> Option<(Content, Vec<Opening>)> {
-        let region = COUNTRIES[place(rng, COUNTRIES.len())].parse().ok();
+        mut bare: Vec<(SkillId, Level)>,
+        (region, area): (Option<Region>, Option<Area>),
+        behaviour: Option<&mut Box<dyn Behaviour>>,
+    ) {
+        if let Some(behaviour) = behaviour {
+            behaviour.claim(&mut bare, &self.vocabulary);
+        }
+        let mut selection = Selection::new(verified, &bare, &self.vocabulary, &person.identity.view);
+        selection.set_place(area, None);
+        selection.truncate();
         let terms = Terms { languages: "en".parse().into_iter().collect(), region, ..Terms::default() };
-        Content::draft(verified, bare, terms, &self.vocabulary, &person.identity.view).ok()
+        person.content = selection.content(terms, &self.vocabulary).ok();
     }
 
     fn issue(

@@ -200,26 +200,31 @@ impl Scenario {
 
     /// What `node` does.
     pub fn role(&self, node: u32) -> Role {
-        let Some(mut n) = node.checked_sub(self.hostile(0)) else {
+        let Some(n) = node.checked_sub(self.hostile(0)) else {
             return if node < self.employers { Role::Employer } else { Role::Professional };
         };
         if let Some(attack) = self.attacks.get(n as usize) {
             return Role::Hostile(*attack);
         }
-        n -= self.single_attacks();
-        for crowd in &self.crowds {
-            let (Crowd::Count(attack, _) | Crowd::Permille(attack, _)) = *crowd;
-            match n.checked_sub(self.members(*crowd)) {
-                Some(left) => n = left,
-                None => return Role::Hostile(attack),
-            }
+        match self.crowd_of(node).map(|at| self.crowds[at]) {
+            Some(Crowd::Count(attack, _) | Crowd::Permille(attack, _)) => Role::Hostile(attack),
+            None => Role::Professional,
         }
-        Role::Professional
     }
 
     /// Numbers of the nodes that attack in this way.
     pub fn attackers(&self, attack: Attack) -> impl Iterator<Item = u32> + '_ {
         (self.hostile(0)..self.nodes()).filter(move |node| self.role(*node) == Role::Hostile(attack))
+    }
+
+    /// The place in `crowds` of the crowd that `node` belongs to.
+    pub(crate) fn crowd_of(&self, node: u32) -> Option<usize> {
+        let mut end = self.hostile(self.single_attacks());
+        node.checked_sub(end)?;
+        self.crowds.iter().position(|crowd| {
+            end += self.members(*crowd);
+            node < end
+        })
     }
 
     fn members(&self, crowd: Crowd) -> u32 {

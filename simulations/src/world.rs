@@ -16,9 +16,10 @@ use knackmesh_protocol::{
 };
 
 use crate::{
-    attacks::{ACT_EVERY_MS, Attack, sybil},
+    attacks::{ACT_EVERY_MS, Attack, Behaviour, sybil},
     checks::{self, Check, Scene, Violation, agreement},
     index::Store,
+    latency::Model,
     ledger::{Ledger, Said, Truth},
     messages::{Memo, Read},
     network::{Network, Seen},
@@ -51,6 +52,7 @@ pub struct World {
     pub(crate) is_eclipsed: bool,
     pub(crate) departures: u64,
     pub(crate) steps: u64,
+    pub(crate) latency_model: Option<Box<dyn Model>>,
     population: Population,
     /// Nodes by how the keys in their ids begin, which no two share: looked up for each request, and quicker to compare than a key.
     numbers: BTreeMap<u64, u32>,
@@ -70,19 +72,32 @@ impl World {
 
     /// The same with further parameters.
     pub fn with(scenario: Scenario, parameters: &Parameters) -> Self {
+        World::extended(scenario, parameters, |_| None, None)
+    }
+
+    /// The same with extensions. `added` gives the name and a behaviour for each of the scenario's crowds that an extension
+    /// drives.
+    pub(crate) fn extended(
+        scenario: Scenario,
+        parameters: &Parameters,
+        added: impl Fn(usize) -> Option<(&'static str, Box<dyn Behaviour>)>,
+        latency_model: Option<Box<dyn Model>>,
+    ) -> Self {
         let population = Population::with(&scenario, parameters.profiles);
         let start = scenario.start;
         let memo = Rc::new(Memo::default());
         let in_cells = scenario.keeping.replica == Some(Replica::Cells);
         let sybils: Vec<u32> = scenario.attackers(Attack::Sybil).take_while(|_| in_cells).collect();
         let node = |number| {
-            let mut person = population.person(&scenario, number, start);
+            let mut added = scenario.crowd_of(number).and_then(&added);
+            let behaviour = added.as_mut().map(|(_, behaviour)| behaviour);
+            let mut person = population.person_with(&scenario, number, start, behaviour);
             if let Ok(n) = sybils.binary_search(&number) {
                 let node = sybil::node_key(&population, &scenario, n, number);
                 (person.identity.node_id, person.identity.node) = (NodeId::of(&node.public()), node);
             }
             let store = Store::new(population.vocabulary.clone(), start).reading(memo.clone());
-            Node::new(&scenario, number, person, store).with(scenario.seed, parameters)
+            Node::new(&scenario, number, person, store).driven_by(added).with(scenario.seed, parameters)
         };
         let number_of_nodes = scenario.nodes();
         let nodes: Vec<Node> = (0..number_of_nodes).map(node).collect();
@@ -101,6 +116,7 @@ impl World {
             is_eclipsed,
             departures: 0,
             steps: 0,
+            latency_model,
             population,
             numbers,
             ledger: Ledger::default(),

@@ -14,7 +14,7 @@ use std::{
 
 use knackmesh_simulations::{
     hubs, overlay,
-    plan::{Assignment, File, Full, Overlay, Plan, SHIPPED, Shipped},
+    plan::{Assignment, File, Full, Overlay, Plan, SHIPPED, Shipped, TOPICS},
     run::{Asked, Run},
 };
 use serde_json::{Map, Value, json};
@@ -33,6 +33,9 @@ fn small(name: &str, fidelity: &str) -> Vec<Assignment> {
             "queries.0.from=15 s",
             "queries.0.until=24 s",
         ],
+        _ if name == "labour-market" => {
+            &["population.nodes=30", "duration=50 s", "queries.0.until=45 s", "queries.0.rate=5 /s"]
+        }
         "overlay" => &["population.nodes=1000", "look_ups=500"],
         "hubs" => &["duration=5 d", "queries.0.until=36 h"],
         _ => &["population.issuers=3", "metrics.every=30 s"],
@@ -69,6 +72,18 @@ fn every_scenario_file_ships() {
     names.sort();
     shipped.sort();
     assert_eq!(names, shipped);
+}
+
+#[test]
+fn every_scenario_has_a_topic_a_question_and_a_title_of_its_own() {
+    let listed: Vec<_> = TOPICS.iter().flat_map(|topic| topic.scenarios()).collect();
+    assert_eq!(listed.len(), SHIPPED.len());
+    for (shipped, question) in listed {
+        assert!(question.ends_with('?'), "{question}");
+        let alike = SHIPPED.iter().filter(|other| other.title() == shipped.title());
+        assert_eq!(alike.count(), 1, "{}", shipped.name);
+        assert_eq!(shipped.title(), shipped.plan(&[]).unwrap().file.title());
+    }
 }
 
 #[test]

@@ -21,7 +21,8 @@ use crate::{
 /// Import your CV, credentials and badges
 ///
 /// Authentic credentials about your DID are stored, each credential of a bundle separately. Importing publishes
-/// nothing, and contacts no server without --fetch. A badge that is bound to an e-mail address (give it with
+/// nothing, and contacts no server without --fetch or a configured language model.
+/// A badge that is bound to an e-mail address (give it with
 /// --email) or to nobody is stored with a label, and backs no claim. From a CV only occupations, licences and skills
 /// are taken, and only after you confirm them; its job titles and keywords are offered. A photo or a scan of a certificate on paper becomes the draft of a
 /// self-declared claim; that needs the program `tesseract`.

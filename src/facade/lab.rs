@@ -18,8 +18,9 @@ pub mod sim {
         Assignment, Comparison, Count, Difference, Duration, Ending, File, Folder, FolderError, IntervalLine,
         Job, Kind, LoadLine, LookUpLine, METRICS, Manifest, MessageLine, Metric, Named, NodeRow,
         NotAnAssignment, Orders, Plan, PlanError, Plot, Progress, QueryLine, Record, Replayed, SHIPPED,
-        ScenarioError, Seeds, Shipped, SpreadLine, Sweep, SweepRow, Swept, TimeLine, attacks, compare, find,
-        jobs, replay, run, scenario, streams, sweep, write_report, write_validation,
+        ScenarioError, Seeds, Shipped, SpreadLine, Sweep, SweepRow, Swept, TOPICS, TimeLine, Topic, attacks,
+        compare, find, jobs, metrics_of, replay, run, scenario, streams, sweep, write_report,
+        write_validation,
     };
 
     /// What ran the simulation, and what it took: figures that differ from machine to machine.

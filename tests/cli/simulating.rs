@@ -179,6 +179,85 @@ fn a_scenario_that_ships_is_a_beginning() {
 }
 
 #[test]
+fn scenarios_are_listed_by_topic_with_their_questions() {
+    let desk = Desk::new();
+    let list = finish(&mut desk.sim(&["new", "--json"])).ok().json();
+    let pry =
+        list.as_array().expect("a list").iter().find(|row| row["name"] == "attack-pry").expect("listed");
+    assert_eq!(
+        (pry["topic"].as_str(), pry["title"].as_str()),
+        (Some("forgery"), Some("Requests beyond consent"))
+    );
+    let text = finish(&mut desk.sim(&["new"])).ok().stdout;
+    let below = text.split_once("Attacks on trust and privacy\n").expect("a heading").1;
+    assert!(
+        below
+            .split("\n\n")
+            .next()
+            .is_some_and(|topic| topic.contains(pry["question"].as_str().expect("a question")))
+    );
+}
+
+#[test]
+fn a_packed_sweep_replays_elsewhere_and_a_changed_one_does_not() {
+    let (desk, elsewhere) = (Desk::new(), Desk::new());
+    let more = "\n[churn]\ntrace = \"stays.csv\"\n[extensions]\nmetrics = [\"top_provers_share\"]\n[sweep]\n\"network.loss\" = [\"0 %\", \"5 %\"]\n";
+    fs::write(desk.path("paper.toml"), format!("{SMALL}{more}")).expect("written");
+    fs::write(desk.path("stays.csv"), "node,start,stop\n3,0,15\n").expect("written");
+    finish(&mut desk.sim(&["sweep", "paper.toml", "--seeds", "4", "--out", "v1.2"])).ok();
+    assert!(desk.read("v1.2/means.csv").contains("top_provers_share"));
+    assert!(is_png(&desk.path("v1.2/plots/top_provers_share.png")));
+    let replays = |from: &str, name: &str| {
+        finish(&mut desk.sim(&["pack", from, name])).ok();
+        fs::rename(desk.path(name), elsewhere.path(name)).expect("moved");
+    };
+    finish(&mut desk.sim(&["pack", "v1.2/"])).ok();
+    desk.fails(&["pack", "v1.2"], 1, &["v1.2.zip is there already"]);
+    replays("v1.2", "whole.zip");
+    replays("v1.2/runs/0001", "one.zip");
+    let hash = &desk.json("v1.2/runs/0001/manifest.json")["trace_hash"];
+    assert_eq!(
+        &finish(&mut elsewhere.sim(&["replay", "whole.zip", "--json"])).ok().json()["runs"][1]["trace_hash"],
+        hash
+    );
+    assert_eq!(
+        &finish(&mut elsewhere.sim(&["replay", "one.zip", "--json"])).ok().json()["runs"][0]["trace_hash"],
+        hash
+    );
+    elsewhere.fails(&["replay", "one.zip", "--until", "5 s"], 2, &["unzip"]);
+    let bytes = fs::read(elsewhere.path("one.zip")).expect("read");
+    fs::write(elsewhere.path("cut.zip"), &bytes[..bytes.len() / 2]).expect("written");
+    elsewhere.fails(&["replay", "cut.zip"], 1, &["cut.zip: cannot unpack it"]);
+
+    let changed = |file: &str, name: &str, change: &dyn Fn(&mut serde_json::Value)| {
+        let (before, mut json) = (desk.read(file), desk.json(file));
+        change(&mut json);
+        fs::write(desk.path(file), json.to_string()).expect("written");
+        replays("v1.2", name);
+        fs::write(desk.path(file), before).expect("written");
+    };
+    changed("v1.2/runs/0000/summary.json", "nicer.zip", &|summary| summary["queries"] = 99.into());
+    elsewhere.fails(&["replay", "nicer.zip"], 1, &["nicer.zip", "queries is", "and was 99"]);
+    changed("v1.2/runs/0000/manifest.json", "seed.zip", &|manifest| manifest["seed"] = 5.into());
+    elsewhere.fails(&["replay", "seed.zip"], 1, &["the trace hash is"]);
+    changed("v1.2/runs/0000/manifest.json", "foreign.zip", &|manifest| {
+        manifest["scenario"]["adversaries"]["wormhole"] = 1.into()
+    });
+    elsewhere.fails(&["replay", "foreign.zip"], 1, &["no `wormhole`", "with the extensions wormhole"]);
+
+    // The results of a program with a further metric keep it when this program redraws them.
+    let renamed = desk.read("v1.2/manifest.json").replace("top_provers_share", "foreign_share");
+    fs::write(desk.path("v1.2/manifest.json"), &renamed).expect("written");
+    finish(&mut desk.sim(&["report", "v1.2"])).ok();
+    assert!(
+        desk.read("v1.2/means.csv").contains("foreign_share")
+            && is_png(&desk.path("v1.2/plots/foreign_share.png"))
+    );
+    fs::write(desk.path("v1.2/manifest.json"), renamed.replace("runs/0000", "../other")).expect("written");
+    desk.fails(&["replay", "v1.2"], 1, &["outside the results"]);
+}
+
+#[test]
 fn files_that_a_scenario_names_are_beside_it_and_kept_with_the_results() {
     let desk = Desk::new();
     let scenario = format!("{SMALL}\n[churn]\ntrace = \"data/stays.csv\"\n");

@@ -25,7 +25,9 @@ test("a researcher runs a scenario, leaves, comes back to its plots, and removes
   await tool(page, "Simulations");
   await accessible(page);
   await shot(page, "simulations");
-  await page.getByLabel("Scenario", { exact: true }).selectOption("first-steps");
+  await page.getByText("Attacks on trust and privacy").click();
+  await page.getByRole("radio", { name: /Altered credentials.*after its level was changed\?/ }).check();
+  await page.getByRole("radio", { name: /A small network without faults/ }).check();
   await page.getByLabel("Number of runs").fill("2");
   await page.getByText("Change the scenario").click();
   await page.getByLabel("Changed values").fill("population.professionals = 12");

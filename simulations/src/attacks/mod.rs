@@ -29,13 +29,14 @@ use knackmesh_protocol::{
     message::{Item, Placed, Response},
     peer::{self, Identity, Input, LookUpId, Output, RequestId},
     signed::Signed,
-    skill::SkillId,
+    skill::{Level, SkillId},
     summary::{Content, Summary},
     time::Timestamp,
+    vocabulary::Vocabulary,
 };
 use rand_chacha::{ChaCha20Rng, rand_core::SeedableRng};
 
-/// Names an attack.
+/// A built-in attack. Others are [extensions](crate::extension).
 #[derive(
     Clone,
     Copy,
@@ -101,6 +102,15 @@ impl Attack {
         Attack::Flash,
         Attack::Scrape,
     ];
+
+    /// Its name in a scenario file.
+    pub(crate) fn name(self) -> String {
+        toml::Value::try_from(self).ok().and_then(|name| name.as_str().map(str::to_owned)).unwrap_or_default()
+    }
+
+    pub(crate) fn named(name: &str) -> Option<Attack> {
+        toml::Value::from(name).try_into().ok()
+    }
 
     /// Whom such a node dials.
     pub const fn reach(self) -> Reach {
@@ -230,6 +240,10 @@ pub trait Behaviour: Send + Sync {
 
     /// Changes what the peer would do.
     fn amend(&mut self, _stage: &mut Stage<'_>, _outputs: &mut Vec<Output>) {}
+
+    /// Changes the self-asserted claims of the node's person, once, before the run. Claims that a credential backs stay, and
+    /// those that do not fit into a summary are dropped.
+    fn claim(&mut self, _claims: &mut Vec<(SkillId, Level)>, _vocabulary: &Vocabulary) {}
 
     /// Tells it that the network does not use the usual replication factor.
     fn set_replication_factor(&mut self, _factor: std::num::NonZeroUsize) {}

@@ -16,7 +16,7 @@ use self::exchanges::Exchange;
 pub(crate) use self::links::Seen;
 use crate::{
     access,
-    latency::lost_on_both_ppm,
+    latency::{LATENCY_MAX_MS, Transmission, lost_on_both_ppm},
     messages::Messages,
     sightings::Sightings,
     streams::below,
@@ -166,7 +166,10 @@ impl World {
                 latency.least_ms(place(from), place(relay)) + latency.least_ms(place(relay), place(to))
             }
         };
-        Some(least + latency.jitter_ms(&mut self.nodes[from as usize].network))
+        let (at_ms, rng) = (self.elapsed_ms(), &mut self.nodes[from as usize].network);
+        let base_ms = least + latency.jitter_ms(rng);
+        let Some(model) = &mut self.latency_model else { return Some(base_ms) };
+        Some(model.latency_ms(Transmission { from, to, at_ms, base_ms, rng }).min(LATENCY_MAX_MS))
     }
 }
 

@@ -173,6 +173,14 @@ pub(super) fn unknown_name(position: Option<Position>, name: String, known: Vec<
     PlanError::Unknown { position, name, nearest, known }
 }
 
+/// The message of an unknown name, with the known ones if none is near.
+pub(super) fn with_advice(unknown: &PlanError) -> String {
+    match unknown {
+        PlanError::Unknown { nearest: None, .. } => format!("{unknown}; {}", unknown.advice()),
+        _ => unknown.to_string(),
+    }
+}
+
 fn tidy(message: &str) -> String {
     message.split_whitespace().collect::<Vec<_>>().join(" ")
 }

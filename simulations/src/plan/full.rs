@@ -1,5 +1,6 @@
 //! The grammar of `fidelity = "full"`: every key that such a file may have. What is not here is refused by name.
 
+mod extensions;
 mod headcount;
 mod network;
 mod written;
@@ -13,7 +14,10 @@ use serde::{Deserialize, Serialize};
 pub use self::network::{
     Gossip, Graph, Latency, Line, Matrix, Measured, Mesh, Nat, Network, Regions, Regular, Uniform,
 };
-use self::written::{Stated, Written};
+use self::{
+    extensions::Extensions,
+    written::{Stated, Written},
+};
 use super::{
     exponent::Exponent,
     file::{Lifetime, Setting},
@@ -45,7 +49,7 @@ pub struct Full {
     pub lines: Vec<Line>,
     /// How nodes come and go by themselves.
     pub churn: Option<Churn>,
-    /// How many nodes attack, by attack: a number, or a share of `population.nodes`, or without that of the honest nodes.
+    /// How many nodes attack, by built-in attack: a number, or a share of `population.nodes`, or without that of the honest nodes.
     pub adversaries: BTreeMap<Attack, Amount>,
     /// What attackers are told.
     pub aims: Aims,
@@ -148,6 +152,9 @@ pub struct Keeping {
     /// It travels here since other crates cannot name this struct, which can therefore gain fields.
     #[serde(skip)]
     pub(super) stated: Stated,
+    /// Likewise.
+    #[serde(skip)]
+    pub(super) extensions: Extensions,
 }
 
 impl Default for Keeping {
@@ -163,6 +170,7 @@ impl Default for Keeping {
             slow: None,
             slow_by: None,
             stated: Stated::default(),
+            extensions: Extensions::default(),
         }
     }
 }
@@ -408,6 +416,26 @@ impl Full {
     /// Whether the file says `fidelity = "hubs"`, which shares this grammar and is run by [`crate::hubs::Run`].
     pub fn is_about_hubs(&self) -> bool {
         self.fidelity == FullName::Hubs
+    }
+
+    /// The names of the extensions that it uses.
+    pub fn extension_names(&self) -> Vec<&str> {
+        self.extensions().named().map(|(_, name, _)| name).collect()
+    }
+
+    /// The names of the metrics that extensions add.
+    pub fn added_metrics(&self) -> &[String] {
+        &self.extensions().metrics
+    }
+
+    pub(super) fn extensions(&self) -> &Extensions {
+        &self.keeping.extensions
+    }
+
+    /// `[adversaries]` as the file has it: built-in attacks and extensions.
+    pub(super) fn attackers(&self) -> BTreeMap<String, Amount> {
+        let built_in = self.adversaries.iter().map(|(attack, amount)| (attack.name(), *amount));
+        built_in.chain(self.extensions().attacks.clone()).collect()
     }
 
     /// The keys of the file for which it has no field of its own.

@@ -19,6 +19,8 @@ mod units;
 mod who;
 mod world;
 
+use knackmesh_protocol::time::Timestamp;
+
 pub use self::{
     ask::{Ask, NotAsked, Skill},
     churn_rate::ChurnRate,
@@ -36,13 +38,15 @@ pub use self::{
     },
     overlay::Overlay,
     settings::{Assignment, NotAnAssignment},
-    shipped::{SHIPPED, Shipped},
+    shipped::{SHIPPED, Shipped, TOPICS, Topic},
     units::{Bandwidth, Duration, Rate, Share, UnitError},
     who::{Kind, NotWho, Which, Who},
 };
 use crate::{
+    extension::{self, Finished, Hook, Search},
     overlay::Settings,
     scenario::{Parameters, Scenario},
+    world::World,
 };
 
 /// Longest scenario file, in bytes.
@@ -101,9 +105,28 @@ impl Full {
         world::scenario(self, seed)
     }
 
-    /// What [`World::with`](crate::world::World::with) takes beside it.
+    /// What [`World::with`](crate::world::World::with) takes beside it. Extensions are in neither: see [`Full::world`].
     pub fn parameters(&self) -> Parameters {
         world::parameters(self)
+    }
+
+    /// The world of a seed with the file's extensions, at its start.
+    ///
+    /// # Panics
+    /// If an extension is not registered. A [`Plan`] refuses such a file.
+    pub fn world(&self, seed: u64, start: Timestamp) -> World {
+        world::world(self, seed, start)
+    }
+
+    /// The metrics that extensions add.
+    pub(crate) fn measure(&self, world: &World, searches: &[Search]) -> Vec<(&'static str, Option<f64>)> {
+        let metrics = self.extensions().resolved(extension::Kind::Metric).into_iter();
+        let measured = metrics.filter_map(|(metric, values)| {
+            let Hook::Metric { of, .. } = metric.hook else { return None };
+            let value = of(&Finished { world, searches, values: &values });
+            Some((metric.name, value.filter(|value| value.is_finite())))
+        });
+        measured.collect()
     }
 }
 

@@ -166,10 +166,7 @@ fn set(table: &mut toml::Table, Assignment { key, value }: &Assignment) -> Resul
 
 fn refusal(setting: &Assignment, message: &str) -> PlanError {
     let message = match error::unknown(message, None) {
-        Some(unknown @ PlanError::Unknown { nearest: None, .. }) => {
-            format!("{unknown}; {}", unknown.advice())
-        }
-        Some(unknown) => unknown.to_string(),
+        Some(unknown) => error::with_advice(&unknown),
         None => message.split_whitespace().collect::<Vec<_>>().join(" "),
     };
     PlanError::Setting { key: setting.key.clone(), message }

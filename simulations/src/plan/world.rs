@@ -6,6 +6,7 @@ use knackmesh_protocol::{
     limits::CELL_NODES_MAX,
     message,
     peer::Keeping,
+    time::Timestamp,
     vocabulary::{Resolution, Vocabulary},
 };
 
@@ -16,12 +17,13 @@ use super::{
 };
 use crate::{
     access::{Line, Nat},
-    attacks::Attack,
     churn::{Churn, Renewal},
+    extension::{self, Hook, Kind},
     latency,
     mesh::{self, Mesh},
     scenario::{Crowd, Occupation, Parameters, START, Scenario},
     streams::entry,
+    world::World,
 };
 
 use super::units::{Duration, Share};
@@ -37,6 +39,11 @@ pub(super) fn scenario(file: &Full, seed: u64) -> Scenario {
         Latency::Uniform(_) | Latency::Regions(_) | Latency::Matrix(_) | Latency::Gml(_) => 1,
     };
     let total = file.stated().headcount.and_then(|headcount| headcount.nodes);
+    let placement = |name: &str| match extension::find(Kind::Attack, name).map(|attack| attack.hook) {
+        Some(Hook::Attack { placed_like, .. }) => placed_like,
+        _ => extension::ORDINARY_PLACEMENT,
+    };
+    let added = file.extensions().attacks.iter().map(|(name, amount)| (placement(name), amount));
     let mut scenario = Scenario {
         seed,
         start: START,
@@ -47,10 +54,12 @@ pub(super) fn scenario(file: &Full, seed: u64) -> Scenario {
         crowds: file
             .adversaries
             .iter()
+            .map(|(attack, amount)| (*attack, amount))
+            .chain(added)
             .map(|(attack, amount)| match (amount, total) {
-                (_, Some(nodes)) => Crowd::Count(*attack, amount.of_total(nodes)),
-                (Amount::Number(number), None) => Crowd::Count(*attack, *number),
-                (Amount::Share(share), None) => Crowd::Permille(*attack, permille(*share)),
+                (_, Some(nodes)) => Crowd::Count(attack, amount.of_total(nodes)),
+                (Amount::Number(number), None) => Crowd::Count(attack, *number),
+                (Amount::Share(share), None) => Crowd::Permille(attack, permille(*share)),
             })
             .collect(),
         victim: file.aims.victim,
@@ -95,6 +104,22 @@ pub(super) fn scenario(file: &Full, seed: u64) -> Scenario {
         scenario.late.extend(nodes);
     }
     scenario
+}
+
+/// The crowds of extensions follow those of the built-in attacks.
+pub(super) fn world(file: &Full, seed: u64, start: Timestamp) -> World {
+    let attacks = file.extensions().resolved(Kind::Attack);
+    let added = |crowd: usize| {
+        let (attack, values) = attacks.get(crowd.checked_sub(file.adversaries.len())?)?;
+        let Hook::Attack { behaviour, .. } = attack.hook else { return None };
+        Some((attack.name, behaviour(values)))
+    };
+    let model =
+        file.extensions().resolved(Kind::Latency).pop().and_then(|(model, values)| match model.hook {
+            Hook::Latency(model) => Some(model(&values)),
+            _ => None,
+        });
+    World::extended(Scenario { start, ..scenario(file, seed) }, &parameters(file), added, model)
 }
 
 pub(super) fn parameters(file: &Full) -> Parameters {
@@ -185,11 +210,6 @@ fn latency(latency: &Latency) -> latency::Latency {
 
 fn permille(share: Share) -> u32 {
     share.0 / 1000
-}
-
-/// The name of an attack in a file.
-pub(super) fn attack_name(attack: Attack) -> String {
-    toml::Value::try_from(attack).ok().and_then(|name| name.as_str().map(str::to_owned)).unwrap_or_default()
 }
 
 fn keeping(file: &full::Keeping) -> Keeping {

@@ -23,9 +23,10 @@ pub use self::{
 };
 use crate::{
     checks::Violation,
+    extension::Search,
     oracle::Best,
     plan::Full,
-    scenario::{Profiles, START, Scenario},
+    scenario::{Profiles, START},
     world::World,
 };
 
@@ -41,6 +42,8 @@ pub struct Run {
     observed: Observed,
     /// For each query, its search if it began. The cost is read from the world when it is asked for.
     searches: Vec<(Option<CommandId>, Searched)>,
+    /// Kept only for the metrics of extensions.
+    answers: Vec<Search>,
 }
 
 /// A search without its answer.
@@ -60,7 +63,7 @@ impl Run {
 
     /// A run that begins at another moment than others do.
     pub fn beginning(file: &Full, seed: u64, start: Timestamp) -> Self {
-        let world = World::with(Scenario { start, ..file.scenario(seed) }, &file.parameters());
+        let world = file.world(seed, start);
         let agenda = agenda(file, &world.scenario, world.population()).into();
         let spreading = Spreading::new(&file.metrics, &world.scenario);
         let file = file.clone();
@@ -74,6 +77,7 @@ impl Run {
             sample_ms: 0,
             observed: Observed::default(),
             searches: Vec::new(),
+            answers: Vec::new(),
         }
     }
 
@@ -96,6 +100,11 @@ impl Run {
     pub fn searches(&self) -> Vec<Searched> {
         let cost = |id: &Option<CommandId>| id.map(|id| self.world.search_cost(id)).unwrap_or_default();
         self.searches.iter().map(|(id, searched)| Searched { cost: cost(id), ..*searched }).collect()
+    }
+
+    /// The values of the metrics that extensions add, as of now.
+    pub fn added_metrics(&self) -> Vec<(&'static str, Option<f64>)> {
+        self.file.measure(&self.world, &self.answers)
     }
 
     /// How each publication and withdrawal spread, as far as it has.
@@ -206,6 +215,9 @@ impl Run {
                     if is_ranked {
                         (row.best_hits, row.best_possible) = (searched.ranked_hits, searched.ranked_possible);
                     }
+                    if !self.file.added_metrics().is_empty() {
+                        self.answers.push(summarise(&self.world, row, &outcome, k));
+                    }
                 }
                 Some(_) => row.asked = Asked::Refused,
                 None => return true,
@@ -229,6 +241,19 @@ impl Run {
             scraped: scraping::scraped(&self.world),
         };
         self.observed.rows.push(row);
+    }
+}
+
+fn summarise(world: &World, row: &QueryRow, outcome: &Outcome, k: usize) -> Search {
+    let ledger = world.scene().ledger;
+    let views = outcome.results.iter().take(k).map(|found| found.summary.body().view());
+    Search {
+        at_ms: row.at_ms,
+        node: row.node,
+        query: row.text.clone(),
+        elapsed_ms: outcome.elapsed_ms,
+        recall: row.recall(),
+        top: views.map(|view| ledger.publisher(&view)).collect(),
     }
 }
 

@@ -6,6 +6,7 @@ mod access;
 mod cells;
 mod churn;
 mod ending;
+mod extensions;
 mod gossip;
 mod hostile;
 mod inputs;

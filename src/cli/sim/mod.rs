@@ -2,6 +2,7 @@
 
 mod compare;
 mod new;
+mod pack;
 mod replay;
 mod report;
 mod run;
@@ -46,6 +47,7 @@ enum Action {
     Sweep(sweep::Args),
     Compare(compare::Args),
     Report(report::Args),
+    Pack(pack::Args),
     Replay(replay::Args),
     Validate(validate::Args),
 }
@@ -58,6 +60,7 @@ impl Args {
             Action::Sweep(args) => args.run(screen).await,
             Action::Compare(args) => args.run(screen),
             Action::Report(args) => args.run(screen),
+            Action::Pack(args) => args.run(screen),
             Action::Replay(args) => args.run(screen),
             Action::Validate(args) => args.run(screen).await,
         }

@@ -6,16 +6,13 @@ use std::{
     process::ExitCode,
 };
 
-use knackmesh_lab::sim::{Plan, SHIPPED, ScenarioError, Shipped, find};
+use knackmesh_lab::sim::{Plan, SHIPPED, ScenarioError, TOPICS, Topic, find};
 use serde::Serialize;
 
 use super::{Outcome, Screen};
-use crate::{
-    screen::table,
-    writing::{Written, vacant, write_new},
-};
+use crate::writing::{Written, vacant, write_new};
 
-/// Copy a bundled scenario for editing; without a name, list them
+/// Copy a bundled scenario for editing; without a name, list them by topic
 #[derive(Debug, clap::Args)]
 #[command(after_help = "\
 Examples:
@@ -41,6 +38,8 @@ pub struct Args {
 struct Row {
     name: &'static str,
     title: String,
+    topic: &'static str,
+    question: &'static str,
 }
 
 impl Args {
@@ -85,16 +84,22 @@ impl Args {
 }
 
 fn list(screen: &Screen) {
-    let row = |shipped: &Shipped| {
-        let title = shipped.plan(&[]).map(|plan| plan.file.title().to_owned()).unwrap_or_default();
-        Row { name: shipped.name, title }
+    let rows = |topic: &'static Topic| {
+        topic.scenarios().map(|(shipped, question)| Row {
+            name: shipped.name,
+            title: shipped.title(),
+            topic: topic.name,
+            question,
+        })
     };
-    let rows: Vec<Row> = SHIPPED.iter().map(row).collect();
-    screen.show(&rows, || {
-        let mut table = table(["TEMPLATE", "WHAT IT SHOWS"]);
-        for row in &rows {
-            table.add_row([row.name, &row.title]);
+    screen.show(&TOPICS.iter().flat_map(rows).collect::<Vec<_>>(), || {
+        for topic in TOPICS {
+            data!("{}", topic.title);
+            for Row { name, title, question, .. } in rows(topic) {
+                data!("  {name:<20} {title}\n  {:<20} {question}", "");
+            }
+            data!("");
         }
-        data!("{table}");
+        screen.say("`knack sim run NAME` runs one, and `knack sim new NAME` copies it for editing");
     });
 }

@@ -5,18 +5,21 @@ use std::{path::Path, process::ExitCode};
 use super::{Outcome, Screen, Source};
 use crate::{
     api::{Error, Exit},
-    screen::{short, table, yes},
+    screen::{counted, short, table, yes},
 };
-use knackmesh_lab::sim::{Duration, Ending, File, Folder, Replayed, replay, scenario};
+use knackmesh_lab::sim::{Duration, Ending, File, Folder, Replayed, Shipped, packing, replay, scenario};
 
 /// Replay a scenario or a result up to a given time, and inspect its nodes
 ///
 /// A result is replayed with its own seed and settings. A complete replay must reproduce the original trace.
+///
+/// Of a sweep, or a file from `knack sim pack`, every run is replayed, and must reproduce its trace and its metrics.
 #[derive(Debug, clap::Args)]
 #[command(after_help = "\
 Examples:
   knack sim replay results --until 240393ms
-  knack sim replay partition --seed 8 --until '90 s' --json")]
+  knack sim replay partition --seed 8 --until '90 s' --json
+  knack sim replay results.zip")]
 pub struct Args {
     #[command(flatten)]
     source: Source,
@@ -32,6 +35,10 @@ pub struct Args {
 
 impl Args {
     pub fn run(self, screen: &Screen) -> Outcome {
+        let name = &self.source.scenario;
+        if Shipped::named(name).is_none() && packing::is_pack_or_sweep(Path::new(name)) {
+            return self.reproduce(screen);
+        }
         let (named, plan, own_seed) = scenario(&self.source.scenario, &self.source.settings)?;
         let manifest = match own_seed {
             Some(_) => Some(Folder::at(Path::new(&named.name)).manifest()?),
@@ -70,6 +77,22 @@ impl Args {
             ));
         }
         screen.show(&replayed, || print(&replayed));
+        Ok(ExitCode::SUCCESS)
+    }
+
+    fn reproduce(&self, screen: &Screen) -> Outcome {
+        if self.until.is_some() || self.seed.is_some() || !self.source.settings.is_empty() {
+            let message = "a pack or a sweep is replayed as it was, without --until, --seed and --set";
+            return Err(Error::new(Exit::Usage, message, "unzip a pack, and name the folder of one run"));
+        }
+        let bar = screen.progress("replaying");
+        let tell = |done, all| bar.set_message(format!("replaying, {done} of {}", counted(all, "run")));
+        let reproduced = packing::reproduce(Path::new(&self.source.scenario), tell);
+        bar.finish_and_clear();
+        let reproduced = reproduced?;
+        screen.show(&reproduced, || {
+            data!("{} reproduced: the same trace hashes and metrics", counted(reproduced.runs.len(), "run"));
+        });
         Ok(ExitCode::SUCCESS)
     }
 }

@@ -3,7 +3,7 @@
 use std::{path::PathBuf, process::ExitCode};
 
 use indicatif::ProgressStyle;
-use knackmesh_lab::sim::{self, Duration, Folder, METRICS, Progress, Record, scenario, write_report};
+use knackmesh_lab::sim::{self, Duration, Folder, Progress, Record, metrics_of, scenario, write_report};
 use serde::Serialize;
 
 use super::{Outcome, Screen, Source, apart, fault, out_or, stop_on_interrupt};
@@ -106,7 +106,7 @@ fn conclude(record: &Record, folder: &Folder, screen: &Screen) -> Outcome {
             manifest.wall_seconds,
             &manifest.trace_hash[..16]
         );
-        for metric in METRICS {
+        for metric in metrics_of(&manifest.scenario) {
             if let Some(value) = record.summary.get(metric.name).copied().flatten() {
                 data!("  {:<58} {}", metric.label, number(value));
             }

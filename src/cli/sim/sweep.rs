@@ -7,7 +7,7 @@ use std::{
 };
 
 use indicatif::ProgressStyle;
-use knackmesh_lab::sim::{Folder, Seeds, Swept, jobs, scenario, sweep, write_report};
+use knackmesh_lab::sim::{Folder, Seeds, Swept, added_metrics, jobs, scenario, sweep, write_report};
 use serde::Serialize;
 
 use super::{Outcome, Screen, Source, apart, fault, out_or, run::number, stop_on_interrupt};
@@ -127,7 +127,9 @@ impl Args {
         };
         screen.show(&report, || {
             // What each fidelity has to show, as far as it was measured.
-            let shown: Vec<&str> = SHOWN
+            let mut shown = added_metrics(&swept.scenario);
+            shown.extend(if shown.is_empty() { SHOWN.as_slice() } else { &["recall_mean"] });
+            let shown: Vec<&str> = shown
                 .into_iter()
                 .filter(|name| {
                     swept.runs.iter().any(|run| run.summary.get(*name).copied().flatten().is_some())

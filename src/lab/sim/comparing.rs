@@ -5,7 +5,7 @@ use serde::Serialize;
 use super::{
     combination::Combination,
     folder::{Folder, FolderError},
-    metrics::METRICS,
+    metrics::{Metric, metrics_of},
     statistics::{Mean, difference, mean},
 };
 
@@ -59,6 +59,7 @@ struct Side {
     keys: Vec<String>,
     combinations: Vec<Combination>,
     hashes: Vec<String>,
+    metrics: Vec<Metric>,
 }
 
 /// Compares two folders.
@@ -87,7 +88,7 @@ pub fn compare_explained(a: &Folder, b: &Folder) -> Result<Explained, FolderErro
             true => of_a.values.clone(),
             false => vec![left.describe(of_a), right.describe(of_b)],
         };
-        differences.extend(METRICS.iter().filter_map(|metric| {
+        differences.extend(left.metrics.iter().filter_map(|metric| {
             let (of_a, of_b) = (of_a.samples(metric.name), of_b.samples(metric.name));
             let change = difference(&of_a, &of_b)?;
             let differs = change.half_width.map(|half| change.mean.abs() > half);
@@ -139,12 +140,14 @@ impl Side {
         if folder.is_sweep()? {
             let sweep = folder.sweep()?;
             let combinations = Combination::all(&sweep);
+            let metrics = metrics_of(&sweep.scenario);
             let hashes = sweep.runs.into_iter().map(|run| run.trace_hash).collect();
-            return Ok(Side { name, keys: sweep.keys, combinations, hashes });
+            return Ok(Side { name, keys: sweep.keys, combinations, hashes, metrics });
         }
         let record = folder.record()?;
         let combinations = vec![Combination { values: Vec::new(), runs: vec![record.summary] }];
-        Ok(Side { name, keys: Vec::new(), combinations, hashes: vec![record.manifest.trace_hash] })
+        let metrics = metrics_of(&record.manifest.scenario);
+        Ok(Side { name, keys: Vec::new(), combinations, hashes: vec![record.manifest.trace_hash], metrics })
     }
 
     /// For each combination, its values of some keys.

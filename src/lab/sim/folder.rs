@@ -164,7 +164,7 @@ impl Folder {
     /// # Errors
     /// When they cannot be written.
     pub fn write_sweep(&self, sweep: &Sweep) -> Result<(), FolderError> {
-        let metrics = super::METRICS.iter().map(|metric| metric.name);
+        let metrics = super::metrics_of(&sweep.scenario).into_iter().map(|metric| metric.name);
         let head = ["folder", "seed", "partial", "trace_hash"].into_iter();
         let mut rows: Vec<Vec<String>> = vec![
             head.chain(sweep.keys.iter().map(String::as_str))
@@ -190,7 +190,7 @@ impl Folder {
         let head = ["metric", "mean", "interval", "seeds"].map(str::to_owned);
         let mut rows = vec![[sweep.keys.as_slice(), &head].concat()];
         let combinations = Combination::all(sweep);
-        for metric in super::METRICS {
+        for metric in super::metrics_of(&sweep.scenario) {
             for combination in &combinations {
                 let Some(of) = mean(&combination.samples(metric.name)) else { continue };
                 let interval = of.half_width.map_or(String::new(), |half| half.to_string());

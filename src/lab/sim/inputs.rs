@@ -3,7 +3,7 @@
 use std::{
     collections::BTreeMap,
     fs, io,
-    path::{Path, PathBuf},
+    path::{Component, Path, PathBuf},
 };
 
 use knackmesh_simulations::plan::{Input, LENT_BYTES_MAX};
@@ -35,6 +35,10 @@ impl Folder {
     pub fn inputs(&self, hashes: &BTreeMap<String, String>) -> Result<BTreeMap<String, String>, FolderError> {
         let mut inputs = BTreeMap::new();
         for (name, known) in hashes {
+            if !stays_inside(name) {
+                let message = format!("the input `{name}` is outside the results");
+                return Err(FolderError::Damaged { path: self.path().join("manifest.json"), message });
+            }
             let own = self.path().join(INPUTS).join(name);
             let shared = self.path().join("../..").join(INPUTS).join(name);
             let path = if own.exists() || !shared.exists() { own } else { shared };
@@ -60,6 +64,11 @@ pub fn beside(scenario: &Path, name: &str) -> Result<String, String> {
         io::ErrorKind::NotFound => format!("there is no {}", path.display()),
         _ => format!("{}: {error}", path.display()),
     })
+}
+
+/// Whether a path from a manifest stays inside the folder that it is relative to.
+pub fn stays_inside(path: &str) -> bool {
+    Path::new(path).components().all(|part| matches!(part, Component::Normal(_) | Component::CurDir))
 }
 
 fn read(path: &Path) -> io::Result<String> {

@@ -10,6 +10,7 @@ mod folder;
 mod inputs;
 pub mod machine;
 mod metrics;
+pub mod packing;
 mod plots;
 mod record;
 mod replaying;
@@ -26,7 +27,7 @@ pub use self::comparing::{Explained, compare_explained};
 pub use self::{
     comparing::{Comparison, Difference, compare},
     folder::{Folder, FolderError, Plot},
-    metrics::{METRICS, Metric},
+    metrics::{METRICS, Metric, added_metrics, metrics_of},
     record::{
         Ending, IntervalLine, LoadLine, LookUpLine, Manifest, MessageLine, Orders, QueryLine, Record,
         SpreadLine, Sweep, SweepRow, TimeLine,
@@ -39,7 +40,7 @@ pub use self::{
 };
 pub use knackmesh_simulations::{
     attacks,
-    plan::{Assignment, Duration, File, NotAnAssignment, Plan, PlanError, SHIPPED, Shipped},
+    plan::{Assignment, Duration, File, NotAnAssignment, Plan, PlanError, SHIPPED, Shipped, TOPICS, Topic},
     streams,
     traffic::{Count, Kind},
 };

@@ -113,7 +113,9 @@ fn replay_full(file: &Full, seed: u64, until_ms: u64) -> Replayed {
         let role = match node.role {
             Role::Employer => "employer".to_owned(),
             Role::Professional => "professional".to_owned(),
-            Role::Hostile(attack) => format!("{attack:?}").to_lowercase(),
+            Role::Hostile(attack) => {
+                node.extension().map_or_else(|| format!("{attack:?}").to_lowercase(), str::to_owned)
+            }
         };
         NodeRow {
             node: number,

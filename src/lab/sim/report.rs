@@ -5,7 +5,7 @@ use std::fmt::Write;
 use super::{
     combination::Combination,
     folder::{Folder, FolderError, Plot},
-    metrics::{METRICS, label},
+    metrics::metrics_of,
     plots::{self, Chart, Drawn, Section},
     record::{Ending, Record, Sweep},
     statistics::{Mean, mean},
@@ -163,7 +163,7 @@ fn run_numbers(record: &Record) -> String {
          losses. `knack sim sweep` runs many and shows how far they differ.",
     );
     body.push_str("<h2>In numbers</h2>\n<table>\n");
-    for metric in METRICS {
+    for metric in metrics_of(&manifest.scenario) {
         if let Some(value) = record.summary.get(metric.name).copied().flatten() {
             let _ = writeln!(
                 body,
@@ -258,12 +258,12 @@ fn table(body: &mut String, sweep: &Sweep, is_main: bool) {
         let _ = write!(body, "<th class=\"n\">{}</th>", escaped(&values.join(", ")));
     }
     body.push_str("</tr>\n");
-    for metric in METRICS.iter().filter(|metric| metric.is_main == is_main) {
+    for metric in metrics_of(&sweep.scenario).iter().filter(|metric| metric.is_main == is_main) {
         let values: Vec<Vec<f64>> = combinations.iter().map(|of| of.samples(metric.name)).collect();
         if values.iter().all(Vec::is_empty) {
             continue;
         }
-        let _ = write!(body, "<tr><td>{}</td>", escaped(label(metric.name)));
+        let _ = write!(body, "<tr><td>{}</td>", escaped(metric.label));
         for (values, Combination { runs, .. }) in values.iter().zip(&combinations) {
             let mut text = mean(values).map_or("-".to_owned(), |mean| match mean.half_width {
                 Some(half) => uncertain(mean.mean, half),

@@ -244,11 +244,11 @@ fn job_of(title: &str, is_typed: bool, vocabulary: &Vocabulary) -> Option<Job> {
     if !is_known && let Some(leading) = before_skills(&pieces) {
         let alone = titles::read(&leading, None);
         // ESCO asks wound care of nannies too, but `nurse wound care` seeks a nurse.
-        if alone
-            .occupations
-            .first()
-            .is_some_and(|(best, _)| reading.occupations.iter().any(|(id, _)| id == best))
-        {
+        let head = leading.rsplit(' ').next().unwrap_or_default().to_lowercase();
+        let others = reading.occupations.iter().filter(|(id, _)| !vocabulary.label(id).contains(&head));
+        let is_astray = 3 * others.map(|(_, weight)| weight).sum::<u32>() > 1000;
+        let is_shared = |(own, _): &(_, u32)| reading.occupations.iter().any(|(id, _)| id == own);
+        if is_astray && alone.occupations.iter().any(is_shared) {
             reading = alone;
         }
     }

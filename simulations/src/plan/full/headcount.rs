@@ -1,12 +1,10 @@
 //! How many nodes there are of each kind, where a file states their total.
 
-use std::collections::BTreeMap;
-
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use super::{Amount, Population};
-use crate::{attacks::Attack, plan::units::Share};
+use crate::plan::units::Share;
 
 /// The numbers of nodes as a file states them.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -34,7 +32,10 @@ pub(in crate::plan) struct Contradiction {
 
 impl Headcount {
     /// The numbers of employers and of professionals. Whichever the file leaves out are the rest of the total.
-    pub fn resolve(&self, adversaries: &BTreeMap<Attack, Amount>) -> Result<(u32, u32), Contradiction> {
+    pub fn resolve<'a>(
+        &self,
+        adversaries: impl Iterator<Item = &'a Amount>,
+    ) -> Result<(u32, u32), Contradiction> {
         let usual = Population::default();
         let professionals = match (self.professionals, self.nodes) {
             (None, _) => None,
@@ -51,8 +52,7 @@ impl Headcount {
                 professionals.unwrap_or(usual.professionals),
             ));
         };
-        let hostile =
-            adversaries.values().fold(0_u32, |sum, amount| sum.saturating_add(amount.of_total(nodes)));
+        let hostile = adversaries.fold(0_u32, |sum, amount| sum.saturating_add(amount.of_total(nodes)));
         let is_default = self.employers.is_none() && professionals.is_none();
         let professionals = professionals.or(is_default.then_some(usual.professionals));
         let parts = [

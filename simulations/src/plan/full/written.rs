@@ -11,6 +11,7 @@ use serde::{Deserialize, Serialize};
 use super::{
     Aims, Amount, Arrival, Full, FullName, Keeping, Line, Metrics, Nat, Network, Occupation, Outage,
     Partition, Publications, Queries, Withdrawals,
+    extensions::Extensions,
     headcount::{Headcount, Professionals},
 };
 use crate::{
@@ -65,7 +66,7 @@ pub(super) struct Written {
     churn: Option<Churn>,
     /// How many nodes attack, by attack: a number, or a share of `population.nodes`, or without that of the honest nodes.
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
-    adversaries: BTreeMap<Attack, Amount>,
+    adversaries: BTreeMap<String, Amount>,
     /// What attackers are told.
     #[serde(default)]
     aims: Aims,
@@ -90,6 +91,9 @@ pub(super) struct Written {
     /// What is measured.
     #[serde(default)]
     metrics: Metrics,
+    /// What extensions add, beside attacks.
+    #[serde(default, skip_serializing_if = "Extensions::is_empty")]
+    extensions: Extensions,
     /// Which keys `knack sim sweep` varies, and over which values: each with each.
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
     sweep: BTreeMap<String, Vec<Setting>>,
@@ -192,7 +196,7 @@ impl Population {
         }
     }
 
-    fn split(self, adversaries: &BTreeMap<Attack, Amount>) -> (super::Population, Stated) {
+    fn split(self, adversaries: &BTreeMap<String, Amount>) -> (super::Population, Stated) {
         let Population {
             nodes,
             employers,
@@ -207,7 +211,7 @@ impl Population {
         } = self;
         let headcount = Headcount { nodes, employers, professionals };
         // A plan refuses a contradiction, with its place in the file.
-        let resolved = headcount.resolve(adversaries).ok();
+        let resolved = headcount.resolve(adversaries.values()).ok();
         let headcount = (nodes.is_some() || resolved.is_none()).then_some(headcount);
         let (employers, professionals) = resolved.unwrap_or_default();
         (
@@ -255,17 +259,24 @@ impl From<Written> for Full {
     fn from(file: Written) -> Self {
         let (population, stated) = file.population.split(&file.adversaries);
         let stated = Stated { churn_rate: file.churn.as_ref().and_then(|churn| churn.rate), ..stated };
+        let (mut adversaries, mut extensions) = (BTreeMap::new(), file.extensions);
+        for (name, amount) in file.adversaries {
+            match Attack::named(&name) {
+                Some(attack) => adversaries.insert(attack, amount),
+                None => extensions.attacks.insert(name, amount),
+            };
+        }
         Full {
             title: file.title,
             fidelity: file.fidelity,
             duration: file.duration,
             population,
             network: file.network,
-            keeping: Keeping { stated, ..file.keeping },
+            keeping: Keeping { stated, extensions, ..file.keeping },
             nat: file.nat,
             lines: file.lines,
             churn: file.churn.map(Churn::without_rate),
-            adversaries: file.adversaries,
+            adversaries,
             aims: file.aims,
             arrivals: file.arrivals,
             publications: file.publications,
@@ -281,7 +292,7 @@ impl From<Written> for Full {
 
 impl From<Full> for Written {
     fn from(file: Full) -> Self {
-        let stated = file.stated();
+        let (stated, adversaries, extensions) = (file.stated(), file.attackers(), file.extensions().clone());
         Written {
             title: file.title,
             fidelity: file.fidelity,
@@ -292,7 +303,8 @@ impl From<Full> for Written {
             nat: file.nat,
             lines: file.lines,
             churn: file.churn.map(|churn| Churn::of(churn, stated.churn_rate)),
-            adversaries: file.adversaries,
+            adversaries,
+            extensions,
             aims: file.aims,
             arrivals: file.arrivals,
             publications: file.publications,

@@ -32,6 +32,7 @@ pub(super) fn check(file: &Full) -> Result<(), Refused> {
     if file.duration.0 == 0 {
         return Err(Senseless::new("duration", "nothing happens in no time").into());
     }
+    super::extensions::check(file)?;
     within("population.issuers", file.population.issuers, 1, 1000)?;
     within("population.skills", file.population.skills, 4, 100_000)?;
     within("network.degree", file.network.degree, 1, 100)?;
@@ -56,7 +57,9 @@ pub(super) fn check(file: &Full) -> Result<(), Refused> {
     within("aims.flood_per_second", file.aims.flood_per_second, 0, 1000)?;
     if let Some(headcount) = file.stated().headcount {
         headcount.nodes.map_or(Ok(()), |nodes| within("population.nodes", nodes, 2, NODES_MAX))?;
-        headcount.resolve(&file.adversaries).map_err(|wrong| Senseless::new(wrong.key, wrong.message))?;
+        headcount
+            .resolve(file.attackers().values())
+            .map_err(|wrong| Senseless::new(wrong.key, wrong.message))?;
     }
     for (key, count) in [
         ("population.employers", file.population.employers),
@@ -71,8 +74,8 @@ pub(super) fn check(file: &Full) -> Result<(), Refused> {
     network(file)?;
     churn(file)?;
     let mut hostile: u32 = 0;
-    for (attack, amount) in &file.adversaries {
-        let key = format!("adversaries.{}", world::attack_name(*attack));
+    for (attack, amount) in &file.attackers() {
+        let key = format!("adversaries.{attack}");
         match amount {
             Amount::Number(number) => {
                 within(&key, *number, 0, NODES_MAX)?;

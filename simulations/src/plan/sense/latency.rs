@@ -7,7 +7,7 @@ use crate::plan::{
 };
 
 /// Longest latency.
-const LATENCY_MAX: Duration = Duration(60_000);
+const LATENCY_MAX: Duration = Duration(crate::latency::LATENCY_MAX_MS);
 
 /// No longer than a minute.
 pub(super) fn short(key: &str, duration: Duration) -> Result<(), Senseless> {

@@ -1,13 +1,14 @@
 //! Whether a file that follows the grammar makes sense: what the types cannot say.
 
 mod agenda;
+mod extensions;
 mod full;
 mod hubs;
 mod latency;
 mod overlay;
 
 use super::{
-    Assignment, File, PlanError, Position,
+    Assignment, File, PlanError, Position, error,
     lent::{self, Lending},
     units::Share,
 };
@@ -21,6 +22,8 @@ pub(super) enum Refused {
     Senseless(Senseless),
     /// A file that it names does not do.
     Lent(lent::Fault),
+    /// A name that the program does not know.
+    Unknown { key: String, name: String, known: Vec<String> },
 }
 
 /// What is wrong, and with which key.
@@ -46,6 +49,15 @@ impl Refused {
     pub(super) fn located(self, text: &str, settings: &[Assignment]) -> PlanError {
         let fault = match self {
             Refused::Senseless(senseless) => return senseless.located(text, settings),
+            Refused::Unknown { key, name, known } => {
+                return match settings.iter().any(|setting| setting.key == key) {
+                    true => PlanError::Setting {
+                        key,
+                        message: error::with_advice(&error::unknown_name(None, name, known)),
+                    },
+                    false => error::unknown_name(position(text, &key), name, known),
+                };
+            }
             Refused::Lent(fault) => fault,
         };
         let set = settings.iter().any(|setting| setting.key == fault.key);
@@ -61,6 +73,9 @@ impl Refused {
     fn message(self) -> String {
         match self {
             Refused::Senseless(Senseless { key, message }) => format!("{key}: {message}"),
+            Refused::Unknown { name, known, .. } => {
+                error::with_advice(&error::unknown_name(None, name, known))
+            }
             refused @ Refused::Lent(_) => refused.located("", &[]).to_string(),
         }
     }
@@ -171,6 +186,10 @@ fn swept(file: &File, lending: &Lending<'_>) -> Result<(), Refused> {
                 Senseless { key: format!("sweep.{key}"), message }
             };
             let mut changed = super::settings::apply(&text, &[setting]).map_err(|e| refuse(&e))?;
+            // Parameters are checked against every swept latency model.
+            if let File::Full(changed) = &mut changed {
+                changed.sweep = file.sweep().clone();
+            }
             complete_without_sweep(&mut changed, lending).map_err(|refused| Senseless {
                 key: format!("sweep.{key}"),
                 message: format!("{value}: {}", refused.message()),

@@ -29,7 +29,8 @@ use super::{
 use crate::{
     api::{Code, Error, Exit},
     sim::{
-        self, Assignment, Folder, METRICS, Named, Plan, Plot, SHIPPED, Seeds, Shipped, scenario,
+        self, Assignment, Folder, METRICS, Metric, Named, Plan, Plot, SHIPPED, Seeds, Shipped, TOPICS,
+        metrics_of, scenario,
         statistics::{Mean, mean},
         write_report,
     },
@@ -182,17 +183,36 @@ fn going_on(
     }
 }
 
-fn title_of(shipped: &Shipped) -> String {
-    shipped.plan(&[]).map_or_else(|_| shipped.name.to_owned(), |plan| plan.file.title().to_owned())
+/// The bundled scenarios by topic. The topic of the chosen one is open.
+fn scenarios(form: &Form) -> Markup {
+    let chosen = Shipped::named(form.sent.get("scenario")).unwrap_or(&SHIPPED[0]).name;
+    html! {
+        fieldset #scenario {
+            legend.label { (form.language.say("sim-what")) }
+            (form.at("scenario"))
+            @for topic in TOPICS {
+                details open[topic.scenarios().any(|(shipped, _)| shipped.name == chosen)] {
+                    summary { (form.language.say(&format!("sim-topic-{}", topic.name))) }
+                    div.choices lang="en" {
+                        @for (shipped, question) in topic.scenarios() {
+                            label.choice {
+                                input type="radio" name="scenario" value=(shipped.name) checked[shipped.name == chosen];
+                                span { b { (shipped.title()) } (question) }
+                            }
+                        }
+                    }
+                }
+            }
+        }
+    }
 }
 
 fn fields(form: &Form) -> Markup {
     let language = form.language;
-    let scenarios = SHIPPED.iter().map(|shipped| (shipped.name.to_owned(), title_of(shipped)));
     html! {
         form.panel.flow method="post" action="/simulations" enctype="multipart/form-data" {
             h2 { (language.say("sim-new")) }
-            (form.field("scenario", "sim-what").options(scenarios))
+            (scenarios(form))
             (form.field("runs", "sim-runs").hint("sim-runs-hint").kind("number").required())
             details open[form.is_faulty("file") || !form.sent.get("settings").is_empty()] {
                 summary { (language.say("sim-change")) }
@@ -344,6 +364,7 @@ impl Job {
 /// What a simulation came to: a line for each combination of what varied.
 struct Numbers {
     keys: Vec<String>,
+    metrics: Vec<Metric>,
     /// The values of the keys, and each metric's mean over the runs.
     lines: Vec<(Vec<String>, BTreeMap<String, Mean>)>,
     runs: usize,
@@ -351,13 +372,19 @@ struct Numbers {
 
 impl Numbers {
     fn of(folder: &Folder) -> Result<Numbers> {
-        let (keys, runs) = match folder.is_sweep()? {
+        let (keys, metrics, runs) = match folder.is_sweep()? {
             true => {
                 let sweep = folder.sweep()?;
                 let whole = sweep.runs.into_iter().filter(|run| !run.partial);
-                (sweep.keys, whole.map(|run| (run.values, run.summary)).collect())
+                (
+                    sweep.keys,
+                    metrics_of(&sweep.scenario),
+                    whole.map(|run| (run.values, run.summary)).collect(),
+                )
             }
-            false => (Vec::new(), vec![(Vec::new(), folder.summary()?)]),
+            false => {
+                (Vec::new(), metrics_of(&folder.manifest()?.scenario), vec![(Vec::new(), folder.summary()?)])
+            }
         };
         let mut order: Vec<Vec<String>> = Vec::new();
         for (values, _) in &runs {
@@ -370,12 +397,13 @@ impl Numbers {
                 let same = runs.iter().filter(|(found, _)| *found == values);
                 same.filter_map(|(_, summary)| summary.get(name).copied().flatten()).collect()
             };
-            let main = METRICS.iter().filter(|metric| metric.is_main);
+            let main = metrics.iter().filter(|metric| metric.is_main);
             let means =
                 main.filter_map(|metric| Some((metric.name.to_owned(), mean(&of(metric.name))?))).collect();
             (values, means)
         };
-        Ok(Numbers { keys, runs: runs.len(), lines: order.into_iter().map(line).collect() })
+        let lines = order.into_iter().map(line).collect();
+        Ok(Numbers { keys, metrics, runs: runs.len(), lines })
     }
 }
 
@@ -447,12 +475,16 @@ fn figure(number: u64, plot: &Plot) -> Markup {
 }
 
 fn table(language: Language, numbers: &Numbers) -> Markup {
-    let metrics: Vec<&str> = METRICS
+    let metrics: Vec<&str> = numbers
+        .metrics
         .iter()
         .map(|metric| metric.name)
         .filter(|name| numbers.lines.iter().any(|(_, means)| means.contains_key(*name)))
         .collect();
-    let called = |name: &str| language.say(&format!("metric-{}", name.replace('_', "-")));
+    let called = |name: &str| match numbers.metrics.iter().find(|metric| metric.name == name) {
+        Some(added) if METRICS.iter().all(|built_in| built_in.name != name) => added.label.to_owned(),
+        _ => language.say(&format!("metric-{}", name.replace('_', "-"))),
+    };
     html! {
         @if let [(_, means)] = numbers.lines.as_slice() {
             dl.facts.ruled {
@@ -507,6 +539,15 @@ pub(crate) async fn file(site: &Site, number: u64, name: &str) -> Outcome {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn every_topic_has_a_heading_in_every_language() {
+        for topic in TOPICS {
+            let name = format!("sim-topic-{}", topic.name);
+            assert_eq!(Language::English.say(&name), topic.title);
+            assert!(Language::ALL.iter().all(|language| language.say(&name) != name), "{name}");
+        }
+    }
 
     #[test]
     fn every_number_that_is_shown_has_a_name_and_a_unit() {

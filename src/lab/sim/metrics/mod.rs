@@ -8,6 +8,8 @@ pub mod scraping;
 
 use std::collections::BTreeMap;
 
+use knackmesh_simulations::{extension, plan::File};
+
 use super::{
     record::{LookUpLine, MessageLine, QueryLine, Record},
     statistics::{gini, quantile, sorted},
@@ -19,6 +21,7 @@ pub const WITH_HUB: &str = "answer_with_hub";
 pub const WITHOUT_HUB: &str = "answer_without_hub";
 
 /// A number that a run comes to.
+#[derive(Clone, Copy)]
 pub struct Metric {
     /// Its name in files.
     pub name: &'static str,
@@ -30,7 +33,7 @@ pub struct Metric {
     pub of: fn(&Record) -> Option<f64>,
 }
 
-/// Every metric.
+/// Every built-in metric.
 pub static METRICS: &[Metric] = &[
     main("recall_mean", "recall, mean (share)", |r| average(recalls(r))),
     rest("recall_p05", "recall, 5th percentile (share)", |r| quantile(&sorted(recalls(r)), 0.05)),
@@ -158,14 +161,31 @@ const fn rest(name: &'static str, label: &'static str, of: fn(&Record) -> Option
     Metric { name, label, is_main: false, of }
 }
 
-/// Every metric of a run.
+/// Every metric of a run. Those that extensions add are in its summary already.
 pub fn summary(record: &Record) -> BTreeMap<String, Option<f64>> {
-    METRICS.iter().map(|metric| (metric.name.to_owned(), (metric.of)(record))).collect()
+    let built_in = METRICS.iter().map(|metric| (metric.name.to_owned(), (metric.of)(record)));
+    let added = added_metrics(&record.manifest.scenario).into_iter();
+    built_in.chain(added.filter_map(|name| Some((name.to_owned(), *record.summary.get(name)?)))).collect()
 }
 
-/// What a metric is, with its unit.
-pub fn label(name: &str) -> &str {
-    METRICS.iter().find(|metric| metric.name == name).map_or(name, |metric| metric.label)
+/// The names of the metrics that a scenario's extensions add.
+pub fn added_metrics(scenario: &File) -> Vec<&str> {
+    let File::Full(file) = scenario else { return Vec::new() };
+    file.added_metrics().iter().map(String::as_str).filter(|name| extension::is_name(name)).collect()
+}
+
+/// The metrics of a scenario's results: those of its extensions, then the built-in ones. Only a run measures the former.
+pub fn metrics_of(scenario: &File) -> Vec<Metric> {
+    let names = added_metrics(scenario);
+    let added = names.iter().map(|name| {
+        // The results of another program keep their metrics, under their bare names.
+        let (name, label) = extension::metric(name).unwrap_or_else(|| {
+            let name: &str = (*name).to_owned().leak();
+            (name, name)
+        });
+        main(name, label, |_| None)
+    });
+    added.chain(METRICS.iter().filter(|metric| !names.contains(&metric.name)).copied()).collect()
 }
 
 /// Look-ups that ended by themselves.

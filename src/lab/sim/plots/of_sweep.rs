@@ -8,7 +8,7 @@ use super::{
     swept::Swept,
 };
 use crate::sim::{
-    metrics::{METRICS, Metric},
+    metrics::{Metric, metrics_of},
     record::{Record, Sweep},
     statistics::mean,
 };
@@ -53,7 +53,8 @@ pub fn of_sweep(sweep: &Sweep, drawn: &[Drawn]) -> Vec<Section> {
     if let Some(swept) = Swept::main(sweep) {
         let costs: Vec<Chart> = if swept.is_size { costs(sweep, &swept) } else { Vec::new() };
         let is_cost = |metric: &&Metric| COSTS.iter().any(|cost| [cost.1, cost.2].contains(&metric.name));
-        let others = METRICS.iter().filter(|metric| costs.is_empty() || !is_cost(metric));
+        let metrics = metrics_of(&sweep.scenario);
+        let others = metrics.iter().filter(|metric| costs.is_empty() || !is_cost(metric));
         let (main, rest): (Vec<&Metric>, Vec<&Metric>) = others.partition(|metric| metric.is_main);
         let draw = |metrics: Vec<&Metric>| -> Vec<Chart> {
             metrics.into_iter().filter_map(|metric| against(sweep, &swept, metric)).collect()
@@ -156,6 +157,9 @@ fn fitting(label: &str, is_share: bool, (least, most): (f64, f64)) -> (Axis, &'s
     if is_share && (most - least > 0.2 || (least < 0.1 && most > 0.1) || most - least < 1e-9) {
         return (Axis::share(label), "");
     }
+    if least < 0.0 {
+        return (Axis::linear(label, (least * 1.08, most.max(0.0) * 1.08)), "");
+    }
     if least < most / 2.0 || most - least < 1e-9 {
         // A line at 0 is not the border.
         let range = if most > 0.0 { (0.0, most * 1.08) } else { (-0.04, 1.0) };
@@ -173,7 +177,10 @@ fn against(sweep: &Sweep, swept: &Swept, metric: &Metric) -> Option<Chart> {
         File::Overlay(_) => metric.label.to_owned(),
     };
     let is_share = label.contains("(share");
-    within(&mut series, if is_share { (0.0, 1.0) } else { (0.0, f64::INFINITY) });
+    // Only the metric of an extension can be negative.
+    let is_negative = series.iter().flat_map(|series| &series.points).any(|point| point.1 < 0.0);
+    let floor = if is_negative { f64::NEG_INFINITY } else { 0.0 };
+    within(&mut series, if is_share { (0.0, 1.0) } else { (floor, f64::INFINITY) });
     let (y, told) = fitting(&label, is_share, reach(&series)?);
     Some(Chart {
         name: metric.name.to_owned(),

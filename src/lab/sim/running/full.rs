@@ -44,6 +44,7 @@ impl Engine for Run {
         record.queries = self.observed().queries.iter().zip(self.searches()).map(query_line).collect();
         record.spreading = self.spread().iter().map(|row| spread_line(row, world.scenario.start)).collect();
         record.timeseries = self.observed().rows.iter().map(time_line).collect();
+        record.summary.extend(self.added_metrics().into_iter().map(|(name, value)| (name.to_owned(), value)));
         let total = world.traffic_total();
         let line = |kind: &Kind| {
             let (sent, received) = (total.sent(*kind), total.received(*kind));

@@ -45,6 +45,7 @@ fn people(file: &Full) -> Option<String> {
         (file.is_about_hubs(), "the fidelity `hubs`"),
         (scenario.nodes() > NODES_MAX, "more than 100 nodes"),
         (!file.adversaries.is_empty(), "adversaries"),
+        (!file.extension_names().is_empty(), "extensions"),
         (file.churn.is_some() || !file.arrivals.is_empty() || !file.outages.is_empty(), "coming and going"),
         (!file.partitions.is_empty(), "partitions"),
         (parameters.profiles != Profiles::Sample, "ESCO profiles"),

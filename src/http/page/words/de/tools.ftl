@@ -1,6 +1,15 @@
 sim-how = Dasselbe Programm wie im echten Netz, in simulierter Zeit. Nichts verlässt diesen Computer.
 sim-new = Neue Simulation
 sim-what = Szenario
+sim-topic-basics = Zum Einstieg
+sim-topic-market = Arbeitsmarkt
+sim-topic-faults = Fluktuation und Netzfehler
+sim-topic-latency = Latenz und Gossip
+sim-topic-shards = Index in Shards
+sim-topic-lookups = DHT-Abfragen
+sim-topic-forgery = Angriffe auf Vertrauen und Privatsphäre
+sim-topic-denial = Angriffe auf die Verfügbarkeit
+sim-topic-validation = Abgleich mit echten Knoten
 sim-runs = Anzahl der Läufe
 sim-runs-hint = Jeder Lauf nutzt andere zufällige Personen und Verzögerungen. Ab drei Läufen sehen Sie die Streuung.
 sim-start = Starten

@@ -1,6 +1,15 @@
 sim-how = The same program as in the real network, in simulated time. Nothing leaves this computer.
 sim-new = New simulation
 sim-what = Scenario
+sim-topic-basics = Getting started
+sim-topic-market = Labour market
+sim-topic-faults = Churn and network faults
+sim-topic-latency = Latency and gossip
+sim-topic-shards = Sharded index
+sim-topic-lookups = DHT lookups
+sim-topic-forgery = Attacks on trust and privacy
+sim-topic-denial = Attacks on availability
+sim-topic-validation = Validation against real nodes
 sim-runs = Number of runs
 sim-runs-hint = Each run uses different random people and delays. With three or more, you see how much results vary.
 sim-start = Start
