@@ -7,7 +7,7 @@ use std::{
 };
 
 use indicatif::ProgressStyle;
-use knackmesh_lab::sim::{Folder, Seeds, Swept, added_metrics, jobs, scenario, sweep, write_report};
+use knackmesh_lab::sim::{File, Folder, Seeds, Swept, added_metrics, jobs, scenario, sweep, write_report};
 use serde::Serialize;
 
 use super::{Outcome, Screen, Source, apart, fault, out_or, run::number, stop_on_interrupt};
@@ -60,6 +60,9 @@ const SHOWN: [&str; 11] = [
     "messages_per_look_up",
     "bytes_per_node",
 ];
+
+/// Those that follow the metrics of extensions.
+const SHOWN_WITH_EXTENSIONS: [&str; 3] = ["recall_mean", "query_latency_p50_ms", "messages_per_query"];
 
 #[derive(Serialize)]
 struct Report<'a> {
@@ -128,7 +131,9 @@ impl Args {
         screen.show(&report, || {
             // What each fidelity has to show, as far as it was measured.
             let mut shown = added_metrics(&swept.scenario);
-            shown.extend(if shown.is_empty() { SHOWN.as_slice() } else { &["recall_mean"] });
+            let is_extended =
+                matches!(&swept.scenario, File::Full(file) if !file.extension_names().is_empty());
+            shown.extend(if is_extended { SHOWN_WITH_EXTENSIONS.as_slice() } else { &SHOWN });
             let shown: Vec<&str> = shown
                 .into_iter()
                 .filter(|name| {
