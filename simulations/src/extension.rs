@@ -158,6 +158,11 @@ pub(crate) fn all(kind: Kind) -> Vec<Extension> {
     all.iter().filter(|extension| extension.kind() == kind).cloned().collect()
 }
 
+pub(crate) fn is_registered(name: &str) -> bool {
+    let all = REGISTERED.read().unwrap_or_else(PoisonError::into_inner);
+    all.iter().any(|extension| extension.name == name)
+}
+
 pub(crate) fn find(kind: Kind, name: &str) -> Option<Extension> {
     all(kind).into_iter().find(|extension| extension.name == name)
 }
@@ -172,8 +177,12 @@ impl Values {
     ///
     /// # Panics
     /// If the extension did not [declare](Extension::parameter) it.
+    #[track_caller]
     pub fn get(&self, name: &str) -> i64 {
-        *self.0.get(name).unwrap_or_else(|| panic!("the parameter `{name}` was not declared"))
+        let Some(value) = self.0.get(name) else {
+            panic!("this extension reads the parameter `{name}`, but does not declare it")
+        };
+        *value
     }
 }
 

@@ -99,7 +99,7 @@ pub struct Transmission<'a> {
     pub at_ms: u64,
     /// What `network.latency` gives it, with jitter and the detour through a relay.
     pub base_ms: u64,
-    /// The sender's random stream.
+    /// The model's own random stream: drawing from it changes no other draw of the run.
     pub rng: &'a mut ChaCha20Rng,
 }
 

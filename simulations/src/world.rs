@@ -52,7 +52,7 @@ pub struct World {
     pub(crate) is_eclipsed: bool,
     pub(crate) departures: u64,
     pub(crate) steps: u64,
-    pub(crate) latency_model: Option<Box<dyn Model>>,
+    pub(crate) latency_model: Option<(Box<dyn Model>, rand_chacha::ChaCha20Rng)>,
     population: Population,
     /// Nodes by how the keys in their ids begin, which no two share: looked up for each request, and quicker to compare than a key.
     numbers: BTreeMap<u64, u32>,
@@ -85,6 +85,8 @@ impl World {
     ) -> Self {
         let population = Population::with(&scenario, parameters.profiles);
         let start = scenario.start;
+        let latency_model =
+            latency_model.map(|model| (model, crate::streams::entry(scenario.seed, "latency model", 0)));
         let memo = Rc::new(Memo::default());
         let in_cells = scenario.keeping.replica == Some(Replica::Cells);
         let sybils: Vec<u32> = scenario.attackers(Attack::Sybil).take_while(|_| in_cells).collect();

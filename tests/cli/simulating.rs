@@ -243,7 +243,20 @@ fn a_packed_sweep_replays_elsewhere_and_a_changed_one_does_not() {
     changed("v1.2/runs/0000/manifest.json", "foreign.zip", &|manifest| {
         manifest["scenario"]["adversaries"]["wormhole"] = 1.into()
     });
-    elsewhere.fails(&["replay", "foreign.zip"], 1, &["no `wormhole`", "with the extensions wormhole"]);
+    elsewhere.fails(
+        &["replay", "foreign.zip"],
+        1,
+        &["no `wormhole`", "extensions top_provers_share, wormhole"],
+    );
+    let table = desk.read("v1.2/runs.csv");
+    fs::write(desk.path("v1.2/runs.csv"), table.replace("5 %", "50 %")).expect("written");
+    replays("v1.2", "table.zip");
+    elsewhere.fails(&["replay", "table.zip"], 1, &["table.zip: runs.csv differs"]);
+
+    let fixed = ["sweep", "paper.toml", "--seeds", "4", "--set", "network.loss=1 %", "--out", "fixed"];
+    finish(&mut desk.sim(&fixed)).ok();
+    assert_eq!(desk.read("fixed/runs.csv").lines().count(), 2);
+    assert_eq!(desk.json("fixed/runs/0000/manifest.json")["scenario"]["network"]["loss"], "1 %");
 
     // The results of a program with a further metric keep it when this program redraws them.
     let renamed = desk.read("v1.2/manifest.json").replace("top_provers_share", "foreign_share");

@@ -168,7 +168,7 @@ impl World {
         };
         let (at_ms, rng) = (self.elapsed_ms(), &mut self.nodes[from as usize].network);
         let base_ms = least + latency.jitter_ms(rng);
-        let Some(model) = &mut self.latency_model else { return Some(base_ms) };
+        let Some((model, rng)) = &mut self.latency_model else { return Some(base_ms) };
         Some(model.latency_ms(Transmission { from, to, at_ms, base_ms, rng }).min(LATENCY_MAX_MS))
     }
 }

@@ -128,7 +128,12 @@ impl PlanError {
     pub fn advice(&self) -> String {
         match self {
             PlanError::Unknown { nearest: Some(nearest), .. } => format!("write `{nearest}`"),
-            PlanError::Unknown { known, .. } => format!("write one of {}", known.join(", ")),
+            PlanError::Unknown { known, .. } => {
+                let is_extensible = known.iter().any(|name| crate::extension::is_registered(name));
+                let other =
+                    if is_extensible { ", or run the program that adds it as an extension" } else { "" };
+                format!("write one of {}{other}", known.join(", "))
+            }
             PlanError::NotModelled { .. } => "leave the key out, or choose the other fidelity".to_owned(),
             PlanError::FileAbsent { file, .. } => {
                 format!("put {file} beside the scenario: its name is relative to the scenario's folder")

@@ -132,10 +132,12 @@ fn set(table: &mut toml::Table, Assignment { key, value }: &Assignment) -> Resul
     let refuse = |message: &str| PlanError::Setting { key: key.clone(), message: message.to_owned() };
     let value = match value {
         Setting::Number(number) => toml::Value::Integer(*number),
-        // No key takes these words in another sense.
-        Setting::Text(text) => {
-            text.parse().map_or_else(|_| toml::Value::String(text.clone()), toml::Value::Boolean)
-        }
+        // No key takes `true`, `false` or a list as text.
+        Setting::Text(text) => toml::from_str::<toml::Table>(&format!("value = {text}"))
+            .ok()
+            .and_then(|mut read| read.remove("value"))
+            .filter(|value| value.is_bool() || value.is_array())
+            .unwrap_or_else(|| toml::Value::String(text.clone())),
     };
     let mut parts: Vec<&str> = key.split('.').collect();
     let last = parts.pop().unwrap_or_default();

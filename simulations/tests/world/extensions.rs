@@ -13,6 +13,7 @@ use knackmesh_simulations::{
     plan::{Assignment, File, Full, Plan, PlanError, Shipped},
     population::Person,
     run::Run,
+    streams::below,
 };
 
 const SMALL: &str = r#"
@@ -35,6 +36,7 @@ struct Later(u64);
 
 impl Model for Later {
     fn latency_ms(&mut self, transmission: Transmission<'_>) -> u64 {
+        below(transmission.rng, 10);
         transmission.base_ms + self.0
     }
 }
@@ -101,6 +103,9 @@ fn a_latency_model_takes_its_parameter_and_a_metric_sees_the_effect() {
     let hash = run(read("", &[]).unwrap()).world().trace_hash();
     assert_eq!(plain.world().trace_hash(), hash, "a metric only looks");
     assert_eq!(with(&["extensions.latency=none"]).world().trace_hash(), hash);
+    let drawing = with(&["extensions.latency=later", "extensions.parameters.by_ms=0"]);
+    assert_eq!(drawing.world().trace_hash(), hash, "a model's draws change no others");
+    assert_eq!(with(&[r#"extensions.metrics=["undefined"]"#]).added_metrics(), [("undefined", None)]);
 }
 
 #[test]
@@ -136,7 +141,7 @@ fn a_name_or_parameter_that_nobody_registered_is_refused() {
         (
             "",
             Some("extensions.latency=unheard_of"),
-            "--set extensions.latency: there is no `unheard_of` here; write one of none",
+            "--set extensions.latency: there is no `unheard_of` here; write one of none, later, or run the program that adds it",
         ),
     ] {
         let message = read(more, setting.as_slice()).unwrap_err().to_string();

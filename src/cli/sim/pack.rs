@@ -33,7 +33,10 @@ impl Args {
         write_new(&file, &pack(&Folder::at(&self.dir))?)?;
         let written = Written { file: file.display().to_string() };
         screen.show(&written, || {
-            screen.say(&format!("wrote {0}; to check it:\nknack sim replay '{0}'", written.file));
+            // Only the program that registers an extension replays its results.
+            let program = std::env::current_exe().unwrap_or_default();
+            let program = program.file_stem().unwrap_or("knack".as_ref()).display();
+            screen.say(&format!("wrote {0}; to check it:\n{program} sim replay '{0}'", written.file));
         });
         Ok(ExitCode::SUCCESS)
     }

@@ -16,6 +16,9 @@ use super::{
 };
 use crate::api::{Exit, Refusal, error::as_refusal};
 
+/// The first columns of `runs.csv`.
+pub(super) const RUN_COLUMNS: [&str; 4] = ["folder", "seed", "partial", "trace_hash"];
+
 /// The list of plots.
 const PLOTS: &str = "plots/index.json";
 
@@ -165,7 +168,7 @@ impl Folder {
     /// When they cannot be written.
     pub fn write_sweep(&self, sweep: &Sweep) -> Result<(), FolderError> {
         let metrics = super::metrics_of(&sweep.scenario).into_iter().map(|metric| metric.name);
-        let head = ["folder", "seed", "partial", "trace_hash"].into_iter();
+        let head = RUN_COLUMNS.into_iter();
         let mut rows: Vec<Vec<String>> = vec![
             head.chain(sweep.keys.iter().map(String::as_str))
                 .chain(metrics.clone())
@@ -317,7 +320,7 @@ impl Folder {
         serde_json::from_str(&self.read(name)?).map_err(|e| self.damaged(name, &e))
     }
 
-    fn read_table<T: DeserializeOwned>(&self, name: &str) -> Result<Vec<T>, FolderError> {
+    pub(super) fn read_table<T: DeserializeOwned>(&self, name: &str) -> Result<Vec<T>, FolderError> {
         let text = self.read(name)?;
         csv::Reader::from_reader(text.as_bytes())
             .deserialize()

@@ -45,7 +45,7 @@ impl Folder {
             let text = read(&path)
                 .map_err(|error| FolderError::Input { path: path.clone(), message: error.to_string() })?;
             if hash(&text) != *known {
-                let message = "this is not the file that the run was lent: its hash is another".to_owned();
+                let message = "this file was changed after the run: its hash differs".to_owned();
                 return Err(FolderError::Input { path, message });
             }
             inputs.insert(name.clone(), text);

@@ -1,7 +1,7 @@
 //! Results as one ZIP file for a paper, and their reproduction by whoever receives it.
 
 use std::{
-    collections::BTreeMap,
+    collections::{BTreeMap, BTreeSet},
     fs,
     io::{self, Read},
     path::{Path, PathBuf},
@@ -24,6 +24,8 @@ use crate::api::{Error, Exit};
 
 /// What a replay unpacks at most: a latency file, a churn trace, and the manifests.
 const UNPACKED_BYTES_MAX: u64 = (2 * LENT_BYTES_MAX + ARCHIVE_BYTES_MAX) as u64;
+
+const SWEEP_TABLES: [&str; 2] = ["runs.csv", "means.csv"];
 
 /// Results that were run again, with the same trace hashes and metrics.
 #[derive(Debug, Serialize)]
@@ -101,18 +103,22 @@ fn reproduce_folder(folder: &Folder, tell: &mut dyn FnMut(usize, usize)) -> Resu
     };
     let mut reproduced =
         Reproduced { title: first.title.clone(), program: first.program.clone(), runs: Vec::new() };
+    let advice = format!(
+        "use the program that made the results: {}. If this is it, they were changed afterwards",
+        made_by(&first.program, &all)
+    );
     let listed = if folder.is_sweep()? { folder.sweep()?.runs } else { Vec::new() };
     for (at, (of_run, manifest)) in all.iter().enumerate() {
         tell(at, all.len());
         let differs = |what: String| {
             let message =
                 format!("{}: the replay of seed {} diverged: {what}", of_run.path().display(), manifest.seed);
-            Error::new(Exit::Failed, message, advice(manifest))
+            Error::new(Exit::Failed, message, advice.clone())
         };
         let plan = match scenario(&Path::new(".").join(of_run.path()).display().to_string(), &[]) {
             Ok((_, plan, _)) => plan,
             Err(error @ ScenarioError::Refused { .. }) => {
-                return Err(Error::new(Exit::Failed, error.to_string(), advice(manifest)));
+                return Err(Error::new(Exit::Failed, error.to_string(), advice.clone()));
             }
             Err(error) => return Err(error.into()),
         };
@@ -125,15 +131,48 @@ fn reproduce_folder(folder: &Folder, tell: &mut dyn FnMut(usize, usize)) -> Resu
         let summary = of_run.summary()?;
         for (name, was) in summary.iter().chain(row.into_iter().flat_map(|row| &row.summary)) {
             let is = again.summary.get(name).copied().flatten();
-            // JSON keeps a number only to its last digit.
-            if is.zip(*was).map_or(is != *was, |(is, was)| (is - was).abs() > 1e-9 * was.abs()) {
+            if is.zip(*was).map_or(is != *was, |(is, was)| !is_close(is, was)) {
                 let said = |value: Option<f64>| value.map_or("absent".to_owned(), |value| value.to_string());
                 return Err(differs(format!("{name} is {}, and was {}", said(is), said(*was))));
             }
         }
         reproduced.runs.push(ReproducedRun { seed: manifest.seed, trace_hash: now });
     }
+    if let Some(name) = changed_table(folder)? {
+        let message = format!("{}: {name} differs from the runs", folder.path().display());
+        return Err(Error::new(Exit::Failed, message, advice));
+    }
     Ok(reproduced)
+}
+
+/// JSON keeps a number only to its last digit.
+fn is_close(is: f64, was: f64) -> bool {
+    (is - was).abs() <= 1e-9 * was.abs().max(1.0)
+}
+
+/// A table of a sweep that does not say what its manifest says.
+fn changed_table(folder: &Folder) -> Result<Option<&'static str>, FolderError> {
+    type Row = BTreeMap<String, String>;
+    if !folder.is_sweep()? {
+        return Ok(None);
+    }
+    let temporary =
+        tempfile::tempdir().map_err(|error| FolderError::Io { path: std::env::temp_dir(), error })?;
+    let again = Folder::at(temporary.path());
+    again.write_sweep(&folder.sweep()?)?;
+    let same_cell = |is: &String, was: &String| {
+        is == was || is.parse().ok().zip(was.parse().ok()).is_some_and(|(is, was)| is_close(is, was))
+    };
+    let same_row = |(is, was): (&Row, &Row)| {
+        was.iter().all(|(column, was)| is.get(column).is_some_and(|is| same_cell(is, was)))
+    };
+    for name in SWEEP_TABLES {
+        let (is, was) = (again.read_table::<Row>(name)?, folder.read_table::<Row>(name)?);
+        if is.len() != was.len() || !is.iter().zip(&was).all(same_row) {
+            return Ok(Some(name));
+        }
+    }
+    Ok(None)
 }
 
 /// The folder and the manifest of each run.
@@ -162,20 +201,15 @@ fn runs(folder: &Folder) -> Result<Vec<(Folder, Manifest)>, Error> {
     names.into_iter().map(read).collect()
 }
 
-fn made_by(scenario: &File, program: &Program) -> String {
+fn made_by(program: &Program, runs: &[(Folder, Manifest)]) -> String {
     let commit = program.commit.as_ref().map_or(String::new(), |commit| format!(", commit {commit}"));
-    let extensions = match scenario {
-        File::Full(file) if !file.extension_names().is_empty() => {
-            format!(", with the extensions {}", file.extension_names().join(", "))
-        }
-        _ => String::new(),
-    };
+    let names = runs.iter().flat_map(|(_, run)| match &run.scenario {
+        File::Full(file) => file.extension_names(),
+        File::Overlay(_) => Vec::new(),
+    });
+    let names = Vec::from_iter(names.collect::<BTreeSet<_>>()).join(", ");
+    let extensions = if names.is_empty() { names } else { format!(", with the extensions {names}") };
     format!("knack {}{commit}{extensions}", program.version)
-}
-
-fn advice(manifest: &Manifest) -> String {
-    let program = made_by(&manifest.scenario, &manifest.program);
-    format!("use the program that made the results: {program}. If this is it, they were changed afterwards")
 }
 
 fn note(scenario: &File, program: &Program, runs: &[(Folder, Manifest)]) -> String {
@@ -183,9 +217,10 @@ fn note(scenario: &File, program: &Program, runs: &[(Folder, Manifest)]) -> Stri
         runs.iter().map(|(_, run)| format!("{:>6}  {}\n", run.seed, run.trace_hash)).collect();
     format!(
         "{}\n\nResults of the Knackmesh simulator, made by {}.\nreport.html shows them, and the CSV files hold the tables.\n\n\
-         To run them again and compare trace hashes and metrics:\n\n    knack sim replay THIS-FILE.zip\n\n  seed  trace hash\n{hashes}",
+         To run them again and compare trace hashes and metrics:\n\n    knack sim replay THIS-FILE.zip\n\n\
+         If `knack` lacks an extension, run the author's program in its place.\n\n  seed  trace hash\n{hashes}",
         scenario.title(),
-        made_by(scenario, program),
+        made_by(program, runs),
     )
 }
 
@@ -219,6 +254,7 @@ fn unpack(path: &Path) -> Result<tempfile::TempDir, Error> {
                 name.starts_with("inputs")
                     || name.ends_with("manifest.json")
                     || name.ends_with("summary.json")
+                    || SWEEP_TABLES.iter().any(|table| name.ends_with(table))
             };
             let Some(name) = member.enclosed_name().filter(is_needed).filter(|_| member.is_file()) else {
                 continue;

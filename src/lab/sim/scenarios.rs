@@ -9,8 +9,9 @@ use std::{
 use knackmesh_simulations::plan::{Assignment, Lending, Plan, PlanError, Shipped};
 
 use super::{
-    folder::{Folder, FolderError},
+    folder::{Folder, FolderError, RUN_COLUMNS},
     inputs,
+    metrics::{METRICS, added_metrics},
 };
 use crate::api::{Exit, Refusal, error::as_refusal};
 
@@ -146,6 +147,32 @@ pub fn scenario(name: &str, settings: &[Assignment]) -> Result<(Named, Plan, Opt
         (find(name)?, None)
     };
     let plan = Plan::read_lent(&found.text, settings, &found.lending())
+        .and_then(without_taken_names)
         .map_err(|error| ScenarioError::Refused { name: name.to_owned(), error: error.into() })?;
     Ok((found, plan, seed))
+}
+
+/// Refuses an added metric that would replace a built-in metric or column in the results.
+fn without_taken_names(plan: Plan) -> Result<Plan, PlanError> {
+    let mut taken = METRICS.iter().map(|metric| metric.name).chain(RUN_COLUMNS);
+    let Some(name) = taken.find(|name| added_metrics(&plan.file).contains(name)) else { return Ok(plan) };
+    let message = format!("results have a built-in `{name}`: register your metric under another name");
+    Err(PlanError::Senseless { position: None, key: "extensions.metrics".to_owned(), message })
+}
+
+#[cfg(test)]
+mod tests {
+    use knackmesh_simulations::extension::Extension;
+
+    use super::*;
+
+    #[test]
+    fn an_added_metric_cannot_replace_a_built_in_metric_or_column() {
+        for name in ["recall_mean", "seed"] {
+            Extension::metric(name, "mine", |_| Some(0.5)).register();
+            let setting = format!("extensions.metrics=['{name}']").parse().expect("a setting");
+            let refused = scenario("first-steps", &[setting]).expect_err("a taken name").to_string();
+            assert!(refused.contains(&format!("built-in `{name}`")), "{refused}");
+        }
+    }
 }

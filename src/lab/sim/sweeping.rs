@@ -77,6 +77,9 @@ pub fn jobs(
 ) -> Result<Vec<Job>, ScenarioError> {
     let mut combinations: Vec<Vec<Assignment>> = vec![Vec::new()];
     for (key, values) in plan.file.sweep() {
+        // A setting holds a swept key at one value.
+        let set = settings.iter().rfind(|setting| setting.key == *key);
+        let values = set.map_or(values.as_slice(), |setting| std::slice::from_ref(&setting.value));
         let more = |combination: &Vec<Assignment>| {
             let with = |value| Assignment { key: key.clone(), value };
             values
