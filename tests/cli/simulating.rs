@@ -306,7 +306,7 @@ fn files_that_a_scenario_names_are_beside_it_and_kept_with_the_results() {
     let runs: Vec<bool> = (2..6).map(|node| early["nodes"][node]["runs"] == true).collect();
     assert_eq!(runs, [true, true, false, true]);
     fs::write(desk.path("a/inputs/data/stays.csv"), stays.replace("12", "13")).expect("written");
-    desk.fails(&["replay", "a"], 1, &["a/inputs/data/stays.csv: this is not the file", "put back"]);
+    desk.fails(&["replay", "a"], 1, &["a/inputs/data/stays.csv: this file was changed", "put back"]);
     fs::remove_file(desk.path("a/inputs/data/stays.csv")).expect("removed");
     desk.fails(&["replay", "a"], 1, &["a/inputs/data/stays.csv", "put back"]);
 }
