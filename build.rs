@@ -3,7 +3,7 @@
 //! On Windows it also sets the size of the main stack.
 
 use std::{
-    env,
+    env, fs,
     path::{Path, PathBuf},
     process::Command,
 };
@@ -20,18 +20,34 @@ const SOURCES: [&str; 9] = [
     "simulations/src",
     "simulations/scenarios",
 ];
+/// No part of the program. Building it installs packages in this folder, which must not cause a rebuild of the program.
+const PHONE_APP: &str = "src/web";
 
 fn main() {
     reserve_stack();
     println!("cargo::rerun-if-env-changed=KNACK_COMMIT");
     // A file that is missing would have this run for every build.
-    let sources = SOURCES.iter().map(PathBuf::from);
-    for path in sources.chain(head()).filter(|path| path.exists()) {
+    for path in sources().into_iter().chain(head()).filter(|path| path.exists()) {
         println!("cargo::rerun-if-changed={}", path.display());
     }
     if let Some(commit) = env::var("KNACK_COMMIT").ok().filter(|given| !given.is_empty()).or_else(commit) {
         println!("cargo::rustc-env=KNACK_COMMIT={commit}");
     }
+}
+
+/// Cargo watches a folder with everything in it, so the one that holds the phone app is listed by its entries.
+fn sources() -> Vec<PathBuf> {
+    let mut paths = Vec::new();
+    for source in SOURCES {
+        match fs::read_dir(source) {
+            Ok(entries) if Path::new(PHONE_APP).starts_with(source) => {
+                paths.extend(entries.flatten().map(|entry| entry.path()));
+            }
+            _ => paths.push(source.into()),
+        }
+    }
+    paths.retain(|path| path != Path::new(PHONE_APP));
+    paths
 }
 
 /// Windows gives the main thread 1 or 2 MiB of stack. The program gets the 8 MiB that it has on Linux and macOS.
@@ -49,7 +65,8 @@ fn commit() -> Option<String> {
         return None;
     }
     let commit = git(&["rev-parse", "--verify", "HEAD"])?;
-    let mut status = vec!["status", "--porcelain", "--"];
+    let without_app = format!(":!{PHONE_APP}");
+    let mut status = vec!["status", "--porcelain", "--", &without_app];
     status.extend(SOURCES);
     let is_dirty = !git(&status)?.is_empty();
     Some(if is_dirty { format!("{commit}-dirty") } else { commit })
