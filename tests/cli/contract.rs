@@ -1,8 +1,10 @@
 //! What scripts read: the fields of `--json`, by name and kind.
 
+use std::sync::{Mutex, PoisonError};
+
 use serde_json::Value;
 
-use crate::harness::{Knack, finish, knack, until};
+use crate::harness::{Knack, Outcome, finish, knack, until};
 
 /// What a field must be.
 type Kind = fn(&Value) -> bool;
@@ -122,9 +124,17 @@ fn every_command_prints_one_json_value() {
     assert_eq!(mixed.json().as_array().map(Vec::len), Some(2));
 }
 
+/// One at a time: a demo's 21 nodes keep two cores busy, and requests time out when several demos share them.
+#[track_caller]
+fn demo(flags: &[&str]) -> Outcome {
+    static TURN: Mutex<()> = Mutex::new(());
+    let _turn = TURN.lock().unwrap_or_else(PoisonError::into_inner);
+    finish(knack().arg("demo").args(flags)).ok()
+}
+
 #[test]
 fn the_demonstration_tells_everything_in_one_object() {
-    let report = finish(knack().args(["demo", "--json"])).ok().json();
+    let report = demo(&["--json"]).json();
     check(
         &report,
         &[
@@ -152,7 +162,7 @@ fn the_demonstration_tells_everything_in_one_object() {
 
 #[test]
 fn the_demo_fits_one_screen_and_leads_with_hiring() {
-    let outcome = finish(knack().arg("demo")).ok();
+    let outcome = demo(&[]);
     let said = outcome.stderr + &outcome.stdout;
     assert!(said.lines().count() <= 42, "{said}");
     assert!(said.lines().all(|line| line.chars().count() <= 100), "{said}");
@@ -171,7 +181,7 @@ fn the_demo_fits_one_screen_and_leads_with_hiring() {
 
 #[test]
 fn the_verbose_demo_adds_steps_and_explanations() {
-    let outcome = finish(knack().args(["demo", "--verbose"])).ok();
+    let outcome = demo(&["--verbose"]);
     assert!(outcome.stderr.contains("Ines withdrew"), "{outcome:?}");
     for part in ["Rust 5, Kubernetes 4", "why Ada is first", "not shown", "backdating detected", "read as"] {
         assert!(outcome.stdout.contains(part), "{part}: {}", outcome.stdout);

@@ -1,13 +1,16 @@
 //! A welder is found and asked while her computer is off, and answers through a hub.
 
-use std::path::Path;
+use std::{
+    path::Path,
+    time::{Duration, Instant},
+};
 
 use knackmesh_protocol::{limits::SERIES_DEFAULT_MS, skill::Level};
 use serde::Serialize;
 
-use super::{Actor, broken, inquiries, question};
+use super::{Actor, PATIENCE, broken, inquiries, question};
 use crate::{
-    api::{InquiryState, ProfileOrder, Refusal},
+    api::{Exit, InquiryState, ProfileOrder, Refusal},
     client::{hub::UseHub, inquiry::Accept},
     hub_settings::HubSettings,
 };
@@ -16,6 +19,7 @@ use crate::{
 pub(super) const NODES: usize = 2;
 const NAME: &str = "Pia";
 const SKILL: &str = "welding";
+const PAUSE: Duration = Duration::from_millis(200);
 
 /// Who answered after being offline.
 #[derive(Clone, Debug, Serialize)]
@@ -35,7 +39,8 @@ pub(super) async fn answered(
     hub.knows(known).await?;
 
     let member = Actor::start(dir, NAME, &[]).await?;
-    member.named(member.client.hub().use_hub(&UseHub::new(hub.node.listen.join(" "))).await)?;
+    let joining = UseHub::new(hub.node.listen.join(" "));
+    retrying(|| async { member.named(member.client.hub().use_hub(&joining).await) }).await?;
     let claim = vec![(SKILL.to_owned(), Level::UNSTATED)];
     member.named(member.client.wallet().profile(ProfileOrder { claim, ..ProfileOrder::default() }).await)?;
     member.publish(SERIES_DEFAULT_MS, None).await?;
@@ -61,7 +66,7 @@ pub(super) async fn answered(
         let fetching = async {
             loop {
                 employer.client.hub().fetch_soon().await;
-                tokio::time::sleep(std::time::Duration::from_millis(200)).await;
+                tokio::time::sleep(PAUSE).await;
             }
         };
         tokio::select! {
@@ -75,10 +80,43 @@ pub(super) async fn answered(
     Ok(OfflineAnswer { who: NAME, answer })
 }
 
+/// Repeats a request that failed in the network. All nodes connect to the new hub at once, and on a busy machine its first
+/// answers come after the timeout.
+async fn retrying<T, F>(request: impl Fn() -> F) -> Result<T, Refusal>
+where
+    F: Future<Output = Result<T, Refusal>>,
+{
+    let until = Instant::now() + PATIENCE;
+    loop {
+        match request().await {
+            Err(refusal) if refusal.exit == Exit::Network && Instant::now() < until => {}
+            result => return result,
+        }
+        tokio::time::sleep(PAUSE).await;
+    }
+}
+
 /// Does `work` while the actor sends and fetches messages, as `knack up` would.
 async fn exchanging<T>(actor: &Actor, work: impl Future<Output = Result<T, Refusal>>) -> Result<T, Refusal> {
     tokio::select! {
         result = work => result,
         () = actor.client.hub().exchange_messages() => Err(broken(&actor.name, "stopped fetching messages")),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use std::cell::RefCell;
+
+    use super::*;
+
+    #[tokio::test]
+    async fn only_a_network_failure_is_retried() {
+        let failure = |exit| Err(Refusal::new(exit, "failed", "try again"));
+        let answers =
+            RefCell::new([failure(Exit::Network), Ok(1), failure(Exit::Refused), Ok(2)].into_iter());
+        let request = || async { answers.borrow_mut().next().unwrap() };
+        assert_eq!(retrying(request).await.ok(), Some(1));
+        assert_eq!(retrying(request).await.unwrap_err().exit, Exit::Refused);
     }
 }
