@@ -80,8 +80,7 @@ pub(super) async fn answered(
     Ok(OfflineAnswer { who: NAME, answer })
 }
 
-/// Repeats a request that failed in the network. All nodes connect to the new hub at once, and on a busy machine its first
-/// answers come after the timeout.
+/// Repeats a request that failed in the network. On a busy machine the hub can answer after the timeout.
 async fn retrying<T, F>(request: impl Fn() -> F) -> Result<T, Refusal>
 where
     F: Future<Output = Result<T, Refusal>>,
