@@ -27,9 +27,9 @@ pub fn skip(reason: &str) {
 pub fn optional(program: &str, args: &[&str]) -> Option<String> {
     match Command::new(program).args(args).output() {
         Ok(output) if output.status.success() => Some(String::from_utf8_lossy(&output.stdout).into_owned()),
-        _ => {
+        failed => {
             let reason = format!("`{program} {}` does not run here", args.join(" "));
-            assert!(env::var_os("KNACK_REQUIRE_PROGRAMS").is_none(), "{reason}");
+            assert!(env::var_os("KNACK_REQUIRE_PROGRAMS").is_none(), "{reason}: {failed:?}");
             skip(&reason);
             None
         }

@@ -2,6 +2,7 @@
 
 #![allow(dead_code, reason = "each test binary uses a part of it")]
 
+pub mod clock;
 pub mod https;
 pub mod machine;
 pub mod pdf;

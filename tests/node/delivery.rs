@@ -3,9 +3,9 @@
 use std::{env, fs, io, path::Path, process::Command};
 
 use crate::{
-    harness::{Knack, finish, text, until, visitor::Visitor},
+    harness::{Knack, clock::shifted_clock, finish, text, until, visitor::Visitor},
     hub::{fixture, mailbox::wait_for_hub},
-    pair::{CONTACT, INQUIRE, back_up, join, publish, restore, sees, shifted_clock},
+    pair::{CONTACT, INQUIRE, back_up, join, publish, restore, sees},
 };
 
 /// In the order of one hiring, so that each prepares the next.
@@ -63,7 +63,6 @@ const DISKS: &str = "KNACK_TEST_DISKS";
 
 fn check(condition: Condition) {
     let [mut firm, mut candidate] = match (condition, env::var(DISKS)) {
-        (Condition::Clock(offset), _) if shifted_clock(offset).is_none() => return,
         (Condition::FullDisk, Err(_)) => return rerun_with_own_mounts(),
         (Condition::FullDisk, Ok(disks)) => ["firm", "candidate"].map(|name| on_small_disk(&disks, name)),
         _ => Knack::cast(["firm", "candidate"]),
@@ -124,7 +123,7 @@ impl Case<'_> {
         match condition {
             Condition::Restored => self.after_restore(),
             Condition::Clock(offset) => {
-                self.sender.environment = shifted_clock(offset).expect("faketime");
+                self.sender.environment = shifted_clock(offset);
                 self.restart();
                 if is_withdrawal {
                     until("the sender knows that its clock is wrong", || {
@@ -351,8 +350,7 @@ fn an_undelivered_acceptance_is_not_held_against_the_firm_and_fails_in_the_end()
     candidate.stop();
     candidate.json(&["accept", "1"]);
     for (offset, state) in [("+8d", "queued"), ("+31d", "failed")] {
-        let Some(clock) = shifted_clock(offset) else { return };
-        candidate.environment = clock;
+        candidate.environment = shifted_clock(offset);
         let report = candidate.json(&["inbox", "1"]);
         assert_eq!(report["promises"]["broken"], 0);
         assert_eq!(report["letters"][0]["delivery"]["state"], state);

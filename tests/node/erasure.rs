@@ -8,8 +8,8 @@ use sha2::{Digest, Sha256};
 
 use crate::{
     consent::{holding, traces_of},
-    harness::{Knack, site::now, text, until},
-    pair::{CONTACT, INQUIRE, join, publish, sees, shifted_clock},
+    harness::{Knack, clock::shifted_clock, site::now, text, until},
+    pair::{CONTACT, INQUIRE, join, publish, sees},
     webhook::take,
 };
 
@@ -133,7 +133,7 @@ fn an_acceptance_without_a_credential_is_erased_from_the_shortlist_too() {
 
 #[test]
 fn the_end_of_retention_erases_without_a_node_and_is_reported_once_one_runs() {
-    let (Some(before), Some(after)) = (shifted_clock("+29d"), shifted_clock("+31d")) else { return };
+    let [before, after] = ["+29d", "+31d"].map(shifted_clock);
     let mut hiring = Hiring::new("anyone", &[]);
     hiring.firm.kill();
     hiring.firm.environment = before;
@@ -158,9 +158,7 @@ fn a_running_node_enforces_retention_without_any_command() {
 
 #[test]
 fn retention_runs_from_the_arrival_of_an_answer_not_from_its_writing() {
-    let [Some(arrival), Some(before), Some(after)] = ["+3d", "+32d", "+34d"].map(shifted_clock) else {
-        return;
-    };
+    let [arrival, before, after] = ["+3d", "+32d", "+34d"].map(shifted_clock);
     let [mut firm, mut candidate] = Knack::cast(["firm", "candidate"]);
     candidate.json(&["profile", "--claim", "rust=3"]);
     publish(&mut firm, &mut candidate, &[]);

@@ -4,7 +4,7 @@ use std::fs;
 
 use serde_json::Value;
 
-use crate::harness::{Knack, machine::optional, until};
+use crate::harness::{Knack, until};
 
 pub const CONTACT: &str = "marta@example.org";
 pub const INQUIRE: [&str; 6] = ["inquire", "1", "--role", "Engineer", "--contact", "jobs@example.org"];
@@ -40,14 +40,4 @@ pub fn restore(node: &mut Knack, name: &str, other: &Knack) {
     fs::remove_dir_all(node.home()).expect("removed");
     node.run(&["restore", &node.file(name), "--passphrase-file", &node.file("phrase")]).ok();
     join(node, other);
-}
-
-/// The environment that shifts a process's clock; `None` without libfaketime.
-pub fn shifted_clock(offset: &str) -> Option<Vec<(&'static str, String)>> {
-    let library = optional("faketime", &["-m", "now", "printenv", "LD_PRELOAD"])?.trim().to_owned();
-    Some(vec![
-        ("LD_PRELOAD", library),
-        ("FAKETIME", offset.to_owned()),
-        ("FAKETIME_DONT_FAKE_MONOTONIC", "1".to_owned()),
-    ])
 }

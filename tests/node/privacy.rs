@@ -5,8 +5,8 @@ use serde_json::json;
 
 use crate::{
     consent::{holding, traces_of},
-    harness::{Knack, until},
-    pair::{CONTACT, INQUIRE, back_up, publish, restore, sees, shifted_clock},
+    harness::{Knack, clock::shifted_clock, until},
+    pair::{CONTACT, INQUIRE, back_up, publish, restore, sees},
 };
 
 #[test]
@@ -141,8 +141,7 @@ fn a_restored_home_asks_for_erasure_under_its_pseudonym_and_warns_for_a_year() {
 
     candidate.stop();
     for (offset, is_within_a_year) in [("+364d", true), ("+367d", false)] {
-        let Some(clock) = shifted_clock(offset) else { return };
-        candidate.environment = clock;
+        candidate.environment = shifted_clock(offset);
         assert_eq!(warns(&candidate), is_within_a_year, "{offset}");
     }
 }

@@ -15,7 +15,7 @@ use std::{
 use serde_json::{Value, json};
 
 use super::{FORMER, holds};
-use crate::harness::{Knack, PATIENCE, finish, knack, machine::preload, until};
+use crate::harness::{Knack, PATIENCE, clock::shifted_clock, finish, knack, until};
 
 const HOMES: [&str; 5] = ["issuer", "holder", "seeker", "member", "hub"];
 const PASSPHRASE: &str = "seven quiet rivers run uphill";
@@ -23,19 +23,6 @@ const PICKUP_CODE: &str =
     "KNACK1-2P2rrT2GA5GJYfv5HSxmFuxnEUhVMs5vhv8Cg783TJGQco7EqdLXRkZfWYvdKTFBboKjh6Q8vbBwGQXHdx";
 /// When the homes were written. Their leases and messages expire, so their clocks are set back to it.
 const WRITTEN_UNIX_SECONDS: i64 = 1_798_325_096;
-
-/// Sets the calendar clock back. These tests must not depend on `faketime` being installed.
-const CLOCK: &str = r#"
-    #define _GNU_SOURCE
-    #include <dlfcn.h>
-    #include <stdlib.h>
-    #include <time.h>
-    int clock_gettime(clockid_t clock, struct timespec *time) {
-        int failed = ((int (*)(clockid_t, struct timespec *))dlsym(RTLD_NEXT, "clock_gettime"))(clock, time);
-        if (!failed && clock == CLOCK_REALTIME) time->tv_sec -= atol(getenv("SECONDS_BACK"));
-        return failed;
-    }
-"#;
 
 fn fixture(name: &str) -> String {
     format!("{FORMER}/0.3.0/{name}")
@@ -53,8 +40,7 @@ fn fresh(name: &str) -> Knack {
     static SECONDS_BACK: LazyLock<i64> =
         LazyLock::new(|| UNIX_EPOCH.elapsed().expect("after 1970").as_secs() as i64 - WRITTEN_UNIX_SECONDS);
     let mut home = Knack::new(name);
-    let library = preload(&home, CLOCK);
-    home.environment.extend([("LD_PRELOAD", library), ("SECONDS_BACK", SECONDS_BACK.to_string())]);
+    home.environment = shifted_clock(&format!("{:+}s", -*SECONDS_BACK));
     home
 }
 
@@ -133,8 +119,7 @@ fn its_homes_open_after_everything_in_them_has_expired() {
     for name in HOMES {
         let mut home = released(name);
         let did = home.did();
-        home.environment.retain(|(variable, _)| *variable != "SECONDS_BACK");
-        home.environment.push(("SECONDS_BACK", (-2 * 366 * 24 * 3600).to_string()));
+        home.environment = shifted_clock("+732d");
         let status = home.status();
         assert_eq!((&status["did"], &status["published_until"]), (&json!(did), &Value::Null), "{name}");
         prints_as_released(&home, |command| ["trust list", "profile"].contains(&command));

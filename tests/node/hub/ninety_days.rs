@@ -12,8 +12,8 @@ use tempfile::TempDir;
 
 use super::fixture;
 use crate::{
-    harness::{Knack, finish, until},
-    pair::{sees, shifted_clock},
+    harness::{Knack, clock::shifted_clock, finish, until},
+    pair::sees,
 };
 
 type Clock = Vec<(&'static str, String)>;
@@ -98,7 +98,7 @@ fn start_from(hub: &mut Knack, name: &str, clock: &Clock) {
 
 #[test]
 fn a_series_of_tombstones_reaches_a_neighbour_and_outlasts_its_restart() {
-    let Some(later) = shifted_clock("+18d") else { return };
+    let later = shifted_clock("+18d");
     let fixture::Cast { mut hub, mut member, mut employer } = fixture::cast();
     let confirmed = employer.query("rust")["results"][0]["explanation"].to_string();
     assert!(confirmed.contains("confirmed today ("), "{confirmed}");
@@ -126,7 +126,7 @@ fn a_series_of_tombstones_reaches_a_neighbour_and_outlasts_its_restart() {
 
 #[test]
 fn a_saved_job_reports_a_member_once_although_a_lease_ended_in_between() {
-    let Some(later) = shifted_clock("+18d") else { return };
+    let later = shifted_clock("+18d");
     let fixture::Cast { mut hub, mut member, mut employer } = fixture::cast();
     member.stop();
     fs::write(employer.file("advert.txt"), "Sample job\n\nRequirements:\n- Rust\n").expect("written");
@@ -153,7 +153,7 @@ fn a_saved_job_reports_a_member_once_although_a_lease_ended_in_between() {
 #[test]
 #[ignore = "starts about fifty nodes"]
 fn long_a_member_is_found_for_ninety_days_and_only_a_series_of_tombstones_ends_that() {
-    let Some(today) = shifted_clock("+0d") else { return };
+    let today = shifted_clock("+0d");
     let mut hub = fixture::hub("hub");
     let mut member = fixture::member("member", &hub);
     member.json(&["publish", "--for", "90d"]);
@@ -165,7 +165,7 @@ fn long_a_member_is_found_for_ninety_days_and_only_a_series_of_tombstones_ends_t
     let mut witness = Searcher::new(&today);
 
     for day in [0, 5, 9, 10, 16, 18, 45, 89, 90] {
-        let clock = shifted_clock(&format!("+{day}d")).expect("faketime");
+        let clock = shifted_clock(&format!("+{day}d"));
         witness.clock.clone_from(&clock);
         if day == 10 {
             start_from(&mut hub, "dishonest", &clock);

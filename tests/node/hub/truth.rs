@@ -9,11 +9,12 @@ use super::fixture::{self, Cast};
 use crate::{
     harness::{
         Knack,
+        clock::shifted_clock,
         site::{self, Site, now},
         until,
         visitor::Visitor,
     },
-    pair::{CONTACT, INQUIRE, back_up, sees, shifted_clock},
+    pair::{CONTACT, INQUIRE, back_up, sees},
 };
 
 fn finds(node: &Knack, query: &str, count: usize) {
@@ -112,7 +113,7 @@ fn a_restored_members_erasure_stays_pending_and_reaches_an_employer_who_writes()
 
 #[test]
 fn a_message_reads_failed_after_thirty_days_unless_it_was_fetched() {
-    let Some(later) = shifted_clock("+40d") else { return };
+    let later = shifted_clock("+40d");
     let Cast { mut hub, mut member, mut employer } = fixture::cast();
     converse(&employer, &member);
     employer.json(&["message", "1", "Tuesday?"]);
@@ -185,7 +186,7 @@ fn a_credential_that_expires_ends_its_claims_and_not_the_profile() {
     member.stop();
     finds(&hub, "rust", 1);
 
-    let Some(later) = shifted_clock("+6d") else { return };
+    let later = shifted_clock("+6d");
     hub.stop();
     hub.environment = later;
     fixture::start_hub(&mut hub);
@@ -195,7 +196,7 @@ fn a_credential_that_expires_ends_its_claims_and_not_the_profile() {
 
 #[test]
 fn a_member_whose_clock_is_ahead_is_found_and_told() {
-    let (Some(hour), Some(year)) = (shifted_clock("+1h"), shifted_clock("+365d")) else { return };
+    let [hour, year] = ["+1h", "+365d"].map(shifted_clock);
     let hub = fixture::hub("hub");
     let mut member = fixture::member("member", &hub);
     member.stop();
@@ -240,7 +241,7 @@ fn two_computers_with_one_identity_are_both_told() {
 
 #[test]
 fn a_hub_whose_clock_jumps_a_year_deletes_nothing_and_says_so() {
-    let Some(year) = shifted_clock("+365d") else { return };
+    let year = shifted_clock("+365d");
     let Cast { mut hub, mut member, mut employer } = fixture::cast();
     let mut gone = fixture::member("gone", &hub);
     member.stop();

@@ -1,0 +1,55 @@
+//! A shifted wall clock for the program's processes.
+//!
+//! Not libfaketime: a process killed under it leaves a semaphore named after its PID, and `faketime` fails when it
+//! gets that PID.
+
+use std::{fs, path::Path, process::Command, sync::Once};
+
+use tempfile::TempDir;
+
+use super::finish;
+
+const FOLDER: &str = env!("CARGO_TARGET_TMPDIR");
+const LIBRARY: &str = "shifted-clock.so";
+const SOURCE: &str = r#"
+    #define _GNU_SOURCE
+    #include <dlfcn.h>
+    #include <stdlib.h>
+    #include <time.h>
+    static int (*real)(clockid_t, struct timespec *);
+    static long shift;
+    __attribute__((constructor)) static void load(void) {
+        shift = atol(getenv("CLOCK_SHIFT_SECONDS"));
+        real = dlsym(RTLD_NEXT, "clock_gettime");
+    }
+    int clock_gettime(clockid_t clock, struct timespec *time) {
+        if (!real) load();
+        int failed = real(clock, time);
+        if (!failed && clock == CLOCK_REALTIME) time->tv_sec += shift;
+        return failed;
+    }
+"#;
+
+/// The environment that shifts a process's wall clock by an offset such as `+18d` or `-5m`. Timers and file times stay.
+pub fn shifted_clock(offset: &str) -> Vec<(&'static str, String)> {
+    static COMPILED: Once = Once::new();
+    COMPILED.call_once(compile);
+    let (sign, span) = offset.split_at(1);
+    let seconds = humantime::parse_duration(span).expect("a duration").as_secs();
+    assert!(["+", "-"].contains(&sign), "{offset} has no sign");
+    // A path in `LD_PRELOAD` cannot contain a space.
+    vec![
+        ("LD_LIBRARY_PATH", FOLDER.to_owned()),
+        ("LD_PRELOAD", LIBRARY.to_owned()),
+        ("CLOCK_SHIFT_SECONDS", format!("{sign}{seconds}")),
+    ]
+}
+
+/// Replaces the library atomically, since another test process may be loading it.
+fn compile() {
+    let dir = TempDir::new_in(FOLDER).expect("a temporary folder");
+    let [source, library] = ["clock.c", LIBRARY].map(|name| dir.path().join(name));
+    fs::write(&source, SOURCE).expect("written");
+    finish(Command::new("cc").args(["-shared", "-fPIC", "-o"]).args([&library, &source]).arg("-ldl")).ok();
+    fs::rename(library, Path::new(FOLDER).join(LIBRARY)).expect("renamed");
+}
