@@ -94,6 +94,21 @@ const heading = (name) => phone.getByRole("heading", { name, exact: true }).wait
 /** @type {(page: Page, path: string) => Promise<unknown>} */
 const go = (page, path) => page.goto(new URL(path, page.url()).href);
 
+/**
+ * Loads the class's screen until all e-mails are sent. Its summary is never ahead of its table.
+ * @param {string} address
+ */
+async function watchSending(address) {
+  const end = Date.now() + 120_000;
+  for (let sent = 0; sent < NAMES.length; ) {
+    assert.ok(Date.now() < end, `only ${sent} e-mails were sent`);
+    const html = await (await office.request.get(address)).text();
+    sent = Number(html.match(/(\d+) e-mails? sent\./)?.[1] ?? 0);
+    const rows = html.split(">E-mail sent<").length - 1;
+    assert.ok(rows >= sent, `${sent} e-mails sent, but ${rows} rows say so`);
+  }
+}
+
 test("from a class list to 30 e-mails at an SMTP server in at most 10 actions", async () => {
   const rows = NAMES.map((name, at) => `"${name.replaceAll('"', '""')}",student${at}@example.org`);
   const list = { name: "class.csv", mimeType: "text/csv", buffer: Buffer.from(["Name,E-mail", ...rows].join("\n")) };
@@ -109,7 +124,7 @@ test("from a class list to 30 e-mails at an SMTP server in at most 10 actions", 
   await actions.do(office.getByRole("button", { name: "Issue 30 certificates" }).click());
   await actions.do(office.getByLabel("Mail server").fill(`127.0.0.1:${port}`));
   await look(office, "class");
-  await actions.do(office.getByRole("button", { name: "Send 30 e-mails" }).click());
+  await Promise.all([watchSending(office.url()), actions.do(office.getByRole("button", { name: "Send 30 e-mails" }).click())]);
   assert.ok(actions.count <= 10, `${actions.count} actions`);
   await until(office, office.getByText("30 e-mails sent."));
   assert.equal(await office.getByText("E-mail sent", { exact: true }).count(), 30);

@@ -180,10 +180,12 @@ pub(super) async fn send(site: &Site, language: Language, numbers: &[u64], again
     let deadline = tokio::time::Instant::now() + WAIT;
     loop {
         tokio::time::sleep(Duration::from_millis(200)).await;
+        // The queue first: an e-mail leaves it before it is under way.
+        let is_queued = issuer.is_sending().await?;
         let last = issuer.pickup_row(numbers.last().copied().unwrap_or(1)).await?.mail;
         let is_under_way =
             last.is_some_and(|mail| mail.state == MailState::Unconfirmed && mail.problem.is_none());
-        if !(issuer.is_sending().await? || is_under_way) || tokio::time::Instant::now() >= deadline {
+        if !(is_queued || is_under_way) || tokio::time::Instant::now() >= deadline {
             return Ok(());
         }
     }

@@ -68,7 +68,6 @@ pub(super) async fn check_website(site: &Site, language: Language) -> Outcome {
 
 async fn draw(site: &Site, language: Language, asked: &Sent, health: &[Health]) -> Outcome {
     let filter = filter(site, asked).await?;
-    let page = site.client().issuer().pickups(&filter).await?;
     let (class, direct, lists) = match asked.parsed::<u64>("class")? {
         Some(number) => (Some(class(site, language, number, &filter, asked).await?), None, None),
         None => {
@@ -76,6 +75,8 @@ async fn draw(site: &Site, language: Language, asked: &Sent, health: &[Health]) 
             (None, direct, Some(awarded::publication(site, language, health).await?))
         }
     };
+    // After the head: while e-mails are being sent, it must not count one that its row shows as unsent.
+    let page = site.client().issuer().pickups(&filter).await?;
     let is_empty = page.total == 0 && direct.is_none();
     let title = filter.achievement.clone().unwrap_or_else(|| language.say("nav-recipients"));
     let undelivered = undelivered(site, language).await?;
