@@ -47,8 +47,10 @@ impl Driver {
             // A circuit carries requests and no more. The relay is a node of the same network, to be joined by.
             let relay = address::relay_of(&address);
             for address in relay.into_iter().chain([address]) {
-                if let Some(dial) = self.dial_one(address) {
-                    self.bootstrap.dialling(place, dial);
+                if !self.bootstrap.is_dialling(place, &address)
+                    && let Some(dial) = self.dial_one(address.clone())
+                {
+                    self.bootstrap.dialling(place, dial, address);
                 }
             }
         } else if !address::peer_in(&address).is_some_and(|peer| self.peers.contains(&peer)) {

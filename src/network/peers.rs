@@ -254,7 +254,7 @@ pub(super) struct Bootstrap {
     pub(super) addresses: Vec<Multiaddr>,
     /// For each, whether it answered the last time.
     pub(super) answered: Vec<Option<bool>>,
-    dials: BTreeMap<ConnectionId, usize>,
+    dials: BTreeMap<ConnectionId, (usize, Multiaddr)>,
     attempts: u32,
     next: Instant,
 }
@@ -266,23 +266,29 @@ impl Bootstrap {
         Bootstrap { addresses, answered, dials: BTreeMap::new(), attempts: 0, next: now }
     }
 
-    /// Due now, as at the beginning.
+    /// Due now, as at the beginning. A dial from the former network is not waited for.
     pub(super) fn hurry(&mut self, now: Instant) {
+        self.dials.clear();
         (self.attempts, self.next) = (0, now);
     }
 
     /// The node at this place of the list is being dialled.
-    pub(super) fn dialling(&mut self, place: usize, id: ConnectionId) {
-        self.dials.insert(id, place);
+    pub(super) fn dialling(&mut self, place: usize, id: ConnectionId, address: Multiaddr) {
+        self.dials.insert(id, (place, address));
+    }
+
+    /// Whether a dial to the address is pending. A second connection would count against the subnet's limit there.
+    pub(super) fn is_dialling(&self, place: usize, address: &Multiaddr) -> bool {
+        self.dials.values().any(|dial| dial.0 == place && dial.1 == *address)
     }
 
     /// A dial came to an end. Of several to one place, the first that is answered decides.
     pub(super) fn ended(&mut self, id: ConnectionId, answered: bool) {
-        let Some(place) = self.dials.remove(&id) else { return };
+        let Some((place, _)) = self.dials.remove(&id) else { return };
         if answered {
-            self.dials.retain(|_, other| *other != place);
+            self.dials.retain(|_, (other, _)| *other != place);
         }
-        if answered || !self.dials.values().any(|other| *other == place) {
+        if answered || !self.dials.values().any(|(other, _)| *other == place) {
             self.heard(place, answered);
         }
     }
@@ -384,14 +390,16 @@ mod tests {
     fn of_several_dials_to_one_place_an_answer_counts() {
         let id = ConnectionId::new_unchecked;
         let mut bootstrap = Bootstrap::new(vec![Multiaddr::empty()], Instant::now());
-        (1..=3).for_each(|n| bootstrap.dialling(0, id(n)));
+        (1..=3).for_each(|n| bootstrap.dialling(0, id(n), Multiaddr::empty()));
         bootstrap.ended(id(1), false);
         assert_eq!(bootstrap.answered, [None], "others are under way");
         bootstrap.ended(id(2), true);
         bootstrap.ended(id(3), false);
         assert_eq!(bootstrap.answered, [Some(true)]);
-        bootstrap.dialling(0, id(4));
+        bootstrap.dialling(0, id(4), Multiaddr::empty());
+        assert!(bootstrap.is_dialling(0, &Multiaddr::empty()));
         bootstrap.ended(id(4), false);
+        assert!(!bootstrap.is_dialling(0, &Multiaddr::empty()));
         assert_eq!(bootstrap.answered, [Some(false)]);
         assert_eq!(bootstrap.add(Multiaddr::empty()), 0);
         assert_eq!(bootstrap.add("/ip4/127.0.0.1/tcp/1".parse().expect("an address")), 1);
