@@ -91,6 +91,12 @@ fn an_advert_has_duties_requirements_and_wishes() {
             ("Clerk\nRequirements:\nDocker is helpful but not required", "?Docker"),
             ("Clerk\nRequirements:\nPython, Java or Go, and SQL", "!Python|Java|Go; !SQL"),
             ("Clerk   Requirements   SQL   Benefits   Spanish", "!SQL"),
+            ("Clerk\nRequirements:\nSQL\nDocker would be an important asset", "!SQL; ?Docker"),
+            ("Clerk\nRequirements:\nSQL\nSome positions may require Docker.", "!SQL; ?Docker"),
+            (
+                "Clerk\nRequirements:\nSQL\nSELECTION PROCESS\nThe examination score will be based on the interview.",
+                "!SQL",
+            ),
             ("Clerk\nRequirements\nA degree in accounting or computer science\nTeamwork", "?work in teams"),
             (
                 "Entwickler\nIhr Profil\nSQL und die Arbeit mit Git\nDocker von Vorteil\nWir bieten\nKurse für Python",

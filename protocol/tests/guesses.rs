@@ -3,6 +3,7 @@
 use std::sync::LazyLock;
 
 use knackmesh_protocol::{
+    credential::cv::{self, CvFormat},
     extraction::{Genre, extract},
     linking::Linker,
     vocabulary::Vocabulary,
@@ -36,9 +37,19 @@ fn a_licence_needs_a_heading_a_title_or_a_phrase_of_holding() {
         "RN notified of every change.",
         "Took vital signs for RN review.",
         "Skills\nTeamwork with the RN",
+        "Licences\nRN licence (expired)",
         "Education\nPrerequisites for the RN programme, 2024",
     ];
     assert_eq!(mentioned.into_iter().filter(|lines| is_stated(lines)).collect::<Vec<_>>(), [""; 0]);
+}
+
+#[test]
+fn a_licence_that_ended_in_an_earlier_year_is_a_guess() {
+    let cv = "Ada Sample\n\nCertifications\nRN licence, Exp. 05/2028\nBasic Life Support (BLS), Heart Association, Exp. 11/2026\n";
+    for (year, guesses) in [(2026, 0), (2027, 1), (2029, 2)] {
+        let review = cv::review_in(Some(year), CvFormat::Text, cv, &VOCABULARY).unwrap();
+        assert_eq!(review.guesses.len(), guesses, "{year}");
+    }
 }
 
 #[test]

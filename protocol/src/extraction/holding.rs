@@ -24,6 +24,31 @@ const FILLERS: &str = "and or in also my they state board";
 /// Words that make a name part of a duty, within so many words before it.
 const LINKS: &str = "with to by under for from";
 const LINK_WORDS: usize = 5;
+/// Words before the last day of a licence, and within how many words its year follows.
+const EXPIRIES: &str = "exp expires expiry expiration until through thru ablauf bis";
+const DATE_WORDS: usize = 4;
+
+/// Whether the words up to the next licence say that it has expired, or date its end before `year`.
+pub(super) fn has_expired(
+    mention: &Mention,
+    all: &[Mention],
+    clause: &Clause<'_>,
+    year: Option<u16>,
+) -> bool {
+    let start = mention.span().end;
+    let others = all.iter().filter(|one| one.source == Source::Licence && one.skill != mention.skill);
+    let end = others.map(|one| one.span().start).filter(|at| *at >= start).min();
+    let words = &clause.words[start..end.unwrap_or(clause.words.len())];
+    let is_past = |date: &[Word<'_>]| {
+        let last = date.iter().take(DATE_WORDS).find(|word| word.is_year());
+        last.and_then(|word| word.key.rsplit('.').next()?.parse::<u16>().ok())
+            .zip(year)
+            .is_some_and(|(last, year)| last < year)
+    };
+    (0..words.len()).any(|at| {
+        words[at].is_in("expired lapsed abgelaufen") || words[at].is_in(EXPIRIES) && is_past(&words[at + 1..])
+    })
+}
 
 pub(super) fn is_held(mention: &Mention, all: &[Mention], clause: &Clause<'_>, sentence: &Sentence) -> bool {
     let (words, span) = (&clause.words, mention.span());

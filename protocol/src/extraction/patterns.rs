@@ -100,9 +100,9 @@ impl Table {
                 macros.insert(name, choices);
             } else if let Some((label, patterns)) = line.split_once(": ") {
                 for text in patterns.split("; ") {
+                    let (marks, text) = text.split_at(text.find(|c| !"?=^".contains(c)).unwrap_or(0));
                     let [is_ambiguous, is_item, is_initial] =
-                        ['?', '=', '^'].map(|mark| text.starts_with(mark));
-                    let text = text.trim_start_matches(['?', '=', '^']);
+                        ['?', '=', '^'].map(|mark| marks.contains(mark));
                     let compound = text.split_once(" + ").map(|(verb, object)| format!("{object} {verb}"));
                     for text in std::iter::once(text).chain(compound.as_deref()) {
                         table.add(Pattern {

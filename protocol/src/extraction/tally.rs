@@ -95,7 +95,10 @@ impl Tally {
                 line: sentence.line,
                 is_guess: match mention.source {
                     _ if topic.genre != Genre::Cv => false,
-                    Source::Licence => !holding::is_held(mention, mentions, clause, sentence),
+                    Source::Licence => {
+                        !holding::is_held(mention, mentions, clause, sentence)
+                            || holding::has_expired(mention, mentions, clause, topic.year)
+                    }
                     Source::Name | Source::Homonym => false,
                     _ => topic.is_beside_work(&mention.skill, sentence.line),
                 },

@@ -30,6 +30,8 @@ pub(super) struct Topic<'v> {
     pub has_model: bool,
     pub language: &'static str,
     pub is_english: bool,
+    /// The present year, if it is known.
+    pub year: Option<u16>,
     pub occupations: Vec<Proposal>,
     /// A CV's job titles, to offer as its owner's own.
     pub titles: Vec<String>,
@@ -89,6 +91,7 @@ impl<'v> Topic<'v> {
             has_model,
             language,
             is_english,
+            year: outline.year,
             occupations,
             titles,
             other_work,
