@@ -193,6 +193,22 @@ test("the school sets up revocation, and a student without e-mail collects from 
   await look(ole, "collect-revoked");
 });
 
+test("one question settles day and month for a list, and one tick covers a value in any case", async () => {
+  const list = join(school.folder, "dated.csv");
+  writeFileSync(list, "Name;Date;Result\nUte Sample;03/02/2026;Pass\nUdo Sample;04/02/2026;pass\nUli Sample;04/02/2026;Fail\n");
+  await office.goto(new URL("/certificates/new", office.url()).href);
+  await office.getByLabel("Title", { exact: true }).fill("Dated course");
+  await office.getByLabel("Upload your class list").setInputFiles(list);
+  await office.getByRole("button", { name: "Preview" }).click();
+  await office.getByRole("checkbox", { name: "Pass (2)" }).check();
+  await office.getByRole("button", { name: "Save and check again" }).click();
+  await office.getByRole("group", { name: "Which day is 03/02/2026?" }).getByRole("radio", { name: "3 February 2026" }).check();
+  await look(office, "certificates-dates");
+  await office.getByRole("button", { name: "Save and check again" }).click();
+  await office.getByRole("button", { name: "Issue 2 certificates" }).waitFor();
+  assert.equal(await office.getByLabel(/Date.*, Row 3/).inputValue(), "2026-02-04");
+});
+
 test("the school corrects a row, resends and revokes, and a student waits while it is offline", async () => {
   const list = join(school.folder, "late.csv");
   writeFileSync(list, "Name;Vorname;Mail\nOkafor;Maren;maren.okafor@example.org\nBrandt;Nils;nils.example.org\nRoth;Eva;eva@example.org\n");

@@ -369,14 +369,18 @@ impl Import {
         self.rows().chain(unchosen).collect()
     }
 
-    /// The different cells of a column in these rows with their counts: the most frequent first, and then the earliest.
+    /// The different cells of a column in these rows with their counts: the most frequent first, and then the earliest. Like
+    /// conditions, it ignores case.
     #[doc(hidden)]
     pub fn values(&self, at: usize, rows: &[usize]) -> Vec<(&str, usize)> {
-        let mut counts = BTreeMap::<&str, (usize, usize)>::new();
-        rows.iter().for_each(|row| counts.entry(self.cell(*row, at)).or_insert((0, *row)).0 += 1);
-        let mut values: Vec<_> = counts.into_iter().collect();
-        values.sort_unstable_by_key(|(_, (count, first))| (Reverse(*count), *first));
-        values.into_iter().map(|(value, (count, _))| (value, count)).collect()
+        let mut counts = BTreeMap::<String, (usize, usize)>::new();
+        for row in rows {
+            let (count, first) = counts.entry(self.cell(*row, at).to_lowercase()).or_insert((0, *row));
+            (*count, *first) = (*count + 1, *row.min(first));
+        }
+        let mut values: Vec<_> = counts.into_values().collect();
+        values.sort_unstable_by_key(|(count, first)| (Reverse(*count), *first));
+        values.into_iter().map(|(count, first)| (self.cell(first, at), count)).collect()
     }
 }
 

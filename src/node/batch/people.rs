@@ -14,7 +14,10 @@ use super::{
     template::{DID, EMAIL},
     wording::Wording,
 };
-use crate::api::table::{ColumnRole, RowKind, TableChoices, TableKind};
+use crate::{
+    api::table::{ColumnRole, RowKind, TableChoices, TableKind},
+    files::date::{self, Order},
+};
 
 /// Whole headings, best first. All lists are model-labelled.
 const FULL_NAMES: &str = "fullname name studentname participantname attendeename learnername student participant learner \
@@ -415,6 +418,15 @@ impl Columns {
             }
         };
         table.rows().map(person).collect()
+    }
+}
+
+/// The two days that a date such as `03/12/2026` can mean, as 2026-12-03: with the day first, and with the month first.
+pub fn readings(text: &str) -> Option<[String; 2]> {
+    let written = date::read(text);
+    match [Order::DayFirst, Order::MonthFirst].map(|order| written.days(Some(order)).pop()) {
+        [Some(a), Some(b)] if a != b => Some([a, b].map(|day| day.to_string())),
+        _ => None,
     }
 }
 

@@ -20,7 +20,7 @@ use crate::{
     },
     batch::{
         Fault,
-        people::{Columns, Person, award_date, confirmed_until, read_list},
+        people::{Columns, Person, award_date, confirmed_until, read_list, readings},
         valid_for_ms,
     },
     client::issuer::{Certificate, PickupPlan, Prepared, Verdict},
@@ -146,6 +146,9 @@ impl List {
         let finding = |(person, is_out): &(Person, bool)| {
             Ok(match (!is_out).then(|| checked.next()).flatten() {
                 None => Finding::LeftOut,
+                Some(Ok(_)) if readings(&person.date).is_some() => {
+                    Finding::Problem("date", "certs-fault-order")
+                }
                 Some(Ok(_)) if self.awarded(person).is_none() => Finding::Problem("date", "certs-fault-date"),
                 Some(Ok(_))
                     if self
@@ -230,7 +233,7 @@ pub(super) async fn show(site: &Site, language: Language, number: u64, asked: &S
                     (parts::notes(&language.say("award-notes"), &list.source.notes))
                 }
             }
-            @if !is_open { (rows(language, &draft, from)) }
+            @if !is_open { (date_order(language, list)) (rows(language, &draft, from)) }
             @if has_revoked {
                 label.pick { input type="checkbox" name="award-revoked" value="1" checked[list.award_revoked]; (language.say("award-revoked")) }
             }
@@ -246,6 +249,22 @@ pub(super) async fn show(site: &Site, language: Language, number: u64, asked: &S
         }
     };
     Screen::of(title, PLACE, body)
+}
+
+/// One question for all dates whose column does not show whether the day comes first.
+fn date_order(language: Language, list: &List) -> Markup {
+    let mut kept = list.people.iter().filter(|(_, is_out)| !is_out);
+    html! {
+        @if let Some((written, days)) = kept.find_map(|(person, _)| Some((&person.date, readings(&person.date)?))) {
+            fieldset {
+                legend { (language.with("certs-order", [("date", written.into())])) }
+                @for (at, day) in days.iter().enumerate() {
+                    label.pick { input type="radio" name="order" value=(at); (language.date(day)) }
+                }
+                p.hint { (language.say("certs-order-hint")) }
+            }
+        }
+    }
 }
 
 /// Rows with problems come first, then those without an address.
@@ -346,6 +365,13 @@ pub(super) async fn save(site: &Site, number: u64, sent: &Sent) -> Outcome {
         }
     } else {
         list.people = list.source.everybody();
+    }
+    if let Some(order) = sent.parsed::<usize>("order")? {
+        for (person, _) in &mut list.people {
+            if let Some(day) = readings(&person.date).and_then(|days| days.into_iter().nth(order)) {
+                person.date = day;
+            }
+        }
     }
     let was_shown = !draft.list.source.is_open();
     let draft = site.tables().lists.put(number, list.check(site).await?);
