@@ -216,6 +216,7 @@ for (const [round, way] of WAYS.entries()) {
     await user.follow("Position filled");
     await user.toggle(page.getByRole("checkbox", { name: NAME }));
     await user.press("Send and close the job");
+    await page.getByText(`Hired: ${NAME}`).waitFor();
     await stage("Closed 4").waitFor();
     await until(his, his.getByText("The position has been filled."));
     await hers.reload();

@@ -206,6 +206,9 @@ test("a nurse who says yes is shortlisted, and hears when the position is filled
   await follow(page, "Position filled");
   await look(page, "fill");
   await press(page, "Send and close the job");
+  await page.getByRole("alert").getByText("Tick who got the job").waitFor();
+  await page.getByRole("checkbox", { name: "None of these people" }).check();
+  await press(page, "Send and close the job");
   await page.getByRole("link", { name: "Closed 10" }).waitFor();
   assert.equal(await page.getByText("Posted until").count(), 0);
   await until(hers, hers.getByText("The position has been filled."));

@@ -10,7 +10,10 @@ use super::{
     to_job,
     words::{Language, Translate},
 };
-use crate::client::hiring::{Selection, Stage};
+use crate::{
+    api::Error,
+    client::hiring::{Candidate, Selection, Stage},
+};
 
 /// People of each stage who are offered as hired.
 const OFFERED_MAX: usize = 200;
@@ -26,17 +29,20 @@ pub(super) async fn show_fill(site: &Site, language: Language, number: u64) -> O
     fill_screen(site, number, &form).await
 }
 
-async fn fill_screen(site: &Site, number: u64, form: &Form) -> Outcome {
-    let (language, hiring, names) = (form.language, site.client().hiring(), Names::read(site).await?);
+/// Who may have got the job.
+async fn offered(site: &Site, number: u64) -> Result<Vec<(Stage, Candidate)>, Error> {
     let mut offered = Vec::new();
     for stage in [Stage::Shortlist, Stage::Interested] {
-        offered.extend(
-            hiring
-                .candidates(number, &update!(Selection { most: OFFERED_MAX, ..Selection::of(stage) }))
-                .await?
-                .candidates,
-        );
+        let selection = update!(Selection { most: OFFERED_MAX, ..Selection::of(stage) });
+        let page = site.client().hiring().candidates(number, &selection).await?;
+        offered.extend(page.candidates.into_iter().map(|one| (stage, one)));
     }
+    Ok(offered)
+}
+
+async fn fill_screen(site: &Site, number: u64, form: &Form) -> Outcome {
+    let (language, hiring, names) = (form.language, site.client().hiring(), Names::read(site).await?);
+    let offered = offered(site, number).await?;
     let job = hiring.job(number).await?;
     let waiting = job.counts.contacted + job.counts.interested + job.counts.shortlist;
     let title = language.say("hire-filled");
@@ -45,14 +51,19 @@ async fn fill_screen(site: &Site, number: u64, form: &Form) -> Outcome {
         (form.summary())
         form.flow.job-form method="post" action={ "/hire/" (number) "/fill" } {
             @if !offered.is_empty() {
-                fieldset {
+                fieldset #hired {
                     legend { (language.say("hire-fill-who")) }
                     p.hint { (language.say("hire-fill-who-hint")) }
-                    @for one in &offered {
+                    (form.at("hired"))
+                    @for (_, one) in &offered {
                         label.pick {
                             input type="checkbox" name="hired" value=(one.view) checked[form.sent.all("hired").any(|view| view == one.view)];
                             (names.person(language, &one.view))
                         }
+                    }
+                    label.pick {
+                        input type="checkbox" name="nobody" value="yes" checked[!form.sent.get("nobody").is_empty()];
+                        (language.say("hire-fill-nobody"))
                     }
                 }
             }
@@ -67,10 +78,21 @@ async fn fill_screen(site: &Site, number: u64, form: &Form) -> Outcome {
 }
 
 pub(super) async fn fill(site: &Site, number: u64, mut form: Form) -> Outcome {
-    let (message, hired) = (form.required("message"), form.sent.all("hired").map(str::to_owned).collect());
+    let (message, offered) = (form.required("message"), offered(site, number).await?);
+    let hired: Vec<String> = form.sent.all("hired").map(str::to_owned).collect();
+    // Everybody who is not ticked is turned down for good, so an empty choice must be made expressly.
+    if !offered.is_empty() && hired.is_empty() == form.sent.get("nobody").is_empty() {
+        form.fault("hired", form.language.say("hire-fill-choose"));
+    }
+    let stage =
+        offered.iter().find(|(_, one)| hired.contains(&one.view)).map_or(Stage::Closed, |(stage, _)| *stage);
+    let query = form_urlencoded::Serializer::new(String::new())
+        .append_pair("tab", stage.as_str())
+        .extend_pairs(hired.iter().map(|view| ("hired", view)))
+        .finish();
     if !form.has_faults() {
         match site.client().hiring().fill(number, Some(&message), hired).await {
-            Ok(_) => return Ok(Answer::Go(format!("/hire/{number}?tab=closed"))),
+            Ok(_) => return Ok(Answer::Go(format!("/hire/{number}?{query}"))),
             Err(error) => form.error("", &error),
         }
     }

@@ -107,6 +107,12 @@ pub(super) async fn show(site: &Site, number: u64, form: Form) -> Outcome {
             div.head { h1 { (job.title) } p { (saved::location(language, job)) } }
         }
         (form.summary())
+        @for one in candidates.iter().filter(|one| job.filled.is_some() && sent.all("hired").any(|view| view == one.view)) {
+            p.done role="status" {
+                (language.with("hire-hired", [("who", names.person(language, &one.view).into())])) " "
+                @if let Some(inquiry) = one.inquiry { a href={ "/inbox/" (inquiry) } { (language.say("hire-hired-write")) } }
+            }
+        }
         nav.stages aria-label=(language.say("hire-stages")) {
             @for other in Stage::ALL {
                 a href=(view.tab(other)) aria-current=[(other == stage).then_some("page")] {

@@ -89,9 +89,9 @@ hire-no-profile = Bewerbung ohne Profil
 hire-profile-gone = Dieses Profil wurde zurückgezogen oder ist abgelaufen.
 hire-met = { $met } von { $all } Anforderungen
 hire-confirmed = { $days ->
-    [0] Heute bestätigt
-    [one] Vor 1 Tag bestätigt
-   *[other] Vor { $days } Tagen bestätigt
+    [0] Profil heute erneuert
+    [one] Profil vor 1 Tag erneuert
+   *[other] Profil vor { $days } Tagen erneuert
 }
 hire-not-listed = Nicht im Profil
 hire-listed = Im Profil
@@ -183,6 +183,10 @@ hire-fill-how = { $people ->
 }
 hire-fill-who = Wer bekommt die Stelle?
 hire-fill-who-hint = Diese Personen erhalten die Nachricht nicht, und das Gespräch bleibt offen. Termine mit allen anderen werden abgesagt.
+hire-fill-nobody = Keine dieser Personen
+hire-fill-choose = Kreuzen Sie an, wer die Stelle bekommt, oder „Keine dieser Personen“.
+hire-hired = Eingestellt: { $who }. Knack hat der Person dazu nichts gesendet.
+hire-hired-write = Nachricht schreiben
 hire-fill-to-others = Nachricht an alle anderen
 hire-fill-message = Die Stelle ist inzwischen besetzt. Vielen Dank für Ihre Zeit.
 hire-fill-confirm = Senden und Stelle schließen

@@ -89,9 +89,9 @@ hire-no-profile = Applied without a profile
 hire-profile-gone = This profile was withdrawn or has expired.
 hire-met = { $met } of { $all } required
 hire-confirmed = { $days ->
-    [0] Confirmed today
-    [one] Confirmed 1 day ago
-   *[other] Confirmed { $days } days ago
+    [0] Profile renewed today
+    [one] Profile renewed 1 day ago
+   *[other] Profile renewed { $days } days ago
 }
 hire-not-listed = Not listed
 hire-listed = Listed
@@ -183,6 +183,10 @@ hire-fill-how = { $people ->
 }
 hire-fill-who = Who got the job?
 hire-fill-who-hint = They do not get this message, and your conversation stays open. Interviews with everybody else are called off.
+hire-fill-nobody = None of these people
+hire-fill-choose = Tick who got the job, or “None of these people”.
+hire-hired = Hired: { $who }. Knack has sent them nothing about it.
+hire-hired-write = Write to them
 hire-fill-to-others = Message to everybody else
 hire-fill-message = The position has been filled. Thank you for your time.
 hire-fill-confirm = Send and close the job
