@@ -1,6 +1,7 @@
-//! Extensions of a conversation: the file that follows an acceptance, and a last message to an unanswered invitation.
+//! Extensions of a conversation: the file that follows an acceptance, a last message to an unanswered invitation, and a
+//! request for the letters that a restore has lost.
 //!
-//! Specification: `spec/letter.md`, "Attachments" and "Last message".
+//! Specification: `spec/letter.md`, "Attachments", "Last message" and "After a restore".
 
 use serde::{Deserialize, Serialize};
 
@@ -11,6 +12,7 @@ use crate::{
     letter::Letter,
     limits::{ATTACHMENT_BYTES_MAX, ATTACHMENT_PART_BYTES, HEADER_VALUE_BYTES_MAX},
     signed::{Signed, Statement},
+    time::Timestamp,
     wire,
 };
 
@@ -87,6 +89,31 @@ impl Extension for Signed<Part> {
 /// A `wrote` letter that ends an invitation which may not have been answered.
 impl Extension for Signed<Letter> {
     const NAME: &'static str = "last-message";
+    type Response = ();
+}
+
+/// A restored searcher's request for the letters that it lacks. It travels only in a sealed message, which proves its sender.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+#[non_exhaustive]
+pub struct Resend {
+    /// The id of the inquiry.
+    pub inquiry: Id,
+    /// When the searcher was restored.
+    pub restored: Timestamp,
+    /// The holder's letters that it has.
+    pub held: Vec<Id>,
+}
+
+impl Resend {
+    /// Asks for all letters of an inquiry but those `held`.
+    pub fn new(inquiry: Id, restored: Timestamp, held: Vec<Id>) -> Resend {
+        Resend { inquiry, restored, held }
+    }
+}
+
+impl Extension for Resend {
+    const NAME: &'static str = "resend";
     type Response = ();
 }
 

@@ -25,6 +25,9 @@ pub struct Journal {
     pub heard: Option<Timestamp>,
     /// When the candidate's data was erased, unless they have answered since.
     pub erased: Option<Timestamp>,
+    /// How often letters were sent again to a restored employer.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub resends: Option<u8>,
 }
 
 impl Inquiries {

@@ -294,6 +294,53 @@ impl Case<'_> {
     }
 }
 
+#[test]
+fn a_restored_employer_gets_lost_replies_again_unless_they_were_to_be_erased() {
+    let ([mut firm, mut candidate], hub) = (Knack::cast(["firm", "candidate"]), fixture::hub("hub"));
+    firm.award(&candidate, "rust", 4);
+    publish_at(&hub, &mut firm, &mut candidate);
+    let turn = |operation, sender: &mut Knack, receiver: &mut Knack| {
+        Case { operation, sender, receiver, hub: Some(&hub) }.run(Condition::Hub);
+    };
+    let restore = |firm: &mut Knack| {
+        firm.stop();
+        fs::remove_dir_all(firm.home()).expect("removed");
+        firm.run(&["restore", &firm.file("early.age"), "--passphrase-file", &firm.file("phrase")]).ok();
+        fixture::start_employer(firm, &hub);
+        // Listing waits until the outbox is at the hub.
+        assert_eq!(firm.json(&["inquiries"])[0]["state"], "waiting");
+        firm.stop();
+    };
+    let visit = |candidate: &mut Knack, firm: &mut Knack| {
+        fixture::start_member(candidate);
+        let delivery = candidate.json(&["inbox"])[0]["delivery"]["state"].clone();
+        if delivery != "delivered" {
+            wait_for_hub(candidate, &["inbox"], "/0");
+        }
+        candidate.stop();
+        fixture::start_employer(firm, &hub);
+        delivery
+    };
+    turn(Operation::Inquire, &mut firm, &mut candidate);
+    back_up(&firm, "early.age");
+    turn(Operation::Accept, &mut candidate, &mut firm);
+    turn(Operation::Message, &mut candidate, &mut firm);
+
+    restore(&mut firm);
+    visit(&mut candidate, &mut firm);
+    sees(&firm, &["inquiries", "1"], "/letters/1/text", "Friday");
+    sees(&firm, &["inquiries", "1"], "/presented/verified", true);
+    let shown = firm.json(&["inquiries", "1"]);
+    assert_eq!((&shown["state"], &shown["letters"][0]["contact"]), (&"accepted".into(), &CONTACT.into()));
+    assert!(shown["letters"][2].is_null(), "{shown}");
+    firm.stop();
+
+    turn(Operation::Erase, &mut candidate, &mut firm);
+    restore(&mut firm);
+    assert_eq!(visit(&mut candidate, &mut firm), "delivered");
+    assert_eq!(firm.json(&["inquiries"])[0]["state"], "waiting");
+}
+
 fn on_small_disk(disks: &str, name: &str) -> Knack {
     let disk = Path::new(disks).join(name);
     fs::create_dir(&disk).expect("a folder");

@@ -57,6 +57,8 @@ test("after a restore with the log, no revocation, erasure, removal or closing i
   mkdirSync(join(backup, ".."));
   writeFileSync(join(setting.folder, "passphrase"), PHRASE);
   await guild.ask("node", "backup", backup, "--passphrase-file", join(setting.folder, "passphrase"));
+  await nurses[0].ask("inquiry", "message", "1", "Written after the backup");
+  await eventually(async () => (await nurses[0].ask("inquiry", "inbox"))[0].delivery.state === "delivered");
   await marta.api("/pickups/2/revoke", {});
   await marta.post("/team/2", { do: "remove" });
   await guild.ask("hub", "workspace", "close", closed.id);
@@ -66,7 +68,9 @@ test("after a restore with the log, no revocation, erasure, removal or closing i
 
   await replaceHub(backup, "--log", join(backup, "..", readdirSync(join(backup, "..")).find((name) => name.endsWith("-endings.log")) ?? ""));
   assert.match((await marta.get("/hire")).path, /^\/sign-in/);
-  assert.doesNotMatch((await marta.signIn("marta@example.org")).text, /was restored/);
+  const first = (await marta.signIn("marta@example.org")).text;
+  assert.ok(first.includes("back at its backup") && !first.includes("was restored"));
+  await eventually(async () => (await nurses[0].ask("inquiry", "inbox")) && (await marta.get("/inbox/1")).text.includes("Written after the backup"));
   const [inbox, team] = [await marta.get("/inbox"), await marta.get("/team")];
   assert.ok(inbox.text.includes("Maren Sample") && !inbox.text.includes("Erased Sample"));
   assert.notEqual((await marta.get("/inbox/2/cv")).status, 200);

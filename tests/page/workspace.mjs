@@ -114,14 +114,14 @@ export class Setting {
   }
 
   /**
-   * The next e-mail to an address that was not read yet.
+   * The next e-mail to an address that was not read yet. A workspace's notifications come at any time, so they are read apart.
    * @param {string} address
    */
-  unread(address) {
+  unread(address, isNotification = false) {
     const dir = join(this.folder, "maildir/new");
     for (const name of existsSync(dir) ? readdirSync(dir).filter((name) => !this.#read.has(name)) : []) {
       const raw = readFileSync(join(dir, name), "latin1");
-      if (!raw.includes(`X-RcptTo: ${address}`)) continue;
+      if (!raw.includes(`X-RcptTo: ${address}`) || /localhost:\d+\/account\s*$/.test(decoded(raw)) !== isNotification) continue;
       this.#read.add(name);
       return decoded(raw);
     }
@@ -131,6 +131,11 @@ export class Setting {
   /** @param {string} address */
   mail(address) {
     return eventually(() => this.unread(address));
+  }
+
+  /** @param {string} address */
+  notification(address) {
+    return eventually(() => this.unread(address, true));
   }
 
   /** @param {string} address */

@@ -29,4 +29,8 @@ limits! {
     WATCHES_PER_DAY: u32 = 5000;
     /// The least time between two e-mails about replies to one employer.
     EMPLOYER_MAIL_EVERY_MS: u64 = 900_000;
+    /// How often a holder sends the letters of one conversation again for a restored employer.
+    RESENDS_MAX: u8 = 4;
+    /// For how long after a restore an employer asks for lost letters, and its workspace tells of the restore.
+    RESTORE_NOTICE_MS: u64 = 604_800_000;
 }

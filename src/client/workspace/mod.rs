@@ -18,7 +18,8 @@ pub use self::{
     tenancy::Host,
 };
 pub use crate::api::workspace::{
-    Account, AccountState, Activity, Hosted, HostedChange, Provider, Roles, SessionRow, Subject, Team, Topic,
+    Account, AccountState, Activity, Hosted, HostedChange, Notified, Provider, Roles, SessionRow, Subject,
+    Team, Topic, Waiting,
 };
 use crate::{
     Client,

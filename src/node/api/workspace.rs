@@ -1,6 +1,6 @@
 //! Workspaces: an organisation's accounts, who did what, and a hub's register of the workspaces that it hosts.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use knackmesh_protocol::{hub::moderation::Named, id::NodeId, time::Timestamp};
 use serde::{Deserialize, Serialize};
@@ -108,6 +108,10 @@ pub struct Account {
     /// `iss` and `sub` at the identity provider.
     pub identity: Option<(String, String)>,
     pub seen: Option<Timestamp>,
+    /// The tag of the language in which it last signed in; empty for the default.
+    pub language: String,
+    /// Whether it gets no e-mail about what waits.
+    pub is_quiet: bool,
 }
 
 impl Account {
@@ -150,6 +154,40 @@ pub struct Team {
     pub in_doubt_since: Option<Timestamp>,
     /// Whether it is paused for a move, so that nothing ends after its backup.
     pub is_moving: bool,
+    /// The time of the backup of the last restore that was no move.
+    pub restored_to: Option<Timestamp>,
+    pub notified: Notified,
+}
+
+/// What still waits in a workspace, and its colleagues were e-mailed about.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(default)]
+pub struct Notified {
+    /// The time of the last e-mails.
+    pub at: Option<Timestamp>,
+    pub items: BTreeSet<Waiting>,
+}
+
+/// Something that waits for a colleague, by its number.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum Waiting {
+    /// An unread reply or application.
+    Conversation(u64),
+    /// A report, or an organisation's request to be confirmed.
+    Case(u64),
+    /// A member's licence to be checked.
+    Licence(u64),
+}
+
+impl Waiting {
+    pub fn concerns(self, roles: &Roles) -> bool {
+        match self {
+            Waiting::Conversation(_) => roles.recruits(),
+            Waiting::Case(_) => roles.owner,
+            Waiting::Licence(_) => roles.issues(),
+        }
+    }
 }
 
 impl Team {

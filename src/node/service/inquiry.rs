@@ -10,4 +10,5 @@ mod organisation;
 pub(crate) mod presented;
 mod reply;
 mod request;
+mod resend;
 pub(crate) mod routing;

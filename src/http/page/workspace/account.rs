@@ -76,6 +76,10 @@ pub(super) fn show(seat: &Seat, mut form: Form) -> Outcome {
         @if seat.team.requires_authenticator && account.authenticator.is_none() { p.note.care { (language.say("account-authenticator-required")) } }
         (section("account-authenticator", authenticator(seat, &form)?))
         (section("account-name", html! { (form.field("name", "signin-name").required()) (button("name", "hire-save")) }))
+        @if account.password.is_none() || seat.place.server.hub.as_ref().is_none_or(|hub| hub.mail.is_some()) {
+            @let (state, change) = if account.is_quiet { ("account-mails-off", "account-mails-start") } else { ("account-mails-on", "account-mails-stop") };
+            (section("account-mails", html! { p { (language.say(state)) } (button(if account.is_quiet { "mails" } else { "no-mails" }, change)) }))
+        }
         @if account.password.is_some() {
             (section("signin-password", html! {
                 (form.field("current", "account-password").kind("password").complete("current-password").required())
@@ -138,6 +142,7 @@ pub(super) async fn change(seat: &Seat, mut form: Form) -> Outcome {
             };
             return provider::leave(server, language, own, progress, true).await.map(Answer::Response);
         }
+        "mails" | "no-mails" => changed.is_quiet = action == "no-mails",
         "sessions" => {}
         _ => return Ok(Answer::Nothing),
     }
@@ -145,12 +150,13 @@ pub(super) async fn change(seat: &Seat, mut form: Form) -> Outcome {
         return show(seat, form);
     }
     // Every change to how she signs in ends her other sessions.
-    changed.epoch += u32::from(action != "name");
+    changed.epoch += u32::from(!["name", "mails", "no-mails"].contains(&action.as_str()));
     let save = |own: &mut Account| {
         let is_current = own.epoch == account.epoch && own.is_active();
         if is_current {
             let Account { name, password, authenticator, epoch, .. } = changed.clone();
             (own.name, own.password, own.authenticator, own.epoch) = (name, password, authenticator, epoch);
+            own.is_quiet = changed.is_quiet;
         }
         is_current
     };

@@ -316,14 +316,20 @@ pub(super) async fn news(site: &Site) -> Outcome {
     Ok(Answer::Response(([(header::CONTENT_TYPE, "text/event-stream")], event).into_response()))
 }
 
-/// Tells the owners that a restore may have undone something.
+/// Says what a restore has undone, or may have.
 pub(in crate::page) fn banner(seat: &Seat, language: Language) -> Markup {
+    let is_recent = seat
+        .team
+        .restored
+        .is_some_and(|at| crate::clock::now().since_ms(at) < knackmesh_protocol::limits::RESTORE_NOTICE_MS);
     html! {
         @if let Some(since) = seat.team.in_doubt_since {
             div.note.care {
                 p { (language.with("workspace-restored", [("when", dates::moment(language, since).into())])) }
                 p { a href="/workspace#restored" { (language.say("workspace-restored-link")) } }
             }
+        } @else if let Some(to) = seat.team.restored_to.filter(|_| is_recent) {
+            p.note.care { (language.with("workspace-rolled-back", [("when", dates::moment(language, to).into())])) }
         }
     }
 }

@@ -8,6 +8,7 @@ mod activity;
 mod entrance;
 mod founding;
 pub(super) mod gate;
+mod notifications;
 mod provider;
 mod secrets;
 mod server;

@@ -176,7 +176,7 @@ impl Server {
         lock(&self.addresses).insert(email.to_owned(), workspace.to_owned());
     }
 
-    /// How sign-in codes and invitations leave. Without it, people have passwords.
+    /// How sign-in codes, invitations and notifications leave. Without it, people have passwords.
     pub(super) async fn mail(&self) -> Result<Option<MailSettings>, Error> {
         match &self.hub {
             Some(hub) => Ok(hub.mail.clone()),
@@ -198,7 +198,7 @@ impl Server {
         sent.ok()
             .and_then(Result::ok)
             .ok_or_else(failed)
-            .inspect_err(|_| tracing::warn!("the mail relay did not take a sign-in e-mail"))
+            .inspect_err(|_| tracing::warn!("the mail relay did not take an e-mail to a colleague"))
     }
 }
 

@@ -195,6 +195,11 @@ impl Entry {
         {
             return provider::leave(&self.server, self.form.language, &required, progress, true).await;
         }
+        let language = self.form.language;
+        if crate::words::Language::of_tag(&account.language).unwrap_or_default() != language {
+            let note = |own: &mut Account| language.tag().clone_into(&mut own.language);
+            workspace.client().workspace().change(|team| team.account_mut(account.number).map(note)).await?;
+        }
         sessions::begin(&self.session, progress.who, progress.is_stale).await?;
         workspace.client().acting_as(account.number).workspace().record("signed-in", None, Vec::new()).await;
         Ok(go(&progress.next))

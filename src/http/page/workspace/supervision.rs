@@ -16,7 +16,7 @@ use tokio::{
 use tower_service::Service;
 use tracing::warn;
 
-use super::{gate, server::Server};
+use super::{gate, notifications, server::Server};
 use crate::{
     api::{Error, Exit},
     client::{
@@ -48,17 +48,23 @@ impl Workspaces {
     pub fn own(client: Client, url: &str, domain: &str) -> Workspaces {
         let server = Server::new(url.to_owned(), client.clone(), None);
         let (opening, starting) = (server.clone(), server.starting.subscribe());
+        let (stop, stopped) = oneshot::channel();
         let task = tokio::spawn(async move {
             let opened = async {
                 client.workspace().begin().await?;
                 opening.open(OWN, &client, (false, false)).await
             };
-            if let Err(error) = opened.await {
-                warn!(%error, "the workspace is not served");
-            }
+            let opened = opened.await;
             drop(starting);
+            match opened {
+                Ok(workspace) => tokio::select! {
+                    () = notifications::run(&opening, &workspace) => {}
+                    _ = stopped => {}
+                },
+                Err(error) => warn!(%error, "the workspace is not served"),
+            }
         });
-        Workspaces { server, domain: domain.to_owned(), runtime: None, stop: None, task }
+        Workspaces { server, domain: domain.to_owned(), runtime: None, stop: Some(stop), task }
     }
 
     /// Those that a hub hosts, if it does.
@@ -193,7 +199,7 @@ async fn keep(
 }
 
 async fn serve(
-    server: &Server,
+    server: &Arc<Server>,
     host: &Arc<Host>,
     (id, home): (&str, &Home),
     state: (bool, bool),
@@ -201,8 +207,8 @@ async fn serve(
     stop: &mut Stop,
 ) -> Result<(), Error> {
     let (mut running, client) = host.start(id, home).await?;
-    let mut is_leaving = match server.open(id, &client, state).await {
-        Ok(workspace) => workspace.is_leaving.subscribe(),
+    let (mut is_leaving, open, server) = match server.open(id, &client, state).await {
+        Ok(workspace) => (workspace.is_leaving.subscribe(), workspace, server.clone()),
         Err(error) => return running.stop().await.map_err(Error::from).and(Err(error)),
     };
     drop(starting);
@@ -212,6 +218,7 @@ async fn serve(
         while is_leaving.wait_for(|is_leaving| !is_leaving).await.is_ok() {
             tokio::select! {
                 () = workspace.upkeep() => {}
+                () = notifications::run(&server, &open) => {}
                 () = async { drop(is_leaving.wait_for(|is_leaving| *is_leaving).await) } => {}
             }
         }

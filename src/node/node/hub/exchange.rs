@@ -242,6 +242,7 @@ impl Node {
                 watched.insert(view);
             }
         }
+        self.own.ask_to_resend()?;
         self.post.exchange.looked_up.retain(|view, _| watched.contains(view));
         self.post.exchange.watched = watched;
         Ok(())

@@ -4,7 +4,7 @@
 
 use knackmesh_protocol::{
     extension::{self, Envelope},
-    follow_up::Part,
+    follow_up::{Part, Resend},
     hub::{
         HubAddress,
         request::{Action, Stored},
@@ -93,6 +93,14 @@ impl Node {
             }
             _ => return Ok(()),
         };
+        if conversation.is_some()
+            && let Some(asked) = Envelope::decode(bytes).ok().and_then(|envelope| envelope.open::<Resend>())
+        {
+            return match self.own.resend(message.from, &asked) {
+                Err(error) if error.exit == Exit::Refused => Ok(()),
+                result => result,
+            };
+        }
         let Some(carried) = Carried::decode(bytes) else { return Ok(()) };
         let Some((inquiry, is_known)) = self.received_inquiry(&carried)? else { return Ok(()) };
         let known = self.own.store.inquiries.member_route(inquiry.id())?;

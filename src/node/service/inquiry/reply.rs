@@ -54,7 +54,7 @@ impl OpenHome {
     }
 
     /// The openings from the time of the request, and those of the claims that were backed and published since.
-    fn current_openings(&self, thread: &Thread) -> Result<Vec<Opening>, StoreError> {
+    pub(super) fn current_openings(&self, thread: &Thread) -> Result<Vec<Opening>, StoreError> {
         let mut openings = thread.openings.clone();
         openings.retain(|opening| self.credential(&opening.credential).is_some());
         for later in self.store.published()?.publication.into_iter().flat_map(|one| one.openings) {
@@ -145,7 +145,7 @@ impl OpenHome {
         self.inquiry_report(number, &thread)
     }
 
-    fn queue_cv(
+    pub(super) fn queue_cv(
         &mut self,
         number: u64,
         thread: &Thread,
@@ -235,7 +235,7 @@ impl OpenHome {
     }
 
     /// Builds and records the presentation for an acceptance. Returns it with the names of its credentials.
-    fn disclose(
+    pub(super) fn disclose(
         &mut self,
         thread: &Thread,
         openings: &[Opening],

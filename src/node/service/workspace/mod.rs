@@ -135,7 +135,7 @@ impl OpenHome {
             self.replay(ending, &mut team)?;
         }
         let restored = self.store.restored()?;
-        team.restored = restored.map(|restored| restored.at);
+        (team.restored, team.restored_to) = restored.map(|restored| (restored.at, restored.made)).unzip();
         if !is_complete {
             team.in_doubt_since = team.in_doubt_since.or(restored.map(|restored| restored.made));
         }
@@ -183,11 +183,17 @@ impl OpenHome {
         self.store.stop_noting_endings()?;
         match restored.filter(|restored| team.restored != Some(restored.at)) {
             Some(restored) => {
-                let in_doubt_since = Some(restored.made)
-                    .filter(|_| !team.is_moving)
+                let restored_to = Some(restored.made).filter(|_| !team.is_moving);
+                let in_doubt_since = restored_to
                     .filter(|_| team.accounts.iter().any(|one| one.is_active() && !one.roles.owner));
-                self.put_team(Team { restored: Some(restored.at), in_doubt_since, is_moving: false, ..team })
-                    .map(drop)
+                self.put_team(Team {
+                    restored: Some(restored.at),
+                    restored_to,
+                    in_doubt_since,
+                    is_moving: false,
+                    ..team
+                })
+                .map(drop)
             }
             None => Ok(()),
         }

@@ -1,0 +1,107 @@
+//! E-mails that tell colleagues what waits in their workspace. They name nobody, and hold no text of a stranger.
+
+use std::{collections::BTreeSet, time::Duration};
+
+use knackmesh_protocol::limits::EMPLOYER_MAIL_EVERY_MS;
+use tracing::debug;
+
+use super::server::{Server, Workspace};
+use crate::{
+    api::Error,
+    client::{
+        console::CaseKind,
+        workspace::{Account, Notified, Waiting},
+    },
+    clock::now,
+    words::{Language, Translate},
+};
+
+const INTERVAL: Duration = Duration::from_secs(20);
+
+/// Looks for what waits, for as long as it is polled.
+pub(super) async fn run(server: &Server, workspace: &Workspace) {
+    loop {
+        tokio::time::sleep(INTERVAL).await;
+        if let Err(error) = Box::pin(notify(server, workspace)).await {
+            debug!(%error, "colleagues were not notified");
+        }
+    }
+}
+
+async fn waiting(server: &Server, workspace: &Workspace) -> Result<BTreeSet<Waiting>, Error> {
+    let mut items = BTreeSet::new();
+    if workspace.site.status().await?.news > 0 {
+        let unread = workspace
+            .client()
+            .inquiry()
+            .conversations(true)
+            .await?
+            .into_iter()
+            .filter(|one| one.inquiry.news);
+        items.extend(unread.map(|one| Waiting::Conversation(one.inquiry.number)));
+    }
+    if workspace.is_association {
+        let open =
+            server.client.console("").desk().await?.cases.into_iter().filter(|case| case.closed.is_none());
+        items.extend(open.map(|case| match case.kind {
+            CaseKind::Licence => Waiting::Licence(case.number),
+            _ => Waiting::Case(case.number),
+        }));
+    }
+    Ok(items)
+}
+
+/// Each item causes one e-mail, until it is read or decided.
+async fn notify(server: &Server, workspace: &Workspace) -> Result<(), Error> {
+    if server.mail().await?.is_none() {
+        return Ok(());
+    }
+    let (team, items) = (workspace.team().await?, waiting(server, workspace).await?);
+    let (old, new): (BTreeSet<Waiting>, _) =
+        items.iter().partition(|item| team.notified.items.contains(item));
+    let mut notified = Notified { at: team.notified.at, items: old };
+    if !new.is_empty() && notified.at.is_none_or(|at| now().since_ms(at) >= EMPLOYER_MAIL_EVERY_MS) {
+        let (name, mut outcomes) = (workspace.name().await?, Vec::new());
+        for account in team.accounts.iter().filter(|one| one.is_active() && !one.is_quiet) {
+            if let Some((subject, text)) = mail(&server.origin, &name, account, &new) {
+                outcomes.push(server.send(&account.email, subject, text).await.is_ok());
+            }
+        }
+        notified.at = Some(now());
+        // If the relay took none, they are tried again.
+        if outcomes.is_empty() || outcomes.contains(&true) {
+            notified.items = items;
+        }
+    }
+    if notified == team.notified {
+        return Ok(());
+    }
+    workspace
+        .client()
+        .workspace()
+        .change(|team| {
+            team.notified.clone_from(&notified);
+            Ok(())
+        })
+        .await
+}
+
+/// The subject and the text, if anything concerns the account.
+fn mail(origin: &str, name: &str, account: &Account, items: &BTreeSet<Waiting>) -> Option<(String, String)> {
+    let language = Language::of_tag(&account.language).unwrap_or_default();
+    let line = |(id, path): (&str, &str)| language.with(id, [("link", format!("{origin}{path}").into())]);
+    let places: BTreeSet<_> = items
+        .iter()
+        .filter(|item| item.concerns(&account.roles))
+        .map(|item| match item {
+            Waiting::Conversation(_) => ("waiting-mail-conversations", "/inbox"),
+            Waiting::Case(_) => ("waiting-mail-cases", "/console"),
+            Waiting::Licence(_) => ("waiting-mail-cases", "/console/licences"),
+        })
+        .collect();
+    (!places.is_empty()).then(|| {
+        let lines: Vec<String> =
+            places.into_iter().chain([("waiting-mail-stop", "/account")]).map(line).collect();
+        (language.with("waiting-mail-subject", [("name", name.into())]), lines.join("\n\n"))
+    })
+}

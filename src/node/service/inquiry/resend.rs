@@ -1,0 +1,129 @@
+//! Messages that an employer lost in a restore: its request for them, and the candidate's answer.
+
+use knackmesh_protocol::{
+    extension,
+    follow_up::Resend,
+    inquiry::Disclosure,
+    key::PublicKey,
+    letter::{Letter, Tidings},
+    limits::{INQUIRIES_MAX, RESENDS_MAX, RESTORE_NOTICE_MS},
+    message::Request,
+    signed::Signed,
+};
+
+use crate::{
+    api::{Error, Exit},
+    clock::now,
+    service::{OpenHome, publication::consent::kept_until},
+    store::{Parcel, Progress, Thread, attachment_item},
+};
+
+/// The time of the last restore after which the candidates were asked.
+const ASKED: &str = "resend_asked";
+
+/// A presentation is recorded within this time before its acceptance is signed.
+const SIGNING_MS: u64 = 10_000;
+
+impl OpenHome {
+    /// Once after a restore, asks for lost messages in every open conversation with a hub's member.
+    pub(crate) fn ask_to_resend(&mut self) -> Result<(), Error> {
+        let Some(restored) = self.store.restored()?.map(|restored| restored.at) else { return Ok(()) };
+        if now().since_ms(restored) > RESTORE_NOTICE_MS || self.store.setting(ASKED)? == Some(restored) {
+            return Ok(());
+        }
+        for (_, thread) in self.store.inquiries.all(true)? {
+            let inquiry = thread.inquiry.id();
+            let route = self.store.inquiries.searcher_route(inquiry)?;
+            let Some(route) = route.filter(|route| route.newest.is_hub && now() < route.open_until) else {
+                continue;
+            };
+            if thread.at < restored {
+                let theirs = thread.letters.iter().filter(|letter| letter.body().from() == thread.other());
+                let request =
+                    extension::request(&Resend::new(inquiry, restored, theirs.map(Signed::id).collect()));
+                self.post(&Parcel { to: route.newest.node, request, inquiry, until: route.open_until })?;
+            }
+        }
+        Ok(self.store.set(ASKED, &restored)?)
+    }
+
+    /// Queues the owner's delivered messages that the sender of `asked` lacks, while her consent lasts.
+    pub(crate) fn resend(&mut self, from: PublicKey, asked: &Resend) -> Result<(), Error> {
+        let found = self.store.inquiries.of_inquiry(asked.inquiry)?;
+        let Some((number, mut thread)) = found.filter(|(_, thread)| !thread.sent && thread.other() == from)
+        else {
+            return Ok(());
+        };
+        let journal = self.store.inquiries.journal(number)?;
+        let (resends, days) =
+            (journal.resends.unwrap_or(0), thread.inquiry.body().undertaking().retention_days);
+        if resends >= RESENDS_MAX
+            || thread.acceptance().is_some_and(|letter| kept_until(letter.body().written(), days) <= now())
+            || self.tracking(number, &thread, &self.outgoing()?)?.details.erasure_requested
+        {
+            return Ok(());
+        }
+        let is_lost = |letter: &Signed<Letter>| {
+            letter.body().from() != from
+                && !asked.held.contains(&letter.id())
+                && journal.arrived.get(&letter.id()).is_some_and(|at| *at < asked.restored)
+                && (thread.state == Progress::Accepted
+                    || matches!(letter.body().tidings(), Tidings::Declined { .. } | Tidings::Ended))
+        };
+        let lost: Vec<usize> = (0..thread.letters.len()).filter(|at| is_lost(&thread.letters[*at])).collect();
+        for at in &lost {
+            let old = thread.letters[*at].clone();
+            thread.letters[*at] = self.send_again(number, &thread, old.body())?;
+            self.store.inquiries.record(number, |journal| {
+                journal.arrived.remove(&old.id());
+                journal.at_hub.remove(&old.id());
+                journal.resends = Some(resends + 1);
+            })?;
+        }
+        Ok(if lost.is_empty() { Ok(()) } else { self.store.inquiries.put(number, &thread) }?)
+    }
+
+    /// Signs a letter under a new number, since a hub drops the same bytes as a repeat, and queues it.
+    fn send_again(&mut self, number: u64, thread: &Thread, old: &Letter) -> Result<Signed<Letter>, Error> {
+        let next = getrandom::u32().map_err(crate::home::HomeError::Random)?.max(1);
+        let letter = Letter::write(&thread.inquiry, old.from(), next, old.written(), old.tidings().clone())
+            .map_err(|e| Error::new(Exit::Failed, e.to_string(), "write the message again"))?;
+        let letter = Signed::sign(letter, &self.identity.view);
+        let is_acceptance = matches!(old.tidings(), Tidings::Accepted { .. });
+        let disclosure = if is_acceptance { self.disclose_again(thread, old)? } else { None };
+        self.queue(thread, Request::Letter { letter: Box::new(letter.clone()), disclosure }.encode())?;
+
+        let has_cv_arrived =
+            self.store.inquiries.journal(number)?.arrived.contains_key(&attachment_item(old.inquiry()));
+        if is_acceptance
+            && has_cv_arrived
+            && let Some(((sent, _), cv)) = self.store.inquiries.attachment(number)?.zip(self.kept_reply()?.cv)
+        {
+            let kept = cv.after(&letter);
+            if (&kept.name, kept.size) == (&sent.name, sent.size) {
+                self.queue_cv(number, thread, &letter, &cv)?;
+            }
+        }
+        Ok(letter)
+    }
+
+    /// Presents those credentials of an acceptance that are still valid.
+    fn disclose_again(
+        &mut self,
+        thread: &Thread,
+        acceptance: &Letter,
+    ) -> Result<Option<Box<Disclosure>>, Error> {
+        let then = acceptance.written().minus_ms(SIGNING_MS)..=acceptance.written();
+        let purpose = &thread.inquiry.body().undertaking().purpose;
+        let mut records = self.store.disclosures.newest(INQUIRIES_MAX)?.into_iter();
+        let Some(shown) = records.find(|one| {
+            one.seeker == Some(thread.other()) && one.purpose == *purpose && then.contains(&one.at)
+        }) else {
+            return Ok(None);
+        };
+        let mut openings = self.current_openings(thread)?;
+        openings.retain(|opening| shown.credentials.contains(&opening.credential));
+        let skills: Vec<String> = openings.iter().map(|opening| opening.skill.to_string()).collect();
+        Ok(self.disclose(thread, &openings, &skills).ok().map(|(disclosure, _)| Box::new(disclosure)))
+    }
+}
