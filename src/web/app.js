@@ -70,7 +70,8 @@ let asked = 0;
 /** The newest navigation, and whether it is still at work. */
 let [turn, isBusy] = [0, false];
 
-worker.addEventListener("error", () => warn(say(navigator.onLine ? "unsupported" : "offline"), () => location.reload()));
+// A script that did not load raises a plain event, and one that the browser cannot run an `ErrorEvent`.
+worker.addEventListener("error", (event) => warn(say(event instanceof ErrorEvent ? "unsupported" : "offline"), () => location.reload()));
 worker.addEventListener("message", ({ data: { id, response, failure, progress } }) => {
   if (progress) {
     const text = say("downloading").replace("#", (progress.bytes / 1e6).toLocaleString(document.documentElement.lang, { maximumFractionDigits: 1 }));

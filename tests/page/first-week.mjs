@@ -174,7 +174,9 @@ step("a nurse is findable from her phone with a confirmed licence, and collects 
   await maren.press("Continue");
   await maren.saveKey();
   await maren.awaits("/profile", /licence seen by Sample Guild/);
-  await maren.go("/start");
+  await maren.go("/home");
+  await maren.follow("Review and publish");
+  await maren.follow("Add your job and town");
   await maren.describe("nurse");
   await maren.proceed();
 
@@ -220,7 +222,7 @@ step("two recruiters share a job, see her as verified, and hire her", async () =
   await maren.page.getByLabel("CV", { exact: true }).setInputFiles(CV);
   await maren.press("Send my reply");
 
-  await menu(priya, "Messages");
+  await priya.goto(found(await setting.notification("priya@example.org"), /replied or applied: (\S+)/));
   await until(priya, priya.getByRole("link", { name: /Maren Sample/ }));
   await follow(priya, /Maren Sample/);
   await until(priya, priya.getByRole("link", { name: "Download CV" }));
@@ -231,9 +233,11 @@ step("two recruiters share a job, see her as verified, and hire her", async () =
   await menu(Marta, "Jobs");
   await follow(Marta, "Ward Nurse");
   await follow(Marta, "Position filled");
+  await Marta.locator("main button.main-action").click();
+  await Marta.getByText("Tick who got the job").first().waitFor();
   await Marta.getByRole("checkbox", { name: "Maren Sample" }).check();
   await Marta.locator("main button.main-action").click();
-  await Marta.getByText(/^Position filled on/).first().waitFor();
+  await Marta.getByText("Hired: Maren Sample").waitFor();
 });
 
 step("a night passes, in which the hub backs itself up", async () => {
@@ -272,6 +276,7 @@ step("an impostor is reported and barred", async () => {
   await maren.press("Send report");
 
   const { Olga } = pages;
+  assert.match(await setting.notification("office@guild.example"), /wait for your decision/);
   await menu(Olga, "Reports");
   await until(Olga, Olga.getByRole("link", { name: /^Review/ }));
   await follow(Olga, /^Review/);
@@ -284,6 +289,11 @@ step("an impostor is reported and barred", async () => {
 });
 
 step("the hub loses its disk and is restored, and everybody goes on", async () => {
+  await maren.go("/inbox/1");
+  await maren.fill("Your message", "I accept your offer.");
+  await maren.press(/^Send$/);
+  await maren.awaits("/inbox/1", /I accept your offer\.\s+Delivered/);
+
   const { report, origin, work } = guild;
   guild.node?.kill("SIGKILL");
   await guild.down();
@@ -294,6 +304,7 @@ step("the hub loses its disk and is restored, and everybody goes on", async () =
   guild = Object.assign(await home.up(), { report, origin, work });
 
   const priya = await signIn("Priya");
+  await priya.getByText("This workspace is back at its backup").waitFor();
   await menu(priya, "Messages");
   await follow(priya, /Maren Sample/);
   const [download] = await Promise.all([priya.waitForEvent("download"), follow(priya, "Download CV")]);
@@ -303,7 +314,7 @@ step("the hub loses its disk and is restored, and everybody goes on", async () =
   await maren.awaits("/inbox/1", /start on Monday/);
   await maren.fill("Your message", "Yes, gladly.");
   await maren.press(/^Send$/);
-  await until(priya, priya.getByText("Yes, gladly."));
+  for (const text of ["I accept your offer.", "Yes, gladly."]) await until(priya, priya.locator("#letters").getByText(text));
 
   const marta = await signIn("Marta");
   await marta.goto(new URL("/hire/new", work).href);

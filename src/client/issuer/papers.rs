@@ -369,7 +369,8 @@ impl Papers {
     fn terms(&self, pickup: &Pickup) -> String {
         let id = if pickup.code.is_some() { "certificate-code-terms" } else { "certificate-link-terms" };
         let terms = self.language.with(id, [("day", self.language.day(pickup.row.code_expires).into())]);
-        let Some((_, host)) = &self.host else { return terms };
+        // The association's own pickups, which bring an invitation, have no third party.
+        let Some((_, host)) = self.host.as_ref().filter(|_| self.invitation.is_none()) else { return terms };
         let values = [("issuer", (&pickup.row.issuer_name).into()), ("host", host.into())];
         format!("{terms} {}", self.language.with("certificate-hosted", values))
     }

@@ -27,6 +27,9 @@ use crate::{
     system::IS_BROWSER,
 };
 
+/// A longer request would push the buttons and the messages far below a phone's screen.
+const UNFOLDED_BYTES: usize = 800;
+
 /// What the screen of a conversation is made from.
 pub(super) struct Conversation<'c> {
     pub report: &'c InquiryReport,
@@ -115,7 +118,9 @@ impl Conversation<'_> {
                     }
                 }
             }
-            @if !message.is_empty() { hr; (written(language, message, row.sent)) }
+            @if !row.sent && message.len() > UNFOLDED_BYTES {
+                details { summary { (language.say("request-advert")) } (written(language, message, false)) }
+            } @else if !message.is_empty() { hr; (written(language, message, row.sent)) }
         }
     }
 

@@ -28,7 +28,7 @@ use crate::{
     },
     client::publication::review::{Approval, Approved, digest},
     clock::now,
-    page::{admin, preferences::Preferences},
+    page::{admin, labels::Labels, preferences::Preferences},
 };
 
 const DAY_MS: u64 = 24 * 60 * 60 * 1000;
@@ -121,10 +121,17 @@ async fn draw(site: &Site, form: &Form) -> Outcome {
     let all = preview.all.as_ref().unwrap_or(&preview.content);
     let held = site.client().wallet().profile(ProfileOrder::default()).await?.claims;
     let is_title = |id: &SkillId| is_discreet && licence::is_named_credential(id);
-    let excess = held.iter().filter(|row| all.claim(&row.skill).is_none() && !is_title(&row.skill)).count();
+    let excess = held.iter().filter(|row| all.claim(&row.skill).is_none() && !is_title(&row.skill));
+    let excess: Vec<String> = excess.map(|row| Labels::new(site, language).of(&row.skill)).collect();
+    // Somebody who came for a certificate has not been asked for her job, and searches by job would miss her.
+    let lacks_job =
+        !is_step && held.is_empty() && !all.claims().iter().any(|claim| claim.skill().is_occupation());
     let fold = |name: &str, is_open: bool, body: Markup| html! { details open[is_open] data-wide { summary { (language.say(name)) } (body) } };
     let body = html! {
         (head)
+        @if lacks_job {
+            div.note.care { p { (language.say("review-no-job")) } p { a.button.main-action href="/start/cv" { (language.say("review-add-job")) } } }
+        }
         form.flow method="post" action="/others-see" data-draft[is_step] {
             input type="hidden" name="seen" value=(digest(all));
             input type="hidden" name="step" value=(sent.get("step"));
@@ -137,7 +144,7 @@ async fn draw(site: &Site, form: &Form) -> Outcome {
                         h2 #shown { (language.say(if unpublished.is_empty() { "review-card" } else { "review-draft" })) }
                         div.flow { (card(&preview.content)) (issuers(site, language, &preview.content, &names, &titles)) }
                     }
-                    @if excess > 0 { p.note.care { (language.with("review-excess", [("n", excess.into())])) } }
+                    @if !excess.is_empty() { p.note.care { (language.with("review-excess", [("names", excess.join(", ").into())])) } }
                     p { a href=(if is_step { "/start/check" } else { "/profile" }) { (language.say("review-edit")) } }
                 }
                 (fold("review-fold-private", false, stays(language, !preview.content.introduction().text().is_empty())))
@@ -147,7 +154,7 @@ async fn draw(site: &Site, form: &Form) -> Outcome {
             (fold("review-fold-duration", form.is_faulty("for"), duration(form, &status, days_offered(&hubs))))
             @if !hubs.is_empty() { (fold("hubs-sees", false, through_hubs(language, &hubs))) }
             p.actions {
-                button.main-action { (language.say("review-publish")) }
+                button.main-action[!lacks_job] { (language.say("review-publish")) }
                 span.soft { (language.say("review-publish-why")) }
             }
             div {

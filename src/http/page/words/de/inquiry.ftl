@@ -44,6 +44,7 @@ website-not-checked = Nicht geprüft
 website-not-checked-why = Am { $day } war die Website nicht erreichbar oder hatte keine Bestätigungsdatei.
 
 request-job = Die Stelle
+request-advert = Nachricht und Anzeige lesen
 request-employer = Arbeitgeber
 request-place = Arbeitsort
 request-hours = Arbeitszeit

@@ -44,6 +44,7 @@ website-not-checked = Not checked
 website-not-checked-why = On { $day } the website could not be reached, or had no verification file.
 
 request-job = The job
+request-advert = Read their message and the advert
 request-employer = Employer
 request-place = Place
 request-hours = Hours
