@@ -303,7 +303,6 @@ fn a_restored_employer_gets_lost_replies_again_unless_they_were_to_be_erased() {
         Case { operation, sender, receiver, hub: Some(&hub) }.run(Condition::Hub);
     };
     let restore = |firm: &mut Knack| {
-        firm.stop();
         fs::remove_dir_all(firm.home()).expect("removed");
         firm.run(&["restore", &firm.file("early.age"), "--passphrase-file", &firm.file("phrase")]).ok();
         fixture::start_employer(firm, &hub);

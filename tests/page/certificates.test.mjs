@@ -195,7 +195,7 @@ test("the school sets up revocation, and a student without e-mail collects from 
 
 test("one question settles day and month for a list, and one tick covers a value in any case", async () => {
   const list = join(school.folder, "dated.csv");
-  writeFileSync(list, "Name;Date;Result\nUte Sample;03/02/2026;Pass\nUdo Sample;04/02/2026;pass\nUli Sample;04/02/2026;Fail\n");
+  writeFileSync(list, "Name;Date;Result;Valid until\nUte Sample;03/02/2026;Pass;2036-02-03\nUdo Sample;04/02/2026;pass;2036-02-04\nUli Sample;04/02/2026;Fail;\n");
   await office.goto(new URL("/certificates/new", office.url()).href);
   await office.getByLabel("Title", { exact: true }).fill("Dated course");
   await office.getByLabel("Upload your class list").setInputFiles(list);
@@ -206,6 +206,7 @@ test("one question settles day and month for a list, and one tick covers a value
   await look(office, "certificates-dates");
   await office.getByRole("button", { name: "Save and check again" }).click();
   await office.getByRole("button", { name: "Issue 2 certificates" }).waitFor();
+  await office.getByText("These certificates never expire: the column “Valid until” is not read.").waitFor();
   assert.equal(await office.getByLabel(/Date.*, Row 3/).inputValue(), "2026-02-04");
 });
 

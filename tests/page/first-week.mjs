@@ -189,11 +189,10 @@ step("a nurse is findable from her phone with a confirmed licence, and collects 
   await press(Sven, /^Send /);
   const mail = await setting.mail("maren@example.org");
   checkLink = found(mail, /(https:\S+\/c\/\S+)/);
-  await maren.page.goto(found(mail, /(https:\S+#\S+)/));
+  await maren.page.goto(found(mail.slice(mail.indexOf("Dear ")), /(https:\S+)/));
   await maren.press("Collect my certificate");
   await maren.page.getByText("Modern Wound Care").first().waitFor();
-  await maren.go("/profile");
-  await maren.follow("See what employers see");
+  await maren.follow("Review and publish");
   await maren.proceed();
 });
 

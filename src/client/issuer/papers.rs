@@ -257,9 +257,14 @@ impl Papers {
                 language.say("email-member-computer"),
             ]);
         }
+        let mut checking = Vec::new();
         if let (Some(link), Some(own), None) = (&row.check, personal_link, &joining) {
-            paragraphs.extend([language.say("email-check-link"), link.url.clone()]);
-            paragraphs.extend([language.say("email-personal-link"), own.clone()]);
+            checking.extend([language.say("email-check-link"), link.url.clone()]);
+            checking.extend([language.say("email-personal-link"), own.clone()]);
+        }
+        // People follow the first link, so one that collects comes before these.
+        if code.as_ref().and_then(|code| self.app_link(code)).is_none() {
+            paragraphs.append(&mut checking);
         }
         paragraphs.extend(joining.is_none().then(|| language.say("email-digital-copy")));
         if let (Some(code), None) = (code, &joining) {
@@ -268,6 +273,7 @@ impl Papers {
             }
             paragraphs.extend([language.say("email-steps"), code.clone()]);
         }
+        paragraphs.append(&mut checking);
         if let Some(wallet) = wallet {
             paragraphs.extend([language.say("email-for-wallet"), wallet.url.clone()]);
             paragraphs.extend(wallet.pin.as_ref().map(|_| language.say("certificate-pin")));

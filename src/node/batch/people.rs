@@ -336,10 +336,15 @@ fn skip_labels(list: &mut Import) {
     });
 }
 
+/// Whether a heading may name the last day of a certificate or a licence.
+pub fn names_expiry(heading: &str) -> bool {
+    Wording::of(heading).has(EXPIRIES)
+}
+
 /// The licence's expiry comes before the membership's.
 fn suggest_expiry(list: &mut Import) {
     let heading = |at: usize| Wording::of(&list.columns()[at]);
-    let is_expiry = |at: usize| heading(at).has(EXPIRIES) && list.is_mostly(at, cell::is_date);
+    let is_expiry = |at: usize| names_expiry(&list.columns()[at]) && list.is_mostly(at, cell::is_date);
     let column =
         list.unread(is_expiry).into_iter().min_by_key(|at| heading(*at).has("member membership dues"));
     list.suggest(ColumnRole::Date, column);

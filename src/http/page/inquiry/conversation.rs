@@ -185,7 +185,13 @@ impl Conversation<'_> {
     }
 
     fn letter(&self, index: usize, letter: &LetterRow, has_cv: bool) -> Markup {
-        let (language, delivery) = (self.form.language, self.tracking.letter(index));
+        // A member sends no read receipts, but "they get it when they are next online" is outdated once she has written.
+        let is_followed = self.report.row.sent && self.report.letters[index..].iter().any(|later| !later.own);
+        let delivery = self
+            .tracking
+            .letter(index)
+            .filter(|state| !(is_followed && matches!(state, Delivery::AtHub { .. })));
+        let language = self.form.language;
         let (headers, text) = match letter.kind.as_str() {
             "accepted" => Headers::read(&letter.text),
             _ => (Headers::default(), letter.text.as_str()),

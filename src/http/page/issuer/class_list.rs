@@ -16,11 +16,11 @@ use super::{
 use crate::{
     api::{
         Code, Error, Exit,
-        table::{TableChoices, TableReading},
+        table::{ColumnRole, TableChoices, TableReading},
     },
     batch::{
         Fault,
-        people::{Columns, Person, award_date, confirmed_until, read_list, readings},
+        people::{Columns, Person, award_date, confirmed_until, names_expiry, read_list, readings},
         valid_for_ms,
     },
     client::issuer::{Certificate, PickupPlan, Prepared, Verdict},
@@ -214,9 +214,18 @@ pub(super) async fn show(site: &Site, language: Language, number: u64, asked: &S
     let print_only = (0..draft.findings.len()).filter(|at| draft.is_print_only(*at)).count();
     let revocation = revocation::offer(site, language, &format!("/certificates/list/{number}")).await?;
     let private = if site.is_served().await? { "certs-private-link" } else { "certs-private" };
+    let is_endless = list.valid_for.is_none() && list.class.valid_until.is_none();
+    let mut unread = list.source.reading.columns.iter().filter(|column| column.role == ColumnRole::Unread);
+    let expiry = unread.find(|column| is_endless && names_expiry(&column.heading));
     let body = html! {
         div.head { h1 { (title) } p { (list.class.achievement) ". " (language.say("certs-not-yet")) } }
         @if print_only > 0 && !is_open { p.note.care { (language.with("certs-no-email-rows", [("n", print_only.into())])) } }
+        @if let Some(column) = expiry {
+            p.note.care {
+                (language.with("certs-no-expiry", [("column", column.heading.as_str().into())])) " "
+                a href="/certificates/new" { (language.say("certs-no-expiry-set")) }
+            }
+        }
         (revocation)
         form.class-list method="post" action={ "/certificates/list/" (number) } novalidate {
             input type="hidden" name="count" value=(new);

@@ -113,7 +113,10 @@ pub(super) async fn result(site: &Site, language: Language, id: &str) -> Outcome
                     }
                     p { (language.say("collect-done-next")) }
                 }
-                p.actions { a.button.main-action href="/profile" { (language.say("collect-to-profile")) } }
+                p.actions {
+                    a.button.main-action href="/others-see" { (language.say("changes-review")) }
+                    a href="/profile" { (language.say("collect-to-profile")) }
+                }
             }
             CollectionState::Waiting => {
                 div.head { h1 { (title) } p { (language.say(if collection.at_hub { "collect-at-hub-why" } else { "collect-waiting-why" })) } }

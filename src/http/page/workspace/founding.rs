@@ -43,10 +43,21 @@ fn ended() -> Error {
         .with_code(Code::INVITATION_ENDED)
 }
 
+fn not_started() -> Error {
+    Error::new(
+        Exit::Failed,
+        "the workspace has not started",
+        "try again in a minute, then tell the people who run this server",
+    )
+}
+
 /// The workspace, the secret and the address of the invitation in the path.
 async fn invitation(entry: &Entry) -> Result<(std::sync::Arc<Workspace>, String, String), Error> {
     let [id, secret] = [2, 3].map(|at| entry.path.split('/').nth(at).unwrap_or_default());
-    let workspace = entry.server.workspace(id).ok_or_else(ended)?;
+    let workspace = entry
+        .server
+        .workspace(id)
+        .ok_or_else(|| if entry.server.starting.is_closed() { ended() } else { not_started() })?;
     let email = workspace::invited(&workspace.team().await?, secret)?.email.clone();
     Ok((workspace, secret.to_owned(), email))
 }
@@ -167,9 +178,7 @@ pub(super) async fn admit(entry: &Entry, Newcomer { email, name, password, way }
             }
         }
     };
-    let slow =
-        |_| Error::new(Exit::Failed, "the workspace has not started", "tell the people who run this server");
-    let workspace = tokio::time::timeout(START_PATIENCE, started).await.map_err(slow)?;
+    let workspace = tokio::time::timeout(START_PATIENCE, started).await.map_err(|_| not_started())?;
     let account = workspace.client().workspace().accept(&secret, &name, password.as_deref()).await?;
     server.bind(&email, &id);
     drop(admitting);

@@ -71,8 +71,6 @@ impl OpenHome {
         let (journal, asked) = (self.store.inquiries.journal(number)?, thread.inquiry.body());
         // Earlier releases recorded one failure for the whole inquiry.
         let unattributed = thread.undeliverable.as_ref().filter(|_| journal.failed.is_empty());
-        let theirs = thread.letters.iter().map(Signed::body).filter(|letter| letter.from() == thread.other());
-        let last_written = theirs.map(Letter::written).max();
         let state = |id: Id| {
             let at = journal.arrived.get(&id).copied();
             let is_answered =
@@ -87,12 +85,8 @@ impl OpenHome {
                     .at_hub
                     .get(&id)
                     .is_some_and(|left| is_unanswered(left) && left.plus_ms(MAILBOX_MESSAGE_TTL_MS) <= now());
-            // The app fetches before it shows a conversation, so a later message from her follows the delivery.
-            let is_followed = thread.sent
-                && !journal.failed.contains_key(&id)
-                && journal.at_hub.get(&id).zip(last_written).is_some_and(|(left, written)| *left < written);
             match (outgoing.deadlines.get(&id), journal.failed.get(&id).or(unattributed)) {
-                _ if at.is_some() || is_answered || is_followed || journal.fetched.contains(&id) => {
+                _ if at.is_some() || is_answered || journal.fetched.contains(&id) => {
                     Delivery::Delivered { at }
                 }
                 (_, None) if has_expired => Delivery::Failed { reason: EXPIRED.to_owned() },
