@@ -89,6 +89,7 @@ test("a visitor contacts sample people, gets replies, and switches to the nurse,
   }
   for (const at of [0, 1, 2]) await page.locator("tr[data-person]").nth(at).getByRole("img", { name: "Verified" }).first().waitFor();
   await page.locator("#detail li", { hasText: "Staatsexamen Pflegefachkraft" }).getByRole("img", { name: "Verified" }).waitFor();
+  assert.doesNotMatch(await page.locator("main").innerText(), /no public job board/);
   await look(page, "candidates");
   const stranger = await fetch(url);
   assert.equal(stranger.status, 401, "the link works once");

@@ -75,6 +75,18 @@ impl Entrances {
     }
 }
 
+/// The recruiter's jobs were posted before the hub had its site, so their receipts say that it has no board.
+async fn renew_board_receipts(personas: &Personas) -> Result<(), Error> {
+    let client = Keeper::Here(personas.recruiter.handle.clone()).client(Some(&personas.recruiter.home));
+    for posting in client.jobs().own_postings().await? {
+        if posting.hub.is_some_and(|hub| hub.board == crate::api::jobs::hosting::BoardState::Unavailable) {
+            client.jobs().set_on_board(posting.key, false).await?;
+            client.jobs().set_on_board(posting.key, true).await?;
+        }
+    }
+    Ok(())
+}
+
 /// Runs the sample until `end` resolves or the visitor quits, and removes its homes. An error of `tell` ends it too.
 pub async fn run(
     origin: Option<SocketAddr>,
@@ -94,6 +106,7 @@ pub async fn run(
         });
         let client = Keeper::Here(hub.handle.clone()).client(Some(&hub.home));
         let (_, url) = site.insert(HubSite::on_loopback(&hub.home, client, banner).await?);
+        renew_board_receipts(&personas).await?;
         tell(Event::Ready(start_pages(personas, origin, (url, has_app), &mut pages)?))?;
         network.ended().await;
         Ok(())
