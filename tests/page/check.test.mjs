@@ -132,7 +132,7 @@ test("from a class list to 30 e-mails at an SMTP server in at most 10 actions", 
   assert.equal(readdirSync(inbox).length, 30);
   mails = JSON.parse(execFileSync("/usr/bin/python3", ["-c", READ_MAILS, inbox], { encoding: "utf8", maxBuffer: 1 << 26 }));
   assert.equal(new Set(mails.map((mail) => linkIn(mail, "c"))).size, 30);
-  assert.match(mailTo(1).text, /no app and no account[\s\S]+Knack, a free program/);
+  assert.match(mailTo(1).text, /Knack, a free program[\s\S]+\/app\/collect#[\s\S]+no app and no account/);
 });
 
 test("the printed QR code opens a page that is valid, then revoked, then gone", async () => {
