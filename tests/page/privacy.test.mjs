@@ -49,7 +49,7 @@ async function switchTo(name) {
 
 async function publish() {
   await go(own, "/others-see");
-  await own.locator("button.main-action").click();
+  await press(own, "Publish my profile");
   await own.locator(".sign.on").waitFor();
 }
 
