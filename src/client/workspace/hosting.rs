@@ -32,6 +32,10 @@ use crate::{
 const CLOSE_ATTEMPTS: usize = 50;
 const CLOSE_PAUSE: Duration = Duration::from_millis(200);
 
+/// How often a workspace is asked for its archive, and the pause between the rounds.
+const ARCHIVE_ROUNDS: usize = 4;
+const ARCHIVE_PAUSE: Duration = Duration::from_secs(5);
+
 /// The workspaces that this home's hub hosts.
 #[derive(Clone, Copy, Debug)]
 pub struct Hosting<'a> {
@@ -227,11 +231,19 @@ impl Hosting<'_> {
 
     /// The archive of each workspace, by its id. One that fails does not keep the others from being backed up.
     pub(crate) async fn archives(&self) -> Result<Vec<(String, TempPath)>, Error> {
-        let mut parts = Vec::new();
-        for Hosted { id, .. } in self.all().await?.into_iter().filter(|one| !one.is_closed) {
-            match archive(&self.home_of(&id)?).await {
-                Ok(part) => parts.push((id, part)),
-                Err(error) => warn!(%error, id, "the hub's backup lacks a workspace"),
+        let (mut parts, mut missing) = (Vec::new(), self.all().await?);
+        missing.retain(|one| !one.is_closed);
+        // A backup that is due when the hub starts can meet a workspace that is just starting.
+        for round in 1..=ARCHIVE_ROUNDS {
+            for hosted in std::mem::take(&mut missing) {
+                match archive(&self.home_of(&hosted.id)?).await {
+                    Ok(part) => parts.push((hosted.id, part)),
+                    Err(_) if round < ARCHIVE_ROUNDS => missing.push(hosted),
+                    Err(error) => warn!(%error, id = hosted.id, "the hub's backup lacks a workspace"),
+                }
+            }
+            if !missing.is_empty() {
+                tokio::time::sleep(ARCHIVE_PAUSE).await;
             }
         }
         Ok(parts)
