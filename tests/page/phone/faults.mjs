@@ -66,7 +66,7 @@ test("an unreadable CV and an interrupted download say so, and the next attempt 
 
   guild.breaks = (path) => (/^\/app\/files\/\w+$/.test(path) ? "before" : undefined);
   phone = await Phone.open(chromium, link);
-  await phone.sees(/The download was interrupted\. Nothing is lost/);
+  await phone.sees(/The download was interrupted, or .* Nothing is lost/);
   guild.breaks = () => undefined;
   await phone.press("Try again");
   await phone.publishAs("nurse");
