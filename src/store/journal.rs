@@ -28,6 +28,12 @@ pub struct Journal {
     /// How often letters were sent again to a restored employer.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub resends: Option<u8>,
+    /// The credentials that the owner's acceptance presented.
+    #[serde(default, skip_serializing_if = "BTreeSet::is_empty")]
+    pub presented: BTreeSet<Id>,
+    /// The digest of the CV that was sent with it.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub cv: Option<Id>,
 }
 
 impl Inquiries {

@@ -1,9 +1,12 @@
 //! The candidate's side: accepting a request with credentials, a name and a CV; and the CV that an employer received.
 
+use std::collections::BTreeSet;
+
 use knackmesh_protocol::{
     application::Complete,
     extension::{self, Envelope},
     follow_up::{File, Part, safe_name},
+    id::Id,
     inquiry::{Disclosure, Inquiry},
     letter::{Letter, Tidings},
     limits::{ATTACHMENT_PART_BYTES, LOG_PROOFS_MAX},
@@ -27,6 +30,14 @@ use crate::{
     },
     store::{Act, Disclosed, Parcel, Progress, Recipient, StoreError, Thread, attachment_item},
 };
+
+/// What an acceptance gives to the employer.
+pub(crate) struct Consented {
+    pub(crate) tidings: Tidings,
+    pub(crate) disclosure: Option<Box<Disclosure>>,
+    /// The credentials in the disclosure.
+    credentials: Vec<Id>,
+}
 
 fn part_in(parcel: &Parcel) -> Option<Signed<Part>> {
     Envelope::decode(&parcel.request).ok()?.open()
@@ -122,7 +133,8 @@ impl OpenHome {
                 Error::new(Exit::Refused, message, "accept without one").with_code(Code::CV_UNSUPPORTED)
             );
         }
-        let (tidings, disclosure) = self.consent_to(&thread, openings, reply)?;
+        let Consented { tidings, disclosure, credentials } = self.consent_to(&thread, openings, reply)?;
+        self.record_acceptance(number, credentials.into_iter().collect(), reply.cv.as_ref())?;
         // Such a sender drops an acceptance without a presentation, and keeps a message.
         let repeated = (disclosure.is_none() && self.is_unsealed(&thread)?).then(|| {
             let text = reply.letter_text().unwrap_or_default();
@@ -143,6 +155,17 @@ impl OpenHome {
         (thread.state, thread.has_news) = (Progress::Accepted, false);
         self.store.inquiries.put(number, &thread)?;
         self.inquiry_report(number, &thread)
+    }
+
+    /// A restored employer gets no more than this again.
+    fn record_acceptance(
+        &self,
+        number: u64,
+        presented: BTreeSet<Id>,
+        cv: Option<&Attachment>,
+    ) -> Result<(), StoreError> {
+        let cv = cv.map(|cv| Id::of(&cv.bytes));
+        self.store.inquiries.record(number, |journal| (journal.presented, journal.cv) = (presented, cv))
     }
 
     pub(super) fn queue_cv(
@@ -174,6 +197,8 @@ impl OpenHome {
             None => self.store.inquiries.adopt(&thread)?,
         };
         self.store.inquiries.put(number, &thread)?;
+        let openings = disclosure.iter().flat_map(|disclosure| &disclosure.openings);
+        self.record_acceptance(number, openings.map(|opening| opening.credential).collect(), cv)?;
         // The employer takes it for a repeat. To her hub it says that she wants this conversation.
         self.queue(
             &thread,
@@ -196,24 +221,26 @@ impl OpenHome {
         Ok(number)
     }
 
-    /// Records the consent to what a reply gives away, and returns its letter's content and its presentation.
+    /// Records the consent to what a reply gives away.
     pub(crate) fn consent_to(
         &mut self,
         thread: &Thread,
         openings: &[Opening],
         reply: &Acceptance,
-    ) -> Result<(Tidings, Option<Box<Disclosure>>), Error> {
+    ) -> Result<Consented, Error> {
         let asked = thread.inquiry.body();
         let proves = |opening: &Opening| {
             asked.skills().contains(&opening.skill) && self.credential(&opening.credential).is_some()
         };
         let has_proof = openings.iter().any(proves);
-        let (disclosure, mut data) = if !reply.bare && (has_proof || !reply.share.is_empty()) {
+        let (disclosure, credentials) = if !reply.bare && (has_proof || !reply.share.is_empty()) {
             let (disclosure, credentials) = self.disclose(thread, openings, &reply.share)?;
             (Some(Box::new(disclosure)), credentials)
         } else {
-            (None, vec![NO_CREDENTIAL.to_owned()])
+            (None, Vec::new())
         };
+        let mut data =
+            if disclosure.is_some() { self.names_of(&credentials)? } else { vec![NO_CREDENTIAL.to_owned()] };
         let name = Some(shown(&reply.name)).filter(|name| !name.is_empty());
         data.extend(name.map(|name| format!("{SHOWN_NAME}{name}")));
         data.extend(reply.cv.iter().map(|cv| format!("{SHOWN_CV}{}", safe_name(&cv.name))));
@@ -231,16 +258,20 @@ impl OpenHome {
         })?;
         self.store.inquiries.remember_name(seeker.did().as_str(), thread.stated_name())?;
         let text = reply.letter_text().map_err(|e| Error::new(Exit::Usage, e.to_string(), "shorten it"))?;
-        Ok((Tidings::Accepted { contact: reply.contact.clone(), text }, disclosure))
+        Ok(Consented {
+            tidings: Tidings::Accepted { contact: reply.contact.clone(), text },
+            disclosure,
+            credentials,
+        })
     }
 
-    /// Builds and records the presentation for an acceptance. Returns it with the names of its credentials.
+    /// Builds and records the presentation for an acceptance. Returns it with the ids of its credentials.
     pub(super) fn disclose(
         &mut self,
         thread: &Thread,
         openings: &[Opening],
         share: &[String],
-    ) -> Result<(Disclosure, Vec<String>), Error> {
+    ) -> Result<(Disclosure, Vec<Id>), Error> {
         let asked = thread.inquiry.body();
         let is_backed = |id: &SkillId| openings.iter().any(|opening| opening.skill == *id);
         let mut skills =
@@ -266,16 +297,15 @@ impl OpenHome {
         disclosure.openings.retain(|opening| thread.openings.contains(opening));
         let proofs = credentials.iter().take(LOG_PROOFS_MAX).map(|id| self.store.log.proof(id));
         disclosure.log_proofs = proofs.filter_map(Result::transpose).collect::<Result<_, _>>()?;
-        let names = self.names_of(&credentials)?;
         self.store.disclosed(&Disclosed {
             seeker: Some(asked.seeker()),
             verifier: None,
             purpose: asked.undertaking().purpose.clone(),
             contact: Some(asked.undertaking().contact.clone()),
-            credentials,
+            credentials: credentials.clone(),
             at: now(),
         })?;
-        Ok((disclosure, names))
+        Ok((disclosure, credentials))
     }
 
     fn part_request(&self, number: u64, file: &File, offset: usize) -> Result<Vec<u8>, StoreError> {

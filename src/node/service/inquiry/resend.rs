@@ -1,12 +1,15 @@
 //! Messages that an employer lost in a restore: its request for them, and the candidate's answer.
 
+use std::collections::BTreeSet;
+
 use knackmesh_protocol::{
     extension,
     follow_up::Resend,
+    id::Id,
     inquiry::Disclosure,
     key::PublicKey,
     letter::{Letter, Tidings},
-    limits::{INQUIRIES_MAX, RESENDS_MAX, RESTORE_NOTICE_MS},
+    limits::{RESENDS_MAX, RESTORE_NOTICE_MS},
     message::Request,
     signed::Signed,
 };
@@ -20,9 +23,6 @@ use crate::{
 
 /// The time of the last restore after which the candidates were asked.
 const ASKED: &str = "resend_asked";
-
-/// A presentation is recorded within this time before its acceptance is signed.
-const SIGNING_MS: u64 = 10_000;
 
 impl OpenHome {
     /// Once after a restore, asks for lost messages in every open conversation with a hub's member.
@@ -90,19 +90,15 @@ impl OpenHome {
             .map_err(|e| Error::new(Exit::Failed, e.to_string(), "write the message again"))?;
         let letter = Signed::sign(letter, &self.identity.view);
         let is_acceptance = matches!(old.tidings(), Tidings::Accepted { .. });
-        let disclosure = if is_acceptance { self.disclose_again(thread, old)? } else { None };
+        let journal = self.store.inquiries.journal(number)?;
+        let disclosure = if is_acceptance { self.disclose_again(thread, &journal.presented)? } else { None };
         self.queue(thread, Request::Letter { letter: Box::new(letter.clone()), disclosure }.encode())?;
 
-        let has_cv_arrived =
-            self.store.inquiries.journal(number)?.arrived.contains_key(&attachment_item(old.inquiry()));
         if is_acceptance
-            && has_cv_arrived
-            && let Some(((sent, _), cv)) = self.store.inquiries.attachment(number)?.zip(self.kept_reply()?.cv)
+            && journal.arrived.contains_key(&attachment_item(old.inquiry()))
+            && let Some(cv) = self.kept_reply()?.cv.filter(|cv| journal.cv == Some(Id::of(&cv.bytes)))
         {
-            let kept = cv.after(&letter);
-            if (&kept.name, kept.size) == (&sent.name, sent.size) {
-                self.queue_cv(number, thread, &letter, &cv)?;
-            }
+            self.queue_cv(number, thread, &letter, &cv)?;
         }
         Ok(letter)
     }
@@ -111,18 +107,10 @@ impl OpenHome {
     fn disclose_again(
         &mut self,
         thread: &Thread,
-        acceptance: &Letter,
+        presented: &BTreeSet<Id>,
     ) -> Result<Option<Box<Disclosure>>, Error> {
-        let then = acceptance.written().minus_ms(SIGNING_MS)..=acceptance.written();
-        let purpose = &thread.inquiry.body().undertaking().purpose;
-        let mut records = self.store.disclosures.newest(INQUIRIES_MAX)?.into_iter();
-        let Some(shown) = records.find(|one| {
-            one.seeker == Some(thread.other()) && one.purpose == *purpose && then.contains(&one.at)
-        }) else {
-            return Ok(None);
-        };
         let mut openings = self.current_openings(thread)?;
-        openings.retain(|opening| shown.credentials.contains(&opening.credential));
+        openings.retain(|opening| presented.contains(&opening.credential));
         let skills: Vec<String> = openings.iter().map(|opening| opening.skill.to_string()).collect();
         Ok(self.disclose(thread, &openings, &skills).ok().map(|(disclosure, _)| Box::new(disclosure)))
     }

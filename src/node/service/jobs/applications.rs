@@ -119,8 +119,12 @@ impl OpenHome {
         let mut complete = None;
         if let Some(inquiry) = offered {
             let thread = Thread::received(&provisional(inquiry), openings.clone(), now());
-            let (tidings, disclosure) = self.consent_to(&thread, &openings, &reply)?;
-            complete = Some(Complete::new(apply.clone(), self.sign_letter(&thread, tidings)?, disclosure));
+            let given = self.consent_to(&thread, &openings, &reply)?;
+            complete = Some(Complete::new(
+                apply.clone(),
+                self.sign_letter(&thread, given.tidings)?,
+                given.disclosure,
+            ));
         }
         let state = ApplicationState::Waiting;
         let row = ApplicationRow {
