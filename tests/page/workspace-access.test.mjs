@@ -206,6 +206,7 @@ test("an own server without mail: passwords, an authenticator app, and colleague
   assert.deepEqual((await olga.get(`/inbox/${await paul.hire(1, nurse, "Maren Sample")}/cv`)).bytes, readFileSync(CV));
   assert.equal((await nurse.ask("inquiry", "show", "2")).hosted_by, undefined);
 
+  assert.doesNotMatch((await olga.get("/account")).text, /You get an e-mail/);
   const secret = found((await olga.get("/account")).text, /id="secret">(\w+)/);
   await olga.post("/account", { do: "authenticator", secret, code: totp(secret, 0) });
   await olga.post("/workspace/sign-in", { authenticator: "yes" });

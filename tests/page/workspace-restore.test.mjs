@@ -40,6 +40,7 @@ before(async () => {
   marta = await founded(setting, guild, "Sample Hospital", "Marta");
   priya = await marta.colleague("Priya", "recruiter");
   await marta.colleague("Ida", "issuer");
+  await marta.post("/account", { do: "no-mails" });
   await marta.api("/saved-jobs", { advert: ADVERT });
   await marta.api("/saved-jobs/1/posting", {});
   await marta.hire(1, nurses[0], "Maren Sample");
@@ -51,6 +52,14 @@ before(async () => {
 });
 
 after(() => setting.end());
+
+test("an unread reply is e-mailed to recruiters, unless they have stopped such e-mails", async () => {
+  await nurses[0].ask("inquiry", "message", "1", "When can I start?");
+  assert.match(await setting.notification("priya@example.org"), /Candidates have replied/);
+  // The owner's would have been sent first.
+  assert.equal(setting.unread("marta@example.org", true), "");
+  assert.match((await marta.get("/account")).text, /You get no e-mail/);
+});
 
 test("after a restore with the log, no revocation, erasure, removal or closing is undone", async () => {
   const closed = await guild.ask("hub", "workspace", "new", "Closed Clinic", "--owner", "carl@example.org");

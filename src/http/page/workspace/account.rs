@@ -60,8 +60,9 @@ fn authenticator(seat: &Seat, form: &Form) -> Result<Markup, Error> {
     })
 }
 
-pub(super) fn show(seat: &Seat, mut form: Form) -> Outcome {
+pub(super) async fn show(seat: &Seat, mut form: Form) -> Outcome {
     let (language, account) = (form.language, &seat.account);
+    let has_mail = seat.place.server.mail().await?.is_some();
     if !form.is_faulty("name") {
         form.sent.set("name", account.name.as_str());
     }
@@ -76,7 +77,7 @@ pub(super) fn show(seat: &Seat, mut form: Form) -> Outcome {
         @if seat.team.requires_authenticator && account.authenticator.is_none() { p.note.care { (language.say("account-authenticator-required")) } }
         (section("account-authenticator", authenticator(seat, &form)?))
         (section("account-name", html! { (form.field("name", "signin-name").required()) (button("name", "hire-save")) }))
-        @if account.password.is_none() || seat.place.server.hub.as_ref().is_none_or(|hub| hub.mail.is_some()) {
+        @if has_mail {
             @let (state, change) = if account.is_quiet { ("account-mails-off", "account-mails-start") } else { ("account-mails-on", "account-mails-stop") };
             (section("account-mails", html! { p { (language.say(state)) } (button(if account.is_quiet { "mails" } else { "no-mails" }, change)) }))
         }
@@ -147,7 +148,7 @@ pub(super) async fn change(seat: &Seat, mut form: Form) -> Outcome {
         _ => return Ok(Answer::Nothing),
     }
     if form.has_faults() {
-        return show(seat, form);
+        return show(seat, form).await;
     }
     // Every change to how she signs in ends her other sessions.
     changed.epoch += u32::from(!["name", "mails", "no-mails"].contains(&action.as_str()));

@@ -35,7 +35,7 @@ use crate::api::Error;
 screens! { v:
     get "/news" Recruiter => gate::news(&v.site).await,
     post "/sign-out" Anyone [Basic] => sessions::sign_out(seat(&v.site)?).await,
-    get "/account" Anyone [Basic, Recent] => account::show(seat(&v.site)?, Form::of(v.language, v.sent)),
+    get "/account" Anyone [Basic, Recent] => account::show(seat(&v.site)?, Form::of(v.language, v.sent)).await,
     post "/account" Anyone [Basic, Recent] => account::change(seat(&v.site)?, Form::of(v.language, v.sent)).await,
     get "/account/tokens" Staff [Recent] => tokens::show(&v.site, &Form::new(v.language), None),
     post "/account/tokens" Staff [Recent, Exclusive, Ending, Logs("tokens")] => tokens::change(&v.site, Form::of(v.language, v.sent)),
