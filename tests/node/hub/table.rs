@@ -112,7 +112,6 @@ mod index_hubs;
 mod links;
 mod profiles;
 mod proofs;
-mod resends;
 mod unlinkability;
 mod vaults;
 mod workspaces;
@@ -615,6 +614,7 @@ macro_rules! columns {
     )*};
 }
 
+mod resends;
 mod teams;
 
 columns! {
@@ -662,14 +662,6 @@ columns! {
     proofs_at_two_hubs: TwoHubs,
     proofs_over_https_only: HttpsOnly,
     proofs_at_a_hub_that_is_restored_after_every_turn: Restored,
-}
-
-columns! {
-    resends::lost_replies_arrive,
-    lost_replies_at_one_hub: BothMembers,
-    lost_replies_at_two_hubs: TwoHubs,
-    lost_replies_over_https_only: HttpsOnly,
-    lost_replies_at_a_hub_that_is_restored_after_every_turn: Restored,
 }
 
 columns! {

@@ -4,7 +4,7 @@ use super::*;
 
 const ROWS: [&str; 3] = ["lost acceptance with CV", "lost message", "lost acceptance whose CV was replaced"];
 
-pub(super) async fn lost_replies_arrive(column: Column) -> Result<(), Error> {
+async fn lost_replies_arrive(column: Column) -> Result<(), Error> {
     let mut story = Box::pin(Story::new(column)).await;
     // Of the same name and size. The person keeps the last one for her next reply.
     let cvs = [("Tester", b"Sample CV 1."), ("Engineer", b"Sample CV 2.")];
@@ -72,4 +72,12 @@ pub(super) async fn lost_replies_arrive(column: Column) -> Result<(), Error> {
         hub.stop().await;
     }
     Ok(())
+}
+
+columns! {
+    lost_replies_arrive,
+    at_one_hub: BothMembers,
+    at_two_hubs: TwoHubs,
+    over_https_only: HttpsOnly,
+    at_a_hub_that_is_restored_after_every_turn: Restored,
 }
