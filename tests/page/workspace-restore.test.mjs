@@ -55,6 +55,7 @@ after(() => setting.end());
 
 test("an unread reply is e-mailed to recruiters, unless they have stopped such e-mails", async () => {
   await nurses[0].ask("inquiry", "message", "1", "When can I start?");
+  await nurses[0].ask("inquiry", "inbox");
   assert.match(await setting.notification("priya@example.org"), /Candidates have replied/);
   // The owner's would have been sent first.
   assert.equal(setting.unread("marta@example.org", true), "");
