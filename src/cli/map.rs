@@ -50,6 +50,7 @@ pub struct Args {
 }
 
 #[derive(Debug, clap::Subcommand)]
+#[allow(clippy::large_enum_variant, reason = "parsed once; paths are larger on Windows")]
 enum Action {
     /// Start a survey of an organisation's staff, or show how many have consented
     #[command(after_help = "Example:\n  knack workforce survey did:web:mill.example")]
