@@ -209,6 +209,8 @@ class Hub(Case):
         self.assertIn("Sie sind eingeladen", site.page("/join", "fr, de-CH;q=0.9, en;q=0.8"))
         self.assertIn("Only members and invited employers", site.page("/privacy"))
         self.assertNotIn("Your e-mail address", site.page("/privacy"))
+        self.assertIn("the hub keeps your sign-in key", site.page("/privacy"))
+        self.assertIn("verwahrt der Hub Ihren Anmeldeschlüssel", site.page("/privacy", "de"))
         for path, status in [("/", 200), ("/join", 200), ("/style.css", 200), ("/settings", 404), ("/hub/1", 405)]:
             response = site.ask(path)
             self.assertEqual(response.status, status, path)
