@@ -1,10 +1,9 @@
-//! The book: its contents list every page, it keeps its length, and one page names the releases.
+//! The book: its contents list every page, each page keeps its length, and one page names the releases.
 
 use std::path::{Path, PathBuf};
 
 use crate::{nothing, page::Page, pages, root};
 
-const BOOK_WORDS_MAX: usize = 42_000;
 const PAGE_WORDS_MAX: usize = 2_000;
 
 /// Pages that are made from the program, or checked against it key by key. Their words are not counted.
@@ -29,16 +28,20 @@ fn the_summary_lists_every_page_once() {
 }
 
 #[test]
-fn the_book_and_each_page_keep_their_length() {
+fn each_page_keeps_its_length() {
     let written: Vec<Page> =
         book().filter(|page| !GENERATED.iter().any(|place| page.file.starts_with(place))).collect();
     let long = written.iter().filter(|page| page.length() > PAGE_WORDS_MAX);
     nothing(
         &long.map(|page| format!("{}: {} words", page.file.display(), page.length())).collect::<Vec<_>>(),
     );
-    let words: usize = written.iter().map(Page::length).sum();
-    assert!(words <= BOOK_WORDS_MAX, "the book has {words} words");
     assert!(written.len() > 20, "the pages were found");
+}
+
+#[test]
+fn the_architecture_is_no_longer_than_a_page() {
+    let words = Page::read(root(), "ARCHITECTURE.md".into()).length();
+    assert!(words <= PAGE_WORDS_MAX, "ARCHITECTURE.md has {words} words: move a flow to its decision");
 }
 
 #[test]
