@@ -10,6 +10,10 @@ const PAGE_WORDS_MAX: usize = 2_000;
 const GENERATED: [&str; 5] =
     ["docs/commands", "docs/commands.md", "docs/configuration.md", "docs/errors.md", "docs/operations.md"];
 
+/// Guides for readers who have only a browser.
+const BROWSER_GUIDES: [&str; 8] =
+    ["professional", "phone", "hubs", "certificates", "discretion", "growth", "employer", "issuer"];
+
 const SUMMARY: &str = "docs/SUMMARY.md";
 
 /// Everything below `docs/` but the contents, and what is written for contributors.
@@ -42,6 +46,17 @@ fn each_page_keeps_its_length() {
 fn the_architecture_is_no_longer_than_a_page() {
     let words = Page::read(root(), "ARCHITECTURE.md".into()).length();
     assert!(words <= PAGE_WORDS_MAX, "ARCHITECTURE.md has {words} words: move a flow to its decision");
+}
+
+#[test]
+fn guides_for_the_browser_need_no_command() {
+    let mut broken = Vec::new();
+    for name in BROWSER_GUIDES {
+        for (line, command) in Page::read(root(), format!("docs/{name}.md").into()).commands() {
+            broken.push(format!("docs/{name}.md:{line}: `{}` belongs in docs/cli/", command.text));
+        }
+    }
+    nothing(&broken);
 }
 
 #[test]

@@ -1,4 +1,4 @@
-# The reader of "Be found": a badge of a school, and a running node that has joined a friend's.
+# The reader of "Publishing with commands": a badge of a school, and a running node that has joined a friend's.
 knack --home friend init
 start friend
 reader=$(knack init)
