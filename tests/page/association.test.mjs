@@ -237,7 +237,7 @@ test("a data request is answered, and a false nurse is removed and returns on un
   const { olga } = pages;
   const { view } = await homes.nurse.ask("status");
   const code = (await guild.ask("hub", "member", view)).label;
-  const find = [() => olga.getByLabel("Candidate code").fill(code), () => press(olga, "Find")];
+  const find = [() => olga.getByLabel("Candidate number").fill(code), () => press(olga, "Find")];
   const download = olga.waitForEvent("download");
   await task("Members", ...find, () => press(olga, "Export"));
   assert.ok(readFileSync(await (await download).path(), "utf8").includes(view));
@@ -307,7 +307,7 @@ test("each of a list of 50 members gets one e-mail, whose link invites and confi
 
 test("a member's address finds her confirmation, whose deletion ends its check link", async () => {
   const { olga } = pages;
-  await task("Members", () => olga.getByLabel("Candidate code").fill("member49@example.org"), () => press(olga, "Find"));
+  await task("Members", () => olga.getByLabel("Candidate number").fill("member49@example.org"), () => press(olga, "Find"));
   const [{ name, check }] = (await guild.ask("hub", "member", "member49@example.org")).licence_confirmations;
   const shown = async () => (await new Visitor(setting, guild.origin).get(check.url)).text;
   await eventually(async () => (await shown()).includes(name));

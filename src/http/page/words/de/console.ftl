@@ -143,8 +143,8 @@ console-member-count = { $n ->
     [one] { $n } Mitglied
    *[other] { $n } Mitglieder
 }
-console-member-search = Kandidatencode oder E-Mail-Adresse
-console-member-search-hint = Der Code, den Personalverantwortliche sehen, etwa C1F-KE. Eine Mitgliederliste gibt es nicht.
+console-member-search = Profilnummer oder E-Mail-Adresse
+console-member-search-hint = Die Nummer, die Personalverantwortliche sehen, etwa C1F-KE. Eine Mitgliederliste gibt es nicht.
 console-member-found = Das Mitglied mit dieser Adresse
 console-member-seen = Letzter Besuch
 console-member-findable = Auffindbar

@@ -143,8 +143,8 @@ console-member-count = { $n ->
     [one] { $n } member
    *[other] { $n } members
 }
-console-member-search = Candidate code or e-mail address
-console-member-search-hint = The code that recruiters see, such as C1F-KE. There is no list of members.
+console-member-search = Candidate number or e-mail address
+console-member-search-hint = The number that recruiters see, such as C1F-KE. There is no list of members.
 console-member-found = The member with this address
 console-member-seen = Last visit
 console-member-findable = Can be found
