@@ -15,6 +15,8 @@ use crate::{
 
 /// How often a running node looks at its lease.
 const EVERY: Duration = Duration::from_secs(2);
+/// The same on an idle node, for as long as a lease runs.
+const IDLE_EVERY: Duration = Duration::from_secs(15);
 
 /// What to say of a lease that is about to end, or has ended.
 pub(super) fn notice(state: &PublicationState) -> Option<String> {
@@ -81,11 +83,15 @@ pub(super) async fn announce(home: &Home, node: knackmesh_node::socket::Handle, 
     loop {
         // A node that cannot answer now is asked again.
         let state = client(home).publication().state().await;
+        let is_unpublished = state.as_ref().is_ok_and(|state| state.published.is_none());
         if let Ok(state) = state {
             let current = notice(&state);
             current.iter().filter(|_| current != last).for_each(|line| screen.say(line));
             last = current;
         }
-        node.rest(EVERY).await;
+        tokio::select! {
+            () = node.rest(EVERY) => {}
+            () = tokio::time::sleep(IDLE_EVERY), if !is_unpublished => {}
+        }
     }
 }

@@ -6,10 +6,9 @@ pub mod diagnosis;
 mod network;
 mod vault;
 
-use std::{
-    path::PathBuf,
-    time::{Duration, Instant},
-};
+use std::{path::PathBuf, time::Duration};
+
+use tokio::time::Instant;
 
 pub(super) use self::backup::{partial_file, reserve};
 use super::{Client, Connection, PATIENCE};

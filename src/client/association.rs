@@ -36,7 +36,7 @@ use crate::{
         },
     },
     clock::now,
-    duties::{Pass, Pause, Place, Visit},
+    duties::{Pass, Place, Visit},
     files::picture,
     hub::{gateway::Gateway, transport::unexpected},
     mismatch,
@@ -44,7 +44,9 @@ use crate::{
 
 /// Between two questions to a hub, unless the owner or the hub gives a reason.
 const ASK_EVERY: Duration = Duration::from_secs(60);
-/// The same for a hosted workspace, which its hub wakes, and for a hub of an earlier release.
+/// The same for a hosted workspace, which its hub wakes.
+const ASK_HOST: Duration = Duration::from_secs(24 * 3600);
+/// The same for a hub of an earlier release.
 const ASK_RARELY: Duration = Duration::from_secs(15 * 60);
 /// The same while the phone app is open.
 const POLL_EVERY: Duration = Duration::from_secs(10);
@@ -132,23 +134,27 @@ impl Associations<'_> {
     }
 
     pub(crate) async fn pass(self, pass: &mut Pass<'_>, state: &mut Asking) -> Result<(), Error> {
-        let asked = pass.signals.borrow_and_update().asked;
+        let asked = pass.events.borrow().node.asked;
         let is_wanted = !pass.repeats() && pass.place != Place::Phone(Visit::Poll);
         if std::mem::replace(&mut state.asked, asked) != asked || is_wanted {
             state.next.clear();
         }
         let every = match pass.place {
-            Place::Workspace => ASK_RARELY,
+            Place::Workspace => ASK_HOST,
             Place::Phone(_) => POLL_EVERY,
             _ => ASK_EVERY,
         };
-        pass.pause = Pause::After(every);
-        self.ask_due(state, every).await
+        self.ask_due(state, every).await?;
+        pass.again_by(state.next.values().min().copied());
+        Ok(())
     }
 
     async fn ask_due(&self, state: &mut Asking, every: Duration) -> Result<(), Error> {
         let gateways = self.client.hub().gateways().await?;
-        let is_due = |hub: &NodeId| state.next.get(hub).is_none_or(|at| *at <= Instant::now() + every / 10);
+        state.next.retain(|hub, _| gateways.iter().any(|own| own.hub.node == *hub));
+        let is_due = |hub: &NodeId| {
+            state.next.get(hub).is_none_or(|at| *at <= Instant::now() + every.min(ASK_EVERY) / 10)
+        };
         let due: Vec<&Gateway> = gateways.iter().filter(|own| is_due(&own.hub.node)).collect();
         if due.is_empty() {
             return Ok(());
@@ -162,10 +168,12 @@ impl Associations<'_> {
             _ => Ok(()),
         };
         for (own, result) in due.iter().zip(futures::future::join_all(due.iter().map(|own| ask(own))).await) {
-            let is_outdated = result.as_ref().is_err_and(|error| error.code == Code::HUB_ILLEGAL);
-            state
-                .next
-                .insert(own.hub.node.clone(), Instant::now() + if is_outdated { ASK_RARELY } else { every });
+            let pause = match &result {
+                Ok(()) => every,
+                Err(error) if error.code == Code::HUB_ILLEGAL => ASK_RARELY,
+                Err(_) => every.min(ASK_RARELY),
+            };
+            state.next.insert(own.hub.node.clone(), Instant::now() + pause);
             result.unwrap_or_else(|error| debug!(%error, "a hub's directory was not read"));
         }
         Ok(())

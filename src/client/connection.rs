@@ -5,12 +5,12 @@ use std::{
     fs::File,
     path::PathBuf,
     sync::{Arc, MutexGuard, PoisonError, Weak},
-    time::{Duration, Instant},
+    time::Duration,
 };
 
 use futures::future::BoxFuture;
 use serde_json::Value;
-use tokio::sync::Mutex;
+use tokio::{sync::Mutex, time::Instant};
 
 use crate::{
     api::{Error, Reply, Request, method::Call},

@@ -34,9 +34,9 @@ use crate::{
         Code, Error, Exit,
         hub::{
             console::{
-                FindMembers, GetCase, GetDesk, GetInvitedName, GetLog, GetPassedPosting, GetVisitorCase,
-                ListPassedPostings, NameInvitation, NoteDomain, OpenVisitorCase, Rule, SetPartner,
-                TendDirectory,
+                FindMembers, GetCase, GetDesk, GetDirectoryDue, GetInvitedName, GetLog, GetPassedPosting,
+                GetVisitorCase, ListPassedPostings, NameInvitation, NoteDomain, OpenVisitorCase, Rule,
+                SetPartner, TendDirectory,
             },
             exchange::Encoded,
             site::InvitationLink,
@@ -44,7 +44,7 @@ use crate::{
         inquiry::details::WebsiteState,
         search::number::person,
     },
-    duties::{Pass, Pause},
+    duties::Pass,
     hub::transport::unexpected,
     hub_settings::HubSettings,
     language::{Language, Translate},
@@ -493,7 +493,6 @@ impl Console<'_> {
         read_at: &mut Option<tokio::time::Instant>,
     ) -> Result<(), Error> {
         if !HubSettings::path(self.client.home()?).exists() {
-            pass.pause = Pause::After(Duration::from_secs(60));
             return Ok(());
         }
         let (websites, partners) = self.client.call(&TendDirectory {}).await?;
@@ -514,6 +513,11 @@ impl Console<'_> {
             };
             self.client.call(&NoteDomain { did, domain }).await?;
         }
+        let due = self.client.call(&GetDirectoryDue {}).await?;
+        pass.again_at(due);
+        if partners.is_empty() {
+            return Ok(());
+        }
         if read_at.is_none_or(|at| at.elapsed() >= PARTNERS_EVERY) {
             *read_at = Some(tokio::time::Instant::now());
             for partner in partners {
@@ -522,6 +526,7 @@ impl Console<'_> {
                 }
             }
         }
+        pass.again_by(read_at.map(|at| at + PARTNERS_EVERY));
         Ok(())
     }
 }

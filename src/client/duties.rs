@@ -1,16 +1,21 @@
 //! The table of duties: all that a home does without being asked, and where each part runs.
 
+mod retries;
 mod scheduler;
+mod waking;
 
 use std::time::Duration;
 
 pub use self::scheduler::Scheduler;
-pub(crate) use self::scheduler::{Pass, Pause};
 use self::{
-    Pause::{After, Idle, Never},
     Place::{BesideCommand, Command, Node, Phone, Workspace},
     Visit::{Change, Opening, Poll},
     scheduler::{Duty, duty},
+    waking::Wake::{Asked, Exchange, Interval, Mail, Peers, Served, Store, Summaries},
+};
+pub(crate) use self::{
+    retries::{Retries, Retry},
+    scheduler::Pass,
 };
 
 /// Where duties run.
@@ -43,39 +48,40 @@ const fn seconds(count: u64) -> Duration {
     Duration::from_secs(count)
 }
 
-/// Each duty has a name, its places, the usual pause after a pass, and the pass. `wakes` ends its pause at the node's signals.
+/// Each duty has a name, its places, its interval, what wakes it, and the pass.
 ///
-/// A pass may take state, which the scheduler keeps for it, and may choose another pause.
+/// A duty sleeps until it is woken, or until the time that its last pass named. The interval debounces changes, and is the first
+/// pause after a failure. A pass may take state, which the scheduler keeps for it.
 const DUTIES: &[Duty] = &[
     // The process may have been killed between a change of hubs and the signing.
-    duty!("signing" [Node, Phone(Opening)] Never => |pass| pass.client.hub().sign_for_present_hubs()),
-    duty!("memberships" [Node, Phone(Opening)] After(seconds(5 * 60)) => |pass| pass.client.hub().tend_hubs()),
+    duty!("signing" [Node, Phone(Opening)] seconds(3600), [] => |pass| pass.client.hub().sign_for_present_hubs()),
+    duty!("memberships" [Node, Phone(Opening)] seconds(5 * 60), [Store] => |pass| pass.client.hub().tend_hubs(pass)),
     // Well within the age that verifiers accept.
-    duty!("certificate status" [Node, Phone(Opening)] After(seconds(6 * 3600)) => |pass| pass.client.wallet().refresh_collected()),
-    duty!("presented status" [Node, Workspace] After(seconds(6 * 3600)) => |pass| pass.client.hiring().refresh_presented()),
-    duty!("directories" [Node, Workspace, Command, Phone(Poll)] After(seconds(60)), wakes => |pass, state| pass.client.associations().pass(pass, state)),
-    duty!("copies" [Node, Command, Phone(Opening)] After(seconds(5)) => |pass, state| pass.client.wallet().copies_pass(pass, state)),
-    duty!("series" [Node, Command, Phone(Change)] After(seconds(2)) => |pass, state| pass.client.hub().series_pass(pass, state)),
-    duty!("hub checks" [Command] Never => |pass| pass.client.hub().observe_all()),
-    duty!("own postings" [Node, Workspace, Command] After(seconds(30)) => |pass| pass.client.jobs().postings_pass(pass)),
-    duty!("applications" [Node, Command, Phone(Poll)] Idle(seconds(3)) => |pass, state| pass.client.jobs().applications_pass(pass, state)),
-    duty!("collections" [Node, Command, Phone(Poll)] After(seconds(10)) => |pass, state| pass.client.wallet().collections_pass(pass, state)),
-    duty!("enrolments" [Node, Command, Phone(Poll)] Idle(seconds(3)) => |pass, state| pass.client.jobs().enrolments_pass(pass, state)),
-    duty!("requests" [Node, Workspace, Command, Phone(Poll)] After(seconds(60)), wakes => |pass, state| pass.client.hub().requests_pass(pass, state)),
-    duty!("links" [Node, Workspace, Command, Phone(Change)] Idle(seconds(3)) => |pass, state| pass.client.shares().links_pass(pass, state)),
-    duty!("award status" [Node, Command] After(seconds(10 * 60)), wakes => |pass, state| pass.client.team().awards_pass(state)),
-    duty!("messages" [Node, Workspace, Command, Phone(Poll)] After(seconds(60)), wakes => |pass, state| pass.client.hub().messages_pass(pass, state)),
-    duty!("node lookups" [Node, BesideCommand] After(seconds(3)) => |pass| pass.client.hub().lookups_pass(pass)),
-    duty!("hub postings" [Node] Idle(seconds(3)) => |pass| pass.client.hub().follow_postings()),
-    duty!("moved hubs" [Node] After(seconds(5 * 60)) => |pass, state| pass.client.hub().moves_pass(pass, state)),
-    duty!("survey consents" [Node] After(seconds(60)) => |pass| pass.client.workforce().refresh_consents()),
-    duty!("lost profiles" [Node] After(seconds(3600)) => |pass| pass.client.profiles().recovery_pass()),
-    duty!("hub backups" [Node] After(seconds(10 * 60)) => |pass| pass.client.hub().backups_pass()),
-    duty!("hub directory" [Node] After(seconds(10)) => |pass, state| pass.client.console("").pass(pass, state)),
-    duty!("hub mail" [Node] After(seconds(30)) => |pass, state| pass.client.hub().notifications_pass(pass, state)),
-    duty!("school mail" [Node, Workspace] Idle(seconds(2)) => |pass| pass.client.issuer().send_queued()),
-    duty!("workspace endings" [Workspace] Idle(seconds(1)) => |pass| pass.client.workspace().report_endings()),
-    duty!("saved jobs" [Node, Workspace] Idle(seconds(2)) => |pass, state| pass.client.hiring().search_pass(state)),
+    duty!("certificate status" [Node, Phone(Opening)] seconds(6 * 3600), [Interval] => |pass| pass.client.wallet().refresh_collected(pass)),
+    duty!("presented status" [Node, Workspace] seconds(6 * 3600), [Interval] => |pass| pass.client.hiring().refresh_presented()),
+    duty!("directories" [Node, Workspace, Command, Phone(Poll)] seconds(60), [Exchange, Store] => |pass, state| pass.client.associations().pass(pass, state)),
+    duty!("copies" [Node, Command, Phone(Opening)] seconds(5), [Store] => |pass, state| pass.client.wallet().copies_pass(pass, state)),
+    duty!("series" [Node, Command, Phone(Change)] seconds(2), [Store, Asked] => |pass, state| pass.client.hub().series_pass(pass, state)),
+    duty!("hub checks" [Command] seconds(60), [] => |pass| pass.client.hub().observe_all()),
+    duty!("own postings" [Node, Workspace, Command] seconds(30), [Store, Asked] => |pass| pass.client.jobs().postings_pass(pass)),
+    duty!("applications" [Node, Command, Phone(Poll)] seconds(3), [Store] => |pass, state| pass.client.jobs().applications_pass(pass, state)),
+    duty!("collections" [Node, Command, Phone(Poll)] seconds(10), [Store] => |pass, state| pass.client.wallet().collections_pass(pass, state)),
+    duty!("enrolments" [Node, Command, Phone(Poll)] seconds(3), [Store] => |pass, state| pass.client.jobs().enrolments_pass(pass, state)),
+    duty!("requests" [Node, Workspace, Command, Phone(Poll)] seconds(60), [Exchange, Store, Peers] => |pass, state| pass.client.hub().requests_pass(pass, state)),
+    duty!("links" [Node, Workspace, Command, Phone(Change)] seconds(3), [Store] => |pass, state| pass.client.shares().links_pass(pass, state)),
+    duty!("award status" [Node, Command] seconds(10 * 60), [Exchange, Store] => |pass, state| pass.client.team().awards_pass(pass, state)),
+    duty!("messages" [Node, Workspace, Command, Phone(Poll)] seconds(60), [Exchange, Store, Peers] => |pass, state| pass.client.hub().messages_pass(pass, state)),
+    duty!("node lookups" [Node, BesideCommand] seconds(3), [] => |pass| pass.client.hub().lookups_pass(pass)),
+    duty!("hub postings" [Node] seconds(3), [Store, Peers] => |pass| pass.client.hub().follow_postings(pass)),
+    duty!("moved hubs" [Node] seconds(3), [Store, Peers] => |pass, state| pass.client.hub().moves_pass(pass, state)),
+    duty!("survey consents" [Node] seconds(60), [Store, Asked] => |pass| pass.client.workforce().refresh_consents(pass)),
+    duty!("lost profiles" [Node] seconds(3600), [Store] => |pass| pass.client.profiles().recovery_pass()),
+    duty!("hub backups" [Node] seconds(10 * 60), [Store] => |pass| pass.client.hub().backups_pass(pass)),
+    duty!("hub directory" [Node] seconds(10), [Store, Served] => |pass, state| pass.client.console("").pass(pass, state)),
+    duty!("hub mail" [Node] seconds(1), [Mail] => |pass, state| pass.client.hub().notifications_pass(pass, state)),
+    duty!("school mail" [Node, Workspace] seconds(2), [Store] => |pass| pass.client.issuer().mail_pass(pass)),
+    duty!("workspace endings" [Workspace] seconds(1), [Store] => |pass| pass.client.workspace().report_endings()),
+    duty!("saved jobs" [Node, Workspace] seconds(2), [Store, Peers, Summaries] => |pass, state| pass.client.hiring().search_pass(pass, state)),
 ];
 
 #[cfg(test)]

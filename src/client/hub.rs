@@ -1,6 +1,7 @@
 //! Hubs: using one as a member, writing to its members, and running one.
 
 mod backups;
+pub(crate) mod contacts;
 mod diagnosis;
 pub(crate) mod employer;
 mod exchange;

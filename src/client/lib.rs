@@ -57,9 +57,9 @@ pub mod writing;
 use std::path::PathBuf;
 
 use knackmesh_node::{
-    api, app_files, backup, batch, certificates, clock, compat, fetch, files, home, hub_settings, language,
-    mail, markup, model, network, node, openid, qr, service, settings, socket, store, system, taxonomies,
-    vault, verify, wallet_settings, workspace_settings,
+    api, app_files, backoff, backup, batch, certificates, clock, compat, fetch, files, home, hub_settings,
+    language, mail, markup, model, network, node, openid, qr, service, settings, socket, store, system,
+    taxonomies, vault, verify, wallet_settings, workspace_settings,
 };
 use knackmesh_protocol::{
     extension::{self, Extension},
@@ -93,6 +93,7 @@ pub struct Client {
     actor: Option<u64>,
     /// Set for a workspace that runs in its hub's process.
     tenancy: Option<std::sync::Arc<workspace::Tenancy>>,
+    contacts: hub::contacts::Contacts,
 }
 
 #[knackmesh_macros::boxed]
@@ -126,7 +127,8 @@ impl Client {
 
     #[doc(hidden)]
     pub fn connected(home: Option<&Home>, connection: Connection) -> Client {
-        Client { home: home.cloned(), connection, actor: None, tenancy: None }
+        let contacts = hub::contacts::Contacts::of(home);
+        Client { home: home.cloned(), connection, actor: None, tenancy: None, contacts }
     }
 
     /// Runs the home's node and its [upkeep](Client::upkeep) in this process, as `knack up` does, until it is stopped.
@@ -160,11 +162,11 @@ impl Client {
 
     /// Opens the home's node for one command. `None` if a node runs, or has started while this waited for the home.
     pub(crate) async fn open_node(&self) -> Result<Option<Node>, Error> {
-        let end = std::time::Instant::now() + PATIENCE;
+        let end = tokio::time::Instant::now() + PATIENCE;
         while matches!(self.connection, Connection::Home(_)) && self.admin().node_status().await?.is_none() {
             self.release().await;
             match Node::open(self.home()?) {
-                Err(error) if error.is_locked() && std::time::Instant::now() < end => {}
+                Err(error) if error.is_locked() && tokio::time::Instant::now() < end => {}
                 opened => return Ok(Some(opened?)),
             }
             tokio::time::sleep(admin::LOCK_POLL).await;

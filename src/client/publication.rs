@@ -4,12 +4,13 @@ mod certified;
 mod consent;
 pub mod review;
 
-use std::time::{Duration, Instant};
+use std::time::Duration;
 
 use knackmesh_protocol::{
     consent::Present,
     limits::{LEASE_DEFAULT_MS, SERIES_DEFAULT_MS},
 };
+use tokio::time::Instant;
 
 pub use self::consent::RECORD_TYPE;
 pub use self::consent::verify_records;

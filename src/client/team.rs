@@ -3,9 +3,10 @@
 pub mod issuers;
 mod upkeep;
 
-use std::time::{Duration, Instant};
+use std::time::Duration;
 
 use knackmesh_protocol::{id::Id, key::Did, vocabulary::Vocabulary};
+use tokio::time::Instant;
 
 use super::{Client, jobs::Input};
 pub use crate::api::team::{

@@ -14,6 +14,7 @@ use tokio::{sync::watch, task::JoinSet};
 use crate::{
     Client, Connection,
     api::{hiring::MATCHED_EVENT, inquiry::delivery::Event},
+    backoff::Backoff,
     clock::now,
     fetch::{FetchConfig, FetchError, Fetcher},
     home::{Config, Home, HomeError, write_new},
@@ -22,8 +23,7 @@ use crate::{
 
 /// What each secret begins with.
 const PREFIX: &str = "whsec_";
-/// How long the second try waits; each further one waits four times as long as the one before.
-const FIRST_PAUSE: Duration = Duration::from_secs(1);
+const RETRY: Backoff = Backoff::new(Duration::from_secs(1), Duration::MAX).with_percent(400);
 
 /// The secret that signs what is told, made when it is first needed.
 ///
@@ -56,8 +56,7 @@ fn sign(secret: &str, id: &str, seconds: u64, body: &str) -> String {
 /// Tells it until it is taken, or given up.
 async fn deliver(fetcher: Fetcher, url: String, secret: String, event: Event, client: Client) {
     let (id, body) = (format!("msg_{}", &event.id.to_string()[..32]), event.body.to_string());
-    let mut pause = FIRST_PAUSE;
-    for left in (0..WEBHOOK_TRIES_MAX).rev() {
+    for (earlier, left) in (0..).zip((0..WEBHOOK_TRIES_MAX).rev()) {
         let seconds = now().unix_ms() / 1000;
         let headers = vec![
             ("content-type", "application/json".to_owned()),
@@ -87,8 +86,7 @@ async fn deliver(fetcher: Fetcher, url: String, secret: String, event: Event, cl
             tracing::warn!(%why, "the webhook did not take a message");
         } else {
             tracing::debug!(%why, "the webhook is told again later");
-            tokio::time::sleep(pause).await;
-            pause *= 4;
+            tokio::time::sleep(RETRY.pause(earlier)).await;
         }
     }
 }

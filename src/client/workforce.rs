@@ -104,7 +104,9 @@ impl Workforce<'_> {
     }
 
     /// Sends surveyors the skills that they lack.
-    pub(crate) async fn refresh_consents(self) -> Result<(), Error> {
+    pub(crate) async fn refresh_consents(self, pass: &mut crate::duties::Pass<'_>) -> Result<(), Error> {
+        // A credential can expire or be revoked without a change of the store.
+        pass.again_in(std::time::Duration::from_secs(6 * 3600));
         let refreshed = self.client.call(&RefreshSurveys {}).await.map(drop);
         refreshed.inspect_err(|error| tracing::warn!(%error, "new skills were not sent to a surveyor"))
     }

@@ -16,6 +16,7 @@ pub use knackmesh_store as store;
 pub use knackmesh_taxonomies as taxonomies;
 
 // Modules are in order of dependency: a blank line is a layer, and code uses only layers above its own.
+pub mod backoff;
 pub mod construction;
 #[cfg(target_os = "wasi")]
 #[path = "no_index.rs"]

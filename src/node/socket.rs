@@ -10,12 +10,13 @@ use serde_json::Value;
 use tokio::{
     io::{AsyncBufReadExt, AsyncRead, AsyncReadExt, AsyncWrite, AsyncWriteExt, BufReader},
     sync::{mpsc, oneshot, watch},
-    time::{Instant, sleep, timeout},
+    time::{Instant, sleep},
 };
 
 use crate::{
     api::{
         Code, Error, Exit, Refusal, Reply, Request,
+        hub::exchange::Signals,
         method::{Call, not_understood},
     },
     home::Home,
@@ -24,11 +25,6 @@ use crate::{
 
 /// How long a node may leave a simple question unanswered before a command gives it up.
 const SILENCE_MAX: Duration = Duration::from_secs(15);
-
-/// A node is idle when for so long its store has not changed and the network has told it nothing.
-const IDLE_AFTER: Duration = Duration::from_secs(4);
-/// How often an idle node's periodic work is done.
-const IDLE_PAUSE: Duration = Duration::from_secs(15);
 
 /// A request on its way to a stand-in for a node, and where its answer goes.
 pub type Errand = (Request, oneshot::Sender<Result<Reply, Refusal>>);
@@ -53,8 +49,8 @@ pub struct Handle(Channel);
 
 #[derive(Clone, Debug)]
 enum Channel {
-    /// With the time of the node's last activity.
-    Node(mpsc::Sender<Pending>, watch::Sender<Instant>),
+    /// With the node's signals, and when they last changed.
+    Node(mpsc::Sender<Pending>, watch::Sender<(Signals, Instant)>),
     /// Of [`Handle::new`], whose errands carry neither error codes nor typed methods.
     Errands(mpsc::Sender<Errand>),
 }
@@ -72,30 +68,41 @@ impl Handle {
     /// The handle of a node, and the node's end of it.
     pub(crate) fn of_node() -> (Self, mpsc::Receiver<Pending>) {
         let (sender, receiver) = mpsc::channel(QUEUE);
-        (Handle(Channel::Node(sender, watch::Sender::new(Instant::now()))), receiver)
+        (Handle(Channel::Node(sender, watch::Sender::new((Signals::default(), Instant::now())))), receiver)
     }
 
+    /// Has every duty work out anew what is due, as after a jump of the wall clock.
     pub(crate) fn note_activity(&self) {
-        if let Channel::Node(_, activity) = &self.0 {
-            activity.send_replace(Instant::now());
+        if let Channel::Node(_, published) = &self.0 {
+            published.send_modify(|(signals, at)| (signals.reset, *at) = (signals.reset + 1, Instant::now()));
         }
     }
 
-    /// Pauses periodic work: for `pause`, or on an idle node until something happens.
+    /// Wakes those who wait, if the signals have changed. Only the handle counts resets, and fills them in.
+    pub(crate) fn publish(&self, signals: &mut Signals) {
+        let Channel::Node(_, published) = &self.0 else { return };
+        signals.reset = published.borrow().0.reset;
+        if published.borrow().0 != *signals {
+            published.send_replace((*signals, Instant::now()));
+        }
+    }
+
+    /// The node's signals once they differ from `seen`; `None` from a stand-in.
+    #[doc(hidden)]
+    pub async fn signals_after(&self, seen: Signals) -> Option<Signals> {
+        let Channel::Node(_, published) = &self.0 else { return None };
+        published.subscribe().wait_for(|(signals, _)| *signals != seen).await.ok().map(|new| new.0)
+    }
+
+    /// Pauses periodic work: for `pause`, or on an idle node until its signals change.
     #[doc(hidden)]
     pub async fn rest(&self, pause: Duration) {
-        self.rest_up_to(pause, IDLE_PAUSE).await;
-    }
-
-    /// The same, for at most `longest` on an idle node.
-    #[doc(hidden)]
-    pub async fn rest_up_to(&self, pause: Duration, longest: Duration) {
-        let Channel::Node(_, activity) = &self.0 else { return sleep(pause).await };
-        let mut activity = activity.subscribe();
-        if activity.borrow().elapsed() < IDLE_AFTER.max(pause) {
+        let Channel::Node(_, published) = &self.0 else { return sleep(pause).await };
+        let (seen, at) = *published.borrow();
+        if at.elapsed() < pause {
             return sleep(pause).await;
         }
-        let _ = timeout(longest, activity.changed()).await;
+        self.signals_after(seen).await;
     }
 
     /// Asks the node and waits.

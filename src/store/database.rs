@@ -8,7 +8,7 @@ use std::{
     path::{Path, PathBuf},
     sync::{
         Mutex, MutexGuard, OnceLock, PoisonError,
-        atomic::{AtomicBool, Ordering},
+        atomic::{AtomicBool, AtomicU64, Ordering},
     },
     time::Duration,
 };
@@ -78,6 +78,8 @@ pub(super) struct Database {
     /// It stays open, since closing any descriptor of a file ends the process's locks on it.
     file: OnceLock<fs::File>,
     is_frozen: AtomicBool,
+    /// Changed rows that wake no duty.
+    pub muted: AtomicU64,
 }
 
 impl Database {
@@ -167,6 +169,7 @@ impl Database {
             _copy: None,
             file: OnceLock::new(),
             is_frozen: AtomicBool::new(false),
+            muted: AtomicU64::new(0),
         }
     }
 

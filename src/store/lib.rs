@@ -323,6 +323,20 @@ impl Store {
         self.database.read(|c| Ok(c.total_changes())).unwrap_or_default()
     }
 
+    /// The same without the muted changes. Duties wake when it grows.
+    #[doc(hidden)]
+    pub fn revision(&self) -> u64 {
+        self.changes().saturating_sub(self.database.muted.load(std::sync::atomic::Ordering::Relaxed))
+    }
+
+    /// Takes the changes since `revision` out of [`Store::revision`], since no duty depends on them.
+    #[doc(hidden)]
+    pub fn mute_since(&self, revision: u64) {
+        self.database
+            .muted
+            .store(self.changes().saturating_sub(revision), std::sync::atomic::Ordering::Relaxed);
+    }
+
     /// Applies a change of the peer that is the owner's doing, whose pseudonym is `own`. Another changes nothing here.
     ///
     /// # Errors

@@ -85,6 +85,12 @@ impl Mails<'_> {
         self.0.cell(sql, [integer(now.unix_ms())]).map(|one| one.map(natural))
     }
 
+    /// When the first queued e-mail is due.
+    pub fn next_at(&self) -> Result<Option<Timestamp>, StoreError> {
+        let due = self.0.cell("select due from mails where due is not null order by due limit 1", [])?;
+        Ok(due.map(natural).map(Timestamp::from_unix_ms))
+    }
+
     /// Makes every queued e-mail due then.
     pub fn reschedule(&self, due: Timestamp) -> Result<(), StoreError> {
         let sql = "update mails set due = ?1 where due is not null";

@@ -252,6 +252,13 @@ impl SavedJobs<'_> {
             || was_marked)
     }
 
+    /// When the next match expires.
+    pub fn next_expiry(&self) -> Result<Option<Timestamp>, StoreError> {
+        let sql = "select min(at) from
+            (select min(expires) as at from job_matches union all select min(expires) from job_members)";
+        Ok(self.0.scalar::<Option<i64>>(sql, [])?.map(natural).map(Timestamp::from_unix_ms))
+    }
+
     /// Deletes the matches that have expired. Returns whether there were any, and writes nothing otherwise.
     pub fn forget_expired(&self, now: Timestamp) -> Result<bool, StoreError> {
         let now = integer(now.unix_ms());

@@ -20,8 +20,9 @@ impl Database {
     }
 
     pub fn put(&self, name: &str, value: &[u8]) -> Result<(), StoreError> {
-        let sql =
-            "insert into settings (name, value) values (?1, ?2) on conflict (name) do update set value = ?2";
+        // Writing the same value again is no change, and so wakes no duty.
+        let sql = "insert into settings (name, value) values (?1, ?2)
+            on conflict (name) do update set value = ?2 where value is not ?2";
         self.execute(sql, params![name, value])
     }
 }

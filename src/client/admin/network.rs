@@ -1,8 +1,9 @@
 //! Joining a network, inviting others, and the connected nodes.
 
-use std::time::{Duration, Instant};
+use std::time::Duration;
 
 use knackmesh_protocol::hub::HubAddress;
+use tokio::time::Instant;
 
 use super::{Admin, InviteReport, JoinReport};
 use crate::{

@@ -2,42 +2,28 @@
 
 use std::time::Duration;
 
-use futures::future::{BoxFuture, join_all};
-use tokio::{sync::watch, time::sleep};
-use tracing::debug;
+use futures::{StreamExt, future::BoxFuture, stream::FuturesUnordered};
+use knackmesh_protocol::time::Timestamp;
+use tokio::{sync::watch, time::Instant};
+use tracing::{debug, trace};
 
-use super::{DUTIES, Place, Visit};
-use crate::{
-    Client, Connection,
-    api::{
-        Error,
-        hub::exchange::{AwaitSignals, Signals},
-    },
-    system::IS_BROWSER,
+use super::{
+    DUTIES, Place, Retry, Visit,
+    waking::{Events, Wake, listen, until_due},
 };
+use crate::{Client, api::Error, backoff::Backoff, clock::now, system::IS_BROWSER};
 
-/// The pause before a node that sent no signals is asked again.
-const SIGNALS_RETRY: Duration = Duration::from_secs(60);
-
-/// The longest pause of an idle workspace, of which a hub runs hundreds.
-const WORKSPACE_REST: Duration = Duration::from_secs(2 * 60);
-
-/// The time until a duty's next pass.
-#[derive(Clone, Copy, Debug)]
-pub(crate) enum Pause {
-    After(Duration),
-    /// The same, but longer while the node is idle.
-    Idle(Duration),
-    Never,
-}
+/// The longest pause after a failed pass, unless the duty's interval is longer.
+const RETRY_MAX: Duration = Duration::from_secs(60);
 
 /// What one pass of a duty works with, and what it leaves.
 pub(crate) struct Pass<'a> {
     pub client: &'a Client,
     pub place: Place,
-    pub signals: watch::Receiver<Signals>,
-    /// The duty's usual pause, unless the pass chooses another.
-    pub pause: Pause,
+    pub events: watch::Receiver<Events>,
+    interval: Duration,
+    /// The earliest time that the pass has named for the next.
+    due: Option<Instant>,
     /// What could not be done, although the later duties can.
     pub problems: Vec<Error>,
 }
@@ -47,13 +33,44 @@ impl Pass<'_> {
     pub fn repeats(&self) -> bool {
         !IS_BROWSER && matches!(self.place, Place::Node | Place::Workspace)
     }
+
+    /// Has the duty run again after its interval, whether or not anything changes.
+    pub fn again(&mut self) {
+        self.again_in(self.interval);
+    }
+
+    /// A list that cannot be read counts as empty, so that the later duties run, and is read again.
+    pub fn or_retry<T>(&mut self, list: Result<Vec<T>, Error>) -> Vec<T> {
+        list.unwrap_or_else(|error| {
+            debug!(%error, "what is waiting was not read");
+            self.again();
+            Vec::new()
+        })
+    }
+
+    pub fn again_in(&mut self, pause: Duration) {
+        self.again_by(Instant::now().checked_add(pause));
+    }
+
+    /// The same at a time of the wall clock; after the interval if that time has passed.
+    pub fn again_at(&mut self, at: Option<Timestamp>) {
+        match at.map(|at| at.until(now())) {
+            Some(Duration::ZERO) => self.again(),
+            Some(pause) => self.again_in(pause),
+            None => {}
+        }
+    }
+
+    pub fn again_by(&mut self, due: Option<Instant>) {
+        self.due = self.due.into_iter().chain(due).min();
+    }
 }
 
 pub(super) struct Duty {
     pub name: &'static str,
     pub places: &'static [Place],
-    pub pause: Pause,
-    pub wakes: bool,
+    pub interval: Duration,
+    pub wakes: &'static [Wake],
     /// `None` keeps a duty out of the phone app's download.
     pub start: Option<fn() -> Box<dyn Task>>,
 }
@@ -100,23 +117,21 @@ where
 
 /// A row of the table.
 macro_rules! duty {
-    ($name:literal [$($place:expr),+] $pause:expr $(, $wakes:ident)? => |$pass:ident| $body:expr) => {
-        duty!($name [$($place),+] $pause $(, $wakes)? => |$pass, _none: &mut ()| $body)
+    ($name:literal [$($place:expr),+] $interval:expr, $wakes:tt => |$pass:ident| $body:expr) => {
+        duty!($name [$($place),+] $interval, $wakes => |$pass, _none: &mut ()| $body)
     };
-    ($name:literal [$($place:expr),+] $pause:expr $(, $wakes:ident)? => |$pass:ident, $state:ident $(: $kind:ty)?| $body:expr) => {
+    ($name:literal [$($place:expr),+] $interval:expr, $wakes:tt => |$pass:ident, $state:ident $(: $kind:ty)?| $body:expr) => {
         Duty {
             name: $name,
             places: &[$($place),+],
-            pause: $pause,
-            wakes: duty!(@ $($wakes)?),
+            interval: $interval,
+            wakes: &$wakes,
             start: match const { Duty::is_built(&[$($place),+]) } {
                 true => Some(|| scheduler::task(|$pass, $state $(: $kind)?| Box::pin(async move { $body.await }))),
                 false => None,
             },
         }
     };
-    (@) => { false };
-    (@ wakes) => { true };
 }
 pub(super) use duty;
 
@@ -153,31 +168,29 @@ impl Scheduler {
 
     /// One pass of each duty of a place, until one fails. Returns what else could not be done.
     pub(crate) async fn run_once(&mut self, client: &Client, place: Place) -> Result<Vec<Error>, Error> {
-        let (_silent, signals) = watch::channel(Signals::default());
-        let mut pass = Pass { client, place, signals, pause: Pause::Never, problems: Vec::new() };
+        let (_silent, events) = watch::channel(Events::default());
+        let mut pass =
+            Pass { client, place, events, interval: Duration::ZERO, due: None, problems: Vec::new() };
         for (_, task) in self.tasks.iter_mut().filter(|(duty, _)| duty.runs_at(place)) {
             task.pass(&mut pass).await?;
         }
         Ok(pass.problems)
     }
 
-    /// The duties of a place, for as long as it is polled. A pass that fails is repeated after its pause.
+    /// The duties of a place, for as long as it is polled. A pass that fails is repeated with backoff.
     pub(crate) async fn run(mut self, client: &Client, place: Place) {
         self.tasks.retain(|(duty, _)| duty.runs_at(place));
-        let (sender, signals) = watch::channel(Signals::default());
-        let any_wakes = self.tasks.iter().any(|(duty, _)| duty.wakes);
-        let listening = async {
-            match any_wakes {
-                true => listen(client, &sender).await,
-                false => std::future::pending().await,
-            }
-        };
-        let duties = self.tasks.into_iter().map(|(duty, task)| {
-            let pass =
-                Pass { client, place, signals: signals.clone(), pause: duty.pause, problems: Vec::new() };
-            repeat(duty, task, pass)
-        });
-        tokio::join!(join_all(duties), listening);
+        let (sender, events) = watch::channel(Events::default());
+        let mut duties = FuturesUnordered::new();
+        for (duty, task) in self.tasks {
+            let (events, interval) = (events.clone(), duty.interval);
+            duties.push(repeat(
+                duty,
+                task,
+                Pass { client, place, events, interval, due: None, problems: Vec::new() },
+            ));
+        }
+        futures::future::join(listen(client, &sender), duties.next()).await;
     }
 }
 
@@ -193,40 +206,19 @@ impl Client {
 }
 
 async fn repeat(duty: &Duty, mut task: Box<dyn Task>, mut pass: Pass<'_>) {
+    let mut retry = Retry::default();
     loop {
-        pass.pause = duty.pause;
-        pass.signals.mark_unchanged();
+        trace!(duty = duty.name, "a pass begins");
+        let seen = *pass.events.borrow_and_update();
         let failure = task.pass(&mut pass).await.err();
+        if failure.is_none() && pass.problems.is_empty() {
+            retry = Retry::default();
+        } else {
+            retry.back_off(&mut pass, Backoff::new(duty.interval, duty.interval.max(RETRY_MAX)));
+        }
         for error in pass.problems.drain(..).chain(failure) {
             debug!(%error, duty = duty.name, "a duty is tried again later");
         }
-        let pausing = async {
-            match (pass.pause, &pass.client.connection) {
-                (Pause::Idle(pause), Connection::Node(node)) if pass.place == Place::Workspace => {
-                    node.rest_up_to(pause, WORKSPACE_REST).await
-                }
-                (Pause::Idle(pause), Connection::Node(node)) => node.rest(pause).await,
-                (Pause::Idle(pause) | Pause::After(pause), _) => sleep(pause).await,
-                (Pause::Never, _) => std::future::pending().await,
-            }
-        };
-        tokio::select! {
-            () = pausing => {}
-            Ok(()) = pass.signals.changed(), if duty.wakes => {}
-        }
-    }
-}
-
-/// Passes the node's signals on to the duties.
-async fn listen(client: &Client, signals: &watch::Sender<Signals>) {
-    loop {
-        let seen = *signals.borrow();
-        match client.call(&AwaitSignals { seen }).await {
-            Ok(new) => _ = signals.send_replace(new),
-            Err(error) => {
-                debug!(%error, "the node sends no signals");
-                sleep(SIGNALS_RETRY).await;
-            }
-        }
+        until_due(duty, seen, &mut pass.events, pass.due.take()).await;
     }
 }

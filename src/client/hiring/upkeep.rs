@@ -1,11 +1,16 @@
 //! When a running node searches for its saved jobs.
 
-use std::time::{Duration, Instant};
+use std::time::Duration;
+
+use tokio::time::Instant;
 
 use super::Hiring;
-use crate::api::{
-    Error,
-    hiring::methods::{Activity, SearchJob, TendJobs},
+use crate::{
+    api::{
+        Error,
+        hiring::methods::{Activity, SearchJob, TendJobs},
+    },
+    duties::Pass,
 };
 
 /// The longest pause between the searches of two jobs.
@@ -14,6 +19,8 @@ const BREAK_MAX: Duration = Duration::from_secs(2);
 const DEBOUNCE_MAX: Duration = Duration::from_secs(30);
 /// How often the network is asked, for what the local index does not hold.
 const NETWORK_INTERVAL: Duration = Duration::from_secs(15 * 60);
+/// The same in a workspace whose hub has nothing new.
+const QUIET_INTERVAL: Duration = Duration::from_secs(24 * 3600);
 
 #[derive(Debug, PartialEq, Eq)]
 enum Scope {
@@ -28,17 +35,22 @@ pub(crate) struct Schedule {
     /// The same at the last search, with its time.
     searched: Option<(u64, Instant)>,
     asked_network: Option<Instant>,
+    /// In a workspace, the count of its hub's news and the open jobs at that time, and whether they are still the same.
+    covered: (u64, Vec<u64>),
+    is_covered: bool,
 }
 
 impl Schedule {
+    fn network_at(&self) -> Option<Instant> {
+        self.asked_network.map(|at| at + if self.is_covered { QUIET_INTERVAL } else { NETWORK_INTERVAL })
+    }
+
     fn due(&mut self, activity: &Activity, now: Instant) -> Option<Scope> {
         let is_quiet = std::mem::replace(&mut self.admitted, activity.admitted) == activity.admitted;
         let has_news = self.searched.is_none_or(|(admitted, at)| {
             admitted != activity.admitted && (is_quiet || now.duration_since(at) >= DEBOUNCE_MAX)
         });
-        let scope = if activity.is_connected
-            && self.asked_network.is_none_or(|at| now.duration_since(at) >= NETWORK_INTERVAL)
-        {
+        let scope = if activity.is_connected && self.network_at().is_none_or(|at| at <= now) {
             self.asked_network = Some(now);
             Scope::Network
         } else {
@@ -51,9 +63,25 @@ impl Schedule {
 
 impl Hiring<'_> {
     /// Searches for all open jobs, if that is due.
-    pub(crate) async fn search_pass(self, schedule: &mut Schedule) -> Result<(), Error> {
+    pub(crate) async fn search_pass(self, pass: &mut Pass<'_>, schedule: &mut Schedule) -> Result<(), Error> {
         let activity = self.client.call(&TendJobs {}).await?;
-        let Some(scope) = schedule.due(&activity, Instant::now()) else { return Ok(()) };
+        let present = (pass.events.borrow().host, activity.open_jobs.clone());
+        schedule.is_covered = self.client.tenancy.is_some() && schedule.covered == present;
+        let scope = schedule.due(&activity, Instant::now());
+        pass.again_at(activity.next_expiry);
+        if activity.open_jobs.is_empty() {
+            return Ok(());
+        }
+        let Some(scope) = scope else {
+            if schedule.searched.is_some_and(|(admitted, _)| admitted != activity.admitted) {
+                pass.again();
+            }
+            pass.again_by(schedule.network_at().filter(|_| activity.is_connected));
+            return Ok(());
+        };
+        if scope == Scope::Network {
+            schedule.covered = present;
+        }
         for number in activity.open_jobs {
             let started = Instant::now();
             let searched = match scope {
@@ -70,10 +98,13 @@ impl Hiring<'_> {
             };
             if let Err(error) = searched {
                 tracing::warn!(%error, number, "a saved job was not searched");
+                schedule.covered.1.clear();
             }
             // Leaves the node free for its owner and its peers at least half of the time.
             tokio::time::sleep(started.elapsed().min(BREAK_MAX)).await;
         }
+        // The next pass learns when the new matches expire.
+        pass.again();
         Ok(())
     }
 }
@@ -86,7 +117,7 @@ mod tests {
     fn arrivals_are_debounced_and_the_network_is_asked_rarely() {
         let (mut schedule, start) = (Schedule::default(), Instant::now());
         let mut due = |second, admitted, is_connected| {
-            let activity = Activity { open_jobs: Vec::new(), admitted, is_connected };
+            let activity = Activity { open_jobs: Vec::new(), admitted, is_connected, next_expiry: None };
             schedule.due(&activity, start + Duration::from_secs(second))
         };
         assert_eq!(

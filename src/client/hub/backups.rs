@@ -26,6 +26,7 @@ use crate::{
     },
     backup,
     clock::now,
+    duties::Pass,
     hub_settings::{BackupSettings, HubSettings},
     system,
     writing::PARTIAL,
@@ -123,35 +124,40 @@ impl Hubs<'_> {
     }
 
     /// Writes the day's backup if it is due, and deletes the oldest.
-    pub(crate) async fn backups_pass(self) -> Result<(), Error> {
+    pub(crate) async fn backups_pass(self, pass: &mut Pass<'_>) -> Result<(), Error> {
         let Some(settings) = HubSettings::load(self.client.home()?)?.and_then(|hub| hub.backup) else {
             return Ok(());
         };
-        self.back_up_daily(&settings)
-            .await
-            .inspect_err(|error| warn!(%error, "the daily backup was not written"))
+        let made = self.back_up_daily(&settings).await;
+        let made = made.inspect_err(|error| warn!(%error, "the daily backup was not written"))?;
+        pass.again_at(Some(made.plus_ms(HUB_BACKUP_EVERY_MS)));
+        Ok(())
     }
 
+    /// Returns when the day's backup was made.
     async fn back_up_daily(
         &self,
         BackupSettings { folder, passphrase, .. }: &BackupSettings,
-    ) -> Result<(), Error> {
+    ) -> Result<Timestamp, Error> {
         let log = self.client.call(&GetEndingsState {}).await?;
         let earlier = listed(folder, &log.prefix).await?;
-        let is_recent = |(at, _): &(Timestamp, PathBuf)| {
+        let is_recent = |(at, _): &&(Timestamp, PathBuf)| {
             log.restored < Some(*at) && *at <= now() && now().since_ms(*at) < HUB_BACKUP_EVERY_MS
         };
-        if earlier.iter().any(is_recent) && log.file.is_some_and(|file| file.parent() == Some(folder)) {
-            return Ok(());
+        if let Some((made, _)) = earlier.iter().find(is_recent)
+            && log.file.is_some_and(|file| file.parent() == Some(folder))
+        {
+            return Ok(*made);
         }
-        let (file, dir) = (folder.join(name_of(&log.prefix, now())), folder.clone());
+        let made = now();
+        let (file, dir) = (folder.join(name_of(&log.prefix, made)), folder.clone());
         self.write_backup(&file, passphrase).await?;
         info!(file = %file.display(), "the hub is backed up");
         let rotate = move || {
             earlier.iter().skip(HUB_BACKUPS_KEPT - 1).try_for_each(|(_, old)| fs::remove_file(old))?;
             remove_partial(&dir)
         };
-        in_folder(folder, rotate).await
+        in_folder(folder, rotate).await.map(|()| made)
     }
 
     /// The checks `hub-backup` and `hub-log`.

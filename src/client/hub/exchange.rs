@@ -29,12 +29,9 @@ use crate::{
             TakeMessages,
         },
     },
-    duties::{Pass, Pause, Place, Scheduler},
+    duties::{Pass, Place, Scheduler},
     mismatch,
 };
-
-/// How often the channels are read although nothing was signalled: deadlines pass.
-const LIST_INTERVAL: Duration = Duration::from_secs(60);
 
 /// How long a command waits for a fetch before it shows what the home has.
 const FETCH_WAIT: Duration = Duration::from_secs(2);
@@ -52,7 +49,8 @@ pub(crate) struct Exchange {
     signals: Signals,
     /// The last fetch that the owner asked for whose end the node was told.
     reported: u64,
-    list_at: Option<Instant>,
+    /// The signals when the channels were last read.
+    listed: Option<Signals>,
 }
 
 #[knackmesh_macros::boxed]
@@ -97,8 +95,8 @@ impl Hubs<'_> {
 
     async fn fetch_now(&self, waits: bool) {
         // The phone app has fetched before it shows a screen.
-        let Some(home) = self.client.home().ok().filter(|_| !crate::system::IS_BROWSER) else { return };
-        if let Err(error) = Client::of_socket(home).call(&FetchNow { waits }).await {
+        let Some(node) = self.running_node().filter(|_| !crate::system::IS_BROWSER) else { return };
+        if let Err(error) = node.call(&FetchNow { waits }).await {
             debug!(%error, "nothing is fetched");
         }
     }
@@ -115,8 +113,7 @@ impl Hubs<'_> {
             return self.exchange_due(&mut state.schedule).await;
         }
         if pass.repeats() {
-            pass.pause =
-                Pause::After(self.exchange_until_idle(pass, state).await.duration_since(Instant::now()));
+            self.exchange_until_idle(pass, state).await;
             return Ok(());
         }
         // As on a node, so that a hub that is down holds up no other.
@@ -131,13 +128,13 @@ impl Hubs<'_> {
         Ok(())
     }
 
-    /// Returns when the next visit is due, once none is under way.
-    async fn exchange_until_idle(self, pass: &mut Pass<'_>, state: &mut Exchange) -> Instant {
-        let (Exchange { schedule, signals, reported, list_at }, mut visits) =
-            (state, FuturesUnordered::new());
+    /// Returns once no visit is under way.
+    async fn exchange_until_idle(self, pass: &mut Pass<'_>, state: &mut Exchange) {
+        let (Exchange { schedule, signals, reported, listed }, mut visits) = (state, FuturesUnordered::new());
+        let mut is_first = true;
         loop {
-            let new = *pass.signals.borrow_and_update();
-            if new.asked != signals.asked {
+            let new = pass.events.borrow_and_update().node;
+            if (new.asked, new.reset) != (signals.asked, signals.reset) {
                 schedule.fetch_all(Instant::now());
                 if pass.place == Place::Workspace {
                     schedule.fetch_again();
@@ -146,13 +143,25 @@ impl Hubs<'_> {
             if new.connected != signals.connected {
                 schedule.retry_soon();
             }
-            if new.changed != signals.changed || list_at.is_none_or(|at| at <= Instant::now()) {
-                *list_at = Some(Instant::now() + LIST_INTERVAL);
-                match self.client.call(&ListChannels {}).await {
-                    Ok(channels) => schedule.update(channels, Instant::now()),
-                    Err(error) => debug!(%error, "the channels to hubs were not read"),
+            // Visits write to the store, so only the start of a pass looks at that.
+            let is_stale = |then: Signals| {
+                then.changed != new.changed
+                    || (is_first
+                        && (then.stored, then.peers, then.reset) != (new.stored, new.peers, new.reset))
+            };
+            if listed.is_none_or(is_stale) {
+                let channels = self.client.call(&ListChannels {}).await;
+                *listed = channels.is_ok().then_some(new);
+                match channels {
+                    Ok(channels) => {
+                        schedule.host =
+                            channels.iter().map(|one| &one.hub.node).find(|hub| self.is_host(hub)).cloned();
+                        schedule.update(channels, Instant::now());
+                    }
+                    Err(error) => pass.problems.push(error),
                 }
             }
+            is_first = false;
             *signals = new;
             visits.extend(schedule.start_due(Instant::now()).into_iter().map(|visit| self.visit(visit)));
             if *reported != signals.asked && schedule.has_fetched() {
@@ -161,14 +170,14 @@ impl Hubs<'_> {
                     debug!(%error, "the end of a fetch was not reported");
                 }
             }
-            let next = schedule.next_at().into_iter().chain(*list_at).min().unwrap_or_else(Instant::now);
+            let next = schedule.next_at();
             if visits.is_empty() {
-                return next;
+                return pass.again_by(next);
             }
             tokio::select! {
                 Some(visit) = visits.next() => schedule.finish(visit, Instant::now()),
-                Ok(()) = pass.signals.changed() => {}
-                () = sleep_until(next) => {}
+                Ok(()) = pass.events.changed() => {}
+                () = sleep_until(next.unwrap_or_else(Instant::now)), if next.is_some() => {}
             }
         }
     }

@@ -17,7 +17,7 @@ use super::{
     transport::{unexpected, unreachable},
 };
 use crate::{
-    Client,
+    Client, Connection,
     api::{
         Code, Error, Exit,
         hub::{
@@ -68,10 +68,18 @@ impl Hubs<'_> {
         Ok(hubs)
     }
 
+    /// A client that asks the running node alone, and never opens the home.
+    pub(super) fn running_node(&self) -> Option<Client> {
+        match self.client.connection {
+            Connection::Node(_) if !crate::system::IS_BROWSER => Some(self.client.clone()),
+            _ => self.client.home().ok().map(Client::of_socket),
+        }
+    }
+
     /// The peer ids to which a running node has a libp2p connection.
     pub(super) async fn connected(&self) -> Vec<String> {
-        let Ok(home) = self.client.home() else { return Vec::new() };
-        let peers = Client::of_socket(home).admin().peers().await.unwrap_or_default();
+        let Some(node) = self.running_node() else { return Vec::new() };
+        let peers = node.admin().peers().await.unwrap_or_default();
         peers.into_iter().map(|peer| peer.peer_id).collect()
     }
 
@@ -146,8 +154,8 @@ impl Hubs<'_> {
     }
 
     pub(super) async fn note_https_contact(&self, hub: &NodeId, is_reached: bool) {
-        let Ok(home) = self.client.home() else { return };
+        let Some(node) = self.running_node() else { return };
         // Without a running node nobody needs to know.
-        let _ = Client::of_socket(home).call(&NoteHttpsContact { hub: hub.clone(), is_reached }).await;
+        let _ = node.call(&NoteHttpsContact { hub: hub.clone(), is_reached }).await;
     }
 }

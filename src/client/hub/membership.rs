@@ -1,6 +1,6 @@
 //! Using a hub, leaving it, and its e-mail notifications.
 
-use std::time::{Duration, Instant};
+use std::time::Duration;
 
 use futures::future::join_all;
 use knackmesh_protocol::{
@@ -12,6 +12,7 @@ use knackmesh_protocol::{
     id::NodeId,
     limits::{HUB_TEXT_BYTES_MAX, MAILBOX_IDLE_MS},
 };
+use tokio::time::Instant;
 use tracing::debug;
 
 use super::{Hubs, employer::is_employer_code, location, relocation::merged, transport::unexpected};
@@ -24,7 +25,7 @@ use crate::{
         },
     },
     clock::now,
-    duties::{Pass, Pause},
+    duties::Pass,
     home::Config,
     hub_settings::HubSettings,
     invitation::InvitationKind,
@@ -341,17 +342,21 @@ impl Hubs<'_> {
     pub(crate) async fn lookups_pass(self, pass: &mut Pass<'_>) -> Result<(), Error> {
         let nodes = self.client.call(&AwaitSought {}).await?;
         join_all(nodes.into_iter().map(|node| self.locate_node(node))).await;
-        pass.pause = Pause::After(Duration::ZERO);
+        pass.again_in(Duration::ZERO);
         Ok(())
     }
 
-    pub(crate) async fn tend_hubs(&self) -> Result<(), Error> {
-        let all = self.memberships().await?;
+    pub(crate) async fn tend_hubs(&self, pass: &mut Pass<'_>) -> Result<(), Error> {
+        let (all, admissions) = (self.memberships().await?, self.admissions().await?);
+        if all.is_empty() && admissions.is_empty() {
+            return Ok(());
+        }
+        pass.again();
         if all.iter().any(Membership::is_used) {
             self.client.call(&VisitCorrespondents {}).await?;
         }
         self.check_on_gateways().await?;
-        for joined in self.admissions().await? {
+        for joined in admissions {
             self.check_site(&joined.hub).await;
         }
         for one in &all {

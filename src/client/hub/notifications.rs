@@ -16,13 +16,13 @@ use crate::{
         Error, Exit,
         hub::operation::{DueMail, MailKind, MailOutcome},
     },
-    duties::{Pass, Pause},
+    duties::Pass,
     hub_settings::HubSettings,
     language::{Language, Translate},
     mail::{Mail, MailError, MailSettings, Sessions},
 };
 
-/// How often a hub looks for due e-mails. A member waits for the confirmation code.
+/// How often a hub looks for due e-mails while it sends others. The node takes that as a sign that the relay is merely slow.
 const POLL: Duration = Duration::from_secs(1);
 
 /// How often it tries a relay that does not answer.
@@ -30,6 +30,9 @@ const RETRY: Duration = Duration::from_secs(5);
 
 /// How often it tries one that refuses its account. Repeated logins could get that locked.
 const ACCOUNT_RETRY: Duration = Duration::from_secs(5 * 60);
+
+/// How often e-mails that wait look for settings that were damaged or removed by hand.
+const SETTINGS_RETRY: Duration = Duration::from_secs(30);
 
 /// How long one e-mail may take in all, so that a relay that answers byte by byte keeps no connection for ever.
 const SESSION_TIMEOUT: Duration = Duration::from_millis(3 * MAIL_DATA_TIMEOUT_MS);
@@ -73,9 +76,9 @@ impl Hubs<'_> {
         loop {
             let settings = self.mail_settings();
             if let Ok((hub, settings)) = &settings {
-                pass.pause = Pause::After(POLL);
                 let is_pausing = paused_until.is_some_and(|until| Instant::now() < until);
-                for due in self.due_mails().await.unwrap_or_default() {
+                let listed = self.due_mails().await;
+                for due in pass.or_retry(listed) {
                     let connections = match due.kind {
                         _ if due.kind.is_code() => MAIL_CONNECTIONS_MAX,
                         _ if is_pausing => 0,
@@ -94,6 +97,12 @@ impl Hubs<'_> {
                 }
             }
             if sending.is_empty() {
+                let next = pass.events.borrow().node.mail_at;
+                match paused_until.filter(|until| Instant::now() < *until) {
+                    Some(until) => pass.again_by(next.map(|_| until)),
+                    None if settings.is_err() => pass.again_by(next.map(|_| Instant::now() + SETTINGS_RETRY)),
+                    None => pass.again_at(next),
+                }
                 return Ok(());
             }
             tokio::select! {
@@ -122,11 +131,29 @@ impl Hubs<'_> {
 /// In a thread of its own: the runtime would wait for one of its pool, and a slow relay keep the hub from stopping.
 async fn blocking(work: impl FnOnce() -> Result<(), MailError> + Send + 'static) -> Result<(), MailError> {
     let (sender, result) = oneshot::channel();
+    // A blocking task keeps a paused clock from advancing. This one ends with the work, or when this future is dropped.
+    let (alive, ended) = std::sync::mpsc::channel();
+    let (_waiting, working) = (Release(alive.clone()), Release(alive));
+    crate::system::spawn_blocking(move || ended.recv());
+    let runtime = tokio::runtime::Handle::current();
     std::thread::Builder::new()
-        .spawn(move || drop(sender.send(work())))
+        .spawn(move || {
+            let _guards = (runtime.enter(), working);
+            drop(sender.send(work()));
+        })
         .map_err(|e| MailError::Unreachable(e.to_string()))?;
     let result = timeout(SESSION_TIMEOUT, result).await.ok().and_then(Result::ok);
     result.unwrap_or_else(|| Err(MailError::Deferred("it did not answer in time".to_owned())))
+}
+
+/// Signals when it is dropped.
+struct Release(std::sync::mpsc::Sender<()>);
+
+impl Drop for Release {
+    fn drop(&mut self) {
+        // Only the first signal is received.
+        let _ = self.0.send(());
+    }
 }
 
 /// Sends an e-mail, and logs a failure without what the relay said of the recipient. Also says for how long all others wait.

@@ -1,13 +1,8 @@
 //! Waiting for as long as a busy server asks in `Retry-After`.
 
-use std::{
-    collections::BTreeMap,
-    sync::{Mutex, MutexGuard, PoisonError},
-    time::{Duration, Instant},
-};
+use std::time::Duration;
 
 use knackmesh_protocol::{
-    id::NodeId,
     limits::{HUB_RETRY_AFTER_MAX_MS, HUB_RETRY_WAIT_MAX_MS},
     time::Timestamp,
 };
@@ -15,30 +10,9 @@ use knackmesh_protocol::{
 /// How long one request waits in all.
 pub(crate) const PATIENCE: Duration = Duration::from_millis(HUB_RETRY_WAIT_MAX_MS);
 
-/// Until when each hub wants to be left alone.
-static PAUSES: Mutex<BTreeMap<NodeId, Instant>> = Mutex::new(BTreeMap::new());
-
-fn pauses() -> MutexGuard<'static, BTreeMap<NodeId, Instant>> {
-    let mut pauses = PAUSES.lock().unwrap_or_else(PoisonError::into_inner);
-    pauses.retain(|_, until| *until > Instant::now());
-    pauses
-}
-
-/// When a hub may be asked again, if not now.
-pub(super) fn paused_until(hub: &NodeId) -> Option<Instant> {
-    pauses().get(hub).copied()
-}
-
 /// Up to a quarter more, so that a server's clients do not all return at once.
 pub(crate) fn jittered(time: Duration) -> Duration {
     time + time * (getrandom::u32().unwrap_or(0) % 256) / 1024
-}
-
-/// Leaves a hub alone for at least that long.
-pub(super) fn pause(hub: &NodeId, time: Duration) -> Instant {
-    let until = Instant::now() + jittered(time);
-    pauses().insert(hub.clone(), until);
-    until
 }
 
 /// The time that a `Retry-After` names, in seconds or as a date: at least a second, and within its bound.

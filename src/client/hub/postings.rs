@@ -31,6 +31,7 @@ use crate::{
         },
     },
     clock::now,
+    duties::Pass,
     mismatch, random,
     system::IS_BROWSER,
 };
@@ -60,9 +61,10 @@ struct OwnHub {
 #[knackmesh_macros::boxed]
 impl Hubs<'_> {
     /// Brings the hubs up to date with the home's postings. What a hub answers is saved with them, and is no error.
-    pub(crate) async fn deliver_postings(self) -> Result<(), Error> {
+    /// Returns whether to ask again soon: something is unconfirmed, or a hub would not tell of a change.
+    pub(crate) async fn deliver_postings(self) -> Result<bool, Error> {
         if !self.client.call_if_known(&ListHostingDuties {}).await?.has_posted {
-            return Ok(());
+            return Ok(false);
         }
         let hubs = self.own_hubs().await?;
         let needs_node = hubs.iter().any(|hub| hub.address.url.is_none());
@@ -71,7 +73,7 @@ impl Hubs<'_> {
         if let Some(node) = temporary {
             node.stop().await?;
         }
-        delivered.into_iter().collect()
+        delivered.into_iter().try_fold(false, |any, one| Ok(one? || any))
     }
 
     /// Reads what is new in a hub's list before a command lists postings, unless libp2p brings them.
@@ -139,8 +141,14 @@ impl Hubs<'_> {
     }
 
     /// Reads a hub's list if that is due, and libp2p brings no postings.
-    pub(crate) async fn follow_postings(self) -> Result<(), Error> {
-        self.read_postings(None, LIST_EVERY_MS).await
+    pub(crate) async fn follow_postings(self, pass: &mut Pass<'_>) -> Result<(), Error> {
+        if !self.listing_hubs().await?.is_empty() {
+            self.read_postings(None, LIST_EVERY_MS).await?;
+            let cursors = self.client.call(&ListCursors {}).await?;
+            let ends = cursors.iter().map(|one| one.asked.plus_ms(LIST_EVERY_MS));
+            pass.again_at(ends.filter(|end| now() < *end).chain([now().plus_ms(LIST_EVERY_MS)]).min());
+        }
+        Ok(())
     }
 
     /// An advert from one of the home's hubs.
@@ -275,7 +283,7 @@ impl Hubs<'_> {
         Ok(())
     }
 
-    async fn deliver_postings_to(&self, hub: &OwnHub) -> Result<(), Error> {
+    async fn deliver_postings_to(&self, hub: &OwnHub) -> Result<bool, Error> {
         // The duties are read afterwards, so that a posting that another process has just had hosted is among them.
         let answer = match Box::pin(self.order(&hub.address, &hub.key, Action::Hosted)).await {
             Ok(Response::Hosted { postings, withdrawn, board }) if postings.len() <= OWN_NOTICES_MAX => {
@@ -327,7 +335,10 @@ impl Hubs<'_> {
                 open.iter().map(|duty| failure(duty.version, state, &error)).collect()
             }
         };
-        self.client.call(&NoteHosting { receipts, withdrawn }).await
+        let is_open = withdrawn.len() < duties.withdrawn.len()
+            || receipts.iter().any(|one| one.state == HostingState::Waiting);
+        self.client.call(&NoteHosting { receipts, withdrawn }).await?;
+        Ok(is_open || !self.is_host(node))
     }
 
     async fn unhost(&self, hub: &OwnHub, version: Version) -> Result<(), Error> {

@@ -22,14 +22,14 @@ use crate::{
         },
         share::{AddFolderHub, FolderHub, ListFolderHubs},
     },
-    duties::{Pass, Pause},
+    backoff::Backoff,
+    duties::{Pass, Retry},
     network::{Audience, audience, node_at},
     settings,
     system::IS_BROWSER,
 };
 
-/// The pause between two looks doubles from the first to the second.
-const PAUSE: (Duration, Duration) = (Duration::from_secs(3), Duration::from_secs(5 * 60));
+const RETRY: Backoff = Backoff::seconds(3, 5 * 60);
 
 /// How long somebody waits for a hub to say where its site is.
 const PATIENCE: Duration = Duration::from_secs(3);
@@ -116,19 +116,16 @@ impl Hubs<'_> {
     }
 
     /// Asks the web sites of joined hubs and of bootstrap nodes for their addresses, while they are not connected.
-    pub(crate) async fn moves_pass(
-        self,
-        pass: &mut Pass<'_>,
-        last: &mut Option<Duration>,
-    ) -> Result<(), Error> {
-        let pause = last.map_or(PAUSE.0, |last| PAUSE.1.min(2 * last));
-        pass.pause = Pause::After(pause);
+    pub(crate) async fn moves_pass(self, pass: &mut Pass<'_>, retry: &mut Retry) -> Result<(), Error> {
         // The first pass only gives the node time to connect.
-        if last.replace(pause).is_some() { self.look_for_moves().await } else { Ok(()) }
+        if retry.due.is_none() || (retry.is_due(pass) && self.look_for_moves().await?) {
+            retry.back_off(pass, RETRY);
+        }
+        Ok(())
     }
 
-    /// Only sites that the owner has named are asked.
-    async fn look_for_moves(&self) -> Result<(), Error> {
+    /// Only sites that the owner has named are asked. Returns whether any was.
+    async fn look_for_moves(&self) -> Result<bool, Error> {
         let mut bootstrap = self.client.home()?.config()?.bootstrap;
         if self.is_member().await? {
             bootstrap.clear();
@@ -139,10 +136,11 @@ impl Hubs<'_> {
         let mut sites: BTreeMap<NodeId, String> = named.rev().collect();
         sites.extend(joined.iter().filter_map(|one| Some((one.hub.node.clone(), one.hub.url.clone()?))));
         if sites.is_empty() {
-            return Ok(());
+            return Ok(false);
         }
         let peers = self.client.admin().peers().await?;
         sites.retain(|node, _| peers.iter().all(|peer| peer.peer_id != node.to_string()));
+        let is_any_missing = !sites.is_empty();
         for (node, site) in sites {
             match self.resolve(&site).await {
                 Ok((hub, _)) if hub.node == node => self.follow_move(hub, &bootstrap, &joined).await?,
@@ -150,7 +148,7 @@ impl Hubs<'_> {
                 Err(error) => debug!(%error, site, "a hub's site did not say where it is"),
             }
         }
-        Ok(())
+        Ok(is_any_missing)
     }
 
     async fn follow_move(

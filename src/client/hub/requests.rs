@@ -33,12 +33,13 @@ use crate::{
         },
         publication::proofs::GetIssuesCopies,
     },
-    duties::{Pass, Pause},
+    backoff::Backoff,
+    duties::Pass,
     read_extension,
 };
 
-/// The pause between two passes doubles from the first to the second while nothing happens.
-const PAUSE: (Duration, Duration) = (Duration::from_millis(250), Duration::from_secs(60));
+/// The pauses between passes after something has happened.
+const POLLING: Backoff = Backoff::new(Duration::from_millis(250), Duration::from_secs(60));
 /// For how long a hub of an earlier release is not asked for requests.
 const OUTDATED: Duration = Duration::from_secs(3600);
 /// The pauses before each poll of a new request, in milliseconds. A receiver that is online answers within them.
@@ -95,11 +96,21 @@ enum Polled {
     Answered(Vec<u8>),
 }
 
+/// What came of the requests that waited for this home.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+enum Found {
+    Nothing,
+    /// The node was busy, and they stay at the hub.
+    Deferred,
+    Answered,
+}
+
 /// What the passes over requests remember.
 #[derive(Default)]
 pub(crate) struct Carrying {
     outdated: BTreeMap<NodeId, Instant>,
-    pause: Option<Duration>,
+    /// The passes since something last happened.
+    quiet: Option<u32>,
 }
 
 #[knackmesh_macros::boxed]
@@ -210,24 +221,32 @@ impl Hubs<'_> {
 
     /// Answers the requests that wait at this home's hubs, and sends its own.
     pub(crate) async fn requests_pass(self, pass: &mut Pass<'_>, state: &mut Carrying) -> Result<(), Error> {
-        let (mut is_active, errors, outdated) = (false, &mut pass.problems, &mut state.outdated);
+        let (mut is_active, outdated) = (false, &mut state.outdated);
         outdated.retain(|_, since| since.elapsed() < OUTDATED);
-        for own in self.carriers().await.unwrap_or_default() {
+        // A workspace's hub rings for a request, but not for an answer.
+        let (carriers, mut polls) = (self.carriers().await, false);
+        for own in pass.or_retry(carriers) {
+            polls |= !self.is_host(&own.hub.node);
             if outdated.contains_key(&own.hub.node) {
                 continue;
             }
             match self.answer_waiting(&own).await {
-                Ok(has_answered) => is_active |= has_answered,
+                Ok(found) => {
+                    (is_active, polls) =
+                        (is_active || found == Found::Answered, polls || found != Found::Nothing)
+                }
                 Err(error) if error.code == Code::HUB_ILLEGAL => {
                     _ = outdated.insert(own.hub.node, Instant::now())
                 }
-                Err(error) => errors.push(error),
+                Err(error) => pass.problems.push(error),
             }
         }
-        is_active |= !crate::system::IS_BROWSER && self.client.team().collect_awaited().await;
+        is_active |= !crate::system::IS_BROWSER && self.client.team().collect_awaited(pass).await;
         // What follows a failure must not overtake it.
         let mut stalled = BTreeSet::new();
-        for one in self.client.call_if_known(&ListUnanswered {}).await.unwrap_or_default() {
+        let unanswered = self.client.call_if_known(&ListUnanswered {}).await;
+        for one in pass.or_retry(unanswered) {
+            polls = true;
             if stalled.contains(&one.to) {
                 continue;
             }
@@ -235,12 +254,14 @@ impl Hubs<'_> {
                 Ok(has_moved) => is_active |= has_moved,
                 Err(error) => {
                     stalled.insert(one.to);
-                    errors.push(if error.code == Code::HUB_ILLEGAL { outdated_hub() } else { error });
+                    pass.problems.push(if error.code == Code::HUB_ILLEGAL { outdated_hub() } else { error });
                 }
             }
         }
-        state.pause = if is_active { Some(PAUSE.0) } else { state.pause.map(|pause| PAUSE.1.min(2 * pause)) };
-        pass.pause = state.pause.map_or(pass.pause, Pause::After);
+        state.quiet = if is_active { Some(0) } else { state.quiet.map(|passes| passes.saturating_add(1)) };
+        if polls || is_active {
+            pass.again_in(POLLING.pause(state.quiet.unwrap_or(u32::MAX)));
+        }
         Ok(())
     }
 
@@ -266,12 +287,12 @@ impl Hubs<'_> {
         Ok(memberships.chain(joined).collect())
     }
 
-    /// Returns whether any request was answered. An issuer also answers those that are addressed to its DID.
-    async fn answer_waiting(&self, own: &Carrier) -> Result<bool, Error> {
+    /// An issuer also answers the requests that are addressed to its DID.
+    async fn answer_waiting(&self, own: &Carrier) -> Result<Found, Error> {
         let keys = self.client.home()?.keys()?;
-        let has_answered = self.answer_as(own, &keys.node, own.member).await?;
+        let found = self.answer_as(own, &keys.node, own.member).await?;
         let is_issuer = own.is_used && self.client.call_if_known(&GetIssuesCopies {}).await?;
-        Ok((is_issuer && self.answer_as(own, &keys.root, None).await?) || has_answered)
+        Ok(if is_issuer { found.max(self.answer_as(own, &keys.root, None).await?) } else { found })
     }
 
     async fn answer_as(
@@ -279,14 +300,14 @@ impl Hubs<'_> {
         own: &Carrier,
         key: &SecretKey,
         member: Option<PublicKey>,
-    ) -> Result<bool, Error> {
+    ) -> Result<Found, Error> {
         for round in 0..FETCHES_IN_A_ROW {
             let receive = Action::Receive { member };
             let Response::Messages { messages, more } = self.order(&own.hub, key, receive).await? else {
                 return Err(unexpected());
             };
             if messages.is_empty() {
-                return Ok(round > 0);
+                return Ok(if round > 0 { Found::Answered } else { Found::Nothing });
             }
             let messages = messages.iter().map(Encoded::of).collect();
             let answers = self.client.call(&AnswerRequests { messages }).await?;
@@ -294,10 +315,10 @@ impl Hubs<'_> {
                 self.order(&own.hub, key, answer.decode()?).await?;
             }
             if answers.is_empty() || !more {
-                return Ok(round > 0 || !answers.is_empty());
+                return Ok(if round > 0 || !answers.is_empty() { Found::Answered } else { Found::Deferred });
             }
         }
-        Ok(true)
+        Ok(Found::Answered)
     }
 
     /// Sends one of the node's requests, or hands it the response. Returns whether either happened.

@@ -1,10 +1,10 @@
 //! Having hubs search for this home.
 
-use std::time::{Duration, Instant};
+use std::time::Duration;
 
 use futures::future::join_all;
 use knackmesh_protocol::hub::request::{Action, Found, Response, Search};
-use tokio::time::timeout;
+use tokio::time::{Instant, timeout};
 use tracing::debug;
 
 use super::{Hubs, gateway::Gateway};

@@ -1,15 +1,13 @@
 //! Keeping a member's leases and tombstones at the hubs.
 
-use std::{
-    collections::BTreeMap,
-    time::{Duration, Instant},
-};
+use std::{collections::BTreeMap, time::Duration};
 
 use knackmesh_protocol::{
     hub::request::{Action, Mailbox, Response},
     id::NodeId,
     wire,
 };
+use tokio::time::Instant;
 
 use super::Hubs;
 use crate::{
@@ -23,17 +21,17 @@ use crate::{
             },
         },
     },
+    backoff::Backoff,
     clock::now,
-    duties::{Pass, Pause},
+    duties::{Pass, Retry},
     mismatch,
 };
 
 /// How often a running node compares what its hubs hold. Also the longest pause between two attempts.
 const COMPARE_EVERY: Duration = Duration::from_secs(60);
-/// The shortest pause between two attempts.
-const RETRY_MIN: Duration = Duration::from_secs(2);
-/// How often a home without hubs is looked at.
-const IDLE_EVERY: Duration = Duration::from_secs(15);
+const RETRY: Backoff = Backoff::new(Duration::from_secs(2), COMPARE_EVERY);
+/// How often a home without hubs reviews its published claims. Any process can cache a status list that revokes one.
+const REVIEW_EVERY: Duration = Duration::from_secs(15);
 /// How long the first lease of a series is waited for.
 const BEGINNING_MAX: Duration = Duration::from_secs(2);
 /// The time that a hub is given to announce a lease that has become due.
@@ -89,9 +87,8 @@ impl Delivery {
 
 /// When a running node delivers the series next.
 #[derive(Default)]
-pub(crate) struct Retry {
-    due: Option<Instant>,
-    pause: Duration,
+pub(crate) struct Depositing {
+    retry: Retry,
     was_pending: bool,
 }
 
@@ -154,23 +151,28 @@ impl Hubs<'_> {
     }
 
     /// Retries what hubs have not confirmed, and compares what they hold.
-    pub(crate) async fn series_pass(self, pass: &mut Pass<'_>, retry: &mut Retry) -> Result<(), Error> {
+    pub(crate) async fn series_pass(self, pass: &mut Pass<'_>, state: &mut Depositing) -> Result<(), Error> {
         if !pass.repeats() {
             pass.problems.extend(self.deliver_series().await?.problems());
             return Ok(());
         }
-        let duties = self.client.call(&GetDuties {}).await.unwrap_or_default();
-        let is_new = duties.is_pending() && !retry.was_pending;
-        retry.was_pending = duties.is_pending();
+        let duties = self.client.call(&GetDuties {}).await?;
+        let is_new = !std::mem::replace(&mut state.was_pending, duties.is_pending()) && state.was_pending;
+        if duties.is_unsaved {
+            pass.again();
+        }
         if duties.hubs.is_empty() && !duties.has_ended_claims {
-            pass.pause = Pause::After(IDLE_EVERY);
-        } else if is_new || retry.due.is_none_or(|due| due <= Instant::now()) {
+            if duties.has_backed_claims {
+                pass.again_in(REVIEW_EVERY);
+            }
+        } else if is_new || state.retry.is_due(pass) {
             let delivery = self.deliver_series().await;
-            retry.was_pending = delivery.as_ref().map_or(retry.was_pending, |done| done.duties.is_pending());
-            let is_done = !retry.was_pending && delivery.is_ok_and(|done| done.troubles.is_empty());
-            retry.pause =
-                if is_done { Duration::ZERO } else { (2 * retry.pause).clamp(RETRY_MIN, COMPARE_EVERY) };
-            retry.due = Some(Instant::now() + if is_done { COMPARE_EVERY } else { retry.pause });
+            state.was_pending = delivery.as_ref().map_or(state.was_pending, |done| done.duties.is_pending());
+            if !state.was_pending && delivery.is_ok_and(|done| done.troubles.is_empty()) {
+                state.retry.restart_at(pass, Instant::now() + COMPARE_EVERY);
+            } else {
+                state.retry.back_off(pass, RETRY);
+            }
         }
         Ok(())
     }

@@ -1,11 +1,7 @@
 //! The one way to ask a hub: over HTTPS where it has a URL, otherwise or as a fallback over libp2p. A hub that is not the
 //! owner's is also reached through one that is.
 
-use std::{
-    collections::BTreeMap,
-    sync::{Mutex, MutexGuard, PoisonError},
-    time::{Duration, Instant},
-};
+use std::time::Duration;
 
 use knackmesh_protocol::{
     extension::{self, Extension},
@@ -18,6 +14,7 @@ use knackmesh_protocol::{
     limits::{HUB_CHALLENGE_TTL_MS, HUB_TEXT_BYTES_MAX, MESSAGE_BYTES_MAX},
     wire,
 };
+use tokio::time::Instant;
 use tracing::debug;
 
 use super::{Hubs, gateway::Gateway, pacing};
@@ -40,19 +37,14 @@ const REMEMBERED: Duration = Duration::from_millis(HUB_CHALLENGE_TTL_MS / 2);
 /// The last contact is written at most this often.
 const CONTACT_EVERY_MS: u64 = 60_000;
 
-/// What hubs answered lately, by home: a challenge that two profiles signed would link them.
-static SESSIONS: Mutex<BTreeMap<SessionKey, Session>> = Mutex::new(BTreeMap::new());
-
-type SessionKey = (Option<std::path::PathBuf>, NodeId);
-
-#[derive(Clone, Copy)]
-struct Session {
+#[derive(Clone, Copy, Debug)]
+pub(super) struct Session {
     challenge: Challenge,
     route: Route,
-    since: Instant,
+    pub until: Instant,
 }
 
-#[derive(Clone, Copy, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Route {
     Https,
     Libp2p,
@@ -95,12 +87,6 @@ impl Target {
     }
 }
 
-fn sessions() -> MutexGuard<'static, BTreeMap<SessionKey, Session>> {
-    let mut sessions = SESSIONS.lock().unwrap_or_else(PoisonError::into_inner);
-    sessions.retain(|_, session| session.since.elapsed() < REMEMBERED);
-    sessions
-}
-
 impl Hubs<'_> {
     /// What a hub says of itself.
     pub(crate) async fn info(&self, hub: &HubAddress) -> Result<Info, Error> {
@@ -134,7 +120,7 @@ impl Hubs<'_> {
         );
         let is_about_mailbox =
             matches!(action, Action::Status | Action::Deposit { .. } | Action::Reply { .. });
-        let cached = sessions().get(&self.session_key(&hub.node)).copied();
+        let cached = self.client.contacts.recent().sessions.get(&hub.node).copied();
         let mut response = self.send_order(&target, cached, key, action.clone()).await?;
         if response == Response::Denied(Denial::Stale) {
             response = self.send_order(&target, None, key, action).await?;
@@ -163,7 +149,7 @@ impl Hubs<'_> {
     pub(crate) async fn has_mailbox(&self, hub: &HubAddress, view: &SecretKey) -> Result<bool, Error> {
         let target = Target { hub: hub.clone(), admitting: None, gateways: Vec::new() };
         let response = self.send_order(&target, None, view, Action::Fetch { member: view.public() }).await;
-        sessions().remove(&self.session_key(&hub.node));
+        self.client.contacts.recent().sessions.remove(&hub.node);
         match response? {
             Response::Denied(Denial::NotMember) => Ok(false),
             Response::Denied(denial) => Err(denial.into()),
@@ -171,8 +157,9 @@ impl Hubs<'_> {
         }
     }
 
-    fn session_key(&self, hub: &NodeId) -> SessionKey {
-        (self.client.home().ok().map(|home| home.dir().to_owned()), hub.clone())
+    /// Whether a hub hosts this home, and so rings when it has news.
+    pub(crate) fn is_host(&self, hub: &NodeId) -> bool {
+        self.client.tenancy.as_ref().is_some_and(|tenancy| tenancy.is_host(hub))
     }
 
     /// A full disk must not fail a withdrawal, so an error is only logged.
@@ -260,8 +247,9 @@ impl Hubs<'_> {
             .await?
         {
             (Response::Info(info), route) => {
-                let session = Session { challenge: info.challenge, route, since: Instant::now() };
-                sessions().insert(self.session_key(node), session);
+                let session =
+                    Session { challenge: info.challenge, route, until: Instant::now() + REMEMBERED };
+                self.client.contacts.recent().sessions.insert(node.clone(), session);
                 if route == Route::Https {
                     self.note_https_contact(node, true).await;
                 }
@@ -313,7 +301,7 @@ impl Hubs<'_> {
                 Err(error) => debug!(%error, "a hub was not reached by another route either"),
             }
         }
-        sessions().remove(&self.session_key(&hub.node));
+        self.client.contacts.recent().sessions.remove(&hub.node);
         Err(failure.unwrap_or_else(unexpected))
     }
 
@@ -344,11 +332,11 @@ impl Hubs<'_> {
         // A withdrawal does not wait for what another request was told.
         let is_urgent =
             matches!(request, Request::Order(order) if matches!(order.body().action, Action::Withdraw(_)));
-        let mut until = pacing::paused_until(hub).filter(|_| !is_urgent);
+        let mut until = self.client.contacts.recent().pauses.get(hub).copied().filter(|_| !is_urgent);
         loop {
             match until {
                 Some(until) if until > end => return Ok(Response::Denied(Denial::Busy)),
-                Some(until) => tokio::time::sleep_until(until.into()).await,
+                Some(until) => tokio::time::sleep_until(until).await,
                 None => {}
             }
             let headers = vec![("content-type", "application/cbor".to_owned())];
@@ -361,7 +349,10 @@ impl Hubs<'_> {
             };
             match (reply.status, reply.retry_after.and_then(|value| pacing::retry_after(&value, now()))) {
                 (200, _) => return wire::decode(&reply.body, MESSAGE_BYTES_MAX).map_err(|_| unexpected()),
-                (429 | 503, Some(time)) => until = Some(pacing::pause(hub, time)),
+                (429 | 503, Some(time)) => {
+                    let end = *until.insert(Instant::now() + pacing::jittered(time));
+                    self.client.contacts.recent().pauses.insert(hub.clone(), end);
+                }
                 (429, None) => return Ok(Response::Denied(Denial::Busy)),
                 (status, _) => return Err(unreachable(format!("{url} answers with status {status}"))),
             }

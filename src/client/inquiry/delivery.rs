@@ -1,8 +1,9 @@
 //! The delivery of outgoing items, and the events of the webhook.
 
-use std::time::{Duration, Instant};
+use std::time::Duration;
 
 use knackmesh_protocol::id::Id;
+use tokio::time::Instant;
 
 use super::Inquiries;
 use crate::api::{

@@ -1,9 +1,6 @@
 //! Collecting a certificate by its code, now or once its issuer is online.
 
-use std::{
-    collections::BTreeMap,
-    time::{Duration, Instant},
-};
+use std::time::Duration;
 
 use knackmesh_protocol::{
     copies::Original,
@@ -25,9 +22,11 @@ use crate::{
             SignClaim, refusal_of,
         },
         publication::proofs::{NoteSource, Source},
+        workspace::Wake,
     },
+    backoff::Backoff,
     clock::now,
-    duties::Pass,
+    duties::{Pass, Retries},
     hub::{pacing, requests::NodeRequest},
     mismatch,
     network::check_entry,
@@ -38,10 +37,10 @@ use crate::{
     wallet_settings::STATUS_PATH,
 };
 
-/// The pause between attempts is a tenth of the code's age, and at most this.
-const RETRY_MAX: Duration = Duration::from_secs(10 * 60);
+const RETRY: Backoff = Backoff::seconds(10, 10 * 60).with_percent(110);
 /// The pauses before an issuer that is over a rate limit is asked again within one attempt. libp2p has no `Retry-After`.
-const BUSY_PAUSES: [Duration; 3] = [Duration::from_secs(1), Duration::from_secs(3), Duration::from_secs(9)];
+const BUSY: Backoff = Backoff::seconds(1, 9).with_percent(300);
+const BUSY_RETRIES: u32 = 3;
 /// How long the issuer is tried directly where a hub can carry the claim.
 const DIRECT_WAIT: Duration = Duration::from_secs(4);
 
@@ -123,23 +122,20 @@ impl Wallet<'_> {
     pub(crate) async fn collections_pass(
         self,
         pass: &mut Pass<'_>,
-        tried: &mut BTreeMap<String, Instant>,
+        retries: &mut Retries<String>,
     ) -> Result<(), Error> {
-        let all = self.client.call(&ListCollections {}).await.unwrap_or_else(|error| {
-            debug!(%error, "waiting collection codes were not read");
-            Vec::new()
-        });
-        tried.retain(|id, _| pass.repeats() && all.iter().any(|kept| kept.collection.id == *id));
-        for KeptCollection { collection, code } in all {
+        let all = self.client.call(&ListCollections {}).await;
+        let mut waiting = pass.or_retry(all);
+        waiting.retain(|kept| kept.code.is_some());
+        for KeptCollection { collection, code } in
+            retries.due(pass, waiting, |kept| kept.collection.id.clone())
+        {
             let Some(code) = code.and_then(|code| find_code(&code).ok()) else { continue };
-            let pause = Duration::from_millis(now().since_ms(collection.since) / 10).min(RETRY_MAX);
-            if tried.get(&collection.id).is_some_and(|at| at.elapsed() < pause) {
-                continue;
-            }
-            tried.insert(collection.id.clone(), Instant::now());
+            let id = collection.id.clone();
             if let Err(error) = self.try_collecting(&code, collection).await {
                 warn!(%error, "a certificate was not collected");
             }
+            retries.back_off(pass, id, RETRY);
         }
         Ok(())
     }
@@ -221,7 +217,7 @@ impl Wallet<'_> {
         let claim = wire::unhex(&self.client.call(&SignClaim { code: code.to_string() }).await?);
         let claim: Collect =
             wire::decode(&claim.ok_or_else(mismatch)?, MESSAGE_BYTES_MAX).map_err(|_| mismatch())?;
-        let mut pauses = BUSY_PAUSES.into_iter();
+        let mut pauses = (0..BUSY_RETRIES).map(|earlier| BUSY.pause(earlier));
         let handover = loop {
             match (self.ask_issuer(code, &claim).await, pauses.next()) {
                 (Err(error), Some(pause)) if error.code == Code::PEER_BUSY => {
@@ -259,14 +255,21 @@ impl Wallet<'_> {
     }
 
     /// Fetches the status of collected certificates.
-    pub(crate) async fn refresh_collected(&self) -> Result<(), Error> {
-        for id in self.collections().await.unwrap_or_default().into_iter().filter_map(|one| one.credential) {
+    pub(crate) async fn refresh_collected(&self, pass: &mut Pass<'_>) -> Result<(), Error> {
+        let collected = Vec::from_iter(
+            self.collections().await.unwrap_or_default().into_iter().filter_map(|one| one.credential),
+        );
+        for id in &collected {
             if let Some(credential) =
-                self.export(&id).await.ok().and_then(|text| Credential::parse(&text).ok())
+                self.export(id).await.ok().and_then(|text| Credential::parse(&text).ok())
                 && let Err(error) = self.fetch_status(&credential).await
             {
                 debug!(%error, "the status of a certificate was not fetched");
             }
+        }
+        // The lists are files, so the store does not signal a revocation.
+        if pass.repeats() && !collected.is_empty() {
+            self.client.call(&Wake {}).await?;
         }
         Ok(())
     }

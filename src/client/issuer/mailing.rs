@@ -1,20 +1,27 @@
 //! Sending the e-mails of pickups through the issuer's own SMTP relay. No e-mail is sent twice unasked.
 
+use std::time::Duration;
+
 use knackmesh_protocol::{limits::ISSUE_AT_ONCE_MAX, text::shown};
 
 use super::{Issuer, papers::Papers};
 use crate::{
     api::{
         Code, Error, Exit,
-        issuer::mailing::{GetRelay, NextMail, QueueMails, SetRelay, SettlePickupMail},
+        issuer::mailing::{GetMailDue, GetRelay, NextMail, QueueMails, SetRelay, SettlePickupMail},
         share::LinkState,
         workspace::MailPermit,
     },
+    clock::now,
+    duties::Pass,
     hub_settings::HubSettings,
     language::Language,
     mail::{MailError, MailSettings, Sessions, TOKEN_HINT},
     store::mails::{MailLanguage, MailStage},
 };
+
+/// How often e-mails that lack a relay look for one. A workspace's is in the settings of its hub.
+const RELAY_RETRY: Duration = Duration::from_secs(120);
 
 #[knackmesh_macros::boxed]
 impl Issuer<'_> {
@@ -81,6 +88,17 @@ impl Issuer<'_> {
             self.client.call(&self.send_one(relay, sessions.clone(), number, language).await?).await?;
         }
         Ok(())
+    }
+
+    pub(crate) async fn mail_pass(self, pass: &mut Pass<'_>) -> Result<(), Error> {
+        let due = self.client.call(&GetMailDue {}).await?;
+        if due.is_none_or(|at| now() < at) {
+            pass.again_at(due);
+            return Ok(());
+        }
+        // Every attempt is recorded, which wakes the duty sooner.
+        pass.again_in(RELAY_RETRY);
+        self.send_queued().await
     }
 
     /// Whether an e-mail is due now.

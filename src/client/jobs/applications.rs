@@ -1,6 +1,6 @@
 //! Sending applications, and listing those that arrived.
 
-use std::{collections::BTreeMap, time::Duration};
+use std::time::Duration;
 
 use futures::future::join_all;
 use knackmesh_protocol::{
@@ -17,7 +17,6 @@ use knackmesh_protocol::{
     skill::{Level, SkillId, Tier},
     vocabulary::Vocabulary,
 };
-use tokio::time::Instant;
 use tracing::debug;
 
 use super::{Applicant, ApplicationPreview, ApplicationRow, Jobs, postings::closed};
@@ -31,14 +30,14 @@ use crate::{
             is_in_time,
         },
     },
-    duties::{Pass, Pause},
+    backoff::Backoff,
+    duties::{Pass, Retries},
     hub::requests::NodeRequest,
 };
 
 /// How long the caller waits for the employer's node before the application is left to the retries.
 const FIRST_ATTEMPT: Duration = Duration::from_secs(4);
-/// The pause after a failed attempt doubles from the first to the second.
-const RETRY: (Duration, Duration) = (Duration::from_secs(3), Duration::from_secs(120));
+const RETRY: Backoff = Backoff::seconds(3, 120);
 /// Applications that are on their way at once.
 const AT_ONCE: usize = 8;
 
@@ -139,26 +138,14 @@ impl Jobs<'_> {
     pub(crate) async fn applications_pass(
         self,
         pass: &mut Pass<'_>,
-        retries: &mut BTreeMap<PublicKey, (Instant, Duration)>,
+        retries: &mut Retries<PublicKey>,
     ) -> Result<(), Error> {
-        let waiting =
-            self.client.call(&ListApplications { only_waiting: true }).await.unwrap_or_else(|error| {
-                debug!(%error, "waiting applications were not read");
-                Vec::new()
-            });
-        retries.retain(|posting, _| pass.repeats() && waiting.iter().any(|row| row.posting == *posting));
-        let is_due = |posting: &PublicKey| retries.get(posting).is_none_or(|(at, _)| *at <= Instant::now());
-        let most = if pass.repeats() { AT_ONCE } else { usize::MAX };
-        let due: Vec<PublicKey> = waiting.iter().map(|row| row.posting).filter(is_due).take(most).collect();
+        let waiting = self.client.call(&ListApplications { only_waiting: true }).await;
+        let waiting = pass.or_retry(waiting);
+        let due = retries.due(pass, waiting, |row| row.posting);
         for some in due.chunks(AT_ONCE) {
-            join_all(some.iter().map(|posting| self.attempt(*posting))).await;
-        }
-        for posting in due {
-            let pause = retries.get(&posting).map_or(RETRY.0, |(_, pause)| RETRY.1.min(2 * *pause));
-            retries.insert(posting, (Instant::now() + pause, pause));
-        }
-        if !waiting.is_empty() {
-            pass.pause = Pause::After(RETRY.0);
+            join_all(some.iter().map(|row| self.attempt(row.posting))).await;
+            some.iter().for_each(|row| retries.back_off(pass, row.posting, RETRY));
         }
         Ok(())
     }

@@ -1,9 +1,6 @@
 //! Enrolling in a posted course, and collecting its certificate once the school has recorded a pass.
 
-use std::{
-    collections::BTreeMap,
-    time::{Duration, Instant},
-};
+use std::time::Duration;
 
 use knackmesh_protocol::{
     credential::Credential,
@@ -23,16 +20,16 @@ use crate::{
         issuer::pickup::CollectionState,
         jobs::enrolments::{AddEnrolment, ChangeEnrolment, Enrolment, EnrolmentState, ListEnrolments},
     },
+    backoff::Backoff,
     clock::now,
-    duties::{Pass, Pause},
+    duties::{Pass, Retries},
     hub::requests::NodeRequest,
     mismatch,
 };
 
 /// How long the caller waits for the school before the enrolment is left to the duty.
 const FIRST_ATTEMPT: Duration = Duration::from_secs(4);
-/// The pause between two questions for a result is a tenth of the time since this node first asked, within these bounds.
-const PAUSES: (Duration, Duration) = (Duration::from_secs(3), Duration::from_secs(10 * 60));
+const RETRY: Backoff = Backoff::seconds(3, 10 * 60).with_percent(110);
 
 impl Board {
     /// The key of a course that the owner can enrol in.
@@ -113,27 +110,25 @@ impl Jobs<'_> {
     pub(crate) async fn enrolments_pass(
         self,
         pass: &mut Pass<'_>,
-        tried: &mut BTreeMap<PublicKey, (Instant, Instant)>,
+        retries: &mut Retries<PublicKey>,
     ) -> Result<(), Error> {
-        let mut all = self.enrolments().await?;
-        all.retain(|one| one.state.is_open() || one.state == EnrolmentState::Passed);
-        tried.retain(|course, _| pass.repeats() && all.iter().any(|one| one.request.course == *course));
-        if !all.is_empty() {
-            pass.pause = Pause::After(PAUSES.0);
-        }
+        let (open, mut all): (Vec<_>, Vec<_>) =
+            self.enrolments().await?.into_iter().partition(|one| one.state.is_open());
+        // These wait for their collection, whose end wakes the duty.
+        all.retain(|one| one.state == EnrolmentState::Passed);
+        all.extend(retries.due(pass, open, |one| one.request.course));
         for mut one in all {
-            let is_early =
-                |(first, last): &(Instant, Instant)| last.elapsed() < PAUSES.1.min(first.elapsed() / 10);
-            if one.state.is_open() && tried.get(&one.request.course).is_some_and(is_early) {
-                continue;
-            }
-            tried.entry(one.request.course).or_insert((Instant::now(), Instant::now())).1 = Instant::now();
+            let (course, is_open) = (one.request.course, one.state.is_open());
             loop {
                 match self.advance_enrolment(one).await {
                     Ok(Some(next)) => one = next,
                     Ok(None) => break,
+                    Err(error) if pass.repeats() && !is_open => break pass.problems.push(error),
                     Err(error) => break debug!(%error, "an enrolment is tried again later"),
                 }
+            }
+            if is_open {
+                retries.back_off(pass, course, RETRY);
             }
         }
         Ok(())

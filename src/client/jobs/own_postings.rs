@@ -16,12 +16,12 @@ use crate::{
         },
     },
     clock::now,
-    duties::{Pass, Pause},
+    duties::Pass,
     mismatch,
 };
 
-/// Timers stand still while a computer sleeps, so the clock is read again at least this often.
-const RENEWAL_CHECK: Duration = Duration::from_secs(30);
+/// How often a workspace compares its postings with its hub, which rings when it changes one.
+const COMPARE_HOSTED: Duration = Duration::from_secs(24 * 3600);
 
 #[knackmesh_macros::boxed]
 impl Jobs<'_> {
@@ -175,14 +175,16 @@ impl Jobs<'_> {
     /// Renews postings, and compares them with what the hubs have. Only a running node renews.
     pub(crate) async fn postings_pass(self, pass: &mut Pass<'_>) -> Result<(), Error> {
         if !pass.repeats() {
-            return self.client.hub().deliver_postings().await;
+            return self.client.hub().deliver_postings().await.map(drop);
         }
-        match self.delivered(self.client.call(&RenewPostings).await).await {
-            Ok(Some(next)) => {
-                pass.pause = Pause::After(next.until(now()).clamp(Duration::from_secs(1), RENEWAL_CHECK))
-            }
-            Ok(None) => {}
-            Err(error) => tracing::warn!(%error, "postings were not renewed; trying again"),
+        let renewed = self.client.call(&RenewPostings).await;
+        let next =
+            renewed.inspect_err(|error| tracing::warn!(%error, "postings were not renewed; trying again"))?;
+        if let Some(next) = next {
+            pass.again_in(next.until(now()).clamp(Duration::from_secs(1), COMPARE_HOSTED));
+        }
+        if self.client.hub().deliver_postings().await? {
+            pass.again();
         }
         Ok(())
     }

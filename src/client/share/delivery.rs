@@ -1,6 +1,6 @@
 //! Keeping a home's folders at hubs up to date: its shares and its status lists.
 
-use std::time::{Duration, Instant};
+use std::time::Duration;
 
 use futures::future::BoxFuture;
 use knackmesh_protocol::{
@@ -10,6 +10,7 @@ use knackmesh_protocol::{
     share::FolderKey,
     wire,
 };
+use tokio::time::Instant;
 
 use super::Shares;
 use crate::{
@@ -20,15 +21,17 @@ use crate::{
             MovedShares, NoteUploaded, ShareSite,
         },
     },
-    duties::{Pass, Pause},
+    duties::Pass,
     mismatch,
     wallet_settings::WalletSettings,
 };
 
-/// The pause after a hub was not reached.
-const RETRY_EVERY: Duration = Duration::from_secs(60);
+/// The longest pause after a failure in a workspace, whose owner waits for the lists after a restore.
+const RETRY_HOSTED: Duration = Duration::from_secs(10);
 /// Between two comparisons with the hubs, which find ended links and a restored hub.
 const COMPARE_EVERY: Duration = Duration::from_secs(15 * 60);
+/// The same in a workspace, which restarts when its hub is restored.
+const COMPARE_HOSTED: Duration = Duration::from_secs(6 * 3600);
 /// Pages of a folder that are read, so that a hub cannot keep a client busy.
 const PAGES_MAX: u64 = FOLDER_BYTES_MAX / 256 / FOLDER_PAGE_MAX as u64;
 
@@ -150,14 +153,18 @@ impl<'a> Shares<'a> {
         pass: &mut Pass<'_>,
         compared: &mut Option<Instant>,
     ) -> Result<(), Error> {
-        let compares = !pass.repeats() || compared.is_none_or(|at| at.elapsed() >= COMPARE_EVERY);
+        if pass.repeats() && self.client.call(&ListFolderHubs {}).await?.is_empty() {
+            return Ok(());
+        }
+        let is_hosted = self.client.tenancy.is_some();
+        let every = if is_hosted { COMPARE_HOSTED } else { COMPARE_EVERY };
+        let compares = !pass.repeats() || compared.is_none_or(|at| at.elapsed() >= every);
         let problems = self.at_each_hub(compares).await;
-        if !problems.is_empty() {
-            // A workspace asks its hub by a call, and its owner waits for the lists after a restore.
-            pass.pause =
-                Pause::After(if self.client.tenancy.is_some() { RETRY_EVERY / 6 } else { RETRY_EVERY });
-        } else if compares {
-            *compared = Some(Instant::now());
+        if problems.is_empty() {
+            *compared = compares.then(Instant::now).or(*compared);
+            pass.again_by(compared.map(|at| at + every));
+        } else if is_hosted {
+            pass.again_in(RETRY_HOSTED);
         }
         pass.problems.extend(problems);
         Ok(())

@@ -1,9 +1,6 @@
 //! What a home fetches for its teams without being asked: contracts that wait at a hub, and the status of its awards.
 
-use std::{
-    collections::BTreeMap,
-    time::{Duration, Instant},
-};
+use std::{collections::BTreeMap, time::Duration};
 
 use knackmesh_protocol::{
     credential::Credential,
@@ -16,22 +13,27 @@ use knackmesh_protocol::{
     limits::STATUS_LIST_TTL_MS,
     team::invitation_key,
 };
+use tokio::time::Instant;
 use tracing::debug;
 
 use super::Team;
-use crate::api::{
-    Error,
-    hub::requests::Bytes,
-    team::{ListAwaited, ListRevocableAwards, TakeAwaited},
+use crate::{
+    api::{
+        Error,
+        hub::requests::Bytes,
+        team::{ListAwaited, ListRevocableAwards, TakeAwaited},
+    },
+    duties::Pass,
 };
 
 #[knackmesh_macros::boxed]
 impl Team<'_> {
     /// Returns whether a contract has arrived. One that no hub has still comes from the node that invited.
-    pub(crate) async fn collect_awaited(self) -> bool {
+    pub(crate) async fn collect_awaited(self, pass: &mut Pass<'_>) -> bool {
         let mut has_arrived = false;
         for (contract, hubs) in self.client.call_if_known(&ListAwaited {}).await.unwrap_or_default() {
             for hub in &hubs {
+                pass.again();
                 match self.collect_at(hub, contract).await {
                     Ok(is_new) => has_arrived |= is_new,
                     Err(error) => debug!(%error, "a hub was not asked for a contract"),
@@ -55,7 +57,11 @@ impl Team<'_> {
     }
 
     /// An award that can be revoked proves nothing without a recent status list. `fetched` says when each was asked for.
-    pub(crate) async fn awards_pass(self, fetched: &mut BTreeMap<Id, Instant>) -> Result<(), Error> {
+    pub(crate) async fn awards_pass(
+        self,
+        pass: &mut Pass<'_>,
+        fetched: &mut BTreeMap<Id, Instant>,
+    ) -> Result<(), Error> {
         fetched.retain(|_, at| at.elapsed() < Duration::from_millis(STATUS_LIST_TTL_MS));
         for text in self.client.call_if_known(&ListRevocableAwards {}).await? {
             let id = Id::of(text.as_bytes());
@@ -69,6 +75,7 @@ impl Team<'_> {
                 debug!(%error, "the status of an award was not fetched");
             }
         }
+        pass.again_by(fetched.values().min().map(|at| *at + Duration::from_millis(STATUS_LIST_TTL_MS)));
         Ok(())
     }
 }

@@ -1,9 +1,6 @@
 //! Fetching the copies of the owner's credentials from their issuers, which a summary then can have as proofs.
 
-use std::{
-    collections::BTreeMap,
-    time::{Duration, Instant},
-};
+use std::time::Duration;
 
 use knackmesh_protocol::{
     copies::{Copies, GetCopies, Original},
@@ -22,20 +19,16 @@ use crate::{
         Code, Error,
         publication::proofs::{KeepCopies, ListUncopied, NoteSource, Source, Uncopied},
     },
-    duties::Pass,
+    backoff::Backoff,
+    duties::{Pass, Retries},
     hub::requests::NodeRequest,
 };
 
-/// The pause between the attempts for one credential doubles from the first to the second.
-const PAUSES: (Duration, Duration) = (Duration::from_secs(5), Duration::from_secs(3600));
+const RETRY: Backoff = Backoff::seconds(5, 3600);
 /// How long one node is tried directly.
 const DIRECT_WAIT: Duration = Duration::from_secs(4);
 /// Credentials that are asked for in one pass.
 const AT_ONCE: usize = 16;
-
-/// When each credential is asked for again, and the pause before that. Whether it may be dialled for is part of the key, so
-/// that a choice of its issuer takes effect at once.
-pub(crate) type Attempts = BTreeMap<(Id, bool), (Instant, Duration)>;
 
 #[knackmesh_macros::boxed]
 impl Wallet<'_> {
@@ -51,14 +44,19 @@ impl Wallet<'_> {
         Ok(())
     }
 
-    pub(crate) async fn copies_pass(self, pass: &mut Pass<'_>, attempts: &mut Attempts) -> Result<(), Error> {
-        let mut all = self.client.call_if_known(&ListUncopied {}).await?;
-        attempts.retain(|key, _| pass.repeats() && all.iter().any(|one| (one.id, one.may_dial) == *key));
-        all.retain(|one| attempts.get(&(one.id, one.may_dial)).is_none_or(|(due, _)| *due <= Instant::now()));
-        for one in all.into_iter().take(AT_ONCE) {
-            let pause =
-                attempts.get(&(one.id, one.may_dial)).map_or(PAUSES.0, |(_, last)| PAUSES.1.min(2 * *last));
-            attempts.insert((one.id, one.may_dial), (Instant::now() + pause, pause));
+    /// Whether a credential may be dialled for is part of its key, so that a choice of its issuer takes effect at once.
+    pub(crate) async fn copies_pass(
+        self,
+        pass: &mut Pass<'_>,
+        retries: &mut Retries<(Id, bool)>,
+    ) -> Result<(), Error> {
+        let all = self.client.call_if_known(&ListUncopied {}).await?;
+        let due = retries.due(pass, all, |one| (one.id, one.may_dial));
+        if due.len() > AT_ONCE {
+            pass.again();
+        }
+        for one in due.into_iter().take(AT_ONCE) {
+            retries.back_off(pass, (one.id, one.may_dial), RETRY);
             self.fetch_copies_of(&one).await?;
         }
         Ok(())

@@ -1,6 +1,6 @@
 //! This home as a wallet of other ecosystems: collecting by OpenID4VCI, and presenting by OpenID4VP.
 
-use std::{fs, time::Instant};
+use std::fs;
 
 use knackmesh_protocol::{
     credential::{Need, TrustList, Verifier},
@@ -10,6 +10,7 @@ use knackmesh_protocol::{
     text::shown,
 };
 use serde_json::{Value, json};
+use tokio::time::Instant;
 
 use super::{File, Import, ImportOutcome, ImportReport, Wallet, source};
 use crate::{

@@ -130,6 +130,11 @@ impl Tenancy {
         self.host.node == *hub
     }
 
+    /// The client of the hub's node.
+    pub fn hub(&self) -> &Client {
+        &self.host.hub
+    }
+
     pub async fn ask(&self, request: &Request) -> Result<Response, Error> {
         if let Request::Order(order) = request {
             self.host.listeners().insert(NodeId::of(&order.body().signer), self.bell.clone());

@@ -145,7 +145,9 @@ impl Node {
         let is_partial = outcome.as_ref().map(|outcome| is_cut || self.is_partial(hubs, &outcome.coverage));
         leads.extend(ranked.into_iter().flat_map(|(_, results)| results).map(|result| result.summary));
         leads.retain(|lead| !self.peer.has_withdrawn(&lead.body().view()));
+        let revision = self.own.store.revision();
         let recorded = self.own.record_matches(number, &anywhere, leads, is_partial);
+        self.own.store.mute_since(revision);
         let (has_new, matches) = self.own.commit(recorded)?;
         self.job_news.note_search(number, self.draft_digest(number)?, named, matches);
         if has_new {
@@ -172,7 +174,8 @@ impl Node {
         let (admitted, is_connected) = (self.job_news.admitted, self.nodes_reached() > 0);
         let open_jobs = store.saved_jobs().numbers(true)?;
         self.job_news.keep_only(&open_jobs);
-        Ok(Activity { open_jobs, admitted, is_connected })
+        let next_expiry = store.saved_jobs().next_expiry()?.filter(|_| !store.is_read_only());
+        Ok(Activity { open_jobs, admitted, is_connected, next_expiry })
     }
 
     /// Counts an arriving summary, and deletes a withdrawn one from all jobs. If the disk refuses, the next search does.

@@ -375,7 +375,7 @@ impl Node {
         sweep.set_missed_tick_behavior(tokio::time::MissedTickBehavior::Delay);
         self.tell_news();
         self.inputs.push_back(Input::Wake);
-        let (mut pause, mut changes) = (None, 0);
+        let mut pause = None;
         let result = loop {
             if !IS_BROWSER {
                 self.maintain_hub().await;
@@ -386,9 +386,7 @@ impl Node {
             if let Err(e) = self.deliver().await {
                 break Err(e);
             }
-            if std::mem::replace(&mut changes, self.own.store.changes()) != changes {
-                handle.note_activity();
-            }
+            self.publish_signals(&handle);
             let wake = self.peer.wake_at().map(|at| Instant::now() + at.until(now()));
             let refresh = self.refresh.map(|refresh| refresh.at);
             pause = pause.filter(|until| *until > Instant::now());
@@ -406,7 +404,7 @@ impl Node {
                 }
             };
             tokio::select! {
-                event = events.recv() => match event.inspect(|_| handle.note_activity()) {
+                event = events.recv() => match event {
                     Some(event) => match self.of_notices(event).await {
                         Ok(Some(event)) => self.event(event).await,
                         Ok(None) => {}

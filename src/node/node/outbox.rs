@@ -25,6 +25,7 @@ use tracing::{debug, warn};
 
 use super::{Node, NodeError, hub::exchange::Exchange};
 use crate::{
+    backoff::Backoff,
     clock::now,
     network::{self, RequestFailure},
     service::inquiry::{conversation::comes_from, delivery::TIMED_OUT, routing::Way},
@@ -34,9 +35,10 @@ use crate::{
 /// Set in the tokens of parcels, and in none of the peer's requests.
 const PARCEL: u64 = 1 << 63;
 
-/// How long after a failure a parcel is tried again: twice as long each time, up to the last.
-const AGAIN: Duration = Duration::from_secs(5);
-const AGAIN_MAX: Duration = Duration::from_secs(600);
+const RETRY: Backoff = Backoff::seconds(5, 600);
+
+/// A hosted workspace has no network, so another direct attempt only finds out whether the request has ended.
+pub(super) const HOSTED_RETRY: Backoff = Backoff::seconds(6 * 3600, 6 * 3600);
 
 /// How long a member leaves a parcel to its hub before it tries directly. Only a sealed request tells the receiver where to answer.
 const HEAD_START: Duration = Duration::from_secs(3);
@@ -71,7 +73,7 @@ struct Waiting {
 impl Post {
     /// When the next one is due.
     pub fn next_at(&self) -> Option<Instant> {
-        self.next().map(|(at, _)| at)
+        self.next().map(|(at, _)| at).into_iter().chain(self.exchange.next_at()).min()
     }
 
     fn next(&self) -> Option<(Instant, u64)> {
@@ -250,7 +252,7 @@ impl Node {
             }
             _ => {
                 let Some(waiting) = self.post.waiting.get_mut(&number) else { return };
-                let pause = AGAIN.saturating_mul(1 << waiting.tries.min(7)).min(AGAIN_MAX);
+                let pause = if self.is_hosted { HOSTED_RETRY } else { RETRY }.pause(waiting.tries);
                 waiting.tries += 1;
                 (waiting.at, waiting.is_on_its_way) = (Instant::now() + pause, false);
                 debug!(number, pause = pause.as_secs(), "a message is not delivered yet");

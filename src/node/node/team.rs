@@ -15,8 +15,9 @@ use knackmesh_protocol::{
 use tokio::time::Instant;
 use tracing::{debug, warn};
 
-use super::{Node, NodeError};
+use super::{Node, NodeError, outbox::HOSTED_RETRY};
 use crate::{
+    backoff::Backoff,
     network::{self, RequestFailure},
     store::StoreError,
 };
@@ -24,9 +25,9 @@ use crate::{
 /// Set in the tokens of these requests, and in none of the peer's.
 const ROUND: u64 = 1 << 62;
 
-/// How long after a failure a node is asked again: twice as long each time, up to the time between two comparisons.
-const AGAIN: Duration = Duration::from_secs(1);
+/// The time between two comparisons.
 const EVERY: Duration = Duration::from_millis(TEAM_EVERY_MS);
+const RETRY: Backoff = Backoff::new(Duration::from_secs(1), EVERY);
 
 /// Requests that are on their way at once.
 const AT_ONCE_MAX: usize = 16;
@@ -224,7 +225,8 @@ impl Node {
                 // Who was connected meanwhile need not be waited for.
                 let pause = match std::mem::take(&mut due.again) {
                     true => Duration::ZERO,
-                    false => AGAIN.saturating_mul(1 << due.tries.min(10)).min(EVERY),
+                    false if self.is_hosted => HOSTED_RETRY.pause(due.tries),
+                    false => RETRY.pause(due.tries),
                 };
                 due.tries += 1;
                 (due.at, due.is_under_way) = (Instant::now() + pause, false);

@@ -8,12 +8,14 @@ use std::{
 use knackmesh_protocol::id::{Id, NodeId};
 use tokio::time::Instant;
 
-use crate::api::hub::exchange::Channel;
+use crate::{api::hub::exchange::Channel, backoff::Backoff};
 
 /// The pauses between fetches: in the owner's mailbox, in an open conversation, and in any other.
 const MAILBOX_INTERVAL: Duration = Duration::from_secs(60);
 const OPEN_INTERVAL: Duration = Duration::from_secs(300);
 const DAY: Duration = Duration::from_secs(24 * 3600);
+/// The same at a workspace's own hub, which rings for all but the reports that it holds back for weeks.
+const HOST_INTERVAL: Duration = Duration::from_secs(7 * 24 * 3600);
 
 /// The first pause after something was sent or received, or has failed. Each next one is twice as long.
 const SOON: Duration = Duration::from_secs(2);
@@ -40,14 +42,21 @@ pub(super) struct Visit {
 
 /// A failure, and how long the next attempt waits.
 #[derive(Clone, Copy)]
-struct Backoff {
+struct Failure {
     since: Instant,
     pause: Duration,
+    /// The failures in a row before it.
+    earlier: u32,
 }
 
-impl Backoff {
-    fn after(last: Option<Backoff>, most: Duration, now: Instant) -> Backoff {
-        Backoff { since: now, pause: last.map_or(SOON, |last| (2 * last.pause).clamp(SOON, most)) }
+impl Failure {
+    fn after(last: Option<Failure>, most: Duration, now: Instant) -> Failure {
+        let earlier = last.map_or(0, |last| last.earlier.saturating_add(1));
+        Failure { since: now, pause: Backoff::new(SOON, most).pause(earlier), earlier }
+    }
+
+    fn shorten(&mut self, most: Duration) {
+        (self.pause, self.earlier) = (self.pause.min(most), 0);
     }
 }
 
@@ -58,19 +67,21 @@ struct State {
     progress: BTreeMap<u64, Progress>,
     /// When the last fetch began.
     fetched: Option<Instant>,
-    /// The time from then to the next.
-    pause: Duration,
+    /// The fetches since something was last sent or received.
+    quiet: u32,
+    is_at_host: bool,
     /// Whether the owner waits for the next fetch.
     is_asked: bool,
     /// When a fetch that was put off is due.
     postponed: Option<Instant>,
     repeated: Instant,
-    backoff: Option<Backoff>,
+    backoff: Option<Failure>,
 }
 
 impl State {
     fn interval(&self) -> Duration {
         match (self.channel.inquiry, self.channel.is_open) {
+            _ if self.is_at_host => HOST_INTERVAL,
             (None, _) => MAILBOX_INTERVAL,
             (Some(_), true) => OPEN_INTERVAL,
             (Some(_), false) => DAY,
@@ -78,8 +89,10 @@ impl State {
     }
 
     fn fetch_at(&self, now: Instant) -> Instant {
-        let usual =
-            self.fetched.filter(|_| !self.is_asked).map_or(now, |at| at + self.pause.min(self.interval()));
+        let usual = self
+            .fetched
+            .filter(|_| !self.is_asked)
+            .map_or(now, |at| at + Backoff::new(SOON, self.interval()).pause(self.quiet));
         self.postponed.map_or(usual, |at| at.min(usual))
     }
 
@@ -105,10 +118,12 @@ impl State {
 
 #[derive(Default)]
 pub(super) struct Schedule {
+    /// The hub that hosts this home.
+    pub host: Option<NodeId>,
     channels: BTreeMap<(NodeId, Option<Id>), State>,
     /// The hubs that are being visited, and whether the owner waits for that.
     visited: BTreeMap<NodeId, bool>,
-    down: BTreeMap<NodeId, Backoff>,
+    down: BTreeMap<NodeId, Failure>,
 }
 
 impl Schedule {
@@ -121,20 +136,18 @@ impl Schedule {
                 position,
                 progress: BTreeMap::new(),
                 fetched: None,
-                pause: DAY,
+                quiet: u32::MAX,
+                is_at_host: self.host.as_ref() == Some(&key.0),
                 is_asked: false,
                 postponed: None,
                 repeated: now,
                 backoff: None,
             });
             if channel.parcels.iter().any(|parcel| !state.channel.parcels.contains(parcel)) {
-                self.down.entry(key.0.clone()).and_modify(|backoff| backoff.pause = Duration::ZERO);
+                self.down.entry(key.0.clone()).and_modify(|backoff| backoff.shorten(Duration::ZERO));
             }
             state.position = position;
             state.replace(channel);
-            if now >= state.repeated + DAY {
-                (state.repeated, state.progress) = (now, BTreeMap::new());
-            }
             self.channels.insert(key, state);
         }
         let hubs: BTreeSet<&NodeId> = self.channels.keys().map(|(hub, _)| hub).collect();
@@ -162,7 +175,7 @@ impl Schedule {
 
     /// Shortens the pauses of the hubs that were down.
     pub fn retry_soon(&mut self) {
-        self.down.values_mut().for_each(|backoff| backoff.pause = backoff.pause.min(SOON));
+        self.down.values_mut().for_each(|backoff| backoff.shorten(SOON));
     }
 
     /// Ends every pause after a failure.
@@ -212,9 +225,13 @@ impl Schedule {
             else {
                 continue;
             };
+            if now >= state.repeated + DAY {
+                (state.repeated, state.progress) = (now, BTreeMap::new());
+            }
             let fetches = state.fetch_at(now) <= now;
             if fetches {
-                (state.fetched, state.is_asked, state.pause) = (Some(now), false, DAY.min(2 * state.pause));
+                (state.fetched, state.is_asked, state.quiet) =
+                    (Some(now), false, state.quiet.saturating_add(1));
                 state.postponed = None;
             }
             self.visited.insert(key.0, fetches);
@@ -238,18 +255,18 @@ impl Schedule {
         let Some(state) = self.channels.get_mut(&(hub.clone(), visit.channel.inquiry)) else { return };
         let most = state.interval().min(OPEN_INTERVAL);
         state.progress = visit.progress;
-        if visit.was_active {
-            state.pause = SOON;
+        if visit.was_active && !state.is_at_host {
+            state.quiet = 0;
         }
         if visit.has_failed && visit.fetches {
             state.fetched = None;
         }
         if visit.is_hub_down {
-            self.down.insert(hub, Backoff::after(down, most, now));
+            self.down.insert(hub, Failure::after(down, most, now));
         } else {
             // A hub that limits the rate of a file's parts is asked again soon.
             let last = state.backoff.filter(|_| !visit.was_active);
-            state.backoff = visit.has_failed.then(|| Backoff::after(last, most, now));
+            state.backoff = visit.has_failed.then(|| Failure::after(last, most, now));
         }
     }
 }

@@ -71,4 +71,6 @@ pub struct Activity {
     /// How many summaries the node has admitted since it started.
     pub admitted: u64,
     pub is_connected: bool,
+    /// When the next match is to be deleted.
+    pub next_expiry: Option<knackmesh_protocol::time::Timestamp>,
 }

@@ -284,6 +284,8 @@ methods! {
     /// Renews the directory. Returns the organisations whose websites are due for a check, and the partners.
     TendDirectory "console.tend" {} -> (Vec<(Did, String)>, Vec<Partner>) where Computer, WithoutIndex
         => |node, _| node.tend_directory().await;
+    /// When the directory is to be renewed or a website checked.
+    GetDirectoryDue "console.due" {} -> Option<Timestamp> where Computer, WithoutIndex, Internal => |node, _| node.directory_due_at();
     GetAppearance "console.appearance" {} -> Appearance where Computer => |home, _| home.appearance();
     SetAppearance "console.set_appearance" { appearance: Appearance } -> () where Computer => |home, p| home.set_appearance(&p.appearance);
 }

@@ -5,6 +5,7 @@ use knackmesh_protocol::{
     id::{Id, NodeId},
     key::PublicKey,
     limits::MESSAGE_BYTES_MAX,
+    time::Timestamp,
     wire,
 };
 use serde::{Deserialize, Serialize, de::DeserializeOwned};
@@ -28,15 +29,31 @@ pub struct Channel {
     pub parcels: Vec<(u64, Id)>,
 }
 
-/// Counters that grow when the exchange has something to do.
+/// What duties wait for. Each counter grows when its event happens.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(default)]
 pub struct Signals {
     /// The channels may have changed.
     pub changed: u64,
-    /// The owner looked at inquiries.
+    /// The owner looked at inquiries, or a workspace's hub rang.
     pub asked: u64,
     /// A hub was connected.
     pub connected: u64,
+    /// The home's own records changed.
+    pub stored: u64,
+    /// A peer came or went, or a hub began or ceased to answer over HTTPS.
+    pub peers: u64,
+    pub has_peers: bool,
+    /// A summary or a tombstone was admitted.
+    pub summaries: u64,
+    /// A request or the operator changed what this node's hub holds.
+    pub served: u64,
+    /// The hub queued an e-mail with a code.
+    pub codes: u64,
+    /// When the hub's next notification is due.
+    pub mail_at: Option<Timestamp>,
+    /// The settings were reloaded or the wall clock jumped, so any due time may be wrong.
+    pub reset: u64,
 }
 
 /// A value of the protocol as hexadecimal CBOR: JSON would write its bytes as a list of numbers.

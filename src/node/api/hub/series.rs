@@ -115,6 +115,9 @@ pub struct Duties {
     /// Whether a published claim rests on a credential that is revoked or has expired, or its proof has arrived.
     #[serde(default)]
     pub has_ended_claims: bool,
+    /// Whether a published claim rests on a credential.
+    #[serde(default)]
+    pub has_backed_claims: bool,
 }
 
 methods! {

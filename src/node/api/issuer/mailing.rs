@@ -68,6 +68,8 @@ methods! {
         => |home, p| home.queue_mails(p);
     /// The pickup whose e-mail is due, and its language.
     NextMail "next_mail" {} -> Option<(u64, MailLanguage)> where Computer => |home, _| home.next_mail();
+    /// When the first queued e-mail is due.
+    GetMailDue "mail_due" {} -> Option<Timestamp> where Computer, Internal => |home, _| home.next_mail_at();
     /// Moves an e-mail on, and says whether it was at `from`. Moving it back to the queue pauses the queue, unless it waits `alone`.
     SettlePickupMail "settle_pickup_mail" { number: u64, from: MailStage, to: MailStage, problem: Option<String>, alone: Option<bool> }
         -> bool where Computer => |home, p| home.settle_pickup_mail(p);

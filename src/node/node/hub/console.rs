@@ -13,8 +13,10 @@ use knackmesh_protocol::{
     },
     id::NodeId,
     key::{Did, PublicKey},
+    limits::DIRECTORY_RENEWAL_MS,
     notice::NoticeItem,
     share::ShareKey,
+    time::Timestamp,
 };
 use tracing::warn;
 
@@ -71,7 +73,7 @@ impl Node {
         Ok(RuledReport { entry, letters })
     }
 
-    fn ring_workspaces(&mut self) -> Result<(), Error> {
+    pub(super) fn ring_workspaces(&mut self) -> Result<(), Error> {
         let nodes: Vec<NodeId> =
             self.own.hosted_workspaces()?.into_values().map(|hosted| hosted.node).collect();
         self.doorbell.note(nodes);
@@ -211,13 +213,22 @@ impl Node {
             // Not only rulings change them: a named invitation, a proven website and a partner do too.
             self.ring_workspaces()?;
         }
-        let is_due = |one: &OrganisationRecord| {
-            // The verification file is uploaded some time after the website is stated.
-            let every_ms = if one.domain.is_some() { CHECK_EVERY_MS } else { CHECK_EVERY_MS / 48 };
-            !one.website.is_empty()
-                && one.status != Status::Barred
-                && one.checked.is_none_or(|at| now().since_ms(at) >= every_ms)
-        };
+        let is_due = |one: &OrganisationRecord| next_check(one).is_some_and(|at| at <= now());
         Ok((organisations.into_iter().filter(is_due).map(|one| (one.did, one.website)).collect(), partners))
     }
+
+    pub(in crate::node) fn directory_due_at(&mut self) -> Result<Option<Timestamp>, Error> {
+        let (organisations, issued) =
+            self.moderate(|hub, table| Ok((hub.organisations(table)?, hub.directory_times(table)?)))?;
+        let renewals = issued.iter().map(|(_, at)| at.plus_ms(DIRECTORY_RENEWAL_MS)).filter(|at| now() < *at);
+        Ok(organisations.iter().filter_map(next_check).chain(renewals).min())
+    }
+}
+
+/// When an organisation's website is checked next.
+fn next_check(one: &OrganisationRecord) -> Option<Timestamp> {
+    // The verification file is uploaded some time after the website is stated.
+    let every_ms = if one.domain.is_some() { CHECK_EVERY_MS } else { CHECK_EVERY_MS / 48 };
+    (!one.website.is_empty() && one.status != Status::Barred)
+        .then(|| one.checked.map_or(Timestamp::EPOCH, |at| at.plus_ms(every_ms)))
 }

@@ -8,6 +8,7 @@ use std::{
 use knackmesh_protocol::{
     hub::{
         request::Action,
+        rules::Work,
         sealed::{Body, Sealed, conversation_key},
     },
     id::{Id, NodeId},
@@ -16,6 +17,7 @@ use knackmesh_protocol::{
     peer::Change,
     signed::Signed,
     summary::Summary,
+    time::Timestamp,
 };
 use tokio::time::Instant;
 use tracing::warn;
@@ -30,14 +32,18 @@ use crate::{
     network,
     node::{Node, NodeError, methods::Sender, outbox::TOO_LARGE},
     service::{OpenHome, inquiry::routing::Way},
+    socket::Handle,
+    system::IS_BROWSER,
 };
 
-/// How often all sent inquiries are compared with the summaries that the node holds.
+/// How often at most all sent inquiries are compared with the summaries that the node holds.
 const FOLLOW_INTERVAL: Duration = Duration::from_secs(300);
 
 /// How often a member's record is looked up in the DHT, and how many are at a time.
 const LOOK_UP_INTERVAL: Duration = Duration::from_secs(3600);
 const LOOK_UPS_AT_ONCE: usize = 16;
+/// The shortest pause between two rounds of lookups.
+const LOOK_UP_PAUSE: Duration = Duration::from_secs(60);
 
 /// For how long a hub that has answered over HTTPS counts as connected. It is greeted twice in that time.
 const HTTPS_CONTACT: Duration = Duration::from_secs(11 * 60);
@@ -46,7 +52,14 @@ const HTTPS_CONTACT: Duration = Duration::from_secs(11 * 60);
 #[derive(Default)]
 pub(in crate::node) struct Exchange {
     signals: Signals,
-    listeners: Vec<Sender>,
+    /// Who waits on the control socket, with the signals that it has seen.
+    listeners: Vec<(Signals, Sender)>,
+    /// The numbers of peers, of nodes reached and of changed rows when the signals were last published.
+    reached: (usize, usize),
+    rows: Option<u64>,
+    is_reset: bool,
+    /// When the channels change by the clock alone.
+    deadline: Option<Timestamp>,
     /// Who waits for a fetch, with the value of `Signals::asked` that it raised.
     askers: Vec<(u64, Sender)>,
     /// The hubs of all channels.
@@ -65,13 +78,11 @@ impl Exchange {
     /// The outbox, a route or a membership has changed.
     pub fn changed(&mut self) {
         self.signals.changed += 1;
-        self.wake();
     }
 
     pub fn connected(&mut self, node: &NodeId) {
         if self.hubs.contains(node) {
             self.signals.connected += 1;
-            self.wake();
         }
     }
 
@@ -93,15 +104,53 @@ impl Exchange {
         self.changed();
     }
 
-    fn wake(&mut self) {
-        for listener in self.listeners.drain(..) {
-            // A client that hung up does not want the answer.
-            let _ = listener.send(encode(&self.signals));
-        }
+    /// The hub's settings were reloaded.
+    pub fn reset(&mut self) {
+        (self.is_reset, self.rows) = (true, None);
+    }
+
+    pub fn next_at(&self) -> Option<Instant> {
+        self.deadline.map(|at| Instant::now() + at.until(now()))
+    }
+
+    fn change_at(&mut self, at: Timestamp) {
+        self.deadline = Some(self.deadline.map_or(at, |known| known.min(at)));
+    }
+
+    fn change_in(&mut self, time: Duration) {
+        self.change_at(now().plus_ms(time.as_secs() * 1000));
     }
 }
 
 impl Node {
+    /// Tells the duties what one turn of the event loop has changed.
+    pub(in crate::node) fn publish_signals(&mut self, handle: &Handle) {
+        let (reached, store) = ((self.peer.peers().len(), self.nodes_reached()), &self.own.store);
+        let exchange = &mut self.post.exchange;
+        if exchange.deadline.take_if(|at| *at <= now()).is_some() {
+            exchange.follow_soon();
+        }
+        if std::mem::take(&mut exchange.is_reset) {
+            handle.note_activity();
+        }
+        let (signals, rows) = (&mut exchange.signals, store.changes());
+        signals.peers += u64::from(std::mem::replace(&mut exchange.reached, reached) != reached);
+        (signals.stored, signals.has_peers) = (store.revision(), reached.0 > 0);
+        if let Some(server) = self.hub_server.as_ref().filter(|_| !IS_BROWSER) {
+            (signals.served, signals.codes) = (server.served, server.mails.codes);
+            if exchange.rows.replace(rows) != Some(rows) {
+                // What cannot be read counts as due, so that the duty tries.
+                signals.mail_at =
+                    server.hub.next_at(&store.mailboxes(), Work::Mails).unwrap_or(Some(Timestamp::EPOCH));
+            }
+        }
+        handle.publish(signals);
+        for (_, listener) in exchange.listeners.extract_if(.., |(seen, _)| *seen != *signals) {
+            // A client that hung up does not want the answer.
+            let _ = listener.send(encode(&*signals));
+        }
+    }
+
     pub(in crate::node) fn note_https_contact(&mut self, hub: NodeId, is_reached: bool) -> Result<(), Error> {
         let contacts = &mut self.post.exchange.over_https;
         contacts.retain(|other, at| *other != hub && at.elapsed() < HTTPS_CONTACT);
@@ -121,6 +170,7 @@ impl Node {
 
     /// Notices a change that can send a conversation another way.
     pub(in crate::node) fn note_for_routes(&mut self, change: &Change) {
+        self.post.exchange.signals.summaries += u64::from(matches!(change, Change::Keep(_)));
         match change {
             Change::Keep(item) if self.post.exchange.watched.contains(&item.view()) => {
                 self.post.exchange.follow_soon();
@@ -137,11 +187,7 @@ impl Node {
             let _ = sender.send(Err(error.with_code(Code::NODE_STOPPED)));
             return Ok(());
         }
-        let exchange = &mut self.post.exchange;
-        exchange.listeners.push(sender);
-        if seen != exchange.signals {
-            exchange.wake();
-        }
+        self.post.exchange.listeners.push((seen, sender));
         Ok(())
     }
 
@@ -150,7 +196,6 @@ impl Node {
         let has_channels = !exchange.hubs.is_empty();
         if has_channels {
             exchange.signals.asked += 1;
-            exchange.wake();
         }
         if waits && has_channels {
             exchange.askers.push((exchange.signals.asked, sender));
@@ -163,7 +208,6 @@ impl Node {
     /// Has the duties fetch messages and requests now.
     pub(in crate::node) fn wake_duties(&mut self) {
         self.post.exchange.signals.asked += 1;
-        self.post.exchange.wake();
     }
 
     /// Answers those who waited for the fetch that has ended.
@@ -176,13 +220,19 @@ impl Node {
 
     /// Everything that is to be sent or fetched. Parcels whose time is over are given up on the way.
     pub(in crate::node) async fn channels(&mut self) -> Result<Vec<Channel>, Error> {
-        if self.post.exchange.followed.is_none_or(|at| at.elapsed() >= FOLLOW_INTERVAL) {
+        self.post.exchange.deadline = None;
+        if let Some(wait) =
+            self.post.exchange.followed.and_then(|at| FOLLOW_INTERVAL.checked_sub(at.elapsed()))
+        {
+            self.post.exchange.change_in(wait);
+        } else {
             self.post.exchange.followed = Some(Instant::now());
             let followed = self.follow_members();
             if let Err(error) = self.own.commit(followed) {
                 warn!(%error, "the routes of conversations were not updated");
                 // Nothing has changed, and the next attempt must not begin at once.
                 self.own.has_posted = false;
+                self.post.exchange.change_in(FOLLOW_INTERVAL);
             }
         }
         let (memberships, routes) = (self.own.memberships()?, self.own.store.inquiries.searcher_routes()?);
@@ -203,11 +253,18 @@ impl Node {
             };
             if parcel.until <= now() {
                 self.expire_parcel(number, &parcel);
-            } else if self.is_wanted(&parcel) {
+                continue;
+            }
+            self.post.exchange.change_at(parcel.until);
+            if self.is_wanted(&parcel) {
                 for hub in hubs {
                     parcels.entry((inquiry, hub)).or_default().push((number, parcel.inquiry));
                 }
             }
+        }
+        for end in routes.iter().flat_map(|route| [route.open_until, route.until]).filter(|end| now() < *end)
+        {
+            self.post.exchange.change_at(end);
         }
         let view = self.peer.view();
         let own = memberships.into_iter().map(|one| (one.hub, view, None, true, true));
@@ -257,7 +314,13 @@ impl Node {
         let sent = channels.iter().filter(|channel| channel.inquiry.is_some());
         let mut due: Vec<_> =
             sent.map(|channel| (looked_up.get(&channel.member).copied(), channel.member)).collect();
-        due.retain(|(at, _)| at.is_none_or(|at| at.elapsed() >= LOOK_UP_INTERVAL));
+        let wait = |at: Option<Instant>| {
+            at.map_or(Duration::ZERO, |at| LOOK_UP_INTERVAL.saturating_sub(at.elapsed()))
+        };
+        if let Some(next) = due.iter().map(|(at, _)| wait(*at)).min() {
+            self.post.exchange.change_in(next.max(LOOK_UP_PAUSE));
+        }
+        due.retain(|(at, _)| wait(*at).is_zero());
         due.sort_unstable();
         due.dedup();
         for (_, view) in due.into_iter().take(LOOK_UPS_AT_ONCE) {

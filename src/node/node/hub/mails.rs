@@ -39,6 +39,8 @@ pub(super) struct Mails {
     /// Those of the last list.
     notifications: BTreeMap<u64, Mail>,
     next_number: u64,
+    /// How many codes were queued.
+    pub codes: u64,
     /// When the mail loop last asked for a list.
     listed_at: Option<Instant>,
     /// Whether the last attempt did not reach the relay.
@@ -66,6 +68,7 @@ impl Mails {
         let (number, deadline) = (self.number(), Instant::now() + CONFIRMATION_TIMEOUT);
         let mail =
             DueMail { number, address, language, kind, hide_token: String::new(), is_for_employer: false };
+        self.codes += 1;
         self.confirmations.insert(number, Confirmation { mail, requester, deadline });
     }
 

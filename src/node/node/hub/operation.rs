@@ -52,7 +52,8 @@ impl Node {
             self.set_index_role();
         }
         self.refresh_hub_addresses().await;
-        Ok(())
+        self.post.exchange.reset();
+        self.ring_workspaces()
     }
 
     pub(in crate::node) async fn hub_status(&mut self) -> Result<HubStatus, Error> {

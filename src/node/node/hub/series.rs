@@ -276,6 +276,7 @@ impl Node {
         let state = self.series_state()?;
         Ok(Duties {
             has_ended_claims,
+            has_backed_claims: self.live_publication().is_some_and(|one| !one.openings.is_empty()),
             hubs: self.own.memberships()?,
             series: self.current_series(&state).cloned(),
             withdrawal: state.withdrawal.filter(|withdrawal| withdrawal.until > now()),

@@ -75,6 +75,8 @@ pub(in crate::node) struct Server {
     pub(super) has_moved: bool,
     /// When the directories were signed that the hub's own home last applied: its own, and its partners'.
     pub(super) applied_directories: Vec<(PublicKey, Timestamp)>,
+    /// How many requests and rulings have changed something.
+    pub(super) served: u64,
     /// Why the last transaction failed.
     disk_error: Option<String>,
     /// Requests that the node denied as busy, such as for that reason. The state machine counts its own denials.
@@ -111,6 +113,7 @@ impl Server {
             clock_jump: None,
             has_moved: false,
             applied_directories: Vec::new(),
+            served: 0,
             disk_error: None,
             unsaved: 0,
         };
@@ -164,10 +167,11 @@ impl Server {
         store: &Store,
         call: impl FnOnce(&mut Hub, &mut Mailboxes) -> Result<T, StorageError>,
     ) -> Result<Decision<T>, StorageError> {
-        let mut table = store.mailboxes();
+        let (mut table, revision) = (store.mailboxes(), store.revision());
         let value = call(&mut self.hub, &mut table).inspect_err(|error| self.note_disk_error(error))?;
         let is_changed = table.is_changed();
         let saved = table.commit().map_err(StorageError::from);
+        store.mute_since(revision);
         match &saved {
             Ok(()) if is_changed => {
                 if self.disk_error.take().is_some() {
@@ -191,7 +195,9 @@ impl Server {
         store: &Store,
         call: impl FnOnce(&mut Hub, &mut Mailboxes) -> Result<T, StorageError>,
     ) -> Result<T, StorageError> {
+        let rows = store.changes();
         let Decision { value, saved } = self.decide(store, call)?;
+        self.served += u64::from(store.changes() != rows);
         saved.map(|()| value)
     }
 
@@ -287,8 +293,13 @@ impl Node {
     /// Answers the body of the extension `hub`, or of `POST /hub/1`.
     pub(in crate::node) async fn answer_hub(&mut self, from: &Contact, bytes: &[u8], requester: Requester) {
         let Some(server) = &mut self.hub_server else { return };
+        let rows = self.own.store.changes();
         let Outcome { next, effects, search, errand, recipient, .. } =
             server.handle(&self.own.store, from, bytes);
+        if self.own.store.changes() != rows {
+            server.served += 1;
+            self.doorbell.note_report(bytes);
+        }
         self.doorbell.note(recipient);
         if let Some(search) = search {
             return self.begin_client_search(search, requester).await;
@@ -390,7 +401,7 @@ impl Node {
             match effect {
                 Effect::Withdraw { tombstones, .. } => self.take_tombstones(&tombstones),
                 Effect::Closed(view) => self.stop_announcing(&view),
-                // The commit has made periodic work due, and the mail loop polls.
+                // The commit has made periodic work due, and the signals wake the mail duty.
                 Effect::LeasesDue | Effect::RelayDue | Effect::MailDue => {}
             }
         }

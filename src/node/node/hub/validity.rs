@@ -76,7 +76,7 @@ impl Node {
         }
     }
 
-    fn live_publication(&self) -> Option<Publication> {
+    pub(super) fn live_publication(&self) -> Option<Publication> {
         self.peer.publication().filter(|one| one.summary.body().expires() > now()).cloned()
     }
 }

@@ -3,8 +3,11 @@
 use std::collections::BTreeSet;
 
 use knackmesh_protocol::{
+    hub::request::{Action, Request},
     id::NodeId,
+    limits::MAILBOX_ERASURE_BYTES_MAX,
     peer::{Contact, Group},
+    wire,
 };
 
 use crate::{
@@ -13,6 +16,7 @@ use crate::{
         method::encode,
         workspace::{AnswerHosted, Arrivals},
     },
+    clock::now,
     node::{Node, NodeError, methods::Sender},
     service::OpenHome,
 };
@@ -32,6 +36,18 @@ impl Doorbell {
             all.extend(recipients);
         }
         self.ring();
+    }
+
+    /// Rings for a member's report that can be fetched at once. Ringing for a held one would be a read receipt.
+    pub fn note_report(&mut self, request: &[u8]) {
+        // A report is small, so large orders are not decoded twice.
+        if self.recipients.is_some()
+            && let Ok(Request::Order(order)) = wire::decode(request, 2 * MAILBOX_ERASURE_BYTES_MAX)
+            && let Action::Report { conversation, due, .. } = &order.body().action
+            && *due <= now()
+        {
+            self.note([NodeId::of(conversation)]);
+        }
     }
 
     fn ring(&mut self) {

@@ -93,7 +93,14 @@ impl OpenHome {
         };
         let mut state = before.clone();
         change(&mut state);
-        Ok(if state == before { Ok(()) } else { self.store.set(&format!("{STATE}{hub}"), &state) }?)
+        let revision = self.store.revision();
+        if state != before {
+            self.store.set(&format!("{STATE}{hub}"), &state)?;
+        }
+        if state == (Association { asked: state.asked, ..before }) {
+            self.store.mute_since(revision);
+        }
+        Ok(())
     }
 
     pub(crate) fn change_association(

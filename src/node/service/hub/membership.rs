@@ -59,6 +59,7 @@ impl OpenHome {
         let Some(at) = all.iter().position(|one| one.hub.node == *hub) else { return Ok(()) };
         // This wakes the exchange of messages.
         self.has_posted |= matches!(change, Change::Leave | Change::Forget);
+        let muted = matches!(change, Change::Contact).then(|| self.store.revision());
         let one = &mut all[at];
         match change {
             Change::Contact => one.last_contact = Some(now()),
@@ -88,7 +89,9 @@ impl OpenHome {
             Change::Leave => one.left = one.left.or(Some(now())),
             Change::Forget => drop(all.remove(at)),
         }
-        self.keep_memberships(all)
+        self.keep_memberships(all)?;
+        muted.into_iter().for_each(|revision| self.store.mute_since(revision));
+        Ok(())
     }
 
     fn keep_memberships(&self, mut all: Vec<Membership>) -> Result<(), Error> {

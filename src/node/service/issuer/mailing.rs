@@ -1,5 +1,7 @@
 //! The outbox of an issuer's e-mails, and its relay.
 
+use knackmesh_protocol::time::Timestamp;
+
 use crate::{
     api::{
         Error,
@@ -57,6 +59,10 @@ impl OpenHome {
     pub(crate) fn next_mail(&self) -> Result<Option<(u64, MailLanguage)>, Error> {
         let Some(number) = self.store.mails().next(now())? else { return Ok(None) };
         Ok(self.store.mails().get(number)?.map(|mail| (number, mail.language)))
+    }
+
+    pub(crate) fn next_mail_at(&self) -> Result<Option<Timestamp>, Error> {
+        Ok(self.store.mails().next_at()?)
     }
 
     pub(crate) fn settle_pickup_mail(
