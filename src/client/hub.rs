@@ -11,6 +11,7 @@ mod membership;
 mod notifications;
 mod observing;
 mod operation;
+pub(crate) mod outbox;
 pub(super) mod pacing;
 mod phone;
 mod postings;

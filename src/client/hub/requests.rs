@@ -20,7 +20,7 @@ use knackmesh_protocol::{
 };
 use tokio::time::{Instant, sleep};
 
-use super::{Hubs, transport::unexpected};
+use super::{Hubs, outbox::NodeRequest, transport::unexpected};
 use crate::{
     api::{
         Code, Error, Exit,
@@ -46,32 +46,6 @@ const OUTDATED: Duration = Duration::from_secs(3600);
 const POLLS_MS: [u64; 5] = [50, 100, 250, 500, 1000];
 /// Fetches in one pass, so that a hub that always has more keeps nothing from being sent.
 const FETCHES_IN_A_ROW: usize = 64;
-
-/// A request to another node.
-pub(crate) struct NodeRequest {
-    pub to: NodeId,
-    /// The receiver's hubs. Without any, it goes through a hub of this home.
-    pub hubs: Vec<HubAddress>,
-    /// Signs the request, and opens the response. Only with the node's key does the receiver learn this home's hubs.
-    pub from: SecretKey,
-    /// A later request about the same topic replaces this one.
-    pub topic: Id,
-    pub bytes: Vec<u8>,
-    /// The key that it is sealed to, if that is not the receiver's node key.
-    pub reader: Option<PublicKey>,
-    /// Whether the receiver gets no e-mail for it.
-    pub is_quiet: bool,
-}
-
-impl NodeRequest {
-    pub fn new(to: NodeId, hubs: Vec<HubAddress>, from: SecretKey, topic: Id, bytes: Vec<u8>) -> NodeRequest {
-        NodeRequest { to, hubs, from, topic, bytes, reader: None, is_quiet: false }
-    }
-
-    fn reader(&self) -> Option<PublicKey> {
-        self.reader.or_else(|| self.to.key())
-    }
-}
 
 /// A hub of this home, and the key by which it knows the home.
 struct Carrier {
@@ -148,7 +122,7 @@ impl Hubs<'_> {
     }
 
     /// Whether a hub could carry a request to a node with these hubs.
-    pub(crate) async fn can_carry(&self, hubs: &[HubAddress]) -> Result<bool, Error> {
+    pub(super) async fn can_carry(&self, hubs: &[HubAddress]) -> Result<bool, Error> {
         Ok(!hubs.is_empty() || self.carriers().await?.iter().any(|own| own.is_used))
     }
 

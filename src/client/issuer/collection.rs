@@ -1,7 +1,5 @@
 //! Collecting a certificate by its code, now or once its issuer is online.
 
-use std::time::Duration;
-
 use knackmesh_protocol::{
     copies::Original,
     credential::Credential,
@@ -27,7 +25,10 @@ use crate::{
     backoff::Backoff,
     clock::now,
     duties::{Pass, Retries},
-    hub::{pacing, requests::NodeRequest},
+    hub::{
+        outbox::{Dial, NodeRequest},
+        pacing,
+    },
     mismatch,
     network::check_entry,
     service::issuer::collections::find_code,
@@ -41,8 +42,6 @@ const RETRY: Backoff = Backoff::seconds(10, 10 * 60).with_percent(110);
 /// The pauses before an issuer that is over a rate limit is asked again within one attempt. libp2p has no `Retry-After`.
 const BUSY: Backoff = Backoff::seconds(1, 9).with_percent(300);
 const BUSY_RETRIES: u32 = 3;
-/// How long the issuer is tried directly where a hub can carry the claim.
-const DIRECT_WAIT: Duration = Duration::from_secs(4);
 
 #[knackmesh_macros::boxed]
 impl Wallet<'_> {
@@ -298,31 +297,20 @@ impl Wallet<'_> {
 
     /// Asks at the hub that the code names. Otherwise it asks directly, and then through a hub of this home.
     async fn ask_issuer(&self, code: &CollectionCode, claim: &Collect) -> Result<Option<Handover>, Error> {
-        let direct = || self.client.extension(code.node(), code.addresses(), claim);
         let hubs = self.hubs_for(code).await?;
         if crate::system::IS_BROWSER && !code.addresses().is_empty() {
             let mut issuer = HubAddress::of(code.node());
             issuer.addresses = code.addresses();
             self.client.hub().introduce(hubs.first().unwrap_or(&issuer)).await;
         }
-        if !self.client.hub().can_carry(&hubs).await? {
-            return direct().await.map(Some);
-        }
-        if hubs.is_empty()
-            && let Ok(Ok(handover)) = tokio::time::timeout(DIRECT_WAIT, direct()).await
-        {
-            return Ok(Some(handover));
-        }
+        let dial = if hubs.is_empty() { Dial::First } else { Dial::Fallback };
         let (from, bytes) = (self.client.home()?.keys()?.root, extension::request(claim));
-        let request = NodeRequest::new(code.node(), hubs, from, code.secret().id(), bytes);
-        let is_final = |handover: &Handover| *handover != Handover::Unavailable;
-        match self.client.hub().ask_node::<Collect>(&request, is_final, async {}).await {
-            Err(error) => {
-                debug!(%error, "no hub carries a claim, so both must be online");
-                direct().await.map(Some)
-            }
-            answer => answer,
-        }
+        let request =
+            NodeRequest { dial, ..NodeRequest::new(code.node(), hubs, from, code.secret().id(), bytes) };
+        let hubs = self.client.hub();
+        let through_hub =
+            hubs.ask_node::<Collect>(&request, |answer| *answer != Handover::Unavailable, async {});
+        hubs.send(&request, through_hub, self.client.extension(code.node(), code.addresses(), claim)).await
     }
 
     async fn keep_collection(&self, collection: &Collection, code: Option<String>) -> Result<(), Error> {

@@ -32,7 +32,7 @@ use crate::{
     },
     backoff::Backoff,
     duties::{Pass, Retries},
-    hub::requests::NodeRequest,
+    hub::outbox::{Dial, NodeRequest},
 };
 
 /// How long the caller waits for the employer's node before the application is left to the retries.
@@ -204,20 +204,18 @@ impl Jobs<'_> {
 
     /// The employer's answer, `None` while it waits at a hub; and whether the employer has the CV.
     async fn send_whole(&self, to: &NodeId, sending: &Sending) -> Result<(Option<Applied>, bool), Error> {
-        let (hubs, requests) = (self.client.hub(), self.sealed_whole(to, sending).await?);
-        let Some((first, parts)) = requests.split_first() else { return Ok((None, false)) };
-        if hubs.can_carry(&first.hubs).await? {
-            match self.leave_whole(sending, first, parts).await {
-                // A member's address stays hidden.
-                Err(error) if !is_of_member(sending.complete.apply.summary.body()) => {
-                    debug!(%error, "no hub carries an application, so both must be online");
-                }
-                left => return left,
-            }
-        }
-        let answer = hubs.ask_directly::<Complete>(first, Vec::new()).await?;
-        // Both are online, so the outbox delivers the CV.
-        Ok((Some(answer), false))
+        let (hubs, mut requests) = (self.client.hub(), self.sealed_whole(to, sending).await?);
+        let Some((first, parts)) = requests.split_first_mut() else { return Ok((None, false)) };
+        first.dial = if is_of_member(sending.complete.apply.summary.body()) {
+            Dial::WithoutHub
+        } else {
+            Dial::Fallback
+        };
+        // Both are online then, so the node delivers the CV.
+        let directly = async { Ok((hubs.ask_directly::<Complete>(first, Vec::new()).await?, false)) };
+        let (answer, has_cv) =
+            hubs.send(first, self.leave_whole(sending, first, parts), directly).await?.unzip();
+        Ok((answer, has_cv == Some(true)))
     }
 
     async fn leave_whole(
@@ -225,7 +223,7 @@ impl Jobs<'_> {
         sending: &Sending,
         first: &NodeRequest,
         parts: &[NodeRequest],
-    ) -> Result<(Option<Applied>, bool), Error> {
+    ) -> Result<Option<(Applied, bool)>, Error> {
         let hubs = self.client.hub();
         let note =
             async || drop(self.client.call(&NoteApplicationAtHub(sending.complete.apply.posting)).await);
@@ -239,7 +237,7 @@ impl Jobs<'_> {
             note().await;
             has_cv = hubs.await_answer::<Signed<Part>>(last, is_new).await.is_some();
         }
-        Ok((hubs.ask_node::<Complete>(first, |_| true, note()).await?, has_cv))
+        Ok(hubs.ask_node::<Complete>(first, |_| true, note()).await?.map(|answer| (answer, has_cv)))
     }
 
     /// The employer's answer; `None` while the application waits at a hub.
@@ -250,18 +248,14 @@ impl Jobs<'_> {
         apply: &Apply,
     ) -> Result<Option<Applied>, Error> {
         let request = self.sealed(&to, Id::of(posting.as_bytes()), extension::request(apply)).await?;
-        if self.client.hub().can_carry(&request.hubs).await? {
-            // An inquiry that expired at the hub cannot be accepted, and the employer makes another.
-            let is_final =
-                |answer: &Applied| !matches!(answer, Applied::Inquiry(asked) if !is_in_time(asked.body()));
-            let note = async { drop(self.client.call(&NoteApplicationAtHub(posting)).await) };
-            match self.client.hub().ask_node::<Apply>(&request, is_final, note).await {
-                Err(error) => debug!(%error, "no hub carries an application, so both must be online"),
-                answer => return answer,
-            }
-        }
-        // The employer takes an unsealed application only from the node that its summary names.
-        self.client.hub().forward_as(apply.summary.body().reach().node(), to, apply).await.map(Some)
+        let (hubs, request) = (self.client.hub(), NodeRequest { dial: Dial::Fallback, ..request });
+        // An inquiry that expired at the hub cannot be accepted, and the employer makes another.
+        let is_final =
+            |answer: &Applied| !matches!(answer, Applied::Inquiry(asked) if !is_in_time(asked.body()));
+        let note = async { drop(self.client.call(&NoteApplicationAtHub(posting)).await) };
+        // The employer takes an unsealed application only from the node that its summary names: for a member, her hub.
+        let unsealed = hubs.forward_as(apply.summary.body().reach().node(), to, apply);
+        hubs.send(&request, hubs.ask_node::<Apply>(&request, is_final, note), unsealed).await
     }
 
     async fn vacancy(&self, posting: PublicKey) -> Result<(Vacancy, Role, Option<HubAddress>), Error> {

@@ -23,7 +23,7 @@ use crate::{
     backoff::Backoff,
     clock::now,
     duties::{Pass, Retries},
-    hub::requests::NodeRequest,
+    hub::outbox::{Dial, NodeRequest},
     mismatch,
 };
 
@@ -169,19 +169,17 @@ impl Jobs<'_> {
         let topic = Id(blake3::derive_key("knackmesh/1 enrolment topic", &context));
         let (of_school, bytes) = (hubs.hubs_of(&one.node).await?, extension::request(&one.request));
         let is_quiet = one.state == EnrolmentState::Enrolled;
-        let request =
-            NodeRequest { is_quiet, ..NodeRequest::new(one.node.clone(), of_school, root, topic, bytes) };
-        if hubs.can_carry(&request.hubs).await? {
-            let is_news = |answer: &Progress| {
-                *answer != Progress::Unavailable && !(is_quiet && *answer == Progress::Enrolled)
-            };
-            match hubs.ask_node::<Enrol>(&request, is_news, async {}).await {
-                // A member's address stays hidden.
-                Err(error) if !hubs.is_member().await? => debug!(%error, "no hub carries an enrolment"),
-                answer => return answer,
-            }
-        }
-        hubs.ask_directly::<Enrol>(&request, Vec::new()).await.map(Some)
+        let dial = if hubs.is_member().await? { Dial::Never } else { Dial::Fallback };
+        let request = NodeRequest {
+            is_quiet,
+            dial,
+            ..NodeRequest::new(one.node.clone(), of_school, root, topic, bytes)
+        };
+        let is_news = |answer: &Progress| {
+            *answer != Progress::Unavailable && !(is_quiet && *answer == Progress::Enrolled)
+        };
+        let through_hub = hubs.ask_node::<Enrol>(&request, is_news, async {});
+        hubs.send(&request, through_hub, hubs.ask_directly::<Enrol>(&request, Vec::new())).await
     }
 
     /// Begins to collect a certificate, unless the school's e-mail was first. Returns the id of the collection.

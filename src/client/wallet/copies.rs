@@ -1,7 +1,5 @@
 //! Fetching the copies of the owner's credentials from their issuers, which a summary then can have as proofs.
 
-use std::time::Duration;
-
 use knackmesh_protocol::{
     copies::{Copies, GetCopies, Original},
     credential::copy,
@@ -16,17 +14,15 @@ use tracing::debug;
 use super::Wallet;
 use crate::{
     api::{
-        Code, Error,
+        Code, Error, Exit,
         publication::proofs::{KeepCopies, ListUncopied, NoteSource, Source, Uncopied},
     },
     backoff::Backoff,
     duties::{Pass, Retries},
-    hub::requests::NodeRequest,
+    hub::outbox::{DIRECT_WAIT, Dial, NodeRequest},
 };
 
 const RETRY: Backoff = Backoff::seconds(5, 3600);
-/// How long one node is tried directly.
-const DIRECT_WAIT: Duration = Duration::from_secs(4);
 /// Credentials that are asked for in one pass.
 const AT_ONCE: usize = 16;
 
@@ -80,7 +76,7 @@ impl Wallet<'_> {
         self.client.call(&note).await?;
         if self.client.call(&ListUncopied {}).await?.iter().any(|one| one.id == note.id) {
             let request = self.request(&note.source, None, original, note.topic)?;
-            self.ask_for_copies(note.id, &request, Some(&note.source).filter(|one| one.hubs.is_empty()))
+            self.ask_for_copies(note.id, request, Some(&note.source).filter(|one| one.hubs.is_empty()))
                 .await?;
         }
         Ok(())
@@ -90,7 +86,7 @@ impl Wallet<'_> {
         let original = || Original::Credential(one.text.clone());
         if let Some(source) = &one.source {
             let request = self.request(source, None, original(), one.topic)?;
-            if self.ask_for_copies(one.id, &request, Some(source).filter(|one| one.hubs.is_empty())).await? {
+            if self.ask_for_copies(one.id, request, Some(source).filter(|one| one.hubs.is_empty())).await? {
                 return Ok(());
             }
         }
@@ -108,7 +104,7 @@ impl Wallet<'_> {
         }
         for (source, is_dialled) in sources {
             let request = self.request(&source, Some(key), original(), one.topic)?;
-            if self.ask_for_copies(one.id, &request, is_dialled.then_some(&source)).await? {
+            if self.ask_for_copies(one.id, request, is_dialled.then_some(&source)).await? {
                 break;
             }
         }
@@ -159,26 +155,31 @@ impl Wallet<'_> {
     async fn ask_for_copies(
         &self,
         id: Id,
-        request: &NodeRequest,
+        mut request: NodeRequest,
         direct: Option<&Source>,
     ) -> Result<bool, Error> {
-        let (hubs, mut answer) = (self.client.hub(), Ok(None));
-        if let Some(source) = direct {
-            let asking = hubs.ask_directly::<GetCopies>(request, source.addresses.clone());
-            answer =
-                tokio::time::timeout(DIRECT_WAIT, asking).await.map_or(Ok(None), |answer| answer.map(Some));
-        }
-        let was_heard =
-            answer.as_ref().map_or_else(|error| error.code == Code::PEER_OUTDATED, Option::is_some);
-        if !was_heard && hubs.can_carry(&request.hubs).await? {
-            answer =
-                hubs.ask_node::<GetCopies>(request, |copies| *copies != Copies::Unavailable, async {}).await;
+        let hubs = self.client.hub();
+        request.dial = if direct.is_some() { Dial::First } else { Dial::Never };
+        let through_hub = async {
+            let answer =
+                hubs.ask_node::<GetCopies>(&request, |copies| *copies != Copies::Unavailable, async {}).await;
             // The refusal of an earlier release would stay in the slot after its upgrade.
             if answer.as_ref().is_err_and(|error| error.code == Code::PEER_OUTDATED) {
-                hubs.retract(request).await.ok();
+                hubs.retract(&request).await.ok();
             }
-        }
-        let texts = match answer {
+            answer
+        };
+        // Several nodes are tried in turn, so none is waited for long.
+        let directly = async {
+            let asking = hubs.ask_directly::<GetCopies>(
+                &request,
+                direct.map(|one| one.addresses.clone()).unwrap_or_default(),
+            );
+            tokio::time::timeout(DIRECT_WAIT, asking)
+                .await
+                .map_err(|e| Error::new(Exit::Network, e.to_string(), "try again"))?
+        };
+        let texts = match hubs.send(&request, through_hub, directly).await {
             Ok(Some(Copies::Issued(texts))) => texts,
             Ok(Some(Copies::Unprovable | Copies::Exhausted)) => Vec::new(),
             other => {
