@@ -70,7 +70,7 @@ fn exit_code(tracked: &Tracked) -> ExitCode {
 
 /// Lists inquiries.
 async fn list(home: &Home, screen: &Screen, sent: bool) -> Outcome {
-    super::hub::member::catch_up(home, screen).await;
+    super::hub::member::catch_up_briefly(home, screen).await;
     let rows = client(home).inquiry().list(sent).await?;
     let tracked = client(home).inquiry().track(rows.iter().map(|row| row.number).collect()).await?;
     let has_received = sent && rows.is_empty() && !client(home).inquiry().list(false).await?.is_empty();
@@ -167,7 +167,7 @@ fn print_rows(rows: &[InquiryRow], sent: bool, tracked: &Tracked) {
 
 /// Shows one inquiry.
 async fn one(home: &Home, screen: &Screen, number: u64) -> Outcome {
-    super::hub::member::catch_up(home, screen).await;
+    super::hub::member::catch_up_briefly(home, screen).await;
     let report = client(home).inquiry().show(number, false).await?;
     let tracked = client(home).inquiry().track(vec![number]).await?;
     let tracking = tracked.of(number);

@@ -159,7 +159,7 @@ fn tell(recalled: &ErasureReport, screen: &Screen) {
 }
 
 async fn status(home: &Home, screen: &Screen) -> Outcome {
-    super::hub::member::catch_up(home, screen).await;
+    super::hub::member::catch_up_briefly(home, screen).await;
     let report = client(home).publication().deletions().await?;
     let DeletionsReport { confirmed, waiting } = &report;
     let at_hub = client(home).inquiry().erasures_at_hub().await?;

@@ -9,6 +9,7 @@ pub(crate) mod mailbox;
 mod member;
 mod members_only;
 mod ninety_days;
+mod outage;
 mod postings;
 mod search;
 mod server;

@@ -186,9 +186,19 @@ pub(crate) fn print(hub: &HubRow) {
 
 /// Exchanges messages with the hubs, and says what failed.
 pub(crate) async fn catch_up(home: &Home, screen: &Screen) {
+    let troubles = client(home).hub().catch_up().await;
+    report(troubles, home, screen).await;
+}
+
+/// The same for a command that only shows what the home has.
+pub(crate) async fn catch_up_briefly(home: &Home, screen: &Screen) {
+    let troubles = client(home).hub().catch_up_briefly().await;
+    report(troubles, home, screen).await;
+}
+
+async fn report(troubles: Result<Vec<String>, knackmesh_node::Error>, home: &Home, screen: &Screen) {
     // What the home has is shown all the same.
-    let troubles = client(home).hub().catch_up().await.unwrap_or_else(|error| vec![error.message]);
-    for trouble in troubles {
+    for trouble in troubles.unwrap_or_else(|error| vec![error.message]) {
         screen.say(&format!("{trouble}; `knack up` keeps trying"));
     }
     let hubs = client(home).hub().list().await.unwrap_or_default();

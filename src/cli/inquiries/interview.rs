@@ -78,7 +78,7 @@ impl Args {
         }
         // What is answered is what was last shown, so nothing is fetched first.
         if !self.accept && !self.cancel {
-            crate::hub::member::catch_up(home, screen).await;
+            crate::hub::member::catch_up_briefly(home, screen).await;
         }
         let interview = client(home).inquiry().interview(number).await?.ok_or_else(|| {
             let hint = format!("propose one: `knack inquiry interview {number} --at TIME`");

@@ -4,7 +4,7 @@
 use std::{
     collections::BTreeMap,
     path::PathBuf,
-    sync::{Arc, Mutex, MutexGuard, PoisonError, Weak},
+    sync::{Arc, Mutex, MutexGuard, OnceLock, PoisonError, Weak},
 };
 
 use knackmesh_protocol::id::NodeId;
@@ -17,6 +17,8 @@ use crate::home::Home;
 pub(crate) struct Contacts {
     /// Shared by the clients of a home, and dropped with the last.
     recent: Arc<Mutex<Recent>>,
+    /// The hubs that did not answer the probe of this client's command.
+    pub(super) down: Arc<OnceLock<Vec<NodeId>>>,
 }
 
 #[derive(Debug, Default)]
@@ -33,7 +35,7 @@ impl Contacts {
         homes.retain(|_, recent| recent.strong_count() > 0);
         let recent = home.and_then(|home| homes.get(home.dir())?.upgrade()).unwrap_or_default();
         homes.extend(home.map(|home| (home.dir().to_owned(), Arc::downgrade(&recent))));
-        Contacts { recent }
+        Contacts { recent, down: Arc::default() }
     }
 
     pub(super) fn recent(&self) -> MutexGuard<'_, Recent> {

@@ -19,7 +19,7 @@ use tokio::time::{Instant, sleep_until, timeout};
 use tracing::{debug, warn};
 
 use self::schedule::{Progress, Schedule, Visit};
-use super::Hubs;
+use super::{Hubs, transport::PROBE_WAIT};
 use crate::{
     Client,
     api::{
@@ -65,19 +65,39 @@ impl Hubs<'_> {
     /// Fetches and sends now. A member whose node is stopped gets one for as long as that takes.
     /// Returns what could not be done.
     pub async fn catch_up(&self) -> Result<Vec<String>, Error> {
+        self.catch_up_for(false).await
+    }
+
+    /// The same before stored data is shown, which a hub that is down must not hold up.
+    #[doc(hidden)]
+    pub async fn catch_up_briefly(&self) -> Result<Vec<String>, Error> {
+        self.catch_up_for(true).await
+    }
+
+    async fn catch_up_for(&self, only_shows: bool) -> Result<Vec<String>, Error> {
         let temporary = if self.is_member().await? { self.node_for_a_while().await? } else { None };
         let Some(node) = temporary else {
             self.fetch_soon().await;
             return Ok(Vec::new());
         };
         let client = Client::of_node(self.client.home()?, &node);
-        let mut scheduler = Scheduler::default();
+        let duties = async {
+            let (down, is_any_up) =
+                client.hub().probe(if only_shows { PROBE_WAIT } else { CATCH_UP_WAIT }).await?;
+            let mut problems = match is_any_up || !only_shows {
+                true => Scheduler::default().run_once(&client, Place::Command).await?,
+                false => Vec::new(),
+            };
+            problems.retain(|error| down.is_empty() || error.code != Code::HUB_UNREACHABLE);
+            let notes = down.iter().map(|label| format!("hub {label} was not reached"));
+            Ok(notes.chain(problems.iter().map(ToString::to_string)).collect())
+        };
         let problems = tokio::select! {
-            problems = scheduler.run_once(&client, Place::Command) => problems,
+            problems = duties => problems,
             () = Scheduler::default().run(&client, Place::BesideCommand) => Ok(Vec::new()),
         };
         node.stop().await?;
-        Ok(problems?.iter().map(ToString::to_string).collect())
+        problems
     }
 
     /// Answers what waits at this home's hubs for its node, and leaves there what is for others: applications, claims of

@@ -18,9 +18,12 @@ use knackmesh_protocol::{
 use serde::de::DeserializeOwned;
 use tracing::debug;
 
-use super::{Hubs, location, transport::unexpected};
+use super::{
+    Hubs, location,
+    transport::{PROBE_WAIT, unexpected},
+};
 use crate::{
-    Connection,
+    Client, Connection,
     api::{
         Code, Error, Exit, Reply, Request,
         hub::employer::ListJoinedHubs,
@@ -82,13 +85,16 @@ impl Hubs<'_> {
             true => (region.or(self.own_region().await), LIST_EVERY_MS),
             false => (region, LIST_FRESH_MS),
         };
+        let client = Client::connected(self.client.home().ok(), self.client.connection.clone());
         if matches!(self.client.connection, Connection::Home(_)) && !IS_BROWSER {
-            self.client.associations().refresh().await;
+            // If the home cannot be read, the reading below says so.
+            let _ = client.hub().probe(PROBE_WAIT).await;
+            client.associations().refresh().await;
         }
         // On a computer a screen does not wait for the network: its node reads the list.
         if (IS_BROWSER || matches!(self.client.connection, Connection::Home(_)))
             && let Ok(Err(error)) =
-                tokio::time::timeout(LIST_PATIENCE, self.read_postings(region, fresh_ms)).await
+                tokio::time::timeout(LIST_PATIENCE, client.hub().read_postings(region, fresh_ms)).await
         {
             debug!(%error, "a hub's postings were not read");
         }

@@ -61,13 +61,18 @@ impl Delivery {
             .collect()
     }
 
-    /// What went wrong at each hub that is in use.
-    fn problems(&self) -> Vec<Error> {
+    /// What went wrong at each hub that is in use, and not known to be `down`.
+    fn problems(&self, down: &[NodeId]) -> Vec<Error> {
         let problem = |hub: &Membership| {
             let message = format!("hub {}: {}", hub.label(), self.troubles.get(&hub.hub.node)?);
             Some(Error::new(Exit::Network, message, "try again"))
         };
-        self.duties.hubs.iter().filter(|hub| hub.is_used()).filter_map(problem).collect()
+        self.duties
+            .hubs
+            .iter()
+            .filter(|hub| hub.is_used() && !down.contains(&hub.hub.node))
+            .filter_map(problem)
+            .collect()
     }
 
     /// Whether every hub at which the owner could have pressed "Hide me" has answered. A new series would undo that.
@@ -153,7 +158,8 @@ impl Hubs<'_> {
     /// Retries what hubs have not confirmed, and compares what they hold.
     pub(crate) async fn series_pass(self, pass: &mut Pass<'_>, state: &mut Depositing) -> Result<(), Error> {
         if !pass.repeats() {
-            pass.problems.extend(self.deliver_series().await?.problems());
+            let down = self.client.contacts.down.get().cloned().unwrap_or_default();
+            pass.problems.extend(self.deliver_series().await?.problems(&down));
             return Ok(());
         }
         let duties = self.client.call(&GetDuties {}).await?;

@@ -3,6 +3,7 @@
 
 use std::time::Duration;
 
+use futures::future::join_all;
 use knackmesh_protocol::{
     extension::{self, Extension},
     hub::{
@@ -14,7 +15,7 @@ use knackmesh_protocol::{
     limits::{HUB_CHALLENGE_TTL_MS, HUB_TEXT_BYTES_MAX, MESSAGE_BYTES_MAX},
     wire,
 };
-use tokio::time::Instant;
+use tokio::time::{Instant, sleep, timeout};
 use tracing::debug;
 
 use super::{Hubs, gateway::Gateway, pacing};
@@ -34,6 +35,10 @@ use crate::{
 
 /// For how long a challenge is used, and a failed HTTPS server is asked second.
 const REMEMBERED: Duration = Duration::from_millis(HUB_CHALLENGE_TTL_MS / 2);
+/// How long a command that shows stored data waits for a hub's first answer.
+pub(super) const PROBE_WAIT: Duration = Duration::from_secs(3);
+/// How long a probe waits for HTTPS before it tries libp2p too.
+const PROBE_HEDGE: Duration = Duration::from_secs(1);
 /// The last contact is written at most this often.
 const CONTACT_EVERY_MS: u64 = 60_000;
 
@@ -101,6 +106,43 @@ impl Hubs<'_> {
             ))
             .await?
             .0)
+    }
+
+    /// Greets the owner's hubs, and returns the labels of those that are down and whether any is up. This client then fails
+    /// every request to the former at once, so it must be one that lasts for a single command.
+    pub(super) async fn probe(&self, patience: Duration) -> Result<(Vec<String>, bool), Error> {
+        let mut hubs = Vec::from_iter(self.gateways().await?.into_iter().map(|own| (own.label, own.hub)));
+        hubs.extend(
+            self.memberships()
+                .await?
+                .into_iter()
+                .filter(|one| !one.is_used())
+                .map(|one| (one.label(), one.hub)),
+        );
+        let mut greetings = Vec::new();
+        for (_, hub) in &hubs {
+            greetings.push(timeout(patience, Box::pin(self.answers(hub))));
+        }
+        let answers = join_all(greetings).await;
+        let down = hubs.into_iter().zip(&answers).filter(|(_, answer)| **answer != Ok(true));
+        let (labels, nodes) = down.map(|((label, hub), _)| (label, hub.node)).unzip();
+        self.client.contacts.down.get_or_init(|| nodes);
+        Ok((labels, answers.contains(&Ok(true))))
+    }
+
+    /// A denial is an answer too.
+    async fn answers(&self, hub: &HubAddress) -> bool {
+        let target = |hub| Target { hub, admitting: None, gateways: Vec::new() };
+        let (usual, mut without_site) = (target(hub.clone()), target(hub.clone()));
+        let has_site = without_site.hub.url.take().is_some();
+        let hedge = async {
+            sleep(PROBE_HEDGE).await;
+            self.greet(&without_site).await
+        };
+        tokio::select! {
+            greeted = self.greet(&usual) => !greeted.is_err_and(|error| error.code == Code::HUB_UNREACHABLE),
+            Ok(_) = hedge, if has_site => true,
+        }
     }
 
     /// Has a hub carry out an action. A denial is an error.
@@ -273,6 +315,9 @@ impl Hubs<'_> {
         request: &Request,
     ) -> Result<(Response, Route), Error> {
         let (hub, tenancy) = (&target.hub, self.client.tenancy.as_ref().filter(|_| !IS_BROWSER));
+        if self.client.contacts.down.get().is_some_and(|down| down.contains(&hub.node)) {
+            return Err(unreachable("it did not answer"));
+        }
         let mut routes = match tenancy {
             Some(tenancy) if tenancy.is_host(&hub.node) => vec![Route::Local],
             Some(_) => vec![Route::Gateway],
