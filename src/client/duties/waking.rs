@@ -165,3 +165,32 @@ async fn watch_host(hub: &Client, events: &watch::Sender<Events>) {
         sleep(HOST_INTERVAL).await;
     }
 }
+
+#[cfg(test)]
+mod tests {
+    use futures::FutureExt;
+
+    use super::*;
+    use crate::duties::DUTIES;
+
+    fn woken_at_once(node: Signals) -> Vec<&'static str> {
+        let (_sender, mut events) = watch::channel(Events { node, ..Events::default() });
+        let is_woken = |duty: &&Duty| {
+            let duty = Duty { interval: Duration::from_secs(3600), ..**duty };
+            until_due(&duty, Events::default(), &mut events, None).now_or_never().is_some()
+        };
+        DUTIES.iter().filter(is_woken).map(|duty| duty.name).collect()
+    }
+
+    #[tokio::test]
+    async fn only_messages_mail_and_resets_are_not_debounced() {
+        let idle = Signals::default();
+        assert!(woken_at_once(Signals { stored: 1, peers: 1, summaries: 1, served: 1, ..idle }).is_empty());
+        assert_eq!(woken_at_once(Signals { codes: 1, ..idle }), ["hub mail"]);
+        assert_eq!(
+            woken_at_once(Signals { changed: 1, ..idle }),
+            ["directories", "requests", "award status", "messages"]
+        );
+        assert!(woken_at_once(Signals { reset: 1, ..idle }).contains(&"own postings"));
+    }
+}
