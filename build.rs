@@ -9,13 +9,16 @@ use std::{
 };
 
 /// What makes the program. Editing anything else does not make it another one.
-const SOURCES: [&str; 9] = [
+const SOURCES: [&str; 12] = [
     "build.rs",
     "Cargo.toml",
     "Cargo.lock",
     "src",
     "protocol/Cargo.toml",
+    "protocol/base",
+    "protocol/credentials",
     "protocol/src",
+    "protocol/text",
     "simulations/Cargo.toml",
     "simulations/src",
     "simulations/scenarios",

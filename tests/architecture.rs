@@ -17,7 +17,7 @@ const LINES_MAX: usize = 700;
 
 /// What the protocol may depend on, and the features it may ask for. A crate with a clock, a socket or a random
 /// generator of its own among its features comes without its default features.
-const PROTOCOL_DEPENDENCIES: [(&str, &[&str]); 36] = [
+const PROTOCOL_DEPENDENCIES: [(&str, &[&str]); 40] = [
     ("aes-gcm", &["aes", "alloc"]),
     ("base64", &["alloc"]),
     ("bech32", &["alloc"]),
@@ -32,7 +32,11 @@ const PROTOCOL_DEPENDENCIES: [(&str, &[&str]); 36] = [
     ("hpke", &["alloc", "chacha", "x25519"]),
     ("jiff", &["alloc"]),
     ("k256", &["alloc", "ecdsa"]),
+    ("knackmesh-assets", &[]),
+    ("knackmesh-base", &[]),
+    ("knackmesh-credentials", &[]),
     ("knackmesh-occupations", &[]),
+    ("knackmesh-text", &[]),
     ("knackmesh-words", &[]),
     ("md-5", &[]),
     ("negentropy", &[]),
@@ -108,6 +112,17 @@ const IMPURE_NAMES: [&str; 9] = [
     "SysRng",
     "ThreadRng",
     "thread_rng",
+];
+
+/// The packages of the protocol. All are pure.
+const PROTOCOL: [&str; 7] = [
+    "protocol",
+    "protocol/assets",
+    "protocol/base",
+    "protocol/credentials",
+    "protocol/occupations",
+    "protocol/text",
+    "protocol/words",
 ];
 
 /// The private crates in `src/`. Their manifests say which of them, and which libraries, each may use.
@@ -400,6 +415,10 @@ fn private_sources() -> Vec<Source> {
     sources
 }
 
+fn protocol_sources() -> Vec<Source> {
+    PROTOCOL.iter().flat_map(|package| source::load(&root().join(package).join("src"))).collect()
+}
+
 #[track_caller]
 fn none(broken: Vec<String>) {
     assert!(broken.is_empty(), "\n{}\n", broken.join("\n"));
@@ -432,8 +451,10 @@ fn in_src_dependencies_point_upwards_and_adapters_do_not_know_each_other() {
 
 #[test]
 fn in_the_protocol_dependencies_point_upwards() {
-    let layers = layers(&read("protocol/src/lib.rs"));
-    none(upward_uses(&layers, &source::load(&root().join("protocol/src")), Siblings::Known));
+    for package in PROTOCOL {
+        let layers = layers(&read(&format!("{package}/src/lib.rs")));
+        none(upward_uses(&layers, &source::load(&root().join(package).join("src")), Siblings::Known));
+    }
 }
 
 #[test]
@@ -444,9 +465,8 @@ fn each_library_is_named_by_its_adapter_alone() {
 #[test]
 fn the_platform_is_named_by_its_adapter_alone() {
     none(platform_names(&private_sources()));
-    for dir in ["protocol/src", "simulations/src"] {
-        none(platform_names(&source::load(&root().join(dir))));
-    }
+    none(platform_names(&protocol_sources()));
+    none(platform_names(&source::load(&root().join("simulations/src"))));
 }
 
 #[test]
@@ -465,8 +485,8 @@ fn platform_code_outside_its_adapter_is_caught() {
 /// Git for Windows checks a symbolic link out as a text file with its target's name.
 #[test]
 fn each_crate_has_real_copies_of_the_licence_files() {
-    let libraries = ["protocol", "protocol/occupations", "protocol/words", "simulations"].map(str::to_owned);
-    for package in libraries.into_iter().chain(CRATES.map(|name| format!("src/{name}"))) {
+    let libraries = PROTOCOL.into_iter().chain(["simulations"]).map(str::to_owned);
+    for package in libraries.chain(CRATES.map(|name| format!("src/{name}"))) {
         for name in ["LICENSE", "NOTICE"] {
             let copy = format!("{package}/{name}");
             assert!(!root().join(&copy).is_symlink(), "{copy} is a symbolic link");
@@ -493,7 +513,7 @@ fn a_way_around_the_client_is_caught() {
 #[test]
 fn decisions_read_the_signed_statements() {
     none(unsigned_reads(&private_sources()));
-    none(unsigned_reads(&source::load(&root().join("protocol/src"))));
+    none(unsigned_reads(&protocol_sources()));
 }
 
 #[test]
@@ -535,7 +555,7 @@ fn the_web_uis_routes_come_from_the_classified_tables() {
 
 #[test]
 fn the_protocol_and_the_simulations_are_pure() {
-    none(impurities(&source::load(&root().join("protocol/src"))));
+    none(impurities(&protocol_sources()));
     let mut simulations = source::load(&root().join("simulations/src"));
     // The simulations' program reads scenarios and writes reports; their world does not.
     simulations.retain(|s| !(s.file == "main.rs" || s.file.starts_with("bin/")));
@@ -545,14 +565,17 @@ fn the_protocol_and_the_simulations_are_pure() {
 
 #[test]
 fn the_protocol_depends_on_nothing_that_acts() {
-    none(impure_dependencies(&read("protocol/Cargo.toml"), &read("Cargo.toml")));
+    for package in PROTOCOL {
+        none(impure_dependencies(&read(&format!("{package}/Cargo.toml")), &read("Cargo.toml")));
+    }
     none(simulations_dependencies(&read("simulations/Cargo.toml"), &read("Cargo.toml")));
 }
 
 #[test]
 fn no_source_file_is_over_long() {
     let mut files = Vec::new();
-    for dir in ["src", "protocol/src", "simulations/src", "tests"] {
+    let protocol = PROTOCOL.map(|package| format!("{package}/src"));
+    for dir in protocol.iter().map(String::as_str).chain(["src", "simulations/src", "tests"]) {
         for source in source::load(&root().join(dir)) {
             let path = format!("{dir}/{}", source.file);
             files.push((path.clone(), read(&path).lines().count()));

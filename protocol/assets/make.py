@@ -19,7 +19,7 @@ from collections.abc import Iterable
 from dataclasses import dataclass
 
 HERE = os.path.dirname(os.path.abspath(__file__))
-VOCABULARY = os.path.join(HERE, "..", "src", "vocabulary")
+VOCABULARY = os.path.join(HERE, "..", "text", "src", "vocabulary")
 ESCO = "http://data.europa.eu/esco/"
 ONET_OCCUPATIONS = 923  # those with technologies
 UNKNOWN = round(1000 * math.log((ONET_OCCUPATIONS + 1) / 2))  # as rare as a technology of one occupation

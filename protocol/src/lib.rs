@@ -5,46 +5,27 @@
 //!
 //! Modules stand in order of dependency; a blank line is a layer, and code uses only layers above its own.
 
-mod base58;
-pub mod limits;
-mod memo;
-pub mod time;
-pub mod wire;
+#[macro_use(limits)]
+extern crate knackmesh_base;
 
+use knackmesh_base::{base58, memo, percent};
+#[doc(inline)]
+pub use knackmesh_base::{id, key, skill, terms, text, time, wire};
+#[doc(inline)]
+pub use knackmesh_credentials::{
+    claim_path, credential, dcql, did, evidence, jose, json, ledger, log, rdf, x509,
+};
 #[doc(hidden)]
-#[macro_use]
-pub mod asset;
-mod encryption;
-pub mod json;
-mod percent;
-mod stems;
-pub mod text;
+pub use knackmesh_text::asset;
+use knackmesh_text::stems;
+#[doc(inline)]
+pub use knackmesh_text::{extraction, keywords, linking, place, titles, vocabulary};
 
-pub mod id;
-pub mod key;
+mod encryption;
+pub mod limits;
 pub mod signed;
 
-pub mod ledger;
-pub mod skill;
-pub mod terms;
-pub mod vocabulary;
-pub mod x509;
-
-pub mod claim_path;
-pub mod dcql;
-pub mod did;
-pub mod evidence;
-pub mod jose;
-pub mod log;
-pub mod rdf;
-
-pub mod credential;
-pub mod extraction;
-pub mod keywords;
-pub mod linking;
-pub mod place;
 pub mod query;
-pub mod titles;
 
 pub mod consent;
 pub mod summary;

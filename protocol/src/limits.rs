@@ -1,17 +1,9 @@
 //! Every bound on what a peer can make us store, allocate or compute, and every duration the
 //! protocol fixes. `spec/limits.md` holds the same table; a test compares the two.
 //!
+//! The bounds that a crate below this one reads are declared in `base/src/limits.rs`, and re-exported here.
+//!
 //! Units are last in the names: `_bytes`, `_ms`, `_max` counts.
-
-/// Declares the bounds once, as constants and as the table that the specification is checked against.
-macro_rules! limits {
-    ($($(#[$doc:meta])* $name:ident : $type:ty = $value:expr;)*) => {
-        $($(#[$doc])* pub const $name: $type = $value;)*
-
-        /// Name and value of each, in order of declaration.
-        pub(super) const DECLARED: &[(&str, u64)] = &[$((stringify!($name), $value as u64)),*];
-    };
-}
 
 mod applications;
 mod backups;
@@ -50,6 +42,7 @@ pub use hiring::*;
 pub use hubs::*;
 pub use indexing::*;
 pub use inquiries::*;
+pub use knackmesh_base::limits::*;
 pub use logs::*;
 pub use openid::*;
 pub use pickups::*;
@@ -68,25 +61,11 @@ pub use workspaces::*;
 limits! {
     /// A message on the request protocol, request or response.
     MESSAGE_BYTES_MAX: usize = 1024 * 1024;
-    /// A gossip message: one signed summary or tombstone.
-    GOSSIP_BYTES_MAX: usize = 16 * 1024;
-    /// Nesting of a CBOR item.
-    CBOR_DEPTH_MAX: usize = 24;
 
     /// A summary, without its signature.
     SUMMARY_BYTES_MAX: usize = 8 * 1024;
     /// A consent record, which holds a summary's content.
     CONSENT_BYTES_MAX: usize = 8 * 1024;
-    /// Claims in one summary.
-    CLAIMS_MAX: usize = 32;
-    /// A skill's URI.
-    SKILL_ID_BYTES_MAX: usize = 256;
-    /// A DID, of any method.
-    DID_BYTES_MAX: usize = 512;
-    /// A summary's headline, in bytes of UTF-8.
-    HEADLINE_BYTES_MAX: usize = 200;
-    /// Occupations that a node puts into its own summary.
-    OCCUPATIONS_MAX: usize = 4;
     /// Languages in one summary.
     LANGUAGES_MAX: usize = 8;
     /// Addresses at which a holder says it can be reached.
@@ -100,8 +79,6 @@ limits! {
     LEASE_DEFAULT_MS: u64 = 24 * 3600 * 1000;
     /// The shortest lease a holder may ask for.
     LEASE_MIN_MS: u64 = 1000;
-    /// How far in the future a peer's clock may put `issued`.
-    CLOCK_SKEW_MAX_MS: u64 = 2 * 60 * 1000;
     /// How long after the greatest signed expiry a tombstone is kept.
     TOMBSTONE_GRACE_MS: u64 = 10 * 60 * 1000;
 
@@ -177,34 +154,6 @@ limits! {
     /// A letter.
     LETTER_BYTES_MAX: usize = 16 * 1024;
 
-    /// A credential or presentation in JSON: a badge with its picture in it.
-    CREDENTIAL_BYTES_MAX: usize = 2 * 1024 * 1024;
-    /// Nesting of a credential's JSON.
-    JSON_DEPTH_MAX: usize = 32;
-    /// Values in a credential's JSON.
-    JSON_VALUES_MAX: usize = 20_000;
-    /// Credentials in one presentation.
-    PRESENTED_CREDENTIALS_MAX: usize = 32;
-    /// Bytes of one presentation with its credentials.
-    PRESENTATION_BYTES_MAX: usize = 768 * 1024;
-    /// How long ago the key binding of an SD-JWT may have been made.
-    KEY_BINDING_AGE_MAX_MS: u64 = 10 * 60 * 1000;
-    /// Proofs on one credential.
-    PROOFS_MAX: usize = 8;
-    /// Skill alignments read from one credential.
-    ALIGNMENTS_MAX: usize = 64;
-    /// Endorsements inside one credential that are checked along with it.
-    ENDORSEMENTS_MAX: usize = 16;
-    /// A proof's `proofValue`.
-    PROOF_VALUE_BYTES_MAX: usize = 133;
-    /// Entries of one credential's status.
-    STATUS_ENTRIES_MAX: usize = 8;
-    /// The URL of a status list.
-    STATUS_URL_BYTES_MAX: usize = 512;
-    /// Status lists that one verification knows.
-    STATUS_LISTS_MAX: usize = 64;
-    /// Status lists stapled to one disclosure.
-    STAPLED_LISTS_MAX: usize = 8;
     /// Bytes of status lists that a holder staples to one disclosure, so that the whole fits into one message.
     STAPLED_BYTES_MAX: usize = 192 * 1024;
     /// Things obtained from the web for one search.
@@ -217,35 +166,6 @@ limits! {
     OBTAIN_TIMEOUT_MS: u64 = 20_000;
     /// How long one fetch for a search may take: whoever makes a seeker wait for his server keeps the others' turn short.
     OBTAIN_FETCH_TIMEOUT_MS: u64 = 4_000;
-    /// The oldest status that is called fresh when the verifier says nothing else.
-    STATUS_AGE_DEFAULT_MS: u64 = 24 * 3600 * 1000;
-    /// Things that one credential's verification may ask to be fetched.
-    NEEDS_MAX: usize = 16;
-    /// A public key in Multikey form.
-    MULTIKEY_BYTES_MAX: usize = 128;
-    /// A member of a JWK, in base64url.
-    JWK_MEMBER_BYTES_MAX: usize = 1024;
-    /// The smallest RSA modulus that counts, in bits.
-    RSA_BITS_MIN: usize = 2048;
-    /// The largest RSA modulus that is verified with, in bits.
-    RSA_BITS_MAX: usize = 4096;
-
-    /// A DID URL: a DID and its fragment.
-    DID_URL_BYTES_MAX: usize = 1024;
-    /// A DID document.
-    DID_DOCUMENT_BYTES_MAX: usize = 64 * 1024;
-    /// Verification methods of one DID document, and entries of one of its relationships.
-    VERIFICATION_METHODS_MAX: usize = 64;
-    /// Services of one DID document.
-    SERVICES_MAX: usize = 64;
-    /// DID documents, and pages about keys, that a verifier knows at once.
-    DOCUMENTS_MAX: usize = 1024;
-    /// An origin (`https://HOST:PORT`) as somebody else writes it.
-    ORIGIN_BYTES_MAX: usize = 512;
-    /// The list of DIDs that an origin says are its own.
-    DID_CONFIGURATION_BYTES_MAX: usize = 256 * 1024;
-    /// Entries of that list.
-    LINKED_DIDS_MAX: usize = 32;
 
     /// One frame of a reconciliation session.
     RECONCILE_FRAME_BYTES_MAX: usize = 64 * 1024;
@@ -289,18 +209,8 @@ limits! {
     /// A record of the distributed hash table.
     RECORD_BYTES_MAX: usize = 12 * 1024;
 
-    /// A file that a user imports.
-    IMPORT_BYTES_MAX: usize = 4 * 1024 * 1024;
     /// A line on the control socket.
     CONTROL_BYTES_MAX: usize = 16 * 1024 * 1024;
-    /// Entries in a seeker's trust list.
-    TRUST_ENTRIES_MAX: usize = 10_000;
-    /// Skills that one entry of a trust list names.
-    TRUST_SCOPE_MAX: usize = 256;
-    /// A name in a trust list, in bytes of UTF-8.
-    TRUST_NAME_BYTES_MAX: usize = 200;
-    /// Lists of others that a seeker follows.
-    TRUST_LISTS_MAX: usize = 16;
     /// Credentials a home keeps.
     CREDENTIALS_MAX: usize = 100_000;
 
@@ -342,10 +252,6 @@ limits! {
     ISSUED_ROWS_MAX: usize = 4096;
     /// Why a credential's status was changed, in bytes of UTF-8.
     STATUS_REASON_BYTES_MAX: usize = 200;
-    /// How long a status list that is signed holds: 30 days.
-    STATUS_LIST_VALID_MS: u64 = 2_592_000_000;
-    /// How long a reader may keep a status list that is signed.
-    STATUS_LIST_TTL_MS: u64 = 3600 * 1000;
     /// A table of people to issue to.
     CSV_BYTES_MAX: usize = 16 * 1024 * 1024;
     /// Rows of a table of people to issue to.
@@ -363,52 +269,8 @@ limits! {
     /// A template of a credential.
     TEMPLATE_BYTES_MAX: usize = 64 * 1024;
 
-    /// A text of a credential, in bytes of UTF-8, as it is shown to a person.
-    SHOWN_TEXT_BYTES_MAX: usize = 256;
-
-    /// A signed token in compact form (JWS): a credential of `CREDENTIAL_BYTES_MAX` in base64url fits.
-    JWT_BYTES_MAX: usize = 3 * 1024 * 1024;
-    /// A token's header, decoded.
-    JWT_HEADER_BYTES_MAX: usize = 16 * 1024;
-    /// A token with selectively disclosable claims (SD-JWT), with its disclosures and its key binding.
-    SD_JWT_BYTES_MAX: usize = 4 * 1024 * 1024;
-    /// Disclosures of one token.
-    SD_JWT_DISCLOSURES_MAX: usize = 256;
-    /// A verifier's query (DCQL).
-    DCQL_BYTES_MAX: usize = 64 * 1024;
-    /// Credentials that a query asks for.
-    DCQL_CREDENTIALS_MAX: usize = 32;
-    /// Claims that a query asks of one credential.
-    DCQL_CLAIMS_MAX: usize = 128;
-    /// Alternatives of one thing that a query lists: values, types, sets of claims, sets of credentials, options.
-    DCQL_ALTERNATIVES_MAX: usize = 64;
-    /// Steps of a path to claims in a query.
-    DCQL_PATH_STEPS_MAX: usize = 16;
-    /// Claims that one path of a query may lead to.
-    DCQL_SELECTED_MAX: usize = 1024;
-
-    /// A vocabulary's table.
-    VOCABULARY_BYTES_MAX: usize = 32 * 1024 * 1024;
-    /// Skills in a vocabulary.
-    VOCABULARY_SKILLS_MAX: usize = 65_536;
-    /// A skill's label or alternative label, in bytes of UTF-8.
-    VOCABULARY_LABEL_BYTES_MAX: usize = 256;
-    /// Alternative labels of one skill.
-    VOCABULARY_ALTERNATIVES_MAX: usize = 256;
-    /// Skills that one skill names as broader.
-    VOCABULARY_BROADER_MAX: usize = 32;
-    /// A skill's inverse document frequency, in thousandths of a nat.
-    VOCABULARY_IDF_MAX: u32 = 16_000;
     /// All files of an imported classification together.
     TAXONOMY_BYTES_MAX: usize = 256 * 1024 * 1024;
-    /// Words of a line that are read for the skills that it speaks of.
-    LINKING_WORDS_MAX: usize = 512;
-    /// Sentences of a document that are read for them.
-    LINKING_SENTENCES_MAX: usize = 4096;
-    /// Text of one document that the skill extractor reads.
-    EXTRACTION_BYTES_MAX: usize = 256 * 1024;
-    /// Length at which the skill extractor splits a sentence.
-    EXTRACTION_SENTENCE_BYTES_MAX: usize = 1024;
 
     /// Skills of which one need takes any.
     NEED_SKILLS_MAX: usize = 8;
@@ -442,8 +304,6 @@ limits! {
     EVIDENCE_FILES_MAX: usize = 5000;
     /// A policy for evidence.
     POLICY_BYTES_MAX: usize = 256 * 1024;
-    /// Lines of a policy for evidence.
-    POLICY_LINES_MAX: usize = 1000;
     /// Notices that one home announces.
     OWN_NOTICES_MAX: usize = 1000;
 
@@ -484,26 +344,6 @@ limits! {
     /// Look-ups of our own in the distributed hash table that run at once.
     LOOKUPS_MAX: usize = 256;
 
-    /// A status list's bits, expanded.
-    STATUS_LIST_BYTES_MAX: usize = 4 * 1024 * 1024;
-    /// The fewest entries of a status list, so that asking for it does not say which one is meant.
-    STATUS_ENTRIES_MIN: u64 = 131_072;
-
-    /// An image that a badge is taken out of.
-    BAKED_BYTES_MAX: usize = 16 * 1024 * 1024;
-    /// Pieces of markup in an SVG that a badge is taken out of: tags, and attributes.
-    SVG_MARKUP_MAX: usize = 262_144;
-    /// Attributes in one tag of an SVG that a badge is taken out of.
-    SVG_ATTRIBUTES_MAX: usize = 256;
-    /// Declarations of namespaces in an SVG that a badge is taken out of.
-    SVG_NAMESPACES_MAX: usize = 256;
-
-    /// Bytes of one text in which names of skills are looked for.
-    SUGGESTION_TEXT_BYTES_MAX: usize = 16 * 1024;
-    /// Words of a skill's name that is looked for in a text.
-    SUGGESTION_WORDS_MAX: usize = 8;
-    /// Skills that are suggested for one badge.
-    SUGGESTIONS_MAX: usize = 16;
     /// A URL that is fetched.
     FETCH_URL_BYTES_MAX: usize = 2048;
     /// A document that is fetched: a credential, a DID document, a badge.
@@ -546,40 +386,9 @@ limits! {
 
     /// Elements and texts of a document in XML that is written for people.
     DOCUMENT_NODES_MAX: u32 = 1_000_000;
-    /// The same of a curriculum vitae in XML.
-    CV_NODES_MAX: u32 = 200_000;
 
-    /// Skills taken from one curriculum vitae.
-    CV_SKILLS_MAX: usize = 256;
-    /// Characters of a skill's name in a curriculum vitae; what is longer is a text about the person.
-    CV_SKILL_NAME_CHARS_MAX: usize = 64;
-    /// Text of one entry in the skill list of a structured CV.
-    CV_TEXT_BYTES_MAX: usize = 64 * 1024;
-    /// Sections of a curriculum vitae that are named as dropped.
-    CV_SECTIONS_MAX: usize = 32;
-    /// Credentials taken from one learner record.
-    CLR_CREDENTIALS_MAX: usize = 256;
-    /// Associations read from one learner record.
-    CLR_ASSOCIATIONS_MAX: usize = 1024;
-
-    /// A public key in PEM.
-    PEM_BYTES_MAX: usize = 4096;
     /// Times that one verification asks for what the answers before made it need.
     VERIFICATION_ROUNDS_MAX: usize = 4;
-    /// Quads of one JSON-LD document.
-    RDF_QUADS_MAX: usize = 10_000;
-    /// Bytes of one document's quads, and of the IRIs that its terms expand to.
-    RDF_BYTES_MAX: usize = 4 * 1024 * 1024;
-    /// Term definitions that the contexts of one document may have copied or made.
-    RDF_CONTEXT_TERMS_MAX: usize = 20_000;
-    /// Terms of a context of which each is defined by the next.
-    RDF_TERM_CHAIN_MAX: usize = 16;
-    /// Contexts derived from the bundled ones that are remembered.
-    RDF_DERIVED_CONTEXTS_MAX: usize = 256;
-    /// Hashed blocks and permuted nodes that telling one document's blank nodes apart may take.
-    RDF_WORK_MAX: usize = 30_000;
-    /// Blank nodes of which each is told apart by the next.
-    RDF_NAMING_DEPTH_MAX: usize = 64;
 
     /// Proofs in one summary.
     SUMMARY_PROOFS_MAX: usize = 8;

@@ -6,6 +6,9 @@ export const DEFERRED = "src/web/deferred.txt";
 /** Deferring a smaller function saves less than its import costs. */
 export const DEFERRED_BYTES_MIN = 256;
 
+/** The mangled names of the protocol's crates. They count as one, so that a module can move between them. */
+const PROTOCOL_PARTS = /14knackmesh_(base|text)|21knackmesh_credentials/g;
+
 const [HEADER_BYTES, CUSTOM_SECTION, IMPORT_SECTION, CODE_SECTION, FUNCTION_NAMES] = [8, 0, 2, 10, 1];
 
 class Reader {
@@ -61,7 +64,8 @@ export function readFunctions(wasm) {
   const functions = Array.from({ length: code.number() }, (_, at) => {
     const [index, name] = [imported + at, names.get(imported + at) ?? ""];
     // Crate hashes, back references and the suffixes of local symbols.
-    const key = createHash("sha256").update(name.replace(/(Cs|B)[0-9A-Za-z]*_|\..*/g, "")).digest("base64url").slice(0, 6);
+    const stable = name.replace(/(Cs|B)[0-9A-Za-z]*_|\..*/g, "").replace(PROTOCOL_PARTS, "18knackmesh_protocol");
+    const key = createHash("sha256").update(stable).digest("base64url").slice(0, 6);
     return { index, id: `f${index.toString(36)}`, name, key, bytes: code.sized().length };
   });
   const entries = Buffer.concat(functions.flatMap(({ index, id }) => [Buffer.from(number(index)), sized(Buffer.from(id))]));

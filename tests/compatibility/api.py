@@ -21,6 +21,8 @@ from pathlib import Path
 from typing import Any
 
 LIBRARIES = ["knackmesh", "knackmesh_protocol", "knackmesh_simulations"]
+# The crates whose modules `knackmesh_protocol` re-exports.
+PROTOCOL_PARTS = ["knackmesh_base", "knackmesh_credentials", "knackmesh_text"]
 HERE = Path(__file__).parent
 Json = dict[str, Any]
 # Signatures of 0.3.0 name these types, which never had a public path.
@@ -250,7 +252,7 @@ def main() -> int:
         old, new = golden.read_text().splitlines(), listing(ordered).splitlines()
         faults += difflib.unified_diff(old, new, f"api/{golden.name}", "the code", lineterm="")
         if library == "knackmesh":
-            private = {name for name in crates if name not in LIBRARIES}
+            private = {name for name in crates if name not in LIBRARIES + PROTOCOL_PARTS}
             named = {name for one in crates.values() for name in one.named_types if name.split("::")[0] in private}
             missing = sorted(named - UNNAMEABLE - {entry.definition for entry in ordered})
             faults += [f"a public signature names `{name}`, which src/facade/ does not export" for name in missing]

@@ -30,7 +30,7 @@ const V1 = 'https://www.w3.org/2018/credentials/v1';
 const CONTEXTS = {[V1]: 'credentials-v1', 'https://w3id.org/blockcerts/v3': 'blockcerts-v3'};
 /** @param {string} documentUrl */
 const documentLoader = documentUrl => {
-  const file = new URL(`../../protocol/src/rdf/contexts/${CONTEXTS[documentUrl]}.json`, import.meta.url);
+  const file = new URL(`../../protocol/credentials/src/rdf/contexts/${CONTEXTS[documentUrl]}.json`, import.meta.url);
   return {documentUrl, document: JSON.parse(readFileSync(file, 'utf8'))};
 };
 

@@ -4,6 +4,7 @@ use super::{backups, delivery, logs, readers, tables, teams, titles};
 
 const TOPICS: &[&[(&str, u64)]] = &[
     super::DECLARED,
+    super::BASE_TABLE,
     super::inquiries::DECLARED,
     super::applications::DECLARED,
     super::ecosystems::DECLARED,

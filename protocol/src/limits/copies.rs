@@ -1,10 +1,6 @@
 //! Bounds of the copies that a holder fetches for a summary.
 
 limits! {
-    /// Keys, each of one pseudonym, that get copies of one credential.
-    COPY_KEYS_MAX: usize = 4;
-    /// Skills in a copy, with the credential's name.
-    COPY_SKILLS_MAX: usize = 24;
     /// A credential whose copies are asked for.
     COPY_ORIGINAL_BYTES_MAX: usize = 56 * 1024;
     /// Credentials whose copies a home keeps or asks for.

@@ -5,22 +5,12 @@ limits! {
     WALLET_VERIFIED_AT_ONCE_MAX: usize = 128;
     /// How long a digest of a credential with a status list or a DID document is used.
     WALLET_DIGEST_AGE_MAX_MS: u64 = 3600 * 1000;
-    /// Nesting of nodes in the signed statements of a credential; deeper nodes are references.
-    RDF_FRAME_DEPTH_MAX: usize = 6;
-    /// Estimated memory of those statements, in which a node is repeated wherever it is referenced.
-    RDF_FRAME_BYTES_MAX: usize = 16 * 1024 * 1024;
     /// Members of one archive, or attachments of one PDF.
     ARCHIVE_MEMBERS_MAX: usize = 10_000;
     /// Estimated memory of everything that is parsed from one file.
     BUNDLE_MEMORY_BYTES_MAX: usize = 160 * 1024 * 1024;
     /// Values of a job advert or another document in JSON.
     DOCUMENT_JSON_VALUES_MAX: usize = 200_000;
-    /// Tags of an XML document, and likewise its attributes.
-    XML_MARKUP_MAX: usize = 2_000_000;
-    /// Attributes of one XML tag, and distinct namespace prefixes of a document.
-    XML_NAMES_MAX: usize = 256;
-    /// Namespace declarations of an XML document.
-    XML_DECLARATIONS_MAX: usize = 20_000;
     /// Estimated memory of the parsed objects of a PDF.
     PDF_MEMORY_BYTES_MAX: usize = 256 * 1024 * 1024;
     /// One unpacked object stream or cross-reference stream of a PDF.

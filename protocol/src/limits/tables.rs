@@ -3,8 +3,6 @@
 limits! {
     /// The cells of a table in memory, with repeats and shared strings expanded.
     TABLE_MEMORY_BYTES_MAX: usize = 128 * 1024 * 1024;
-    /// One CSV row, or one XML token, string or record of a workbook.
-    TABLE_RECORD_BYTES_MAX: usize = 1024 * 1024;
     /// The parts of a workbook that are read, unpacked.
     WORKBOOK_UNPACKED_BYTES_MAX: usize = 512 * 1024 * 1024;
     /// Columns of a sheet that are read. Cells further right are reported.
@@ -17,6 +15,4 @@ limits! {
     WORKBOOK_DEPTH_MAX: usize = 64;
     /// Commas and opening brackets in the JSON of a course catalogue.
     CATALOGUE_VALUES_MAX: usize = 500_000;
-    /// Names, links or JSON objects of an imported taxonomy.
-    TAXONOMY_ITEMS_MAX: usize = 2_000_000;
 }

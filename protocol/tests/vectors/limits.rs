@@ -23,7 +23,8 @@ fn the_specification_states_every_bound() {
     let root = Path::new(env!("CARGO_MANIFEST_DIR"));
     let read = |path: &Path| fs::read_to_string(root.join(path)).unwrap();
     let topics = fs::read_dir(root.join("src/limits")).unwrap().map(|entry| read(&entry.unwrap().path()));
-    let sources: String = topics.chain([read("src/limits.rs".as_ref())]).collect();
+    let sources: String =
+        topics.chain(["src/limits.rs", "base/src/limits.rs"].map(|file| read(file.as_ref()))).collect();
     let hubs = read("src/limits/hubs.rs".as_ref());
     let table = |is_of_hubs: bool| -> String {
         let bounds = limits::table().filter(|(name, _)| meaning(&hubs, name).is_some() == is_of_hubs);

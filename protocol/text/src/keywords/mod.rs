@@ -1,0 +1,257 @@
+//! A person's own job titles and keywords: the words that recruiters choose by, and that the taxonomy loses.
+//!
+//! They travel at the end of a summary's headline, which every released node keeps and searches. They are free text, so
+//! they can identify a person, and only the holder's confirmation puts them there.
+//!
+//! Specification: `spec/summary.md`, "Own words".
+
+#[doc(hidden)]
+pub mod lexicon;
+
+use std::fmt;
+
+use serde::{Deserialize, Serialize};
+
+use crate::{
+    limits::{HEADLINE_BYTES_MAX, KEYWORD_BYTES_MAX, KEYWORDS_MAX, OWN_TITLE_BYTES_MAX, OWN_TITLES_MAX},
+    stems::normalised,
+    text::shown,
+    titles,
+};
+
+/// Words of one keyword: `Primavera P6`, `SAP Business One`.
+pub(crate) const KEYWORD_WORDS: usize = 3;
+/// What may stand beside letters and digits. No address, markup or formula can be written with these.
+const PUNCTUATION: &str = " +#./&'-()";
+
+/// Job titles, the latest first, and keywords, the most important first. They always fit into a headline.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(try_from = "Lists")]
+#[non_exhaustive]
+pub struct OwnWords {
+    titles: Vec<String>,
+    keywords: Vec<String>,
+}
+
+#[derive(Deserialize)]
+struct Lists {
+    #[serde(default)]
+    titles: Vec<String>,
+    #[serde(default)]
+    keywords: Vec<String>,
+}
+
+/// Why a title or a keyword cannot be stated.
+#[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
+#[non_exhaustive]
+pub enum OwnWordsError {
+    /// It is empty, or has characters that are not allowed.
+    #[error("`{0}` must begin with a letter or digit, and may only have these and + # . / & ' - ( )")]
+    Characters(String),
+    /// It is too long.
+    #[error(
+        "`{0}` is too long: a job title has at most {OWN_TITLE_BYTES_MAX} bytes, and a keyword {KEYWORD_WORDS} words \
+         of {KEYWORD_BYTES_MAX} bytes"
+    )]
+    TooLong(String),
+    /// There are too many.
+    #[error(
+        "`{0}` does not fit: a profile has at most {OWN_TITLES_MAX} job titles and {KEYWORDS_MAX} keywords, \
+         of {HEADLINE_BYTES_MAX} bytes together"
+    )]
+    NoRoom(String),
+}
+
+/// What a CV offers. Nothing of it is stated until its owner confirms it.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct Offers {
+    /// Job titles in their gender-neutral form, the latest first.
+    pub titles: Vec<String>,
+    /// Keywords, the most telling first.
+    pub keywords: Vec<String>,
+    /// Further words, of which fewer are of use. They are never proposed.
+    pub further: Vec<String>,
+}
+
+impl OwnWords {
+    /// The words as their owner typed them. Titles become gender-neutral, and repetitions are dropped.
+    ///
+    /// # Errors
+    /// For the first one that is not allowed, or does not fit.
+    pub fn new(titles: &[String], keywords: &[String]) -> Result<OwnWords, OwnWordsError> {
+        let titles = titles.iter().map(|title| titles::neutral(&shown(title))).collect();
+        Lists { titles, keywords: keywords.iter().map(|keyword| shown(keyword)).collect() }.try_into()
+    }
+
+    /// The job titles.
+    pub fn titles(&self) -> &[String] {
+        &self.titles
+    }
+
+    /// The keywords.
+    pub fn keywords(&self) -> &[String] {
+        &self.keywords
+    }
+
+    /// The titles, then the keywords.
+    pub fn iter(&self) -> impl Iterator<Item = &str> {
+        self.titles.iter().chain(&self.keywords).map(String::as_str)
+    }
+
+    /// Whether there is neither.
+    pub fn is_empty(&self) -> bool {
+        self.titles.is_empty() && self.keywords.is_empty()
+    }
+
+    /// Keeps those that `keep` accepts, and returns the others.
+    pub fn retain(&mut self, keep: impl Fn(&str) -> bool) -> Vec<String> {
+        let mut others: Vec<String> = self.titles.extract_if(.., |title| !keep(title)).collect();
+        others.extend(self.keywords.extract_if(.., |keyword| !keep(keyword)));
+        others
+    }
+
+    /// A headline's labels, and the own words at its end. A malformed end counts as a label.
+    #[doc(hidden)]
+    pub fn split(headline: &str) -> (&str, OwnWords) {
+        let read = || {
+            let (labels, own) = headline.strip_suffix(']')?.rsplit_once('[')?;
+            let labels = if labels.is_empty() { labels } else { labels.strip_suffix(", ")? };
+            let list = |text: &str| text.split_terminator("; ").map(str::to_owned).collect();
+            let (titles, keywords) = own.split_once('|')?;
+            Some((labels, Lists { titles: list(titles), keywords: list(keywords) }.try_into().ok()?))
+        };
+        read().unwrap_or_else(|| (headline, OwnWords::default()))
+    }
+
+    fn add(&mut self, text: String, is_title: bool) -> Result<(), OwnWordsError> {
+        check(&text, is_title)?;
+        let room = HEADLINE_BYTES_MAX.saturating_sub(self.to_string().len());
+        let (list, most) = match is_title {
+            true => (&mut self.titles, OWN_TITLES_MAX),
+            false => (&mut self.keywords, KEYWORDS_MAX),
+        };
+        if list.iter().any(|known| is_same(known, &text)) {
+            return Ok(());
+        }
+        if list.len() == most || text.len() + 2 * usize::from(!list.is_empty()) > room {
+            return Err(OwnWordsError::NoRoom(text));
+        }
+        list.push(text);
+        Ok(())
+    }
+}
+
+impl TryFrom<Lists> for OwnWords {
+    type Error = OwnWordsError;
+
+    fn try_from(lists: Lists) -> Result<OwnWords, OwnWordsError> {
+        let mut words = OwnWords::default();
+        lists.titles.into_iter().try_for_each(|title| words.add(title, true))?;
+        lists.keywords.into_iter().try_for_each(|keyword| words.add(keyword, false))?;
+        Ok(words)
+    }
+}
+
+/// As they end a headline: `[Java Developer; Tester|Spring; Kafka]`.
+impl fmt::Display for OwnWords {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "[{}|{}]", self.titles.join("; "), self.keywords.join("; "))
+    }
+}
+
+impl Offers {
+    /// What is proposed: so many of the latest titles, and the best keywords that fit beside them.
+    pub fn proposed(&self, titles: usize) -> OwnWords {
+        let mut words = OwnWords::default();
+        let titles = self.titles.iter().take(titles).map(|title| (title, true));
+        for (text, is_title) in titles.chain(self.keywords.iter().map(|keyword| (keyword, false))) {
+            // One that does not fit leaves room for a shorter one.
+            words.add(text.clone(), is_title).ok();
+        }
+        words
+    }
+
+    /// Whether nothing is offered.
+    pub fn is_empty(&self) -> bool {
+        self.titles.is_empty() && self.keywords.is_empty() && self.further.is_empty()
+    }
+}
+
+/// Whether two titles or keywords differ only in case and accents.
+pub fn is_same(a: &str, b: &str) -> bool {
+    normalised(a) == normalised(b)
+}
+
+/// Whether a text may be stated as a title, or as a keyword.
+pub(crate) fn check(text: &str, is_title: bool) -> Result<(), OwnWordsError> {
+    let is_allowed = |c: char| c.is_alphanumeric() || PUNCTUATION.contains(c) || !c.is_ascii() && is_mark(c);
+    let begins_well = text.strip_prefix('.').unwrap_or(text).starts_with(char::is_alphanumeric);
+    if !begins_well || !text.chars().all(is_allowed) || shown(text) != text {
+        return Err(OwnWordsError::Characters(shown(text)));
+    }
+    let fits = match is_title {
+        true => text.len() <= OWN_TITLE_BYTES_MAX,
+        false => text.len() <= KEYWORD_BYTES_MAX && text.split(' ').count() <= KEYWORD_WORDS,
+    };
+    if fits { Ok(()) } else { Err(OwnWordsError::TooLong(text.to_owned())) }
+}
+
+/// A combining accent, or the typographic apostrophe.
+fn is_mark(c: char) -> bool {
+    matches!(c, '\u{300}'..='\u{36f}' | '’')
+}
+
+/// The words of a text without stop words, each with how rare it is among occupations; `None` if no label has it.
+#[doc(hidden)]
+pub fn rarities(text: &str) -> Vec<(String, Option<u32>)> {
+    let rated = |term: lexicon::Term| {
+        (term.word, lexicon::is_listed(&term.stem).then(|| lexicon::rarity(&term.stem)))
+    };
+    lexicon::terms(text).into_iter().map(rated).collect()
+}
+
+#[cfg(test)]
+mod tests {
+    #![allow(clippy::unwrap_used)]
+
+    use proptest::prelude::*;
+
+    use super::*;
+
+    fn words(titles: &[&str], keywords: &[&str]) -> Result<OwnWords, OwnWordsError> {
+        let list = |texts: &[&str]| texts.iter().map(|text| (*text).to_owned()).collect::<Vec<_>>();
+        OwnWords::new(&list(titles), &list(keywords))
+    }
+
+    #[test]
+    fn own_words_end_a_headline() {
+        let own = words(&["Java Developer", "Tester"], &["C++", ".NET", "S/4HANA", "c++"]).unwrap();
+        assert_eq!(own.to_string(), "[Java Developer; Tester|C++; .NET; S/4HANA]");
+        assert_eq!(OwnWords::split(&format!("cook, SQL, {own}")), ("cook, SQL", own.clone()));
+        assert_eq!(OwnWords::split(&own.to_string()), ("", own));
+        for label in ["cook, SQL", "a [b]", "a[b|c]", "[<b>|c]", "[|=1+1]", "[a; b; c; d|]"] {
+            assert_eq!(OwnWords::split(label), (label, OwnWords::default()));
+        }
+    }
+
+    #[test]
+    fn addresses_markup_and_excess_are_refused() {
+        for text in ["a@example.org", "https://example.org", "<b>", "=1+1", "-x", "", "a|b", "a; b"] {
+            assert!(matches!(words(&[], &[text]), Err(OwnWordsError::Characters(_))), "{text}");
+        }
+        assert!(matches!(words(&[], &["a b c d"]), Err(OwnWordsError::TooLong(_))));
+        assert_eq!(words(&["a", "b", "c", "e"], &[]), Err(OwnWordsError::NoRoom("e".to_owned())));
+    }
+
+    proptest! {
+        #![proptest_config(ProptestConfig { rng_seed: proptest::test_runner::RngSeed::Fixed(1), cases: 128, ..ProptestConfig::default() })]
+
+        #[test]
+        fn what_is_read_fits_and_reads_back(headline in "(\\[|\\]|\\||; |, |é|a{1,40}|B#| |\u{202e}){0,14}\\]") {
+            let (_, own) = OwnWords::split(&headline);
+            prop_assert!(own.to_string().len() <= HEADLINE_BYTES_MAX);
+            prop_assert_eq!(OwnWords::split(&own.to_string()).1, own);
+        }
+    }
+}

@@ -1,0 +1,18 @@
+//! The taxonomy and the gazetteer, and the extraction of skills, job titles and places from text.
+//!
+//! Use it through `knackmesh_protocol`, which re-exports what is stable. It is pure, and layered, in the same way.
+
+use knackmesh_base::{id, limits, memo, percent, skill, terms, text};
+
+#[macro_use]
+pub mod asset;
+pub mod stems;
+
+pub mod vocabulary;
+
+pub mod extraction;
+pub mod keywords;
+pub mod linking;
+pub mod place;
+pub mod suggestion;
+pub mod titles;
