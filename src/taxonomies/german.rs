@@ -1,23 +1,32 @@
 //! German names of occupations and of common skills, which come with the program. `german/README.md` has their sources.
 
-use std::{collections::HashMap, sync::LazyLock};
+use std::{
+    borrow::Cow,
+    collections::HashMap,
+    sync::{LazyLock, OnceLock},
+};
 
 use knackmesh_protocol::{
-    skill::SkillId,
+    id::Id,
+    skill::{OCCUPATION, SkillId},
     vocabulary::{Kind, Resolution, Vocabulary, licence},
 };
 use unicode_normalization::UnicodeNormalization;
 
 /// Words in the longest name that a text is searched for.
 const NAME_WORDS_MAX: usize = 5;
+const KEY_BYTES: usize = 8;
 
 /// Names and what they stand for. Of two equal names, the one added first counts.
 #[derive(Debug, Default)]
 pub struct Glossary {
-    labels: HashMap<SkillId, String>,
-    /// The folded name, the name as it is written, and its meaning.
-    names: Vec<(String, String, SkillId)>,
-    positions: HashMap<String, usize>,
+    rows: Vec<(SkillId, [Cow<'static, str>; 3])>,
+    /// Sorted: the [`key`] of a folded name, then its row as a little-endian number.
+    by_name: OnceLock<Cow<'static, [[u8; KEY_BYTES + 4]]>>,
+    /// The rows that have a label.
+    by_id: OnceLock<HashMap<SkillId, usize>>,
+    /// The folded name, the name as it is written, and its row.
+    names: OnceLock<Vec<(String, String, usize)>>,
 }
 
 /// A skill that a text names.
@@ -52,10 +61,17 @@ pub static SKILLS: LazyLock<Glossary> = LazyLock::new(|| {
 pub static OCCUPATIONS: LazyLock<Glossary> = LazyLock::new(|| {
     let read = |line: &'static str| {
         let mut cells = line.split('\t');
-        let id: SkillId = format!("http://data.europa.eu/esco/occupation/{}", cells.next()?).parse().ok()?;
-        Some((id, std::array::from_fn(|_| cells.next().unwrap_or_default())))
+        let id = SkillId::known([OCCUPATION, cells.next()?].concat());
+        Some((id, std::array::from_fn(|_| cells.next().unwrap_or_default().into())))
     };
-    Glossary::of(&rows(include_str!("german/occupations.tsv")).filter_map(read).collect::<Vec<_>>())
+    let rows = rows(include_str!("german/occupations.tsv")).filter_map(read).collect();
+    // A browser computes the index, which spares the download.
+    let by_name = if cfg!(target_os = "wasi") {
+        OnceLock::new()
+    } else {
+        Cow::Borrowed(include_bytes!("german/occupations.index").as_chunks().0).into()
+    };
+    Glossary { rows, by_name, ..Glossary::default() }
 });
 
 fn rows(table: &str) -> impl Iterator<Item = &str> {
@@ -65,52 +81,79 @@ fn rows(table: &str) -> impl Iterator<Item = &str> {
 impl Glossary {
     /// Each row has a label, everyday names and further names, the last two separated by `|`. They count in this order.
     pub fn of(rows: &[(SkillId, [&str; 3])]) -> Glossary {
-        let mut glossary = Glossary::default();
-        for column in 0..3 {
-            for (id, cells) in rows {
-                for name in cells[column].split('|').filter(|name| !name.is_empty()) {
-                    let folded = fold(name);
-                    glossary.positions.entry(folded.clone()).or_insert(glossary.names.len());
-                    glossary.names.push((folded, name.to_owned(), id.clone()));
-                }
-            }
-        }
-        let labelled = rows.iter().filter(|(_, cells)| !cells[0].is_empty());
-        glossary.labels = labelled.map(|(id, cells)| (id.clone(), cells[0].to_owned())).collect();
-        glossary
+        let rows = rows.iter().map(|(id, cells)| (id.clone(), cells.map(|cell| cell.to_owned().into())));
+        Glossary { rows: rows.collect(), ..Glossary::default() }
     }
 
     /// How many skills or occupations have a label.
     pub fn count(&self) -> usize {
-        self.labels.len()
+        self.by_id().len()
     }
 
     pub fn label(&self, id: &SkillId) -> Option<&str> {
-        self.labels.get(id).map(String::as_str)
+        self.by_id().get(id).map(|row| &*self.rows[*row].1[0])
     }
 
     /// What a name means, whatever its case, punctuation and spelling of umlauts.
     pub fn find(&self, name: &str) -> Option<&SkillId> {
-        self.positions.get(&fold(name)).map(|at| &self.names[*at].2)
+        let (entries, key) = (self.by_name.get_or_init(|| self.index().into()), key(&fold(name)));
+        let entry = entries[entries.binary_search_by(|entry| entry[..KEY_BYTES].cmp(&key)).ok()?];
+        Some(&self.rows[u32::from_le_bytes(*entry.last_chunk()?) as usize].0)
     }
 
     /// Names that hold a text, with their meanings: first those that begin with it. A short text must begin a word.
     pub fn holding(&self, text: &str, most: usize) -> Vec<(&str, &SkillId)> {
         let wanted = fold(text);
         let inner = if wanted.len() < 5 { format!(" {wanted}") } else { wanted.clone() };
-        let names = || self.names.iter().filter(|_| !wanted.is_empty());
+        let names = || self.names().iter().filter(|_| !wanted.is_empty());
         let begun = names().filter(|(folded, ..)| folded.starts_with(&wanted));
         let mut found: Vec<(&str, &SkillId)> = Vec::new();
-        for (_, name, id) in begun.chain(names().filter(|(folded, ..)| folded.contains(&inner))) {
+        for (_, name, row) in begun.chain(names().filter(|(folded, ..)| folded.contains(&inner))) {
             if found.len() == most {
                 break;
             }
+            let id = &self.rows[*row].0;
             if found.iter().all(|(_, known)| *known != id) {
                 found.push((name, id));
             }
         }
         found
     }
+
+    fn by_id(&self) -> &HashMap<SkillId, usize> {
+        self.by_id.get_or_init(|| {
+            let labelled = self.rows.iter().enumerate().filter(|(_, (_, cells))| !cells[0].is_empty());
+            labelled.map(|(row, (id, _))| (id.clone(), row)).collect()
+        })
+    }
+
+    fn names(&self) -> &[(String, String, usize)] {
+        self.names.get_or_init(|| {
+            let mut names = Vec::new();
+            for column in 0..3 {
+                for (row, (_, cells)) in self.rows.iter().enumerate() {
+                    let written = cells[column].split('|').filter(|name| !name.is_empty());
+                    names.extend(written.map(|name| (fold(name), name.to_owned(), row)));
+                }
+            }
+            names
+        })
+    }
+
+    fn index(&self) -> Vec<[u8; KEY_BYTES + 4]> {
+        let mut rows: Vec<_> =
+            self.names().iter().map(|(folded, _, row)| (key(folded), *row as u32)).collect();
+        rows.sort_by_key(|(key, _)| u64::from_be_bytes(*key));
+        rows.dedup_by_key(|(key, _)| *key);
+        let bytes: Vec<u8> =
+            rows.iter().flat_map(|(key, row)| [&key[..], &row.to_le_bytes()].concat()).collect();
+        bytes.as_chunks().0.to_vec()
+    }
+}
+
+/// The beginning of a folded name's hash.
+fn key(folded: &str) -> [u8; KEY_BYTES] {
+    Id::of(folded.as_bytes()).0.first_chunk().copied().unwrap_or_default()
 }
 
 /// The skill of a German name.
@@ -138,7 +181,7 @@ pub fn skills_in(text: &str) -> Vec<Mention> {
     static STEMMED: LazyLock<HashMap<String, &'static SkillId>> = LazyLock::new(|| {
         let stemmed =
             |name: &str| words(name).into_iter().map(|(.., stem)| stem).collect::<Vec<_>>().join(" ");
-        SKILLS.names.iter().rev().map(|(_, name, id)| (stemmed(name), id)).collect()
+        SKILLS.names().iter().rev().map(|(_, name, row)| (stemmed(name), &SKILLS.rows[*row].0)).collect()
     });
     let text: String = text.nfc().collect();
     let mut found: Vec<Mention> = Vec::new();
@@ -197,7 +240,7 @@ fn stem(word: &str) -> &str {
 /// Lower case, umlauts spelled out, and one space between words.
 fn fold(name: &str) -> String {
     let mut folded = String::with_capacity(name.len());
-    for letter in name.chars().flat_map(char::to_lowercase) {
+    let mut push = |letter: char| {
         match letter {
             'ä' => folded.push_str("ae"),
             'ö' => folded.push_str("oe"),
@@ -205,10 +248,17 @@ fn fold(name: &str) -> String {
             'ß' => folded.push_str("ss"),
             // The dots of a decomposed umlaut.
             '\u{308}' => folded.push('e'),
-            '+' | '#' => folded.push(letter),
+            'a'..='z' | '+' | '#' => folded.push(letter),
             _ if letter.is_alphanumeric() => folded.push(letter),
             _ if folded.is_empty() || folded.ends_with(' ') => {}
             _ => folded.push(' '),
+        }
+    };
+    for letter in name.chars() {
+        if letter.is_ascii() {
+            push(letter.to_ascii_lowercase())
+        } else {
+            letter.to_lowercase().for_each(&mut push)
         }
     }
     folded.truncate(folded.trim_end().len());
@@ -226,13 +276,23 @@ mod tests {
         let vocabulary = Vocabulary::standard();
         assert_eq!(SKILLS.count(), rows(include_str!("german/skills.tsv")).count());
         assert!(SKILLS.count() > 300 && OCCUPATIONS.count() > 2900);
-        for (id, name) in &SKILLS.labels {
-            assert_eq!((skill(name), label(id)), (Some(id), Some(name.as_str())));
+        for (id, [name, ..]) in &SKILLS.rows {
+            assert_eq!((skill(name), label(id)), (Some(id), Some(&**name)));
         }
-        for (id, name) in &OCCUPATIONS.labels {
+        for (id, [name, ..]) in OCCUPATIONS.rows.iter().filter(|(_, cells)| !cells[0].is_empty()) {
             assert!(vocabulary.occupation(id).is_some(), "{name}");
-            assert_eq!((occupation(name), label(id)), (Some(id), Some(name.as_str())));
+            assert_eq!((occupation(name), label(id)), (Some(id), Some(&**name)));
         }
+    }
+
+    #[test]
+    fn the_precomputed_index_is_that_of_the_names() {
+        let index = OCCUPATIONS.index();
+        if std::env::var_os("KNACK_BLESS").is_some() {
+            let path = concat!(env!("CARGO_MANIFEST_DIR"), "/german/occupations.index");
+            return std::fs::write(path, index.as_flattened()).unwrap();
+        }
+        assert!(**OCCUPATIONS.by_name.get().unwrap() == *index, "KNACK_BLESS=1 rewrites occupations.index");
     }
 
     #[test]

@@ -67,10 +67,11 @@ rmSync(app, { recursive: true, force: true });
 /** @type {Record<string, {parts: string[], bytes: number}>} */
 const tables = {};
 for (const path of ["assets", "occupations", "words"].flatMap((folder) => below(`protocol/${folder}`))) {
-  if (!/\.(gz|i8|u8|u16)$|\/(vocab|ids)\.txt$/.test(path)) continue;
+  if (!/\.(gz|i8|u8|u16)$|\/(vocab|ids)\.txt$|\/places\/.*\.tsv$/.test(path)) continue;
   // Stored without compression, a gzip file leaves that to Brotli, which does it better.
-  const [isText, file] = [path.endsWith(".gz"), readFileSync(path)];
-  const [whole, step] = isText ? [gzipSync(gunzipSync(file), { level: 0 }), TEXT_PART_BYTES] : [file, PART_BYTES];
+  const file = readFileSync(path);
+  const whole = path.endsWith(".gz") ? gzipSync(gunzipSync(file), { level: 0 }) : file;
+  const step = path.includes(".tsv") ? TEXT_PART_BYTES : PART_BYTES;
   const table = { parts: /** @type {string[]} */ ([]), bytes: 0 };
   for (let at = 0; at < whole.length; at += step) {
     const part = whole.subarray(at, at + step);

@@ -101,7 +101,7 @@ def keys(name: str) -> set[str]:
 
 def write(name: str, rows: Iterable[Iterable[object]]) -> None:
     text = "".join("\t".join(map(str, row)).rstrip("\t") + "\n" for row in rows)
-    (HERE / name).write_bytes(gzip.compress(text.encode(), 9, mtime=0))
+    (HERE / name).write_bytes(gzip.compress(text.encode(), 9, mtime=0) if name.endswith(".gz") else text.encode())
 
 
 def state(country: str, admin: str) -> str:
@@ -217,13 +217,13 @@ def write_villages(places: dict[str, Any], known: set[str], towns: list[Town]) -
         for number, p in places.items()
         if number not in known and p["population"] >= least.get(p["countrycode"], math.inf)
         and is_free(key(p["name"]), p["countrycode"])))
-    villages = write_rows("villages.tsv.gz", qualify_villages(villages, towns))
+    villages = write_rows("villages.tsv", qualify_villages(villages, towns))
     spellings = {(name, len(towns) + line, "") for line, v in enumerate(villages) for name in v["own"] - {key(v["name"])}}
     for line, town in enumerate(towns):
         if town["country"] in least and not town["others"] and str(town["id"]) in places:
             spellings |= {(name, line, "~") for name in other_names(places[str(town["id"])]) - town["own"]}
     rows = towns + villages
-    write("rare-spellings.tsv.gz", sorted(entry for entry in spellings if is_free(entry[0], rows[entry[1]]["country"])))
+    write("rare-spellings.tsv", sorted(entry for entry in spellings if is_free(entry[0], rows[entry[1]]["country"])))
 
 
 def write_rows(name: str, unsorted: Iterable[Town]) -> list[Town]:
@@ -271,8 +271,8 @@ def write_names(cldr: pathlib.Path) -> None:
 def main(path: str, cldr: pathlib.Path, places: pathlib.Path) -> None:
     with gzip.open(path, "rt", encoding="utf-8") as file:
         rows = [line.split("\t") for line in file.read().splitlines()[1:]]
-    towns = write_rows("towns.tsv.gz", qualify(list(read_towns(rows))))
-    write("spellings.tsv.gz", sorted(
+    towns = write_rows("towns.tsv", qualify(list(read_towns(rows))))
+    write("spellings.tsv", sorted(
         (name, line, "" if name in t["own"] else "~")
         for line, t in enumerate(towns) for name in (t["own"] | t["others"]) - {key(t["name"])}))
     write_names(cldr)

@@ -21,7 +21,7 @@ pub static PERSONAL: &str = include_str!("../personal.txt");
 /// Everyday phrases for skills.
 pub static PHRASES: &str = include_str!("../phrases.txt");
 /// Further names of villages and small towns.
-pub static RARE_SPELLINGS: &[u8] = include_bytes!("../places/rare-spellings.tsv.gz");
+pub static RARE_SPELLINGS: &str = include_str!("../places/rare-spellings.tsv");
 /// Names of countries and their subdivisions.
 pub static REGIONS: &[u8] = include_bytes!("../places/regions.tsv.gz");
 /// Relations between skills and between occupations.
@@ -29,7 +29,7 @@ pub static RELATED: &[u8] = include_bytes!("../related.tsv.gz");
 /// 256 signed bytes for each skill of [`NAMES`].
 pub static SKILL_ROWS: &[u8] = include_bytes!("../linker/skill.i8");
 /// Further names of towns.
-pub static SPELLINGS: &[u8] = include_bytes!("../places/spellings.tsv.gz");
+pub static SPELLINGS: &str = include_str!("../places/spellings.tsv");
 /// Stems with their inverse document frequencies.
 pub static STEMS: &[u8] = include_bytes!("../linker/stems.tsv.gz");
 /// Skills that the taxonomy lacks.
@@ -37,6 +37,6 @@ pub static SUPPLEMENT: &str = include_str!("../supplement.tsv");
 /// Skills, their hierarchy, and occupations.
 pub static TAXONOMY: &[u8] = include_bytes!("../taxonomy.tsv.gz");
 /// Towns.
-pub static TOWNS: &[u8] = include_bytes!("../places/towns.tsv.gz");
+pub static TOWNS: &str = include_str!("../places/towns.tsv");
 /// Villages.
-pub static VILLAGES: &[u8] = include_bytes!("../places/villages.tsv.gz");
+pub static VILLAGES: &str = include_str!("../places/villages.tsv");

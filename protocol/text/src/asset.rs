@@ -66,25 +66,62 @@ pub(crate) fn precomputed(name: &str) -> Option<Vec<u64>> {
     Some(precomputed_bytes(name)?.as_chunks().0.iter().map(|number| u64::from_le_bytes(*number)).collect())
 }
 
+macro_rules! files {
+    ($($file:literal),*) => { &[$(($file, include_bytes!(concat!("../precomputed/", $file)))),*] };
+}
+
+/// The indexes in this package. `knackmesh_occupations` has the others.
+static PRECOMPUTED: &[(&str, &[u8])] = files![
+    "label-stems.u64",
+    "linker-names.u32",
+    "linker-pairs.u32",
+    "linker-stems.u32",
+    "narrower.u32",
+    "needed-by.u32",
+    "related-asked.u32",
+    "related-held.u32",
+    "town-points.u32",
+    "towns-blocks.u32",
+    "towns-ids.u32",
+    "verbs.u64",
+    "villages-blocks.u32",
+    "villages-ids.u32"
+];
+
 pub(crate) fn precomputed_bytes(name: &str) -> Option<&'static [u8]> {
     if cfg!(target_os = "wasi") {
         return None;
     }
-    knackmesh_occupations::PRECOMPUTED.iter().find(|(known, _)| *known == name).map(|(_, bytes)| *bytes)
+    // No index is rewritten from an outdated one.
+    #[cfg(test)]
+    if is_blessing() {
+        return None;
+    }
+    let mut files = PRECOMPUTED.iter().chain(&knackmesh_occupations::PRECOMPUTED);
+    files.find(|(file, _)| file.split('.').next() == Some(name)).map(|(_, bytes)| *bytes)
 }
 
 /// Compares a precomputed index with its source, or writes it.
 #[cfg(test)]
 pub(crate) fn assert_precomputed(name: &str, computed: &[u64]) {
-    let bytes: Vec<u8> = computed.iter().flat_map(|number| number.to_le_bytes()).collect();
-    let is_current = bless(&format!("{name}.u64"), &bytes) || precomputed_bytes(name) == Some(&bytes);
+    assert_file(name, "u64", &Vec::from_iter(computed.iter().flat_map(|number| number.to_le_bytes())));
+}
+
+#[cfg(test)]
+pub(crate) fn assert_file(name: &str, extension: &str, bytes: &[u8]) {
+    let is_current = bless(&format!("{name}.{extension}"), bytes) || precomputed_bytes(name) == Some(bytes);
     assert!(is_current, "{name} is outdated; KNACK_BLESS=1 rewrites it");
 }
 
 /// Writes a precomputed file if `KNACK_BLESS` is set, and says whether it is.
 #[cfg(test)]
 pub(crate) fn bless(file: &str, bytes: &[u8]) -> bool {
-    let path = format!("{}/../occupations/precomputed/{file}", env!("CARGO_MANIFEST_DIR"));
-    let is_asked = std::env::var_os("KNACK_BLESS").is_some();
-    is_asked && std::fs::write(path, bytes).is_ok()
+    let package = if PRECOMPUTED.iter().any(|(own, _)| *own == file) { "text" } else { "occupations" };
+    let path = format!("{}/../{package}/precomputed/{file}", env!("CARGO_MANIFEST_DIR"));
+    is_blessing() && std::fs::write(path, bytes).is_ok()
+}
+
+#[cfg(test)]
+fn is_blessing() -> bool {
+    std::env::var_os("KNACK_BLESS").is_some()
 }

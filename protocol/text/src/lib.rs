@@ -6,6 +6,7 @@ use knackmesh_base::{id, limits, memo, percent, skill, terms, text};
 
 #[macro_use]
 pub mod asset;
+mod lists;
 pub mod stems;
 
 pub mod vocabulary;

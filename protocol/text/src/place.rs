@@ -7,6 +7,7 @@
 
 mod area;
 mod distance;
+mod gazetteer;
 mod hours;
 mod lookup;
 mod mentions;

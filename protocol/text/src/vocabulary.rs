@@ -29,7 +29,7 @@ mod table;
 mod tsv;
 pub mod usual;
 
-pub(crate) use self::standard::{esco_row, names_file};
+pub(crate) use self::standard::{esco_row, esco_skill, names_file};
 use self::{
     import::{Entry, Taxonomy},
     names::{NameIndex, fold, unqualified},

@@ -38,3 +38,13 @@ pub fn dot_packed(a: &[i16; 256], b: &[i8; 256]) -> i32 {
     }
     sum
 }
+
+/// A stored row of signed bytes as a vector for [`dot`].
+#[inline(never)]
+pub fn widened(row: &[u8; 256]) -> [i16; 256] {
+    let mut vector = [0; 256];
+    for (component, byte) in vector.iter_mut().zip(row) {
+        *component = i16::from(*byte as i8);
+    }
+    vector
+}

@@ -151,7 +151,7 @@ impl Reading {
         let is_doubtful = titles::is_title(&found.title) && !found.occupations.is_empty();
         let named =
             || Some(occupation(&advert.title, vocabulary).ok().filter(|_| !is_doubtful)?.0.id.clone());
-        let german = german::occupation(&advert.title).filter(|_| found.language != "en").cloned();
+        let german = if found.language == "en" { None } else { german::occupation(&advert.title).cloned() };
         advert.occupation = german.or(read.as_ref().map(|need| need.skill().clone())).or_else(named);
         if advert.title.is_empty() {
             advert.title = advert.occupation.iter().map(|id| vocabulary.label(id)).collect();

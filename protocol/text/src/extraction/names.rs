@@ -2,7 +2,7 @@
 //!
 //! Specification: `spec/extraction.md`, "Mentions".
 
-use std::{collections::BTreeSet, ops::Range, sync::LazyLock};
+use std::ops::Range;
 
 use super::{
     Importance,
@@ -13,6 +13,7 @@ use super::{
 };
 use crate::{
     limits::SUGGESTION_WORDS_MAX,
+    linking::is_piece,
     skill::SkillId,
     vocabulary::{Framework, IDF_UNKNOWN, Kind, Resolution, Skill, Vocabulary, licence},
 };
@@ -40,9 +41,6 @@ const UNMISTAKABLE: &str = "python java linux unix sql html php android ios rust
 
 /// Names that CVs and adverts use for employers, profiles or something else far more often than for a skill.
 const MISLEADING: &str = "linkedin facebook twitter instagram youtube google skype webinar source ts ml plan energy history database migration consultation logic logging assembly dies hair literature";
-
-static COMMON_WORDS: LazyLock<BTreeSet<&str>> =
-    LazyLock::new(|| text_asset!("words/vocab.txt", knackmesh_words::PIECES).lines().collect());
 
 /// The longest name at each position.
 pub(super) fn find(clause: &Clause<'_>, vocabulary: &Vocabulary, is_english: bool) -> Vec<Mention> {
@@ -265,8 +263,7 @@ fn is_activity(word: &Word<'_>, skill: &Skill) -> bool {
 
 /// Whether the word model has it as a whole word, as it has the 20,000 or so most frequent in English.
 pub(super) fn is_common(word: &Word<'_>) -> bool {
-    word.forms.iter().any(|form| COMMON_WORDS.contains(form.as_str()))
-        || COMMON_WORDS.contains(word.text.to_lowercase().as_str())
+    word.forms.iter().any(|form| is_piece(form)) || is_piece(&word.text.to_lowercase())
 }
 
 /// Whether a name is part of a longer word: `C` in `C-section` or `C's`.

@@ -9,7 +9,11 @@ use super::{
     patterns::{PREPOSITIONS, span},
     words::{self, Word},
 };
-use crate::vocabulary::{Kind, Skill, Vocabulary};
+use crate::{
+    asset,
+    linking::Hash,
+    vocabulary::{Kind, Skill, Vocabulary},
+};
 
 /// Words of labels that do not tell skills apart.
 const GENERAL: &str = "and or of about out up ict perform conduct carry execute apply use utilise provide ensure undertake implement technique principle method methodology activity type practice duty";
@@ -66,13 +70,18 @@ pub(super) fn is_false_friend(skill: &Skill) -> bool {
 
 /// Whether labels of skills start with this word.
 pub(super) fn is_verb(word: &Word<'_>) -> bool {
-    static VERBS: LazyLock<BTreeSet<String>> = LazyLock::new(|| {
-        let vocabulary = Vocabulary::standard();
-        let labels = vocabulary.skills().iter().filter(|skill| skill.kind == Kind::Skill);
-        let verbs: BTreeSet<&str> = labels.filter_map(|skill| skill.label.split(' ').next()).collect();
-        verbs.into_iter().map(words::key).collect()
-    });
-    word.forms.iter().any(|form| VERBS.contains(form))
+    static VERBS: LazyLock<Vec<u64>> = LazyLock::new(|| asset::precomputed("verbs").unwrap_or_else(verbs));
+    word.forms.iter().any(|form| VERBS.binary_search(&Hash::of(form).0).is_ok())
+}
+
+/// The hashes of those words' keys, sorted.
+fn verbs() -> Vec<u64> {
+    let vocabulary = Vocabulary::standard();
+    let labels = vocabulary.skills().iter().filter(|skill| skill.kind == Kind::Skill);
+    let verbs: BTreeSet<&str> = labels.filter_map(|skill| skill.label.split(' ').next()).collect();
+    let mut hashes: Vec<u64> = verbs.into_iter().map(|verb| Hash::of(&words::key(verb)).0).collect();
+    hashes.sort_unstable();
+    hashes
 }
 
 /// The positions of the words that support a skill, if all its distinctive words stand close together.
@@ -196,4 +205,14 @@ fn of_name(name: &str, kind: Kind, words: &[Word<'_>], slack: usize) -> Option<V
             && span(&found).len() <= name.len() + slack)
             .then_some(found)
     })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_precomputed_verbs_are_those_of_the_labels() {
+        asset::assert_precomputed("verbs", &verbs());
+    }
 }

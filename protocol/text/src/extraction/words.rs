@@ -123,7 +123,9 @@ pub(super) fn key(word: &str) -> String {
         key if key == "&" => "and".to_owned(),
         // Unicode does not count its stroke as an accent.
         key if key.contains('ł') => self::key(&key.replace('ł', "l")),
-        key if key.len() > 5 => {
+        key if key.len() > 5
+            && key.as_bytes().windows(2).any(|pair| matches!(pair, b"iz" | b"yz" | b"ou" | b"mm")) =>
+        {
             key.replace("iz", "is").replace("yz", "ys").replace("our", "or").replace("gramme", "gram")
         }
         key => key,

@@ -4,7 +4,7 @@
 
 use std::sync::LazyLock;
 
-use knackmesh_words::{dot, dot_packed};
+use knackmesh_words::{dot, dot_packed, widened};
 
 use super::{
     SKILL_ROWS, WORDS,
@@ -129,8 +129,7 @@ impl Embedding {
     }
 
     fn of_row(table: &[u8], row: usize) -> Embedding {
-        let bytes = &table[row * DIMENSIONS..][..DIMENSIONS];
-        Embedding::new(std::array::from_fn(|at| i16::from(bytes[at] as i8)))
+        Embedding::new(widened(&table.as_chunks().0[row]))
     }
 
     fn of_sum(sum: &Sum) -> Embedding {

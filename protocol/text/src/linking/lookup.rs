@@ -55,9 +55,3 @@ impl Hash {
         Hash(text.bytes().fold(self.0, |hash, byte| (hash ^ u64::from(byte)).wrapping_mul(0x0100_0000_01b3)))
     }
 }
-
-/// The hash of two numbers, as distinct as they are.
-pub(super) const fn hash_of_pair(a: u32, b: u32) -> u64 {
-    let mixed = ((a as u64) << 32 | b as u64).wrapping_mul(0x9e37_79b9_7f4a_7c15);
-    mixed ^ mixed >> 29
-}

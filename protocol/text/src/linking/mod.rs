@@ -29,11 +29,10 @@ use self::{
     words::NameWords,
 };
 use crate::{
-    asset,
     limits::LINKING_WORDS_MAX,
     skill::SkillId,
     stems::{self, normalised},
-    vocabulary::names_file,
+    vocabulary::esco_skill,
 };
 
 /// A skill that a text speaks of.
@@ -80,8 +79,7 @@ struct Model {
     constants: Constants,
     skills: SkillVectors,
     words: &'static WordVectors,
-    names: &'static str,
-    stems: String,
+    names: words::NameIndex,
 }
 
 /// The constants of `meta.json`.
@@ -112,7 +110,11 @@ static WORDS: LazyLock<WordVectors> = LazyLock::new(|| {
         asset!("words/tok.u16", knackmesh_words::SCALES),
     )
 });
-static NAMES: LazyLock<String> = LazyLock::new(|| asset::text(names_file()));
+
+/// Whether a normalised word is common enough to have a vector of its own.
+pub(crate) fn is_piece(word: &str) -> bool {
+    WORDS.has_piece(word)
+}
 
 impl Model {
     /// The embedded model, read once in a process.
@@ -126,26 +128,12 @@ impl Model {
                 .unwrap_or_else(|e| panic!("the embedded model: {e}")),
             skills: SkillVectors::read(&SKILL_ROWS),
             words: &WORDS,
-            names: &NAMES,
-            stems: asset::text(asset!("assets/linker/stems.tsv.gz", knackmesh_assets::STEMS)),
+            names: words::NameIndex::new(),
         })
-    }
-
-    /// URI and preferred label of a skill.
-    fn named(&self, number: usize) -> (&str, &str) {
-        static LINES: OnceLock<Vec<usize>> = OnceLock::new();
-        let begins = LINES.get_or_init(|| {
-            let ends =
-                self.names.bytes().enumerate().filter(|(_, byte)| *byte == b'\n').map(|(at, _)| at + 1);
-            std::iter::once(0).chain(ends).collect()
-        });
-        let line = begins.get(number).map_or("", |begin| &self.names[*begin..]);
-        let mut cells = line.split('\t');
-        (cells.next().unwrap_or_default(), cells.next().unwrap_or_default())
     }
 }
 
-/// Reads texts. Making the first one takes a tenth of a second.
+/// Reads texts.
 pub struct Linker {
     model: &'static Model,
     names: NameWords,
@@ -161,9 +149,7 @@ impl Linker {
     /// A reader with the embedded model.
     pub fn new() -> Linker {
         let model = Model::get();
-        static INDEX: OnceLock<words::NameIndex> = OnceLock::new();
-        let index = INDEX.get_or_init(|| words::NameIndex::read(model.names, &model.stems));
-        Linker { model, names: NameWords::new(index) }
+        Linker { model, names: NameWords::new(&model.names, SKILL_ROWS.len() / DIMENSIONS) }
     }
 
     /// The model's version.
@@ -230,12 +216,12 @@ impl Linker {
         scored.truncate(top);
         let linked = |(score, skill): (f64, u32)| {
             let number = skill as usize;
-            let (uri, label) = self.model.named(number);
+            let named = esco_skill(number);
             let nearest = skills.nearest(&stretches, number).and_then(|(at, _)| ranges.get(at));
             Linked {
-                skill: SkillId::known(uri.to_owned()),
+                skill: named.id.clone(),
                 number,
-                label,
+                label: &named.label,
                 score,
                 confidence: constants.confidence(score),
                 evidence: self.evidence(number, &text, nearest.map_or(&[], |(a, b)| &said[*a..*b])),

@@ -2,7 +2,7 @@
 //!
 //! Specification: `spec/linking.md`, "Vectors".
 
-use knackmesh_words::dot;
+use knackmesh_words::{dot, widened};
 
 use super::lookup::{Hash, Lookup};
 
@@ -45,7 +45,7 @@ pub(super) fn quantised(sum: &Sum) -> [i16; DIMENSIONS] {
 
 /// The directions of all skills.
 pub(super) struct SkillVectors {
-    rows: Vec<[i16; DIMENSIONS]>,
+    rows: &'static [[u8; DIMENSIONS]],
     inverse: Vec<f64>,
     /// The inverse of the length in whole numbers, for ranking roughly.
     rough: Vec<i64>,
@@ -53,26 +53,32 @@ pub(super) struct SkillVectors {
 
 impl SkillVectors {
     /// Reads signed bytes, row by row.
-    pub fn read(bytes: &[u8]) -> SkillVectors {
-        let rows = bytes.chunks_exact(DIMENSIONS);
-        let rows: Vec<[i16; DIMENSIONS]> =
-            rows.map(|row| std::array::from_fn(|i| i16::from(row[i] as i8))).collect();
-        let squares = rows.iter().map(|row| f64::from(dot(row, row)));
-        let inverse: Vec<f64> = squares.clone().map(|square| 1.0 / square.sqrt()).collect();
-        let rough = squares.map(|square| (1_073_741_824.0 / square.sqrt()).floor() as i64).collect();
+    pub fn read(bytes: &'static [u8]) -> SkillVectors {
+        let (rows, _) = bytes.as_chunks();
+        let lengths = rows.iter().map(|row| {
+            let row = widened(row);
+            f64::from(dot(&row, &row)).sqrt()
+        });
+        let (inverse, rough) =
+            lengths.map(|length| (1.0 / length, (1_073_741_824.0 / length) as i64)).unzip();
         SkillVectors { rows, inverse, rough }
     }
 
     /// The cosine between a direction and a skill.
     pub fn cosine(&self, direction: &Direction, skill: usize) -> f64 {
-        f64::from(dot(&direction.components, &self.rows[skill])) * direction.inverse * self.inverse[skill]
+        self.cosine_of(direction, &widened(&self.rows[skill]), skill)
+    }
+
+    fn cosine_of(&self, direction: &Direction, row: &[i16; DIMENSIONS], skill: usize) -> f64 {
+        f64::from(dot(&direction.components, row)) * direction.inverse * self.inverse[skill]
     }
 
     /// The direction nearest to a skill, the first of equals, with its cosine.
     pub fn nearest(&self, directions: &[Direction], skill: usize) -> Option<(usize, f64)> {
         let mut best: Option<(usize, f64)> = None;
+        let row = widened(&self.rows[skill]);
         for (at, direction) in directions.iter().enumerate() {
-            let cosine = self.cosine(direction, skill);
+            let cosine = self.cosine_of(direction, &row, skill);
             if best.is_none_or(|(_, least)| cosine > least) {
                 best = Some((at, cosine));
             }
@@ -85,6 +91,7 @@ impl SkillVectors {
         let count = self.rows.len();
         let mut values = vec![0i64; count * directions.len()];
         for (skill, (row, rough)) in self.rows.iter().zip(&self.rough).enumerate() {
+            let row = &widened(row);
             for (at, (direction, _)) in directions.iter().enumerate() {
                 values[at * count + skill] = i64::from(dot(&direction.components, row)) * rough;
             }
@@ -127,7 +134,7 @@ pub(super) struct WordVectors {
 impl WordVectors {
     /// Reads the pieces (one a line), their signed bytes, and a scale of 16 bits for each.
     pub fn read(pieces: &str, rows: &'static [u8], scales: &[u8]) -> WordVectors {
-        let count = pieces.lines().count();
+        let count = scales.len() / 2;
         let (mut begin, mut inside) = (Lookup::with_room_for(count), Lookup::with_room_for(count));
         for (number, piece) in (0..).zip(pieces.split('\n')) {
             match piece.strip_prefix("##") {
@@ -138,6 +145,12 @@ impl WordVectors {
         }
         let scales = scales.chunks_exact(2).map(|c| i64::from(u16::from_le_bytes([c[0], c[1]]))).collect();
         WordVectors { begin, inside, rows, scales }
+    }
+
+    pub fn has_piece(&self, piece: &str) -> bool {
+        let (pieces, text) =
+            piece.strip_prefix("##").map_or((&self.begin, piece), |rest| (&self.inside, rest));
+        pieces.get(Hash::of(text).0).is_some()
     }
 
     /// The vector of a word: of the longest pieces that it is made of, from the left. `None` where it is not made of any, or

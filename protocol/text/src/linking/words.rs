@@ -2,8 +2,17 @@
 //!
 //! Specification: `spec/linking.md`, "Words".
 
-use super::lookup::{Hash, Lookup, hash_of_pair};
-use crate::stems::{for_each_stem, normalised};
+use super::lookup::{Hash, Lookup};
+use crate::{
+    asset,
+    lists::Lists,
+    stems::{for_each_stem, normalised},
+    vocabulary::names_file,
+};
+
+const FILES: [&str; 3] = ["linker-names", "linker-stems", "linker-pairs"];
+const NAME_BITS: u32 = 18;
+const SORTS: [Name; 3] = [Name::Preferred, Name::Alternative, Name::JobWords];
 
 /// Sorts of names, in the order of the columns of the file.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -18,13 +27,12 @@ pub(super) struct NameIndex {
     stems: Lookup,
     /// Inverse document frequency of each stem, in thousandths.
     idf: Vec<u32>,
-    /// For each name: its skill, its sort, the sum of its stems' frequencies, and how many pairs it has.
-    names: Vec<(u32, Name, u32, u32)>,
-    /// Names of each stem, and of each pair: where they begin, one after another.
+    /// Two lists with a number for each name, which [`NameIndex::name`] unpacks.
+    names: Lists,
+    /// The names of each stem, ascending.
     by_stem: Lists,
-    pairs: Lookup,
+    /// For each stem, ascending: the stem that follows it, and the name in the lower bits.
     by_pair: Lists,
-    skills: usize,
 }
 
 /// The names that one text has.
@@ -56,96 +64,70 @@ impl Found {
     }
 }
 
-/// Lists of names, one after another.
-#[derive(Default)]
-struct Lists {
-    begins: Vec<u32>,
-    items: Vec<u32>,
-}
-
-impl Lists {
-    /// From pairs of list and item.
-    fn of(entries: &[(u32, u32)], count: usize) -> Lists {
-        let mut begins = vec![0; count + 1];
-        for (list, _) in entries {
-            begins[*list as usize + 1] += 1;
-        }
-        for at in 0..count {
-            begins[at + 1] += begins[at];
-        }
-        let (mut next, mut items) = (begins.clone(), vec![0; entries.len()]);
-        for (list, item) in entries {
-            items[next[*list as usize] as usize] = *item;
-            next[*list as usize] += 1;
-        }
-        Lists { begins, items }
-    }
-
-    fn get(&self, list: u32) -> &[u32] {
-        let at = list as usize;
-        &self.items[self.begins[at] as usize..self.begins[at + 1] as usize]
-    }
-}
-
 impl NameIndex {
-    /// Reads `names` (a skill a line: URI, preferred label, alternatives, job words) and `stems` (with their frequencies).
-    pub fn read(names: &str, stems: &str) -> NameIndex {
-        let rows: Vec<(&str, u32)> = stems
-            .lines()
-            .filter_map(|line| line.split_once('\t'))
-            .map(|(s, n)| (s, n.parse().unwrap_or(0)))
-            .collect();
-        let mut known = Lookup::with_room_for(rows.len());
+    /// The index of the embedded names.
+    pub fn new() -> NameIndex {
+        let text = asset::text(asset!("assets/linker/stems.tsv.gz", knackmesh_assets::STEMS));
+        let rows: Vec<(&str, &str)> = text.lines().filter_map(|line| line.split_once('\t')).collect();
+        let mut stems = Lookup::with_room_for(rows.len());
         for (at, (stem, _)) in rows.iter().enumerate() {
-            known.insert(Hash::of(stem).0, at as u32);
+            stems.insert(Hash::of(stem).0, at as u32);
         }
-        let idf: Vec<u32> = rows.iter().map(|(_, idf)| *idf).collect();
-        let (mut entries, mut of_stems, mut of_pairs) = (Vec::new(), Vec::new(), Vec::new());
-        let mut skills = 0;
-        let (mut ids, mut unique, mut pairs): (Vec<u32>, Vec<u32>, Vec<u64>) = Default::default();
-        for (skill, line) in names.lines().enumerate() {
-            skills = skill + 1;
-            let mut cells = line.split('\t').skip(1);
-            for sort in [Name::Preferred, Name::Alternative, Name::JobWords] {
-                for name in cells.next().unwrap_or_default().split('|').filter(|name| !name.is_empty()) {
-                    let number = entries.len() as u32;
-                    ids.clear();
-                    for_each_stem(&normalised(name), |stem, _| ids.extend(known.get(Hash::of(stem).0)));
-                    sets(&ids, &mut unique, &mut pairs);
-                    let total = unique.iter().map(|stem| idf[*stem as usize]).sum();
-                    entries.push((skill as u32, sort, total, pairs.len() as u32));
-                    of_stems.extend(unique.iter().map(|stem| (*stem, number)));
-                    of_pairs.extend(pairs.iter().map(|pair| (*pair, number)));
-                }
+        let idf: Vec<u32> = rows.iter().map(|(_, idf)| idf.parse().unwrap_or(0)).collect();
+        let [names, by_stem, by_pair] = match FILES.map(Lists::precomputed) {
+            [Some(names), Some(by_stem), Some(by_pair)] => [names, by_stem, by_pair],
+            _ => index_names(&stems, &idf),
+        };
+        NameIndex { stems, idf, names, by_stem, by_pair }
+    }
+
+    /// A name's skill, its sort, the sum of its stems' frequencies, and how many pairs it has.
+    fn name(&self, name: u32) -> (u32, Name, u32, u32) {
+        let [owner, sizes] = [0, 1].map(|list| self.names.get(list)[name as usize]);
+        (owner >> 8, SORTS[owner as usize % 256], sizes >> 8, sizes % 256)
+    }
+
+    /// The names in which `second` follows `first`.
+    fn with_pair(&self, (first, second): (u32, u32)) -> impl Iterator<Item = u32> {
+        let entries = self.by_pair.get(first as usize);
+        let rest = &entries[entries.partition_point(|entry| entry >> NAME_BITS < second)..];
+        rest.iter()
+            .take_while(move |entry| *entry >> NAME_BITS == second)
+            .map(|entry| entry % (1 << NAME_BITS))
+    }
+}
+
+/// The lists of [`FILES`]. The source has a skill a line: URI, preferred label, alternatives, job words.
+fn index_names(stems: &Lookup, idf: &[u32]) -> [Lists; 3] {
+    let (mut names, mut by_stem, mut by_pair) = (Vec::new(), Vec::new(), Vec::new());
+    let (mut ids, mut unique, mut pairs) = (Vec::new(), Vec::new(), Vec::new());
+    assert!(idf.len() <= 1 << (32 - NAME_BITS), "too many stems for the index");
+    for (skill, line) in (0..).zip(asset::text(names_file()).lines()) {
+        for (sort, cell) in SORTS.into_iter().zip(line.split('\t').skip(1)) {
+            for name in cell.split('|').filter(|name| !name.is_empty()) {
+                let number = names.len() as u32 / 2;
+                ids.clear();
+                for_each_stem(&normalised(name), |stem, _| ids.extend(stems.get(Hash::of(stem).0)));
+                sets(&ids, &mut unique, &mut pairs);
+                let total: u32 = unique.iter().map(|stem| idf[*stem as usize]).sum();
+                assert!(number >> NAME_BITS == 0 && pairs.len() < 256, "{name} does not fit the index");
+                names.extend([(0, skill << 8 | sort as u32), (1, total << 8 | pairs.len() as u32)]);
+                by_stem.extend(unique.iter().map(|stem| (*stem, number)));
+                by_pair.extend(pairs.iter().map(|(first, second)| (*first, second << NAME_BITS | number)));
             }
         }
-        let mut pairs = Lookup::with_room_for(of_pairs.len());
-        let mut count = 0;
-        let numbered = of_pairs.into_iter().map(|(pair, name)| {
-            let number = pairs.insert(pair, count);
-            count += u32::from(number == count);
-            (number, name)
-        });
-        let numbered: Vec<(u32, u32)> = numbered.collect();
-        NameIndex {
-            stems: known,
-            by_stem: Lists::of(&of_stems, idf.len()),
-            idf,
-            by_pair: Lists::of(&numbered, count as usize),
-            pairs,
-            names: entries,
-            skills,
-        }
     }
+    by_pair.sort_unstable_by_key(|(_, entry)| *entry);
+    [Lists::of(&names, 2), Lists::of(&by_stem, idf.len()), Lists::of(&by_pair, idf.len())]
 }
 
 impl NameWords {
-    pub fn new(index: &'static NameIndex) -> NameWords {
+    pub fn new(index: &'static NameIndex, skills: usize) -> NameWords {
         NameWords {
             index,
-            matched: vec![0; index.names.len()],
-            neighbours: vec![0; index.names.len()],
-            found: vec![Found::default(); index.skills],
+            matched: vec![0; index.names.get(0).len()],
+            neighbours: vec![0; index.names.get(0).len()],
+            found: vec![Found::default(); skills],
             touched: Vec::new(),
         }
     }
@@ -161,20 +143,18 @@ impl NameWords {
         sets(&ids, &mut unique, &mut pairs);
         let mut hits = Vec::new();
         for stem in unique.into_iter().filter(|stem| *stem != u32::MAX) {
-            for name in self.index.by_stem.get(stem) {
+            for name in self.index.by_stem.get(stem as usize) {
                 if self.matched[*name as usize] == 0 {
                     hits.push(*name);
                 }
                 self.matched[*name as usize] += self.index.idf[stem as usize];
             }
         }
-        for pair in pairs.iter().filter_map(|pair| self.index.pairs.get(*pair)) {
-            for name in self.index.by_pair.get(pair) {
-                self.neighbours[*name as usize] += 1;
-            }
+        for name in pairs.into_iter().flat_map(|pair| self.index.with_pair(pair)) {
+            self.neighbours[name as usize] += 1;
         }
         for name in hits {
-            let (skill, sort, total, pairs) = self.index.names[name as usize];
+            let (skill, sort, total, pairs) = self.index.name(name);
             let matched = std::mem::take(&mut self.matched[name as usize]);
             let neighbours = std::mem::take(&mut self.neighbours[name as usize]);
             let found = &mut self.found[skill as usize];
@@ -220,18 +200,18 @@ impl NameWords {
         self.index
             .stems
             .get(Hash::of(stem).0)
-            .is_some_and(|stem| self.index.by_stem.get(stem).binary_search(&name).is_ok())
+            .is_some_and(|stem| self.index.by_stem.get(stem as usize).binary_search(&name).is_ok())
     }
 }
 
 /// The stems of a text and its pairs of neighbours, each once.
-fn sets(ids: &[u32], unique: &mut Vec<u32>, pairs: &mut Vec<u64>) {
+fn sets(ids: &[u32], unique: &mut Vec<u32>, pairs: &mut Vec<(u32, u32)>) {
     unique.clear();
     unique.extend_from_slice(ids);
     unique.sort_unstable();
     unique.dedup();
     pairs.clear();
-    pairs.extend(ids.windows(2).map(|pair| hash_of_pair(pair[0], pair[1])));
+    pairs.extend(ids.windows(2).map(|pair| (pair[0], pair[1])));
     pairs.sort_unstable();
     pairs.dedup();
 }
@@ -240,4 +220,17 @@ fn sets(ids: &[u32], unique: &mut Vec<u32>, pairs: &mut Vec<u64>) {
 fn share(matched: u32, total: u32, neighbours: u32, pairs: u32) -> f64 {
     let matched = f64::from(matched);
     matched / f64::from(total) + matched * 0.00002 + 0.1 * (f64::from(neighbours) / f64::from(pairs.max(1)))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_precomputed_lists_are_those_of_the_names() {
+        let index = NameIndex::new();
+        for (lists, file) in index_names(&index.stems, &index.idf).iter().zip(FILES) {
+            lists.assert_precomputed(file);
+        }
+    }
 }

@@ -4,7 +4,7 @@ use std::{fmt, str::FromStr};
 
 use serde::{Deserialize, Serialize};
 
-use super::town::{ROWS, Town};
+use super::{gazetteer::towns_at, town::Town};
 use crate::{memo::Memo, skill::SkillId};
 
 /// How the URI of an area begins.
@@ -22,7 +22,7 @@ const COLUMNS: i64 = 1_900;
 const EARTH_RADIUS_KM: f64 = 6_371.0;
 
 /// Latitude and longitude, in hundredths of a degree.
-#[derive(Clone, Copy, Debug)]
+#[derive(Clone, Copy, Debug, PartialEq)]
 pub(super) struct Point {
     pub north: i32,
     pub east: i32,
@@ -76,11 +76,12 @@ impl Area {
 
     fn find_town(self) -> Option<Town> {
         let centre = self.centre();
-        let band = || ROWS.iter().filter(move |row| (row.point.north - centre.north).abs() <= 2 * HEIGHT);
-        let inside = band().filter(|row| Area::of(row.point) == self).max_by_key(|row| row.size);
+        let is_in_band = |point: Point| (point.north - centre.north).abs() <= 2 * HEIGHT;
+        let inside =
+            towns_at(|point| is_in_band(point) && Area::of(point) == self).max_by_key(|row| row.size);
         let nearest = || {
-            let distances = band().map(|row| (row.point.km_to(centre), row));
-            distances.filter(|(km, _)| *km <= 50).min_by_key(|(km, _)| *km).map(|(_, row)| row)
+            towns_at(|point| is_in_band(point) && point.km_to(centre) <= 50)
+                .min_by_key(|row| row.point.km_to(centre))
         };
         inside.or_else(nearest).map(Town)
     }

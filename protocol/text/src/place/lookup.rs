@@ -5,11 +5,12 @@
 use std::{cmp::Reverse, sync::LazyLock};
 
 use super::{
-    Lookup, names,
+    Lookup,
+    gazetteer::{TOWNS, VILLAGES, lines_from},
+    names,
     spelling::{SUGGESTIONS, key, typos},
-    town::{ROWS, Town, VILLAGE_ROWS},
+    town::Town,
 };
-use crate::asset;
 
 /// How many times larger than a namesake a town must be to be clearly meant: in the same country, and in another.
 const DOMINANCE_AT_HOME: u32 = 15;
@@ -27,15 +28,12 @@ const CITY: u32 = 100_000;
 /// Letters and digits of the longest postcodes.
 const POSTCODE_LENGTH_MAX: usize = 10;
 
-static TEXT: LazyLock<String> =
-    LazyLock::new(|| asset::text(asset!("assets/places/spellings.tsv.gz", knackmesh_assets::SPELLINGS)));
 /// Sorted: a key, the line of its town, and `~` for a nickname or a name in a further language.
-static SPELLINGS: LazyLock<Vec<&str>> = LazyLock::new(|| TEXT.lines().collect());
-static RARE_TEXT: LazyLock<String> = LazyLock::new(|| {
-    asset::text(asset!("assets/places/rare-spellings.tsv.gz", knackmesh_assets::RARE_SPELLINGS))
-});
+static SPELLINGS: LazyLock<&str> =
+    LazyLock::new(|| text_asset!("assets/places/spellings.tsv", knackmesh_assets::SPELLINGS));
 /// Likewise for villages and small towns. The lines of villages are counted on from those of towns.
-static RARE_SPELLINGS: LazyLock<Vec<&str>> = LazyLock::new(|| RARE_TEXT.lines().collect());
+static RARE_SPELLINGS: LazyLock<&str> =
+    LazyLock::new(|| text_asset!("assets/places/rare-spellings.tsv", knackmesh_assets::RARE_SPELLINGS));
 
 #[derive(Clone, Copy)]
 enum Table {
@@ -63,15 +61,14 @@ impl Named {
 /// Names in the order of their keys from `start` on, while `goes_on` accepts them; then the heaviest first.
 fn names_from(table: Table, start: &str, goes_on: impl Fn(&str) -> bool) -> Vec<Named> {
     let (rows, spellings) = match table {
-        Table::Towns => (&*ROWS, &*SPELLINGS),
-        Table::Villages => (&*VILLAGE_ROWS, &*RARE_SPELLINGS),
+        Table::Towns => (&*TOWNS, *SPELLINGS),
+        Table::Villages => (&*VILLAGES, *RARE_SPELLINGS),
     };
-    let rows = &rows[rows.partition_point(|row| key(row.name).as_str() < start)..];
-    let rows = rows.iter().map(|row| Named { key: key(row.name), town: Town(row), is_own: true });
-    let others = spellings[spellings.partition_point(|line| *line < start)..].iter().filter_map(|line| {
+    let rows = rows.rows_from(start).map(|row| Named { key: key(row.name), town: Town(row), is_own: true });
+    let others = lines_from(spellings, start).filter_map(|line| {
         let mut columns = line.split('\t');
         let (key, line) = (columns.next()?.to_owned(), columns.next()?.parse::<usize>().ok()?);
-        let row = ROWS.get(line).or_else(|| VILLAGE_ROWS.get(line - ROWS.len()))?;
+        let row = TOWNS.get(line).or_else(|| VILLAGES.get(line - TOWNS.count()))?;
         Some(Named { key, town: Town(row), is_own: columns.next().is_none() })
     });
     let goes_on = |named: &Named| goes_on(&named.key);

@@ -20,30 +20,30 @@ static LANGUAGES: LazyLock<Table> =
 struct Table(Vec<Entry>);
 
 struct Entry {
-    code: String,
-    english: String,
-    german: String,
+    code: &'static str,
+    english: &'static str,
+    german: &'static str,
     /// The keys of all its names, separated by `|`.
-    keys: String,
+    keys: &'static str,
 }
 
 impl Table {
     fn read(gzip: &[u8]) -> Table {
-        let entry = |line: &str| {
-            let mut columns = line.split('\t').map(str::to_owned);
+        let entry = |line: &'static str| {
+            let mut columns = line.split('\t');
             let mut next = || columns.next().unwrap_or_default();
             Entry { code: next(), english: next(), german: next(), keys: next() }
         };
-        Table(asset::text(gzip).lines().map(entry).collect())
+        Table(asset::text(gzip).leak().lines().map(entry).collect())
     }
 
     fn get(&self, code: &str) -> Option<&Entry> {
-        self.0.get(self.0.binary_search_by(|entry| entry.code.as_str().cmp(code)).ok()?)
+        self.0.get(self.0.binary_search_by(|entry| entry.code.cmp(code)).ok()?)
     }
 
     /// The code itself if it has no name.
     fn name<'a>(&'a self, code: &'a str, german: bool) -> &'a str {
-        self.get(code).map_or(code, |entry| if german { &entry.german } else { &entry.english })
+        self.get(code).map_or(code, |entry| if german { entry.german } else { entry.english })
     }
 
     /// A country comes before a subdivision of the same name, and only countries are suggested.
@@ -64,7 +64,7 @@ impl Table {
                 .0
                 .iter()
                 .filter(is_whole)
-                .filter_map(|entry| Some((edits(entry)?, &entry.code)))
+                .filter_map(|entry| Some((edits(entry)?, entry.code)))
                 .collect();
             similar.sort();
             Lookup::Unknown(
@@ -76,7 +76,7 @@ impl Table {
 
 impl Entry {
     fn is_named(&self, typed: &str) -> bool {
-        self.keys.split('|').any(|name| name == typed)
+        self.keys.as_bytes().split(|byte| *byte == b'|').any(|name| name == typed.as_bytes())
     }
 }
 
@@ -94,7 +94,7 @@ pub fn country(text: &str) -> Lookup<Region> {
         REGIONS.0.iter().find(|entry| entry.code.starts_with(&prefix) && entry.is_named(&part))
     });
     match (in_country, code.and_then(|code| known(code.country()))) {
-        (Some(entry), _) => Lookup::Found(Region::known(&entry.code)),
+        (Some(entry), _) => Lookup::Found(Region::known(entry.code)),
         (None, Some(country)) => Lookup::Unknown(vec![country]),
         (None, None) => REGIONS.find(text),
     }
@@ -137,7 +137,7 @@ pub(super) fn is_name_of(typed: &str, code: &str) -> bool {
 /// Whether a key names a subdivision of this country.
 pub(super) fn is_part_of(typed: &str, country: &str) -> bool {
     let typed = ["county ", "co "].iter().find_map(|word| typed.strip_prefix(word)).unwrap_or(typed);
-    let from = REGIONS.0.partition_point(|entry| entry.code.as_str() <= country);
+    let from = REGIONS.0.partition_point(|entry| entry.code <= country);
     let mut parts = REGIONS.0[from..].iter().take_while(|entry| entry.code.starts_with(country));
-    parts.any(|entry| is_name_of(typed, &entry.code))
+    parts.any(|entry| is_name_of(typed, entry.code))
 }

@@ -30,5 +30,10 @@ pub(super) fn typos(typed: &str, name: &str) -> Option<usize> {
     if typed.len() < 4 || typed.len().abs_diff(name.len()) > most {
         return None;
     }
+    // Each letter that the other key lacks takes an edit, which rules out most names cheaply.
+    let letters = |key: &str| key.chars().fold(0_u64, |set, c| set | 1 << (c as u32 % 64));
+    if (letters(typed) & !letters(name)).count_ones() as usize > most {
+        return None;
+    }
     Some(strsim::osa_distance(typed, name)).filter(|edits| *edits <= most)
 }

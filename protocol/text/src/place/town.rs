@@ -1,39 +1,20 @@
-//! The tables of towns and of villages. Both hold a [`Town`]; the second is read only for what the first lacks.
+//! A town or village, and its row in the gazetteer.
 
-use std::{fmt, iter, sync::LazyLock};
+use std::{fmt, iter};
 
 use serde::{Deserialize, Serialize};
 
 use super::{
     area::{Area, Point},
+    gazetteer::{TOWNS, VILLAGES},
     names,
 };
-use crate::{asset, terms::Region};
+use crate::terms::Region;
 
-static TEXT: LazyLock<String> =
-    LazyLock::new(|| asset::text(asset!("assets/places/towns.tsv.gz", knackmesh_assets::TOWNS)));
-
-/// Sorted by the key of the English name.
-pub(super) static ROWS: LazyLock<Vec<Row>> = LazyLock::new(|| Row::read_all(&TEXT));
-
-static VILLAGE_TEXT: LazyLock<String> =
-    LazyLock::new(|| asset::text(asset!("assets/places/villages.tsv.gz", knackmesh_assets::VILLAGES)));
-
-/// Places of fewer than 5,000 people, in the same order.
-pub(super) static VILLAGE_ROWS: LazyLock<Vec<Row>> = LazyLock::new(|| Row::read_all(&VILLAGE_TEXT));
-
-static IDS: LazyLock<Vec<(u32, &Row)>> = LazyLock::new(|| sorted_by_id(&ROWS));
-static VILLAGE_IDS: LazyLock<Vec<(u32, &Row)>> = LazyLock::new(|| sorted_by_id(&VILLAGE_ROWS));
-
-fn sorted_by_id(rows: &[Row]) -> Vec<(u32, &Row)> {
-    let mut ids: Vec<_> = rows.iter().map(|row| (row.id, row)).collect();
-    ids.sort_unstable_by_key(|(id, _)| *id);
-    ids
-}
-
+#[derive(PartialEq)]
 pub(super) struct Row {
     pub name: &'static str,
-    id: u32,
+    pub id: u32,
     pub country: &'static str,
     /// The second part of an ISO 3166-2 code, or empty; with a `!` if the label shows it.
     state: &'static str,
@@ -47,9 +28,9 @@ pub(super) struct Row {
 }
 
 impl Row {
-    /// The text has a line for each column, without its last empty values.
-    fn read_all(text: &'static str) -> Vec<Row> {
-        let mut columns: Vec<_> = text.lines().map(|line| line.split('\t')).collect();
+    /// From the values of each column, which may lack its last empty ones.
+    pub fn read_all(columns: impl Iterator<Item = &'static str>) -> Vec<Row> {
+        let mut columns: Vec<_> = columns.map(|values| values.split('\t')).collect();
         let row = || Row::read(columns.iter_mut().map(|column| column.next().unwrap_or_default()));
         iter::repeat_with(row).take_while(|row| !row.name.is_empty()).collect()
     }
@@ -95,14 +76,12 @@ impl Town {
 
     /// The town with this GeoNames id.
     pub fn by_id(id: u32) -> Option<Town> {
-        [&IDS, &VILLAGE_IDS]
-            .into_iter()
-            .find_map(|ids| ids.binary_search_by_key(&id, |(id, _)| *id).ok().map(|at| Town(ids[at].1)))
+        TOWNS.by_id(id).or_else(|| VILLAGES.by_id(id)).map(Town)
     }
 
     /// Every town.
     pub fn all() -> impl Iterator<Item = Town> {
-        ROWS.iter().chain(VILLAGE_ROWS.iter()).map(Town)
+        TOWNS.rows_from("").chain(VILLAGES.rows_from("")).map(Town)
     }
 
     /// Its name alone.

@@ -1,15 +1,20 @@
 //! Further names of one thing, and the index that finds things by name.
 
-use std::fmt;
+use std::{borrow::Cow, fmt};
 
 /// Several names in the room of one text: a classification has a hundred thousand of them.
 #[derive(Clone, Default, PartialEq, Eq)]
-pub struct Names(Box<str>);
+pub struct Names(Cow<'static, str>);
 
 impl Names {
     /// Names that `|` separates; none of an empty text.
     pub(crate) fn of(joined: &str) -> Names {
-        Names(joined.into())
+        Names(joined.to_owned().into())
+    }
+
+    /// The same without a copy.
+    pub(super) const fn embedded(joined: &'static str) -> Names {
+        Names(Cow::Borrowed(joined))
     }
 
     /// Each name, in order.

@@ -33,7 +33,7 @@ impl Reader {
         Some((
             SkillId::known(self.text()?.to_owned()),
             self.text()?.to_owned(),
-            Names::of(self.text()?),
+            Names::embedded(self.text()?),
             self.number()?,
         ))
     }

@@ -5,7 +5,7 @@
 use std::sync::{Arc, OnceLock};
 
 use super::{Vocabulary, standard, supplement, table::Table};
-use crate::{asset, skill::SkillId};
+use crate::{asset, lists::Lists, skill::SkillId};
 
 /// The asset's columns, strongest first.
 const RELATIONS: [Relation; 6] = [
@@ -68,67 +68,63 @@ impl Vocabulary {
     fn related(
         &self,
         id: &SkillId,
-        direction: fn(&Graph) -> &[Vec<Edge>],
+        direction: fn(&Graph) -> &Lists,
     ) -> impl Iterator<Item = (&'static SkillId, Relation)> + use<> {
         // Only the standard table and its extensions have occupations.
         let graph = (!self.occupations().is_empty()).then(Graph::get);
-        let edges =
-            graph.and_then(|graph| direction(graph).get(self.aliases(id).find_map(|id| graph.position(id))?));
+        let edges = graph.and_then(|graph| {
+            Some(direction(graph).get(self.aliases(id).find_map(|id| graph.position(id))?))
+        });
         let resolve =
-            move |edge: &Edge| Some((graph?.id(edge.other as usize)?, RELATIONS[usize::from(edge.column)]));
+            move |edge: &u32| Some((graph?.id(*edge as usize >> 8)?, RELATIONS[*edge as usize % 256]));
         edges.into_iter().flatten().filter_map(resolve)
     }
 }
 
-/// The relations in both directions. Nodes are the standard table's skills, then its occupations.
+/// The relations in both directions. Nodes are the standard table's skills, then its occupations. An edge is the other
+/// node, and the column of the relation in the lowest byte.
 struct Graph {
     table: Arc<Table>,
-    by_asked: Vec<Vec<Edge>>,
-    by_held: OnceLock<Vec<Vec<Edge>>>,
-}
-
-#[derive(Clone, Copy)]
-struct Edge {
-    other: u32,
-    column: u8,
+    by_asked: Lists,
+    by_held: OnceLock<Lists>,
 }
 
 impl Graph {
     fn get() -> &'static Graph {
         static GRAPH: OnceLock<Graph> = OnceLock::new();
         GRAPH.get_or_init(|| {
-            Graph::read(
-                &asset::text(asset!("assets/related.tsv.gz", knackmesh_assets::RELATED)),
-                standard::table(),
-            )
+            let table = standard::table();
+            let by_asked = Lists::precomputed("related-asked").unwrap_or_else(|| Graph::read(&table));
+            Graph { table, by_asked, by_held: OnceLock::new() }
         })
     }
 
-    fn read(text: &str, table: Arc<Table>) -> Graph {
-        let count = table.skills.len() + table.occupations.len();
-        let mut by_asked = Vec::with_capacity(count);
-        for line in text.lines() {
-            let mut edges = Vec::new();
+    fn read(table: &Table) -> Lists {
+        let text = asset::text(asset!("assets/related.tsv.gz", knackmesh_assets::RELATED));
+        let (count, mut edges) = (table.skills.len() + table.occupations.len(), Vec::new());
+        assert_eq!(text.lines().count(), count, "related.tsv.gz was generated for another taxonomy");
+        for (asked, line) in (0..).zip(text.lines()) {
             for (column, cell) in (0..).zip(line.split('\t')) {
-                edges.extend(standard::numbers(cell).into_iter().map(|other| Edge { other, column }));
+                let mut others = standard::numbers(cell);
+                others.sort_by_key(|other| table.skills.get(*other as usize).map(|skill| skill.idf));
+                edges.extend(others.into_iter().map(|other| (asked, other << 8 | column)));
             }
-            edges.sort_by_key(|edge| {
-                (edge.column, table.skills.get(edge.other as usize).map(|skill| skill.idf))
-            });
-            by_asked.push(edges);
         }
-        assert_eq!(by_asked.len(), count, "related.tsv.gz was generated for another taxonomy");
-        Graph { table, by_asked, by_held: OnceLock::new() }
+        Lists::of(&edges, count)
     }
 
-    fn by_held(&self) -> &[Vec<Edge>] {
-        self.by_held.get_or_init(|| {
-            let mut by_held = vec![Vec::new(); self.by_asked.len()];
-            for (other, edges) in (0..).zip(&self.by_asked) {
-                edges.iter().for_each(|edge| by_held[edge.other as usize].push(Edge { other, ..*edge }));
-            }
-            by_held
-        })
+    fn by_held(&self) -> &Lists {
+        self.by_held.get_or_init(|| Lists::precomputed("related-held").unwrap_or_else(|| self.reversed()))
+    }
+
+    fn reversed(&self) -> Lists {
+        let mut edges = Vec::new();
+        for asked in 0..self.by_asked.count() {
+            edges.extend(
+                self.by_asked.get(asked).iter().map(|edge| (edge >> 8, (asked as u32) << 8 | edge & 0xff)),
+            );
+        }
+        Lists::of(&edges, self.by_asked.count())
     }
 
     fn position(&self, id: &SkillId) -> Option<usize> {
@@ -141,5 +137,17 @@ impl Graph {
             Some(at) => self.table.occupations.get(at).map(|occupation| &occupation.id),
             None => self.table.skills.get(position).map(|skill| &skill.id),
         }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_precomputed_graph_is_that_of_the_file() {
+        let graph = Graph::get();
+        Graph::read(&graph.table).assert_precomputed("related-asked");
+        graph.reversed().assert_precomputed("related-held");
     }
 }

@@ -39,6 +39,20 @@ pub(crate) fn esco_row(id: &SkillId) -> Option<usize> {
     STANDARD.1[STANDARD.0.position(id)?]
 }
 
+/// The skill in a line of `names.tsv`.
+pub(crate) fn esco_skill(row: usize) -> &'static Skill {
+    static POSITIONS: LazyLock<Vec<usize>> = LazyLock::new(|| {
+        let mut positions = vec![0; STANDARD.1.len()];
+        for (position, line) in STANDARD.1.iter().enumerate() {
+            if let Some(line) = line {
+                positions[*line] = position;
+            }
+        }
+        positions
+    });
+    &STANDARD.0.skills[POSITIONS[row]]
+}
+
 pub(super) fn parse() -> (Table, Lines) {
     let (names, taxonomy) = (asset::text(names_file()), asset::text(taxonomy_file()));
     let esco_skills = names.lines().count();

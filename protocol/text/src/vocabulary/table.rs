@@ -14,7 +14,7 @@ use super::{
     names::{fold, hash, hash_folded, unqualified},
 };
 use crate::memo::quick_hash;
-use crate::{asset, skill::SkillId, stems};
+use crate::{asset, lists::Lists, skill::SkillId, stems};
 
 /// Ranks of names, the most telling first: a better one hides the others. Preferred labels come before everything else;
 /// what the first releases knew comes before what they did not, so that a name keeps its meaning.
@@ -48,16 +48,16 @@ pub(super) struct Table {
     /// Further ids of the same skill: those that replaced each other, and those of other classifications.
     same: BTreeMap<SkillId, Vec<SkillId>>,
     /// For each skill, the places of those that name it as broader, ascending.
-    narrower: OnceLock<Vec<Vec<u32>>>,
+    narrower: OnceLock<Lists>,
     /// For each skill, the places of the occupations that need it, ascending.
-    needed_by: OnceLock<Vec<Vec<u32>>>,
+    needed_by: OnceLock<Lists>,
     skill_names: OnceLock<NameIndex>,
     occupation_names: OnceLock<NameIndex>,
     /// Skills by the stems of their labels.
     stems: OnceLock<NameIndex>,
     /// By the hash of an id, where it was found last among the skills or the occupations.
     hints: OnceLock<Arc<[AtomicU32]>>,
-    /// It is the embedded table, whose indexes of names are precomputed.
+    /// It is the embedded table, whose indexes are precomputed.
     is_standard: bool,
 }
 
@@ -202,6 +202,37 @@ impl Table {
         self.is_standard.then(|| asset::precomputed(name))?.map(NameIndex)
     }
 
+    fn lists(&self, name: &str, compute: fn(&Table) -> Lists) -> Lists {
+        self.is_standard.then(|| Lists::precomputed(name)).flatten().unwrap_or_else(|| compute(self))
+    }
+
+    fn index_narrower(&self) -> Lists {
+        let mut entries = Vec::new();
+        for (at, skill) in (0..).zip(&self.skills) {
+            entries.extend(skill.broader.iter().filter_map(|id| Some((self.position(id)? as u32, at))));
+        }
+        Lists::of(&entries, self.skills.len())
+    }
+
+    fn index_needs(&self) -> Lists {
+        let mut entries = Vec::new();
+        for (at, row) in (0..).zip(&self.occupations) {
+            entries.extend(row.essential.iter().chain(&row.optional).map(|skill| (*skill, at)));
+        }
+        entries.retain(|(skill, _)| (*skill as usize) < self.skills.len());
+        Lists::of(&entries, self.skills.len())
+    }
+
+    fn index_stems(&self) -> NameIndex {
+        let mut entries = Vec::new();
+        for (at, skill) in self.skills.iter().enumerate() {
+            stems::for_each_stem(&stems::normalised(&skill.label), |stem, _| {
+                entries.push((hash(stem), 0, at))
+            });
+        }
+        NameIndex::new(entries.into_iter())
+    }
+
     fn index_skills(&self) -> NameIndex {
         NameIndex::new(
             self.skills
@@ -224,15 +255,8 @@ impl Table {
 
     /// Skills whose labels have every stem of `text`, the shortest labels first.
     pub fn about(&self, text: &str) -> Vec<usize> {
-        let index = self.stems.get_or_init(|| {
-            let mut entries = Vec::new();
-            for (at, skill) in self.skills.iter().enumerate() {
-                stems::for_each_stem(&stems::normalised(&skill.label), |stem, _| {
-                    entries.push((hash(stem), 0, at));
-                });
-            }
-            NameIndex::new(entries.into_iter())
-        });
+        let index =
+            self.stems.get_or_init(|| self.precomputed("label-stems").unwrap_or_else(|| self.index_stems()));
         let mut wanted = stems::stems(text);
         wanted.sort_unstable();
         wanted.dedup();
@@ -248,40 +272,23 @@ impl Table {
 
     /// The places of a skill and of those below it, nearest first, at most `max`; and whether some were cut off.
     pub fn narrower(&self, start: usize, max: usize) -> (Vec<usize>, bool) {
-        let below = self.narrower.get_or_init(|| {
-            let mut narrower = vec![Vec::new(); self.skills.len()];
-            for (at, skill) in self.skills.iter().enumerate() {
-                for parent in skill.broader.iter().filter_map(|id| self.position(id)) {
-                    narrower[parent].push(at as u32);
-                }
-            }
-            narrower
-        });
+        let below = self.narrower.get_or_init(|| self.lists("narrower", Table::index_narrower));
         let (mut found, mut seen, mut queue) = (Vec::new(), BTreeSet::from([start]), VecDeque::from([start]));
         while let Some(at) = queue.pop_front() {
             if found.len() == max {
                 return (found, true);
             }
             found.push(at);
-            queue.extend(below[at].iter().map(|child| *child as usize).filter(|child| seen.insert(*child)));
+            queue.extend(
+                below.get(at).iter().map(|child| *child as usize).filter(|child| seen.insert(*child)),
+            );
         }
         (found, false)
     }
 
     /// Occupations that need a skill, be it essentially or not.
     pub fn needed_by(&self, at: usize) -> &[u32] {
-        let needed_by = self.needed_by.get_or_init(|| {
-            let mut needed_by = vec![Vec::new(); self.skills.len()];
-            for (occupation, row) in self.occupations.iter().enumerate() {
-                for skill in row.essential.iter().chain(&row.optional) {
-                    if let Some(list) = needed_by.get_mut(*skill as usize) {
-                        list.push(occupation as u32);
-                    }
-                }
-            }
-            needed_by
-        });
-        needed_by.get(at).map_or(&[], Vec::as_slice)
+        self.needed_by.get_or_init(|| self.lists("needed-by", Table::index_needs)).get(at)
     }
 }
 
@@ -332,5 +339,8 @@ mod tests {
         let (table, _) = standard::parse();
         assert_precomputed("skill-names", &table.index_skills().0);
         assert_precomputed("occupation-names", &table.index_occupations().0);
+        assert_precomputed("label-stems", &table.index_stems().0);
+        table.index_narrower().assert_precomputed("narrower");
+        table.index_needs().assert_precomputed("needed-by");
     }
 }
