@@ -47,7 +47,7 @@ struct Case {
 }
 
 fn case(name: &str) -> Case {
-    let path = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/professions").join(name);
+    let path = Path::new(env!("CARGO_MANIFEST_DIR")).join("professions").join(name);
     let file = fs::read_to_string(path).unwrap();
     let (named, text): (Vec<&str>, Vec<&str>) = file.lines().partition(|line| line.starts_with("> "));
     let labels = |line: &str| line[2..].split(" | ").map(str::to_owned).collect();

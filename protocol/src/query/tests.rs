@@ -20,7 +20,8 @@ fn read(source: &str) -> Result<Parsed, QueryError> {
 
 #[test]
 fn vectors() {
-    let folder = PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("vectors/query");
+    // The package in `tests/` runs these, too.
+    let folder = PathBuf::from(env!("CARGO_MANIFEST_DIR").trim_end_matches("tests")).join("vectors/query");
     let mut paths: Vec<PathBuf> = fs::read_dir(folder).unwrap().map(|entry| entry.unwrap().path()).collect();
     paths.retain(|path| path.extension().is_some_and(|e| e == "json"));
     paths.sort();

@@ -171,7 +171,7 @@ fn cases() -> Vec<(&'static str, Value)> {
 
 #[test]
 fn the_files_are_the_cases_with_their_outcomes() {
-    let folder = PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("vectors/hub");
+    let folder = PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("../vectors/hub");
     let written = cases().into_iter().map(|(name, mut case)| {
         case["expect"] = outcome(&case);
         assert_eq!(case["expect"].get("error").is_some(), name.starts_with("bad-"), "{name}");

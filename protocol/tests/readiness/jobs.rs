@@ -16,7 +16,7 @@ use knackmesh_protocol::{
 use super::id;
 
 fn samples(suffix: &str) -> BTreeMap<String, String> {
-    let files = fs::read_dir(Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/readiness")).unwrap();
+    let files = fs::read_dir(Path::new(env!("CARGO_MANIFEST_DIR")).join("readiness")).unwrap();
     let read = |file: fs::DirEntry| {
         Some((
             file.file_name().to_str()?.strip_suffix(suffix)?.to_owned(),

@@ -20,7 +20,7 @@ const UNITS: [(&str, &str); 8] = [
 
 #[test]
 fn the_specification_states_every_bound() {
-    let root = Path::new(env!("CARGO_MANIFEST_DIR"));
+    let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("..");
     let read = |path: &Path| fs::read_to_string(root.join(path)).unwrap();
     let topics = fs::read_dir(root.join("src/limits")).unwrap().map(|entry| read(&entry.unwrap().path()));
     let sources: String =

@@ -56,7 +56,7 @@ const FOLDERS: &[Folder] = &[
 ];
 
 fn path(folder: &str) -> PathBuf {
-    PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("vectors").join(folder)
+    PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("../vectors").join(folder)
 }
 
 /// Rewrites the files once, before any test reads them.
