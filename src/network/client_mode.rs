@@ -16,6 +16,7 @@ use tokio::sync::oneshot;
 use crate::{
     Event, NetworkConfig, NetworkError, address,
     capacity::Capacity,
+    peers::Bootstrap,
     role::{Role, RoleOrder},
     swarm::Driver,
 };
@@ -120,9 +121,19 @@ impl Driver {
         }
     }
 
-    /// Replaces the swarm. Whatever was under way ends with its event, so that nobody waits for ever.
+    /// Replaces the swarm, unless only the addresses of a client's hubs have changed.
+    /// Whatever was under way ends with its event, so that nobody waits for ever.
     async fn restart(&mut self, config: NetworkConfig, role: &Role) -> Result<(), NetworkError> {
-        let mut old = mem::replace(self, Driver::new(config, role)?);
+        let new = Driver::new(config, role)?;
+        // A duty may learn a hub's new addresses while a command talks to that hub.
+        if new.client.is_client()
+            && new.client.hubs == self.client.hubs
+            && peers_of(&new.bootstrap) == peers_of(&self.bootstrap)
+        {
+            self.bootstrap = new.bootstrap;
+            return Ok(());
+        }
+        let mut old = mem::replace(self, new);
         old.abandon_requests();
         old.abandon_notices();
         old.abandon_lookups();
@@ -134,6 +145,10 @@ impl Driver {
         old.close().await;
         self.listen().await.map(drop)
     }
+}
+
+fn peers_of(bootstrap: &Bootstrap) -> BTreeSet<PeerId> {
+    bootstrap.addresses.iter().filter_map(address::peer_in).collect()
 }
 
 /// The addresses of a peer, direct or through a relay.

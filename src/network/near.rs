@@ -18,8 +18,8 @@ use libp2p::{
     core::{Endpoint, transport::PortUse},
     multiaddr::Protocol,
     swarm::{
-        ConnectionDenied, ConnectionId, FromSwarm, NetworkBehaviour, THandler, THandlerInEvent,
-        THandlerOutEvent, ToSwarm,
+        ConnectionDenied, ConnectionId, DialError, DialFailure, FromSwarm, NetworkBehaviour, THandler,
+        THandlerInEvent, THandlerOutEvent, ToSwarm, dial_opts::DialOpts,
     },
 };
 
@@ -59,6 +59,21 @@ impl<B> Near<B> {
         // A relay that is named by its id alone is one that is known already.
         let is_id = matches!(address.iter().next(), Some(Protocol::P2p(_)));
         self.met.is_none_or(|met| is_id || address::first_scope(address).is_some_and(|scope| scope >= met))
+    }
+}
+
+impl<B: NetworkBehaviour> Near<B> {
+    /// The admitted addresses that the behaviours know of a peer.
+    pub(super) fn addresses_of(&mut self, peer: PeerId) -> Vec<Multiaddr> {
+        // libp2p tells them only for a dial. That is aborted without naming the peer, so no lookup counts the peer as failed.
+        let connection_id = DialOpts::peer_id(peer).build().connection_id();
+        let known = self.handle_pending_outbound_connection(connection_id, Some(peer), &[], Endpoint::Dialer);
+        self.on_swarm_event(FromSwarm::DialFailure(DialFailure {
+            peer_id: None,
+            error: &DialError::Aborted,
+            connection_id,
+        }));
+        known.unwrap_or_default()
     }
 }
 

@@ -3,9 +3,12 @@
 //! A peer that is not connected is dialled at the addresses given. If that fails or takes long, it may have moved
 //! (a node that restarts often has another port, and a dial of a dead QUIC port takes five seconds to fail): the
 //! distributed hash table is asked where it is now, and what it knows is dialled while it answers.
+//!
+//! The requests to one peer share one attempt, which dials each address once. Requests that repeat a silent address therefore
+//! neither open further connections nor delay a new address.
 
 use std::{
-    collections::{BTreeMap, HashMap},
+    collections::{BTreeMap, HashMap, HashSet},
     time::{Duration, Instant},
 };
 
@@ -20,12 +23,14 @@ use libp2p::{
     },
 };
 
-use crate::{Event, ReplyTo, RequestFailure, codec::Body, records::Lookup, swarm::Driver};
+use crate::{Event, ReplyTo, RequestFailure, address, codec::Body, records::Lookup, swarm::Driver};
 
 /// A dial that takes longer makes the network look for other addresses.
 const SEARCH_AFTER: Duration = Duration::from_millis(700);
-/// Dials of one peer that may be under way at once.
-const DIALS_MAX: usize = 4;
+/// Dials of one peer that may be under way at once. Further addresses wait for one of them to fail.
+const DIALS_MAX: usize = limits::ADDRESSES_MAX;
+/// A request that joins an attempt at least this long after its start, and less than this before its end, gets another.
+const LATE: Duration = Duration::from_millis(2500);
 
 /// Requests of this node.
 #[derive(Default)]
@@ -36,17 +41,40 @@ pub(super) struct Requests {
 
 /// Requests to one peer that is not connected.
 struct Waiting {
-    /// Tokens and messages.
-    requests: Vec<(u64, Vec<u8>)>,
+    requests: Vec<Queued>,
     since: Instant,
-    /// Our dials under way.
-    dials: Vec<ConnectionId>,
+    /// Every address of this attempt.
+    addresses: HashSet<Multiaddr>,
+    /// Those that are not dialled yet.
+    undialled: Vec<Multiaddr>,
+    /// Our dials under way, with their addresses.
+    dials: HashMap<ConnectionId, Vec<Multiaddr>>,
     search: Search,
+}
+
+struct Queued {
+    token: u64,
+    addresses: Vec<Multiaddr>,
+    bytes: Vec<u8>,
+    at: Instant,
 }
 
 impl Waiting {
     fn new() -> Self {
-        Waiting { requests: Vec::new(), since: Instant::now(), dials: Vec::new(), search: Search::NotYet }
+        Waiting {
+            requests: Vec::new(),
+            since: Instant::now(),
+            addresses: HashSet::new(),
+            undialled: Vec::new(),
+            dials: HashMap::new(),
+            search: Search::NotYet,
+        }
+    }
+
+    /// Adds a request. Addresses that have failed may be dialled again for it, since the peer may have started meanwhile.
+    fn join(&mut self, request: Queued) {
+        self.requests.push(request);
+        self.addresses = self.dials.values().flatten().chain(&self.undialled).cloned().collect();
     }
 }
 
@@ -97,7 +125,8 @@ impl Driver {
         if self.requests.waiting() >= limits::REQUESTS_WAITING_MAX {
             return self.fail(token, RequestFailure::Busy);
         }
-        self.requests.waiting.entry(peer).or_insert_with(Waiting::new).requests.push((token, bytes));
+        let request = Queued { token, addresses: addresses.clone(), bytes, at: Instant::now() };
+        self.requests.waiting.entry(peer).or_insert_with(Waiting::new).join(request);
         self.dial_waiting(&peer, addresses);
         self.settle(&peer);
     }
@@ -114,26 +143,29 @@ impl Driver {
     /// Fails every request that has no response yet.
     pub(super) fn abandon_requests(&mut self) {
         let Requests { sent, waiting } = std::mem::take(&mut self.requests);
-        let waiting = waiting.into_values().flat_map(|waiting| waiting.requests).map(|(token, _)| token);
+        let waiting = waiting.into_values().flat_map(|waiting| waiting.requests).map(|request| request.token);
         for token in sent.into_values().map(|(token, _)| token).chain(waiting) {
             self.fail(token, RequestFailure::Unreachable);
         }
     }
 
-    /// Dials a peer for which requests wait, at these addresses and at all that are known.
+    /// Dials a peer for which requests wait, at those of these and of the known addresses that are new to the attempt.
     pub(super) fn dial_waiting(&mut self, peer: &PeerId, addresses: Vec<Multiaddr>) {
         let Some(waiting) = self.requests.waiting.get_mut(peer) else { return };
-        if waiting.dials.len() < DIALS_MAX {
-            // Always: a dial under way may be at addresses that are out of date.
-            let dial = DialOpts::peer_id(*peer)
-                .condition(PeerCondition::Always)
-                .addresses(addresses)
-                .extend_addresses_through_behaviour()
-                .build();
-            let id = dial.connection_id();
-            if self.swarm.dial(dial).is_ok() {
-                waiting.dials.push(id);
-            }
+        let known = self.swarm.behaviour_mut().addresses_of(*peer);
+        let all = addresses.into_iter().chain(known).map(address::bare);
+        waiting.undialled.extend(all.filter(|address| waiting.addresses.insert(address.clone())));
+        if waiting.undialled.is_empty() || waiting.dials.len() >= DIALS_MAX {
+            return;
+        }
+        // Always: a dial under way may be at addresses that are out of date.
+        let dial = DialOpts::peer_id(*peer)
+            .condition(PeerCondition::Always)
+            .addresses(waiting.undialled.clone())
+            .build();
+        let id = dial.connection_id();
+        if self.swarm.dial(dial).is_ok() {
+            waiting.dials.insert(id, std::mem::take(&mut waiting.undialled));
         }
     }
 
@@ -164,7 +196,7 @@ impl Driver {
     /// A connection to the peer was made: sends what waits for it.
     pub(super) fn send_waiting(&mut self, peer: &PeerId) {
         let Some(waiting) = self.requests.waiting.remove(peer) else { return };
-        for (token, bytes) in waiting.requests {
+        for Queued { token, bytes, .. } in waiting.requests {
             let id = self.swarm.behaviour_mut().rpc.send_request(peer, Body::own(bytes));
             self.requests.sent.insert(id, (token, *peer));
         }
@@ -173,7 +205,9 @@ impl Driver {
     /// A dial of the peer failed.
     pub(super) fn dial_failed(&mut self, peer: &PeerId, id: ConnectionId) {
         if let Some(waiting) = self.requests.waiting.get_mut(peer) {
-            waiting.dials.retain(|dial| *dial != id);
+            if waiting.dials.remove(&id).is_some() {
+                self.dial_waiting(peer, Vec::new());
+            }
             self.settle(peer);
         }
     }
@@ -205,10 +239,13 @@ impl Driver {
         }
     }
 
-    /// Fails what waits for a connection to the peer.
+    /// Ends the attempt to connect to the peer, and fails its requests except the late ones.
     fn give_up(&mut self, peer: &PeerId) {
-        if let Some(waiting) = self.requests.waiting.remove(peer) {
-            for (token, _) in waiting.requests {
+        let Some(waiting) = self.requests.waiting.remove(peer) else { return };
+        for Queued { token, addresses, bytes, at } in waiting.requests {
+            if at >= waiting.since + LATE && at.elapsed() < LATE {
+                self.request(token, *peer, addresses, bytes);
+            } else {
                 self.fail(token, RequestFailure::Unreachable);
             }
         }

@@ -58,7 +58,8 @@ pub fn node_at(text: &str) -> Option<NodeId> {
 }
 
 impl Network {
-    /// Goes on with another configuration and role. All connections are closed; handles and events stay valid.
+    /// Goes on with another configuration and role. All connections are closed, unless a client keeps its hubs; handles and
+    /// events stay valid.
     ///
     /// After an error about listening it runs without those addresses.
     #[doc(hidden)]

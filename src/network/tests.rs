@@ -2,6 +2,8 @@
 
 #![allow(clippy::unwrap_used)]
 
+mod dials;
+
 use std::{
     sync::atomic::{AtomicU64, Ordering},
     time::{Duration, SystemTime, UNIX_EPOCH},
