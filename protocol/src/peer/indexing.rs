@@ -127,6 +127,11 @@ impl Indexing {
         self.known.iter().filter(|(node, known)| self.is_accepted(node, known))
     }
 
+    /// Whether an accepted index hub has answered. What it held then says nothing of what the network holds now.
+    pub fn has_index_hub(&self) -> bool {
+        self.accepted().any(|(_, known)| known.holdings.is_some())
+    }
+
     /// The most summaries that a complete index hub has said that it holds.
     pub fn largest(&self) -> usize {
         let said = self.accepted().filter_map(|(_, known)| known.holdings.as_ref());

@@ -333,3 +333,45 @@ impl Network {
         self.nodes.iter().filter(|node| node.kind.is_index()).map(held).max().unwrap_or(0)
     }
 }
+
+#[cfg(test)]
+mod tests {
+    use knackmesh_protocol::{
+        peer::{CellCoverage, Coverage},
+        query::parse,
+    };
+
+    use super::*;
+
+    /// Three index hubs that hold nobody, a hub and a laptop.
+    fn network() -> Network {
+        Network::new(&Settings { laptops: 1, ..Settings::new(100, 1, 3) }, Rc::new(Vocabulary::sample()))
+    }
+
+    #[test]
+    fn shards_alone_are_partial_even_if_the_index_hubs_were_empty_when_they_last_answered() {
+        let shards =
+            Coverage { replica: Replica::None, cells: Some(CellCoverage::default()), ..Coverage::default() };
+        let covered = |network: &Network| -> Vec<bool> {
+            let searchers = network.nodes.iter().filter(|node| !node.kind.is_index());
+            searchers.flat_map(|node| &node.peer).map(|peer| peer.has_covered(&shards)).collect()
+        };
+        let mut network = network();
+        assert_eq!(covered(&network), [true, true], "no index hub has answered yet");
+        network.run_until(START.plus_ms(60_000));
+        assert_eq!(covered(&network), [false, false]);
+    }
+
+    #[test]
+    fn a_laptop_asks_two_index_hubs_and_a_third_only_when_they_are_silent() {
+        for (are_down, asked) in [(false, 2), (true, 3)] {
+            let mut network = network();
+            network.run_until(START.plus_ms(60_000));
+            network.nodes_of(Kind::is_index).into_iter().for_each(|hub| network.set_down(hub, are_down));
+            let query = parse("rust", &network.vocabulary, network.now()).expect("a query").query;
+            let search = network.search(network.nodes_of(|kind| kind == Kind::Laptop)[0], query);
+            network.run_until(network.now().plus_ms(2 * DEADLINE_MS));
+            assert_eq!((network.requests, network.take_answer(search).is_complete), (asked, !are_down));
+        }
+    }
+}

@@ -74,7 +74,7 @@ impl Peer {
     /// a complete replica counts.
     pub fn has_covered(&self, coverage: &Coverage) -> bool {
         let has_replica = coverage.replica == Replica::Full || coverage.full_replicas > 0;
-        has_replica || coverage.is_complete() && self.indexing.largest() == 0
+        has_replica || coverage.is_complete() && !self.indexing.has_index_hub()
     }
 
     /// Asks complete replicas; false if none is known.
