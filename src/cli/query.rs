@@ -149,7 +149,9 @@ impl Args {
             screen.say("--explain shows how the advert was read");
         }
         screen.show(&report, || screen::print_query(&report, screen));
-        if let Some(why) = limit(&report, home)? {
+        let is_connected =
+            !is_reached && client(home).admin().status().await.is_ok_and(|status| status.peers > 0);
+        if let Some(why) = limit(&report, home, is_connected)? {
             screen.say(&format!("people may be missing: {why}"));
         }
         Ok(if is_reached { ExitCode::SUCCESS } else { ExitCode::from(Exit::Network as u8) })
@@ -167,13 +169,16 @@ impl Args {
 }
 
 /// The main reason why an answer may lack people; `None` when it is whole.
-fn limit(report: &SearchReport, home: &Home) -> Result<Option<String>, Error> {
+fn limit(report: &SearchReport, home: &Home, is_connected: bool) -> Result<Option<String>, Error> {
     let is_alone = report.coverage.answered == 0;
     let hub = report.hubs.iter().find(|hub| hub.outcome != HubOutcome::Complete && report.partial);
     Ok(Some(match (&report.clock, hub) {
         (Some(clock), _) => format!("{clock}; correct the wrong clock, and keep it synchronised (NTP)"),
         (_, Some(hub)) if !is_alone || hub.outcome != HubOutcome::Unreachable => {
             format!("hub {} {}", shown(&hub.label), screen::hub_outcome(hub))
+        }
+        _ if is_alone && is_connected => {
+            "no connected node answered; try again, or allow more time with --deadline".to_owned()
         }
         _ if is_alone && report.hubs.is_empty() && home.config()?.bootstrap.is_empty() => {
             "no other node was reached; `knack join INVITATION` joins a network".to_owned()

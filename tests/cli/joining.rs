@@ -1,9 +1,12 @@
 //! Joining a network: by an invitation that stays good, and what is said when nobody answers.
 
-use crate::harness::{Knack, text, until};
+use std::process::Stdio;
+
+use crate::harness::{Knack, machine::signal, text, until};
 
 /// Has the node listen on loopback alone, at the port that `init` drew for it.
 fn on_loopback(home: &Knack) {
+    home.run(&["config", "set", "network.upnp", "false"]).ok();
     let drawn = home.json(&["config", "show"])["listen"].clone();
     let drawn: Vec<String> = drawn.as_array().expect("addresses").iter().map(text).collect();
     assert!(
@@ -100,4 +103,25 @@ fn a_count_of_one_has_a_singular_noun() {
     for plural in ["skills", "nodes", "summaries", "credentials", "addresses", "connected nodes"] {
         assert!(!said.contains(&format!(" 1 {plural}")), "{plural}: {said}");
     }
+}
+
+#[test]
+fn only_a_node_without_peers_is_told_to_join_when_nobody_answers_its_search() {
+    let [mut ada, ben] = Knack::cast(["ada", "ben"]);
+    on_loopback(&ada);
+    on_loopback(&ben);
+    ada.up_with(&[]);
+    let search = || ada.run(&["query", "rust", "--deadline", "1s"]);
+    assert!(search().stderr.contains("`knack join"));
+
+    let mut up = ben.command(&["up", "--bootstrap", &ada.listen()[0]]);
+    let mut node = up.stdout(Stdio::null()).stderr(Stdio::null()).spawn().expect("it starts");
+    company(&ada);
+    signal("STOP", node.id());
+    let unanswered = search();
+    node.kill().and_then(|()| node.wait()).expect("it ends");
+    assert!(
+        unanswered.code == Some(6) && unanswered.stderr.contains("no connected node answered"),
+        "{unanswered:?}"
+    );
 }
