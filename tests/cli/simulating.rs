@@ -575,7 +575,7 @@ const FEW: [&str; 12] = [
 fn real_nodes_do_what_the_model_does_and_are_laid_beside_it() {
     let desk = Desk::new();
     let mut text = include_str!("../../simulations/scenarios/validation.toml").to_owned();
-    // All is done within nine seconds, and nobody withdraws while somebody asks.
+    // Publications, searches and withdrawals do not overlap, so real nodes begin each when the last has ended.
     for (from, to) in [
         ("professionals 0-9", "professionals 0-1"),
         ("at = \"36 s\"", "at = \"23 s\""),

@@ -26,6 +26,11 @@ impl Received {
         Some((kind, Count { messages: 1, bytes: bytes as u64 }))
     }
 
+    /// Requests of this node that have no response yet.
+    pub fn open(&self) -> usize {
+        self.asked.len()
+    }
+
     /// A response is of the kind of its request.
     pub fn leaves(&mut self, output: &Output) {
         if let Output::Send { request, bytes, .. } = output {

@@ -4,6 +4,7 @@
 use std::{
     collections::{BTreeMap, BTreeSet},
     fs,
+    mem::discriminant,
     path::Path,
     sync::{Arc, Mutex, PoisonError},
     time::Duration,
@@ -53,6 +54,9 @@ use crate::{
 const START_EVERY: Duration = Duration::from_millis(20);
 /// As the model's searches have it.
 const DEADLINE_MS: u64 = 5000;
+/// The longest wait for a phase to end. What is still missing then shows in the figures.
+const PHASE_PATIENCE: Duration = Duration::from_secs(60);
+const PHASE_POLL: Duration = Duration::from_millis(20);
 
 /// What all witnesses of a run have seen.
 #[derive(Default)]
@@ -69,6 +73,16 @@ struct Log {
     truth: BTreeMap<PublicKey, Signed<Summary>>,
     /// Requests, responses and records received.
     received: BTreeMap<Kind, Count>,
+    /// How many requests and lookups each node waits for.
+    open: BTreeMap<u32, usize>,
+}
+
+impl Log {
+    /// Whether every message has reached all other nodes, and no node waits for an answer.
+    fn is_quiet(&self, nodes: usize) -> bool {
+        self.receipts.len() >= self.published.len() * nodes.saturating_sub(1)
+            && self.open.values().all(|open| *open == 0)
+    }
 }
 
 /// The witness of one node.
@@ -76,12 +90,17 @@ struct Onlooker {
     node: u32,
     view: PublicKey,
     received: Received,
+    lookups: usize,
     log: Arc<Mutex<Log>>,
 }
 
 impl Onlooker {
     fn log(&self) -> std::sync::MutexGuard<'_, Log> {
         self.log.lock().unwrap_or_else(PoisonError::into_inner)
+    }
+
+    fn note_open(&self) {
+        self.log().open.insert(self.node, self.received.open() + self.lookups);
     }
 }
 
@@ -90,6 +109,8 @@ impl Witness for Onlooker {
         if let Some((kind, count)) = self.received.enters(input) {
             *self.log().received.entry(kind).or_default() += count;
         }
+        self.lookups = self.lookups.saturating_sub(usize::from(matches!(input, Input::Closest { .. })));
+        self.note_open();
         if let Input::Gossip { bytes, .. } = input {
             self.log().receipts.push((Id::of(bytes), Instant::now()));
         }
@@ -97,6 +118,8 @@ impl Witness for Onlooker {
 
     fn leaves(&mut self, output: &Output) {
         self.received.leaves(output);
+        self.lookups += usize::from(matches!(output, Output::Closest { .. }));
+        self.note_open();
         if let Output::Gossip { topic, bytes } = output {
             let (id, mut log) = (Id::of(bytes), self.log());
             log.published.entry(id).or_insert_with(Instant::now);
@@ -149,14 +172,21 @@ pub async fn people(plan: &Full, seed: u64) -> Result<Measured, Refusal> {
         prepared.push(prepare(&dir.path().join(node.to_string()), person).await?);
     }
     let nodes = start(prepared, &persons, &scenario, &log).await?;
-    let epoch = Instant::now();
+    let mut epoch = Instant::now();
     let mut measured = Measured::default();
-    let mut doing = JoinSet::new();
+    let (mut doing, mut done) = (JoinSet::new(), Vec::new());
     let mut ordered: Vec<(PublicKey, bool, Instant)> = Vec::new();
     sleep_until(epoch + Duration::from_millis(SETTLED_MS)).await;
     let settled = counted(&nodes, &log).await?;
-    for (at, deed) in agenda(plan, &scenario, &population) {
-        sleep_until(epoch + Duration::from_millis(at)).await;
+    let deeds = agenda(plan, &scenario, &population);
+    let phases = phase_starts(&deeds);
+    for (number, (at, deed)) in deeds.into_iter().enumerate() {
+        let due = epoch + Duration::from_millis(at);
+        sleep_until(due).await;
+        if phases.contains(&number) {
+            done.extend(end_phase(&mut doing, &log, nodes.len()).await?);
+            epoch += due.elapsed();
+        }
         match deed {
             Deed::Publish { node, lease_ms } => {
                 let person = &persons[node as usize];
@@ -195,6 +225,7 @@ pub async fn people(plan: &Full, seed: u64) -> Result<Measured, Refusal> {
         }
     }
     sleep_until(epoch + Duration::from_millis(plan.duration.0)).await;
+    done.extend(end_phase(&mut doing, &log, nodes.len()).await?);
     let total = counted(&nodes, &log).await?;
     measured.connections = connections(&nodes).await?;
     for kind in Kind::ALL {
@@ -206,9 +237,8 @@ pub async fn people(plan: &Full, seed: u64) -> Result<Measured, Refusal> {
             measured.duplicates += (after.1 - before.1) as f64;
         }
     }
-    while let Some(done) = doing.join_next().await {
-        let done = done.map_err(|e| failed(&e))??;
-        if let (Reply::Found(report), Some(relevant)) = done {
+    for outcome in done {
+        if let (Reply::Found(report), Some(relevant)) = outcome? {
             measured.search.push(report.elapsed_ms as f64);
             let found: BTreeSet<&str> = report.results.iter().map(|row| row.view.as_str()).collect();
             let hits = relevant.iter().filter(|view| found.contains(view.did().as_str())).count();
@@ -224,6 +254,33 @@ pub async fn people(plan: &Full, seed: u64) -> Result<Measured, Refusal> {
     let log = log.lock().unwrap_or_else(PoisonError::into_inner);
     conclude(&mut measured, &log, &ordered, observers);
     Ok(measured)
+}
+
+/// The deeds that begin a phase: no kind of deed occurs both before them and from them on.
+fn phase_starts(deeds: &[(u64, Deed)]) -> BTreeSet<usize> {
+    let kinds = Vec::from_iter(deeds.iter().map(|(_, deed)| discriminant(deed)));
+    let (mut starts, mut end) = (BTreeSet::new(), 0);
+    for (number, kind) in kinds.iter().enumerate() {
+        if number > end {
+            starts.insert(number);
+        }
+        end = end.max(kinds.iter().rposition(|other| other == kind).unwrap_or(number));
+    }
+    starts
+}
+
+/// Waits for the commands under way and for the messages that they cause, so that a slow machine does not mix two phases.
+async fn end_phase(doing: &mut JoinSet<Done>, log: &Mutex<Log>, nodes: usize) -> Result<Vec<Done>, Refusal> {
+    let mut done = Vec::new();
+    while let Some(outcome) = doing.join_next().await {
+        done.push(outcome.map_err(|e| failed(&e))?);
+    }
+    let end = Instant::now() + PHASE_PATIENCE;
+    let is_quiet = || log.lock().unwrap_or_else(PoisonError::into_inner).is_quiet(nodes);
+    while !is_quiet() && Instant::now() < end {
+        sleep(PHASE_POLL).await;
+    }
+    Ok(done)
 }
 
 /// A home with the person's keys and credentials, whose node has not joined the network.
@@ -282,6 +339,7 @@ async fn start(
             node: number,
             view: persons[number as usize].identity.view.public(),
             received: Received::default(),
+            lookups: 0,
             log: Arc::clone(log),
         };
         let trial = Trial { lag: Some(lag), counters: true, ..Trial::default() };
