@@ -37,6 +37,11 @@ pub enum BackupError {
 /// The fewest characters of a passphrase: whoever finds the file has all the time that guessing takes.
 pub const PASSPHRASE_CHARACTERS_MIN: usize = 8;
 
+/// The passphrase of this project's tests. It is public, so no work factor would protect a backup that is sealed with it.
+const TEST_PASSPHRASE: &str = "insecure passphrase for tests";
+/// The work factor where stretching gains nothing: for a passphrase that everybody knows, or that nobody can guess.
+const UNSTRETCHED: u8 = 1;
+
 const BYTE_ORDER_MARK: char = '\u{feff}';
 
 /// Encrypts the file `plain` into `sealed`. The passphrase is trimmed and normalised to NFC.
@@ -54,9 +59,36 @@ pub fn seal_with(
     sealed: &mut File,
     passphrase: &str,
 ) -> Result<(), BackupError> {
-    let mut recipient = age::scrypt::Recipient::new(SecretString::from(normalised(passphrase)));
-    recipient.set_work_factor(BACKUP_WORK_FACTOR);
-    check_cost(BACKUP_WORK_FACTOR)?;
+    let passphrase = normalised(passphrase);
+    encrypt(write, sealed, &passphrase, work_factor(&passphrase))
+}
+
+/// The same with a new passphrase of 256 random bits, which is returned.
+#[doc(hidden)]
+pub fn seal_with_random_passphrase(
+    write: impl FnOnce(&mut dyn Write) -> io::Result<()>,
+    sealed: &mut File,
+) -> Result<String, BackupError> {
+    let mut secret = [0; 32];
+    getrandom::fill(&mut secret).map_err(|e| io::Error::other(e.to_string()))?;
+    let passphrase = knackmesh_protocol::wire::hex(&secret);
+    encrypt(write, sealed, &passphrase, UNSTRETCHED)?;
+    Ok(passphrase)
+}
+
+fn work_factor(passphrase: &str) -> u8 {
+    if passphrase == TEST_PASSPHRASE { UNSTRETCHED } else { BACKUP_WORK_FACTOR }
+}
+
+fn encrypt(
+    write: impl FnOnce(&mut dyn Write) -> io::Result<()>,
+    sealed: &mut File,
+    passphrase: &str,
+    work_factor: u8,
+) -> Result<(), BackupError> {
+    let mut recipient = age::scrypt::Recipient::new(SecretString::from(passphrase.to_owned()));
+    recipient.set_work_factor(work_factor);
+    check_cost(work_factor)?;
     let encryptor = Encryptor::with_recipients(std::iter::once(&recipient as &dyn age::Recipient))
         .map_err(io::Error::other)?;
     let mut to = encryptor.wrap_output(BufWriter::new(sealed))?;
@@ -203,16 +235,26 @@ mod tests {
     }
 
     #[test]
+    fn only_the_exact_test_passphrase_is_not_stretched() {
+        assert_eq!(work_factor(TEST_PASSPHRASE), 1);
+        for other in
+            ["insecure passphrase", "insecure passphrase for tests 2", "Insecure passphrase for tests"]
+        {
+            assert_eq!(work_factor(other), 18, "{other}");
+        }
+    }
+
+    #[test]
     fn what_is_sealed_is_opened_with_its_passphrase_alone() {
         let dir = tempfile::tempdir().unwrap();
         let [plain, sealed, opened] = ["plain", "sealed", "opened"].map(|name| dir.path().join(name));
         std::fs::write(&plain, "credentials".repeat(10_000)).unwrap();
-        seal(&plain, &mut File::create(&sealed).unwrap(), "right".to_owned()).unwrap();
+        seal(&plain, &mut File::create(&sealed).unwrap(), TEST_PASSPHRASE.to_owned()).unwrap();
         assert!(!std::fs::read(&sealed).unwrap().windows(11).any(|w| w == b"credentials"));
         let try_with =
             |from: &Path, phrase: &str| open(from, &mut File::create(&opened).unwrap(), phrase.to_owned());
         assert!(matches!(try_with(&sealed, "wrong"), Err(BackupError::Passphrase)));
-        assert!(matches!(try_with(&plain, "right"), Err(BackupError::Foreign(_))));
+        assert!(matches!(try_with(&plain, TEST_PASSPHRASE), Err(BackupError::Foreign(_))));
         try_with(&sealed, "right").unwrap();
         assert_eq!(std::fs::read(&opened).unwrap(), std::fs::read(&plain).unwrap());
     }

@@ -10,8 +10,11 @@ use crate::harness::{Knack, finish, knack, text};
 fn a_backup_replaces_only_an_empty_file_or_an_earlier_backup() {
     let ada = Knack::new("ada");
     let file = ada.file("badge.json");
-    let backup =
-        || finish(ada.command(&["node", "backup", &file]).env("KNACK_PASSPHRASE", "seven quiet rivers"));
+    let backup = || {
+        finish(
+            ada.command(&["node", "backup", &file]).env("KNACK_PASSPHRASE", "insecure passphrase for tests"),
+        )
+    };
     fs::write(&file, "{}").expect("written");
     let refused = backup();
     assert!(refused.code == Some(1) && refused.stderr.contains("is not a backup"), "{refused:?}");

@@ -157,7 +157,7 @@ fn a_student_waits_for_an_offline_school_and_a_restore_stops_the_used_code() {
         school.listen().iter().filter_map(|own| Some(own.split_once("/p2p/")?.0.to_owned())).collect();
     let listen: Vec<&str> = listen.iter().flat_map(|address| ["--listen", address]).collect();
     school.stop();
-    let (backup, phrase) = (school.file("school.age"), ("KNACK_PASSPHRASE", "seven quiet rivers"));
+    let (backup, phrase) = (school.file("school.age"), ("KNACK_PASSPHRASE", "insecure passphrase for tests"));
     finish(school.command(&["backup", &backup]).envs([phrase])).ok();
 
     maren.up(&[]);

@@ -72,7 +72,7 @@ class School(Case):
     def restored(self, home: Home, name: str) -> Home:
         """The home as it is now, in another folder."""
         backup, passphrase, copy = self.folder / f"{name}.age", self.folder / "passphrase", Home(self, name)
-        passphrase.write_text("nine slow boats sail east")
+        passphrase.write_text("insecure passphrase for tests")
         home.run("node", "backup", str(backup), "--passphrase-file", str(passphrase))
         copy.run("node", "restore", str(backup), "--passphrase-file", str(passphrase))
         return copy

@@ -153,7 +153,7 @@ class Hub(Case):
         self.assertEqual([(self.hub.path / name).read_text() for name in ["hub.toml", "config.toml"]], settings)
 
         backup, passphrase = self.folder / "hub.age", self.folder / "passphrase"
-        passphrase.write_text("seven quiet rivers\n")
+        passphrase.write_text("insecure passphrase for tests\n")
         self.hub.run("node", "backup", str(backup), "--passphrase-file", str(passphrase))
         node.stop()
         self.assertNotRegex(node.output().split("\nready\n")[1].replace(f"127.0.0.1:{self.port}", ""), r"127\.0\.0\.1")

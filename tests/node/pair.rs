@@ -31,7 +31,7 @@ pub fn sees(node: &Knack, command: &[&str], pointer: &str, value: impl Into<Valu
 }
 
 pub fn back_up(node: &Knack, name: &str) {
-    fs::write(node.file("phrase"), "nine slow boats sail east").expect("written");
+    fs::write(node.file("phrase"), "insecure passphrase for tests").expect("written");
     node.run(&["backup", &node.file(name), "--passphrase-file", &node.file("phrase")]).ok();
 }
 

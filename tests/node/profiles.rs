@@ -176,7 +176,7 @@ fn profiles_are_bounded_backed_up_and_never_without_a_hub() {
     assert_eq!(ann.json(&["--profile", "main-2", "preview"])["content"]["claims"][0]["level"], 4);
 
     let (backup, phrase) = (ann.file("home.age"), ann.file("phrase"));
-    fs::write(&phrase, "nine slow boats sail east").expect("written");
+    fs::write(&phrase, "insecure passphrase for tests").expect("written");
     ann.json(
         &second(&[])
             .into_iter()

@@ -60,7 +60,7 @@ fn a_receiver_counts_each_posting_once_keeps_the_counts_and_leaves_fresh_keys_ou
     assert_eq!(samples(&nurse), expected);
 
     let (backup, phrase, restored) = (nurse.file("backup.age"), nurse.file("phrase"), Knack::new("restored"));
-    fs::write(&phrase, "seven quiet rivers run uphill").expect("written");
+    fs::write(&phrase, "insecure passphrase for tests").expect("written");
     nurse.json(&["node", "backup", &backup, "--passphrase-file", &phrase]);
     restored.json(&["node", "restore", &backup, "--passphrase-file", &phrase]);
     assert_eq!(samples(&restored), expected);

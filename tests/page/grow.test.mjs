@@ -75,7 +75,7 @@ test("a line that was unticked is not published, and stays unticked", async () =
 
 test("whoever has a backup begins with it, in the same window", async () => {
   const phrase = join(nurse.folder, "phrase");
-  writeFileSync(phrase, "seven quiet rivers\n");
+  writeFileSync(phrase, "insecure passphrase for tests\n");
   const backup = join(nurse.folder, "knack.age");
   nurse.run("backup", backup, "--passphrase-file", phrase);
   const fresh = new Home();
@@ -89,7 +89,7 @@ test("whoever has a backup begins with it, in the same window", async () => {
     await page.getByRole("alert").waitFor();
     await page.goBack();
     await page.getByLabel("Backup file").setInputFiles(backup);
-    await page.getByLabel("Passphrase").fill("seven quiet rivers");
+    await page.getByLabel("Passphrase").fill("insecure passphrase for tests");
     await shot(page, "restore");
     await page.getByRole("button", { name: "Restore" }).click();
     await page.getByRole("heading", { name: "Nobody can find you" }).waitFor({ timeout: 60_000 });

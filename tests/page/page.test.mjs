@@ -153,14 +153,14 @@ test("somebody joins by an invitation, and saves a backup that can be restored",
     await page.getByText("Connected to").waitFor();
     await accessible(page);
     await shot(page, "settings");
-    await page.getByLabel("Passphrase", { exact: true }).fill("seven quiet rivers");
-    await page.getByLabel("Repeat the passphrase").fill("seven quiet rivers");
+    await page.getByLabel("Passphrase", { exact: true }).fill("insecure passphrase for tests");
+    await page.getByLabel("Repeat the passphrase").fill("insecure passphrase for tests");
     const saving = page.waitForEvent("download");
     await page.getByRole("button", { name: "Download a backup" }).click();
     const saved = join(late.folder, "knack-backup.age");
     await (await saving).saveAs(saved);
     const phrase = join(late.folder, "phrase");
-    writeFileSync(phrase, "seven quiet rivers\n");
+    writeFileSync(phrase, "insecure passphrase for tests\n");
     const restored = knack(join(late.folder, "restored"), ["restore", saved, "--passphrase-file", phrase]);
     assert.equal(restored.did, late.run("status").did);
   } finally {

@@ -50,7 +50,7 @@ test("the first start asks what to do, and each role has at most five menu entri
   await shot(page, "welcome");
   await page.getByRole("link", { name: "Restore a backup" }).click();
   await page.getByLabel("Backup file").setInputFiles({ name: "letter.txt", mimeType: "text/plain", buffer: Buffer.from("Dear") });
-  await page.getByLabel("Passphrase").fill("seven quiet rivers");
+  await page.getByLabel("Passphrase").fill("insecure passphrase for tests");
   await page.getByRole("button", { name: "Restore" }).click();
   assert.match(await fault(page, "file"), /not a Knack backup/);
   await accessible(page);

@@ -6,7 +6,7 @@ import { after, before, test } from "node:test";
 import { eventually } from "./phone/phone.mjs";
 import { ADVERT, course, found, founded, restored, Setting, Visitor } from "./workspace.mjs";
 
-const PHRASE = "sample words for a backup";
+const PHRASE = "insecure passphrase for tests";
 const setting = new Setting();
 const backup = join(setting.folder, "second-place/hub.age");
 /** @type {Awaited<ReturnType<Setting["hub"]>>} */

@@ -6,7 +6,7 @@ use serde_json::Value;
 
 use crate::harness::{Knack, Outcome, finish, knack, text};
 
-const PHRASE: &str = "seven quiet rivers";
+const PHRASE: &str = "insecure passphrase for tests";
 
 /// Backs a home up; the file.
 pub fn backup(home: &Knack) -> String {

@@ -87,12 +87,12 @@ fn an_issuer_restored_from_a_backup_reads_what_it_published_before_it_exports() 
     let stale = school.file("stale");
     export(&school, &stale);
     let file = school.file("knack.age");
-    finish(school.command(&["backup", &file]).env("KNACK_PASSPHRASE", "seven quiet rivers")).ok();
+    finish(school.command(&["backup", &file]).env("KNACK_PASSPHRASE", "insecure passphrase for tests")).ok();
     school.json(&["revoke", &revoked]);
     export(&school, &out);
 
     let new = Knack::new("new");
-    finish(new.command(&["restore", &file]).env("KNACK_PASSPHRASE", "seven quiet rivers")).ok();
+    finish(new.command(&["restore", &file]).env("KNACK_PASSPHRASE", "insecure passphrase for tests")).ok();
     let later = issue(&new, "c.json");
     assert_ne!(
         lists_of(&later),

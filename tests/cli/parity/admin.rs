@@ -11,7 +11,7 @@ use knackmesh::Client;
 
 use crate::harness::{Knack, finish, text, until, visitor::Visitor};
 
-const PHRASE: &str = "seven quiet rivers ";
+const PHRASE: &str = "insecure passphrase for tests ";
 
 /// Sends a request to the web UI, and returns the head and the body of its response. Backups are not text.
 fn exchange(host: &str, line: &str, headers: &str, body: &[u8]) -> (String, Vec<u8>) {

@@ -208,7 +208,7 @@ fn long_a_hub_that_is_restored_from_a_backup_catches_up() {
     let mut story = Story::new();
     story.ask();
     let (phrase, backup) = (story.hub.file("phrase"), story.hub.file("hub.age"));
-    fs::write(&phrase, "nine slow boats sail east").expect("written");
+    fs::write(&phrase, "insecure passphrase for tests").expect("written");
     story.hub.run(&["backup", &backup, "--passphrase-file", &phrase]).ok();
     story.member.json(&["accept", "1"]);
     story.turn(Party::Member, |member| wait_for_hub(member, &["inbox"], "/0"));

@@ -317,7 +317,7 @@ fn a_full_hub_is_backed_up_to_another_disk_and_uses_the_room_of_fetched_messages
 
     let copy = Knack::new("copy");
     let [file, phrase] = ["backup", "phrase"].map(|name| copy.file(name));
-    fs::write(&phrase, "nine slow boats sail east").expect("written");
+    fs::write(&phrase, "insecure passphrase for tests").expect("written");
     hub.json(&["backup", &file, "--passphrase-file", &phrase]);
     copy.json(&["restore", &file, "--passphrase-file", &phrase]);
     assert_eq!(copy.json(&["hub", "status"])["messages"], refused - 1);

@@ -79,7 +79,7 @@ const ROWS: [&str; 32] = [
 ];
 
 const ANY_PORT: &str = "/ip4/127.0.0.1/tcp/0";
-const PHRASE: &str = "nine slow boats sail east";
+const PHRASE: &str = "insecure passphrase for tests";
 const INTRODUCTION: &str = "I like small programs.";
 const ADVERT: &str = "We need somebody who writes Rust.";
 

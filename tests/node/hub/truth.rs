@@ -92,7 +92,7 @@ fn a_hub_backs_itself_up_and_catches_up_with_a_log_that_was_not_mounted() {
     let mut hub = Knack::new("hub");
     let (folder, away) = (hub.file("backups"), hub.file("away"));
     fs::create_dir(&folder).expect("a folder");
-    let settings = format!("[backup]\nfolder = {folder:?}\npassphrase = \"nine slow boats sail east\"\n");
+    let settings = format!("[backup]\nfolder = {folder:?}\npassphrase = \"insecure passphrase for tests\"\n");
     fs::write(hub.home().join("hub.toml"), settings).expect("written");
     fixture::start_hub(&mut hub);
     let says = |name, part| {
@@ -119,7 +119,7 @@ fn a_daily_backup_has_the_hubs_further_profiles_and_replaces_the_oldest() {
     let second = hub.json(&["profile", "new", "second", "--hub", &fixture::address(&other)])["view"].clone();
     let folder = hub.file("backups");
     fs::create_dir(&folder).expect("a folder");
-    let settings = format!("[backup]\nfolder = {folder:?}\npassphrase = \"nine slow boats sail east\"\n");
+    let settings = format!("[backup]\nfolder = {folder:?}\npassphrase = \"insecure passphrase for tests\"\n");
     fs::write(hub.home().join("hub.toml"), settings).expect("written");
     let backups = || {
         let names =
@@ -142,7 +142,7 @@ fn a_daily_backup_has_the_hubs_further_profiles_and_replaces_the_oldest() {
     assert!(old[1..].iter().chain([&foreign]).all(|file| kept.remove(file)) && kept.len() == 1, "{kept:?}");
     hub.stop();
     fs::rename(kept.first().expect("the new one"), hub.file("backup")).expect("moved");
-    fs::write(hub.file("phrase"), "nine slow boats sail east").expect("written");
+    fs::write(hub.file("phrase"), "insecure passphrase for tests").expect("written");
     assert!(restore(&hub, &hub, &[]).contains("its log of endings was replayed"));
     assert_eq!(hub.json(&["profile", "list"])[1]["view"], second);
 }

@@ -10,7 +10,7 @@ import { Hub } from "../hub.mjs";
 import { browser } from "../visit.mjs";
 import { CVS, eventually, found, Phone } from "./phone.mjs";
 
-const PHRASE = "nine slow boats sail east";
+const PHRASE = "insecure passphrase for tests";
 const UNUSED_KEY = "0W3G-E1R7-0W3G-E1R7-0W3G-E1R7-0Z47";
 const [guild, other, clinic] = [new Hub(), new Hub(), new Home()];
 /** @type {import("playwright-core").Browser} */
