@@ -51,6 +51,9 @@ pub const WALLET_SETTINGS: &str = "wallets.toml";
 /// The settings of a workspace on its own server.
 #[doc(hidden)]
 pub const WORKSPACE_SETTINGS: &str = "workspace.toml";
+/// The folder of the backup that a hub writes before it migrates.
+#[doc(hidden)]
+pub const UPGRADE_BACKUP: &str = "upgrade-backup";
 /// What a backup holds besides the keys, where a home has it.
 const OPTIONAL_FILES: [&str; 8] = [
     CONFIG,

@@ -103,16 +103,24 @@ pub fn pack(
     now: Timestamp,
     is_move: bool,
 ) -> Result<(), StoreError> {
-    let archive = Database::open(path, &FORM)?;
+    add_files(&Database::open(path, &FORM)?, files, now, is_move)
+}
+
+/// [`pack`] for an open copy of any format.
+pub(super) fn add_files(
+    archive: &Database,
+    files: &BTreeMap<String, Vec<u8>>,
+    now: Timestamp,
+    is_move: bool,
+) -> Result<(), StoreError> {
     archive.write(|c| {
         c.execute_batch("create table files (name text primary key, bytes blob not null) strict")?;
         let mut insert = c.prepare("insert into files (name, bytes) values (?1, ?2)")?;
         files.iter().try_for_each(|(name, bytes)| insert.execute(params![name, bytes]).map(drop))
     })?;
-    let archive = Store::over(archive);
     archive.set(if is_move { MOVING } else { "archived" }, &now)?;
-    archive.flush()?;
-    archive.database.checkpoint()
+    archive.commit()?;
+    archive.checkpoint()
 }
 
 /// Adds a file to the archive at `path`.

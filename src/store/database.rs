@@ -102,9 +102,20 @@ impl Database {
     }
 
     fn writable(path: &Path, form: &Form) -> Result<Self, StoreError> {
+        let database = Self::unmigrated(path)?;
+        database.migrate(form)?;
+        Ok(database)
+    }
+
+    /// Opens and locks an existing file in the format that it has.
+    pub fn unmigrated(path: &Path) -> Result<Self, StoreError> {
         let refused = |e: rusqlite::Error| refusal(path, &e);
         let flags = OpenFlags::SQLITE_OPEN_READ_WRITE | OpenFlags::SQLITE_OPEN_NO_MUTEX;
         let connection = Connection::open_with_flags(path, flags).map_err(refused)?;
+        // SQLite falls back to reading, and would then fail to take the lock.
+        if connection.is_readonly(rusqlite::MAIN_DB).map_err(refused)? {
+            return Err(StoreError::ReadOnly(path.to_owned()));
+        }
         // Whoever waits for another process asks its node meanwhile.
         connection.busy_timeout(Duration::ZERO).map_err(refused)?;
         connection.execute_batch(if system::IS_BROWSER { BROWSER_SETTINGS } else { SETTINGS }).map_err(
@@ -113,15 +124,19 @@ impl Database {
                 refused => refused,
             },
         )?;
-        let database = Self::over(connection, path, false);
-        let version = database.version()?;
+        Ok(Self::over(connection, path, false))
+    }
+
+    /// Brings the file to the present format, in one transaction.
+    pub fn migrate(&self, form: &Form) -> Result<(), StoreError> {
+        let version = self.version()?;
         let lacking = form.lacks(version).ok_or(StoreError::Version(version))?;
-        if !lacking.is_empty() {
+        if version != form.version() {
             let made =
                 format!("begin; {} pragma user_version = {}; commit", lacking.concat(), form.version());
-            database.connection().execute_batch(&made).map_err(refused)?;
+            self.connection().execute_batch(&made).map_err(|e| self.refusal(&e))?;
         }
-        Ok(database)
+        Ok(())
     }
 
     /// Opens a copy in `dir`, which goes with it, of what belongs at `path`: to be read alone.
@@ -131,7 +146,7 @@ impl Database {
     }
 
     /// On a disk that cannot be written to, a copy is read of what a killed process left in the log, or an earlier version wrote.
-    fn unwritable(path: &Path, form: &Form) -> Result<Self, StoreError> {
+    pub fn unwritable(path: &Path, form: &Form) -> Result<Self, StoreError> {
         let log = beside(path, "-wal");
         let has_log = fs::metadata(&log).is_ok_and(|log| log.len() > 0);
         if !has_log {
@@ -173,7 +188,7 @@ impl Database {
         }
     }
 
-    fn version(&self) -> Result<u32, StoreError> {
+    pub fn version(&self) -> Result<u32, StoreError> {
         let version = self.connection().pragma_query_value(None, "user_version", |row| row.get(0));
         version.map_err(|e| self.refusal(&e))
     }

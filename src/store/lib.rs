@@ -48,6 +48,8 @@ mod statements;
 mod teams;
 mod trees;
 mod trends;
+#[cfg(not(target_os = "wasi"))]
+mod upgrade;
 pub mod workspace;
 
 use std::{
@@ -82,6 +84,8 @@ pub use self::postings::KeptPosting;
 pub use self::saved_jobs::{Mark as CandidateMark, Marks, Match, MatchFacts};
 pub use self::snapshot::parts_folder;
 pub use self::trends::Origin;
+#[cfg(not(target_os = "wasi"))]
+pub use self::upgrade::expire_upgrade_backup;
 pub use self::{
     archive::{Restored, add_to_archive, mark_restored, pack, unpack},
     consents::{Act, Consent, Consents, Deletion, NETWORK, Recipient},
@@ -131,6 +135,8 @@ const FORM: Form = Form {
             hub::mailboxes::TABLES,
         ],
         &[shares::TABLES, mails::TABLES],
+        // Format 10 adds no table. It keeps out releases that would ignore records, such as a hub's bars.
+        &[],
     ],
 };
 
@@ -246,7 +252,7 @@ pub struct Published {
 }
 
 impl Store {
-    /// Opens or makes the store of a home. One of format 1 is brought into this format first.
+    /// Opens or makes the store of a home. One of an earlier format is migrated, and a hub is backed up before that.
     ///
     /// # Errors
     /// When another process has it open, the disk refuses, or it is of another version.
@@ -254,6 +260,13 @@ impl Store {
         #[cfg(not(target_os = "wasi"))]
         if let Some(elsewhere) = migration::bring(home)? {
             return Ok(Self::over(Database::elsewhere(elsewhere, "own.db", &home.own(), &FORM)?));
+        }
+        #[cfg(not(target_os = "wasi"))]
+        match upgrade::prepare(home) {
+            Err(StoreError::ReadOnly(_) | StoreError::NoSpace(_)) => {
+                return Ok(Self::over(Database::unwritable(&home.own(), &FORM)?));
+            }
+            prepared => prepared?,
         }
         Ok(Self::over(Database::open(&home.own(), &FORM)?))
     }

@@ -43,6 +43,7 @@ const WRITTEN: &[&str] = &[
     "workspace.toml",
     "knackmesh-workspace.service",
     super::hosted::WORKSPACES,
+    super::UPGRADE_BACKUP,
     "wallets.lock",
     "knackmesh-hub.service",
     "https.json",
@@ -115,7 +116,7 @@ impl Home {
     }
 }
 
-fn entries(dir: &Path) -> Result<Vec<PathBuf>, HomeError> {
+pub(super) fn entries(dir: &Path) -> Result<Vec<PathBuf>, HomeError> {
     let paths = fs::read_dir(dir).and_then(|all| all.map(|entry| Ok(entry?.path())).collect());
     paths.map_err(|e| HomeError::Io(dir.to_owned(), e))
 }

@@ -1,6 +1,6 @@
 //! The homes that a hub hosts as workspaces, each in `workspaces/ID/`.
 
-use super::Home;
+use super::{Home, HomeError, erasure::entries};
 
 pub(super) const WORKSPACES: &str = "workspaces";
 
@@ -10,6 +10,13 @@ impl Home {
     pub fn host(&self) -> Option<Home> {
         let dir = self.dir.parent().filter(|above| above.ends_with(WORKSPACES))?.parent()?;
         dir.join("hub.toml").exists().then(|| Home { dir: dir.to_owned() })
+    }
+
+    /// The homes of this hub's workspaces.
+    pub fn workspaces(&self) -> Result<Vec<Home>, HomeError> {
+        let dir = self.dir.join(WORKSPACES);
+        let paths = if dir.is_dir() { entries(&dir)? } else { Vec::new() };
+        Ok(paths.iter().filter_map(|path| self.workspace(path.file_name()?.to_str()?)).collect())
     }
 
     /// The home of one of this hub's workspaces. `None` if `id` is not an id.

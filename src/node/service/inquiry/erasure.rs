@@ -106,6 +106,8 @@ impl OpenHome {
     }
 
     fn sweep(&mut self, at: Timestamp) -> Result<(), StoreError> {
+        #[cfg(not(target_os = "wasi"))]
+        crate::store::expire_upgrade_backup(&self.home, at);
         self.convert_earlier_query()?;
         if !self.store.is_sweep_due(at)? {
             return Ok(());
