@@ -43,7 +43,7 @@ fn contains(read: &Value, sent: &Value) -> bool {
     }
 }
 
-/// The nodes of 0.2.0 to 0.4.0 understand each line of the file. `cli` tests the typed methods, which began with 0.3.0.
+/// The nodes of 0.2.0 to 0.5.0 understand each line of the file. `cli` tests the typed methods, which began with 0.3.0.
 #[test]
 fn every_released_socket_request_is_read_whole() {
     let mut commands = BTreeSet::new();

@@ -1,14 +1,18 @@
-//! Releases 0.3.0 and 0.4.0: their homes, backups, commands, HTTP API and socket methods keep working.
+//! Releases from 0.3.0 on: their homes, backups, commands, HTTP API and socket methods keep working.
 //!
-//! Those programs wrote everything in `former/0.3.0/` and `former/0.4.0/`; the people and keys are sample data. In both,
+//! Those programs wrote everything in `former/VERSION/`; the people, keys and passwords are sample data. In each,
 //! `member` uses `hub`, where an inquiry of `seeker` waits for her, and `issuer` has a pickup that nobody has collected.
-//! 0.4.0 adds `guild`, a hub with a web site, and its users `college`, `worker` and `firm`. The name of the folder in
-//! which its homes were written was replaced by `/srv/sample/knack-0.4.0`.
+//! 0.4.0 adds `guild`, a hub with a web site, and its users `college`, `worker` and `firm`. 0.5.0 adds `association`, a hub
+//! with workspaces, and its members. The name of the folder in which homes were written was replaced by `/srv/sample/knack-VERSION`.
+
+mod hosted;
+mod upgrade;
 
 use std::{
     collections::{BTreeMap, BTreeSet},
     fs,
     io::{BufRead, BufReader, Write},
+    net::TcpListener,
     os::unix::net::UnixStream,
     process::Command,
     sync::{Arc, OnceLock},
@@ -41,7 +45,7 @@ struct Release {
     methods: usize,
 }
 
-static RELEASES: [Release; 2] = [
+static RELEASES: [Release; 3] = [
     // Commit 7edfd4f, home format 8.
     Release {
         version: "0.3.0",
@@ -66,8 +70,34 @@ static RELEASES: [Release; 2] = [
         commands: 227,
         methods: 202,
     },
+    // Commit 6f4a510, home format 9. Only the methods that 0.4.0 lacks are listed.
+    Release {
+        version: "0.5.0",
+        homes: &[
+            "issuer",
+            "holder",
+            "seeker",
+            "member",
+            "hub",
+            "college",
+            "worker",
+            "firm",
+            "guild",
+            "association",
+            "ada",
+            "ben",
+            "eva",
+        ],
+        backed_up: "worker",
+        restored: ["profile", "--profile evenings profile", "hub list", "inquiry interview 1"],
+        written_unix_seconds: 1_798_815_541,
+        seconds_back: OnceLock::new(),
+        outputs: 89,
+        commands: 246,
+        methods: 62,
+    },
 ];
-static LATEST: &Release = &RELEASES[1];
+static LATEST: &Release = &RELEASES[2];
 
 impl Release {
     fn fixture(&self, name: &str) -> String {
@@ -85,12 +115,17 @@ impl Release {
         lines.filter(|line| line["home"] == home).collect()
     }
 
-    /// A new home on the day of the release.
-    fn fresh(&self, name: &str) -> Knack {
+    /// The environment of a process that runs some days after the release.
+    fn clock(&self, days: i64) -> Vec<(&'static str, String)> {
         let now = || UNIX_EPOCH.elapsed().expect("after 1970").as_secs() as i64;
         let back = self.seconds_back.get_or_init(|| now() - self.written_unix_seconds);
+        shifted_clock(&format!("{:+}s", days * 86_400 - back))
+    }
+
+    /// A new home on the day of the release.
+    fn fresh(&self, name: &str) -> Knack {
         let mut home = Knack::new(name);
-        home.environment = shifted_clock(&format!("{:+}s", -back));
+        home.environment = self.clock(0);
         home
     }
 
@@ -104,21 +139,27 @@ impl Release {
         home
     }
 
-    /// A home with its node running on free ports, without the peers and the mail relay of its day.
+    /// A home with its node running.
     fn running(&self, name: &str, bootstrap: &[String]) -> Knack {
         let mut home = self.home(name);
+        self.start(&mut home, bootstrap);
+        home
+    }
+
+    /// Starts a node on free ports, without the peers, the mail relay and the backup folder of its day.
+    fn start(&self, home: &mut Knack, bootstrap: &[String]) {
         home.json(&["node", "config", "unset", "bootstrap"]);
-        if name == "guild" {
+        if ["guild", "association"].contains(&home.name.as_str()) {
             home.json(&["node", "config", "unset", "network.announce"]);
             let file = home.home().join("hub.toml");
-            let settings = fs::read_to_string(&file).expect("settings");
-            let (settings, _) = settings.split_once("[https]").expect("a web site");
+            let mut settings: toml::Table =
+                fs::read_to_string(&file).expect("settings").parse().expect("TOML");
+            settings.retain(|section, _| !["https", "mail", "backup"].contains(&section));
             let [cert, key] = ["cert.pem", "key.pem"].map(|name| self.fixture(name));
             let https = format!("[https]\nlisten = '127.0.0.1:0'\ncert = {cert:?}\nkey = {key:?}\n");
             fs::write(file, format!("{settings}{https}")).expect("written");
         }
         home.up(bootstrap);
-        home
     }
 
     /// Asserts that the commands which are `wanted` print all that the release printed; how many they are.
@@ -164,11 +205,43 @@ fn address(node: &Knack) -> String {
     node.listen().iter().find(|line| line.contains("/tcp/")).expect("it listens").clone()
 }
 
-/// The hub has another port than on the day of the release. Both nodes have just started, so the first request may time out.
+/// The hub has another port than on the day of the release.
+#[track_caller]
 fn use_again(member: &Knack, options: &[&str], hub: &Knack) {
-    let address = address(hub);
-    let args = [options, &["hub", "use", &address]].concat();
-    until("the hub is reached", || Some(member.run(&args)).filter(|outcome| outcome.code != Some(6))).ok();
+    member.json(&[options, &["hub", "use", &address(hub)]].concat());
+}
+
+/// The web site of a running hub.
+struct Site {
+    browser: ureq::Agent,
+    port: String,
+}
+
+impl Site {
+    fn of(hub: &Knack) -> Site {
+        let port = until("the site listens", || {
+            Some(hub.talk().split_once("web server listens on 127.0.0.1:")?.1.split_once('\n')?.0.to_owned())
+        });
+        // The certificate is valid on the day of the release, and this process has today's clock.
+        let tls = ureq::tls::TlsConfig::builder().disable_verification(true);
+        let tls = tls.unversioned_rustls_crypto_provider(Arc::new(rustls::crypto::ring::default_provider()));
+        let config = ureq::Agent::config_builder().tls_config(tls.build()).proxy(None);
+        Site { browser: config.http_status_as_error(false).build().into(), port }
+    }
+
+    /// The URL of a path, or of a link that has the port of its day.
+    fn url(&self, link: &str) -> String {
+        let path =
+            link.trim_start_matches("https://localhost:").trim_start_matches(|c: char| c.is_ascii_digit());
+        format!("https://localhost:{}{path}", self.port)
+    }
+
+    fn page(&self, link: &str, headers: &[(&str, &str)]) -> String {
+        let request = headers
+            .iter()
+            .fold(self.browser.get(self.url(link)), |request, (name, value)| request.header(*name, *value));
+        request.call().expect("an answer").body_mut().read_to_string().expect("text")
+    }
 }
 
 #[test]
@@ -236,11 +309,26 @@ fn the_inquiries_that_wait_at_their_hubs_are_answered() {
         member.json(&["inquiry", "accept", "1", "--contact", "mia@example.org"]);
 
         let seeker = release.running("seeker", &[address(&hub)]);
-        // The inquiry of 0.4.0 asks for no skill that she can prove.
+        // The later inquiries ask for no skill that she can prove.
         let proof = (release.version == "0.3.0").then(|| json!({"holder": member.did(), "verified": true}));
         let answer = json!({"state": "accepted", "presented": proof});
         until("the answer arrives", || holds(&seeker.json(&["inquiry", "show", "2"]), &answer).then_some(()));
     }
+}
+
+#[test]
+fn a_member_reaches_a_moved_hub_whose_old_address_is_silent() {
+    let (mut hub, mut member) = (LATEST.running("hub", &[]), LATEST.running("member", &[]));
+    use_again(&member, &[], &hub);
+    let port = address(&hub).split('/').nth(4).expect("a port").to_owned();
+    member.stop();
+    hub.stop();
+    let silent = TcpListener::bind(format!("127.0.0.1:{port}")).expect("the hub's former port");
+    silent.set_nonblocking(true).expect("set");
+    hub.up(&[]);
+    member.up(&[]);
+    let _unanswered = until("the old address is dialled", || silent.accept().ok());
+    use_again(&member, &[], &hub);
 }
 
 #[test]
@@ -259,33 +347,35 @@ fn their_pickup_codes_are_collected() {
 
 #[test]
 fn a_hub_still_has_its_pages_its_vault_and_the_inquiry_for_a_second_profile() {
-    let guild = LATEST.running("guild", &[]);
-    let port = until("the site listens", || {
-        Some(guild.talk().split_once("web server listens on 127.0.0.1:")?.1.split_once('\n')?.0.to_owned())
-    });
-    let moved = |link: &str| link.replace(":24753/", &format!(":{port}/"));
-    // The certificate is valid on the day of the release, and this process has today's clock.
-    let tls = ureq::tls::TlsConfig::builder().disable_verification(true);
-    let tls = tls.unversioned_rustls_crypto_provider(Arc::new(rustls::crypto::ring::default_provider()));
-    let config = ureq::Agent::config_builder().tls_config(tls.build()).proxy(None);
-    let browser: ureq::Agent = config.http_status_as_error(false).build().into();
-    for (link, words) in LATEST.read("pages.txt").lines().map(|line| line.split_once(' ').expect("words")) {
-        let page = browser.get(moved(link)).call().expect("an answer").body_mut().read_to_string();
-        assert!(page.as_ref().is_ok_and(|page| page.contains(words)), "{link} lacks {words}: {page:?}");
+    for (release, did, level) in [
+        (&RELEASES[1], "did:key:z6Mkq8yT953UNhv9cy7goQwrbniWZHMXUuM9urL1ad7oM17r", 4),
+        (&RELEASES[2], "did:key:z6MkmuBgmDmVi3gJLMLQpPLk5zTyqZ1RKsAsDx4pUxXccSGH", 3),
+    ] {
+        let guild = release.running("guild", &[]);
+        let site = Site::of(&guild);
+        for (link, words) in
+            release.read("pages.txt").lines().map(|line| line.split_once(' ').expect("words"))
+        {
+            let page = site.page(link, &[]);
+            assert!(page.contains(words), "{link} lacks {words}: {page}");
+        }
+
+        let mut baker = release.fresh("baker");
+        baker.environment.push(("SSL_CERT_FILE", release.fixture("ca.pem")));
+        baker.json(&["node", "config", "set", "fetch.allow_loopback", "true"]);
+        baker.json(&["node", "restore", &site.url(&release.read("sign-in-link"))]);
+        assert_eq!(baker.did(), did);
+        assert!(holds(&baker.json(&["profile"]), &json!({"claims": [{"label": "baker", "level": level}]})));
+
+        let worker = release.running("worker", &[]);
+        let evenings = |args: &[&str]| worker.json(&[&["--profile", "evenings"], args].concat());
+        use_again(&worker, &["--profile", "evenings"], &guild);
+        let inquiry = until("the inquiry arrives", || evenings(&["inquiry", "inbox"]).get(0).cloned());
+        assert!(
+            holds(&inquiry, &json!({"role": "Evening translation", "name": "Sample Works"})),
+            "{inquiry:#}"
+        );
     }
-
-    let mut baker = LATEST.fresh("baker");
-    baker.environment.push(("SSL_CERT_FILE", LATEST.fixture("ca.pem")));
-    baker.json(&["node", "config", "set", "fetch.allow_loopback", "true"]);
-    baker.json(&["node", "restore", &moved(&LATEST.read("sign-in-link"))]);
-    assert_eq!(baker.did(), "did:key:z6Mkq8yT953UNhv9cy7goQwrbniWZHMXUuM9urL1ad7oM17r");
-    assert!(holds(&baker.json(&["profile"]), &json!({"claims": [{"label": "baker", "level": 4}]})));
-
-    let worker = LATEST.running("worker", &[]);
-    let evenings = |args: &[&str]| worker.json(&[&["--profile", "evenings"], args].concat());
-    use_again(&worker, &["--profile", "evenings"], &guild);
-    let inquiry = until("the inquiry arrives", || evenings(&["inquiry", "inbox"]).get(0).cloned());
-    assert!(holds(&inquiry, &json!({"role": "Evening translation", "name": "Sample Works"})), "{inquiry:#}");
 }
 
 #[test]
@@ -294,8 +384,8 @@ fn their_homes_are_exported_and_erased_without_a_rest() {
         let home = release.home(name);
         home.json(&["node", "config", "unset", "bootstrap"]);
         home.json(&["node", "export", "--out", &home.file("data.zip")]);
-        // These would try for a minute to take leave of `guild`.
-        if !["college", "worker", "firm"].contains(&name) {
+        // These would try for a minute to take leave of their hub.
+        if !["college", "worker", "firm", "ada", "ben", "eva"].contains(&name) {
             let report = home.json(&["node", "erase", "--yes", "--force", "--wait", "0s"]);
             assert!(report["left"] == json!([]) && !home.home().exists(), "{name}: {report:#}");
         }

@@ -14,7 +14,7 @@ use crate::harness::{
 };
 
 /// Runs a script on a disk of 3 MiB at `$D`, in a namespace of its own.
-fn on_a_small_disk(script: &str) {
+pub fn on_a_small_disk(script: &str) {
     if !may_mount() {
         return;
     }

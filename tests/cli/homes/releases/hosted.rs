@@ -1,0 +1,93 @@
+//! The hub `association` of 0.5.0, with its console and three workspaces.
+//!
+//! Sample Works has a job and Eva's application, Sample School has issued certificates, and Sample Agency is barred. The bar, a
+//! revocation, Ben's withdrawal and the removal of the colleague Rene came after the daily backup, so only its log has them.
+
+use serde_json::json;
+
+use super::{LATEST, Site, holds, use_again};
+use crate::harness::{Knack, finish, until};
+
+const WORKSPACES: &str = "work.localhost:18540";
+const PASSWORD: &str = "four sample words here";
+const MARTAS_SESSION: &str = "__Host-session=UlFbW8DY98xB2K07JMjAnA";
+const MARTAS_TOKEN: &str =
+    "knack_34a77d2bf4_0d2d11aa7c70d8de9ef7db2318b9ca3caa54a175fced2c70a938cf1ce100990b";
+const ADA: &str = "did:key:z6Mki8uhc988brxrUxkdVUfiiE2MefmRLcocUCRPUtz3PdiB";
+const BEN: &str = "did:key:z6MkrcjHkFAEJeBJy8S9FGZa9Mrm6corT3U13di3Fg7MD7vx";
+
+#[track_caller]
+pub fn assert_barred(hub: &Knack) {
+    let agency = &hub.json(&["hub", "organisation"])["organisations"][0];
+    assert!(holds(agency, &json!({"name": "Sample Agency", "status": "barred"})), "{agency:#}");
+}
+
+/// Waits for the workspaces, and checks what the hub shows to everybody.
+fn site_of(hub: &Knack) -> Site {
+    let site = Site::of(hub);
+    let running = json!([{"state": "running"}, {"state": "running"}, {"state": "running"}]);
+    until("the workspaces run", || holds(&hub.json(&["hub", "workspace", "list"]), &running).then_some(()));
+    assert_barred(hub);
+    for (path, words) in [
+        ("/jobs", "Sample Works"),
+        ("/c/1DB4-WM3D-G136-86R5-2YFK", "Not revoked"),
+        ("/c/CDQT-5MXB-R74T-W3S5-YMQW", "Revoked"),
+    ] {
+        until(&format!("{path} says {words}"), || site.page(path, &[]).contains(words).then_some(()));
+    }
+    let found = hub.finds("wound care");
+    assert_eq!([ADA, BEN].map(|view| found.iter().any(|one| one == view)), [true, false]);
+    site
+}
+
+/// Sends a colleague's password, and returns the cookies.
+fn sign_in(site: &Site, email: &str) -> String {
+    let request = site.browser.post(site.url("/sign-in")).header("host", WORKSPACES);
+    let request = request.header("origin", format!("https://{WORKSPACES}")).config().max_redirects(0).build();
+    let response = request.send_form([("email", email), ("password", PASSWORD)]).expect("an answer");
+    let cookies = response.headers().get_all("set-cookie").iter();
+    Vec::from_iter(cookies.filter_map(|cookie| cookie.to_str().ok()?.split(';').next())).join("; ")
+}
+
+#[track_caller]
+fn assert_shows(site: &Site, cookies: &str, path: &str, words: &str) -> String {
+    let page = site.page(path, &[("host", WORKSPACES), ("cookie", cookies)]);
+    assert!(page.contains(words), "{path} lacks {words}: {page}");
+    page
+}
+
+#[track_caller]
+fn assert_sample_works(site: &Site) {
+    let cookies = &sign_in(site, "marta@example.org");
+    assert_shows(site, cookies, "/inbox/1", "Eva Sample");
+    assert_shows(site, cookies, "/inbox/1/cv", "Ten years of practice.");
+    assert!(!assert_shows(site, cookies, "/team", "priya@example.org").contains("rene@"));
+}
+
+#[test]
+fn its_workspaces_keep_their_colleagues_sessions_tokens_and_conversations() {
+    let hub = LATEST.running("association", &[]);
+    let site = site_of(&hub);
+    assert_sample_works(&site);
+    assert_shows(&site, MARTAS_SESSION, "/hire", "State the pay.");
+    assert_shows(&site, MARTAS_SESSION, "/hire/1", "Verified by Sample School");
+    let headers = [("host", WORKSPACES), ("authorization", &format!("Bearer {MARTAS_TOKEN}"))];
+    assert!(site.page("/api/v1/saved-jobs", &headers).contains(r#""title":"Nurse""#));
+    assert_shows(&site, &sign_in(&site, "office@example.org"), "/sign-in/code", "your authenticator app");
+
+    let eva = LATEST.running("eva", &[]);
+    use_again(&eva, &[], &hub);
+    let reply = || eva.json(&["inquiry", "show", "1"])["letters"].get(1).cloned();
+    assert_eq!(until("the reply arrives", reply)["text"], "This waited at the hub.");
+}
+
+#[test]
+fn its_daily_backup_is_restored_with_what_only_the_log_has() {
+    let mut hub = LATEST.fresh("association");
+    let [backup, log] = ["association.age", "association-endings.log"].map(|name| LATEST.fixture(name));
+    let mut restore = hub.command(&["node", "restore", &backup, "--log", &log]);
+    finish(restore.env("KNACK_PASSPHRASE", "square guide office paper frown canvas wagon")).ok();
+    LATEST.start(&mut hub, &[]);
+    let site = site_of(&hub);
+    assert_sample_works(&site);
+}

@@ -1,0 +1,151 @@
+//! Migrating released homes: the format that keeps earlier releases out, and the backup that a hub writes first.
+
+use std::{
+    fs::{self, File},
+    path::PathBuf,
+};
+
+use knackmesh::home::Home;
+
+use super::{LATEST, RELEASES, hosted::assert_barred};
+use crate::{
+    harness::{Knack, finish, machine::preload},
+    homes::{json, trouble::on_a_small_disk},
+};
+
+const FORMAT: u8 = 10;
+
+/// The formats of a home, its further profiles and its workspaces.
+fn formats(home: &Knack) -> Vec<u8> {
+    let home = Home::find(Some(home.home().to_owned())).expect("a home");
+    let homes = [home.profiles().expect("listed"), home.workspaces().expect("listed")].concat();
+    let format = |home: &Home| {
+        rusqlite::Connection::open(home.own())?.pragma_query_value(None, "user_version", |row| row.get(0))
+    };
+    homes.iter().map(|home| format(home).expect("a store")).collect()
+}
+
+fn folder(hub: &Knack) -> PathBuf {
+    hub.home().join("upgrade-backup")
+}
+
+/// The formats of the SQLite files in a hub's backup. Each begins at a multiple of the page size.
+fn backed_up_formats(hub: &Knack) -> Vec<u8> {
+    let passphrase = fs::read_to_string(folder(hub).join("passphrase")).expect("a passphrase");
+    let mut plain = File::create(hub.file("plain")).expect("a file");
+    knackmesh::backup::open(&folder(hub).join("hub.age"), &mut plain, passphrase).expect("it opens");
+    let plain = fs::read(hub.file("plain")).expect("read");
+    plain.chunks(4096).filter(|page| page.starts_with(b"SQLite format 3\0")).map(|page| page[63]).collect()
+}
+
+#[test]
+fn a_home_migrates_with_its_profiles_whichever_is_opened_first() {
+    for profile in ["main", "evenings"] {
+        let worker = LATEST.home("worker");
+        assert_eq!(formats(&worker), [9, 9]);
+        worker.json(&["--profile", profile, "trust", "list"]);
+        assert_eq!(formats(&worker), [FORMAT; 2]);
+        assert!(!folder(&worker).exists(), "only a hub backs itself up");
+    }
+}
+
+#[test]
+fn a_hub_first_backs_itself_up_in_the_format_that_it_had() {
+    for (release, name, before) in
+        [(&RELEASES[0], "hub", &[8][..]), (&RELEASES[1], "guild", &[9]), (LATEST, "association", &[9; 5])]
+    {
+        let hub = release.home(name);
+        let mailboxes = hub.json(&["hub", "status"])["mailboxes"].clone();
+        assert_eq!(formats(&hub), vec![FORMAT; before.len()]);
+        assert_eq!(backed_up_formats(&hub), before);
+
+        let copy = release.fresh("copy");
+        let mut restore =
+            copy.command(&["node", "restore", "hub.age", "--passphrase-file", "passphrase", "--without-log"]);
+        finish(restore.current_dir(folder(&hub))).ok();
+        assert_eq!((copy.did(), formats(&copy)), (hub.did(), formats(&hub)));
+        assert_eq!(copy.json(&["hub", "status"])["mailboxes"], mailboxes);
+    }
+}
+
+#[test]
+fn a_workspace_that_is_opened_first_has_its_hub_backed_up_and_a_damaged_one_is_left_out() {
+    let hub = LATEST.home("association");
+    let workspaces = hub.home().join("workspaces");
+    fs::write(workspaces.join("3fa3117dc3/own.db"), "damaged".repeat(1000)).expect("written");
+    json(&workspaces.join("34a77d2bf4"), &["trust", "list"]);
+    assert_eq!(backed_up_formats(&hub), [9; 4]);
+}
+
+#[test]
+fn the_backup_is_deleted_after_fourteen_days() {
+    let mut hub = LATEST.home("hub");
+    for (days, is_kept) in [(0, true), (13, true), (15, false)] {
+        hub.environment = LATEST.clock(days);
+        hub.json(&["hub", "status"]);
+        assert_eq!(folder(&hub).exists(), is_kept, "after {days} days");
+    }
+}
+
+#[test]
+fn a_hub_and_its_backup_are_whole_wherever_the_upgrade_was_killed() {
+    // Kills the process in place of its nth sync. Those of the backup's scratch files count as one.
+    const KILLER: &str = r#"
+        #include <signal.h>
+        #include <stdio.h>
+        #include <stdlib.h>
+        #include <string.h>
+        #include <unistd.h>
+        int fsync(int fd) {
+            static int count, scratch;
+            char link[64], path[4096] = "";
+            snprintf(link, sizeof link, "/proc/self/fd/%d", fd);
+            if (readlink(link, path, sizeof path - 1) > 0 && strstr(path, "/parts") && scratch++) return 0;
+            if (++count == atoi(getenv("KILL_AT"))) raise(SIGKILL);
+            return 0;
+        }
+    "#;
+    let tools = Knack::new("tools");
+    let killer = preload(&tools, KILLER);
+    for sync in 1.. {
+        let hub = LATEST.home("association");
+        let clock = &hub.environment.iter().find(|(name, _)| *name == "LD_PRELOAD").expect("a clock").1;
+        let mut first = hub.command(&["hub", "organisation"]);
+        first.env("LD_PRELOAD", format!("{clock} {killer}")).env("KILL_AT", sync.to_string());
+        assert_eq!(finish(&mut first).code, None, "it is killed at sync {sync}");
+        assert_barred(&hub);
+        assert_eq!(backed_up_formats(&hub), [9; 5], "killed at sync {sync}");
+        assert!(!folder(&hub).with_extension("partial").exists());
+        // The kill came between two workspaces. The others migrate when they are opened.
+        if formats(&hub).iter().filter(|format| **format == FORMAT).count() == 2 {
+            for workspace in fs::read_dir(hub.home().join("workspaces")).expect("listed") {
+                json(&workspace.expect("an entry").path(), &["trust", "list"]);
+            }
+            assert_eq!((formats(&hub), backed_up_formats(&hub)), (vec![FORMAT; 5], vec![9; 5]));
+            break;
+        }
+    }
+}
+
+#[test]
+fn a_hub_without_room_for_its_backup_is_not_migrated_and_a_read_only_one_is_read() {
+    let homes = LATEST.fixture("homes.tar.gz");
+    on_a_small_disk(&format!(
+        r#"
+        knack() {{ "$K" --home "$D/association" "$@"; }}
+        stores() {{ cat "$D"/association/own.db "$D"/association/workspaces/*/own.db | cksum; }}
+        remount() {{ mount --options-mode ignore -o "remount,$1" "$D"; }}
+        remount size=16m; tar -xzf "{homes}" --no-same-owner -C "$D" association
+        before=$(stores)
+        for size in 4m 6m; do
+            remount size=$size
+            knack hub organisation 2>&1 | grep -qi 'could not back itself up, so it was not upgraded.*no space left'
+            [ "$(stores)" = "$before" ]
+            [ -z "$(find "$D" -name 'upgrade-backup*')" ]
+        done
+        remount ro; knack trust list
+        remount rw,size=16m; knack hub organisation | grep -q barred
+        [ -s "$D/association/upgrade-backup/hub.age" ]
+        "#
+    ));
+}
