@@ -118,7 +118,7 @@ impl Database {
         }
         // Whoever waits for another process asks its node meanwhile.
         connection.busy_timeout(Duration::ZERO).map_err(refused)?;
-        connection.execute_batch(if system::IS_BROWSER { BROWSER_SETTINGS } else { SETTINGS }).map_err(
+        connection.execute_batch(if system::is_browser() { BROWSER_SETTINGS } else { SETTINGS }).map_err(
             |e| match refused(e) {
                 StoreError::Locked(path) if !has_locks(&path) => StoreError::NoLocks(path),
                 refused => refused,
@@ -177,6 +177,8 @@ impl Database {
 
     fn over(connection: Connection, path: &Path, read_only: bool) -> Self {
         connection.set_prepared_statement_cache_capacity(64);
+        // Otherwise SQLite compiles a statement again whenever its `limit` or a bound of its range is set. A failure costs only time.
+        let _ = connection.set_db_config(rusqlite::config::DbConfig::SQLITE_DBCONFIG_ENABLE_QPSG, true);
         Database {
             connection: Mutex::new(connection),
             path: path.to_owned(),
@@ -355,5 +357,20 @@ fn refusal(path: &Path, e: &rusqlite::Error) -> StoreError {
         (ErrorCode::DatabaseCorrupt | ErrorCode::NotADatabase, _) => StoreError::Damaged(path),
         (_, ffi::SQLITE_IOERR_LOCK | ffi::SQLITE_IOERR_RDLOCK) => StoreError::NoLocks(path),
         _ => StoreError::Refused(e.to_string()),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_statement_with_a_bound_limit_is_compiled_once() -> rusqlite::Result<()> {
+        let database = Database::over(Connection::open_in_memory()?, Path::new("memory"), false);
+        let connection = database.connection();
+        let mut statement = connection.prepare("select name from sqlite_schema limit ?1")?;
+        assert!(!statement.exists([1])? && !statement.exists([2])?);
+        assert_eq!(statement.get_status(rusqlite::StatementStatus::RePrepare), 0);
+        Ok(())
     }
 }
