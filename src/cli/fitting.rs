@@ -28,6 +28,6 @@ pub(super) async fn tell(home: &Home, screen: &Screen) {
                 ));
             }
         }
-        tokio::time::sleep(EVERY).await;
+        crate::clock::poll(EVERY).await;
     }
 }

@@ -14,9 +14,9 @@ pub struct Args {
 }
 
 impl Args {
-    pub fn run(self, _: &Screen) -> Outcome {
+    pub fn run(self, screen: &Screen) -> Outcome {
         let words = ["knack"].into_iter().chain(self.words.iter().map(String::as_str)).chain(["--help"]);
         let help = groups::grouped(Cli::command()).try_get_matches_from(words).err();
-        Ok(help.as_ref().map(misunderstood).unwrap_or_default())
+        Ok(help.map(|help| misunderstood(&help, screen.json)).unwrap_or_default())
     }
 }

@@ -6,4 +6,5 @@ pub use crate::{
     log_filter::translated,
     serve::of_this_machine,
     sim::fault,
+    terminal::Terminal,
 };

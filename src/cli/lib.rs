@@ -108,6 +108,7 @@ mod status_list;
 mod suspend;
 mod taxonomy;
 mod template;
+mod terminal;
 mod token;
 mod trust;
 mod up;
@@ -213,32 +214,45 @@ pub fn main() -> ExitCode {
 }
 
 fn execute(arguments: Vec<OsString>) -> ExitCode {
-    // Aliases, the help and usage errors need all commands.
-    let read = named_in(&arguments)
-        .try_get_matches_from(&arguments)
-        .or_else(|_| groups::grouped(Cli::command()).try_get_matches_from(&arguments));
-    let cli = match read.and_then(|matches| Cli::from_arg_matches(&matches)) {
-        Ok(cli) => cli,
-        Err(e) => return misunderstood(&e),
+    let (cli, screen) = match parse(&arguments) {
+        Ok(parsed) => parsed,
+        Err(code) => return code,
     };
-    if cli.command.name == groups::VERSION {
-        data!("{}", Cli::command().render_version().trim_end());
-        return ExitCode::SUCCESS;
-    }
     let filter = log_filter::from_environment();
     tracing_subscriber::fmt().with_env_filter(filter).with_writer(std::io::stderr).init();
     knackmesh_node::panics::log_caught();
     // Before anything is opened; what it comes to matters to a node alone, which asks again.
     descriptors::raise();
+    match tokio::runtime::Runtime::new() {
+        Ok(runtime) => runtime.block_on(run(cli, screen)),
+        Err(e) => refused(
+            &screen,
+            &Error::new(Exit::Failed, format!("cannot start threads: {e}"), "free some memory"),
+        ),
+    }
+}
+
+/// The command to run, or the exit code after the help, the version or a usage error.
+fn parse(arguments: &[OsString]) -> Result<(Cli, Screen), ExitCode> {
+    // Aliases, the help and usage errors need all commands.
+    let read = named_in(arguments)
+        .try_get_matches_from(arguments)
+        .or_else(|_| groups::grouped(Cli::command()).try_get_matches_from(arguments));
+    let cli = read
+        .and_then(|matches| Cli::from_arg_matches(&matches))
+        .map_err(|e| misunderstood(&e, arguments.iter().any(|arg| arg == "--json")))?;
+    if cli.command.name == groups::VERSION {
+        data!("{}", Cli::command().render_version().trim_end());
+        return Err(ExitCode::SUCCESS);
+    }
     let asks_identity = cli.command.name == "status" && arguments.iter().any(|word| word == "whoami");
     let screen = Screen { json: cli.globals.json, verbose: cli.globals.verbose || asks_identity };
-    match run(cli, &screen) {
-        Ok(code) => code,
-        Err(refusal) => {
-            screen.refuse(&refusal);
-            ExitCode::from(refusal.exit as u8)
-        }
-    }
+    Ok((cli, screen))
+}
+
+fn refused(screen: &Screen, error: &Error) -> ExitCode {
+    screen.refuse(error);
+    ExitCode::from(error.exit as u8)
 }
 
 /// A parser of only those commands that the arguments name: building all takes longer than many of them run.
@@ -248,15 +262,15 @@ pub fn named_in(arguments: &[OsString]) -> clap::Command {
 }
 
 /// Help, the version, or a usage error, in the form that was asked for as far as that can be told.
-fn misunderstood(e: &clap::Error) -> ExitCode {
+fn misunderstood(e: &clap::Error, is_json: bool) -> ExitCode {
     if !e.use_stderr() {
         data!("{}", e.render().ansi().to_string().trim_end());
         return ExitCode::SUCCESS;
     }
-    if std::env::args_os().any(|arg| arg == "--json") {
+    if is_json {
         Screen::JSON.refuse(&usage(&e.render().to_string()));
     } else {
-        let _ = e.print();
+        Screen::TEXT.say(e.render().ansi().to_string().trim_end());
     }
     ExitCode::from(Exit::Usage as u8)
 }
@@ -281,16 +295,15 @@ pub fn usage(text: &str) -> Error {
 /// The commands that act on the home with all its profiles, whichever is named.
 const WHOLE_HOME: [&str; 7] = ["up", "down", "init", "restore", "config", "serve", "set-up-hub"];
 
-fn run(cli: Cli, screen: &Screen) -> Outcome {
+async fn run(cli: Cli, screen: Screen) -> ExitCode {
     let home = || {
         let home = Home::find(cli.globals.home.clone())?;
         let Some(name) = &cli.globals.profile else { return Ok(home) };
         let profile = client::profiles::Profiles::find(&home, name)?;
         Ok(if WHOLE_HOME.contains(&&*cli.command.name) { home } else { profile })
     };
-    let runtime = tokio::runtime::Runtime::new()
-        .map_err(|e| Error::new(Exit::Failed, format!("cannot start threads: {e}"), "free some memory"))?;
-    runtime.block_on(commands::run(&cli.command.name, &cli.command.matches, home, screen))
+    let outcome = commands::run(&cli.command.name, &cli.command.matches, home, &screen).await;
+    outcome.unwrap_or_else(|error| refused(&screen, &error))
 }
 
 /// The client of a command. Without a running node it holds the home's lock from its first request until it is dropped.

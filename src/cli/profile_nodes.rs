@@ -41,7 +41,7 @@ impl ProfileNodes {
                 self.supervisor
                     .ensure(&profile, |stop| keep(profile.clone(), self.has_page, self.notify.clone(), stop));
             }
-            tokio::time::sleep(LOOK_EVERY).await;
+            crate::clock::poll(LOOK_EVERY).await;
         }
     }
 

@@ -16,6 +16,7 @@ use knackmesh_protocol::{
 };
 use serde::Serialize;
 
+use super::terminal::{Terminal, append};
 use crate::client::hiring::{ClaimProof, Verification};
 use crate::{
     api::{ChecksRow, CoverageRow, Error, FetchedRow, LogFound, PlacementRow, ResultRow, grouped},
@@ -79,7 +80,10 @@ impl Screen {
 
     /// A line of talk. Who closed stderr does not want it.
     pub fn say(&self, line: &str) {
-        let _ = writeln!(anstream::stderr(), "{line}");
+        match Terminal::current() {
+            Some(terminal) => append(&terminal.stderr, &line),
+            None => drop(writeln!(anstream::stderr(), "{line}")),
+        }
     }
 
     /// As [`Screen::say`], but only with `--verbose`.
@@ -114,6 +118,9 @@ impl Screen {
 /// Prints a line of data. A reader that has read enough (`knack query ... | head -1`) ends the program in silence; a full
 /// disk ends it with an error.
 pub fn write_line(line: fmt::Arguments<'_>) {
+    if let Some(terminal) = Terminal::current() {
+        return append(&terminal.stdout, &line);
+    }
     let mut out = anstream::stdout().lock();
     let written = out.write_fmt(line).and_then(|()| out.write_all(b"\n")).and_then(|()| out.flush());
     match written {
@@ -167,7 +174,7 @@ pub fn instant(t: Timestamp) -> String {
 
 /// A line from the person at the terminal; `None` in a script.
 pub fn typed(prompt: &str) -> Option<String> {
-    if !io::IsTerminal::is_terminal(&io::stdin()) {
+    if Terminal::current().is_some() || !io::IsTerminal::is_terminal(&io::stdin()) {
         return None;
     }
     let mut line = String::new();

@@ -1,15 +1,11 @@
 //! `knack up`.
 
-use std::{
-    net::SocketAddr,
-    process::ExitCode,
-    time::{Duration, Instant},
-};
+use std::{net::SocketAddr, process::ExitCode, time::Duration};
 
 use knackmesh_protocol::text::counted;
 use serde::Serialize;
 use tempfile::NamedTempFile;
-use tokio::sync::watch;
+use tokio::{sync::watch, time::Instant};
 
 use super::{Outcome, Screen, client, ending::Ending, fitting, profile_nodes::ProfileNodes};
 use crate::{

@@ -169,7 +169,7 @@ impl Direct {
             // A node is starting, or a restore or other commands are at work: its socket will be there, or their lock gone.
             Err(NodeError::Shelf(ShelfError::Store(StoreError::Locked(_)))) if Instant::now() < end => {
                 // Jitter, so that of many that wait another one comes first each time.
-                let pause = 10 + getrandom::u64().unwrap_or(0) % 90;
+                let pause = 10 + crate::system::random::u64().unwrap_or(0) % 90;
                 tokio::time::sleep(Duration::from_millis(pause)).await;
             }
             Err(e) => return Err(e.into()),

@@ -318,7 +318,7 @@ fn read_extension<E: Extension>(bytes: &[u8]) -> Result<E::Response, Error> {
 /// Secret random bytes.
 pub fn random<const N: usize>() -> Result<[u8; N], Error> {
     let mut bytes = [0; N];
-    getrandom::fill(&mut bytes).map_err(crate::home::HomeError::Random)?;
+    crate::system::random::fill(&mut bytes).map_err(crate::home::HomeError::Random)?;
     Ok(bytes)
 }
 

@@ -35,7 +35,7 @@ pub fn secret(home: &Home) -> Result<String, HomeError> {
         Ok(text) => Ok(text.trim().to_owned()),
         Err(e) if e.kind() == std::io::ErrorKind::NotFound => {
             let mut key = [0; 32];
-            getrandom::fill(&mut key).map_err(HomeError::Random)?;
+            crate::system::random::fill(&mut key).map_err(HomeError::Random)?;
             let text = format!("{PREFIX}{}", BASE64_STANDARD.encode(key));
             write_new(&file, text.as_bytes())?;
             Ok(text)

@@ -24,6 +24,10 @@ pub struct AppFiles {
     pub build: String,
 }
 
+/// The folder of a simulation's hubs.
+#[derive(Default)]
+pub struct SimulatedFolder(pub Option<PathBuf>);
+
 /// Why a hub has no phone app.
 #[derive(Debug, thiserror::Error)]
 pub enum Unavailable {
@@ -36,9 +40,12 @@ pub enum Unavailable {
 impl AppFiles {
     pub fn find() -> Result<AppFiles, Unavailable> {
         let beside = |place| Some(env::current_exe().ok()?.parent()?.join(place));
-        let dirs = match env::var_os(VARIABLE) {
-            Some(named) => vec![PathBuf::from(named)],
-            None => PLACES.into_iter().filter_map(beside).collect(),
+        let dirs = match (crate::simulation::current(), env::var_os(VARIABLE)) {
+            (Some(simulation), _) => {
+                Vec::from_iter(simulation.with(|folder: &mut SimulatedFolder| folder.0.clone()))
+            }
+            (None, Some(named)) => vec![PathBuf::from(named)],
+            (None, None) => PLACES.into_iter().filter_map(beside).collect(),
         };
         let read = |dir: PathBuf| {
             let stated = serde_json::from_slice(&fs::read(dir.join("app.json")).ok()?).ok()?;

@@ -70,7 +70,7 @@ pub fn seal_with_random_passphrase(
     sealed: &mut File,
 ) -> Result<String, BackupError> {
     let mut secret = [0; 32];
-    getrandom::fill(&mut secret).map_err(|e| io::Error::other(e.to_string()))?;
+    crate::system::random::fill(&mut secret).map_err(|e| io::Error::other(e.to_string()))?;
     let passphrase = knackmesh_protocol::wire::hex(&secret);
     encrypt(write, sealed, &passphrase, UNSTRETCHED)?;
     Ok(passphrase)
@@ -255,7 +255,7 @@ mod tests {
             |from: &Path, phrase: &str| open(from, &mut File::create(&opened).unwrap(), phrase.to_owned());
         assert!(matches!(try_with(&sealed, "wrong"), Err(BackupError::Passphrase)));
         assert!(matches!(try_with(&plain, TEST_PASSPHRASE), Err(BackupError::Foreign(_))));
-        try_with(&sealed, "right").unwrap();
+        try_with(&sealed, TEST_PASSPHRASE).unwrap();
         assert_eq!(std::fs::read(&opened).unwrap(), std::fs::read(&plain).unwrap());
     }
 }

@@ -251,7 +251,7 @@ impl Home {
             let path = keys.join(name);
             if !path.exists() {
                 let mut seed = [0; 32];
-                getrandom::fill(&mut seed).map_err(HomeError::Random)?;
+                crate::system::random::fill(&mut seed).map_err(HomeError::Random)?;
                 let digits = knackmesh_protocol::wire::hex(&seed);
                 write_new(&path, digits.as_bytes())?;
                 made = true;

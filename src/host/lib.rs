@@ -5,6 +5,8 @@
 #![allow(missing_docs, reason = "`.ci/run docs` demands them of the re-exported items")]
 
 // Modules are in order of dependency: a blank line is a layer, and code uses only layers above its own.
+pub mod simulation;
+
 pub mod clock;
 pub mod panics;
 pub mod system;

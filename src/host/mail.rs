@@ -154,7 +154,7 @@ impl MailSettings {
     #[doc(hidden)]
     pub fn send(&self, sessions: &Sessions, domain: Option<&str>, mail: &Mail) -> Result<(), MailError> {
         let (from, to) = (self.sender()?, address(&mail.to).ok_or(MailError::Recipient)?);
-        let unique = getrandom::u64().map_err(|e| MailError::Unreachable(e.to_string()))?;
+        let unique = crate::system::random::u64().map_err(|e| MailError::Unreachable(e.to_string()))?;
         let mut message = MessageBuilder::new()
             .from(from.to_string())
             .to(to.to_string())

@@ -119,7 +119,7 @@ impl std::fmt::Debug for Key {
 impl Model {
     /// The model that a home's settings name. Faulty settings give a model that says so at each request.
     pub fn of(home: &Home) -> Option<Model> {
-        let settings = home.model_settings().ok().filter(|_| !crate::system::IS_BROWSER)?;
+        let settings = home.model_settings().ok().filter(|_| !crate::system::is_browser())?;
         let url = endpoint(&settings.url?);
         let open = || {
             settings.name.as_ref().ok_or("`model.name` is not set")?;
@@ -302,7 +302,7 @@ impl Retries {
             _ => return None,
         }
         let asked = reply.retry_after.as_deref().and_then(|value| asked_wait(value, now));
-        let jitter = Duration::from_millis(u64::from(getrandom::u32().unwrap_or_default() % 250));
+        let jitter = Duration::from_millis(u64::from(crate::system::random::u32().unwrap_or_default() % 250));
         let wait = asked.unwrap_or_default().max(FIRST_BACKOFF * (1 << self.made.min(DOUBLINGS)) + jitter);
         (self.made, self.waited) = (self.made + 1, self.waited.saturating_add(wait));
         (self.waited <= Duration::from_millis(MODEL_WAIT_MAX_MS)).then_some(wait)

@@ -31,6 +31,9 @@ pub mod internals;
 #[cfg(not(target_os = "wasi"))]
 mod listener;
 #[cfg(not(target_os = "wasi"))]
+#[doc(hidden)]
+pub mod memory;
+#[cfg(not(target_os = "wasi"))]
 pub mod metrics;
 #[cfg(not(target_os = "wasi"))]
 mod public;

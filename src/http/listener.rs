@@ -20,6 +20,7 @@ use axum_server::{
     accept::Accept,
     tls_rustls::{RustlsAcceptor, RustlsConfig},
 };
+use knackmesh_node::simulation::{self, Simulation};
 use knackmesh_protocol::limits::{API_CONNECTIONS_MAX, API_HEAD_TIMEOUT_MS, HTTP_BYTES_PER_SECOND_MIN};
 use rustls::pki_types::{PrivateKeyDer, PrivatePkcs8KeyDer};
 use tokio::{
@@ -56,7 +57,8 @@ pub struct Capacity {
 /// A server at work.
 #[derive(Debug)]
 pub(super) struct Serving {
-    handle: Handle<SocketAddr>,
+    /// `None` in a simulation.
+    handle: Option<Handle<SocketAddr>>,
     task: tokio::task::JoinHandle<io::Result<()>>,
 }
 
@@ -79,9 +81,27 @@ impl Serving {
         router: Router,
         capacity: Capacity,
     ) -> Self {
+        if let (Some(simulation), Ok(address)) = (simulation::current(), listener.local_addr()) {
+            return Serving::in_memory(simulation, address.port(), router, Some(listener));
+        }
         let handle = Handle::new();
         let serving = serve(listener, tls, router, capacity, BUFFER_BYTES, handle.clone());
-        Serving { task: tokio::spawn(serving), handle }
+        Serving { task: tokio::spawn(serving), handle: Some(handle) }
+    }
+
+    /// `reservation` keeps the system from giving the port to another server.
+    pub(super) fn in_memory(
+        simulation: Simulation,
+        port: u16,
+        router: Router,
+        reservation: Option<TcpListener>,
+    ) -> Self {
+        let held = (crate::memory::serve(simulation, port, router), reservation);
+        let serving = async move {
+            let _held = held;
+            std::future::pending().await
+        };
+        Serving { task: tokio::spawn(serving), handle: None }
     }
 
     /// Serves until `signal` resolves, then lets the requests that are being answered end.
@@ -93,6 +113,10 @@ impl Serving {
         let ended = tokio::select! {
             ended = &mut task => ended,
             () = signal => {
+                let Some(handle) = handle else {
+                    task.abort();
+                    return task.await.unwrap_or(Ok(()));
+                };
                 handle.graceful_shutdown(Some(GRACE));
                 task.await
             }

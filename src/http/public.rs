@@ -95,13 +95,20 @@ impl PublicServer {
         is_behind_proxy: bool,
         router: impl FnOnce(SocketAddr) -> Result<Router, Error>,
     ) -> Result<Self, Error> {
+        let refusals = Refusals::default();
+        let layered = |router: Router| {
+            router
+                .layer(Extension(BehindProxy(is_behind_proxy)))
+                .layer(from_fn_with_state(refusals.clone(), overload::explain))
+                .layer(map_response(finish))
+        };
+        if let Some(simulation) = knackmesh_node::simulation::current().filter(|_| listen.port() != 0) {
+            let serving = Serving::in_memory(simulation, listen.port(), layered(router(listen)?), None);
+            return Ok(PublicServer { address: listen, serving, renewals, refusals });
+        }
         let listener = bind(listen).map_err(|e| cannot_listen(listen, &e))?;
         let address = listener.local_addr().map_err(|e| cannot_listen(listen, &e))?;
-        let refusals = Refusals::default();
-        let router = router(address)?
-            .layer(Extension(BehindProxy(is_behind_proxy)))
-            .layer(from_fn_with_state(refusals.clone(), overload::explain))
-            .layer(map_response(finish));
+        let router = layered(router(address)?);
         let capacity = Capacity {
             connections: PUBLIC_CONNECTIONS_MAX,
             per_group: PUBLIC_CONNECTIONS_PER_GROUP_MAX,
@@ -115,9 +122,14 @@ impl PublicServer {
     /// Keeps the certificate current, and the [`SiteCondition`] in a home up to date. Tells `say` what happens. Never ends.
     pub async fn maintain(&mut self, site: Option<(&Home, Site)>, say: impl Fn(&str)) {
         let (mut condition, mut saved) = (SiteCondition::default(), None);
-        let mut ticks = tokio::time::interval(REPORT_INTERVAL);
         let [own, second] = &mut self.renewals;
         loop {
+            if let Some((home, site)) = site.filter(|_| saved.as_ref() != Some(&condition)) {
+                match condition.save(home, site) {
+                    Ok(()) => saved = Some(condition.clone()),
+                    Err(error) => tracing::warn!(%error, "the web server's condition was not saved"),
+                }
+            }
             tokio::select! {
                 event = second.next() => say(&format!("workspaces: {}", event.map_or_else(|why| format!("no new certificate: {why}"), str::to_owned))),
                 event = own.next() => match event {
@@ -130,15 +142,9 @@ impl PublicServer {
                         condition.certificate_error = Some(reason);
                     }
                 },
-                _ = ticks.tick() => {
+                () = crate::clock::poll(REPORT_INTERVAL) => {
                     condition.turned_away = self.refusals.overloaded.load(Ordering::Relaxed);
                     condition.rate_limited = self.refusals.rate_limited.load(Ordering::Relaxed);
-                }
-            }
-            if let Some((home, site)) = site.filter(|_| saved.as_ref() != Some(&condition)) {
-                match condition.save(home, site) {
-                    Ok(()) => saved = Some(condition.clone()),
-                    Err(error) => tracing::warn!(%error, "the web server's condition was not saved"),
                 }
             }
         }

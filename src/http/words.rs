@@ -6,7 +6,7 @@ pub use crate::language::Language;
 use crate::{
     api::Code,
     language::{Catalogue, DOCUMENTS, FluentValue},
-    system::IS_BROWSER,
+    system::is_browser,
 };
 
 #[cfg(not(target_os = "wasi"))]
@@ -38,7 +38,7 @@ pub trait Translate: Copy {
 impl Translate for Language {
     fn message(self, id: &str, values: &[(&str, FluentValue<'_>)]) -> Option<String> {
         // The phone app says some things in its own way.
-        let own = IS_BROWSER.then(|| WEB_UI.message(self, &format!("phone-{id}"), values)).flatten();
+        let own = is_browser().then(|| WEB_UI.message(self, &format!("phone-{id}"), values)).flatten();
         // Smallest first: a catalogue is parsed only when those before it lack a message.
         own.or_else(|| [&DOCUMENTS, &PUBLIC, &WEB_UI].iter().find_map(|one| one.message(self, id, values)))
     }

@@ -12,12 +12,7 @@ pub(crate) mod offline;
 pub mod sample;
 pub mod team;
 
-use std::{
-    cell::Cell,
-    collections::BTreeMap,
-    path::Path,
-    time::{Duration, Instant},
-};
+use std::{cell::Cell, collections::BTreeMap, path::Path, time::Duration};
 
 use futures::future::try_join_all;
 use knackmesh_protocol::{
@@ -29,6 +24,7 @@ use knackmesh_protocol::{
 };
 use serde::Serialize;
 use tempfile::TempDir;
+use tokio::time::Instant;
 
 pub use self::{growing::GrowthRow, inquiries::InquiriesRow};
 use crate::{
@@ -370,7 +366,7 @@ pub async fn run_with_advert(say: impl Fn(Progress<'_>)) -> Result<WholeReport, 
     let at = professionals.iter().position(|a| part(&a.name).is_ok_and(|r| r.part == Part::Tampers));
     let grace = professionals.remove(at.ok_or_else(|| broken("the cast", "has nobody who tampers"))?);
     professionals.push(tamper(grace, &bootstrap).await?);
-    tokio::time::sleep_until(expired.into()).await;
+    tokio::time::sleep_until(expired).await;
     steps.done("wait", "Grace changed a stored credential; Farid's credential expired");
 
     steps.begin("the employer asks", 1);

@@ -1,4 +1,4 @@
-//! What the private crates need because they are several: `#[boxed]` and `#[derive(Build)]`.
+//! What the private crates need because they are several: `#[boxed]` and `#[derive(Build)]`. Tests have `#[virtual_time]`.
 //!
 //! This crate is internal and promises nothing. The stable API is what `knackmesh` re-exports.
 
@@ -6,7 +6,7 @@ mod boxing;
 
 use proc_macro::TokenStream;
 use quote::{ToTokens, quote};
-use syn::{ImplItem, ItemImpl, ItemStruct, parse_macro_input};
+use syn::{ImplItem, ItemFn, ItemImpl, ItemStruct, parse_macro_input};
 
 /// Boxes the future of each `async fn` of an inherent `impl` that has a receiver and is not generic. Signatures stay as they are.
 #[proc_macro_attribute]
@@ -19,6 +19,15 @@ pub fn boxed(_: TokenStream, item: TokenStream) -> TokenStream {
     let added: Vec<ImplItem> = methods.flatten().collect();
     block.items.extend(added);
     block.into_token_stream().into()
+}
+
+/// Runs a test's body in a world of `tests/harness/world.rs`.
+#[proc_macro_attribute]
+pub fn virtual_time(_: TokenStream, item: TokenStream) -> TokenStream {
+    let mut test = parse_macro_input!(item as ItemFn);
+    let body = &test.block;
+    test.block = syn::parse_quote!({ crate::harness::world::run(|| #body) });
+    test.into_token_stream().into()
 }
 
 /// Lets other private crates construct a `#[non_exhaustive]` struct of `knackmesh-node`, with its macro `build!`.

@@ -45,7 +45,7 @@ const LOOKUP_TIMEOUT: Duration = Duration::from_secs(10);
 /// Each node draws its own time, up to a quarter more or less: many that were started together would keep each other busy together.
 const TABLE_REFRESH: Duration = Duration::from_secs(3600);
 /// A message seen within this time is not delivered again.
-const GOSSIP_SEEN: Duration = Duration::from_secs(5 * 60);
+pub(super) const GOSSIP_SEEN: Duration = Duration::from_secs(5 * 60);
 /// Heartbeats, of a second each, for which a message waits for its verdict.
 const GOSSIP_HISTORY: usize = 10;
 /// Message ids in one control message: libp2p's default of 5,000 is more than its own bound on the message's

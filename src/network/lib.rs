@@ -42,6 +42,9 @@ mod guarded;
 #[cfg(not(target_os = "wasi"))]
 mod listening;
 #[cfg(not(target_os = "wasi"))]
+#[doc(hidden)]
+pub mod memory;
+#[cfg(not(target_os = "wasi"))]
 mod moving;
 #[cfg(not(target_os = "wasi"))]
 mod names;
@@ -440,9 +443,14 @@ pub struct GossipId {
 #[derive(Debug)]
 pub struct ReplyTo {
     #[cfg(not(target_os = "wasi"))]
-    channel: libp2p::request_response::ResponseChannel<Vec<u8>>,
-    #[cfg(not(target_os = "wasi"))]
-    _held: codec::Held,
+    channel: Channel,
+}
+
+#[cfg(not(target_os = "wasi"))]
+#[derive(Debug)]
+enum Channel {
+    Swarm { channel: libp2p::request_response::ResponseChannel<Vec<u8>>, _held: codec::Held },
+    Memory(futures::channel::oneshot::Sender<Vec<u8>>),
 }
 
 /// Why a request has no response.

@@ -36,7 +36,7 @@ impl Driver {
             RpcEvent::Message { peer, message: Message::Request { request, channel, .. }, .. } => {
                 self.emit_from_contact(&peer, |from| Event::NoticesAsked {
                     from,
-                    reply: ReplyTo { channel, _held: request.held },
+                    reply: ReplyTo { channel: crate::Channel::Swarm { channel, _held: request.held } },
                     bytes: request.bytes,
                 });
             }

@@ -256,7 +256,7 @@ impl Driver {
             RpcEvent::Message { peer, message: Message::Request { request, channel, .. }, .. } => {
                 self.emit_from_contact(&peer, |from| Event::Request {
                     from,
-                    reply: ReplyTo { channel, _held: request.held },
+                    reply: ReplyTo { channel: crate::Channel::Swarm { channel, _held: request.held } },
                     bytes: request.bytes,
                 });
             }

@@ -277,7 +277,8 @@ impl Driver {
                 }
             },
             Command::AskNotices { token, peer, bytes } => self.ask_notices(token, &peer, bytes),
-            Command::Respond { to: ReplyTo { channel, .. }, bytes } => {
+            Command::Respond { to: ReplyTo { channel }, bytes } => {
+                let crate::Channel::Swarm { channel, .. } = channel else { return };
                 if bytes.len() > limits::MESSAGE_BYTES_MAX {
                     tracing::warn!(bytes = bytes.len(), "a response too long was dropped");
                 } else if self.swarm.behaviour_mut().rpc.send_response(channel, bytes).is_err() {

@@ -53,7 +53,7 @@ fn failure_of(command: Command) -> Option<Event> {
     })
 }
 
-fn snapshot() -> Snapshot {
+pub(super) fn snapshot() -> Snapshot {
     Snapshot {
         listen: Vec::new(),
         peers: Vec::new(),

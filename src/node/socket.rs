@@ -153,6 +153,23 @@ pub fn listen(home: &Home) -> io::Result<Listener> {
     control::listen(&home.socket(), home.dir())
 }
 
+/// The nodes of a simulation, by their sockets. A paused clock would jump ahead while a client waits for a real one.
+#[derive(Default)]
+struct InMemory(std::collections::BTreeMap<std::path::PathBuf, Handle>);
+
+pub(crate) fn listen_in_memory(home: &Home, node: &Handle) {
+    if let Some(simulation) = crate::simulation::current() {
+        simulation.with(|nodes: &mut InMemory| nodes.0.insert(home.socket(), node.clone()));
+    }
+}
+
+/// In a simulation, the node that listens at a socket. One that has stopped has removed the file.
+fn in_memory(socket: &Path) -> Option<Handle> {
+    crate::simulation::current()?
+        .with(|nodes: &mut InMemory| nodes.0.get(socket).cloned())
+        .filter(|_| socket.exists())
+}
+
 /// Serves one connection until it ends.
 pub async fn serve(stream: Incoming, node: Handle) -> io::Result<()> {
     let (read, mut write) = tokio::io::split(control::authenticate(stream).await?);
@@ -189,12 +206,18 @@ pub async fn ask(socket: &Path, request: &Request) -> Option<Result<Reply, Refus
 
 /// As [`ask`], with the code of an error.
 pub async fn request(socket: &Path, request: &Request) -> Option<Result<Reply, Error>> {
-    ask_within(socket, request, SILENCE_MAX).await
+    match in_memory(socket) {
+        Some(node) => Some(node.request(request.clone()).await),
+        None => ask_within(socket, request, SILENCE_MAX).await,
+    }
 }
 
 /// As [`ask`], for a typed method.
 pub async fn call(socket: &Path, call: &Call) -> Option<Result<Value, Error>> {
-    ask_within(socket, call, SILENCE_MAX).await
+    match in_memory(socket) {
+        Some(node) => Some(node.call(call.clone()).await),
+        None => ask_within(socket, call, SILENCE_MAX).await,
+    }
 }
 
 async fn ask_within<T: DeserializeOwned>(

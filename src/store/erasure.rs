@@ -115,16 +115,16 @@ impl Inquiries {
 }
 
 impl Store {
-    /// Whether a retention period may have ended. Cheap enough to precede every command.
+    /// When a retention period may end next.
     #[doc(hidden)]
-    pub fn is_sweep_due(&self, now: Timestamp) -> Result<bool, StoreError> {
-        let sql = "select exists (select 1 from shortlist where until <= ?1),
+    pub fn next_sweep(&self) -> Result<Option<Timestamp>, StoreError> {
+        let sql = "select (select min(until) from shortlist),
             exists (select 1 from inquiries)
             or exists (select 1 from settings where name in ('last_query', 'last_query/head', 'presentation_requests'))";
-        let (has_expired, has_data): (bool, bool) = self
-            .database
-            .read(|c| c.prepare_cached(sql)?.query_row([integer(now.unix_ms())], |row| row.try_into()))?;
-        Ok(has_expired || self.setting::<Timestamp>(DUE)?.map_or(has_data, |due| due <= now))
+        let (listed_until, has_data): (Option<i64>, bool) =
+            self.database.read(|c| c.prepare_cached(sql)?.query_row([], |row| row.try_into()))?;
+        let due = self.setting::<Timestamp>(DUE)?.or(has_data.then_some(Timestamp::EPOCH));
+        Ok(listed_until.map(|ms| Timestamp::from_unix_ms(ms.unsigned_abs())).into_iter().chain(due).min())
     }
 
     #[doc(hidden)]

@@ -31,6 +31,7 @@ const EXPIRES: &str = "expires";
 
 /// Upgrades the main home or the hub that `home` belongs to, if `home` has an earlier format.
 pub(super) fn prepare(home: &Home) -> Result<(), StoreError> {
+    expire_upgrade_backup(home, now());
     let main = home.host().unwrap_or_else(|| home.main());
     let is_single = !is_hub(&main) && !main.dir().join(PROFILES).exists();
     if is_single || outdated(home)?.is_none() {

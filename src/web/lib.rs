@@ -75,7 +75,7 @@ fn start() -> io::Result<(Runtime, App)> {
     tempfile::env::override_temp_dir("/tmp".as_ref()).map_err(|_| io::ErrorKind::AlreadyExists)?;
     let worker = Worker { origin: std::env::var("ORIGIN").map_err(io::Error::other)? };
     let runtime = tokio::runtime::Builder::new_current_thread().enable_time().build()?;
-    Ok((runtime, App::new(Arc::new(worker)).map_err(io::Error::other)?))
+    Ok((runtime, App::new(Arc::new(worker), "/".as_ref()).map_err(io::Error::other)?))
 }
 
 fn answer(started: &mut Option<(Runtime, App)>) -> io::Result<()> {

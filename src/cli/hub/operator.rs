@@ -187,7 +187,7 @@ pub(crate) async fn warn(home: &Home, screen: &Screen) {
             notices.iter().filter(|notice| !said.contains(*notice)).for_each(|notice| screen.say(notice));
             said = notices;
         }
-        tokio::time::sleep(std::time::Duration::from_secs(30)).await;
+        crate::clock::poll(std::time::Duration::from_secs(30)).await;
     }
 }
 

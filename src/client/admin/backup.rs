@@ -43,7 +43,7 @@ impl Admin<'_> {
         Self::check_backup_target(&file)?;
         check_passphrase(passphrase)?;
         let home = self.client.home()?;
-        if !system::IS_BROWSER
+        if !system::is_browser()
             && is_hub(home)
             && let Some(report) = self.client.hub().write_backup(&file, passphrase).await?
         {
@@ -72,7 +72,7 @@ impl Admin<'_> {
     /// The same backup in memory, for a download. A hub's may be larger than the memory, or than the web UI can restore.
     #[doc(hidden)]
     pub async fn backup_bytes(&self, passphrase: &str) -> Result<Vec<u8>, Error> {
-        if !system::IS_BROWSER
+        if !system::is_browser()
             && is_hub(self.client.home()?)
             && (self.condition().await?.store_bytes > PAGE_BODY_BYTES_MAX as u64
                 || !self.client.hosting().list().await?.is_empty())

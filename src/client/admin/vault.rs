@@ -48,10 +48,14 @@ impl Admin<'_> {
             let error = Error::new(Exit::Usage, "the key alone names no hub", "give the whole sign-in link");
             error.with_code(Code::SIGN_IN_KEY)
         })?;
-        let (web, runtime): (Fetcher, _) = (self.client.hub().web()?, tokio::runtime::Handle::current());
+        let web: Fetcher = self.client.hub().web()?;
         let post = move |body: &[u8]| {
             let headers = vec![("content-type", "application/cbor".to_owned())];
-            runtime.block_on(web.reply_to(&format!("{origin}{REQUEST_PATH}"), headers, Some(body.to_vec())))
+            crate::system::block_on(web.reply_to(
+                &format!("{origin}{REQUEST_PATH}"),
+                headers,
+                Some(body.to_vec()),
+            ))
         };
         Ok(move |home: &Home| {
             let mut vault = Vault::new(key, None, post);

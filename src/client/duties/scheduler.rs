@@ -11,7 +11,7 @@ use super::{
     DUTIES, Place, Retry, Visit,
     waking::{Events, Wake, listen, until_due},
 };
-use crate::{Client, api::Error, backoff::Backoff, clock::now, system::IS_BROWSER};
+use crate::{Client, api::Error, backoff::Backoff, clock::now, system::is_browser};
 
 /// The longest pause after a failed pass, unless the duty's interval is longer.
 const RETRY_MAX: Duration = Duration::from_secs(60);
@@ -31,7 +31,7 @@ pub(crate) struct Pass<'a> {
 impl Pass<'_> {
     /// Whether the duty runs again by itself. Otherwise somebody waits, and the pass puts nothing off.
     pub fn repeats(&self) -> bool {
-        !IS_BROWSER && matches!(self.place, Place::Node | Place::Workspace)
+        !is_browser() && matches!(self.place, Place::Node | Place::Workspace)
     }
 
     /// Has the duty run again after its interval, whether or not anything changes.
@@ -85,7 +85,7 @@ impl Duty {
 
     pub const fn is_built(places: &[Place]) -> bool {
         match places {
-            [] => !IS_BROWSER,
+            [] => !crate::system::IS_BROWSER_BUILD,
             [first, rest @ ..] => matches!(first, Place::Phone(_)) || Duty::is_built(rest),
         }
     }

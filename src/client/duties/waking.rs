@@ -21,7 +21,7 @@ use crate::{
 /// The pause before a node that sent no signals is asked again.
 const SIGNALS_RETRY: Duration = Duration::from_secs(15);
 /// How often the settings files are checked for edits by hand.
-const SETTINGS_INTERVAL: Duration = Duration::from_secs(30 * 60);
+const SETTINGS_INTERVAL: Duration = Duration::from_secs(15);
 /// How often at most a workspace is told of new summaries at its hub.
 const HOST_INTERVAL: Duration = Duration::from_secs(15 * 60);
 
@@ -124,6 +124,18 @@ async fn signals_after(client: &Client, seen: Signals) -> Result<Signals, Error>
     client.call(&AwaitSignals { seen }).await
 }
 
+#[knackmesh_macros::boxed]
+impl Client {
+    /// Waits until the node's signals differ from `seen`, and updates it. If the node sends none, it waits a while.
+    #[doc(hidden)]
+    pub async fn await_change(&self, seen: &mut Signals) {
+        match signals_after(self, *seen).await {
+            Ok(new) => *seen = new,
+            Err(_) => sleep(SIGNALS_RETRY).await,
+        }
+    }
+}
+
 async fn watch_node(client: &Client, events: &watch::Sender<Events>) {
     loop {
         let seen = events.borrow().node;
@@ -144,7 +156,7 @@ async fn watch_settings(client: &Client, events: &watch::Sender<Events>) {
     let modified = || files.each_ref().map(|file| fs::metadata(file).and_then(|found| found.modified()).ok());
     let mut seen = modified();
     loop {
-        sleep(SETTINGS_INTERVAL).await;
+        crate::clock::poll(SETTINGS_INTERVAL).await;
         if std::mem::replace(&mut seen, modified()) != seen {
             events.send_modify(|events| events.edits += 1);
         }

@@ -115,7 +115,7 @@ impl Hubs<'_> {
 
     async fn fetch_now(&self, waits: bool) {
         // The phone app has fetched before it shows a screen.
-        let Some(node) = self.running_node().filter(|_| !crate::system::IS_BROWSER) else { return };
+        let Some(node) = self.running_node().filter(|_| !crate::system::is_browser()) else { return };
         if let Err(error) = node.call(&FetchNow { waits }).await {
             debug!(%error, "nothing is fetched");
         }
@@ -129,7 +129,7 @@ impl Hubs<'_> {
 
     /// Sends and fetches what is due. Each hub is visited for one channel at a time.
     pub(crate) async fn messages_pass(self, pass: &mut Pass<'_>, state: &mut Exchange) -> Result<(), Error> {
-        if crate::system::IS_BROWSER || matches!(pass.place, Place::Phone(_)) {
+        if crate::system::is_browser() || matches!(pass.place, Place::Phone(_)) {
             return self.exchange_due(&mut state.schedule).await;
         }
         if pass.repeats() {

@@ -71,7 +71,7 @@ impl Hubs<'_> {
     /// A client that asks the running node alone, and never opens the home.
     pub(super) fn running_node(&self) -> Option<Client> {
         match self.client.connection {
-            Connection::Node(_) if !crate::system::IS_BROWSER => Some(self.client.clone()),
+            Connection::Node(_) if !crate::system::is_browser() => Some(self.client.clone()),
             _ => self.client.home().ok().map(Client::of_socket),
         }
     }

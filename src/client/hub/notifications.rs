@@ -131,29 +131,10 @@ impl Hubs<'_> {
 /// In a thread of its own: the runtime would wait for one of its pool, and a slow relay keep the hub from stopping.
 async fn blocking(work: impl FnOnce() -> Result<(), MailError> + Send + 'static) -> Result<(), MailError> {
     let (sender, result) = oneshot::channel();
-    // A blocking task keeps a paused clock from advancing. This one ends with the work, or when this future is dropped.
-    let (alive, ended) = std::sync::mpsc::channel();
-    let (_waiting, working) = (Release(alive.clone()), Release(alive));
-    crate::system::spawn_blocking(move || ended.recv());
-    let runtime = tokio::runtime::Handle::current();
-    std::thread::Builder::new()
-        .spawn(move || {
-            let _guards = (runtime.enter(), working);
-            drop(sender.send(work()));
-        })
+    crate::system::spawn_detached(move || drop(sender.send(work())))
         .map_err(|e| MailError::Unreachable(e.to_string()))?;
     let result = timeout(SESSION_TIMEOUT, result).await.ok().and_then(Result::ok);
     result.unwrap_or_else(|| Err(MailError::Deferred("it did not answer in time".to_owned())))
-}
-
-/// Signals when it is dropped.
-struct Release(std::sync::mpsc::Sender<()>);
-
-impl Drop for Release {
-    fn drop(&mut self) {
-        // Only the first signal is received.
-        let _ = self.0.send(());
-    }
 }
 
 /// Sends an e-mail, and logs a failure without what the relay said of the recipient. Also says for how long all others wait.

@@ -12,7 +12,7 @@ pub(crate) const PATIENCE: Duration = Duration::from_millis(HUB_RETRY_WAIT_MAX_M
 
 /// Up to a quarter more, so that a server's clients do not all return at once.
 pub(crate) fn jittered(time: Duration) -> Duration {
-    time + time * (getrandom::u32().unwrap_or(0) % 256) / 1024
+    time + time * (crate::system::random::u32().unwrap_or(0) % 256) / 1024
 }
 
 /// The time that a `Retry-After` names, in seconds or as a date: at least a second, and within its bound.

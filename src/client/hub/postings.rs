@@ -36,7 +36,7 @@ use crate::{
     clock::now,
     duties::Pass,
     mismatch, random,
-    system::IS_BROWSER,
+    system::is_browser,
 };
 
 /// Postings that are signed in one call.
@@ -81,18 +81,18 @@ impl Hubs<'_> {
 
     /// Reads what is new in a hub's list before a command lists postings, unless libp2p brings them.
     pub(crate) async fn catch_up_postings(self, region: Option<Region>) {
-        let (region, fresh_ms) = match IS_BROWSER {
+        let (region, fresh_ms) = match is_browser() {
             true => (region.or(self.own_region().await), LIST_EVERY_MS),
             false => (region, LIST_FRESH_MS),
         };
         let client = Client::connected(self.client.home().ok(), self.client.connection.clone());
-        if matches!(self.client.connection, Connection::Home(_)) && !IS_BROWSER {
+        if matches!(self.client.connection, Connection::Home(_)) && !is_browser() {
             // If the home cannot be read, the reading below says so.
             let _ = client.hub().probe(PROBE_WAIT).await;
             client.associations().refresh().await;
         }
         // On a computer a screen does not wait for the network: its node reads the list.
-        if (IS_BROWSER || matches!(self.client.connection, Connection::Home(_)))
+        if (is_browser() || matches!(self.client.connection, Connection::Home(_)))
             && let Ok(Err(error)) =
                 tokio::time::timeout(LIST_PATIENCE, client.hub().read_postings(region, fresh_ms)).await
         {

@@ -26,7 +26,7 @@ use crate::{
     duties::{Pass, Retry},
     network::{Audience, audience, node_at},
     settings,
-    system::IS_BROWSER,
+    system::is_browser,
 };
 
 const RETRY: Backoff = Backoff::seconds(3, 5 * 60);
@@ -64,7 +64,7 @@ fn domain_in(address: &str) -> Option<&str> {
 impl Hubs<'_> {
     /// Asks a hub where its site is. One that does not answer soon is taken to be where it was.
     pub(crate) async fn check_site(&self, hub: &HubAddress) {
-        if !IS_BROWSER && hub.url.is_some() {
+        if !is_browser() && hub.url.is_some() {
             let check = async { self.follow_site(hub, &self.info(hub).await?).await };
             if let Ok(Err(error)) = tokio::time::timeout(PATIENCE, Box::pin(check)).await {
                 debug!(%error, "a hub did not say where its site is");
@@ -77,7 +77,7 @@ impl Hubs<'_> {
         let stated = info.address.url.as_deref().and_then(super::location::origin);
         let is_new =
             |url: &String| url.starts_with("https:") && known.url.as_ref().is_some_and(|known| known != url);
-        let Some(origin) = stated.filter(|url| !IS_BROWSER && is_new(url)) else { return Ok(()) };
+        let Some(origin) = stated.filter(|url| !is_browser() && is_new(url)) else { return Ok(()) };
         match self.hub_at(origin.clone()).await {
             Ok(found) if found.node == known.node => self.move_site(&known.node, origin).await,
             _ => Ok(()),

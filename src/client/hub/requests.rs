@@ -215,7 +215,7 @@ impl Hubs<'_> {
                 Err(error) => pass.problems.push(error),
             }
         }
-        is_active |= !crate::system::IS_BROWSER && self.client.team().collect_awaited(pass).await;
+        is_active |= !crate::system::is_browser() && self.client.team().collect_awaited(pass).await;
         // What follows a failure must not overtake it.
         let mut stalled = BTreeSet::new();
         let unanswered = self.client.call_if_known(&ListUnanswered {}).await;

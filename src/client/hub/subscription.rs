@@ -89,7 +89,7 @@ impl Hubs<'_> {
 
     /// Has a hub watch the conversations that began before its address was confirmed.
     pub(super) async fn watch_all(&self, hub: &HubAddress) -> Result<(), Error> {
-        if crate::system::IS_BROWSER {
+        if crate::system::is_browser() {
             return Ok(());
         }
         let (root, channels) = (self.client.home()?.keys()?.root, self.client.call(&ListChannels {}).await?);

@@ -30,7 +30,7 @@ use crate::{
     clock::now,
     fetch::{FetchConfig, Fetcher},
     read_extension,
-    system::IS_BROWSER,
+    system::is_browser,
 };
 
 /// For how long a challenge is used, and a failed HTTPS server is asked second.
@@ -86,7 +86,7 @@ impl Target {
         }
         // A browser and a hosted workspace reach only their own hub, and trust that one anyway.
         let needs_gateway =
-            if IS_BROWSER || is_confined { same.is_none() } else { stored.is_none() && hub.url.is_none() };
+            if is_browser() || is_confined { same.is_none() } else { stored.is_none() && hub.url.is_none() };
         own.retain(|own| may_proxy && needs_gateway && own.hub.url.is_some());
         Target { hub, admitting: same.filter(|own| own.members_only), gateways: own }
     }
@@ -314,7 +314,7 @@ impl Hubs<'_> {
         preferred: Route,
         request: &Request,
     ) -> Result<(Response, Route), Error> {
-        let (hub, tenancy) = (&target.hub, self.client.tenancy.as_ref().filter(|_| !IS_BROWSER));
+        let (hub, tenancy) = (&target.hub, self.client.tenancy.as_ref().filter(|_| !is_browser()));
         if self.client.contacts.down.get().is_some_and(|down| down.contains(&hub.node)) {
             return Err(unreachable("it did not answer"));
         }

@@ -298,7 +298,7 @@ impl Wallet<'_> {
     /// Asks at the hub that the code names. Otherwise it asks directly, and then through a hub of this home.
     async fn ask_issuer(&self, code: &CollectionCode, claim: &Collect) -> Result<Option<Handover>, Error> {
         let hubs = self.hubs_for(code).await?;
-        if crate::system::IS_BROWSER && !code.addresses().is_empty() {
+        if crate::system::is_browser() && !code.addresses().is_empty() {
             let mut issuer = HubAddress::of(code.node());
             issuer.addresses = code.addresses();
             self.client.hub().introduce(hubs.first().unwrap_or(&issuer)).await;

@@ -13,13 +13,15 @@ use crate::{
         profiles::{GetProfileNumbers, NoteProfiles},
     },
     home::{Home, ProfileFile},
-    system::IS_BROWSER,
+    system::is_browser,
 };
 
 impl Profiles<'_> {
     /// As [`Profiles::recover`], for a caller that goes on while a hub is not reached.
     pub(crate) async fn try_to_recover(&self) {
-        if !IS_BROWSER && let Err(error) = Box::pin(self.recover()).await {
+        if !is_browser()
+            && let Err(error) = Box::pin(self.recover()).await
+        {
             debug!(%error, "lost profiles are looked for later");
         }
     }

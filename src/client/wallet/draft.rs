@@ -108,7 +108,7 @@ impl ProfileDraft {
     pub fn of_title(occupation: SkillId, vocabulary: &Vocabulary) -> ProfileDraft {
         let mut draft = ProfileDraft { title: Some(occupation), ..ProfileDraft::default() };
         // Without a CV, a browser downloads no embeddings.
-        draft.add_everyday(vocabulary, !crate::system::IS_BROWSER);
+        draft.add_everyday(vocabulary, !crate::system::is_browser());
         draft
     }
 

@@ -138,8 +138,9 @@ impl<'a> Importer<'a> {
         let logs = Logs::of(proofs.iter().map(File::proofs).collect::<Result<Vec<_>, _>>()?.concat());
         let reader = Arc::new(Reader {
             home: home.clone(),
-            socket: (!crate::system::IS_BROWSER && !matches!(wallet.client.connection, Connection::Node(_)))
-                .then(|| home.socket()),
+            socket: (!crate::system::is_browser()
+                && !matches!(wallet.client.connection, Connection::Node(_)))
+            .then(|| home.socket()),
             model: wallet.client.model(),
             vocabulary: OnceLock::new(),
         });
@@ -320,7 +321,8 @@ impl Reader {
         let call =
             Call::of(&ReviewCv { text: text.to_owned(), year, vocabulary: self.vocabulary().digest() })
                 .ok()?;
-        let answer = tokio::runtime::Handle::try_current().ok()?.block_on(socket::call(socket, &call))?;
+        tokio::runtime::Handle::try_current().ok()?;
+        let answer = crate::system::block_on(socket::call(socket, &call))?;
         serde_json::from_value(answer.ok()?).ok()?
     }
 

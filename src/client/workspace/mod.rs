@@ -175,7 +175,7 @@ impl Workspace<'_> {
 
     /// Logs what the actor has done, and makes it the author of `topics`. Without an actor it does nothing.
     pub async fn record(&self, action: &str, subject: Option<Subject>, topics: Vec<Topic>) {
-        let Some(account) = self.client.actor.filter(|_| !crate::system::IS_BROWSER) else { return };
+        let Some(account) = self.client.actor.filter(|_| !crate::system::is_browser()) else { return };
         let activity = Activity { at: now(), account, action: action.to_owned(), subject };
         if let Err(error) = self.client.call(&RecordActivity { activity, topics }).await {
             tracing::warn!(%error, action, "the activity log lacks an entry");

@@ -1,6 +1,6 @@
 //! Requests in a browser, which reaches only the hub that served the app. The app installs their way there.
 
-use std::sync::{Arc, OnceLock};
+use std::{cell::RefCell, sync::Arc};
 
 use super::{FetchError, Kind, Reply};
 
@@ -18,12 +18,15 @@ pub trait Transport: Send + Sync {
     fn send(&self, url: &str, request: Request<'_>) -> Result<Reply, FetchError>;
 }
 
-static TRANSPORT: OnceLock<Arc<dyn Transport>> = OnceLock::new();
+thread_local! {
+    /// A browser's worker has one thread, and so has each phone of a simulation.
+    static TRANSPORT: RefCell<Option<Arc<dyn Transport>>> = const { RefCell::new(None) };
+}
 
 pub fn install(transport: Arc<dyn Transport>) {
-    TRANSPORT.get_or_init(|| transport);
+    TRANSPORT.set(Some(transport));
 }
 
 pub(super) fn send(url: &str, request: Request<'_>) -> Result<Reply, FetchError> {
-    TRANSPORT.get().ok_or(FetchError::Stopped)?.send(url, request)
+    TRANSPORT.with_borrow(Clone::clone).ok_or(FetchError::Stopped)?.send(url, request)
 }

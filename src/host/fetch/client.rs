@@ -28,7 +28,7 @@ use super::{
     resolver::{GuardedResolver, Refused, check_proxied},
     system_authorities, url,
 };
-use crate::system::IS_BROWSER;
+use crate::system::is_browser;
 
 /// Whether the last server was vouched for by a local authority. Behind a proxy that inspects TLS all are, so those are
 /// then tried first.
@@ -87,7 +87,7 @@ impl Client {
 
     /// What `url` gives, or what it redirects to.
     pub fn get(&self, url: &Uri, kind: Kind) -> Result<Answer, FetchError> {
-        if IS_BROWSER {
+        if is_browser() {
             let reply = browser::send(&url.to_string(), browser::Request::Document(kind))?;
             return match reply.status {
                 200 => Ok(Answer { bytes: reply.body, content_type: None }),
@@ -225,6 +225,7 @@ fn agent(roots: RootCerts, proxy: Option<&Proxy>, guard: Option<GuardedResolver>
         .timeout_connect(Some(Duration::from_millis(FETCH_CONNECT_TIMEOUT_MS)))
         .user_agent(concat!("knackmesh/", env!("CARGO_PKG_VERSION")))
         .accept_encoding("identity")
+        .middleware(super::memory::intercept)
         .build();
     match guard {
         Some(guard) => Agent::with_parts(settings, DefaultConnector::default(), guard),

@@ -16,6 +16,8 @@ mod cache;
 mod client;
 mod error;
 mod ledgers;
+#[doc(hidden)]
+pub mod memory;
 mod own_server;
 mod posting;
 mod proxy;

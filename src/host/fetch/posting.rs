@@ -119,7 +119,7 @@ impl Client {
         body: Option<&[u8]>,
         follows: bool,
     ) -> Result<Reply, FetchError> {
-        if crate::system::IS_BROWSER {
+        if crate::system::is_browser() {
             return browser::send(&url.to_string(), browser::Request::Exchange(body));
         }
         let (end, mut at) = (Instant::now() + self.timeout, url.clone());

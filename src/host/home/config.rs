@@ -351,7 +351,7 @@ pub fn free_port() -> u16 {
         let at = (Ipv4Addr::UNSPECIFIED, *port);
         TcpListener::bind(at).is_ok() && UdpSocket::bind(at).is_ok()
     };
-    let drawn = || getrandom::u32().map_or(0, |random| 10_240 + (random % 22_528) as u16);
+    let drawn = || crate::system::random::u32().map_or(0, |random| 10_240 + (random % 22_528) as u16);
     std::iter::repeat_with(drawn).take(64).find(is_free).unwrap_or_default()
 }
 

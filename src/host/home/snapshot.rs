@@ -10,7 +10,7 @@ use super::{CONFIG, Home, HomeError, private_dir};
 
 /// Whether a file or a folder belongs to one device, comes back by itself, or is being written.
 fn is_left_out(name: &str) -> bool {
-    ["index", "network"].contains(&name)
+    ["index", "network", "control.sock"].contains(&name)
         || [CONFIG, ".", "restoring-"].iter().any(|start| name.starts_with(start))
         || [".lock", ".partial"].iter().any(|end| name.ends_with(end))
 }

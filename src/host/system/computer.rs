@@ -3,7 +3,9 @@
 use std::{fs::File, io, net::IpAddr, path::Path, sync::LazyLock};
 
 use fs4::fs_std::FileExt;
-pub use tokio::task::spawn_blocking;
+use tokio::task::JoinHandle;
+
+use crate::simulation::{self, coroutine};
 
 static SYSTEM: LazyLock<Vec<Vec<u8>>> = LazyLock::new(|| {
     let loaded = rustls_native_certs::load_native_certs();
@@ -13,6 +15,14 @@ static SYSTEM: LazyLock<Vec<Vec<u8>>> = LazyLock::new(|| {
     let is_usable = |certificate: &_| rustls::RootCertStore::empty().add(Clone::clone(certificate)).is_ok();
     loaded.certs.into_iter().filter(is_usable).map(|certificate| certificate.to_vec()).collect()
 });
+
+/// Runs `work` on a thread that may block.
+pub fn spawn_blocking<T: Send + 'static>(work: impl FnOnce() -> T + Send + 'static) -> JoinHandle<T> {
+    match simulation::current() {
+        Some(simulation) => coroutine::spawn(&simulation, Box::new(work)),
+        None => tokio::task::spawn_blocking(work),
+    }
+}
 
 /// The system's root certificates as DER, or those in `SSL_CERT_FILE` and `SSL_CERT_DIR` if either is set. They are read
 /// once, and rustls accepts each of them.

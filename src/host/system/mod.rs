@@ -11,6 +11,7 @@ mod handshake;
 #[cfg_attr(windows, path = "windows/mod.rs")]
 #[cfg_attr(target_os = "wasi", path = "browser/mod.rs")]
 mod native;
+pub mod random;
 
 use std::{env, fs, path::PathBuf};
 
@@ -18,8 +19,33 @@ use std::{env, fs, path::PathBuf};
 pub use self::computer::*;
 pub use self::native::*;
 
-/// Whether this is the phone app. A branch on it keeps what only a computer does out of the download.
-pub const IS_BROWSER: bool = cfg!(target_os = "wasi");
+use crate::simulation::{self, coroutine};
+
+/// Whether this is the build for browsers.
+pub const IS_BROWSER_BUILD: bool = cfg!(target_os = "wasi");
+
+/// Whether this is the phone app, in a browser or a simulation. A branch on it keeps what only a computer does out of the download.
+#[inline(always)]
+pub fn is_browser() -> bool {
+    IS_BROWSER_BUILD || simulation::current().is_some_and(|simulation| simulation.is_browser())
+}
+
+/// As [`spawn_blocking`], for work that may hang: the runtime does not wait for it when it stops.
+pub fn spawn_detached(work: impl FnOnce() + Send + 'static) -> std::io::Result<()> {
+    let Some(simulation) = simulation::current() else {
+        return std::thread::Builder::new().spawn(work).map(drop);
+    };
+    coroutine::spawn(&simulation, Box::new(work));
+    Ok(())
+}
+
+/// Waits for a future within the work of [`spawn_blocking`].
+pub fn block_on<F: Future>(future: F) -> F::Output {
+    match simulation::current() {
+        Some(_) => coroutine::block_on(future),
+        None => tokio::runtime::Handle::current().block_on(future),
+    }
+}
 
 /// A path below Linux's `/proc`; `None` on other systems.
 fn procfs(name: &str) -> Option<String> {

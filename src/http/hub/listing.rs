@@ -1,9 +1,6 @@
 //! The front page and the list of jobs, with their search, and the sitemap.
 
-use std::{
-    sync::Arc,
-    time::{Duration, Instant},
-};
+use std::{sync::Arc, time::Duration};
 
 use axum::{
     Router,
@@ -17,6 +14,7 @@ use knackmesh_protocol::{
     text::shown,
 };
 use maud::{Markup, html};
+use tokio::time::Instant;
 
 use super::{
     State,

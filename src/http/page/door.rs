@@ -172,6 +172,6 @@ fn file(home: &Home) -> PathBuf {
 
 fn random() -> Result<String, HomeError> {
     let mut bytes = [0; 32];
-    getrandom::fill(&mut bytes).map_err(HomeError::Random)?;
+    crate::system::random::fill(&mut bytes).map_err(HomeError::Random)?;
     Ok(hex(&bytes))
 }

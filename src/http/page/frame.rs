@@ -17,7 +17,7 @@ use crate::{
     api::{Code, Error, StatusReport},
     client::issuer::papers::CERTIFICATE_STYLE,
     markup,
-    system::IS_BROWSER,
+    system::is_browser,
 };
 
 const STYLE: &str = concat!(
@@ -200,8 +200,8 @@ impl Frame<'_> {
                         }
                     }
                 }
-                @if let Some(seat) = self.seat.filter(|_| !IS_BROWSER) { (seat.bar(language)) } @else {
-                    @if !IS_BROWSER { a href="/tools" { (language.say("nav-tools")) } }
+                @if let Some(seat) = self.seat.filter(|_| !is_browser()) { (seat.bar(language)) } @else {
+                    @if !is_browser() { a href="/tools" { (language.say("nav-tools")) } }
                     a href="/settings" { (language.say("nav-settings")) }
                 }
                 (self.languages())

@@ -102,7 +102,7 @@ pub(super) async fn first(site: &Site, language: Language) -> Outcome {
     if super::console::is_hub(site) && Preferences::read(site.home()).role.is_none() {
         return Ok(Answer::Go(CONSOLE[0].0.to_owned()));
     }
-    if !crate::system::IS_BROWSER {
+    if !crate::system::is_browser() {
         assume_recruiter(site).await?;
     }
     match Preferences::read(site.home()).role {

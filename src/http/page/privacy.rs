@@ -191,7 +191,7 @@ async fn carry_out(
         @if !report.left.is_empty() { h2 { (language.say("erase-left")) } ul { @for path in &report.left { li { (path) } } } }
     };
     if report.erased {
-        let onwards = if is_gone && crate::system::IS_BROWSER {
+        let onwards = if is_gone && crate::system::is_browser() {
             (!is_whole).then(|| "/".to_owned())
         } else if is_gone {
             Door::of(&main).and_then(|door| door.link().ok())

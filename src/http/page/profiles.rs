@@ -72,7 +72,7 @@ pub(super) async fn switcher(site: &Site, language: Language, here: &str) -> (Ma
 
 /// Leads into the web UI of a profile.
 pub(super) async fn enter(home: &Home) -> Outcome {
-    if crate::system::IS_BROWSER {
+    if crate::system::is_browser() {
         let name: String = form_urlencoded::byte_serialize(home.profile_file().name.as_bytes()).collect();
         return Ok(Answer::Go(format!("/profile/enter?name={name}")));
     }
@@ -221,7 +221,7 @@ fn discreet_tick(language: Language, sent: &Sent) -> Markup {
 async fn hub_field(site: &Site, form: &Form) -> Result<Markup, Error> {
     let has_hub = site.client().hub().is_member().await?;
     Ok(html! {
-        @if crate::system::IS_BROWSER && !form.is_faulty("hub") {
+        @if crate::system::is_browser() && !form.is_faulty("hub") {
         } @else if has_hub {
             details open[form.is_faulty("hub")] {
                 summary { (form.language.say("profiles-other-hub")) }

@@ -25,7 +25,7 @@ use super::{
 use crate::{
     api::{Code, Error, Exit},
     openid::link::digest,
-    system::IS_BROWSER,
+    system::is_browser,
 };
 
 /// Screens on which somebody is about to type the name of a skill.
@@ -181,7 +181,7 @@ async fn visit(site: Site, language: Language, request: Request) -> Result<Visit
     if request.method() == Method::POST {
         return Ok(Visit { site, language, sent: Sent::read(request).await?, session, path });
     }
-    if NAMING.contains(&path.as_str()) && !IS_BROWSER {
+    if NAMING.contains(&path.as_str()) && !is_browser() {
         // Reading all names takes a while.
         let site = site.clone();
         crate::system::spawn_blocking(move || site.vocabulary().skills().len());
@@ -248,7 +248,7 @@ pub(super) async fn framed(
     let of_profile = state.as_ref().filter(|_| role == Role::Work && screen.place != Screen::NO_MENU);
     let unpublished = super::profile::changes::banner(site, language, of_profile, here).await;
     let direct = super::admin::hubs::direct_notice(site, language, here).await;
-    let exports = match role == Role::Hire && !IS_BROWSER {
+    let exports = match role == Role::Hire && !is_browser() {
         true => super::hiring::shortlist::reminder(site, language, here).await,
         false => maud::Markup::default(),
     };
@@ -257,7 +257,7 @@ pub(super) async fn framed(
         seat: None,
         foot: frame::FOOT,
         switcher,
-        has_roles: !site.home().is_profile() && !IS_BROWSER,
+        has_roles: !site.home().is_profile() && !is_browser(),
         language,
         state: state.as_ref(),
         role,

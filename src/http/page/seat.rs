@@ -17,7 +17,7 @@ use crate::{
         Client,
         workspace::{Account, Team, Topic},
     },
-    system::IS_BROWSER,
+    system::is_browser,
 };
 
 /// What one person has begun, and no colleague sees.
@@ -97,7 +97,7 @@ pub(crate) fn not_allowed() -> Error {
 impl Site {
     /// `None` in the web UI of a single computer, whose owner may do everything.
     pub(crate) fn seat(&self) -> Option<&Seat> {
-        self.1.as_deref().filter(|_| !IS_BROWSER)
+        self.1.as_deref().filter(|_| !is_browser())
     }
 
     pub(crate) fn allows(&self, access: Access) -> bool {

@@ -175,7 +175,7 @@ pub(super) fn grant_as(
     permissions: &[Permission],
 ) -> Result<String, HomeError> {
     let mut bytes = [0; 32];
-    getrandom::fill(&mut bytes).map_err(HomeError::Random)?;
+    crate::system::random::fill(&mut bytes).map_err(HomeError::Random)?;
     let (maker, workspace) = maker.map(|(account, id)| (account, format!("{id}_"))).unzip();
     let text = format!("knack_{}{}", workspace.unwrap_or_default(), hex(&bytes));
     let mut tokens = all(home)?;

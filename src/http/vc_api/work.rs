@@ -2,8 +2,9 @@
 
 use std::sync::Arc;
 
+use knackmesh_node::system::spawn_blocking;
 use knackmesh_protocol::limits::API_WORK_MAX;
-use tokio::{sync::Semaphore, task::spawn_blocking};
+use tokio::sync::Semaphore;
 
 use super::problem::Problem;
 

@@ -1,6 +1,6 @@
 //! The closed loop: a job is announced, somebody sees what is lacking, takes the course, earns the badge, is found and hired.
 
-use std::time::{Duration, Instant};
+use std::time::Duration;
 
 use knackmesh_protocol::{
     consent::Present,
@@ -12,6 +12,7 @@ use knackmesh_protocol::{
     vocabulary::Vocabulary,
 };
 use serde::Serialize;
+use tokio::time::Instant;
 
 use super::{
     Actor, PATIENCE, broken,

@@ -1,8 +1,9 @@
 //! The employer sends inquiries to the top three: one agrees, one declines, one does not answer.
 
-use std::time::{Duration, Instant};
+use std::time::Duration;
 
 use serde::Serialize;
+use tokio::time::Instant;
 
 use super::{Actor, PATIENCE, broken};
 use crate::{

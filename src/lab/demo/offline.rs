@@ -1,12 +1,10 @@
 //! A welder is found and asked while her computer is off, and answers through a hub.
 
-use std::{
-    path::Path,
-    time::{Duration, Instant},
-};
+use std::{path::Path, time::Duration};
 
 use knackmesh_protocol::{limits::SERIES_DEFAULT_MS, skill::Level};
 use serde::Serialize;
+use tokio::time::Instant;
 
 use super::{Actor, PATIENCE, broken, inquiries, question};
 use crate::{

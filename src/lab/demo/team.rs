@@ -2,10 +2,7 @@
 //!
 //! Six real nodes on loopback. At its end it compares what came out with what had to, and fails when they differ.
 
-use std::{
-    collections::BTreeMap,
-    time::{Duration, Instant},
-};
+use std::{collections::BTreeMap, time::Duration};
 
 use futures::future::try_join_all;
 use knackmesh_protocol::{
@@ -17,6 +14,7 @@ use knackmesh_protocol::{
 };
 use serde::Serialize;
 use tempfile::TempDir;
+use tokio::time::Instant;
 
 use super::{Actor, PATIENCE, Progress, Steps, broken, start_all};
 use crate::{

@@ -10,7 +10,7 @@ use knackmesh_protocol::{
 use tracing::{debug, info, warn};
 
 use super::{Calls, Extensions, Node, Post, Rounds, Spreading, hub::forwarding::Outgoing};
-use crate::{network, system::IS_BROWSER};
+use crate::{network, system::is_browser};
 
 impl Node {
     /// What the network tells, as an input.
@@ -19,7 +19,7 @@ impl Node {
             network::Event::Request { .. }
             | network::Event::Gossip { .. }
             | network::Event::Connected { .. }
-                if IS_BROWSER =>
+                if is_browser() =>
             {
                 return;
             }
@@ -30,6 +30,8 @@ impl Node {
             // Dealt with before.
             network::Event::NoticesAsked { .. } | network::Event::NoticesAnswered { .. } => return,
             network::Event::Connected { peer } => {
+                self.remember_at
+                    .get_or_insert_with(|| tokio::time::Instant::now() + super::joining::REMEMBER_EVERY);
                 if let Err(error) = self.tell_of_logs(&peer).await {
                     warn!(%error, "log gossip was not sent");
                 }
@@ -84,7 +86,7 @@ impl Node {
             network::Event::Response { token, result } if Spreading::is_own(token) => {
                 return self.spreading.answered(&self.shelf.items, token, result);
             }
-            network::Event::Response { token, result } if !IS_BROWSER && Outgoing::is_own(token) => {
+            network::Event::Response { token, result } if !is_browser() && Outgoing::is_own(token) => {
                 return self.hub_request_ended(token, result).await;
             }
             network::Event::Response { token, result } if Calls::is_call(token) => {

@@ -17,7 +17,7 @@ use crate::{
     clock::now,
     hub_settings::IndexSettings,
     network::node_at,
-    system::IS_BROWSER,
+    system::is_browser,
 };
 
 /// The token of the lookup of providers. The peer's own lookups count from 0.
@@ -61,7 +61,7 @@ impl Node {
         });
         self.peer.set_footing(role.is_hub, !self.mode.config.bootstrap.is_empty() || !role.chosen.is_empty());
         let takes_part =
-            !(IS_BROWSER || self.is_hosted || self.is_hub_member() || self.peer.is_members_only());
+            !(is_browser() || self.is_hosted || self.is_hub_member() || self.peer.is_members_only());
         self.peer.set_index_role(now(), takes_part.then_some(role));
         if index.serve {
             self.peer.recall_index_sources(now(), self.shelf.items.index_sources());

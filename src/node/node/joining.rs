@@ -3,21 +3,21 @@
 use std::time::Duration;
 
 use knackmesh_protocol::{id::NodeId, time::Timestamp};
-use tokio::time::Instant;
+use tokio::sync::mpsc;
 use tracing::warn;
 
 use super::{Node, with_others};
 use crate::{
     clock::now,
     home::{Config, NetworkSettings, Reachable},
-    network::{Contact, Crowding, NetworkConfig, Protocols, Reach},
+    network::{Contact, Crowding, Event, Network, NetworkConfig, NetworkError, Protocols, Reach, Role},
     store::{KnownNode, StoreError},
 };
 
 /// The first time after the start that nodes met are remembered: a crash soon after costs nothing then.
 pub(super) const REMEMBER_SOON: Duration = Duration::from_secs(30);
-/// How often after that.
-const REMEMBER_EVERY: Duration = Duration::from_secs(10 * 60);
+/// After that, this long after a new connection.
+pub(super) const REMEMBER_EVERY: Duration = Duration::from_secs(10 * 60);
 
 /// For how long after the start a search waits for somebody to be connected.
 const JOINING_MS: u64 = 5000;
@@ -26,6 +26,23 @@ const JOINING_MS: u64 = 5000;
 pub(super) fn expected(bootstrap: &[String], remembered: &[Contact]) -> Option<Timestamp> {
     let is_anybody = !bootstrap.is_empty() || !remembered.is_empty();
     is_anybody.then(|| now().plus_ms(JOINING_MS))
+}
+
+/// A hosted workspace and a phone reach only their hubs, and not through this network.
+pub(super) async fn start_network(
+    settings: NetworkConfig,
+    role: &Role,
+    is_hosted: bool,
+) -> Result<(Network, mpsc::Receiver<Event>), NetworkError> {
+    if is_hosted || crate::system::is_browser() {
+        return Ok(Network::unconnected(&settings));
+    }
+    #[cfg(not(target_os = "wasi"))]
+    if let Some(simulation) = crate::simulation::current() {
+        return simulation
+            .with(|network: &mut crate::network::memory::MemoryNetwork| network.start(settings, role, now));
+    }
+    Network::start_as(settings, role).await
 }
 
 /// The settings in the network's terms.
@@ -77,7 +94,7 @@ impl Node {
 
     /// Keeps the nodes that the network knows now; without any, those known before.
     pub(super) async fn remember_nodes(&mut self) {
-        self.remember_at = Instant::now() + REMEMBER_EVERY;
+        self.remember_at = None;
         let Some(network) = &self.network else { return };
         let Ok(snapshot) = network.snapshot().await else { return };
         let known = snapshot.known.into_iter();

@@ -17,6 +17,7 @@ pub(super) type Sender = oneshot::Sender<Result<Value, Error>>;
 
 pub(super) async fn invoke(node: &mut Node, call: Call, sender: Sender) -> Result<(), NodeError> {
     let affects_capacity = call.has(Flag::Capacity);
+    let unchanged = call.has(Flag::Internal).then(|| node.own.store.changes());
     let result = 'answer: {
         macro_rules! answer {
             (home $($rest:tt)*) => {};
@@ -50,6 +51,9 @@ pub(super) async fn invoke(node: &mut Node, call: Call, sender: Sender) -> Resul
     }
     // A client that hung up does not want the answer.
     let _ = sender.send(result);
-    node.tell_news();
+    // Most calls of duties only read.
+    if unchanged != Some(node.own.store.changes()) {
+        node.tell_news();
+    }
     Ok(())
 }

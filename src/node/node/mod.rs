@@ -28,6 +28,7 @@ mod requests;
 mod running;
 mod search;
 mod summary_store;
+mod sweeps;
 mod team;
 mod trends;
 mod watching;
@@ -75,10 +76,10 @@ use crate::{
     api::{self, Error, Exit, IndexReport, Refusal, Request, admin::Stop, method::Method},
     home::{Config, Home, HomeError},
     network::{self, Network, NetworkError, Trial},
-    service::{OpenHome, inquiry::erasure::SWEEP_INTERVAL, jobs::index::PostingIndex},
+    service::{OpenHome, jobs::index::PostingIndex},
     socket::{self, Handle, Pending},
     store::{Items, Mended, Store, StoreError},
-    system::{IS_BROWSER, control},
+    system::{control, is_browser},
 };
 pub use crate::{
     clock::now,
@@ -119,7 +120,7 @@ pub struct Node {
     gossip: BTreeMap<GossipId, network::GossipId>,
     next_gossip: u64,
     commit_at: Option<Instant>,
-    remember_at: Instant,
+    remember_at: Option<Instant>,
     searches: u64,
     job_news: job_news::JobNews,
     workers: nominations::Workers,
@@ -176,7 +177,7 @@ impl Node {
     /// The node of a home that is open.
     fn over(own: OpenHome, extent: Extent) -> Result<Self, NodeError> {
         let mut seed = [0; 32];
-        getrandom::fill(&mut seed).map_err(HomeError::Random)?;
+        crate::system::random::fill(&mut seed).map_err(HomeError::Random)?;
         let (shelf, peer) = recovery::recover(&own, extent, seed)?;
         let notices = Notices::new(&shelf.items.notices(), now()).with_blocklist(own.blocklist());
         let mut node = Node {
@@ -201,7 +202,7 @@ impl Node {
             gossip: BTreeMap::new(),
             next_gossip: 0,
             commit_at: None,
-            remember_at: Instant::now() + joining::REMEMBER_SOON,
+            remember_at: Some(Instant::now() + joining::REMEMBER_SOON),
             searches: 0,
             job_news: Default::default(),
             workers: Default::default(),
@@ -299,15 +300,13 @@ impl Node {
             self.peer = self.peer.joining(until);
             self.hold_leases_back(until);
         }
-        let (network, events) = match self.is_hosted {
-            true => Network::unconnected(&settings),
-            false => Network::start_as(settings, &self.mode.role).await?,
-        };
+        let (network, events) = joining::start_network(settings, &self.mode.role, self.is_hosted).await?;
         let listen = network.snapshot().await?.listen;
         self.network = Some(network.clone());
         self.review_capacity().await;
         self.refresh = config.fetch.refresh_status.map(Refresh::new);
         let (handle, pending) = Handle::of_node();
+        socket::listen_in_memory(&self.own.home, &handle);
         let (stop, stopped) = watch::channel(false);
         let (summaries, news) = (self.summaries.subscribe(), self.news.subscribe());
         let task = tokio::spawn(self.run(listener, handle.clone(), pending, events, stopped));
@@ -330,6 +329,7 @@ impl Node {
     pub fn start_alone(self) -> Result<Running, NodeError> {
         let listener = socket::listen(&self.own.home)?;
         let (handle, pending) = Handle::of_node();
+        socket::listen_in_memory(&self.own.home, &handle);
         let (stop, stopped) = watch::channel(false);
         let (summaries, news) = (self.summaries.subscribe(), self.news.subscribe());
         let (silence, events) = mpsc::channel(1);
@@ -360,7 +360,7 @@ impl Node {
         mut stopped: watch::Receiver<bool>,
     ) -> Result<(), NodeError> {
         self.own.recall_kept().await;
-        if !IS_BROWSER && self.shelf.has_index() {
+        if !is_browser() && self.shelf.has_index() {
             self.peer.defer_nominations();
         }
         if self.serves_index() {
@@ -369,15 +369,12 @@ impl Node {
         self.connect_joined_hubs().await;
         self.own.enforce_retention();
         self.resume_counting();
-        // Every request sweeps first, so the many idle homes of a hub need not wake as often.
-        let mut sweep =
-            tokio::time::interval(if self.is_hosted { 12 * SWEEP_INTERVAL } else { SWEEP_INTERVAL });
-        sweep.set_missed_tick_behavior(tokio::time::MissedTickBehavior::Delay);
+        let mut sweeps = sweeps::Sweeps::new(self.is_hosted);
         self.tell_news();
         self.inputs.push_back(Input::Wake);
-        let mut pause = None;
+        let (mut pause, mut changes) = (None, 0);
         let result = loop {
-            if !IS_BROWSER {
+            if !is_browser() {
                 self.maintain_hub().await;
             }
             if let Err(e) = self.settle().await {
@@ -387,6 +384,11 @@ impl Node {
                 break Err(e);
             }
             self.publish_signals(&handle);
+            if std::mem::replace(&mut changes, self.own.store.changes()) != changes
+                || !self.uncounted.is_empty()
+            {
+                sweeps.schedule();
+            }
             let wake = self.peer.wake_at().map(|at| Instant::now() + at.until(now()));
             let refresh = self.refresh.map(|refresh| refresh.at);
             pause = pause.filter(|until| *until > Instant::now());
@@ -394,8 +396,7 @@ impl Node {
             let beside = self.notices.wake_at().into_iter().chain(self.spreading.wake_at()).min();
             let notices = beside.map(|at| Instant::now() + at.until(now()));
             let others = [notices, self.hub_due_at(), self.post.next_at(), self.rounds.next_at()];
-            let next =
-                [wake, self.commit_at, refresh, Some(self.remember_at), pause].into_iter().chain(others);
+            let next = [wake, self.commit_at, refresh, self.remember_at, pause].into_iter().chain(others);
             let next = next.flatten().min();
             let sleep = async {
                 match next {
@@ -450,7 +451,7 @@ impl Node {
                 () = sleep => {
                     self.refresh();
                     self.notices.tend(now());
-                    if self.remember_at <= Instant::now() {
+                    if self.remember_at.is_some_and(|at| at <= Instant::now()) {
                         self.remember_nodes().await;
                     }
                     if self.commit_at.is_some_and(|at| at <= Instant::now()) {
@@ -459,10 +460,7 @@ impl Node {
                     }
                     self.inputs.push_back(Input::Wake);
                 }
-                _ = sweep.tick() => {
-                    self.own.enforce_retention();
-                    self.count_postings();
-                }
+                () = sweeps.wait() => self.sweep(&mut sweeps, &handle),
                 _ = stopped.changed() => break Ok(()),
             }
         };

@@ -89,7 +89,7 @@ impl Refresh {
 /// A number up to `most`, at random.
 fn drawn(most: u64) -> u64 {
     // Without randomness the time tells more than it should, and nothing else is lost.
-    getrandom::u64().unwrap_or(0) % most.saturating_add(1)
+    crate::system::random::u64().unwrap_or(0) % most.saturating_add(1)
 }
 
 impl Node {

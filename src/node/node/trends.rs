@@ -18,7 +18,7 @@ impl Node {
     /// Postings whose counts the disk refuses are tried again at their next renewal, or the next start.
     pub(super) fn count_postings(&mut self) {
         // The counts would change the vault at every visit.
-        if crate::system::IS_BROWSER {
+        if crate::system::is_browser() {
             return;
         }
         let keys: Vec<PublicKey> = std::iter::from_fn(|| self.uncounted.pop_first()).take(BATCH).collect();

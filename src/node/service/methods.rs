@@ -8,12 +8,12 @@ use crate::{
         Error,
         method::{Call, Flag, Method, decode, encode, for_each_method, not_understood},
     },
-    system::IS_BROWSER,
+    system::IS_BROWSER_BUILD,
 };
 
 /// Whether this program has a method's handler. As a constant, it keeps the others out of the phone app.
 pub(crate) const fn is_built<M: Method>() -> bool {
-    !(IS_BROWSER && Flag::Computer.is_in(M::FLAGS))
+    !(IS_BROWSER_BUILD && Flag::Computer.is_in(M::FLAGS))
 }
 
 impl OpenHome {

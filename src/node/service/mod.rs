@@ -44,7 +44,7 @@ pub(crate) type Answer = Result<Reply, Error>;
 /// When the system gives none.
 pub fn random_id() -> Result<[u8; 16], HomeError> {
     let mut bytes = [0; 16];
-    getrandom::fill(&mut bytes).map_err(HomeError::Random)?;
+    crate::system::random::fill(&mut bytes).map_err(HomeError::Random)?;
     Ok(bytes)
 }
 

@@ -37,7 +37,7 @@ use crate::{
     fetch::{FetchConfig, Fetcher},
     home::{FetchSettings, Home, HomeError},
     store::{Items, Store, StoreError},
-    system::IS_BROWSER,
+    system::is_browser,
     taxonomies,
 };
 
@@ -192,7 +192,7 @@ impl OpenHome {
             | Request::StatusLists { .. }
             | Request::Log(_)
             | Request::Why { .. }
-                if IS_BROWSER =>
+                if is_browser() =>
             {
                 Err(not_understood("it needs Knack on a computer"))
             }

@@ -20,7 +20,7 @@ use crate::{
     },
     client::{hub::UseHub, invitation::InvitationKind},
     page::preferences::Preferences,
-    system::IS_BROWSER,
+    system::is_browser,
 };
 
 /// Screens whose actions connect to other nodes directly, by the beginning of their address.
@@ -38,7 +38,7 @@ pub(super) fn section(form: &Form, list: &HubList) -> Markup {
             h2 { (language.say("hubs-title")) }
             div.panel.flow { p { (language.say("hubs-why")) } (explanation(language)) }
             @if !list.hubs.is_empty() { ul.list { @for hub in &list.hubs { (entry(form, hub)) } } }
-            @if (used < 2 && !IS_BROWSER) || list.used().any(|hub| hub.lost) || form.is_faulty("hub-link") {
+            @if (used < 2 && !is_browser()) || list.used().any(|hub| hub.lost) || form.is_faulty("hub-link") {
                 form.panel.flow method="post" action="/settings/hubs" {
                     @let is_standby = used == 1 && !list.used().any(|hub| hub.lost);
                     @if is_standby { p { (language.say("hubs-standby-why")) } }
@@ -78,7 +78,7 @@ fn entry(form: &Form, hub: &HubRow) -> Markup {
                 @if !hub.contact.is_empty() { p { (language.with("hubs-operator", [("contact", hub.contact.as_str().into())])) } }
                 @let address = Address { node: &hub.node, mail: &hub.mail, is_confirmed: hub.mail_confirmed, ended: hub.mail_ended.as_deref() };
                 @if hub.offers_mail || !hub.mail.is_empty() { (mail(form, &address, "hubs-mail-hint")) } @else { p.soft { (language.say("hubs-mail-none")) } }
-                @if !IS_BROWSER {
+                @if !is_browser() {
                     p { a href={ "/settings/hubs/leave?hub=" (hub.node) } { (language.with("hubs-leave", [("hub", hub.name.as_str().into())])) } }
                 }
             }
@@ -170,7 +170,7 @@ fn mail(form: &Form, hub: &Address<'_>, hint: &str) -> Markup {
 pub(in crate::page) fn overview(language: Language, list: &HubList) -> Markup {
     html! {
         // A phone has one hub, and has just asked it.
-        @if list.used().any(|hub| !IS_BROWSER || hub.lost || hub.silent || hub.clock.is_some()) {
+        @if list.used().any(|hub| !is_browser() || hub.lost || hub.silent || hub.clock.is_some()) {
             section.narrow.flow #hubs {
                 h2 { (language.say("hubs-yours")) }
                 @for hub in list.used() { (state(language, hub)) }
@@ -186,7 +186,7 @@ pub(in crate::page) async fn direct_notice(site: &Site, language: Language, here
     let found = DIRECT.iter().find(|(path, _)| here.starts_with(path)).map(|(_, name)| *name);
     let Some(name) = found.or(contacts.then_some("hubs-direct-people")) else { return Markup::default() };
     let is_member = site.client().hub().is_member().await.unwrap_or(false);
-    html! { @if is_member && !IS_BROWSER { p.note { (language.say(name)) } } }
+    html! { @if is_member && !is_browser() { p.note { (language.say(name)) } } }
 }
 
 /// Accepts a pasted invitation. What fails is marked at the field.
@@ -225,7 +225,7 @@ pub(super) async fn add(site: &Site, mut form: Form) -> Outcome {
 
 /// Whether a form is about a hub that was joined as an employer, and not used as a member.
 async fn is_joined(site: &Site, hub: &str) -> Result<bool, Error> {
-    Ok(!IS_BROWSER && site.client().hub().list().await?.used().all(|used| used.node != hub))
+    Ok(!is_browser() && site.client().hub().list().await?.used().all(|used| used.node != hub))
 }
 
 /// Returns the way back to the hub's entry.

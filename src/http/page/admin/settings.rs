@@ -17,7 +17,7 @@ use crate::{
     api::{CheckRow, ConditionReport, NetworkReport, State, StatusReport},
     client::Client,
     page::{app, privacy},
-    system::IS_BROWSER,
+    system::is_browser,
 };
 
 /// How long the node goes on after Quit, so that the browser gets the last screen and its styles.
@@ -26,7 +26,7 @@ const FAREWELL: Duration = Duration::from_secs(1);
 /// All forms of the screen share `form`: their fields have different names.
 pub(super) async fn show(site: &Site, form: Form) -> Outcome {
     let (language, status) = (form.language, site.status().await?);
-    if IS_BROWSER {
+    if is_browser() {
         return on_phone(site, &form, &status).await;
     }
     let recognised = recognising::list(site).await?;

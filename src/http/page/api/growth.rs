@@ -10,7 +10,6 @@ use knackmesh_protocol::{
 };
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
-use tokio::runtime::Handle;
 
 use super::{
     input::{Body, Page, Upload, blocking, invalid, vocabulary},
@@ -188,7 +187,7 @@ async fn computed<T: Send + 'static>(
     client: Client,
     work: impl AsyncFnOnce(&Client, &Vocabulary) -> Result<T, Error> + Send + 'static,
 ) -> Result<T, Error> {
-    blocking(move || Handle::current().block_on(work(&client, &vocabulary(&client)?))).await
+    blocking(move || crate::system::block_on(work(&client, &vocabulary(&client)?))).await
 }
 
 pub(super) async fn draft(

@@ -36,7 +36,7 @@ use crate::{
 };
 
 /// The one file that the browser keeps between visits, if it keeps any.
-const DEVICE_FILE: &str = "/device";
+const DEVICE_FILE: &str = "device";
 
 /// What the app needs of the page that runs it.
 pub trait Browser: Send + Sync {
@@ -120,13 +120,16 @@ impl Visit {
 }
 
 impl App {
+    /// `root` is the folder of the browser's files.
+    ///
     /// # Errors
     /// When the browser's files cannot be used.
-    pub fn new(browser: Arc<dyn Browser>) -> Result<App, Error> {
-        let home = Home::find(None)?;
+    pub fn new(browser: Arc<dyn Browser>, root: &Path) -> Result<App, Error> {
+        let home = Home::find(Some(root.join("home")))?;
         let gate = Arc::new(Gate::new(browser, home.clone()));
         fetch::browser::install(gate.clone());
-        let kept = std::fs::read(DEVICE_FILE).ok().and_then(|bytes| wire::decode_kept(&bytes).ok());
+        let kept =
+            std::fs::read(root.join(DEVICE_FILE)).ok().and_then(|bytes| wire::decode_kept(&bytes).ok());
         let mut app = App {
             gate,
             home,
@@ -214,7 +217,7 @@ impl App {
         }
         let bytes = wire::encode(&self.device);
         let hash = Some(blake3::hash(&bytes));
-        if hash != self.written && write_new(Path::new(DEVICE_FILE), &bytes).is_ok() {
+        if hash != self.written && write_new(&self.home.dir().with_file_name(DEVICE_FILE), &bytes).is_ok() {
             self.written = hash;
         }
     }

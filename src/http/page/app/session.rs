@@ -1,9 +1,6 @@
 //! The open home of a tab, and running a screen as a transaction on the vault.
 
-use std::{
-    fs,
-    time::{Duration, Instant},
-};
+use std::{fs, time::Duration};
 
 use axum::{
     Router,
@@ -14,7 +11,10 @@ use axum::{
 };
 use knackmesh_node::vault::{Loaded, VaultError};
 use knackmesh_protocol::{id::Id, limits::PAGE_BODY_BYTES_MAX};
-use tokio::sync::{mpsc, watch};
+use tokio::{
+    sync::{mpsc, watch},
+    time::Instant,
+};
 use tower_service::Service;
 
 use super::{App, Stage, Visit, go, signed_out};

@@ -24,7 +24,7 @@ use crate::{
         inquiry::JobDetails,
         workspace::{Subject, Topic},
     },
-    system::IS_BROWSER,
+    system::is_browser,
 };
 
 /// A longer request would push the buttons and the messages far below a phone's screen.
@@ -49,7 +49,7 @@ pub(super) struct Conversation<'c> {
 /// A conversation with the message of the template that the address names.
 pub(super) async fn open(site: &Site, number: u64, mut form: Form) -> Outcome {
     form.sent.remove("text");
-    if !IS_BROWSER
+    if !is_browser()
         && let Some(template) = templates::named(site, form.language, form.sent.get("template")).await?
     {
         let inquiries = site.client().inquiry();
@@ -79,7 +79,7 @@ pub(super) async fn show(site: &Site, number: u64, form: &Form) -> Outcome {
     let projects = if report.row.sent { invitations::projects(site).await? } else { Vec::new() };
     let conversation =
         Conversation { report: &report, tracking, names: &names, form, other, projects, authors, may_write };
-    if report.row.sent && !IS_BROWSER {
+    if report.row.sent && !is_browser() {
         let mut all = inquiries.conversations(true).await?;
         all.retain(|one| site.sees(one.saved_job));
         let listed = all.iter().find(|one| one.inquiry.number == number);
@@ -291,7 +291,7 @@ pub(crate) fn limit(form: &mut Form, field: &str, most: usize) {
 /// The CV, as a download that no browser displays or runs.
 pub(super) async fn cv(site: &Site, number: u64) -> Outcome {
     let cv = site.client().inquiry().cv(number).await?;
-    if !IS_BROWSER {
+    if !is_browser() {
         // The record outlasts an erasure, and a CV is usually named after its person.
         let ending = cv.name.rsplit('.').next().unwrap_or_default();
         site.client().hiring().record_copy(&number.to_string(), &format!("CV {number} (*.{ending})")).await?;

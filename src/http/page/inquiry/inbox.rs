@@ -26,7 +26,7 @@ use crate::{
     },
     client::inquiry::{Conversation, MessageKind},
     page::hiring::marks,
-    system::IS_BROWSER,
+    system::is_browser,
 };
 
 /// Conversations on one page.
@@ -63,7 +63,7 @@ pub(super) async fn show(site: &Site, language: Language, asked: &Sent) -> Outco
     }
     let (role, title) = (Preferences::read(site.home()).role, language.say("inbox-title"));
     let is_hiring = role == Some(Role::Hire);
-    if !IS_BROWSER
+    if !is_browser()
         && !sent.is_empty()
         && (received.is_empty() || (is_hiring && asked.get("tab") != "received"))
     {

@@ -23,7 +23,7 @@ const PLACE: &str = "/profile";
 pub(crate) async fn show(site: &Site, form: Form) -> Outcome {
     let language = form.language;
     let (title, is_new) = (language.say("collect-title"), site.profile().newcomer_at.is_some());
-    let is_linked = crate::system::IS_BROWSER && !form.sent.get("code").is_empty() && !form.has_faults();
+    let is_linked = crate::system::is_browser() && !form.sent.get("code").is_empty() && !form.has_faults();
     let body = html! {
         div.head { h1 { (title) } p { (language.say(if is_linked { "app-collect-what" } else { "collect-how" })) } }
         (form.summary())
@@ -53,7 +53,7 @@ pub(crate) fn is_for_wallets(text: &str) -> bool {
 
 /// Collects with the code in a text. A refusal returns the form with that text.
 pub(crate) async fn collect(site: &Site, language: Language, text: &str) -> Outcome {
-    if is_for_wallets(text) && crate::system::IS_BROWSER {
+    if is_for_wallets(text) && crate::system::is_browser() {
         let mut form = Form::new(language);
         form.sent.set("code", text);
         form.fault("code", language.say("app-wallet-link"));

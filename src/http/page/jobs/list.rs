@@ -83,7 +83,7 @@ pub(super) async fn show(site: &Site, language: Language, asked: Sent) -> Outcom
         }
         p.jump {
             a href="/courses" { (language.say("courses-title")) }
-            @if !crate::system::IS_BROWSER {
+            @if !crate::system::is_browser() {
                 a href="/grow" { (language.say("grow-title")) } a href="/trends" { (language.say("trends-title")) }
             }
         }

@@ -292,7 +292,7 @@ impl Labels<'_> {
 
 /// Without a CV, a browser downloads no embeddings.
 fn read_title(title: &str) -> titles::Reading {
-    if crate::system::IS_BROWSER { titles::look_up(title) } else { titles::read(title, None) }
+    if crate::system::is_browser() { titles::look_up(title) } else { titles::read(title, None) }
 }
 
 fn distinct(mut names: Vec<String>) -> Vec<String> {

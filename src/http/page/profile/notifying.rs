@@ -13,7 +13,7 @@ use super::{
 use crate::{
     api::{Code, Error, hub::membership::HubRow},
     page::preferences::{Preferences, Recovery},
-    system::IS_BROWSER,
+    system::is_browser,
 };
 
 /// The first hub, if it sends e-mails.
@@ -23,7 +23,7 @@ async fn mailing_hub(site: &Site) -> Result<Option<HubRow>, Error> {
 
 /// All profiles share the vault of the main one, which chooses for them.
 fn has_vault(site: &Site) -> bool {
-    IS_BROWSER && !site.home().is_profile()
+    is_browser() && !site.home().is_profile()
 }
 
 /// Whether the hub may keep her key: it could then tell whose a discreet profile is.
@@ -46,7 +46,7 @@ async fn lacks_way_back(site: &Site) -> Result<bool, Error> {
 
 /// For Home.
 pub(super) async fn reminder(site: &Site, language: Language) -> Result<Markup, Error> {
-    let lacks_address = IS_BROWSER && mailing_hub(site).await?.is_some_and(|hub| !hub.mail_confirmed);
+    let lacks_address = is_browser() && mailing_hub(site).await?.is_some_and(|hub| !hub.mail_confirmed);
     Ok(match (lacks_way_back(site).await?, lacks_address) {
         (true, _) => {
             html! { p.note.care { (language.say("recovery-none")) " " a href="/notify" { (language.say("recovery-choose")) } } }

@@ -81,7 +81,7 @@ async fn draw(site: &Site, form: &Form, asked: &Sent) -> Outcome {
 
 /// The first certificates that hold, in a line each.
 async fn confirmed(site: &Site, language: Language, total: usize) -> Result<Markup, Error> {
-    if total == 0 || !crate::system::IS_BROWSER {
+    if total == 0 || !crate::system::is_browser() {
         return Ok(Markup::default());
     }
     let (rows, names) = (
@@ -134,7 +134,7 @@ async fn certificates(site: &Site, language: Language, skip: usize, total: usize
                 (crate::page::association::licence_link(site, language).await?)
                 a href="/portfolio" { (language.say("portfolio-share")) }
                 a href="/profile/paper" { (language.say("paper-new")) }
-                @if !crate::system::IS_BROWSER { a href="/evidence" { (language.say("profile-evidence")) } }
+                @if !crate::system::is_browser() { a href="/evidence" { (language.say("profile-evidence")) } }
             }
             (paper::list(language, &papers))
             @if !rows.is_empty() {

@@ -77,7 +77,7 @@ async fn draw(site: &Site, form: &Form) -> Outcome {
     let is_step = !sent.get("step").is_empty();
     let asked = if is_step { notifying::fields(site, form, false).await? } else { Markup::default() };
     let title = language.say(if asked.0.is_empty() { "review-title" } else { "notify-title" });
-    let place = if is_step { steps::PLACE } else { "/profile" };
+    let place = if is_step { steps::place() } else { "/profile" };
     let what = match (hubs.iter().any(|hub| hub.members_only), &state.published) {
         (true, _) => language.with("review-members", [("hub", labels(&hubs).into())]),
         (false, Some(_)) => language.say("review-what"),

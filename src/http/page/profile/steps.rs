@@ -23,13 +23,13 @@ use crate::{
         wallet::{ImportOutcome, draft::ProfileDraft},
     },
     page::{admin::hubs, app, issuer::collecting},
-    system::IS_BROWSER,
+    system::is_browser,
 };
 
 /// A step's number, title and introduction.
 pub(super) fn head(language: Language, step: u8, title: &str, what: &str) -> Markup {
     // In the phone app the invitation is no step.
-    let [step, all] = [step, 4].map(|number| number - u8::from(IS_BROWSER));
+    let [step, all] = [step, 4].map(|number| number - u8::from(is_browser()));
     html! { div.head { span.step { (language.with("start-step", [("n", step.into()), ("all", all.into())])) } h1 { (title) } p { (what) } } }
 }
 
@@ -37,7 +37,9 @@ pub(super) fn head(language: Language, step: u8, title: &str, what: &str) -> Mar
 const USUAL_LEVEL: &str = "3";
 
 /// The phone app's first steps have no menu.
-pub(super) const PLACE: &str = if IS_BROWSER { Screen::NO_MENU } else { "/profile" };
+pub(super) fn place() -> &'static str {
+    if is_browser() { Screen::NO_MENU } else { "/profile" }
+}
 
 fn go(address: &str) -> Outcome {
     Ok(Answer::Go(address.to_owned()))
@@ -102,7 +104,7 @@ pub(super) async fn cv(site: &Site, form: &Form) -> Outcome {
     let title = language.say("start-title-title");
     let body = html! {
         (head(language, 2, &title, &language.say("start-title-what")))
-        @if is_connected && !IS_BROWSER { p { (tag("good", &language.say("start-connected"))) } }
+        @if is_connected && !is_browser() { p { (tag("good", &language.say("start-connected"))) } }
         @for name in collected.iter().filter_map(|collection| collection.achievement.as_deref()) {
             p { (tag("good", &language.with("start-collected", [("name", name.into())]))) }
         }
@@ -123,9 +125,9 @@ pub(super) async fn cv(site: &Site, form: &Form) -> Outcome {
             p { button data-no-script { (language.say("start-cv-read")) } }
         }
         @if site.profile().newcomer_at.is_some() { p { a href="/restore" { (language.say("restore")) } } }
-        @else if IS_BROWSER { p { a href="/home" { (language.say("not-now")) } } }
+        @else if is_browser() { p { a href="/home" { (language.say("not-now")) } } }
     };
-    Screen::with_form(title, PLACE, form, body)
+    Screen::with_form(title, place(), form, body)
 }
 
 pub(super) async fn read_cv(site: &Site, language: Language, sent: Sent) -> Outcome {
@@ -194,7 +196,7 @@ fn draw_check(site: &Site, form: &Form) -> Outcome {
             p.actions { button.main-action { (language.say("start-save")) } }
         }
     };
-    Screen::with_form(title, PLACE, form, body)
+    Screen::with_form(title, place(), form, body)
 }
 
 pub(super) async fn save(site: &Site, mut form: Form) -> Outcome {

@@ -23,7 +23,7 @@ use crate::{
         profiles,
         tools::projects,
     },
-    system::IS_BROWSER,
+    system::is_browser,
 };
 
 /// For how long the page looks again by itself who has confirmed.
@@ -110,11 +110,11 @@ pub(crate) async fn show(site: &Site, language: Language) -> Outcome {
         }
         @if !is_removed { (hubs::overview(language, &hubs)) }
         (codes)
-        @if let Some(until) = status.published_until.filter(|_| !IS_BROWSER) { (next(language, until, has_hub)) }
-        @if !IS_BROWSER { (projects::overview(site, language).await?) }
+        @if let Some(until) = status.published_until.filter(|_| !is_browser()) { (next(language, until, has_hub)) }
+        @if !is_browser() { (projects::overview(site, language).await?) }
         (jobs)
         @if status.blank { p { a href="/restore" { (language.say("welcome-restore")) } } }
-        @if status.credentials > 0 && status.backed_up.is_none() && !IS_BROWSER {
+        @if status.credentials > 0 && status.backed_up.is_none() && !is_browser() {
             p.note { (language.say("home-backup-why")) " " a href="/settings#backup" { (language.say("home-backup")) } }
         }
     };
@@ -147,7 +147,7 @@ fn visible(language: Language, until: Timestamp, publication: &PublicationState)
             div.flow {
                 h1 #state { (title) }
                 p { strong { (who) } " " (language.say("home-visible-then")) }
-                @if !hubs.is_empty() && !IS_BROWSER { p { (language.with("home-visible-hub", [("hub", hubs.as_str().into())])) } }
+                @if !hubs.is_empty() && !is_browser() { p { (language.with("home-visible-hub", [("hub", hubs.as_str().into())])) } }
             }
             (panes(language, Some(until)))
             form.actions method="post" action="/hide" {
@@ -349,7 +349,7 @@ async fn waiting(site: &Site, language: Language) -> Result<Markup, Error> {
 
 async fn jobs(site: &Site, language: Language, has_profile: bool) -> Result<Markup, Error> {
     // A phone downloads jobs only when she asks for them.
-    if IS_BROWSER {
+    if is_browser() {
         return Ok(html! { p { a.button href="/jobs" { (language.say("home-jobs-all")) } } });
     }
     let mut rows = Vec::new();

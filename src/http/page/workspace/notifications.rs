@@ -17,13 +17,22 @@ use crate::{
 };
 
 const INTERVAL: Duration = Duration::from_secs(20);
+/// How soon an idle workspace notices that e-mail was set up.
+const SETTINGS_INTERVAL: Duration = Duration::from_secs(600);
 
 /// Looks for what waits, for as long as it is polled.
 pub(super) async fn run(server: &Server, workspace: &Workspace) {
+    let (mut own, mut hubs) = Default::default();
     loop {
         tokio::time::sleep(INTERVAL).await;
-        if let Err(error) = Box::pin(notify(server, workspace)).await {
-            debug!(%error, "colleagues were not notified");
+        match Box::pin(notify(server, workspace)).await {
+            Ok(true) => tokio::select! {
+                () = workspace.client().await_change(&mut own) => {}
+                () = server.client.await_change(&mut hubs), if workspace.is_association => {}
+                () = crate::clock::poll(SETTINGS_INTERVAL) => {}
+            },
+            Ok(false) => {}
+            Err(error) => debug!(%error, "colleagues were not notified"),
         }
     }
 }
@@ -51,10 +60,10 @@ async fn waiting(server: &Server, workspace: &Workspace) -> Result<BTreeSet<Wait
     Ok(items)
 }
 
-/// Each item causes one e-mail, until it is read or decided.
-async fn notify(server: &Server, workspace: &Workspace) -> Result<(), Error> {
+/// Each item causes one e-mail, until it is read or decided. Says whether none is left to send.
+async fn notify(server: &Server, workspace: &Workspace) -> Result<bool, Error> {
     if server.mail().await?.is_none() {
-        return Ok(());
+        return Ok(true);
     }
     let (team, items) = (workspace.team().await?, waiting(server, workspace).await?);
     let (old, new): (BTreeSet<Waiting>, _) =
@@ -73,8 +82,9 @@ async fn notify(server: &Server, workspace: &Workspace) -> Result<(), Error> {
             notified.items = items;
         }
     }
+    let is_done = new.is_subset(&notified.items);
     if notified == team.notified {
-        return Ok(());
+        return Ok(is_done);
     }
     workspace
         .client()
@@ -84,6 +94,7 @@ async fn notify(server: &Server, workspace: &Workspace) -> Result<(), Error> {
             Ok(())
         })
         .await
+        .map(|()| is_done)
 }
 
 /// The subject and the text, if anything concerns the account.

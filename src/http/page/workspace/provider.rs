@@ -56,8 +56,7 @@ async fn with_provider<T: Send + 'static>(
 ) -> Result<T, Error> {
     let fetcher =
         Fetcher::new(&FetchConfig::from(&server.client.home()?.config()?.fetch), None).map_err(failed)?;
-    let (issuer, runtime) =
-        (IssuerUrl::new(provider.issuer.clone()).map_err(failed)?, tokio::runtime::Handle::current());
+    let issuer = IssuerUrl::new(provider.issuer.clone()).map_err(failed)?;
     let run = move || {
         let http = |request: HttpRequest| -> io::Result<HttpResponse> {
             let value = |name| Some((name, request.headers().get(name)?.to_str().ok()?.to_owned()));
@@ -65,7 +64,7 @@ async fn with_provider<T: Send + 'static>(
             let body = (request.method() == "POST").then(|| request.body().clone());
             let url = request.uri().to_string();
             let (status, body) =
-                runtime.block_on(fetcher.exchange(&url, headers, body)).map_err(io::Error::other)?;
+                system::block_on(fetcher.exchange(&url, headers, body)).map_err(io::Error::other)?;
             let response = openidconnect::http::Response::builder()
                 .status(status)
                 .header("content-type", "application/json");

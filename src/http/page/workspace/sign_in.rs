@@ -1,9 +1,6 @@
 //! Signing in: an e-mailed code or a password, then an authenticator app and the organisation's provider where they apply.
 
-use std::{
-    sync::Arc,
-    time::{Duration, Instant},
-};
+use std::{sync::Arc, time::Duration};
 
 use axum::{
     http::header,
@@ -17,6 +14,7 @@ use knackmesh_protocol::{
     wire,
 };
 use maud::html;
+use tokio::time::Instant;
 
 use super::{
     entrance::{ATTEMPT_COOKIE, Entry, Step},

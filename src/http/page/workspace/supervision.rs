@@ -9,7 +9,7 @@ use axum::{
     response::IntoResponse,
 };
 use tokio::{
-    runtime::{Builder, Runtime},
+    runtime::{Builder, Handle, Runtime},
     sync::{oneshot, watch},
     task::JoinHandle,
 };
@@ -28,7 +28,7 @@ use crate::{
     hub_settings::HubSettings,
 };
 
-/// How often workspaces that have been leaving for too long are looked for.
+/// How often workspaces that have been leaving for too long are looked for. While none is leaving, it is daily.
 const TIDY_EVERY: Duration = Duration::from_secs(3600);
 
 /// See [`Server::starting`].
@@ -72,22 +72,20 @@ impl Workspaces {
         let Some((url, hosting)) = hub.workspaces_url().zip(hub.workspaces.as_ref()) else { return Ok(None) };
         let (host, server) = (Host::new(client.clone())?, Server::new(url, client, Some(hub.clone())));
         let threads = std::thread::available_parallelism().map_or(2, |cores| cores.get().clamp(2, 8));
-        let runtime = Builder::new_multi_thread()
-            .worker_threads(threads)
-            .thread_name("workspaces")
-            .enable_all()
-            .build();
+        let own = || {
+            Builder::new_multi_thread().worker_threads(threads).thread_name("workspaces").enable_all().build()
+        };
+        let runtime = knackmesh_node::simulation::current().is_none().then(own).transpose();
         let runtime = runtime
             .map_err(|e| Error::new(Exit::Failed, format!("workspaces cannot start: {e}"), "try again"))?;
         let (stop, stopped) = oneshot::channel();
-        let task = runtime.spawn(supervise(server.clone(), host, Some(server.starting.subscribe()), stopped));
-        Ok(Some(Workspaces {
-            server,
-            domain: hosting.domain.clone(),
-            runtime: Some(runtime),
-            stop: Some(stop),
-            task,
-        }))
+        let task = handle(runtime.as_ref()).spawn(supervise(
+            server.clone(),
+            host,
+            Some(server.starting.subscribe()),
+            stopped,
+        ));
+        Ok(Some(Workspaces { server, domain: hosting.domain.clone(), runtime, stop: Some(stop), task }))
     }
 
     pub fn domain(&self) -> &str {
@@ -97,8 +95,7 @@ impl Workspaces {
     /// Serves the workspaces' host name, and leaves every other to `others`.
     pub fn beside(&self, others: Router) -> Router {
         let (own, domain) = (gate::router(&self.server), self.domain.clone());
-        let runtime =
-            self.runtime.as_ref().map_or_else(tokio::runtime::Handle::current, |own| own.handle().clone());
+        let runtime = handle(self.runtime.as_ref());
         Router::new().fallback(move |request: Request| async move {
             let host = request
                 .headers()
@@ -131,6 +128,10 @@ impl Drop for Workspaces {
     }
 }
 
+fn handle(own: Option<&Runtime>) -> Handle {
+    own.map_or_else(Handle::current, |own| own.handle().clone())
+}
+
 /// Follows the hub's register until it is stopped.
 async fn supervise(
     server: Arc<Server>,
@@ -146,6 +147,7 @@ async fn supervise(
                 .tidy()
                 .await
                 .inspect_err(|error| warn!(%error, "the register of workspaces was not read"));
+            let is_settled = open.as_ref().is_ok_and(|all| all.iter().all(|one| one.leaving.is_none()));
             for hosted in open.unwrap_or_default() {
                 if let Ok(home) = hosting.home_of(&hosted.id) {
                     supervisor.ensure(&home, |stop| {
@@ -155,7 +157,12 @@ async fn supervise(
             }
             starting = None;
             // It fails only if the hub's node has stopped.
-            if let Ok(Err(_)) = tokio::time::timeout(TIDY_EVERY, host.relay_arrivals()).await {
+            if let Ok(Err(_)) = tokio::time::timeout(
+                if is_settled { 24 * TIDY_EVERY } else { TIDY_EVERY },
+                host.relay_arrivals(),
+            )
+            .await
+            {
                 return;
             }
         }

@@ -1,12 +1,9 @@
 //! Rate limits by key, each in a fixed window.
 
-use std::{
-    collections::HashMap,
-    sync::Mutex,
-    time::{Duration, Instant},
-};
+use std::{collections::HashMap, sync::Mutex, time::Duration};
 
 use knackmesh_protocol::limits::SIGN_INS_MAX;
+use tokio::time::Instant;
 
 use super::server::lock;
 

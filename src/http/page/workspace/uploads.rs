@@ -47,7 +47,8 @@ async fn survives(bytes: &[u8]) -> std::io::Result<bool> {
 
 /// Refuses the files of a request if reading them costs too much.
 pub(in crate::page) async fn check(seat: &Seat, files: &[&[u8]]) -> Result<(), Error> {
-    if files.is_empty() {
+    // A simulation's program is a test, which cannot be that child.
+    if files.is_empty() || knackmesh_node::simulation::current().is_some() {
         return Ok(());
     }
     let _turn = seat.place.heavy_turn().await;

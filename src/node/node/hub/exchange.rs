@@ -33,7 +33,7 @@ use crate::{
     node::{Node, NodeError, methods::Sender, outbox::TOO_LARGE},
     service::{OpenHome, inquiry::routing::Way},
     socket::Handle,
-    system::IS_BROWSER,
+    system::is_browser,
 };
 
 /// How often at most all sent inquiries are compared with the summaries that the node holds.
@@ -136,7 +136,7 @@ impl Node {
         let (signals, rows) = (&mut exchange.signals, store.changes());
         signals.peers += u64::from(std::mem::replace(&mut exchange.reached, reached) != reached);
         (signals.stored, signals.has_peers) = (store.revision(), reached.0 > 0);
-        if let Some(server) = self.hub_server.as_ref().filter(|_| !IS_BROWSER) {
+        if let Some(server) = self.hub_server.as_ref().filter(|_| !is_browser()) {
             (signals.served, signals.codes) = (server.served, server.mails.codes);
             if exchange.rows.replace(rows) != Some(rows) {
                 // What cannot be read counts as due, so that the duty tries.

@@ -26,8 +26,11 @@ const STEP: usize = 100;
 /// The setting with the ports that members were last given.
 const PORTS: &str = "hub_ports";
 
-/// The longest pause, which also follows a failure. The clock, the disk and the node's addresses can change unannounced.
+/// The pause after a failure, and between two looks at the clock, the disk and the node's addresses.
 const PAUSE_MAX: Duration = Duration::from_secs(10);
+
+/// The pause while no work is due.
+const IDLE: Duration = Duration::from_secs(24 * 3600);
 
 /// The pause while the log of endings is being written.
 const LOG_POLL: Duration = Duration::from_millis(200);
@@ -37,6 +40,13 @@ impl Node {
     pub(in crate::node) fn hub_due_at(&self) -> Option<Instant> {
         let server = self.hub_server.as_ref().filter(|_| self.network.is_some())?;
         [Some(server.due_at), server.scrub_at, server.mails.next_deadline()].into_iter().flatten().min()
+    }
+
+    /// Schedules a step for what changes unannounced.
+    pub(in crate::node) fn schedule_hub_check(&mut self) {
+        if let Some(server) = &mut self.hub_server {
+            server.due_at = server.due_at.min(server.addresses_at);
+        }
     }
 
     /// Does one step of what is due.
@@ -84,7 +94,7 @@ impl Node {
             return Ok(Duration::ZERO);
         }
         let all = [Work::Leases, Work::Expiry, Work::Relays, Work::Probes, Work::Postings, Work::Adverts];
-        all.into_iter().try_fold(PAUSE_MAX, |pause, work| Ok(pause.min(self.pause_before(work)?)))
+        all.into_iter().try_fold(IDLE, |pause, work| Ok(pause.min(self.pause_before(work)?)))
     }
 
     fn pause_before(&self, work: Work) -> Result<Duration, StorageError> {
@@ -96,7 +106,7 @@ impl Node {
         if work == Work::Adverts && self.advert_room() == 0 {
             return Ok(PAUSE_MAX);
         }
-        Ok(server.hub.next_at(&self.own.store.mailboxes(), work)?.map_or(PAUSE_MAX, |at| at.until(now())))
+        Ok(server.hub.next_at(&self.own.store.mailboxes(), work)?.map_or(IDLE, |at| at.until(now())))
     }
 
     /// Records the time, and tells the operator when the clock has jumped.

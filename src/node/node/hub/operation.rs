@@ -75,7 +75,7 @@ impl Node {
             return Err(Error::new(Exit::Usage, "nobody could use this invitation", hint));
         }
         let mut random = [0; 16];
-        getrandom::fill(&mut random).map_err(HomeError::Random)?;
+        crate::system::random::fill(&mut random).map_err(HomeError::Random)?;
         let invited = if for_employers { Invited::Employers } else { Invited::Members };
         let expires = now().plus_ms(valid_ms);
         let code = server.transact(store, |hub, table| hub.invite(table, random, invited, uses, expires))?;

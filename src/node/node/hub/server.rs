@@ -268,7 +268,7 @@ impl Server {
 impl Node {
     /// Makes the node a hub if its home has `hub.toml`.
     pub(in crate::node) fn load_hub(&mut self) -> Result<(), HomeError> {
-        if !system::IS_BROWSER
+        if !system::is_browser()
             && let Some(settings) = HubSettings::load(&self.own.home)?
         {
             self.apply_hub_settings(settings);
@@ -444,8 +444,9 @@ fn document_key(own: &OpenHome) -> [u8; 32] {
     let file = own.home.dir().join("licence-documents.key");
     std::fs::read(&file).ok().and_then(|bytes| bytes.try_into().ok()).unwrap_or_else(|| {
         let mut key = [0; 32];
-        if let Err(error) =
-            getrandom::fill(&mut key).map_err(HomeError::Random).and_then(|()| write_new(&file, &key))
+        if let Err(error) = crate::system::random::fill(&mut key)
+            .map_err(HomeError::Random)
+            .and_then(|()| write_new(&file, &key))
         {
             warn!(%error, "the key of licence documents was not saved");
         }

@@ -72,7 +72,7 @@ impl Writing {
 fn in_thread(work: impl FnOnce() -> io::Result<()> + Send + 'static) -> Writing {
     let (sender, result) = channel();
     let failed = sender.clone();
-    if let Err(error) = std::thread::Builder::new().spawn(move || drop(sender.send(work()))) {
+    if let Err(error) = system::spawn_detached(move || drop(sender.send(work()))) {
         _ = failed.send(Err(error));
     }
     Writing(Mutex::new(result))
@@ -127,7 +127,7 @@ impl OpenHome {
     /// Takes up the log of endings, if the home keeps one.
     pub(crate) fn open_log(&mut self) -> Result<(), StoreError> {
         let file: Option<PathBuf> = self.store.setting(ENDINGS_FILE)?;
-        if !system::IS_BROWSER && file.as_ref() != self.backups.log.as_ref().map(|log| &log.file) {
+        if !system::is_browser() && file.as_ref() != self.backups.log.as_ref().map(|log| &log.file) {
             self.backups.log = file.map(|file| LogWriter {
                 hub: self.hub_rules(),
                 table: self.store.mailboxes(),

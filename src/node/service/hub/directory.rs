@@ -30,7 +30,7 @@ use crate::{
     clock::now,
     service::OpenHome,
     store::Thread,
-    system::IS_BROWSER,
+    system::is_browser,
 };
 
 const STATE: &str = "directory/state/";
@@ -182,7 +182,7 @@ impl OpenHome {
             state.decisions.drain(..state.decisions.len().saturating_sub(2 * DECISIONS_MAX));
             state.reports.retain(|(id, _)| state.decisions.iter().all(|one| one.case != Some(*id)));
             state.open = answer.open.into_iter().take(10 * DECISIONS_MAX).collect();
-            if !IS_BROWSER
+            if !is_browser()
                 && state.asked.is_none_or(|at| at.unix_ms().abs_diff(now().unix_ms()) >= ASKED_EVERY_MS)
             {
                 state.asked = Some(now());
@@ -208,7 +208,11 @@ impl OpenHome {
     }
 
     fn served_times(&self) -> Result<Vec<(PublicKey, Timestamp)>, Error> {
-        Ok(if IS_BROWSER { Vec::new() } else { self.hub_rules().directory_times(&self.store.mailboxes())? })
+        Ok(if is_browser() {
+            Vec::new()
+        } else {
+            self.hub_rules().directory_times(&self.store.mailboxes())?
+        })
     }
 
     fn all_directories(&self) -> Result<Vec<Vec<Directory>>, Error> {

@@ -28,7 +28,7 @@ impl OpenHome {
             return Ok(token);
         }
         let mut token = Id([0; 32]);
-        getrandom::fill(&mut token.0).map_err(HomeError::Random)?;
+        crate::system::random::fill(&mut token.0).map_err(HomeError::Random)?;
         tokens.insert(0, (token, now()));
         tokens.truncate(TOKENS_KEPT);
         self.store.set(CHECK_INS, &tokens)?;

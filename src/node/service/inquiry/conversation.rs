@@ -296,7 +296,7 @@ impl OpenHome {
             return Err(Error::new(Exit::Refused, message, "continue by e-mail, or in a new inquiry"));
         }
         // Earlier releases drop a letter whose number they have seen, and restoring a backup would rewind a counter.
-        let next = getrandom::u32().map_err(crate::home::HomeError::Random)?.max(1);
+        let next = crate::system::random::u32().map_err(crate::home::HomeError::Random)?.max(1);
         let letter = Letter::write(&thread.inquiry, own.public(), next, now(), tidings)
             .map_err(|e: LetterError| Error::new(Exit::Usage, e.to_string(), "shorten the message"))?;
         Ok(Signed::sign(letter, own))

@@ -34,6 +34,8 @@ pub(crate) struct Erasures {
     /// Whether the webhook and open pages have yet to be woken.
     pub is_unannounced: bool,
     needs_compaction: bool,
+    /// The count of the store's changes when no sweep was due, and when the next one is.
+    checked: Option<(u64, Option<Timestamp>)>,
 }
 
 impl Erasures {
@@ -106,10 +108,18 @@ impl OpenHome {
     }
 
     fn sweep(&mut self, at: Timestamp) -> Result<(), StoreError> {
-        #[cfg(not(target_os = "wasi"))]
-        crate::store::expire_upgrade_backup(&self.home, at);
+        let is_later = |next: Option<Timestamp>| next.is_none_or(|next| at < next);
+        if self
+            .erasures
+            .checked
+            .is_some_and(|(changes, next)| changes == self.store.changes() && is_later(next))
+        {
+            return Ok(());
+        }
         self.convert_earlier_query()?;
-        if !self.store.is_sweep_due(at)? {
+        let next = self.store.next_sweep()?;
+        if is_later(next) {
+            self.erasures.checked = Some((self.store.changes(), next));
             return Ok(());
         }
         // It stays due until the write-ahead log is truncated, in case the process is killed in between.

@@ -113,7 +113,7 @@ impl OpenHome {
             organisation: order.organisation.clone(),
         };
         let mut nonce = [0; 32];
-        getrandom::fill(&mut nonce).map_err(crate::home::HomeError::Random)?;
+        crate::system::random::fill(&mut nonce).map_err(crate::home::HomeError::Random)?;
         let claims = summary.body().content().claims().iter();
         let skills = claims.map(|claim| claim.skill().clone()).take(CLAIMS_MAX).collect();
         let (seeker, now) = (self.identity.root.public(), now());

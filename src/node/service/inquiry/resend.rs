@@ -85,7 +85,7 @@ impl OpenHome {
 
     /// Signs a letter under a new number, since a hub drops the same bytes as a repeat, and queues it.
     fn send_again(&mut self, number: u64, thread: &Thread, old: &Letter) -> Result<Signed<Letter>, Error> {
-        let next = getrandom::u32().map_err(crate::home::HomeError::Random)?.max(1);
+        let next = crate::system::random::u32().map_err(crate::home::HomeError::Random)?.max(1);
         let letter = Letter::write(&thread.inquiry, old.from(), next, old.written(), old.tidings().clone())
             .map_err(|e| Error::new(Exit::Failed, e.to_string(), "write the message again"))?;
         let letter = Signed::sign(letter, &self.identity.view);

@@ -36,7 +36,7 @@ impl OpenHome {
             attest_by: order.attest_by,
         };
         let mut random = [0; 32];
-        getrandom::fill(&mut random).map_err(HomeError::Random)?;
+        crate::system::random::fill(&mut random).map_err(HomeError::Random)?;
         let promise = Promise::make(promised, &self.identity.root, random).map_err(refusal)?;
         Ok(Reply::Promised(wire::hex(&promise.encode())))
     }

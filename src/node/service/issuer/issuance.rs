@@ -530,7 +530,7 @@ fn add_status(document: &mut Map<String, Value>, entries: &[StatusEntry]) {
 /// When the system gives none.
 pub fn random_number() -> Result<u64, HomeError> {
     let mut bytes = [0; 8];
-    getrandom::fill(&mut bytes).map_err(HomeError::Random)?;
+    crate::system::random::fill(&mut bytes).map_err(HomeError::Random)?;
     Ok(u64::from_be_bytes(bytes))
 }
 

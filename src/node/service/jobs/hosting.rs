@@ -30,7 +30,7 @@ use crate::{
     },
     clock::now,
     service::OpenHome,
-    system::IS_BROWSER,
+    system::is_browser,
 };
 
 const CURSORS: &str = "posting_list_cursors";
@@ -198,7 +198,7 @@ impl OpenHome {
 
     /// The latest comes last.
     pub(crate) fn list_cursors(&self) -> Result<Vec<ListCursor>, Error> {
-        if IS_BROWSER {
+        if is_browser() {
             return Ok(self.cursors.clone());
         }
         Ok(self.store.setting(CURSORS)?.unwrap_or_default())
@@ -214,7 +214,7 @@ impl OpenHome {
         cursors.retain(|one| (&one.hub, &one.region) != (&cursor.hub, &cursor.region));
         cursors.drain(..cursors.len().saturating_sub(JOINED_HUBS_MAX));
         cursors.push(cursor);
-        if IS_BROWSER {
+        if is_browser() {
             self.cursors = cursors;
             return Ok(());
         }

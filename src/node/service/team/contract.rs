@@ -195,7 +195,7 @@ impl OpenHome {
             ));
         }
         let mut nonce = [0; 32];
-        getrandom::fill(&mut nonce).map_err(HomeError::Random)?;
+        crate::system::random::fill(&mut nonce).map_err(HomeError::Random)?;
         let seats = seats.into_iter().map(|(name, needs, gains)| Seat { name, needs, gains }).collect();
         let (sponsor, nonce) = (self.identity.root.public(), Nonce(nonce));
         let draft = ContractDraft { sponsor, title, seats, issuers, quorum, ends, nonce };

@@ -426,7 +426,7 @@ fn padding(seed: &[u8; 32], from: u64, count: u64) -> impl Iterator<Item = Place
 
 fn random() -> Result<[u8; 32], HomeError> {
     let mut bytes = [0; 32];
-    getrandom::fill(&mut bytes).map_err(HomeError::Random)?;
+    crate::system::random::fill(&mut bytes).map_err(HomeError::Random)?;
     Ok(bytes)
 }
 
