@@ -7,6 +7,8 @@
 mod source;
 #[path = "architecture/translations.rs"]
 mod translations;
+#[path = "architecture/virtual_time.rs"]
+mod virtual_time;
 
 use std::{collections::BTreeSet, fs, path::Path};
 

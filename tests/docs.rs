@@ -9,6 +9,7 @@ mod page;
 mod reference;
 
 use std::{
+    cell::RefCell,
     collections::BTreeMap,
     ffi::OsString,
     fs,
@@ -137,9 +138,13 @@ fn printed_commands_exist() {
 
 /// Whether the program takes a command that a page names, and, where a page has it run, its values too.
 fn understand(command: &Command) -> Result<(), String> {
+    thread_local! {
+        static LENIENT: RefCell<clap::Command> = RefCell::new(any_values(Cli::command()));
+        static STRICT: RefCell<clap::Command> = RefCell::new(Cli::command());
+    }
     let words = page::words(&command.text);
     let refusal = |e: clap::Error| Err(e.to_string().lines().next().unwrap_or_default().to_owned());
-    if let Err(e) = any_values(Cli::command()).try_get_matches_from(&words) {
+    if let Err(e) = LENIENT.with_borrow_mut(|parser| parser.try_get_matches_from_mut(&words)) {
         let named = e.get(ContextKind::InvalidSubcommand).map(ToString::to_string);
         match e.kind() {
             // `knack COMMAND --help`
@@ -153,7 +158,7 @@ fn understand(command: &Command) -> Result<(), String> {
             _ => {}
         }
     }
-    match Cli::command().try_get_matches_from(&words) {
+    match STRICT.with_borrow_mut(|parser| parser.try_get_matches_from_mut(&words)) {
         Err(e)
             if command.runs && matches!(e.kind(), ErrorKind::ValueValidation | ErrorKind::InvalidValue) =>
         {

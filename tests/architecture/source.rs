@@ -1,12 +1,14 @@
 //! Rust sources as the rules see them: tokens without comments, strings and test code, and the paths among them.
 
 use std::{
-    collections::BTreeSet,
+    collections::{BTreeMap, BTreeSet},
     fs,
     path::{Path, PathBuf},
+    sync::Mutex,
 };
 
 /// A source file of a crate.
+#[derive(Clone)]
 pub struct Source {
     /// The file, for messages.
     pub file: String,
@@ -18,6 +20,11 @@ pub struct Source {
 
 /// The sources of a crate whose root folder is `dir`, without modules that exist for tests only.
 pub fn load(dir: &Path) -> Vec<Source> {
+    static LOADED: Mutex<BTreeMap<PathBuf, Vec<Source>>> = Mutex::new(BTreeMap::new());
+    LOADED.lock().expect("no panic").entry(dir.to_owned()).or_insert_with(|| read(dir)).clone()
+}
+
+fn read(dir: &Path) -> Vec<Source> {
     let mut files = Vec::new();
     walk(dir, &mut files);
     let texts = files.iter().map(|file| {
@@ -86,12 +93,12 @@ impl Source {
 
     /// Whether a path in this file begins with the crate `name`.
     pub fn names_crate(&self, name: &str) -> bool {
-        (0..self.tokens.len()).any(|at| {
+        (0..self.tokens.len()).filter(|at| self.tokens[*at] == name).any(|at| {
             let before = at.checked_sub(1).map_or("", |b| self.tokens[b].as_str());
             let after = self.tokens.get(at + 1).map_or("", String::as_str);
             let starts_a_path = before != "::" && before != "." && after == "::";
             let is_imported = ["use", "crate"].contains(&before) && [";", "as"].contains(&after);
-            self.tokens[at] == name && (starts_a_path || is_imported)
+            starts_a_path || is_imported
         })
     }
 }
@@ -103,7 +110,7 @@ fn heads(tokens: &[String], prefix: &[&str]) -> BTreeSet<String> {
         pattern.extend([part, "::"]);
     }
     let mut found = BTreeSet::new();
-    for at in 0..tokens.len() {
+    for at in (0..tokens.len()).filter(|at| tokens[*at] == prefix[0]) {
         let begins_a_path = at == 0 || tokens[at - 1] != "::";
         let matches = tokens[at..].iter().zip(&pattern).filter(|(t, p)| t == *p).count() == pattern.len();
         if !(begins_a_path && matches) {
