@@ -1,7 +1,5 @@
 //! What scripts read: the fields of `--json`, by name and kind.
 
-use std::sync::{Mutex, PoisonError};
-
 use serde_json::Value;
 
 use crate::harness::{Knack, Outcome, finish, knack, until};
@@ -127,12 +125,11 @@ fn every_command_prints_one_json_value() {
 /// One at a time: a demo's 21 nodes keep two cores busy, and requests time out when several demos share them.
 #[track_caller]
 fn demo(flags: &[&str]) -> Outcome {
-    static TURN: Mutex<()> = Mutex::new(());
-    let _turn = TURN.lock().unwrap_or_else(PoisonError::into_inner);
     finish(knack().arg("demo").args(flags)).ok()
 }
 
 #[test]
+#[knackmesh_macros::virtual_time]
 fn the_demonstration_tells_everything_in_one_object() {
     let report = demo(&["--json"]).json();
     check(
@@ -188,6 +185,7 @@ fn the_demo_fits_one_screen_and_leads_with_hiring() {
 }
 
 #[test]
+#[knackmesh_macros::virtual_time]
 fn the_verbose_demo_adds_steps_and_explanations() {
     let outcome = demo(&["--verbose"]);
     assert!(outcome.stderr.contains("Ines withdrew"), "{outcome:?}");

@@ -1,4 +1,4 @@
-//! Real homes and real nodes: each node a process of the real program, each home a folder of its own.
+//! Real homes and real nodes: each home a folder of its own, each node a process of the real program or a task in [`world`].
 
 #![allow(dead_code, reason = "each test binary uses a part of it")]
 
@@ -8,10 +8,12 @@ pub mod machine;
 pub mod pdf;
 pub mod site;
 pub mod visitor;
+pub mod world;
 
 use std::{
     fs,
     io::{BufRead, BufReader},
+    os::unix::process::ExitStatusExt,
     path::{Path, PathBuf},
     process::{Child, Command, ExitStatus, Stdio},
     sync::mpsc,
@@ -21,29 +23,38 @@ use std::{
 use serde_json::Value;
 use tempfile::TempDir;
 
+const PROGRAM: &str = env!("CARGO_BIN_EXE_knack");
+
 /// How long anything may take that takes a second on an idle machine.
 pub const PATIENCE: Duration = Duration::from_secs(60);
 
 /// The shortest and the longest pause between two looks at what is waited for.
 const POLL: (Duration, Duration) = (Duration::from_millis(50), Duration::from_millis(500));
 
-/// Pauses after a look that began at `began`. Most looks start a process, and must leave the processor to what they wait for.
-fn pause(began: Instant) {
-    std::thread::sleep((began.elapsed() * 4).clamp(POLL.0, POLL.1));
+/// Looks until `look` returns something, for [`PATIENCE`] at most.
+fn poll<T>(mut look: impl FnMut() -> Option<T>) -> Option<T> {
+    let mut waited = Duration::ZERO;
+    loop {
+        let began = Instant::now();
+        let found = look();
+        if found.is_some() || waited >= PATIENCE {
+            return found;
+        }
+        // Most real looks start a process, and must leave the processor to what they wait for.
+        let (took, pause) = match world::is_virtual() {
+            true => (Duration::ZERO, (waited / 2).max(POLL.1)),
+            false => (began.elapsed(), (began.elapsed() * 4).clamp(POLL.0, POLL.1)),
+        };
+        world::sleep(pause);
+        waited += took + pause;
+    }
 }
 
 /// Waits until `look` returns something; panics with `what` when it never does.
 #[track_caller]
-pub fn until<T>(what: &str, mut look: impl FnMut() -> Option<T>) -> T {
-    let end = Instant::now() + PATIENCE;
-    loop {
-        let began = Instant::now();
-        if let Some(found) = look() {
-            return found;
-        }
-        assert!(Instant::now() < end, "waited {} s in vain: {what}", PATIENCE.as_secs());
-        pause(began);
-    }
+pub fn until<T>(what: &str, look: impl FnMut() -> Option<T>) -> T {
+    let Some(found) = poll(look) else { panic!("waited {} s in vain: {what}", PATIENCE.as_secs()) };
+    found
 }
 
 /// What a command left behind.
@@ -71,7 +82,11 @@ impl Outcome {
 
 /// A command of the real program, with nothing of our environment that it heeds.
 pub fn knack() -> Command {
-    let mut command = Command::new(env!("CARGO_BIN_EXE_knack"));
+    command_of(PROGRAM)
+}
+
+fn command_of(program: &str) -> Command {
+    let mut command = Command::new(program);
     command.stdin(Stdio::null());
     for variable in ["KNACK_HOME", "RUST_LOG", "NO_COLOR", "CLICOLOR", "CLICOLOR_FORCE"] {
         command.env_remove(variable);
@@ -82,6 +97,9 @@ pub fn knack() -> Command {
 /// Runs a command to its end. A panic in it is a failure of the test, whatever else comes out.
 #[track_caller]
 pub fn finish(command: &mut Command) -> Outcome {
+    if world::is_virtual() && command.get_program() == PROGRAM {
+        return world::Task::start(command).finish();
+    }
     let output = command.output().expect("the program runs");
     let text = |bytes| String::from_utf8(bytes).expect("the program prints UTF-8");
     let outcome =
@@ -95,14 +113,16 @@ pub struct Knack {
     pub name: String,
     /// Variables for its commands and its node.
     pub environment: Vec<(&'static str, String)>,
+    program: String,
     dir: TempDir,
     home: PathBuf,
     node: Option<Node>,
+    listen: Vec<String>,
 }
 
-struct Node {
-    process: Child,
-    listen: Vec<String>,
+enum Node {
+    Process(Child),
+    Task(world::Task),
 }
 
 impl Knack {
@@ -113,9 +133,22 @@ impl Knack {
 
     /// A new home, set up, in the folder `path` below a temporary one.
     pub fn within(name: &str, path: &str) -> Self {
-        let dir = TempDir::with_prefix("knack-test-").expect("a temporary folder");
+        Self::of_program(name, path, PROGRAM)
+    }
+
+    /// The same for another program, such as a released one.
+    pub fn of_program(name: &str, path: &str, program: &str) -> Self {
+        let dir = world::folder();
         let home = dir.path().join(path);
-        let knack = Knack { name: name.to_owned(), environment: Vec::new(), dir, home, node: None };
+        let knack = Knack {
+            name: name.to_owned(),
+            environment: Vec::new(),
+            program: program.to_owned(),
+            dir,
+            home,
+            node: None,
+            listen: Vec::new(),
+        };
         knack.run(&["init"]).ok();
         knack
     }
@@ -136,7 +169,7 @@ impl Knack {
 
     /// A command with this home.
     pub fn command(&self, args: &[&str]) -> Command {
-        let mut command = knack();
+        let mut command = command_of(&self.program);
         command.arg("--home").arg(&self.home).args(args).envs(self.environment.clone());
         command
     }
@@ -168,9 +201,19 @@ impl Knack {
         let log = fs::File::options().create(true).append(true).open(self.log()).expect("a log");
         let mut command = self.command(&["up"]);
         command.args(args);
+        if world::is_virtual() {
+            let task = world::Task::start(&command);
+            let ready = poll(|| Some(task.terminal.stdout.borrow().split_once("ready\n")?.0.to_owned()));
+            self.node = Some(Node::Task(task));
+            let Some(addresses) = ready else {
+                panic!("{} did not become ready: {}", self.name, self.talk())
+            };
+            self.listen = addresses.lines().map(str::to_owned).collect();
+            return;
+        }
         let mut process = command.stdout(Stdio::piped()).stderr(log).spawn().expect("the program runs");
         let stdout = BufReader::new(process.stdout.take().expect("piped"));
-        self.node = Some(Node { process, listen: Vec::new() });
+        self.node = Some(Node::Process(process));
         let (sender, lines) = mpsc::channel();
         std::thread::spawn(move || {
             for line in stdout.lines().map_while(Result::ok) {
@@ -185,7 +228,7 @@ impl Knack {
                 Err(e) => panic!("{} did not become ready ({e}): {}", self.name, self.talk()),
             }
         }
-        self.node.as_mut().expect("just set").listen = listen;
+        self.listen = listen;
     }
 
     fn log(&self) -> PathBuf {
@@ -194,29 +237,43 @@ impl Knack {
 
     /// What the node said on stderr.
     pub fn talk(&self) -> String {
-        fs::read_to_string(self.log()).unwrap_or_default()
+        let logged = fs::read_to_string(self.log()).unwrap_or_default();
+        match &self.node {
+            Some(Node::Task(task)) => logged + &task.terminal.stderr.borrow(),
+            _ => logged,
+        }
     }
 
     /// Where the node listens.
     pub fn listen(&self) -> &[String] {
-        self.node.as_ref().map_or(&[], |n| &n.listen)
+        self.node.as_ref().map_or(&[], |_| &self.listen)
     }
 
     /// Ends the node at once, as a power cut would: SIGKILL.
     pub fn kill(&mut self) {
-        if let Some(mut node) = self.node.take() {
-            let _ = node.process.kill();
-            let _ = node.process.wait();
+        match self.node.take() {
+            Some(Node::Process(mut process)) => drop((process.kill(), process.wait())),
+            Some(Node::Task(_)) => panic!("a kill needs a process"),
+            None => {}
         }
     }
 
     /// Asks the node to end, and waits until it has: SIGTERM.
     #[track_caller]
     pub fn stop(&mut self) -> ExitStatus {
-        let mut node = self.node.take().expect("up");
-        let terminate = format!("kill -TERM {}", node.process.id());
-        Command::new("sh").args(["-c", &terminate]).status().expect("a shell");
-        let ended = until("the node ends", || node.process.try_wait().expect("our child"));
+        let ended = match self.node.take().expect("up") {
+            Node::Process(mut process) => {
+                let terminate = format!("kill -TERM {}", process.id());
+                Command::new("sh").args(["-c", &terminate]).status().expect("a shell");
+                until("the node ends", || process.try_wait().expect("our child"))
+            }
+            Node::Task(task) => {
+                task.terminal.termination.notify_one();
+                let outcome = task.finish();
+                fs::write(self.log(), self.talk() + &outcome.stderr).expect("written");
+                ExitStatus::from_raw(outcome.code.expect("an exit code") << 8)
+            }
+        };
         assert!(!self.talk().contains("panicked"), "{}", self.talk());
         ended
     }
@@ -239,16 +296,11 @@ impl Knack {
     #[track_caller]
     pub fn knows(&self, count: u64) {
         let mut held = 0;
-        let end = Instant::now() + PATIENCE;
-        while Instant::now() < end {
-            let began = Instant::now();
+        poll(|| {
             held = self.status()["index"]["summaries"].as_u64().expect("a count");
-            if held == count {
-                return;
-            }
-            pause(began);
-        }
-        panic!("{} holds {held} summaries, not {count}", self.name);
+            (held == count).then_some(())
+        });
+        assert_eq!(held, count, "the summaries that {} holds", self.name);
     }
 
     /// Issues a credential to `holder` and has the holder import it.
@@ -290,7 +342,11 @@ impl Knack {
 
 impl Drop for Knack {
     fn drop(&mut self) {
-        self.kill();
+        match self.node {
+            Some(Node::Task(_)) if std::thread::panicking() => {}
+            Some(Node::Task(_)) => _ = self.stop(),
+            _ => self.kill(),
+        }
         let talk = self.talk();
         if talk.contains("panicked") && !std::thread::panicking() {
             panic!("the node of {} panicked:\n{talk}", self.name);

@@ -4,9 +4,9 @@ use std::{
     collections::BTreeMap,
     fs,
     sync::{Arc, Mutex},
-    time::UNIX_EPOCH,
 };
 
+pub use knackmesh::node::now;
 use knackmesh_protocol::{
     credential::{
         Credential, Format, Signer,
@@ -171,9 +171,4 @@ pub fn signed(mut document: Map<String, Value>, seed: u8) -> Credential {
     let key = SecretKey::from_seed([seed; 32]);
     document.insert("issuer".into(), Value::String(key.did().to_string()));
     issuing::sign(document, Format::Jcs, &(&key).into(), now()).expect("signed")
-}
-
-pub fn now() -> Timestamp {
-    let ms = UNIX_EPOCH.elapsed().expect("after 1970").as_millis();
-    Timestamp::from_unix_ms(u64::try_from(ms).expect("soon"))
 }

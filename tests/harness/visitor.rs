@@ -1,11 +1,21 @@
 //! The web UI of a running node, read as HTML.
 
 use std::{
+    cell::Cell,
     io::{Read, Write},
     net::TcpStream,
 };
 
+use axum::http::{Request, Response};
+
 use super::{Knack, text};
+
+type Transport = fn(Request<Vec<u8>>) -> Response<Vec<u8>>;
+
+thread_local! {
+    /// Takes the place of sockets in virtual time.
+    pub static IN_MEMORY: Cell<Option<Transport>> = const { Cell::new(None) };
+}
 
 /// A signed-in browser.
 pub struct Visitor {
@@ -50,6 +60,20 @@ impl Visitor {
 
     fn send(&self, method: &str, path: &str, kind: &str, form: &str) -> String {
         let (Visitor { host, cookie }, length) = (self, form.len());
+        if let Some(send) = IN_MEMORY.get() {
+            let request = Request::builder().method(method).uri(format!("http://{host}{path}"));
+            let request = request
+                .header("origin", format!("http://{host}"))
+                .header("cookie", cookie)
+                .header("content-type", kind);
+            let (head, body) = send(request.body(form.into()).expect("a request")).into_parts();
+            let lines = head
+                .headers
+                .iter()
+                .map(|(name, value)| format!("{name}: {}", value.to_str().expect("ASCII")));
+            let (lines, body) = (Vec::from_iter(lines).join("\r\n"), String::from_utf8_lossy(&body));
+            return format!("HTTP/1.1 {}\r\n{lines}\r\n\r\n{body}", head.status);
+        }
         let mut stream = TcpStream::connect(host).expect("the web UI listens");
         write!(
             stream,

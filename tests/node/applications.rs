@@ -26,7 +26,7 @@ fn client(home: &Knack) -> Client {
 }
 
 fn run<T>(call: impl Future<Output = Result<T, knackmesh::api::Error>>) -> T {
-    tokio::runtime::Runtime::new().expect("a runtime").block_on(call).expect("done")
+    crate::harness::world::block_on(call).expect("done")
 }
 
 fn name(hospital: &Knack, contact: &str) {
@@ -98,6 +98,7 @@ fn an_advert_is_read_with_its_facts_and_few_required_skills() {
 }
 
 #[test]
+#[virtual_time]
 fn an_advert_keeps_its_musts_wishes_alternatives_and_pay() {
     let (hospital, vocabulary) = (Knack::new("hospital"), Vocabulary::standard());
     let read = |text: &str| {
@@ -173,6 +174,7 @@ fn an_advert_keeps_its_musts_wishes_alternatives_and_pay() {
 }
 
 #[test]
+#[virtual_time]
 fn an_advert_is_fetched_from_its_employer_kept_and_replaced_by_an_edit() {
     let (mut hospital, nurse) = offline_employer();
     let show = ["job", "show", JOB, "--advert"];
@@ -239,6 +241,7 @@ fn an_application_waits_for_the_employer_and_arrives_with_name_and_cv() {
 }
 
 #[test]
+#[virtual_time]
 fn an_application_that_is_cancelled_or_refused_gives_the_employer_nothing() {
     let (mut hospital, mut nurse) = offline_employer();
     nurse.json(&APPLY);

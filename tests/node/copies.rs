@@ -12,6 +12,7 @@ fn copy(from: &str, to: &str) {
 }
 
 #[test]
+#[virtual_time]
 fn a_home_restored_from_a_backup_withdraws_what_it_published_since() {
     let [mut other, mut holder] = Knack::cast(["other", "holder"]);
     other.up(&[]);

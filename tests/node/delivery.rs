@@ -19,8 +19,9 @@ const OPERATIONS: [Operation; 6] = [
 ];
 
 macro_rules! conditions {
-    ($($name:ident: $condition:expr,)*) => {$(
+    ($($(#[$clock:meta])? $name:ident: $condition:expr,)*) => {$(
         #[test]
+        $(#[$clock])?
         fn $name() {
             check($condition);
         }
@@ -28,13 +29,13 @@ macro_rules! conditions {
 }
 
 conditions! {
-    restored_backup: Condition::Restored,
+    #[virtual_time] restored_backup: Condition::Restored,
     slow_clock: Condition::Clock("-5m"),
     fast_clock: Condition::Clock("+5m"),
     full_disk: Condition::FullDisk,
-    other_side_offline: Condition::Offline,
-    lease_just_ended: Condition::LeaseEnded,
-    through_a_hub: Condition::Hub,
+    #[virtual_time] other_side_offline: Condition::Offline,
+    #[virtual_time] lease_just_ended: Condition::LeaseEnded,
+    #[virtual_time] through_a_hub: Condition::Hub,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -295,6 +296,7 @@ impl Case<'_> {
 }
 
 #[test]
+#[virtual_time]
 fn a_restored_employer_gets_lost_replies_again_unless_they_were_to_be_erased() {
     let ([mut firm, mut candidate], hub) = (Knack::cast(["firm", "candidate"]), fixture::hub("hub"));
     firm.award(&candidate, "rust", 4);
@@ -357,6 +359,7 @@ fn asked() -> [Knack; 2] {
 }
 
 #[test]
+#[virtual_time]
 fn queued_messages_arrive_in_order_and_one_that_is_not_stored_fails() {
     let [mut firm, mut candidate] = asked();
     candidate.stop();
@@ -393,6 +396,7 @@ fn an_undelivered_acceptance_is_not_held_against_the_firm_and_fails_in_the_end()
 }
 
 #[test]
+#[virtual_time]
 fn an_inquiry_after_a_withdrawal_is_dropped_and_looks_like_a_silent_decline() {
     let [firm, candidate] = asked();
     assert!(candidate.json(&["decline", "1"])["delivery"].is_null());

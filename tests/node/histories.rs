@@ -20,6 +20,7 @@ use crate::{
 };
 
 #[test]
+#[virtual_time]
 fn an_issuer_with_two_histories_is_caught_by_a_node_that_never_met_it() {
     let [school, mut ada, mut ben, mut stranger] = Knack::cast(["school", "ada", "ben", "stranger"]);
     school.json(&["log", "start", "school.example/log/1"]);
@@ -78,6 +79,7 @@ fn twin(of: &Knack) -> Knack {
 }
 
 #[test]
+#[virtual_time]
 fn two_schools_and_a_chamber_cosign_each_other_through_their_nodes() {
     let mut all = Knack::cast(["chamber", "north", "south"]);
     let places = all.each_ref().map(|home| text(&home.json(&["log", "cosign"])["at_node"]));
@@ -117,6 +119,7 @@ fn two_schools_and_a_chamber_cosign_each_other_through_their_nodes() {
 
 /// The chamber never saw a state of the size that Ada was shown.
 #[test]
+#[virtual_time]
 fn histories_of_different_sizes_are_caught_by_a_copy_and_told_to_who_comes_late() {
     let [mut school, mut chamber, mut ada, mut late] = Knack::cast(["school", "chamber", "ada", "late"]);
     chamber.up(&[]);

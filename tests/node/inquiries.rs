@@ -93,6 +93,7 @@ fn whoever_agrees_is_verified_and_heard_also_when_the_employer_was_away() {
 }
 
 #[test]
+#[virtual_time]
 fn who_declines_in_silence_looks_like_who_does_not_answer() {
     let [_school, employer, holder] = cast();
     let (silent, told, open) = (ask(&employer, "One"), ask(&employer, "Two"), ask(&employer, "Three"));
@@ -121,6 +122,7 @@ fn who_declines_in_silence_looks_like_who_does_not_answer() {
 }
 
 #[test]
+#[virtual_time]
 fn an_organisation_is_known_by_a_credential_of_an_issuer_whom_the_holder_recognises() {
     let [school, employer, holder] = cast();
     let file = employer.file("mill.json");
@@ -152,6 +154,7 @@ fn an_organisation_is_known_by_a_credential_of_an_issuer_whom_the_holder_recogni
 }
 
 #[test]
+#[virtual_time]
 fn who_has_seen_what_is_recorded_and_they_delete_it_when_asked() {
     let [_school, employer, holder] = cast();
     let sent = ask(&employer, "Systems engineer");
@@ -198,6 +201,7 @@ fn who_has_seen_what_is_recorded_and_they_delete_it_when_asked() {
 }
 
 #[test]
+#[virtual_time]
 fn a_search_for_proof_says_who_can_be_asked_for_it() {
     let [_school, employer, holder] = cast();
     let found = employer.query("rust tier:issuer");
@@ -217,6 +221,7 @@ fn a_search_for_proof_says_who_can_be_asked_for_it() {
 }
 
 #[test]
+#[virtual_time]
 fn both_sides_reckon_the_same_score() {
     let [_school, employer, holder] = cast();
     holder.json(&["publish", "--present", "anyone"]);
@@ -247,6 +252,7 @@ fn text_of(number: &Value) -> String {
 }
 
 #[test]
+#[virtual_time]
 fn an_acceptance_without_a_credential_arrives_and_can_be_recalled() {
     let [mut employer, mut holder] = Knack::cast(["employer", "holder"]);
     employer.up(&[]);
@@ -278,6 +284,7 @@ fn an_acceptance_without_a_credential_arrives_and_can_be_recalled() {
 }
 
 #[test]
+#[virtual_time]
 fn a_holder_is_led_to_accept_and_told_what_that_disclosed() {
     let [_school, employer, holder] = cast();
     let [one, two] = ["One", "Two"].map(|role| {

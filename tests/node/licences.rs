@@ -16,6 +16,7 @@ fn award(school: &Knack, holder: &Knack, file: &str, args: &[&str]) {
 }
 
 #[test]
+#[virtual_time]
 fn credentials_are_required_by_name_and_issuer() {
     let [school, mut employer, mut ada, mut ben] = Knack::cast(["school", "employer", "ada", "ben"]);
     employer.up(&[]);
@@ -76,6 +77,7 @@ fn credentials_are_required_by_name_and_issuer() {
 }
 
 #[test]
+#[virtual_time]
 fn occupations_and_licences_lead_a_summary_and_survive_its_limit() {
     let mut home = Knack::new("holder");
     home.up(&[]);

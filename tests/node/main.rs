@@ -1,4 +1,7 @@
-//! Real nodes as separate processes on loopback, and the promises that only they can break.
+//! Whole nodes, and the promises that only they can break: as processes on loopback, or in virtual time (`harness::world`).
+
+#[macro_use(virtual_time)]
+extern crate knackmesh_macros;
 
 #[path = "../harness/mod.rs"]
 mod harness;
@@ -43,3 +46,4 @@ mod webhook;
 mod wire;
 #[cfg(unix)]
 mod wording;
+mod year;

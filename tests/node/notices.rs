@@ -17,6 +17,7 @@ pub fn titles(knack: &Knack, list: &str) -> Vec<String> {
 }
 
 #[test]
+#[virtual_time]
 fn a_role_and_an_offer_reach_all_and_vanish_when_withdrawn_or_with_their_lease() {
     let mut nodes: Vec<Knack> = (0..10).map(|n| Knack::new(&format!("node-{n}"))).collect();
     nodes[0].up(&[]);
@@ -65,6 +66,7 @@ fn a_role_and_an_offer_reach_all_and_vanish_when_withdrawn_or_with_their_lease()
 }
 
 #[test]
+#[virtual_time]
 fn strangers_neither_get_an_application_by_a_title_nor_lead_the_demand() {
     let [mut nurse, hospital, one, other] = Knack::cast(["nurse", "hospital", "one", "other"]);
     nurse.json(&["trust", "add", &hospital.did()]);
@@ -118,6 +120,7 @@ fn what_was_announced_outlives_a_crash_and_is_announced_again() {
 }
 
 #[test]
+#[virtual_time]
 fn a_path_uses_a_school_only_within_the_scope_of_trust() {
     let [mut learner, mut school] = Knack::cast(["learner", "school"]);
     let (role, courses) = (learner.file("role.json"), school.file("courses.csv"));

@@ -79,6 +79,7 @@ fn each_developer_is_first_for_their_own_advert_and_feedback_re_sorts_locally() 
 }
 
 #[test]
+#[virtual_time]
 fn own_words_are_left_out_by_name_and_with_the_claim_that_they_reveal() {
     let home = Knack::new("home");
     let claims = ["--claim", "Python=4", "--claim", "SQL=3", "--claim", "Bluebeam=3"];
@@ -107,6 +108,7 @@ fn own_words_are_left_out_by_name_and_with_the_claim_that_they_reveal() {
 }
 
 #[test]
+#[virtual_time]
 fn the_web_ui_offers_a_cv_s_words_unticked_and_saves_those_that_are_ticked() {
     let mut home = Knack::new("home");
     home.up(&[]);
@@ -129,6 +131,7 @@ fn the_web_ui_offers_a_cv_s_words_unticked_and_saves_those_that_are_ticked() {
 }
 
 #[test]
+#[virtual_time]
 fn an_introduction_is_previewed_with_warnings_and_left_out_where_it_reveals_too_much() {
     let home = Knack::new("home");
     let written = "I am Kim Example, kim@example.org. I like Python.";

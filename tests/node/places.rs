@@ -5,6 +5,7 @@ use serde_json::json;
 use crate::harness::{Knack, text, views};
 
 #[test]
+#[virtual_time]
 fn a_recruiter_finds_the_nurse_of_the_next_town_and_learns_only_her_area() {
     let [mut clinic, mut near, mut far] = Knack::cast(["clinic", "near", "far"]);
     clinic.up(&[]);

@@ -23,6 +23,7 @@ fn the_figures_on_the_page_are_the_limits() {
 }
 
 #[test]
+#[virtual_time]
 fn others_get_the_preview_under_a_lasting_pseudonym_and_only_a_recognised_organisation_gets_more() {
     let [school, mut employer, mut holder] = Knack::cast(["school", "employer", "holder"]);
     school.award(&holder, "rust", 4);
@@ -62,6 +63,7 @@ fn others_get_the_preview_under_a_lasting_pseudonym_and_only_a_recognised_organi
 }
 
 #[test]
+#[virtual_time]
 fn an_erasure_can_be_repeated_after_the_recipient_restores_a_backup() {
     let [mut firm, mut candidate] = Knack::cast(["firm", "candidate"]);
     candidate.json(&["profile", "--claim", "rust=3"]);
@@ -82,6 +84,7 @@ fn an_erasure_can_be_repeated_after_the_recipient_restores_a_backup() {
 }
 
 #[test]
+#[virtual_time]
 fn a_hidden_domain_still_gets_an_automatic_presentation() {
     let [school, mut firm, mut candidate] = Knack::cast(["school", "firm", "candidate"]);
     school.award(&candidate, "rust", 4);
@@ -92,6 +95,7 @@ fn a_hidden_domain_still_gets_an_automatic_presentation() {
 }
 
 #[test]
+#[virtual_time]
 fn a_node_that_missed_a_withdrawal_is_listed_as_waiting_and_acknowledges_on_its_return() {
     let [mut firm, mut away, mut candidate] = Knack::cast(["firm", "away", "candidate"]);
     candidate.json(&["profile", "--claim", "rust=3"]);

@@ -43,6 +43,7 @@ fn unpacked(file: &str, name: &str) -> String {
 }
 
 #[test]
+#[virtual_time]
 fn the_switch_leaves_out_what_the_preview_marked() {
     let [nurse, school] = Knack::cast(["nurse", "school"]);
     school.award(&nurse, "first aid", 4);
@@ -106,6 +107,7 @@ async fn the_preview_names_an_issuer_that_she_hides_from() {
 }
 
 #[test]
+#[virtual_time]
 fn others_are_counted_in_her_area_without_herself() {
     let hub = hub("hub");
     let homes = ["Delmenhorst", "Delmenhorst", "Munich"].map(|town| {
@@ -126,6 +128,7 @@ fn others_are_counted_in_her_area_without_herself() {
 }
 
 #[test]
+#[virtual_time]
 fn profiles_are_bounded_backed_up_and_never_without_a_hub() {
     let [mut hub, mut ann, school, copy] = Knack::cast(["hub", "ann", "school", "copy"]);
     fs::write(hub.home().join("hub.toml"), "members = \"invited\"").expect("written");
@@ -314,6 +317,7 @@ fn holds_anything(folder: &Path) -> bool {
 }
 
 #[test]
+#[virtual_time]
 fn erasing_stops_for_the_unconfirmed_and_for_dependants_and_spares_other_files() {
     let mut cast = cast();
     cast.hub.stop();

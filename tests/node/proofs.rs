@@ -23,6 +23,7 @@ fn search(seeker: &Knack, more: &[&str]) -> (Value, Value) {
 }
 
 #[test]
+#[virtual_time]
 fn a_published_proof_is_verified_by_the_node_that_finds_it_and_nobody_is_inquired() {
     let [school, mut holder, mut seeker] = Knack::cast(["school", "holder", "seeker"]);
     let key = text(&holder.json(&["keys", "--single-use", "1"])[0]);
@@ -100,6 +101,7 @@ fn a_published_proof_of_an_organisation_proves_nothing_until_its_key_and_the_sta
 }
 
 #[test]
+#[virtual_time]
 fn the_keys_and_status_of_a_recognised_organisation_are_fetched_unasked() {
     let site = Site::new();
     site.publish_status(false, now());
@@ -120,6 +122,7 @@ fn the_keys_and_status_of_a_recognised_organisation_are_fetched_unasked() {
 }
 
 #[test]
+#[virtual_time]
 fn a_chosen_issuer_is_found_among_the_peers_and_what_does_not_fit_is_named() {
     let [mut school, mut holder] = Knack::cast(["school", "holder"]);
     for skill in ["rust", "kubernetes", "nomad", "java", "sql", "python", "git", "linux"] {
@@ -148,6 +151,7 @@ fn a_chosen_issuer_is_found_among_the_peers_and_what_does_not_fit_is_named() {
 }
 
 #[test]
+#[virtual_time]
 fn what_was_presented_stays_proven_until_its_holder_asks_for_erasure() {
     let [mut sponsor, mut holder] = Knack::cast(["sponsor", "holder"]);
     sponsor.award(&holder, "rust", 4);
@@ -166,6 +170,7 @@ fn what_was_presented_stays_proven_until_its_holder_asks_for_erasure() {
 }
 
 #[test]
+#[virtual_time]
 fn a_member_publishes_without_a_running_node_at_a_hub_without_a_url() {
     let hub = crate::hub::fixture::hub("hub");
     let mut member = crate::hub::fixture::member("member", &hub);

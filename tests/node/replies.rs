@@ -69,6 +69,7 @@ fn a_cv_of_several_megabytes_outlives_a_kill_and_arrives_whole() {
 }
 
 #[test]
+#[virtual_time]
 fn the_sender_of_a_cv_that_is_refused_is_told() {
     let [mut firm, mut candidate] = asked("");
     fs::write(candidate.file("cv.txt"), "A CV").expect("written");
@@ -84,6 +85,7 @@ fn the_sender_of_a_cv_that_is_refused_is_told() {
 }
 
 #[test]
+#[virtual_time]
 fn a_last_message_reaches_who_has_not_answered_and_reveals_no_silent_decline() {
     let [firm, candidate] = asked("");
     firm.json(&["inquiry", "send", "1", "--role", "Tester"]);
@@ -101,6 +103,7 @@ fn a_last_message_reaches_who_has_not_answered_and_reveals_no_silent_decline() {
 }
 
 #[test]
+#[virtual_time]
 fn a_name_is_not_verified_until_the_reader_has_checked_a_website_that_confirms_it() {
     let site = Site::new();
     let [firm, candidate] = asked(&site.server.url("/"));

@@ -72,6 +72,7 @@ fn a_new_match_reaches_the_webhook_without_a_disclosure_and_is_deleted_on_withdr
 }
 
 #[test]
+#[virtual_time]
 fn replies_move_through_the_stages_and_a_filled_position_tells_who_is_waiting() {
     let [mut employer, mut keen, mut declining, mut silent] =
         Knack::cast(["employer", "keen", "declining", "silent"]);
@@ -164,6 +165,7 @@ fn replies_move_through_the_stages_and_a_filled_position_tells_who_is_waiting() 
 }
 
 #[test]
+#[virtual_time]
 fn verdicts_dismiss_and_reorder_and_filters_narrow_without_telling_anybody() {
     let [mut employer, mut proven, mut ward, mut like_ward, mut children] =
         Knack::cast(["employer", "proven", "ward", "like-ward", "children"]);

@@ -1,6 +1,6 @@
 //! Status across two nodes: what a holder staples spares the issuer the question, and a seeker asks only when told to.
 
-use std::{fs, thread::sleep, time::Duration};
+use std::{fs, time::Duration};
 
 use knackmesh_protocol::{credential::Format, time::Timestamp};
 use serde_json::{Value, json};
@@ -51,6 +51,7 @@ fn reason(result: &Value, name: &str) -> String {
 }
 
 #[test]
+#[virtual_time]
 fn a_stapled_status_spares_the_issuer_the_question() {
     let site = Site::keyed();
     site.publish_status(false, now());
@@ -77,6 +78,7 @@ fn a_stapled_status_spares_the_issuer_the_question() {
 }
 
 #[test]
+#[virtual_time]
 fn a_revocation_that_the_seeker_has_seen_beats_an_older_stapled_status() {
     let site = Site::keyed();
     site.publish_status(false, now().minus_ms(60_000));
@@ -96,6 +98,7 @@ fn a_revocation_that_the_seeker_has_seen_beats_an_older_stapled_status() {
 }
 
 #[test]
+#[virtual_time]
 fn a_revoked_credential_leaves_a_direct_publication_which_keeps_its_other_claims() {
     let site = Site::keyed();
     site.publish_status(false, now().minus_ms(60_000));
@@ -114,6 +117,7 @@ fn a_revoked_credential_leaves_a_direct_publication_which_keeps_its_other_claims
 }
 
 #[test]
+#[virtual_time]
 fn a_stale_status_is_called_so_and_is_asked_for_when_the_seeker_allows_it() {
     let site = Site::keyed();
     site.publish_status(false, Timestamp::from_unix_ms(now().unix_ms() - WEEK_MS));
@@ -144,6 +148,7 @@ fn a_stale_status_is_called_so_and_is_asked_for_when_the_seeker_allows_it() {
 }
 
 #[test]
+#[virtual_time]
 fn an_absent_status_is_asked_for_and_a_server_that_is_silent_is_told() {
     let mut site = Site::keyed();
     site.publish_status(false, now());
@@ -186,12 +191,13 @@ fn the_keys_of_an_organisation_are_asked_for_only_when_the_seeker_allows_it() {
 }
 
 #[test]
+#[virtual_time]
 fn a_node_fetches_the_status_of_its_own_credentials_again_where_its_settings_say_so() {
     let site = Site::keyed();
     site.publish_status(false, now());
     let (mut holder, seeker) = scene(&site);
     let asked = site.asked().len();
-    sleep(Duration::from_millis(1500));
+    crate::harness::world::sleep(Duration::from_millis(1500));
     assert_eq!(site.asked().len(), asked, "never by default");
     assert!(holder.stop().success());
     site.trusted_with(&holder, "refresh_status = \"1s\"");

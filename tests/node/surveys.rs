@@ -52,6 +52,7 @@ fn has(bytes: &[u8], name: &[u8]) -> bool {
 }
 
 #[test]
+#[virtual_time]
 fn an_employer_learns_numbers_and_nobody_learns_of_few() {
     let [mut surveyor, mut employer] = Knack::cast(["council", "employer"]);
     surveyor.up(&[]);

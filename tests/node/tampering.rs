@@ -43,6 +43,7 @@ fn an_import_of_a_tampered_credential_is_refused_by_name() {
 }
 
 #[test]
+#[virtual_time]
 fn a_credential_tampered_with_after_publication_is_withheld_from_the_seeker_by_name() {
     let [mut school, mut seeker, mut grace] = Knack::cast(["school", "seeker", "grace"]);
     school.award(&grace, "rust", 2);

@@ -112,6 +112,7 @@ fn applicants(sponsor: &Knack, id: &str, count: usize) {
 }
 
 #[test]
+#[virtual_time]
 fn a_team_is_staffed_by_proof_loses_it_regains_it_and_is_awarded() {
     let mut scene = Scene::new();
     let (id, invitation) = scene.propose();
@@ -189,6 +190,7 @@ fn a_team_is_staffed_by_proof_loses_it_regains_it_and_is_awarded() {
 
 /// The sponsor has a copy of its home, and tells two members different things from the two.
 #[test]
+#[virtual_time]
 fn a_sponsor_who_shows_two_rosters_is_found_out_when_two_who_saw_them_meet() {
     let mut scene = Scene::new();
     let (id, invitation) = scene.propose();
@@ -230,6 +232,7 @@ fn a_sponsor_who_shows_two_rosters_is_found_out_when_two_who_saw_them_meet() {
 }
 
 #[test]
+#[virtual_time]
 fn members_who_are_never_online_together_finish_through_a_delegate() {
     let mut scene = Scene::new();
     let (id, invitation) = scene.propose();

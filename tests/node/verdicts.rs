@@ -23,6 +23,7 @@ fn accepted(employer: &Knack, holder: &Knack) {
 }
 
 #[test]
+#[virtual_time]
 fn an_old_status_has_its_date_and_can_be_shortlisted_and_rechecked() {
     let (site, exported) = (Site::keyed(), now().minus_ms(3 * 86_400_000));
     site.publish_status(false, exported);
@@ -58,6 +59,7 @@ fn an_old_status_has_its_date_and_can_be_shortlisted_and_rechecked() {
 }
 
 #[test]
+#[virtual_time]
 fn a_stored_witness_policy_flags_a_backdated_diploma_everywhere() {
     let [mut school, mut employer, mut late, mut timely] =
         Knack::cast(["school", "employer", "late", "timely"]);

@@ -42,6 +42,7 @@ fn the_owner_sees_whether_she_is_connected_and_what_is_published_apart_from_the_
 }
 
 #[test]
+#[virtual_time]
 fn the_end_of_a_lease_is_announced_before_and_after() {
     let mut nurse = Knack::new("nurse");
     nurse.up(&[]);

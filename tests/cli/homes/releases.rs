@@ -393,6 +393,7 @@ fn their_homes_are_exported_and_erased_without_a_rest() {
 }
 
 #[test]
+#[knackmesh_macros::virtual_time]
 fn their_commands_take_all_their_flags() {
     let mut helps = BTreeMap::new();
     for release in &RELEASES {

@@ -112,6 +112,7 @@ fn an_index_hub_that_was_killed_or_restored_catches_up_with_new_and_withdrawn_me
 }
 
 #[test]
+#[virtual_time]
 fn a_hub_is_told_that_it_is_over_its_quota_and_is_pulled_once_that_is_raised() {
     // Once it has announced them to somebody else, the index hub gets them only from the feed.
     let mut hub = home("hub", &[("keeping.replica", "none")]);
@@ -141,6 +142,7 @@ fn a_hub_is_told_that_it_is_over_its_quota_and_is_pulled_once_that_is_raised() {
 }
 
 #[test]
+#[virtual_time]
 fn a_saved_job_keeps_its_matches_when_the_hub_only_confirms_them_and_gets_the_news() {
     let hub = fixture::hub("hub");
     let nurse = |name: &str| {
@@ -175,6 +177,7 @@ fn a_saved_job_keeps_its_matches_when_the_hub_only_confirms_them_and_gets_the_ne
 }
 
 #[test]
+#[virtual_time]
 fn a_saved_job_at_a_laptop_that_stores_nobody_has_somebody_who_withdrew_and_published_again() {
     let index = index_hub("index", &[]);
     let (ada, mut clinic) = (member("ada", &index), home("clinic", &[("keeping.replica", "none")]));
@@ -192,6 +195,7 @@ fn a_saved_job_at_a_laptop_that_stores_nobody_has_somebody_who_withdrew_and_publ
 }
 
 #[test]
+#[virtual_time]
 fn an_index_hub_that_has_not_reached_its_network_is_not_complete() {
     let mut hub = fixture::hub("hub");
     hub.stop();

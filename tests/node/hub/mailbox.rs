@@ -172,14 +172,14 @@ fn long_all_of_it_arrives_once_although_each_of_the_three_is_killed_at_every_ste
 }
 
 #[test]
-#[ignore = "starts many nodes"]
-fn long_a_conversation_continues_at_a_new_hub_when_the_first_is_deleted() {
+#[virtual_time]
+fn a_conversation_continues_at_a_new_hub_when_the_first_is_deleted() {
     let mut story = Story::new();
     story.ask();
     story.member.json(&["accept", "1"]);
     story.turn(Party::Member, |member| wait_for_hub(member, &["inbox"], "/0"));
     let old = fixture::address(&story.hub);
-    story.hub.kill();
+    story.hub.stop();
     story.hub = fixture::hub("new");
     let new = fixture::address(&story.hub);
     story.turn(Party::Member, |member| {
@@ -191,20 +191,20 @@ fn long_a_conversation_continues_at_a_new_hub_when_the_first_is_deleted() {
 }
 
 #[test]
-#[ignore = "starts many nodes"]
-fn long_a_conversation_continues_at_the_standby() {
+#[virtual_time]
+fn a_conversation_continues_at_the_standby() {
     let (mut story, standby) = (Story::new(), fixture::hub("standby"));
     story.turn(Party::Member, |member| drop(member.json(&["hub", "use", &fixture::address(&standby)])));
     story.ask();
     story.accept();
-    story.hub.kill();
+    story.hub.stop();
     story.hub = standby;
     story.correspond();
 }
 
 #[test]
-#[ignore = "starts many nodes"]
-fn long_a_hub_that_is_restored_from_a_backup_catches_up() {
+#[virtual_time]
+fn a_hub_that_is_restored_from_a_backup_catches_up() {
     let mut story = Story::new();
     story.ask();
     let (phrase, backup) = (story.hub.file("phrase"), story.hub.file("hub.age"));
@@ -226,8 +226,8 @@ fn long_a_hub_that_is_restored_from_a_backup_catches_up() {
 }
 
 #[test]
-#[ignore = "starts many nodes"]
-fn long_rules_apply_when_fetching_and_an_erasure_request_overtakes_no_answer() {
+#[virtual_time]
+fn rules_apply_when_fetching_and_an_erasure_request_overtakes_no_answer() {
     let mut story = Story::new();
     story.ask();
     story.employer.json(&["inquire", "1", "--role", "Spy", "--contact", "jobs@hidden.example"]);
@@ -258,8 +258,8 @@ fn first_sender(member: &Knack) -> String {
 }
 
 #[test]
-#[ignore = "starts many nodes"]
-fn long_a_holder_joins_and_leaves_a_hub_in_mid_conversation() {
+#[virtual_time]
+fn a_holder_joins_and_leaves_a_hub_in_mid_conversation() {
     let hub = fixture::hub("hub");
     let (mut member, mut employer) = (Knack::new("member"), fixture::employer("employer", &hub));
     employer.award(&member, "rust", 4);
@@ -277,7 +277,7 @@ fn long_a_holder_joins_and_leaves_a_hub_in_mid_conversation() {
     story.turn(Party::Employer, |employer| {
         until("the employer has the lease", || employer.finds("rust").pop());
         // Nothing shows when the conversation key has reached the hub.
-        thread::sleep(Duration::from_secs(3));
+        crate::harness::world::sleep(Duration::from_secs(3));
     });
     story.accept();
     story.correspond();

@@ -101,6 +101,7 @@ fn a_member_connects_to_nobody_but_its_hub() {
 }
 
 #[test]
+#[virtual_time]
 fn a_running_node_becomes_a_client_and_a_peer_again() {
     let (hub, [mut friend, mut member]) = (fixture::hub("hub"), Knack::cast(["friend", "member"]));
     friend.up(&[]);

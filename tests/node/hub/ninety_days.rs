@@ -1,79 +1,32 @@
-//! Ninety days of a member who is offline, with shifted clocks. `KNACK_RELEASED` may name a released program as the searcher.
+//! Ninety days of a member who is offline. With shifted clocks, `KNACK_RELEASED` may name a released program as the searcher.
 
-use std::{
-    fs,
-    io::{BufRead, BufReader},
-    path::Path,
-    process::{Child, Command, Stdio},
-};
+use std::{fs, path::Path, process::Command};
 
-use serde_json::Value;
-use tempfile::TempDir;
+use knackmesh::node::now;
 
 use super::fixture;
 use crate::{
-    harness::{Knack, clock::shifted_clock, finish, until},
+    harness::{Knack, clock::shifted_clock, finish, until, world},
     pair::sees,
 };
 
 type Clock = Vec<(&'static str, String)>;
 
-/// A searcher's home, of this program or of a released one.
-struct Searcher {
-    dir: TempDir,
-    clock: Clock,
-    node: Option<Child>,
+/// Goes on to a day. In real time, the nodes that start with the result do.
+fn on_day(day: u32) -> Clock {
+    if !world::is_virtual() {
+        return shifted_clock(&format!("+{day}d"));
+    }
+    world::advance(day - world::day_of(now()));
+    Clock::new()
 }
 
-fn released() -> Option<String> {
-    std::env::var("KNACK_RELEASED").ok()
-}
-
-impl Searcher {
-    fn new(clock: &Clock) -> Self {
-        let searcher = Searcher { dir: TempDir::new().expect("a folder"), clock: clock.clone(), node: None };
-        finish(&mut searcher.command(&["init"])).ok();
-        searcher
-    }
-
-    fn command(&self, args: &[&str]) -> Command {
-        let mut command = released().map_or_else(crate::harness::knack, Command::new);
-        command.arg("--home").arg(self.dir.path().join("home")).args(args).envs(self.clock.clone());
-        command
-    }
-
-    /// Starts the node, and waits until it has compared its index with the hub's.
-    fn start(&mut self, hub: &Knack) {
-        self.stop();
-        let mut up =
-            self.command(&["up", "--listen", "/ip4/127.0.0.1/tcp/0", "--bootstrap", &fixture::address(hub)]);
-        let node =
-            self.node.insert(up.stdout(Stdio::piped()).stderr(Stdio::null()).spawn().expect("it runs"));
-        let lines = BufReader::new(node.stdout.as_mut().expect("piped")).lines();
-        assert!(lines.map_while(Result::ok).any(|line| line == "ready"));
-        until("the searcher has reconciled", || self.search()["coverage"]["index_age_seconds"].as_u64());
-    }
-
-    fn stop(&mut self) {
-        if let Some(mut node) = self.node.take() {
-            crate::harness::machine::signal("TERM", node.id());
-            let _ = node.wait();
-        }
-    }
-
-    fn search(&self) -> Value {
-        finish(&mut self.command(&["query", "rust", "--json"])).json()
-    }
-
-    fn finds(&self) -> bool {
-        !self.search()["results"][0].is_null()
-    }
-}
-
-impl Drop for Searcher {
-    fn drop(&mut self) {
-        self.stop();
-    }
+/// Whether a searcher finds the member once it has compared its index with the hub's. Its node keeps running.
+fn visit(searcher: &mut Knack, hub: &Knack) -> bool {
+    searcher.environment.clone_from(&hub.environment);
+    searcher.up(&[fixture::address(hub)]);
+    until("the searcher has reconciled", || searcher.query("rust")["coverage"]["index_age_seconds"].as_u64());
+    !searcher.finds("rust").is_empty()
 }
 
 fn copy(from: &Path, to: &Path) {
@@ -125,18 +78,17 @@ fn a_series_of_tombstones_reaches_a_neighbour_and_outlasts_its_restart() {
 }
 
 #[test]
+#[virtual_time]
 fn a_saved_job_reports_a_member_once_although_a_lease_ended_in_between() {
-    let later = shifted_clock("+18d");
     let fixture::Cast { mut hub, mut member, mut employer } = fixture::cast();
     member.stop();
     fs::write(employer.file("advert.txt"), "Sample job\n\nRequirements:\n- Rust\n").expect("written");
     employer.json(&["job", "save", &employer.file("advert.txt")]);
     sees(&employer, &["job", "saved"], "/0/counts/new", 1);
     employer.json(&["job", "candidates", "1"]);
-    for node in [&mut employer, &mut hub] {
-        node.stop();
-        node.environment.clone_from(&later);
-    }
+    employer.stop();
+    hub.stop();
+    world::advance(18);
     employer.up(&[]);
     assert!(employer.json(&["job", "candidates", "1", "--search"])["candidates"][0].is_null());
     employer.stop();
@@ -153,7 +105,20 @@ fn a_saved_job_reports_a_member_once_although_a_lease_ended_in_between() {
 #[test]
 #[ignore = "starts about fifty nodes"]
 fn long_a_member_is_found_for_ninety_days_and_only_a_series_of_tombstones_ends_that() {
-    let today = shifted_clock("+0d");
+    ninety_days(std::env::var("KNACK_RELEASED").ok().as_deref());
+}
+
+#[test]
+#[virtual_time]
+fn a_member_is_found_for_ninety_days_and_only_a_series_of_tombstones_ends_that() {
+    ninety_days(None);
+}
+
+fn ninety_days(released: Option<&str>) {
+    let new_searcher = || {
+        released
+            .map_or_else(|| Knack::new("searcher"), |program| Knack::of_program("searcher", "home", program))
+    };
     let mut hub = fixture::hub("hub");
     let mut member = fixture::member("member", &hub);
     member.json(&["publish", "--for", "90d"]);
@@ -162,11 +127,10 @@ fn long_a_member_is_found_for_ninety_days_and_only_a_series_of_tombstones_ends_t
     // From this copy, the hub never learns of the withdrawal.
     copy(hub.home(), Path::new(&hub.file("dishonest")));
     // It meets the honest hub only on day 10.
-    let mut witness = Searcher::new(&today);
+    let mut witness = new_searcher();
 
     for day in [0, 5, 9, 10, 16, 18, 45, 89, 90] {
-        let clock = shifted_clock(&format!("+{day}d"));
-        witness.clock.clone_from(&clock);
+        let clock = on_day(day);
         if day == 10 {
             start_from(&mut hub, "dishonest", &clock);
             member.environment.clone_from(&clock);
@@ -175,33 +139,30 @@ fn long_a_member_is_found_for_ninety_days_and_only_a_series_of_tombstones_ends_t
                 (member.run(&["withdraw"]).code == Some(0)).then_some(())
             });
             member.stop();
-            witness.start(&hub);
-            if released().is_none() {
-                await_series(&witness.dir.path().join("home"));
+            visit(&mut witness, &hub);
+            if released.is_none() {
+                await_series(witness.home());
             }
             witness.stop();
             hub.stop();
             copy(hub.home(), Path::new(&hub.file("honest")));
         }
 
-        let mut searcher = Searcher::new(&clock);
+        let mut searcher = new_searcher();
         start_from(&mut hub, "dishonest", &clock);
         hub.knows(u64::from(day < 90));
-        searcher.start(&hub);
-        assert_eq!(searcher.finds(), day < 90, "not withdrawn, day {day}");
+        assert_eq!(visit(&mut searcher, &hub), day < 90, "not withdrawn, day {day}");
         searcher.stop();
 
-        witness.start(&hub);
         // A released program has kept one tombstone, and this one the series.
-        let is_back = released().is_some() && (18..90).contains(&day);
-        assert_eq!(witness.finds(), day < 10 || is_back, "one meeting, day {day}");
+        let is_back = released.is_some() && (18..90).contains(&day);
+        assert_eq!(visit(&mut witness, &hub), day < 10 || is_back, "one meeting, day {day}");
         witness.stop();
         hub.stop();
 
         for home in ["honest", "dishonest"].into_iter().filter(|_| day >= 10) {
             start_from(&mut hub, home, &clock);
-            searcher.start(&hub);
-            assert!(!searcher.finds(), "a series of tombstones, day {day}, at the {home} hub");
+            assert!(!visit(&mut searcher, &hub), "a series of tombstones, day {day}, at the {home} hub");
             searcher.stop();
             hub.stop();
         }

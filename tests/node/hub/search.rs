@@ -19,6 +19,7 @@ fn home(name: &str, replica: &str) -> Knack {
 }
 
 #[test]
+#[virtual_time]
 fn a_member_finds_people_whom_her_hub_does_not_hold() {
     let (mut hub, mut ada, mut member) = (home("hub", "none"), home("ada", "cells"), home("member", "cells"));
     std::fs::write(hub.home().join("hub.toml"), "name = \"Sample guild\"\n").expect("written");

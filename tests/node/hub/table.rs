@@ -1,14 +1,14 @@
 //! The delivery table: every operation between two parties, in every arrangement of hubs, asserted at its receiver.
 //!
 //! An organisation and a person, both sample data, take turns; their nodes never run together. Each row must arrive in the turn
-//! that the manual promises. All nodes run in this process.
+//! that the manual promises. All nodes run in this process, in virtual time. The first column of each story runs on real sockets.
 
 use std::{
     collections::BTreeSet,
     fs,
     net::{Ipv4Addr, TcpListener},
     sync::{Arc, Mutex},
-    time::{Duration, Instant},
+    time::Duration,
 };
 
 use axum::{
@@ -17,6 +17,7 @@ use axum::{
     extract::Path,
     routing::{get, post},
 };
+use futures::FutureExt;
 use knackmesh::{
     Client,
     api::{Code, Error, InquiryState, InviteOrder, ProfileOrder},
@@ -42,6 +43,10 @@ use knackmesh_protocol::{
     wire,
 };
 use tempfile::TempDir;
+use tokio::time::Instant;
+
+use self::party::Party;
+use crate::harness::world;
 
 const ROWS: [&str; 32] = [
     "job posting",
@@ -86,14 +91,16 @@ const ADVERT: &str = "We need somebody who writes Rust.";
 /// Waits until an expression has a value. An error in it counts as not yet.
 macro_rules! until {
     ($what:expr, $value:expr) => {{
-        let end = Instant::now() + Duration::from_secs(120);
+        let (began, patience) = (Instant::now(), Duration::from_secs(120));
         loop {
             let result = async { Ok::<_, Error>($value) }.await;
             match result {
                 Ok(Some(value)) => break value,
-                other => assert!(Instant::now() < end, "waited in vain for: {}; {:?}", $what, other.err()),
+                other => {
+                    assert!(began.elapsed() < patience, "waited in vain for: {}; {:?}", $what, other.err())
+                }
             }
-            tokio::time::sleep(Duration::from_millis(100)).await;
+            tokio::time::sleep(Duration::from_millis(100) + began.elapsed() / 4).await;
         }
     }};
 }
@@ -110,106 +117,12 @@ mod associations;
 mod enrolments;
 mod index_hubs;
 mod links;
+mod party;
 mod profiles;
 mod proofs;
 mod unlinkability;
 mod vaults;
 mod workspaces;
-
-struct Party {
-    dir: TempDir,
-    node: Option<Running>,
-    /// The multiaddress that a hub listens on, or by which somebody without a hub joins the network.
-    address: Option<String>,
-    /// The bodies of all requests to a hub's URL.
-    heard: Arc<Mutex<Vec<Bytes>>>,
-}
-
-impl Party {
-    fn new() -> Party {
-        let dir = TempDir::new().expect("a folder");
-        Client::init(dir.path().join("home")).expect("a home");
-        let party = Party { dir, node: None, address: None, heard: Arc::default() };
-        let path = party.dir.path().join("home/config.toml");
-        let settings =
-            format!("listen = [\"{ANY_PORT}\"]\n[network]\nupnp = false\n[fetch]\nallow_loopback = true\n");
-        fs::write(path, settings).expect("written");
-        party
-    }
-
-    /// It opens the home only for as long as it lives.
-    fn client(&self) -> Client {
-        Client::open(self.dir.path().join("home")).expect("a home")
-    }
-
-    async fn start(&mut self, listen: &str, bootstrap: Option<String>) {
-        let client = self.client();
-        let mut config = client.home().expect("a home").config().expect("settings");
-        (config.listen, config.bootstrap) = (vec![listen.to_owned()], Vec::from_iter(bootstrap));
-        self.node = Some(Box::pin(client.run(&config)).await.expect("a node"));
-    }
-
-    async fn stop(&mut self) {
-        self.node.take().expect("running").stop().await.expect("stopped");
-    }
-
-    async fn hub(bootstrap: Option<String>) -> Party {
-        let mut hub = Party::new();
-        hub.client().hub().serve(&HubSettings::default()).await.expect("a hub");
-        hub.start(ANY_PORT, bootstrap).await;
-        hub.address = hub.node.as_ref().map(|node| node.listen[0].clone());
-        hub
-    }
-
-    async fn join(&self, hub: &str) {
-        let joined = Box::pin(self.client().hub().use_hub(&UseHub::new(hub))).await.expect("joined");
-        assert!(joined.problems.is_empty(), "{:?}", joined.problems);
-    }
-
-    /// Whether no request waits at this hub for a party's node.
-    async fn has_nothing_for(&self, party: &Client) -> Result<bool, Error> {
-        let hub = self.client();
-        let ask = async |request: Request| {
-            let bytes = hub.hub().answer(&wire::encode(&request), Ipv4Addr::LOCALHOST.into()).await?;
-            Ok::<Response, Error>(wire::decode(&bytes, MESSAGE_BYTES_MAX).expect("a response"))
-        };
-        let Response::Info(info) = ask(Request::Info).await? else { panic!("no description") };
-        let (key, action) = (party.home()?.keys()?.node, Action::Receive { member: None });
-        let order = Order::sign(&key, info.address.node, info.challenge, action).expect("an order");
-        Ok(
-            matches!(ask(Request::Order(order)).await?, Response::Messages { messages, .. } if messages.is_empty()),
-        )
-    }
-
-    /// A URL of this hub whose description names a port that never answers, as behind an office's firewall.
-    async fn url_alone(&self) -> String {
-        let silent = TcpListener::bind("127.0.0.1:0").expect("a port");
-        let peer_id = self.client().hub().status().await.expect("a status").peer_id;
-        let address =
-            format!("/ip4/127.0.0.1/tcp/{}/p2p/{peer_id}", silent.local_addr().expect("bound").port());
-        let description =
-            serde_json::json!({ "peer_id": peer_id, "addresses": [address], "name": "", "contact": "" });
-        let (hub, heard) = (Arc::new(self.client()), self.heard.clone());
-        let lists = hub.clone();
-        let list = move |Path((folder, name)): Path<(String, String)>| async move {
-            lists.shares().hosted_status_list(&folder, &name).await.ok().flatten().unwrap_or_default()
-        };
-        let answer = move |body: Bytes| async move {
-            heard.lock().expect("no panic").push(body.clone());
-            hub.hub().answer(&body, Ipv4Addr::LOCALHOST.into()).await.unwrap_or_default()
-        };
-        let describe = move || async move { description.to_string() };
-        let site = Router::new().route("/hub/1", post(answer)).route("/.well-known/knack", get(describe));
-        let site = site.route("/status/{folder}/{name}", get(list));
-        let listener = tokio::net::TcpListener::bind("127.0.0.1:0").await.expect("a port");
-        let url = format!("http://{}", listener.local_addr().expect("bound"));
-        tokio::spawn(async move {
-            let _silent = silent;
-            axum::serve(listener, site).await
-        });
-        url
-    }
-}
 
 #[derive(Clone, Copy, PartialEq)]
 enum Column {
@@ -600,18 +513,20 @@ async fn everything_arrives(column: Column) -> Result<(), Error> {
 }
 
 macro_rules! columns {
-    ($story:path, $($name:ident: $column:ident,)*) => {$(
+    ($story:path, $real:ident: $first:ident, $($name:ident: $column:ident,)*) => {
         #[test]
-        fn $name() {
-            let story = || {
-                let runtime = tokio::runtime::Builder::new_multi_thread().worker_threads(2).enable_all().build();
-                runtime.expect("a runtime").block_on(Box::pin($story(Column::$column)))
-            };
-            // The whole story is one future.
-            let thread = std::thread::Builder::new().stack_size(64 << 20).spawn(story).expect("a thread");
-            thread.join().expect("no panic").expect("no error");
+        fn $real() {
+            let runtime = tokio::runtime::Builder::new_multi_thread().worker_threads(2).enable_all().build();
+            let story = || runtime.expect("a runtime").block_on($story(Column::$first).boxed_local());
+            world::on_large_stack(story).expect("no error");
         }
-    )*};
+        $(
+            #[test]
+            fn $name() {
+                world::run(|| world::block_on($story(Column::$column).boxed_local())).expect("no error");
+            }
+        )*
+    };
 }
 
 mod resends;

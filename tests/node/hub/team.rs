@@ -19,6 +19,7 @@ fn visit(party: &mut Knack, id: &str, pointer: &str, value: impl Into<Value>) {
 }
 
 #[test]
+#[virtual_time]
 fn members_join_in_one_visit_agree_to_a_result_and_prove_their_awards() {
     let hub = fixture::hub("hub");
     let [school, mut sponsor, mut ada, mut ben] = Knack::cast(["school", "sponsor", "ada", "ben"]);

@@ -63,7 +63,7 @@ fn lost_hub() -> (Knack, [Knack; 4]) {
     back_up(&hub, "backup");
     members[1].json(&["withdraw"]);
     hub.json(&["hub", "remove", &members[2].view()]);
-    members.iter_mut().for_each(Knack::kill);
+    members.iter_mut().for_each(|member| _ = member.stop());
     members[2].json(&["inbox"]);
     assert_eq!(members[2].json(&["hub", "list"])["hubs"][0]["lost"], true);
     assert!(members[2].status()["published_until"].is_null(), "a removal withdraws the profile");
@@ -73,6 +73,7 @@ fn lost_hub() -> (Knack, [Knack; 4]) {
 }
 
 #[test]
+#[virtual_time]
 fn with_its_log_a_restored_hub_announces_those_who_stayed_while_they_are_away() {
     let (mut hub, members) = lost_hub();
     assert!(restore(&hub, &hub, &[]).contains("its log of endings was replayed"));
@@ -88,6 +89,7 @@ fn with_its_log_a_restored_hub_announces_those_who_stayed_while_they_are_away() 
 }
 
 #[test]
+#[virtual_time]
 fn a_hub_backs_itself_up_and_catches_up_with_a_log_that_was_not_mounted() {
     let mut hub = Knack::new("hub");
     let (folder, away) = (hub.file("backups"), hub.file("away"));
@@ -114,6 +116,7 @@ fn a_hub_backs_itself_up_and_catches_up_with_a_log_that_was_not_mounted() {
 }
 
 #[test]
+#[virtual_time]
 fn a_daily_backup_has_the_hubs_further_profiles_and_replaces_the_oldest() {
     let (other, mut hub) = (fixture::hub("other"), Knack::new("hub"));
     let second = hub.json(&["profile", "new", "second", "--hub", &fixture::address(&other)])["view"].clone();
@@ -161,6 +164,7 @@ fn a_log_that_ended_long_ago_is_replayed_only_at_the_operators_word() {
 }
 
 #[test]
+#[virtual_time]
 fn the_calendar_entry_of_a_cancelled_interview_says_so_in_its_title() {
     let Cast { hub: _hub, member, employer } = fixture::cast();
     converse(&employer, &member);
@@ -175,6 +179,7 @@ fn the_calendar_entry_of_a_cancelled_interview_says_so_in_its_title() {
 }
 
 #[test]
+#[virtual_time]
 fn without_its_log_a_restored_hub_announces_only_members_who_confirm_again() {
     let (mut hub, mut members) = lost_hub();
     assert!(restore(&hub, &hub, &["--without-log"]).contains("e-mail addresses were not restored"));
@@ -198,6 +203,7 @@ fn without_its_log_a_restored_hub_announces_only_members_who_confirm_again() {
 }
 
 #[test]
+#[virtual_time]
 fn a_restored_members_erasure_stays_pending_and_reaches_an_employer_who_writes() {
     let Cast { hub: _hub, mut member, employer } = fixture::cast();
     back_up(&member, "backup");
@@ -254,6 +260,7 @@ fn a_message_reads_failed_after_thirty_days_unless_it_was_fetched() {
 }
 
 #[test]
+#[virtual_time]
 fn a_revoked_credential_leaves_the_profile_and_is_not_presented() {
     let (site, hub, mut member) = (Site::keyed(), fixture::hub("hub"), Knack::new("member"));
     site.publish_status(false, now().minus_ms(1000));
@@ -337,6 +344,7 @@ fn a_member_whose_clock_is_ahead_is_found_and_told() {
 }
 
 #[test]
+#[virtual_time]
 fn two_computers_with_one_identity_are_both_told() {
     let hub = fixture::hub("hub");
     let (mut laptop, desktop) = (fixture::member("laptop", &hub), Knack::new("desktop"));
@@ -386,6 +394,7 @@ fn a_hub_whose_clock_jumps_a_year_deletes_nothing_and_says_so() {
 }
 
 #[test]
+#[virtual_time]
 fn a_hubs_new_port_is_learnt_from_the_standby() {
     let (mut hub, mut standby) = (fixture::hub("hub"), Knack::new("standby"));
     fixture::start_hub_with(&mut standby, &["--bootstrap", &fixture::address(&hub)]);

@@ -14,12 +14,13 @@ const KEY: SignInKey = SignInKey::new([7; 16]);
 
 /// What a browser does with its vault, off the runtime since that blocks.
 async fn with_vault<T: Send + 'static>(hub: &Party, work: impl FnOnce(Vault) -> T + Send + 'static) -> T {
-    let (hub, runtime) = (hub.client(), tokio::runtime::Handle::current());
+    let hub = hub.client();
     let post = move |body: &[u8]| {
-        let body = runtime.block_on(hub.hub().answer(body, Ipv4Addr::LOCALHOST.into())).expect("an answer");
+        let body = knackmesh_node::system::block_on(hub.hub().answer(body, Ipv4Addr::LOCALHOST.into()))
+            .expect("an answer");
         Ok(Reply { status: 200, retry_after: None, body })
     };
-    tokio::task::spawn_blocking(move || work(Vault::new(KEY, None, post))).await.expect("no panic")
+    knackmesh_node::system::spawn_blocking(move || work(Vault::new(KEY, None, post))).await.expect("no panic")
 }
 
 pub(super) async fn a_move_arrives(column: Column) -> Result<(), Error> {

@@ -1,0 +1,258 @@
+//! An association's first year, in virtual time: its hub, an employer and a school in workspaces, and 20 members with phones.
+//!
+//! Only the operator has a command line. A member comes back only when an e-mail asks, and each time in an empty browser.
+//! All people and organisations are samples.
+
+mod browser;
+mod mail;
+mod phone;
+
+use std::{fs, time::Duration};
+
+use knackmesh::{home::Home, hub_settings::HubSettings};
+use knackmesh_node::clock::now;
+use knackmesh_protocol::limits::HUB_BACKUPS_KEPT;
+
+use self::{browser::Browser, mail::Relay};
+use crate::harness::{Knack, text, world};
+
+const WORK: &str = "https://work.localhost:8443";
+const OFFICE: &str = "office@guild.example";
+const RECRUITER: &str = "marta@example.org";
+const TEACHER: &str = "sven@example.org";
+const TRADES: [&str; 5] = ["nurse", "electrician", "accountant", "cook", "welder"];
+const MEMBERS: usize = 20;
+/// The members who act on every reminder: a nurse and an electrician. The others let their profiles end.
+const FAITHFUL: [usize; 2] = [0, 1];
+const WARD_NURSE: &str = "Ward Nurse\nLocation: Leeds, United Kingdom\n\nRequirements:\n- Registered Nurse licence\n- carry out wound care\n";
+
+fn name(member: usize) -> String {
+    format!("Sample {}", char::from(b'A' + member as u8))
+}
+
+fn address(member: usize) -> String {
+    format!("member{member}@example.org")
+}
+
+fn list(members: impl Iterator<Item = usize>) -> String {
+    members.fold("Name,Email\n".to_owned(), |rows, member| {
+        format!("{rows}{},{}\n", name(member), address(member))
+    })
+}
+
+struct Association {
+    hub: Knack,
+    mail: Relay,
+}
+
+impl Association {
+    /// A running hub, and its operator's console.
+    fn found() -> (Association, Browser) {
+        let (mut hub, mail) = (Knack::new("hub"), Relay::start());
+        let backups = hub.file("backups");
+        fs::create_dir(&backups).expect("made");
+        hub.json(&["node", "config", "set", "network.upnp", "false"]);
+        hub.json(&["node", "config", "set", "fetch.allow_loopback", "true"]);
+        let site =
+            "hub set-up localhost:8443 --behind-proxy --listen 127.0.0.1:8443 --workspaces work.localhost";
+        let own = [
+            "--name",
+            "Sample Guild",
+            "--contact",
+            OFFICE,
+            "--mail-from",
+            OFFICE,
+            "--smtp",
+            &mail.url,
+            "--backup-to",
+            &backups,
+        ];
+        let report = hub.json(&Vec::from_iter(site.split(' ').chain(own)));
+        let path = HubSettings::path(&Home::find(Some(hub.home().into())).expect("a home"));
+        let settings = fs::read_to_string(&path).expect("settings");
+        fs::write(
+            path,
+            settings.replace(&text(&report["backup_passphrase"]), "insecure passphrase for tests"),
+        )
+        .expect("written");
+        hub.up(&[]);
+
+        let mut console = Browser::open(&text(&report["console"]));
+        console.fill("Your name", "Olga Sample").press("Continue");
+        console.fill("Code", mail.read(OFFICE, "sign-in code").code()).press("Continue");
+        let secret =
+            totp_rs::Secret::try_from_base32(console.text_of("secret").replace(' ', "")).expect("a secret");
+        let authenticator = totp_rs::Builder::new().with_secret(secret).build().expect("an authenticator");
+        console.fill("Code", &authenticator.generate(now().unix_ms() / 1000).to_string()).press("Add");
+        (Association { hub, mail }, console)
+    }
+
+    fn open_workspace(
+        &self,
+        console: &mut Browser,
+        organisation: &str,
+        owner: &str,
+        is_school: bool,
+    ) -> Browser {
+        console.follow("Invitations").fill("Organisation’s name", organisation);
+        if is_school {
+            console.fill("It is", "school");
+        }
+        let mut page = Browser::open(&console.press("Make its link").link_in("new-link"));
+        page.fill("Organisation name", organisation)
+            .fill("Work e-mail", owner)
+            .fill("Your name", "Sample Owner");
+        page.press(if is_school { "Issue certificates" } else { "Hire people" });
+        page.fill("Code", self.mail.read(owner, "sign-in code").code()).press("Continue");
+        page
+    }
+
+    fn sign_in_at_work(&self, link: &str, address: &str) -> Browser {
+        let mut page = Browser::open(link);
+        page.fill("mail", address).proceed();
+        page.fill("Code", self.mail.read(address, "sign-in code").code()).press("Continue");
+        page
+    }
+
+    fn sign_in(&self, link: &str, member: usize) -> Browser {
+        let mut phone = Browser::open(link);
+        phone.fill("Your e-mail address", &address(member)).press("Send me a code");
+        self.enter_code(&mut phone, member);
+        phone
+    }
+
+    fn enter_code(&self, phone: &mut Browser, member: usize) {
+        phone.fill("Code from the e-mail", self.mail.read(&address(member), "code").code()).proceed();
+    }
+
+    /// A nurse comes by the e-mail with her licence, and everybody else by an invitation.
+    fn join(&self, member: usize) {
+        let trade = TRADES[member % TRADES.len()];
+        let describe = |phone: &mut Browser| {
+            phone.fill("Job title", trade).fill("Town", "Leeds").press("Continue").press("Save and continue");
+        };
+        if trade == "nurse" {
+            let mut phone = Browser::open(self.mail.read(&address(member), "").link("~"));
+            phone.press("Collect my certificate").fill("Your e-mail address", &address(member)).proceed();
+            self.enter_code(&mut phone, member);
+            describe(phone.follow("Home").follow("Review and publish").follow("Add your job and town"));
+            phone.proceed().sees("You can be found until");
+        } else {
+            let mut phone = Browser::open(&text(&self.hub.json(&["hub", "invite"])["link"]));
+            describe(phone.follow("Create my profile"));
+            self.enter_code(phone.fill("Your e-mail address", &address(member)).proceed(), member);
+            phone.sees("You can be found until");
+        }
+    }
+
+    /// Lets the days pass until `day`. Members read their e-mail once a day.
+    fn advance_to(&self, day: u32) {
+        while world::day_of(now()) < day {
+            world::advance(1);
+            for member in FAITHFUL {
+                if let Some(reminder) = self.mail.unread(&address(member), "expires soon") {
+                    self.sign_in(reminder.link("/app/"), member)
+                        .follow("renew")
+                        .proceed()
+                        .sees("You can be found until");
+                }
+            }
+        }
+    }
+
+    /// The recruiter searches with an advert, contacts the best match, and hires that member after the reply.
+    fn hire(&self, advert: &str, member: usize, evidence: &[&str]) {
+        let title = advert.lines().next().expect("a title");
+        let mut desk = self.sign_in_at_work(&format!("{WORK}/hire/new"), RECRUITER);
+        desk.fill("Job advert", advert).press("Read the advert").press("Save and find matches");
+        for words in evidence {
+            desk.sees(words);
+        }
+        desk.press("Contact").press("Send to 1 person");
+
+        world::sleep(Duration::from_secs(3600));
+        let mut phone =
+            self.sign_in(self.mail.read(&address(member), "waiting for you").link("/app/"), member);
+        phone.follow(title).follow("I'm interested").fill("Your name", &name(member));
+        phone.attach("CV", "cv.txt", "Sample CV").press("Send my reply").sees("You replied");
+
+        let mut desk =
+            self.sign_in_at_work(self.mail.read(RECRUITER, "waits for you").link("/inbox"), RECRUITER);
+        desk.follow(&name(member)).sees("Download CV").follow("Jobs").follow(title).follow("Position filled");
+        desk.tick(&name(member)).proceed().sees(&format!("Hired: {}", name(member)));
+    }
+
+    fn findable(&self) -> u64 {
+        self.hub.status()["index"]["summaries"].as_u64().expect("a count")
+    }
+
+    fn days_of(&self, to: &str, subject: &str) -> Vec<u32> {
+        let sent = self.mail.sent().into_iter();
+        sent.filter(|mail| mail.to == to && mail.subject.contains(subject)).map(|mail| mail.day).collect()
+    }
+}
+
+#[test]
+#[virtual_time]
+fn an_associations_first_year() {
+    let _app = phone::install_app();
+    let (guild, mut console) = Association::found();
+    console.follow("Members").fill("Licence", "Registered Nurse licence (RN)");
+    console.attach("Member list", "nurses.csv", &list((0..MEMBERS).step_by(TRADES.len())));
+    console.press("Preview").press("Issue 4").press("Send 4");
+    let mut desk = guild.open_workspace(&mut console, "Sample Hospital", RECRUITER, false);
+    let mut school = guild.open_workspace(&mut console, "Sample College", TEACHER, true);
+    console.follow("Overview").sees("Employers: 1 · Schools: 1");
+    (0..MEMBERS).for_each(|member| guild.join(member));
+
+    guild.advance_to(3);
+    assert_eq!(guild.findable(), 20);
+    school.fill("Title", "Modern Wound Care").fill("Skills", "wound care");
+    school
+        .attach("Upload your class list", "class.csv", &list(0..1))
+        .press("Preview")
+        .press("Issue ")
+        .press("Send ");
+    let certificate = guild.mail.read(&address(0), "Modern Wound Care");
+    // In an empty browser the link would make a second account, so she signs in first.
+    let mut phone = guild.sign_in("https://localhost:8443/app/sign-in", 0);
+    phone.go(certificate.link("/app/")).press("Collect my certificate").sees("Modern Wound Care");
+    phone.follow("Review and publish").proceed().sees("You can be found until");
+    drop(phone);
+
+    guild.advance_to(10);
+    guild.hire(WARD_NURSE, 0, &["Verified by Sample Guild", "Verified by Sample College"]);
+
+    guild.advance_to(100);
+    assert_eq!(guild.findable(), 2, "only those who renewed");
+    // The session has ended.
+    desk.follow("Jobs").sees("Sign in");
+
+    guild.advance_to(400);
+    assert_eq!(guild.findable(), 2);
+    guild.hire(
+        "Electrician\nLocation: Leeds, United Kingdom\n\nRequirements:\n- install electric switches\n",
+        1,
+        &[],
+    );
+    Browser::open(certificate.link("/c/")).sees("Modern Wound Care").sees("Not revoked");
+
+    let names =
+        fs::read_dir(guild.hub.file("backups")).expect("a folder").flatten().map(|file| file.file_name());
+    let backups =
+        Vec::from_iter(names.flat_map(|name| name.into_string()).filter(|name| name.ends_with(".age")));
+    let yesterday = now().minus_ms(world::DAY.as_millis() as u64).to_rfc3339_seconds();
+    assert!(backups.iter().any(|name| name.contains(&yesterday[..10])), "{backups:?}");
+    assert_eq!(backups.len(), HUB_BACKUPS_KEPT);
+    // A profile lasts 30 days, and its reminder comes a week before the end. The nurse published again on day 3.
+    for member in 0..MEMBERS {
+        let first = if member == 0 { 26 } else { 23 };
+        let last = if FAITHFUL.contains(&member) { 400 } else { first };
+        assert_eq!(
+            guild.days_of(&address(member), "expires soon"),
+            Vec::from_iter((first..=last).step_by(23))
+        );
+    }
+    assert_eq!(guild.days_of(RECRUITER, "waits for you"), [10, 400]);
+    assert_eq!(guild.mail.sent().len(), 125, "no e-mail is sent twice");
+}
