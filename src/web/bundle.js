@@ -1,4 +1,4 @@
-// Writes the folder that a hub serves: `node src/web/bundle.js DIR` reads DIR/code, and replaces DIR/app.
+// Writes the folder that a hub serves: `node src/web/bundle.js DIR [--quick]` reads DIR/code, and replaces DIR/app.
 
 import { createHash } from "node:crypto";
 import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
@@ -11,7 +11,8 @@ const PART_BYTES = 1024 * 1024;
 const TEXT_PART_BYTES = 5 * PART_BYTES;
 const SHIM = "src/web/node_modules/@bjorn3/browser_wasi_shim";
 
-const [web] = process.argv.slice(2);
+const [web, mode] = process.argv.slice(2);
+const compresses = mode !== "--quick";
 const app = join(web, "app");
 
 /** @param {Buffer[]} contents */
@@ -42,7 +43,7 @@ function brotli(bytes) {
  * @param {Buffer} bytes
  */
 function add(name, bytes) {
-  const [path, gzipped] = [join(app, "files", name), gzipSync(bytes, { level: 9 })];
+  const [path, gzipped] = [join(app, "files", name), compresses ? gzipSync(bytes, { level: 9 }) : bytes];
   if (gzipped.length > 0.98 * bytes.length) {
     write(path, bytes);
     return bytes.length;
@@ -87,7 +88,7 @@ for (const name of readdirSync(join(web, "code")).filter((name) => name.startsWi
 }
 
 const wasm = readFileSync(join(web, "code/knack.wasm"));
-const code = { plain: wasm.length, bytes: brotli(wasm).length };
+const code = { plain: wasm.length, bytes: (compresses ? brotli(wasm) : wasm).length };
 /** @type {[string, Buffer][]} */
 const files = [["knack.wasm", wasm], ["files.js", Buffer.from(`export const FILES = ${JSON.stringify({ code, tables })};\n`)]];
 for (const name of ["app.js", "join.js", "offline.js", "passkey.js", "worker.js", "icon-192.png", "icon-512.png"]) files.push([name, readFileSync(`src/web/${name}`)]);
