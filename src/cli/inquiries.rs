@@ -57,7 +57,7 @@ impl Unsealed {
 fn note_pending(dispatch: &Dispatch, screen: &Screen) {
     if let Some(pending) = dispatch.pending {
         screen.say(match pending {
-            Pending::Unconfirmed => "their node has not confirmed it: yours keeps trying while it runs",
+            Pending::Unconfirmed => "it has not arrived yet: your node keeps trying while it runs",
             Pending::NoNode => "no node runs for this home: it is sent when you start one with `knack up`",
         });
     }

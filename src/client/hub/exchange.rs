@@ -75,8 +75,14 @@ impl Hubs<'_> {
     }
 
     async fn catch_up_for(&self, only_shows: bool) -> Result<Vec<String>, Error> {
-        let temporary = if self.is_member().await? { self.node_for_a_while().await? } else { None };
+        let is_member = self.is_member().await?;
+        let temporary = if is_member { self.node_for_a_while().await? } else { None };
+        let note = |label: &String| format!("hub {label} was not reached");
         let Some(node) = temporary else {
+            if is_member && only_shows {
+                let (probed, ()) = tokio::join!(self.probe(PROBE_WAIT), self.fetch_soon());
+                return Ok(probed?.0.iter().map(note).collect());
+            }
             self.fetch_soon().await;
             return Ok(Vec::new());
         };
@@ -89,8 +95,7 @@ impl Hubs<'_> {
                 false => Vec::new(),
             };
             problems.retain(|error| down.is_empty() || error.code != Code::HUB_UNREACHABLE);
-            let notes = down.iter().map(|label| format!("hub {label} was not reached"));
-            Ok(notes.chain(problems.iter().map(ToString::to_string)).collect())
+            Ok(down.iter().map(note).chain(problems.iter().map(ToString::to_string)).collect())
         };
         let problems = tokio::select! {
             problems = duties => problems,

@@ -31,4 +31,6 @@ fn the_inbox_is_shown_with_one_note_beside_a_refusing_or_silent_hub() {
     let port = fixture::address(&hub).split('/').nth(4).and_then(|port| port.parse::<u16>().ok());
     let _silent = TcpListener::bind(("127.0.0.1", port.expect("a port"))).expect("the hub's port is free");
     shows_the_inquiry_with_one_note(&member);
+    fixture::start_member(&mut member);
+    shows_the_inquiry_with_one_note(&member);
 }
