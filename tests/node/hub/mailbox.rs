@@ -174,12 +174,22 @@ fn long_all_of_it_arrives_once_although_each_of_the_three_is_killed_at_every_ste
 #[test]
 #[virtual_time]
 fn a_conversation_continues_at_a_new_hub_when_the_first_is_deleted() {
+    continue_at_a_new_hub(|hub| _ = hub.stop());
+}
+
+#[test]
+#[ignore = "starts many nodes"]
+fn long_a_conversation_continues_at_a_new_hub_when_the_first_is_deleted() {
+    continue_at_a_new_hub(Knack::kill);
+}
+
+fn continue_at_a_new_hub(end: fn(&mut Knack)) {
     let mut story = Story::new();
     story.ask();
     story.member.json(&["accept", "1"]);
     story.turn(Party::Member, |member| wait_for_hub(member, &["inbox"], "/0"));
     let old = fixture::address(&story.hub);
-    story.hub.stop();
+    end(&mut story.hub);
     story.hub = fixture::hub("new");
     let new = fixture::address(&story.hub);
     story.turn(Party::Member, |member| {
@@ -193,11 +203,21 @@ fn a_conversation_continues_at_a_new_hub_when_the_first_is_deleted() {
 #[test]
 #[virtual_time]
 fn a_conversation_continues_at_the_standby() {
+    continue_at_the_standby(|hub| _ = hub.stop());
+}
+
+#[test]
+#[ignore = "starts many nodes"]
+fn long_a_conversation_continues_at_the_standby() {
+    continue_at_the_standby(Knack::kill);
+}
+
+fn continue_at_the_standby(end: fn(&mut Knack)) {
     let (mut story, standby) = (Story::new(), fixture::hub("standby"));
     story.turn(Party::Member, |member| drop(member.json(&["hub", "use", &fixture::address(&standby)])));
     story.ask();
     story.accept();
-    story.hub.stop();
+    end(&mut story.hub);
     story.hub = standby;
     story.correspond();
 }

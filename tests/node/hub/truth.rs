@@ -63,7 +63,7 @@ fn lost_hub() -> (Knack, [Knack; 4]) {
     back_up(&hub, "backup");
     members[1].json(&["withdraw"]);
     hub.json(&["hub", "remove", &members[2].view()]);
-    members.iter_mut().for_each(|member| _ = member.stop());
+    members.iter_mut().for_each(Knack::kill);
     members[2].json(&["inbox"]);
     assert_eq!(members[2].json(&["hub", "list"])["hubs"][0]["lost"], true);
     assert!(members[2].status()["published_until"].is_null(), "a removal withdraws the profile");
@@ -73,7 +73,6 @@ fn lost_hub() -> (Knack, [Knack; 4]) {
 }
 
 #[test]
-#[virtual_time]
 fn with_its_log_a_restored_hub_announces_those_who_stayed_while_they_are_away() {
     let (mut hub, members) = lost_hub();
     assert!(restore(&hub, &hub, &[]).contains("its log of endings was replayed"));
@@ -179,7 +178,6 @@ fn the_calendar_entry_of_a_cancelled_interview_says_so_in_its_title() {
 }
 
 #[test]
-#[virtual_time]
 fn without_its_log_a_restored_hub_announces_only_members_who_confirm_again() {
     let (mut hub, mut members) = lost_hub();
     assert!(restore(&hub, &hub, &["--without-log"]).contains("e-mail addresses were not restored"));
