@@ -99,8 +99,8 @@ impl Slot {
         (slot.write(step, "") == head).then_some((step, slot, message))
     }
 
-    /// `2027-01-14 16:30 UTC+01:00`.
-    fn time(&self) -> Option<String> {
+    /// Its start as a letter states it: `2027-01-14 16:30 UTC+01:00`.
+    pub fn time(&self) -> Option<String> {
         let instant = jiff::Timestamp::from_millisecond(i64::try_from(self.start.unix_ms()).ok()?).ok()?;
         let local = Offset::from_seconds(self.offset_minutes.checked_mul(60)?).ok()?.to_datetime(instant);
         let (sign, ahead) = (if self.offset_minutes < 0 { '-' } else { '+' }, self.offset_minutes.abs());

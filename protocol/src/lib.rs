@@ -33,6 +33,7 @@ pub mod summary;
 pub mod cell;
 pub mod published;
 
+pub mod decision;
 pub mod headers;
 pub mod host_notice;
 pub mod inquiry;
@@ -40,6 +41,7 @@ pub mod interview;
 pub mod letter;
 pub mod ranking;
 pub mod recall;
+pub mod retention;
 
 pub mod growth;
 pub mod posting;

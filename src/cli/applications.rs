@@ -39,7 +39,10 @@ impl Args {
 
 pub(super) fn state(row: &ApplicationRow) -> String {
     match row.state {
-        ApplicationState::Sent => format!("sent: inquiry {}", row.inquiry.unwrap_or_default()),
+        ApplicationState::Sent => {
+            let status = row.status.map(|status| format!("; {status}")).unwrap_or_default();
+            format!("sent: inquiry {}{status}", row.inquiry.unwrap_or_default())
+        }
         ApplicationState::Waiting if row.at_hub && row.complete => {
             "at the hub: the employer gets it when next online".to_owned()
         }

@@ -111,7 +111,7 @@ impl Args {
         if let Some((_, terms)) = board.details(job.notice).application_terms() {
             let (days, contact) = (terms.retention_days, shown(&terms.contact));
             screen.say(&format!(
-                "the employer keeps an application made with --send for {}; contact: {contact}",
+                "the employer keeps an application made with --send for at most {}; contact: {contact}",
                 counted(days, "day")
             ));
             if let (_, Some(host)) = knackmesh_protocol::host_notice::split(&terms.contact) {

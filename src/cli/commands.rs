@@ -181,6 +181,7 @@ commands! {
                 "decline" (inquiries::Decline, async home),
                 "message" (inquiries::Message, async home),
                 "interview" (inquiries::Interview, async home),
+                "extend" = "extend-retention" (inquiries::Extend, async home),
                 "template" = "message-template" (inquiries::Template, async home),
                 "end" (inquiries::End, async home),
                 "block" (inquiries::Block, async home),

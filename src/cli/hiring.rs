@@ -14,7 +14,7 @@ use super::{
     screen::{counted, instant, short, table},
 };
 use crate::{
-    api::{Error, InviteOrder},
+    api::Error,
     client::{
         Client,
         hiring::{self, Candidate, Filter, JobDraft, Order, SavedJob, Selection, Stage, Support},
@@ -53,6 +53,10 @@ pub struct Save {
     /// Match people wherever they live
     #[arg(long, conflicts_with = "distance")]
     anywhere: bool,
+
+    /// Keep applications so many days after the job closes, 30 to 365; a year in all at most [default: 180]
+    #[arg(long, value_name = "DAYS")]
+    keep: Option<u32>,
 
     /// Replace this saved job and its posting, and keep its candidates
     #[arg(long, value_name = "N")]
@@ -206,9 +210,9 @@ pub struct Contact {
     #[arg(long, value_name = "DURATION", default_value = "7d", value_parser = duration_ms)]
     reply_by: u64,
 
-    /// The retention period for answers, in days
-    #[arg(long, value_name = "DAYS", default_value_t = InviteOrder::RETENTION_DAYS)]
-    retention: u32,
+    /// The retention period for answers, in days [default: as for the job's applications]
+    #[arg(long, value_name = "DAYS")]
+    retention: Option<u32>,
 }
 
 /// Mark a position as filled: tell everybody who is waiting, and withdraw its posting
@@ -232,6 +236,7 @@ impl Save {
         let client = client(home);
         let mut draft = client.hiring().read(&input(&self.advert)?)?;
         draft.advert.title = self.title.unwrap_or(draft.advert.title);
+        draft.advert.keep_days = self.keep;
         draft.advert.questions.retain(|one| !self.anywhere || one.doubt != Doubt::Town);
         self.corrections.review(&mut draft.advert, self.town.as_deref(), screen)?;
         let (career, mut draft) = (draft.advert.career, JobDraft::new(draft.advert));
@@ -297,6 +302,8 @@ impl Saved {
             true => screen.say("there is no saved job: `knack job save FILE`"),
             false => print_jobs(&jobs),
         });
+        drop(client);
+        super::inquiries::extend::remind(home, screen).await;
         Ok(ExitCode::SUCCESS)
     }
 }
@@ -377,7 +384,7 @@ impl Contact {
         let contact = update!(hiring::Contact {
             message: self.message,
             reply_by_ms: self.reply_by,
-            retention_days: self.retention,
+            retention_days: self.retention.unwrap_or(hiring::Contact::RETENTION_OF_JOB),
             ..hiring::Contact::new(people)
         });
         let mut rows = client.hiring().contact(number, contact).await?;
@@ -406,6 +413,8 @@ impl Fill {
         if let Err(unconfirmed) = super::announced::confirm_withdrawals(&client).await {
             screen.say(&unconfirmed.message);
         }
+        drop(client);
+        super::inquiries::extend::remind(home, screen).await;
         Ok(ExitCode::SUCCESS)
     }
 }

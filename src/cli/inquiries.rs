@@ -6,6 +6,7 @@ mod check_website;
 mod cv;
 mod decline;
 mod end;
+pub(super) mod extend;
 mod inbox;
 mod inquire;
 mod interview;
@@ -22,9 +23,9 @@ use knackmesh_protocol::{letter::lines, limits::LETTER_TEXT_BYTES_MAX};
 
 pub use self::{
     accept::Args as Accept, block::Args as Block, check_website::Args as CheckWebsite, cv::Args as Cv,
-    decline::Args as Decline, end::Args as End, inbox::Args as Inbox, inquire::Args as Inquire,
-    interview::Args as Interview, message::Args as Message, organisation::Args as Organisation,
-    rules::Args as Rules, sent::Args as Sent, template::Args as Template,
+    decline::Args as Decline, end::Args as End, extend::Args as Extend, inbox::Args as Inbox,
+    inquire::Args as Inquire, interview::Args as Interview, message::Args as Message,
+    organisation::Args as Organisation, rules::Args as Rules, sent::Args as Sent, template::Args as Template,
 };
 use super::{
     Outcome, Screen, client,
@@ -100,6 +101,7 @@ async fn list(home: &Home, screen: &Screen, sent: bool) -> Outcome {
     super::hub::association::remind(home, screen).await;
     if sent {
         super::shortlist::remind(home, screen).await;
+        extend::remind(home, screen).await;
     }
     let is_at_hub = sent && tracked.latest().any(|delivery| matches!(delivery, Delivery::AtHub { .. }));
     if is_at_hub && client(home).admin().node_status().await?.is_none() {
@@ -148,6 +150,11 @@ fn print_rows(rows: &[InquiryRow], sent: bool, tracked: &Tracked) {
         } else {
             ""
         };
+        let state = tracked
+            .of(row.number)
+            .details
+            .status
+            .map_or(row.state.to_string(), |one| format!("{} ({one})", row.state));
         lines.add_row([
             row.number.to_string(),
             name(row, tracked.of(row.number)).unwrap_or_else(|| short(&row.with)),
@@ -159,7 +166,7 @@ fn print_rows(rows: &[InquiryRow], sent: bool, tracked: &Tracked) {
                 _ => row.skills.join(", "),
             },
             instant(row.reply_by),
-            format!("{}{applied}{news}{}{unsealed}", row.state, delivery.unwrap_or_default()),
+            format!("{state}{applied}{news}{}{unsealed}", delivery.unwrap_or_default()),
         ]);
     }
     data!("{lines}");
@@ -199,6 +206,7 @@ fn print_one(
     if tracking.details.erasure_requested {
         data!("erasure    you asked them to delete your data, so they keep no further message");
     }
+    tracking.details.status.iter().for_each(|status| data!("status     {status}"));
     data!("role       {}", row.role);
     data!("purpose    {}", row.purpose);
     data!("skills     {}", row.skills.join(", "));
@@ -208,6 +216,7 @@ fn print_one(
         counted(report.retention_days, "day"),
         report.contact
     );
+    tracking.details.retention.iter().for_each(|one| extend::print(row.number, row.sent, one));
     let ranking = "ranking    the sender's program scored and ranked published profiles automatically";
     match row.sent {
         true => detail!(screen, "{ranking}; the candidate is told so"),

@@ -98,6 +98,9 @@ Examples:
         /// Show it on your hub's public job board too
         #[arg(long, requires = "until", conflicts_with = "no_text")]
         board: bool,
+        /// Keep applications so many days after the job closes, 30 to 365; a year in all at most [default: 180]
+        #[arg(long, value_name = "DAYS", requires = "until")]
+        keep: Option<u32>,
         #[command(flatten)]
         corrections: Corrections,
     },
@@ -173,7 +176,7 @@ impl Args {
         let (role, out, is_changed) = match self.action {
             Action::List { own } => return announced::list(home, true, own, screen).await,
             Action::Withdraw { names } => return announced::withdraw(home, names, true, screen).await,
-            Action::Publish { role, apply, lease, dated, hours, text, no_text, board, corrections } => {
+            Action::Publish { role, apply, lease, dated, hours, text, no_text, board, keep, corrections } => {
                 let review = |advert: &mut Advert| {
                     // Without a closing date a posting has no details.
                     advert.closes = dated.until;
@@ -189,6 +192,7 @@ impl Args {
                     screen.say("only the country is posted; with --until, the town, hours and text are too");
                 }
                 (options.hours, options.board) = (hours.or(options.hours), board.then_some(true));
+                options.keep_days = keep;
                 if let Some(file) = text {
                     let (text, notes) = announced::input(&file)?.text()?;
                     notes.iter().for_each(|note| screen.say(note));

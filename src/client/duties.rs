@@ -71,6 +71,7 @@ const DUTIES: &[Duty] = &[
     duty!("links" [Node, Workspace, Command, Phone(Change)] seconds(3), [Store] => |pass, state| pass.client.shares().links_pass(pass, state)),
     duty!("award status" [Node, Command] seconds(10 * 60), [Exchange, Store] => |pass, state| pass.client.team().awards_pass(pass, state)),
     duty!("messages" [Node, Workspace, Command, Phone(Poll)] seconds(60), [Exchange, Store, Peers] => |pass, state| pass.client.hub().messages_pass(pass, state)),
+    duty!("mailbox" [Node, Command, Phone(Poll)] seconds(3), [Store] => |pass, state| pass.client.inquiry().mailbox_pass(pass, state)),
     duty!("node lookups" [Node, BesideCommand] seconds(3), [] => |pass| pass.client.hub().lookups_pass(pass)),
     duty!("hub postings" [Node] seconds(3), [Store, Peers] => |pass| pass.client.hub().follow_postings(pass)),
     duty!("moved hubs" [Node] seconds(3), [Store, Peers] => |pass, state| pass.client.hub().moves_pass(pass, state)),
@@ -79,6 +80,7 @@ const DUTIES: &[Duty] = &[
     duty!("hub backups" [Node] seconds(10 * 60), [Store] => |pass| pass.client.hub().backups_pass(pass)),
     duty!("hub directory" [Node] seconds(10), [Store, Served] => |pass, state| pass.client.console("").pass(pass, state)),
     duty!("hub mail" [Node] seconds(1), [Mail] => |pass, state| pass.client.hub().notifications_pass(pass, state)),
+    duty!("applicant mail" [Workspace] seconds(2), [Store] => |pass| pass.client.inquiry().applicant_mail_pass(pass)),
     duty!("school mail" [Node, Workspace] seconds(2), [Store] => |pass| pass.client.issuer().mail_pass(pass)),
     duty!("workspace endings" [Workspace] seconds(1), [Store] => |pass| pass.client.workspace().report_endings()),
     duty!("saved jobs" [Node, Workspace] seconds(2), [Store, Peers, Summaries] => |pass, state| pass.client.hiring().search_pass(pass, state)),
@@ -104,7 +106,7 @@ mod tests {
     fn a_visit_of_the_phone_includes_the_lighter_ones_and_no_duty_of_a_server() {
         assert_eq!(
             names(Phone(Poll)),
-            ["directories", "applications", "collections", "enrolments", "requests", "messages"]
+            ["directories", "applications", "collections", "enrolments", "requests", "messages", "mailbox"]
         );
         let (change, opening) = (names(Phone(Change)), names(Phone(Opening)));
         assert_eq!(
@@ -117,7 +119,8 @@ mod tests {
                 "enrolments",
                 "requests",
                 "links",
-                "messages"
+                "messages",
+                "mailbox"
             ]
         );
         assert_eq!(

@@ -30,7 +30,7 @@ use crate::{
             JobOfInquiry, LinkPosting, ListCandidates, ListExports, ListJobs, ListMatchEvents, MarkSeen,
             RateCandidates, RecordCopy, SaveJob, SearchJob, SetNote, SetShortlisted, ShortlistViews,
         },
-        inquiry::delivery::Event,
+        inquiry::{delivery::Event, retention::SetKeepDays},
         search::feedback::Thumb,
     },
     jobs::pay_text,
@@ -96,8 +96,9 @@ impl Hiring<'_> {
     ///
     /// # Errors
     /// When the job is invalid or filled, or its posting cannot be replaced.
-    pub async fn edit(&self, number: u64, draft: JobDraft) -> Result<SavedJob, Error> {
+    pub async fn edit(&self, number: u64, mut draft: JobDraft) -> Result<SavedJob, Error> {
         hiring::check(&draft)?;
+        draft.advert.keep_days = draft.advert.keep_days.or(self.draft(number).await?.advert.keep_days);
         if let Some(posting) = self.posting(&self.job(number).await?).await? {
             self.post_as(number, &draft.advert, Some(posting.key), None).await?;
         }
@@ -201,9 +202,15 @@ impl Hiring<'_> {
                 ..JobDetails::default()
             })
         });
+        let is_of_job = retention_days == Contact::RETENTION_OF_JOB;
+        let retention_days = if is_of_job { advert.retention_days() } else { retention_days };
         let invite =
             InviteOrder { people, text, reply_by_ms, retention_days, ..InviteOrder::new(advert.title, "") };
         let sent = self.client.call(&ContactMatches { number, invite, details }).await?;
+        if is_of_job {
+            let days = advert.keep_days.unwrap_or(crate::jobs::PostingOptions::KEEP_DAYS);
+            self.client.call_if_known(&SetKeepDays { numbers: sent.clone(), days }).await?;
+        }
         self.sign("contacted", number, Vec::new()).await;
         let mut rows = self.client.inquiry().list(true).await?;
         rows.retain(|row| sent.contains(&row.number));

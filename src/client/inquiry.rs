@@ -1,8 +1,10 @@
 //! Inquiries between a searcher and a candidate, and their messages.
 
+mod applicant_mail;
 mod delivery;
 mod inbox;
 mod organisation;
+mod retention;
 
 use knackmesh_protocol::{signed::Signed, summary::Summary};
 
@@ -20,6 +22,7 @@ pub use crate::api::{
         },
         inbox::{Conversation, DeliveryState, LastMessage, MessageKind, Template},
         interview::{Interview, Proposal},
+        retention::{ApplicationStatus, Retention},
     },
 };
 use crate::{

@@ -37,9 +37,10 @@ pub mod hub {
 /// Inquiries between a searcher and a candidate, and their messages.
 pub mod inquiry {
     pub use knackmesh_client::inquiry::{
-        Accept, Acceptance, Askers, Attachment, Conversation, DeliveryState, Inquiries, Interview,
-        InviteOrder, JobDetails, LastMessage, MessageKind, OrganisationProfile, Party, PartyStanding,
-        Proposal, Rules, Standing, Template, VerificationFile, WebsiteCheck, WebsiteState,
+        Accept, Acceptance, ApplicationStatus, Askers, Attachment, Conversation, DeliveryState, Inquiries,
+        Interview, InviteOrder, JobDetails, LastMessage, MessageKind, OrganisationProfile, Party,
+        PartyStanding, Proposal, Retention, Rules, Standing, Template, VerificationFile, WebsiteCheck,
+        WebsiteState,
     };
 }
 

@@ -3,11 +3,12 @@
 use std::collections::BTreeSet;
 
 use knackmesh_protocol::{
-    id::Id, key::PublicKey, limits::ERASURE_EVENTS_MAX, recall::Recall, time::Timestamp,
+    decision::Decision, id::Id, key::PublicKey, letter::Tidings, limits::ERASURE_EVENTS_MAX,
+    message::Request, recall::Recall, time::Timestamp,
 };
 use serde::{Deserialize, Serialize};
 
-use super::{Inquiries, Store, StoreError, Thread, integer, natural};
+use super::{Inquiries, Parcel, Store, StoreError, Thread, integer, natural};
 
 const DUE: &str = "retention_due";
 
@@ -25,10 +26,12 @@ pub struct Erasure {
     pub exports: Vec<String>,
 }
 
-impl Thread {
-    /// The end of a retention period that begins at `start`.
-    pub(super) fn retained_until(&self, start: Timestamp) -> Timestamp {
-        start.plus_ms(u64::from(self.inquiry.body().undertaking().retention_days) * 24 * 3600 * 1000)
+/// Whether a parcel says only that its conversation is over.
+fn is_closing(parcel: &Parcel) -> bool {
+    let Ok(Request::Letter { letter, .. }) = Request::decode(&parcel.request) else { return false };
+    match letter.body().tidings() {
+        Tidings::Wrote { text } => Decision::read(text).is_some_and(|(_, message)| message.is_empty()),
+        other => *other == Tidings::Ended,
     }
 }
 
@@ -68,29 +71,12 @@ impl Inquiries {
         Ok(())
     }
 
-    /// When the candidate's answer must be erased; `None` when none is held.
-    #[doc(hidden)]
-    pub fn retention_end(&self, number: u64, thread: &Thread) -> Result<Option<Timestamp>, StoreError> {
-        if !thread.sent {
-            return Ok(None);
-        }
-        let journal = self.journal(number)?;
-        let answer =
-            thread.letters.iter().find(|letter| letter.body().from() == thread.inquiry.body().view());
-        let answered = answer
-            .map(|letter| journal.arrived.get(&letter.id()).copied().unwrap_or(letter.body().written()));
-        let start = self.presented(number)?.map(|(_, at)| at).or(answered);
-        // Earlier releases kept the letters after an erasure request.
-        Ok(start
-            .map(|start| thread.recalled.filter(|at| *at >= start).unwrap_or(thread.retained_until(start))))
-    }
-
     /// Erases the presentation, the CV and the letters of both sides, queued ones included: a reply may quote the candidate.
     #[doc(hidden)]
     pub fn erase(&self, number: u64, mut thread: Thread, at: Timestamp) -> Result<(), StoreError> {
         self.0.execute("delete from presented where number = ?1", [integer(number)])?;
         for (queued, parcel) in self.outbox()? {
-            if parcel.inquiry == thread.inquiry.id() {
+            if parcel.inquiry == thread.inquiry.id() && (thread.recalled.is_some() || !is_closing(&parcel)) {
                 self.drop_parcel(queued)?;
             }
         }

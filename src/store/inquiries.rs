@@ -33,7 +33,7 @@ pub(super) const TABLES: &str = "
         number integer primary key autoincrement, receiver blob not null, value blob not null
     ) strict;";
 
-/// After how long an inquiry that came to nothing is forgotten, counted from the last day on which it could be answered.
+/// After how long an inquiry that came to nothing is forgotten, counted from its last activity.
 const KEPT_MS: u64 = 90 * 24 * 3600 * 1000;
 
 /// Inquiries, sent and received.
@@ -465,7 +465,7 @@ impl Inquiries {
                     || (thread.state != Progress::Accepted && now > asked.reply_by());
                 match self.retention_end(number, &thread)? {
                     Some(end) if end <= now => self.erase(number, thread, now)?,
-                    None if is_over && now > asked.reply_by().plus_ms(KEPT_MS) => {
+                    None if is_over && now > self.last_activity(number, &thread)?.plus_ms(KEPT_MS) => {
                         self.0.execute("delete from inquiries where number = ?1", [integer(number)])?;
                     }
                     _ => {}

@@ -32,6 +32,7 @@ mod migration;
 mod names;
 pub mod pickups;
 mod postings;
+mod retention;
 #[cfg(test)]
 mod samples;
 mod saved_jobs;

@@ -369,6 +369,11 @@ pub enum Action {
     },
     /// Signed by any key: asks for a sign-in key.
     Recover(Recovery),
+    /// Keeps the mailbox and its e-mail address while an employer may write, even if the member is idle.
+    Keep {
+        /// The end of the last retention period.
+        until: Timestamp,
+    },
 }
 
 /// What a hub fetches for a member.
@@ -432,6 +437,7 @@ impl Action {
                 | Dial(_)
                 | Action::Directory(_)
                 | Action::Decisions { .. }
+                | Action::Keep { .. }
         )
     }
 

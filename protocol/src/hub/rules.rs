@@ -599,6 +599,10 @@ impl Hub {
                 self.confirm(storage, now, account, &code)?;
                 done(Vec::new())
             }
+            Action::Keep { until } => {
+                account?.keep(storage, now, until)?;
+                done(Vec::new())
+            }
             Action::Watch { conversations } => {
                 self.watch(storage, now, &signer, &conversations)?;
                 done(Vec::new())

@@ -9,6 +9,18 @@ limits! {
     APPLICATIONS_WAITING_MAX: usize = 100;
     /// How long an application is retried.
     APPLICATION_DELIVERY_MS: u64 = 2_592_000_000;
+    /// The shortest period for which an employer can choose to keep applications after a job has closed.
+    KEEP_DAYS_MIN: u32 = 30;
+    /// How long before an erasure recruiters are warned.
+    RETENTION_WARNING_MS: u64 = 1_209_600_000;
+    /// How long before its erasure an open application is closed.
+    RETENTION_CLOSING_MS: u64 = 3_600_000;
+    /// How far ahead a member can have a mailbox kept, and how long a hub watches a conversation.
+    MAILBOX_KEPT_MAX_MS: u64 = 34_560_000_000;
+    /// E-mails about one application to the unconfirmed address in it.
+    APPLICANT_MAILS_MAX: u32 = 10;
+    /// How long such an e-mail is retried, and a recruiter is reminded to write to that address.
+    UNREACHED_NOTICE_MS: u64 = 604_800_000;
     /// The text of a posted job: about ten pages.
     ADVERT_TEXT_BYTES_MAX: usize = 32_768;
     /// Texts of others' postings that a home keeps. The oldest makes room.

@@ -135,7 +135,7 @@ impl Issuer<'_> {
             let Some(tenancy) = tenancy else {
                 return Ok(moved(Queued, Queued, Some("the hub does not run")));
             };
-            match tenancy.permit_mail(number, &pickup.row.email).await? {
+            match tenancy.permit_mail(Some(number), &pickup.row.email).await? {
                 MailPermit::Granted(token) => {
                     papers.relayed = Some((token, self.reply_address(&papers).await?));
                     papers.invitation = tenancy.invitation(number, pickup.row.code_expires).await?;
@@ -145,7 +145,7 @@ impl Issuer<'_> {
             }
         }
         let count = async |settled: SettlePickupMail| match tenancy.filter(|_| settled.to != Queued) {
-            Some(tenancy) => tenancy.count_mail(number, settled.to == Failed).await.map(|()| settled),
+            Some(tenancy) => tenancy.count_mail(Some(number), settled.to == Failed).await.map(|()| settled),
             None => Ok(settled),
         };
         let message = match papers.message(&pickup, Some(&relay.from)) {

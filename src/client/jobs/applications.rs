@@ -91,7 +91,7 @@ impl Jobs<'_> {
         Ok(self.applications().await?.into_iter().find(|row| row.posting == posting).unwrap_or(queued))
     }
 
-    /// The home's applications, newest first. One whose conversation has ended is not among them.
+    /// The home's applications, newest first.
     ///
     /// # Errors
     /// When the home cannot be read.

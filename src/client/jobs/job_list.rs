@@ -148,7 +148,7 @@ impl Market {
         let is_remote = role.terms().modes.contains(&WorkMode::Remote);
         let is_within =
             self.place.within().zip(details.town).is_some_and(|(within, town)| within.contains(town));
-        let application = self.applications.iter().find(|row| row.posting == key).map(|row| row.state);
+        let application = self.applications.iter().find(|row| row.posting == key);
         Some(build!(JobRow {
             key,
             title: role.title().to_owned(),
@@ -167,7 +167,8 @@ impl Market {
             is_own_occupation: lines.iter().any(|line| line.need.is_occupation() && line.state == State::Met),
             posted,
             is_new: now().since_ms(posted) < NEW_MS && application.is_none() && !notice.own,
-            application,
+            application: application.filter(|row| !row.is_over()).map(|row| row.state),
+            application_status: application.and_then(|row| row.status),
             party: self.names.poster(notice.by.as_str(), details.organisation.as_deref(), notice.vouched),
         }))
     }

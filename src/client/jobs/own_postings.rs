@@ -73,6 +73,7 @@ impl Jobs<'_> {
             replaces,
             text,
             board,
+            keep_days: advert.keep_days,
             ..PostingOptions::default()
         });
         self.post_until(vec![Announced::Role(Box::new(advert.role()?))], options)

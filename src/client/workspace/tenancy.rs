@@ -149,7 +149,7 @@ impl Tenancy {
         self.host.searches.acquire().await.ok()
     }
 
-    pub async fn permit_mail(&self, pickup: u64, address: &str) -> Result<MailPermit, Error> {
+    pub async fn permit_mail(&self, pickup: Option<u64>, address: &str) -> Result<MailPermit, Error> {
         self.host.hub.call(&PermitMail { id: self.id.clone(), pickup, address: address.to_owned() }).await
     }
 
@@ -158,7 +158,7 @@ impl Tenancy {
         self.host.hub.call(&InviteWithPickup { id: self.id.clone(), pickup, until }).await
     }
 
-    pub async fn count_mail(&self, pickup: u64, is_refused: bool) -> Result<(), Error> {
+    pub async fn count_mail(&self, pickup: Option<u64>, is_refused: bool) -> Result<(), Error> {
         self.host.hub.call(&CountMail { id: self.id.clone(), pickup, is_refused }).await
     }
 }

@@ -214,6 +214,8 @@ operations! {
     POST "/inquire", Inquire, Recruiter [Exclusive, Logs("contacted")] => inquiring::inquire, "Send inquiries to results of the last query, as `knack inquiry send`";
     POST "/message", Inquire, Recruiter => inquiring::message, "Send a message in an accepted inquiry, as `knack inquiry message`";
     POST "/end", Inquire, Recruiter [Ending, Logs("ended")] => inquiring::end, "End an inquiry, as `knack inquiry end`";
+    POST "/extend", Inquire, Recruiter => inquiring::extend, "Ask to keep an application longer, as `knack inquiry extend`";
+    POST "/extend/agree", Publish, Local => inquiring::agree, "Agree to that, as `knack inquiry extend --agree`";
     POST "/accept", Publish, Local => inquiring::accept, "Accept an inquiry, as `knack inquiry accept`";
     POST "/decline", Publish, Local => inquiring::decline, "Decline an inquiry, as `knack inquiry decline`";
     POST "/block", Publish, Local => inquiring::block, "Block a sender, as `knack inquiry block`";

@@ -510,9 +510,12 @@ pub struct Contact {
 }
 
 impl Contact {
-    /// With the message from the job, open for seven days, and kept for 30.
+    /// As [`Contact::retention_days`]: while the job is open, and then for the employer's period.
+    pub const RETENTION_OF_JOB: u32 = u32::MAX;
+
+    /// With the message from the job, open for seven days, and kept like an application.
     pub fn new(people: Vec<String>) -> Contact {
-        let (reply_by_ms, retention_days) = (InviteOrder::REPLY_BY_MS, InviteOrder::RETENTION_DAYS);
+        let (reply_by_ms, retention_days) = (InviteOrder::REPLY_BY_MS, Contact::RETENTION_OF_JOB);
         Contact { people, message: None, details: None, reply_by_ms, retention_days }
     }
 }

@@ -5,6 +5,7 @@ pub mod details;
 pub mod inbox;
 pub mod interview;
 pub mod kept_reply;
+pub mod retention;
 
 use std::fmt;
 

@@ -102,7 +102,7 @@ macro_rules! for_each_method {
         $crate::api::method::for_each_method! { $then:
             admin, admin::turned_away, exports, hiring::methods, hub::backups, hub::console, hub::directory, hub::employer, hub::exchange,
             hub::membership, hub::observed, hub::operation, hub::requests, hub::search, hub::series,
-            inquiry::delivery, inquiry::details, inquiry::inbox, inquiry::interview,
+            inquiry::delivery, inquiry::details, inquiry::inbox, inquiry::interview, inquiry::retention,
             inquiry::kept_reply, issuer::batch,
             issuer::mailing, issuer::once, issuer::pickup, jobs::applications, jobs::enrolments, jobs::hosting, jobs::postings,
             jobs::selection, jobs::trends, openid4vci, openid4vp, place, privacy, profiles,

@@ -178,12 +178,14 @@ pub enum Waiting {
     Case(u64),
     /// A member's licence to be checked.
     Licence(u64),
+    /// A conversation that is erased soon.
+    Expiry(u64),
 }
 
 impl Waiting {
     pub fn concerns(self, roles: &Roles) -> bool {
         match self {
-            Waiting::Conversation(_) => roles.recruits(),
+            Waiting::Conversation(_) | Waiting::Expiry(_) => roles.recruits(),
             Waiting::Case(_) => roles.owner,
             Waiting::Licence(_) => roles.issues(),
         }
@@ -357,12 +359,12 @@ methods! {
     /// The endings from a number on, and whether those are all.
     RecallEndings "hosting.recall_endings" { id: String, from: u64 } -> (Vec<u64>, bool) where Computer, Internal
         => |home, p| home.recall_endings(&p.id, p.from);
-    PermitMail "hosting.permit_mail" { id: String, pickup: u64, address: String } -> MailPermit where Computer, Internal
+    PermitMail "hosting.permit_mail" { id: String, pickup: Option<u64>, address: String } -> MailPermit where Computer, Internal
         => |home, p| home.permit_mail(&p);
     /// The member's invitation that goes with a pickup, if the workspace is the association's.
     InviteWithPickup "hosting.invite" { id: String, pickup: u64, until: Timestamp } -> Option<String> where Computer, Internal
         => |home, p| home.invite_with_pickup(&p.id, p.pickup, p.until);
-    CountMail "hosting.count_mail" { id: String, pickup: u64, is_refused: bool } -> () where Computer, Internal
+    CountMail "hosting.count_mail" { id: String, pickup: Option<u64>, is_refused: bool } -> () where Computer, Internal
         => |home, p| home.count_mail(&p);
     /// Whether a token is genuine. With `acts`, its address gets no more of that workspace's e-mails.
     StopMails "hosting.stop_mails" { token: String, acts: bool } -> bool where Computer, Internal

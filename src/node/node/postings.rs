@@ -24,14 +24,14 @@ use crate::{
         Code, Error, Exit, NoticeRow, Reply,
         jobs::{
             hosting::{TakeListed, WithdrawnPosting},
-            postings::{Listing, Post},
+            postings::{Listing, Post, PostingOptions},
         },
     },
     clock::now,
     network,
     service::{
         Answer,
-        jobs::postings::{Own, OwnNotice, SETTING, naming_hub},
+        jobs::postings::{Own, OwnNotice, SETTING, naming_hub, retention_terms},
     },
     store::StoreError,
 };
@@ -78,6 +78,8 @@ impl Node {
             .with_code(Code::CLOSING_DATE_PASSED));
         }
         let lease_ms = options.lease_ms.unwrap_or(LEASE_MAX_MS).min(left_ms);
+        let closes = options.closes.map_or(at.plus_ms(lease_ms), end_of);
+        PostingOptions::check_keep_days(options.keep_days)?;
         let (mut own, organisation) = (self.open_notices(at)?, self.own.organisation_profile()?);
         let mut signed = Vec::new();
         for content in contents {
@@ -88,13 +90,16 @@ impl Node {
                 own.notices.iter().position(|own| signed.is_empty() && Some(own.key()) == options.replaces);
             let earlier = edited.or_else(|| own.notices.iter().position(is_same));
             let posted = earlier.and_then(|place| own.notices[place].details().posted).unwrap_or(at);
-            let content = self.own.with_details(content, &options, organisation.as_ref(), posted)?;
+            let (keep_days, days) =
+                retention_terms(earlier.map(|place| &own.notices[place]), options.keep_days, closes);
+            let content = self.own.with_details(content, &options, organisation.as_ref(), (posted, days))?;
             if options.board == Some(true) {
                 self.own.check_for_board(&content)?;
             }
             signed.push(self.sign_notice(&mut own, earlier, content, lease_ms, at)?);
             let place = earlier.unwrap_or(own.notices.len() - 1);
             own.notices[place].board = options.board.unwrap_or(own.notices[place].board);
+            own.notices[place].keep_days = keep_days;
         }
         self.keep_advert(&own, &signed, &options.text)
             .and_then(|()| self.publish_notices(&own, &signed, at))
@@ -102,9 +107,10 @@ impl Node {
         Ok((signed.iter().map(|notice| Listing::new(notice, true)).collect(), self.network.is_some()))
     }
 
-    /// Stores the text of the postings that were just signed, in their transaction.
+    /// Stores the text and the closing date of the postings that were just signed, in their transaction.
     fn keep_advert(&self, own: &Own, signed: &[Signed<Notice>], text: &str) -> Result<(), Error> {
         for posting in own.notices.iter().filter(|own| signed.contains(&own.notice)) {
+            self.own.set_closing(&posting.key(), posting.ends())?;
             if let Some(digest) = posting.details().text {
                 self.own.store.set_own_advert(&posting.key(), digest, posting.ends(), text)?;
             }
@@ -198,7 +204,8 @@ impl Node {
             Error::new(Exit::Usage, format!("{title}: {e}"), hint)
         })?;
         let board = earlier.is_some_and(|place| own.notices[place].board);
-        let kept = OwnNotice { number, notice: notice.clone(), board, receipt: None };
+        let keep_days = earlier.and_then(|place| own.notices[place].keep_days);
+        let kept = OwnNotice { number, notice: notice.clone(), board, keep_days, receipt: None };
         match earlier {
             Some(place) => own.notices[place] = kept,
             None => own.notices.push(kept),
@@ -243,6 +250,7 @@ impl Node {
             })
         }));
         if !ended.is_empty() {
+            ended.iter().try_for_each(|own| self.own.set_closing(&own.key(), own.ends().min(at)))?;
             self.keep_notices(&own)?;
         }
         for own in &ended {

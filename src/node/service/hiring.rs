@@ -209,6 +209,7 @@ pub fn filled(number: u64) -> Error {
 /// Whether a job can be saved.
 pub fn check(draft: &JobDraft) -> Result<(), Error> {
     let advert = &draft.advert;
+    crate::api::jobs::PostingOptions::check_keep_days(advert.keep_days)?;
     let title = advert.title.trim();
     let message = if title.is_empty() {
         "no job title was found: enter one, or put it on the advert's first line".to_owned()

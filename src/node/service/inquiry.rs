@@ -1,6 +1,7 @@
 //! Inquiries and their messages: delivery, verification and erasure.
 
 pub mod conversation;
+mod decision;
 pub(crate) mod delivery;
 pub(crate) mod erasure;
 pub mod inbox;
@@ -11,4 +12,6 @@ pub(crate) mod presented;
 mod reply;
 mod request;
 mod resend;
+mod retention;
 pub(crate) mod routing;
+mod unreached;

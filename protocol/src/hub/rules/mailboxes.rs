@@ -20,7 +20,7 @@ use crate::{
     },
     id::NodeId,
     key::PublicKey,
-    limits::{HUB_OPENINGS_PER_PARTY, MAILBOX_IDLE_MS},
+    limits::{HUB_OPENINGS_PER_PARTY, MAILBOX_IDLE_MS, MAILBOX_KEPT_MAX_MS, MAILBOX_MESSAGE_TTL_MS},
     peer::{Contact, party::Party},
     time::Timestamp,
 };
@@ -42,6 +42,9 @@ pub(super) struct Account {
     /// It came without an invitation, for a job or a certificate.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub is_visitor: bool,
+    /// It is not closed as idle before this time.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub kept_until: Option<Timestamp>,
 }
 
 fn account_key(view: &PublicKey) -> Vec<u8> {
@@ -60,6 +63,7 @@ impl Account {
             pending: None,
             is_subscriber: false,
             is_visitor: false,
+            kept_until: None,
         }
     }
 
@@ -75,7 +79,13 @@ impl Account {
     pub fn save(&self, storage: &mut dyn Storage) -> Result<()> {
         let idle = Timestamp::from_unix_ms((self.day + 1) * DAY_MS + MAILBOX_IDLE_MS);
         let key = if self.is_subscriber { subscribers::key(&self.view) } else { account_key(&self.view) };
-        storage.write(&key, self, Some(idle))
+        storage.write(&key, self, Some(idle).max(self.kept_until))
+    }
+
+    /// A message that comes at `until` can still be fetched.
+    pub fn keep(self, storage: &mut dyn Storage, now: Timestamp, until: Timestamp) -> Result<()> {
+        let latest = now.plus_ms(MAILBOX_KEPT_MAX_MS - MAILBOX_MESSAGE_TTL_MS);
+        Account { kept_until: Some(until.min(latest).plus_ms(MAILBOX_MESSAGE_TTL_MS)), ..self }.save(storage)
     }
 }
 
@@ -99,6 +109,12 @@ impl Hub {
     /// Whether a view has a mailbox.
     pub fn has_mailbox(&self, storage: &dyn Storage, view: &PublicKey) -> Result<bool> {
         storage.contains(&account_key(view))
+    }
+
+    /// Whether a member has a confirmed e-mail address; `None` without a mailbox.
+    #[doc(hidden)]
+    pub fn is_notified(&self, storage: &dyn Storage, view: &PublicKey) -> Result<Option<bool>> {
+        Ok(Account::load(storage, view)?.map(|account| account.recipient.is_some()))
     }
 
     /// A page of the mailboxes, in the order of their views.

@@ -11,7 +11,7 @@ use crate::{
     hub::{request::Denial, storage::Storage},
     id::NodeId,
     key::PublicKey,
-    limits::{EMPLOYER_MAIL_EVERY_MS, MAILBOX_IDLE_MS, WATCHED_MAX, WATCHES_PER_DAY},
+    limits::{EMPLOYER_MAIL_EVERY_MS, MAILBOX_KEPT_MAX_MS, WATCHED_MAX, WATCHES_PER_DAY},
     time::Timestamp,
 };
 
@@ -59,7 +59,7 @@ impl Hub {
         )?;
         let bytes = conversations.len() * usize::try_from(MARK_BYTES).unwrap_or_default();
         require(self.has_room(storage, bytes)?, Denial::Full)?;
-        let until = Timestamp::from_unix_ms((now.unix_ms() / DAY_MS + 1) * DAY_MS + MAILBOX_IDLE_MS);
+        let until = Timestamp::from_unix_ms((now.unix_ms() / DAY_MS + 1) * DAY_MS + MAILBOX_KEPT_MAX_MS);
         for conversation in conversations {
             let mark = self.mark("watched", &[conversation.as_bytes()]);
             if !storage.contains(&mark)? {

@@ -37,6 +37,8 @@ pub(super) struct JobAdvert {
     /// Match people wherever they live.
     #[serde(default)]
     anywhere: bool,
+    /// For how many days applications are kept after the job closes, 30 to 365; by default as before, or 180.
+    keep_days: Option<u32>,
 }
 
 query_parameters! {
@@ -146,6 +148,7 @@ impl JobAdvert {
         draft.advert.title = self.title.unwrap_or(draft.advert.title);
         draft.advert.town = self.town.as_deref().map(place::town).transpose()?.or(draft.advert.town);
         draft.distance_km = self.distance_km.or(draft.distance_km).filter(|_| !self.anywhere);
+        draft.advert.keep_days = self.keep_days;
         Ok(draft)
     }
 }

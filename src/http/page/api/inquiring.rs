@@ -1,5 +1,6 @@
 //! Inquiries by scripts: what commands of the same names do.
 
+use knackmesh_protocol::terms::Availability;
 use schemars::JsonSchema;
 use serde::Deserialize;
 
@@ -242,6 +243,34 @@ pub(super) async fn message(client: Client, Body(message): Body<Message>) -> Res
 pub(super) async fn end(client: Client, Body(end): Body<End>) -> Result<Conversation, Error> {
     client.inquiry().allow_unsealed_if(end.unsealed, end.number).await?;
     answered(&client, client.inquiry().end_with(end.number, end.message.as_deref()).await?).await
+}
+
+#[derive(Debug, Deserialize, JsonSchema)]
+#[serde(deny_unknown_fields)]
+pub(super) struct RetentionExtension {
+    number: u64,
+    /// The last day, as `YYYY-MM-DD`. A request without it is for 180 days more; an agreement repeats the request's.
+    until: Option<String>,
+}
+
+fn day(text: &str) -> Result<Availability, Error> {
+    text.parse().map_err(|_| super::input::invalid("until", "write a day as YYYY-MM-DD"))
+}
+
+pub(super) async fn extend(
+    client: Client,
+    Body(asked): Body<RetentionExtension>,
+) -> Result<Conversation, Error> {
+    let until = asked.until.as_deref().map(day).transpose()?;
+    answered(&client, client.inquiry().request_extension(asked.number, until).await?).await
+}
+
+pub(super) async fn agree(
+    client: Client,
+    Body(asked): Body<RetentionExtension>,
+) -> Result<Conversation, Error> {
+    let until = day(&asked.until.unwrap_or_default())?;
+    answered(&client, client.inquiry().agree_to_extension(asked.number, until).await?).await
 }
 
 async fn answered(client: &Client, report: InquiryReport) -> Result<Conversation, Error> {

@@ -30,6 +30,8 @@ pub(super) struct NewPosting {
     text: Option<String>,
     /// Whether the job board of the home's hub shows it; by default as before, and not for a new job.
     board: Option<bool>,
+    /// For how many days applications are kept after the job closes, 30 to 365; by default as before, or 180.
+    keep_days: Option<u32>,
 }
 
 #[derive(Debug, Deserialize, JsonSchema)]
@@ -79,6 +81,7 @@ pub(super) async fn post(client: Client, Body(new): Body<NewPosting>) -> Result<
     let (input, reader) = (Input::new("advert.txt", new.advert.as_bytes())?, client.clone());
     let mut advert = blocking(move || reader.jobs().read_advert(&input, &vocabulary(&reader)?)).await?;
     advert.closes = until.or(advert.closes);
+    advert.keep_days = new.keep_days;
     advert.text = new.text.unwrap_or(advert.text);
     client.jobs().post_advert_with(&advert, None, new.board).await
 }

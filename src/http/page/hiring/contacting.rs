@@ -22,7 +22,7 @@ use crate::{
 
 const DAY_MS: u64 = 24 * 60 * 60 * 1000;
 const REPLY_DAYS: [u32; 4] = [3, 7, 14, 30];
-const KEEP_DAYS: [u32; 4] = [14, 30, 60, 180];
+const KEEP_DAYS: [u32; 5] = [14, 30, 60, 180, 365];
 
 pub(super) async fn show(site: &Site, number: u64, mut form: Form) -> Outcome {
     let advert = site.client().hiring().draft(number).await?.advert;
@@ -32,7 +32,6 @@ pub(super) async fn show(site: &Site, number: u64, mut form: Form) -> Outcome {
         template.map_or_else(|| with_advert(greeting, &advert), |one| one.filled(None, &advert.title));
     form.sent.set("message", message);
     form.sent.set("reply", (InviteOrder::REPLY_BY_MS / DAY_MS).to_string());
-    form.sent.set("keep", InviteOrder::RETENTION_DAYS.to_string());
     screen(site, number, &advert, form).await
 }
 
@@ -110,7 +109,9 @@ async fn screen(site: &Site, number: u64, advert: &Advert, mut form: Form) -> Ou
         Err(detour) => return Ok(detour),
     };
     let names = Names::read(site).await?;
-    let days = |days: [u32; 4]| days.map(|n| (n.to_string(), language.with("hire-days", [("n", n.into())])));
+    let days = |n: u32| (n.to_string(), language.with("hire-days", [("n", n.into())]));
+    let of_job =
+        (String::new(), language.with("retention-of-job", [("days", advert.retention_days().into())]));
     let title = language.with("hire-contact", [("people", people.len().into())]);
     let body = html! {
         div.head { h1 { (title) } p { (language.say("hire-contact-how")) } }
@@ -123,8 +124,8 @@ async fn screen(site: &Site, number: u64, advert: &Advert, mut form: Form) -> Ou
                     (job_facts(language, &employer, advert))
                     (form.field("message", "hire-message").lines(10))
                     (templates::menu(language, &site.client().inquiry().templates().await?, false, &format!("{here}&")))
-                    (form.field("reply", "hire-reply-within").options(days(REPLY_DAYS)))
-                    (form.field("keep", "hire-keep-for").options(days(KEEP_DAYS)))
+                    (form.field("reply", "hire-reply-within").options(REPLY_DAYS.map(days)))
+                    (form.field("keep", "hire-keep-for").options([of_job].into_iter().chain(KEEP_DAYS.map(days))))
                 }
                 p.actions {
                     button.main-action { (language.with("hire-send", [("people", people.len().into())])) }

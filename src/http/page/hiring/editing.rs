@@ -22,13 +22,14 @@ use crate::{
     api::{Code, Error},
     client::{
         hiring::JobDraft,
-        jobs::{Advert, AdvertAnswer},
+        jobs::{Advert, AdvertAnswer, BoardState, PostingOptions},
         workspace::Topic,
     },
+    page::inquiry::retention::period_field,
 };
 
 /// The fields of a job's form, and of its posting's.
-const FIELDS: [&str; 12] = [
+const FIELDS: [&str; 13] = [
     "title",
     "occupation",
     "town",
@@ -40,6 +41,7 @@ const FIELDS: [&str; 12] = [
     "mode",
     "pay",
     "closes",
+    "period",
     "text",
 ];
 
@@ -69,6 +71,7 @@ pub(super) fn filled(
         ("mode", advert.modes.first().map(|mode| mode.name().to_owned())),
         ("pay", advert.pay.as_ref().map(|pay| facts::pay_text(pay, language))),
         ("closes", advert.closes.map(|day| day.to_string())),
+        ("period", Some(period(advert).to_string())),
         ("text", Some(advert.text.clone())),
     ];
     for (name, value) in values {
@@ -112,6 +115,7 @@ fn screen(number: u64, saved: &Advert, form: &Form) -> Outcome {
             (revision::hidden(form))
             (review::questions(form, saved))
             (fields(form, saved))
+            (period_field(form))
             (form.field("text", "hire-advert").hint("hire-text-hint").lines(12))
             p.actions {
                 button.main-action { (language.say("hire-save")) }
@@ -173,6 +177,7 @@ pub(super) async fn save(site: &Site, number: u64, mut form: Form) -> Outcome {
     let saved = saved.advert;
     let mut draft = edited(site, &mut form, &saved);
     draft.advert.text = form.sent.get("text").replace("\r\n", "\n");
+    draft.advert.keep_days = form.sent.parsed("period")?;
     if !form.has_faults() {
         match site.client().hiring().edit(number, draft).await {
             Ok(_) => return to_job(number),
@@ -180,6 +185,10 @@ pub(super) async fn save(site: &Site, number: u64, mut form: Form) -> Outcome {
         }
     }
     screen(number, &saved, &form)
+}
+
+fn period(advert: &Advert) -> u32 {
+    advert.keep_days.unwrap_or(PostingOptions::KEEP_DAYS)
 }
 
 fn closing_date(form: &mut Form) -> Option<Availability> {
@@ -198,7 +207,14 @@ pub(super) async fn show_posting(site: &Site, language: Language, number: u64) -
     let (advert, mut form) = (site.client().hiring().draft(number).await?.advert, Form::new(language));
     form.sent.set("closes", advert.closes.map(|day| day.to_string()).unwrap_or_default());
     form.sent.set("text", advert.text.as_str());
-    revision::stamp(site, &mut form, &["closes", "text"]);
+    form.sent.set("period", period(&advert).to_string());
+    let hiring = site.client().hiring();
+    let is_on_board = match hiring.posting(&hiring.job(number).await?).await? {
+        Some(open) => open.hub.is_some_and(|hub| hub.board != BoardState::Off),
+        None => hosting::is_hosted_with_board(site)? && advert.town.is_some() && !advert.text.is_empty(),
+    };
+    form.sent.set("board", if is_on_board { "on" } else { "" });
+    revision::stamp(site, &mut form, &["closes", "period", "text"]);
     posting_screen(site, number, &advert, &form).await
 }
 
@@ -209,6 +225,7 @@ async fn posting_screen(site: &Site, number: u64, advert: &Advert, form: &Form) 
         Err(detour) => return Ok(detour),
     };
     let (labels, has_hub) = (Labels::new(site, language), hosting::has_hub(site).await?);
+    let contact = site.client().inquiry().organisation().await?.unwrap_or_default().contact;
     let title = language.say("hire-post");
     let body = html! {
         div.head { h1 { (title) } p { (language.say("hire-post-how")) } }
@@ -218,6 +235,10 @@ async fn posting_screen(site: &Site, number: u64, advert: &Advert, form: &Form) 
             section.shown aria-labelledby="public" {
                 h2 #public { (language.say("hire-public")) }
                 (job_facts(language, &employer, advert))
+                dl.facts { div {
+                    dt { (language.say("our-contact")) }
+                    dd { (contact) " " a href={ "/our-organisation?next=" (here) } { (language.say("our-contact-change")) } }
+                } }
                 @for (name, needs) in [("hire-required", &advert.required), ("hire-preferred", &advert.preferred)] {
                     @let names = requirements::names(language, labels, needs);
                     @if !names.is_empty() { dl.facts { div { dt { (language.say(name)) } dd { (names.join(", ")) } } } }
@@ -225,6 +246,7 @@ async fn posting_screen(site: &Site, number: u64, advert: &Advert, form: &Form) 
                 (form.field("text", "hire-advert").hint("announce-text-hint").lines(12))
             }
             (form.field("closes", "hire-closes").hint("hire-closes-hint").kind("date"))
+            (period_field(form))
             @if has_hub { (hosting::board_checkbox(form)) }
             p.actions {
                 button.main-action { (title) }
@@ -243,9 +265,13 @@ pub(super) async fn post(site: &Site, number: u64, mut form: Form) -> Outcome {
     let closes = closing_date(&mut form);
     let saved = draft.clone();
     draft.advert.closes = closes;
+    if let Some(days) = form.sent.parsed("period")?.filter(|days| *days != period(&saved.advert)) {
+        draft.advert.keep_days = Some(days);
+    }
     // A form that did not show the text must not publish it.
     if form.sent.all("text").next().is_none() {
         form.sent.set("text", draft.advert.text.as_str());
+        form.sent.set("period", period(&draft.advert).to_string());
         return posting_screen(site, number, &draft.advert, &form).await;
     }
     let text = form.sent.get("text").replace("\r\n", "\n");
@@ -253,7 +279,7 @@ pub(super) async fn post(site: &Site, number: u64, mut form: Form) -> Outcome {
         (draft.advert.text, draft.advert.sources) = (text, Default::default());
     }
     if !form.has_faults() {
-        let board = hosting::wants_board(&form).then_some(true);
+        let board = Some(hosting::wants_board(&form));
         let posted = async {
             if draft != saved {
                 hiring.edit(number, draft.clone()).await?;

@@ -39,6 +39,7 @@ pub(super) async fn list(site: &Site, language: Language) -> Outcome {
     let body = html! {
         div.row-head { h1 { (title) } a.button.main-action href="/hire/new" { (language.say("hire-new")) } }
         (unconfirmed)
+        (crate::page::inquiry::retention::reminders(site, language, None).await?)
         ul.panel.ruled-list #jobs data-live="news" { @for job in &jobs { li { (line(language, job)) } } }
         @if site.seat().is_none() && !joined.is_empty() && joined.iter().all(|hub| !hub.mail_confirmed) {
             p { a href="/settings#joined-hubs" { (language.say("hubs-joined-offer")) } }

@@ -15,8 +15,8 @@ use super::{
     words::{Language, Translate},
 };
 use crate::{
-    api::{InquiryReport, InquiryState, party::PartyStanding},
-    client::inquiry::JobDetails,
+    api::{InquiryReport, InquiryState, inquiry::delivery::Delivery, party::PartyStanding},
+    client::inquiry::{ApplicationStatus, JobDetails},
     clock::now,
 };
 
@@ -46,10 +46,13 @@ pub(super) fn asked(site: &Site, conversation: &Conversation<'_>) -> Markup {
             p { (language.with("promises-kept", [("kept", promises.kept.into()), ("all", all.into())])) }
         }
     };
+    let is_just_sent = tracking.details.status == Some(ApplicationStatus::Applied)
+        && matches!(tracking.letters[..], [Some(Delivery::Delivered { .. } | Delivery::AtHub { .. })]);
     html! {
+        @if is_just_sent { (crate::page::jobs::applying::confirmation(language)) }
         div.row-head #request data-live="news" {
             div.head { h1 { (row.role) } }
-            (inbox::state(language, row))
+            (inbox::state(language, row, tracking))
         }
         div.split {
             div.flow {

@@ -40,7 +40,7 @@ use crate::{
 const DAY_MS: u64 = 24 * 60 * 60 * 1000;
 /// Days within which people answer, and for which their data is kept; the second of each is preselected.
 const REPLY_DAYS: [u64; 4] = [3, 7, 14, 30];
-const KEEP_DAYS: [u32; 4] = [14, 30, 60, 180];
+const KEEP_DAYS: [u32; 5] = [14, 30, 60, 180, 365];
 /// Own credentials among which one may say for whom the owner acts.
 const OWN_MAX: usize = 100;
 
@@ -313,6 +313,9 @@ pub(super) async fn answered(
         div.flow #proof data-live="news" {
             @if let Some(presented) = &report.presented { (shown(language, labels, Some(row.number).filter(|_| conversation.may_write), presented, names, &issuers)) }
             @else if is_retained && profile.is_none_or(|profile| !profile.claims.is_empty()) { p.note { (language.say("answer-bare")) } }
+            @if let Some(presented) = report.presented.as_ref().filter(|_| tracking.details.retention.is_none()) {
+                p.hint { (language.with("answer-until", [("day", dates::day(language, presented.kept_until).into())])) }
+            }
         }
         details open[report.letters.is_empty() && tracking.erased.is_none()] {
             summary { (language.say("asked-text")) }
@@ -351,7 +354,6 @@ fn shown(
             None => tag("bad", &language.say("verdict-unverified")),
         },
     };
-    let until = dates::day(language, presented.kept_until);
     html! {
         section.panel aria-labelledby="proven" {
             div.row-head { h2 #proven { (language.say("answer-shown")) } (verdict) }
@@ -379,7 +381,6 @@ fn shown(
                     span.soft { (language.say("recheck-why")) }
                 }
             }
-            p.hint { (language.with("answer-until", [("day", until.into())])) }
             details { summary { (language.say("specialists")) } p.raw { (presented.holder) } @for failure in &presented.failures { p lang="en" { (failure) } } }
         }
     }

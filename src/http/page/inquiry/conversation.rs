@@ -10,6 +10,7 @@ use super::{
     frame, inbox, interview,
     names::Names,
     parts::tag,
+    retention,
     sent::Sent,
     site::{Answer, Outcome, Screen, Site},
     templates,
@@ -143,6 +144,7 @@ impl Conversation<'_> {
             && self.report.row.state == InquiryState::Accepted
             && self.tracking.erased.is_none()
             && !self.tracking.details.erasure_requested
+            && self.tracking.details.retention.is_none_or(|one| crate::clock::now() < one.until)
     }
 
     /// What both wrote, the interview, and the box for the next message with its `tools`. All appear without a reload.
@@ -161,6 +163,7 @@ impl Conversation<'_> {
                     }
                 }
             }
+            @if !self.report.row.sent { (retention::card(self, self.is_open())) }
             (interview::card(language, number, proposed, self.is_open()))
             // A draft must survive an incoming message, so the box is live only while it is absent.
             div #write data-live=[(!self.is_open()).then_some("news")] {
@@ -181,6 +184,7 @@ impl Conversation<'_> {
                     (interview::proposing(self.form, number, proposed))
                 }
             }
+            @if self.report.row.sent { (retention::card(self, self.is_open())) }
         }
     }
 
@@ -197,12 +201,18 @@ impl Conversation<'_> {
             _ => (Headers::default(), letter.text.as_str()),
         };
         let (cv, step) = (self.cv().filter(|_| has_cv), Slot::read(text).filter(|_| letter.kind == "wrote"));
+        let formal = retention::step(language, text, letter.own == self.report.row.sent, letter.at);
+        let (sentence, text) = formal.filter(|_| letter.kind == "wrote").unwrap_or((String::new(), text));
+        let is_application =
+            letter.kind == "accepted" && self.report.row.purpose == knackmesh_protocol::posting::PURPOSE;
+        let kind = if is_application { "applied" } else { &letter.kind };
         html! {
             div.row-head {
                 h3 { @if letter.own { (self.authors[index].clone().unwrap_or_else(|| language.say("letter-you"))) } @else { (self.other) } }
                 span.small.soft { (dates::moment(language, letter.at)) }
             }
-            @if letter.kind != "wrote" { p.soft { (language.say(&format!("letter-{}", letter.kind))) } }
+            @if letter.kind != "wrote" { p.soft { (language.say(&format!("letter-{kind}"))) } }
+            @if !sentence.is_empty() { p { b { (sentence) } } }
             @if let Some((step, slot, _)) = &step { (interview::step(language, *step, slot)) }
             (written(language, step.map_or(text, |(.., message)| message), letter.own))
             @if !headers.name.is_empty() || letter.contact.is_some() || cv.is_some() {
@@ -339,11 +349,16 @@ pub(super) async fn act(site: &Site, language: Language, sent: Sent) -> Outcome 
             to.push_str("#interview");
             (if action == "propose" { "day" } else { "" }, interview::act(site, number, &action, &form).await)
         }
+        "extend" | "agree" => {
+            to.push_str("#retention");
+            let agrees = action == "agree";
+            (if agrees { "" } else { "until" }, retention::act(site, number, agrees, &form).await)
+        }
         "end" => ("", inquiries.end(number).await.map(drop)),
         _ => return Err(incomplete()),
     };
     let Err(error) = result else {
-        if !action.starts_with("write") {
+        if !action.starts_with("write") && action != "extend" {
             let done = if action == "end" { "ended" } else { "interview" };
             site.client().workspace().record(done, Some(Subject::Conversation(number)), Vec::new()).await;
         }

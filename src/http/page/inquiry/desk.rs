@@ -79,6 +79,7 @@ pub(super) async fn render(
                 button { (language.say("inbox-find")) }
             }
         }
+        (super::retention::reminders(site, language, opened).await?)
         nav.stages #inbox-tabs data-live="news" aria-label=(language.say("inbox-tabs")) {
             @for name in TABS {
                 @let is_current = name == tab || (name == TABS[0] && !TABS.contains(&tab));

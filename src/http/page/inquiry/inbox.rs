@@ -43,7 +43,7 @@ fn section(one: &Conversation) -> (u8, &'static str) {
             (4, "inbox-apart")
         }
         (InquiryState::Waiting, false) => (0, "inbox-waiting"),
-        (InquiryState::Accepted, _) => (1, "inbox-open"),
+        (InquiryState::Accepted, _) if one.status.is_none_or(|status| !status.is_over()) => (1, "inbox-open"),
         (InquiryState::Waiting | InquiryState::Underway, _) => (2, "inbox-sent"),
         _ => (3, "inbox-closed"),
     }
@@ -138,7 +138,10 @@ pub(super) fn last_words(language: Language, one: &Conversation) -> String {
         {
             language.say("letter-applied-only")
         }
-        _ if !last.text.is_empty() => last.text.clone(),
+        _ if !last.text.is_empty() => {
+            super::retention::step(language, &last.text, last.is_own == one.inquiry.sent, one.at)
+                .map_or_else(|| last.text.clone(), |(sentence, _)| sentence)
+        }
         (MessageKind::Applied, _) => language.say("letter-applied"),
         (MessageKind::Accepted, _) => language.say("letter-accepted"),
         (MessageKind::Ended, _) => language.say("letter-ended"),
@@ -157,7 +160,7 @@ fn line(language: Language, one: &Conversation, tracking: &Tracking, names: &Nam
     // A stranger's row has none of the stranger's words in its heading, and no preview.
     if let Some(party) = one.party.as_ref().filter(|party| party.is_apart) {
         return html! {
-            div.row-head { h3 { a href={ "/inbox/" (row.number) } { (language.say("inbox-unknown")) } } (state(language, row)) }
+            div.row-head { h3 { a href={ "/inbox/" (row.number) } { (language.say("inbox-unknown")) } } (state(language, row, tracking)) }
             p { (names::badge(language, party, &row.with)) }
         };
     }
@@ -168,7 +171,7 @@ fn line(language: Language, one: &Conversation, tracking: &Tracking, names: &Nam
                 a href={ "/inbox/" (row.number) } { (row.role) }
                 @if row.news { " " span.count { (language.say("new")) } }
             }
-            @match one.stage { Some(stage) => { (marks::stage(language, stage)) } None => { (state(language, row)) } }
+            @match one.stage { Some(stage) => { (marks::stage(language, stage)) } None => { (state(language, row, tracking)) } }
         }
         p {
             @match one.party.as_ref().filter(|party| party.standing == PartyStanding::Confirmed) {
@@ -214,7 +217,10 @@ pub(super) fn who(language: Language, row: &InquiryRow, names: &Names, stated: O
 }
 
 /// A conversation's state for the candidate.
-pub(super) fn state(language: Language, row: &InquiryRow) -> Markup {
+pub(super) fn state(language: Language, row: &InquiryRow, tracking: &Tracking) -> Markup {
+    if let Some(status) = tracking.details.status {
+        return super::retention::status(language, status);
+    }
     let (kind, name) = match row.state {
         InquiryState::Waiting if row.reply_by <= crate::clock::now() => ("none", "inbox-late"),
         InquiryState::Waiting | InquiryState::Underway => {

@@ -9,6 +9,7 @@ mod interview;
 pub(crate) mod names;
 mod organisation;
 pub(super) mod reply;
+pub(super) mod retention;
 mod rules;
 pub(super) mod templates;
 

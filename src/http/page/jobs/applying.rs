@@ -6,7 +6,7 @@ use maud::{Markup, html};
 use super::{
     cards,
     form::Form,
-    inquiry::reply,
+    inquiry::{reply, retention},
     job,
     list::PLACE,
     parts::{Names, tag},
@@ -98,7 +98,13 @@ async fn screen(site: &Site, language: Language, key: PublicKey, form: Option<Fo
     let caution = site.client().privacy().caution(&row.by.to_string()).await?;
     let form = match form {
         Some(form) => form,
-        None => reply::prefilled(site, language, &preview.showable, &caution).await?,
+        None => {
+            let mut form = reply::prefilled(site, language, &preview.showable, &caution).await?;
+            if form.sent.get("contact").is_empty() && !caution.applies() {
+                form.sent.set("contact", notifying::confirmed_address(site).await?);
+            }
+            form
+        }
     };
     let has_profile = preview.content.claims().iter().any(|claim| claim.skill().as_str() != NO_PROFILE);
     let titles = site.client().publication().titles_in(&[Some(&preview.content)]).await?;
@@ -117,7 +123,8 @@ async fn screen(site: &Site, language: Language, key: PublicKey, form: Option<Fo
                 @if has_profile {
                     h3 { (language.say("apply-profile")) }
                     (Card::of(site, language, String::new(), &preview.content).with_titles(&titles).render(language))
-                } @else { input type="hidden" name="needs-name" value="yes"; }
+                }
+                @if !has_profile || !caution.applies() { input type="hidden" name="needs-name" value="yes"; }
                 p.note { (language.with("apply-terms", [("days", days.into()), ("contact", contact.into())])) }
                 (hosted)
                 @if !preview.complete { p.note.care { (language.say("apply-offline")) } }
@@ -133,6 +140,10 @@ async fn screen(site: &Site, language: Language, key: PublicKey, form: Option<Fo
     Screen::with_form(title, if is_new { Screen::NO_MENU } else { PLACE }, &form, body)
 }
 
+pub(crate) fn confirmation(language: Language) -> Markup {
+    html! { p.done role="status" { (tag("good", &language.say("notify-applied"))) } }
+}
+
 pub(super) fn state(language: Language, state: ApplicationState) -> Markup {
     match state {
         ApplicationState::Sent => tag("good", &language.say("apply-applied")),
@@ -146,8 +157,8 @@ pub(super) fn standing(language: Language, row: &ApplicationRow) -> Markup {
     let (why, button) = match row.state {
         ApplicationState::Sent => {
             return html! {
-                p { (state(language, row.state)) }
-                p { a.button.main-action href=(address(row)) { (language.say("apply-conversation")) } }
+                p { (row.status.map_or_else(|| state(language, row.state), |one| retention::status(language, one))) }
+                p { a.button.main-action[!row.is_over()] href=(address(row)) { (language.say("apply-conversation")) } }
             };
         }
         ApplicationState::Waiting if row.at_hub && row.complete => ("apply-whole-why", "apply-cancel"),
@@ -177,6 +188,10 @@ pub(crate) async fn pending(site: &Site, language: Language, names: &Names) -> R
 
 pub(super) fn unsent(language: Language, rows: &[ApplicationRow], names: &Names) -> Markup {
     let rows: Vec<&ApplicationRow> = rows.iter().filter(|row| row.state != ApplicationState::Sent).collect();
+    list(language, &rows, names)
+}
+
+pub(super) fn list(language: Language, rows: &[&ApplicationRow], names: &Names) -> Markup {
     html! {
         @if !rows.is_empty() {
             section.panel {

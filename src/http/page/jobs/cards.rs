@@ -32,7 +32,8 @@ pub(super) fn cards(language: Language, rows: &[JobRow], names: &Names) -> Marku
                     div.row-head {
                         h3 { a href={ "/job?key=" (row.key) } { (shown(&row.title)) } }
                         @if row.is_new { span.job-new { (language.say("jobs-new")) } }
-                        @if let Some(state) = row.application { (applying::state(language, state)) }
+                        @if let Some(status) = row.application_status { (super::inquiry::retention::status(language, status)) }
+                        @else if let Some(state) = row.application { (applying::state(language, state)) }
                     }
                     p { (employer_badge(language, row, names)) }
                     @let line = line(language, row);

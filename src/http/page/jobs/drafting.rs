@@ -95,6 +95,7 @@ fn filled(language: Language, role: &RoleFile, options: &PostingOptions) -> Form
         ("hours", options.hours.map(|hours| hours.to_string())),
         ("pay", role.pay.as_ref().map(|pay| facts::pay_text(pay, language))),
         ("closes", Some(options.closes.unwrap_or_else(PostingOptions::usual_closing_date).to_string())),
+        ("period", Some(PostingOptions::KEEP_DAYS.to_string())),
         ("region", region.map(|region| places::region(language, region))),
         ("languages", Some(places::languages(language, &terms.languages))),
         ("available", terms.available.map(|day| day.to_string())),
@@ -116,7 +117,8 @@ pub(super) async fn change(site: &Site, language: Language, sent: Sent) -> Outco
     let is_final = sent.get("what") == "announce" && is_warned && sent.get("skill").is_empty();
     let mut form = Form::of(language, sent);
     let (text, board) = (form.sent.get("text").to_owned(), Some(hosting::wants_board(&form)));
-    let options = update!(PostingOptions { text, board, ..announcing::options(&mut form) });
+    let keep_days = form.sent.parsed("period")?;
+    let options = update!(PostingOptions { text, board, keep_days, ..announcing::options(&mut form) });
     edit_needs(site, &mut role, &mut form);
     edit_facts(&mut role, &mut form, &options);
     if is_final && !form.has_faults() {
@@ -224,6 +226,7 @@ fn show(site: &Site, form: &Form, role: &RoleFile, notes: &Markup, has_hub: bool
                 }
                 @for issuer in &role.accepts { p { (language.say("announce-accepts")) " " code { (issuer) } } }
                 details open[is_open || !role.terms.modes.is_empty()] { summary { (language.say("announce-more")) } (more(form)) }
+                (super::inquiry::retention::period_field(form))
                 @if has_hub { (hosting::board_checkbox(form)) }
                 input type="hidden" name="draft" value=(serde_json::to_string(role).map_err(|_| damaged())?);
                 button.main-action name="what" value="announce" { (language.say("announce-post")) }

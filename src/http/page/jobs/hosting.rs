@@ -22,6 +22,11 @@ pub(crate) async fn has_hub(site: &Site) -> Result<bool, Error> {
     Ok(hubs.is_member().await? || !hubs.joined().await?.is_empty())
 }
 
+/// Whether this is a workspace of a hub that has a public job board. Its jobs go there by default.
+pub(crate) fn is_hosted_with_board(site: &Site) -> Result<bool, Error> {
+    Ok(crate::hub_settings::HubSettings::of_host(site.home())?.is_some_and(|hub| !hub.members_only))
+}
+
 pub(crate) fn board_checkbox(form: &Form) -> Markup {
     html! {
         label.pick {

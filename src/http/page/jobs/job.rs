@@ -58,7 +58,7 @@ pub(super) async fn show(site: &Site, mut form: Form) -> Outcome {
         compute(site, language, &market, (&names, &student), &asked).ok_or_else(|| {
             let mut rows = market.applications.clone();
             rows.retain(|row| row.posting.to_string() == asked.get("key"));
-            applying::unsent(language, &rows, &names)
+            applying::list(language, &rows.iter().collect::<Vec<_>>(), &names)
         })
     });
     let job = match computed.await? {
@@ -145,6 +145,7 @@ fn compute(
         page: job.notice.page().map(shown),
         takes_applications,
         head: html! {
+            @if application.is_some_and(|one| one.at_hub && one.complete) { (applying::confirmation(language)) }
             div.head { h1 { (shown(&row.title)) } p { (cards::employer_badge(language, &row, names)) } }
             div.panel {
                 (fact_list(language, &row, job.role, until))

@@ -21,6 +21,11 @@ async fn mailing_hub(site: &Site) -> Result<Option<HubRow>, Error> {
     Ok(site.client().hub().list().await?.used().next().filter(|hub| hub.offers_mail).cloned())
 }
 
+/// Empty without one.
+pub(crate) async fn confirmed_address(site: &Site) -> Result<String, Error> {
+    Ok(mailing_hub(site).await?.filter(|hub| hub.mail_confirmed).map(|hub| hub.mail).unwrap_or_default())
+}
+
 /// All profiles share the vault of the main one, which chooses for them.
 fn has_vault(site: &Site) -> bool {
     is_browser() && !site.home().is_profile()

@@ -133,18 +133,18 @@ pub(super) async fn cv(site: &Site, form: &Form) -> Outcome {
 pub(super) async fn read_cv(site: &Site, language: Language, sent: Sent) -> Outcome {
     let mut form = Form::new(language);
     let files = sent.files.iter().map(|file| Attachment::new(file.name.as_str(), file.bytes.to_vec()));
-    let photo =
-        files.take(1).find(|file| file.image_type().is_some() && file.bytes.len() <= KEPT_CV_BYTES_MAX);
+    let mut files: Vec<Attachment> = files.filter(|file| file.bytes.len() <= KEPT_CV_BYTES_MAX).collect();
+    let keep = async |cv| {
+        site.client().inquiry().keep_reply(update!(Acceptance { cv, ..Acceptance::default() })).await
+    };
     let Some(received) = upload::receive(site, &mut form, sent).await? else { return cv(site, &form).await };
     let is_refused = |row: &ImportOutcome| matches!(row, ImportOutcome::Refused { .. });
     if received.needs_email() || !received.report.rows.iter().all(is_refused) {
+        keep(files.into_iter().find(|file| received.is_cv_document(&file.name))).await?;
         return upload::answer(site, &form, &received).await;
     }
-    if photo.is_some() {
-        site.client()
-            .inquiry()
-            .keep_reply(update!(Acceptance { cv: photo, ..Acceptance::default() }))
-            .await?;
+    if files.first().is_some_and(|file| file.image_type().is_some()) {
+        keep(Some(files.swap_remove(0))).await?;
         form.sent.set("photo", "yes");
         return cv(site, &form).await;
     }

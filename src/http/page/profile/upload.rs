@@ -31,6 +31,14 @@ impl Received {
         self.report.errors().find(|error| is_about_email(error))
     }
 
+    /// Whether a file was read as a CV that an employer could open. An export holds far more than a CV.
+    pub(super) fn is_cv_document(&self, name: &str) -> bool {
+        let ending = name.rsplit('.').next().unwrap_or_default().to_ascii_lowercase();
+        let is_read = |row: &ImportOutcome| matches!(row, ImportOutcome::Claims(one) if one.certificate.is_none() && one.file == name);
+        ["pdf", "docx", "doc", "odt", "rtf", "txt", "md"].contains(&ending.as_str())
+            && self.report.rows.iter().any(is_read)
+    }
+
     pub(super) fn needs_email(&self) -> bool {
         self.email_error().is_some()
     }

@@ -14,10 +14,11 @@ use crate::{
         Code, DeletionRow, Error, InquiryState, ProfileOrder,
         publication::state::{Obstacle, PublicationState},
     },
-    client::publication::WithdrawReport,
+    client::{inquiry::Conversation, publication::WithdrawReport},
     clock::now,
     page::{
         admin::hubs,
+        inquiry::retention,
         issuer::collecting,
         jobs::{applying, cards::job_cards},
         profiles,
@@ -304,17 +305,22 @@ fn next(language: Language, until: Timestamp, has_hub: bool) -> Markup {
     }
 }
 
-/// Requests without an answer, conversations with something unread, and interviews that are to come.
+/// Requests without an answer, conversations with something unread, and interviews that are to come; then her other applications.
 async fn waiting(site: &Site, language: Language) -> Result<Markup, Error> {
     let mut rows = site.client().inquiry().conversations(false).await?;
     for row in &mut rows {
         row.interview.take_if(|one| one.state == Step::Cancelled || one.start < now());
     }
-    rows.retain(|one| {
-        let is_due =
-            one.inquiry.news || one.inquiry.state == InquiryState::Waiting || one.interview.is_some();
-        is_due && !one.party.as_ref().is_some_and(|party| party.is_apart)
-    });
+    let is_asked = |one: &Conversation| one.retention.is_some_and(|kept| kept.requested.is_some());
+    let is_due = |one: &Conversation| {
+        one.inquiry.news
+            || is_asked(one)
+            || one.inquiry.state == InquiryState::Waiting
+            || one.interview.is_some()
+    };
+    rows.retain(|one| one.status.is_some() || !one.party.as_ref().is_some_and(|party| party.is_apart));
+    let (rows, mut others): (Vec<_>, Vec<_>) = rows.into_iter().partition(is_due);
+    others.retain(|one| one.status.is_some());
     let names = Names::read(site).await?;
     let applications = applying::pending(site, language, &names).await?;
     Ok(html! {
@@ -323,7 +329,8 @@ async fn waiting(site: &Site, language: Language) -> Result<Markup, Error> {
             (applications)
             @if rows.is_empty() { @if applications.0.is_empty() { p.soft { (language.say("home-waiting-none")) } } } @else {
                 ul.panel.ruled-list {
-                    @for (row, interview) in rows.iter().take(LISTED).map(|one| (&one.inquiry, &one.interview)) {
+                    @for listed in rows.iter().take(LISTED) {
+                        @let (row, interview) = (&listed.inquiry, &listed.interview);
                         li {
                             h3 { a href={ "/inbox/" (row.number) } { (row.role) } }
                             p {
@@ -335,13 +342,27 @@ async fn waiting(site: &Site, language: Language) -> Result<Markup, Error> {
                                     }
                                     (InquiryState::Waiting, _) if row.reply_by <= now() => { (language.say("inbox-late")) }
                                     (InquiryState::Waiting, _) => { (language.with("home-reply-by", [("day", dates::day(language, row.reply_by).into())])) }
-                                    _ => { (language.say("home-new-message")) }
+                                    _ => {
+                                        @let status = listed.status.map(|status| retention::status_text(language, status));
+                                        (Vec::from_iter(status.into_iter().chain(row.news.then(|| language.say("home-new-message")))).join(" · "))
+                                    }
                                 }
                             }
+                            @if is_asked(listed) { p { (language.say("retention-is-asked")) } }
                         }
                     }
                 }
                 @if rows.len() > LISTED { p { a href="/inbox" { (language.with("home-waiting-all", [("n", rows.len().into())])) } } }
+            }
+            @if !others.is_empty() {
+                h2 { (language.say("application-latest")) }
+                ul.panel.ruled-list { @for one in others.iter().take(LISTED) { li {
+                    div.row-head {
+                        h3 { a href={ "/inbox/" (one.inquiry.number) } { (one.inquiry.role) } }
+                        @if let Some(status) = one.status { (retention::status(language, status)) }
+                    }
+                    p { (names.of(language, &one.inquiry.with)) }
+                } } }
             }
         }
     })

@@ -49,6 +49,9 @@ async fn waiting(server: &Server, workspace: &Workspace) -> Result<BTreeSet<Wait
             .filter(|one| one.inquiry.news);
         items.extend(unread.map(|one| Waiting::Conversation(one.inquiry.number)));
     }
+    items.extend(
+        workspace.client().inquiry().expiring().await?.iter().map(|one| Waiting::Expiry(one.inquiry)),
+    );
     if workspace.is_association {
         let open =
             server.client.console("").desk().await?.cases.into_iter().filter(|case| case.closed.is_none());
@@ -106,6 +109,7 @@ fn mail(origin: &str, name: &str, account: &Account, items: &BTreeSet<Waiting>) 
         .filter(|item| item.concerns(&account.roles))
         .map(|item| match item {
             Waiting::Conversation(_) => ("waiting-mail-conversations", "/inbox"),
+            Waiting::Expiry(_) => ("waiting-mail-expiry", "/inbox"),
             Waiting::Case(_) => ("waiting-mail-cases", "/console"),
             Waiting::Licence(_) => ("waiting-mail-cases", "/console/licences"),
         })
@@ -113,6 +117,9 @@ fn mail(origin: &str, name: &str, account: &Account, items: &BTreeSet<Waiting>) 
     (!places.is_empty()).then(|| {
         let lines: Vec<String> =
             places.into_iter().chain([("waiting-mail-stop", "/account")]).map(line).collect();
-        (language.with("waiting-mail-subject", [("name", name.into())]), lines.join("\n\n"))
+        let expires =
+            items.iter().any(|item| matches!(item, Waiting::Expiry(_)) && item.concerns(&account.roles));
+        let subject = if expires { "waiting-mail-expiry-subject" } else { "waiting-mail-subject" };
+        (language.with(subject, [("name", name.into())]), lines.join("\n\n"))
     })
 }

@@ -10,6 +10,7 @@ use serde_json::{Value, json};
 use super::{
     details::{JobDetails, WebsiteCheck},
     interview::Interview,
+    retention::{ApplicationStatus, Retention},
 };
 use crate::api::{Code, DeletionRow, InquiryRow, method::methods, rfc3339, schemas};
 
@@ -127,6 +128,12 @@ pub struct Details {
     /// The latest proposal for an interview.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub interview: Option<Interview>,
+    /// In the candidate's home: what has become of the application or the reply.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub status: Option<ApplicationStatus>,
+    /// How long the employer keeps the conversation.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub retention: Option<Retention>,
     /// The domain of the hub that hosts the employer, and can read what is sent to it.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub hosted_by: Option<String>,
@@ -207,6 +214,8 @@ impl Tracked {
                 awaits_applicant: false,
                 erasure_requested: false,
                 interview: None,
+                status: None,
+                retention: None,
                 hosted_by: None,
             },
         };

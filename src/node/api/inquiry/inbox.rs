@@ -40,6 +40,12 @@ pub struct Conversation {
     pub is_your_turn: bool,
     /// The latest proposal for an interview.
     pub interview: Option<Interview>,
+    /// In the candidate's home: what has become of the application or the reply.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub status: Option<super::retention::ApplicationStatus>,
+    /// How long the employer keeps it.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub retention: Option<super::retention::Retention>,
     /// The employer of a received request, and who stands behind its name.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub party: Option<crate::api::party::Party>,

@@ -5,7 +5,9 @@ use std::collections::BTreeMap;
 use knackmesh_protocol::{
     growth::Need,
     place::{Hours, Town},
+    posting::end_of,
     query::Job,
+    retention,
     role::{Pay, Role, RoleDraft},
     skill::SkillId,
     summary::{CareerStage, Terms},
@@ -15,7 +17,10 @@ use knackmesh_protocol::{
 };
 use serde::{Deserialize, Serialize};
 
-use super::question::{AdvertAnswer, AdvertQuestion, Doubt};
+use super::{
+    PostingOptions,
+    question::{AdvertAnswer, AdvertQuestion, Doubt},
+};
 use crate::api::{Code, Error, Exit};
 
 /// What was read from a job advert, for the employer to correct.
@@ -34,6 +39,9 @@ pub struct Advert {
     pub hours: Option<Hours>,
     /// The last day for applications.
     pub closes: Option<Availability>,
+    /// As [`PostingOptions::keep_days`]. It also covers people who are contacted.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub keep_days: Option<u32>,
     /// The advert's text. It is public while the job is posted.
     pub text: String,
     /// What candidates must have.
@@ -96,6 +104,13 @@ pub struct Weights {
 }
 
 impl Advert {
+    /// The retention period of a request about this job today: its open days, and the employer's period.
+    #[doc(hidden)]
+    pub fn retention_days(&self) -> u32 {
+        let closes = end_of(self.closes.unwrap_or_else(PostingOptions::usual_closing_date));
+        retention::days(crate::clock::now(), closes, self.keep_days.unwrap_or(PostingOptions::KEEP_DAYS))
+    }
+
     /// A requirement of a skill at any level.
     pub fn need(skill: SkillId) -> Need {
         Need::of(skill)

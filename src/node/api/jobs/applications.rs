@@ -15,7 +15,10 @@ use serde::{Deserialize, Serialize};
 
 use crate::api::{
     ShowableRow,
-    inquiry::details::{Acceptance, Attachment},
+    inquiry::{
+        details::{Acceptance, Attachment},
+        retention::ApplicationStatus,
+    },
     method::methods,
     rfc3339, schemas,
 };
@@ -66,6 +69,16 @@ pub struct ApplicationRow {
     /// Whether name, contact and CV travel with it. For an employer with an earlier release they follow its answer.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub complete: bool,
+    /// What has become of it, once it is sent.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub status: Option<ApplicationStatus>,
+}
+
+impl ApplicationRow {
+    /// Whether it was sent, and has ended without a hire. The applicant can then apply again.
+    pub fn is_over(&self) -> bool {
+        self.status.is_some_and(ApplicationStatus::is_over)
+    }
 }
 
 /// What an application would give the employer besides the reply, and on which terms.

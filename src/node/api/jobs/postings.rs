@@ -3,6 +3,7 @@
 use knackmesh_protocol::{
     id::Id,
     key::{Did, PublicKey},
+    limits::{KEEP_DAYS_MIN, RETENTION_DAYS_MAX},
     notice::{Announced, Notice},
     place::{Hours, Town},
     posting::Details,
@@ -15,7 +16,9 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use super::{ApplicationState, NoticeRow, PostingAtHub};
-use crate::api::{method::methods, rfc3339, schemas};
+use crate::api::{
+    Code, Error, Exit, inquiry::retention::ApplicationStatus, method::methods, rfc3339, schemas,
+};
 
 /// How jobs or courses are posted.
 #[derive(Clone, Debug, Default, Serialize, Deserialize, crate::Build)]
@@ -40,9 +43,27 @@ pub struct PostingOptions {
     /// Whether a course with a registration page of its own also takes enrolments through the network. One without always does.
     #[serde(default)]
     pub takes_enrolments: bool,
+    /// For how many days applications are kept after the job has closed, or after a decision. When absent, an edit
+    /// keeps the posting's terms, and a new job has [`PostingOptions::KEEP_DAYS`].
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub keep_days: Option<u32>,
 }
 
 impl PostingOptions {
+    /// The default of [`PostingOptions::keep_days`].
+    pub const KEEP_DAYS: u32 = 180;
+
+    #[doc(hidden)]
+    pub fn check_keep_days(days: Option<u32>) -> Result<(), Error> {
+        if days.is_none_or(|days| (KEEP_DAYS_MIN..=RETENTION_DAYS_MAX).contains(&days)) {
+            return Ok(());
+        }
+        let message = format!(
+            "applications are kept for {KEEP_DAYS_MIN} to {RETENTION_DAYS_MAX} days after a job closes"
+        );
+        Err(Error::new(Exit::Usage, message, "choose another period").with_code(Code::RETENTION_INVALID))
+    }
+
     /// Thirty days from today.
     #[doc(hidden)]
     pub fn usual_closing_date() -> Availability {
@@ -79,6 +100,9 @@ pub struct OwnPosting {
     /// The last day until which it is renewed, in days since 1970-01-01.
     #[schemars(with = "Option<u32>")]
     pub closes: Option<Availability>,
+    /// For how many days from its arrival an application is kept at most.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub retention_days: Option<u32>,
     /// How it stands at the home's hub, if it has one.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub hub: Option<PostingAtHub>,
@@ -131,6 +155,9 @@ pub struct JobRow {
     pub is_new: bool,
     /// The state of the holder's application.
     pub application: Option<ApplicationState>,
+    /// What has become of the holder's last application that was sent.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub application_status: Option<ApplicationStatus>,
     /// The employer, and who stands behind its name.
     pub party: crate::api::party::Party,
 }
@@ -178,6 +205,7 @@ impl Listing {
             is_job: self.row.content.is_role(),
             expires: self.row.expires,
             closes: self.details().closes,
+            retention_days: self.details().retention_days,
             hub: self.hub,
         }
     }

@@ -263,6 +263,8 @@ impl OpenHome {
         }
         if is_ending {
             thread.state = Progress::Ended;
+        } else if let Tidings::Wrote { text } = &tidings {
+            self.note_agreement(number, &thread, text)?;
         }
         self.send(number, thread, tidings)
     }
@@ -284,6 +286,7 @@ impl OpenHome {
     ) -> Result<Signed<Letter>, Error> {
         let letter = self.sign_letter(thread, tidings)?;
         self.queue(thread, request(letter.clone()))?;
+        self.note_unreached(thread)?;
         thread.letters.push(letter.clone());
         Ok(letter)
     }

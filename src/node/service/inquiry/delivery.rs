@@ -122,14 +122,18 @@ impl OpenHome {
         let erasure = accepted.zip(outgoing.erasures.get(&asked.seeker()));
         let erasure_requested =
             erasure.is_some_and(|(accepted, since)| (accepted.written()..=now()).contains(since));
-        let details = Details {
+        let retention = self.retention(number, thread)?.filter(|_| is_retained && !erasure_requested);
+        let is_erased = erasure_requested || retention.is_some_and(|one| one.until <= now());
+        let mut details = Details {
             erasure_requested,
+            retention,
+            status: None,
             party: (!thread.sent).then(|| self.sender(thread)),
             name: thread.stated_name().filter(|_| is_retained),
             job: job.filter(|job| *job != JobDetails::default()),
             website_check: self.store.inquiries.website_check(thread.other().did().as_str())?,
             cv,
-            interview: super::interview::of(thread, erasure_requested).filter(|_| is_retained),
+            interview: super::interview::of(thread, is_erased).filter(|_| is_retained),
             unsealed: self.is_unsealed(thread)?,
             hosted_by: knackmesh_protocol::host_notice::split(&asked.undertaking().contact)
                 .1
@@ -138,6 +142,7 @@ impl OpenHome {
                 && now() < asked.reply_by()
                 && self.store.is_answer_to_application(number)?,
         };
+        details.status = super::decision::status(thread, &details);
         Ok(Tracking { latest, letters, erased: journal.erased, details })
     }
 

@@ -17,7 +17,7 @@ use sha2::{Digest, Sha256};
 use tracing::warn;
 
 use crate::{
-    api::{ResultRow, search::candidate::SearchReport},
+    api::{ResultRow, inquiry::retention::Retention, search::candidate::SearchReport},
     clock::now,
     service::{OpenHome, publication::consent::kept_until},
     store::{Erasure, Listed, StoreError, workspace::Ending},
@@ -127,18 +127,23 @@ impl OpenHome {
         let mut erasure = Erasure { at, ..Erasure::default() };
         let mut next = kept_until(at, 1);
         next = self.erase_ended_asks(at)?.map_or(next, |end| end.min(next));
+        let mut expiring = Vec::new();
         for (number, thread) in self.store.inquiries.all(true)? {
-            match self.store.inquiries.retention_end(number, &thread)? {
-                Some(end) if end <= at => {
-                    erasure.views.insert(thread.inquiry.body().view());
-                    erasure.inquiries.push(number);
-                    self.store.saved_jobs().forget_asked(number, &thread.inquiry.body().view())?;
-                    self.store.inquiries.erase(number, thread, at)?;
-                }
-                Some(end) => next = next.min(end),
-                None => {}
+            let Some(end) = self.store.inquiries.retention_end(number, &thread)? else { continue };
+            let (thread, due) = self.close_if_due(number, thread, end)?;
+            if at < end {
+                next = next.min(due);
+                expiring.extend(
+                    (Retention::warning_at(end) <= now() && thread.acceptance().is_some()).then_some(number),
+                );
+                continue;
             }
+            erasure.views.insert(thread.inquiry.body().view());
+            erasure.inquiries.push(number);
+            self.store.saved_jobs().forget_asked(number, &thread.inquiry.body().view())?;
+            self.store.inquiries.erase(number, thread, at)?;
         }
+        self.set_expiring(expiring)?;
         match self.last_query_head()?.map(|report| self.query_retention_end(&report)).transpose()? {
             Some(end) if end <= at => self.erase_results(&mut erasure, |_| true)?,
             Some(end) => next = next.min(end),

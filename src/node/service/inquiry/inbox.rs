@@ -54,6 +54,8 @@ impl OpenHome {
                 note: stages.note(&standing).cloned(),
                 last: Some(last).filter(|_| !standing.erased),
                 name: standing.name,
+                status: tracking.details.status,
+                retention: tracking.details.retention,
                 party: tracking.details.party.clone(),
                 at,
                 interview,
@@ -103,6 +105,8 @@ pub fn no_template(name: &str) -> Error {
 
 fn last_message(thread: &Thread, is_application: bool) -> (LastMessage, Timestamp) {
     let asked = thread.inquiry.body();
+    let is_application = is_application
+        || (!thread.sent && asked.undertaking().purpose == knackmesh_protocol::posting::PURPOSE);
     let Some(letter) = thread.letters.last().map(|letter| letter.body()) else {
         let text = asked.invitation().map_or("", |invitation| Headers::read(&invitation.text).1);
         let kind = if is_application { MessageKind::Applied } else { MessageKind::Request };
@@ -122,6 +126,9 @@ fn last_message(thread: &Thread, is_application: bool) -> (LastMessage, Timestam
             _ => (MessageKind::Ended, ""),
         },
     };
+    let decision =
+        knackmesh_protocol::decision::Decision::read(text).filter(|_| letter.from() == asked.seeker());
+    let text = decision.map(|(_, message)| message).filter(|message| !message.is_empty()).unwrap_or(text);
     // The writer's clock must not keep a conversation at the top.
     let at = letter.written().clamp(thread.at.min(crate::clock::now()), crate::clock::now());
     (LastMessage { is_own: letter.from() != thread.other(), kind, text: shown(text) }, at)

@@ -32,7 +32,7 @@ fn agreement(thread: &Thread) -> Option<Agreement> {
     }))
 }
 
-/// After an erasure request the employer knows nothing of it.
+/// After an erasure the employer knows nothing of it.
 pub(super) fn of(thread: &Thread, is_erased: bool) -> Option<Interview> {
     let Agreement { slot, is_employers, step, .. } = agreement(thread)?;
     let (is_own, is_to_come) = (is_employers == thread.sent, now() < slot.start);
@@ -92,6 +92,9 @@ impl OpenHome {
         step: Step,
         message: &str,
     ) -> Result<InquiryReport, Error> {
+        if step != Step::Cancelled {
+            self.cover_interview(number, slot.start)?;
+        }
         self.write(number, Tidings::Wrote { text: slot.write(step, &normalised(message.trim())) })?;
         Ok(self.inquiry(number)?.0)
     }

@@ -17,14 +17,14 @@ impl OpenHome {
         Ok(self.store.setting(SETTING)?.unwrap_or_default())
     }
 
-    /// What a reply leaves out stays as it was. A CV that is too large to keep ends the older one.
+    /// What a reply leaves out stays as it was, and so does the CV if the new one is too large to keep.
     pub(crate) fn keep_reply(&self, reply: Acceptance) -> Result<(), Error> {
         let old = self.kept_reply()?;
         let newer = |new: String, old: &String| if new.is_empty() { old.clone() } else { new };
         let kept = KeptReply {
             name: newer(reply.name, &old.name),
             contact: newer(reply.contact, &old.contact),
-            cv: reply.cv.or_else(|| old.cv.clone()).filter(|cv| cv.bytes.len() <= KEPT_CV_BYTES_MAX),
+            cv: reply.cv.filter(|cv| cv.bytes.len() <= KEPT_CV_BYTES_MAX).or_else(|| old.cv.clone()),
         };
         Ok(if kept == old { Ok(()) } else { self.store.set(SETTING, &kept) }?)
     }

@@ -17,7 +17,7 @@ use knackmesh_protocol::{
 use crate::{
     api::{ChecksRow, Error, PresentedReport, SkillRow},
     clock::now,
-    service::{OpenHome, publication::consent::kept_until},
+    service::OpenHome,
     store::Thread,
     verify::{Asker, gather, lacking, needs_of},
 };
@@ -100,8 +100,8 @@ impl OpenHome {
             let Some(summary) = thread.summary.as_ref().filter(|_| thread.sent && wanted(&view)) else {
                 continue;
             };
-            let Some((disclosure, at)) = inquiries.presented(number)? else { continue };
-            if now() < kept_until(at, thread.inquiry.body().undertaking().retention_days)
+            let Some((disclosure, _)) = inquiries.presented(number)? else { continue };
+            if self.is_retained(number, &thread)?
                 && let Ok(proven) = self.verify_presented(&disclosure, &thread, summary.body())?
             {
                 all.entry(view)
@@ -162,7 +162,7 @@ impl OpenHome {
     pub(crate) fn presented(&self, number: u64, thread: &Thread) -> Result<Option<PresentedReport>, Error> {
         let Some(summary) = &thread.summary else { return Ok(None) };
         let Some((disclosure, at)) = self.store.inquiries.presented(number)? else { return Ok(None) };
-        let kept_until = kept_until(at, thread.inquiry.body().undertaking().retention_days);
+        let kept_until = self.store.inquiries.retention_end(number, thread)?.unwrap_or(at);
         Ok(Some(match self.verify_presented(&disclosure, thread, summary.body())? {
             Ok(proven) => {
                 let row = |(c, checks): &(Credential, Checks)| {

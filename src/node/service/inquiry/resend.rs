@@ -58,7 +58,9 @@ impl OpenHome {
         let (resends, days) =
             (journal.resends.unwrap_or(0), thread.inquiry.body().undertaking().retention_days);
         if resends >= RESENDS_MAX
-            || thread.acceptance().is_some_and(|letter| kept_until(letter.body().written(), days) <= now())
+            || thread.acceptance().is_some_and(|letter| {
+                kept_until(letter.body().written(), days).max(thread.agreed_until(&journal)) <= now()
+            })
             || self.tracking(number, &thread, &self.outgoing()?)?.details.erasure_requested
         {
             return Ok(());

@@ -147,7 +147,9 @@ impl OpenHome {
     /// Until when a sent inquiry is open, and until when a late answer or an erasure request can come.
     fn expected_until(&self, number: u64, thread: &Thread) -> Result<(Timestamp, Timestamp), StoreError> {
         let (asked, journal) = (thread.inquiry.body(), self.store.inquiries.journal(number)?);
-        let retained = journal.heard.map(|heard| kept_until(heard, asked.undertaking().retention_days));
+        let retained = self.store.inquiries.retention_end(number, thread)?;
+        // After an early erasure the candidate can still ask for one, and expects its confirmation.
+        let promised = journal.heard.map(|heard| kept_until(heard, asked.undertaking().retention_days));
         let open_until = match thread.state {
             Progress::Underway | Progress::Delivered => asked.reply_by(),
             Progress::Accepted if journal.erased.is_none() => retained.unwrap_or(asked.reply_by()),
@@ -157,7 +159,11 @@ impl OpenHome {
             Progress::Underway | Progress::Delivered => super::conversation::last_reply(thread),
             _ => asked.reply_by(),
         };
-        Ok((open_until, last.max(retained.unwrap_or_default()).plus_ms(LETTER_DELIVERY_MS)))
+        Ok((
+            open_until,
+            last.max(retained.max(promised).max(journal.erased).unwrap_or_default())
+                .plus_ms(LETTER_DELIVERY_MS),
+        ))
     }
 
     /// Stops repeating what a member's letter answers: the inquiry, and what was at the hub when it was written.

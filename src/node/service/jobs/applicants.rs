@@ -33,10 +33,24 @@ impl OpenHome {
         Ok(if is_same { Ok(JobDetails::of_posting(role, &details)) } else { Err(Applied::Changed) })
     }
 
+    /// An application keeps the employer's period from the time of its arrival.
+    fn note_period(&self, number: u64, posting: &PublicKey) -> Result<(), Error> {
+        let Some(own) = self.own_notices()?.notices.into_iter().find(|own| own.key() == *posting) else {
+            return Ok(());
+        };
+        Ok(self.store.inquiries.record(number, |journal| {
+            (journal.keep_days, journal.closes) = (own.keep_days, Some(own.ends()))
+        })?)
+    }
+
     fn check_room_for_applicant(&self) -> Result<(), Error> {
         if self.store.answers(None)?.len() >= APPLICANTS_MAX {
             let message = format!("this home holds {APPLICANTS_MAX} applications");
-            return Err(Error::new(Exit::Refused, message, "old ones are forgotten after 90 days"));
+            return Err(Error::new(
+                Exit::Refused,
+                message,
+                "old ones are forgotten 90 days after their erasure",
+            ));
         }
         Ok(())
     }
@@ -64,6 +78,7 @@ impl OpenHome {
         let thread = Thread { sent: true, summary, ..Thread::received(&inquiry, Vec::new(), at) };
         let number = self.store.inquiries.send(&thread)?;
         self.store.add_applicant(number, &apply.posting, apply.summary.id())?;
+        self.note_period(number, &apply.posting)?;
         self.store.inquiries.take_letter(&complete.acceptance, complete.disclosure.as_deref(), at)?;
         self.update_route(number, &self.thread(number)?, None)?;
         Ok(Applied::Inquiry(Box::new(inquiry)))
@@ -95,6 +110,7 @@ impl OpenHome {
             organisation: None,
         };
         let (number, inquiry) = self.open_inquiry(&apply.summary, &order, &job)?;
+        self.note_period(number, &apply.posting)?;
         self.store.add_applicant(number, &apply.posting, apply.summary.id())?;
         Ok(Applied::Inquiry(Box::new(inquiry)))
     }

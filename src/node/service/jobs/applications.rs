@@ -18,7 +18,7 @@ use serde::{Deserialize, Serialize};
 use crate::{
     api::{
         ClaimsOrder, Code, Error, Exit, ProofsOrder, ShowableRow,
-        inquiry::details::Acceptance,
+        inquiry::{delivery::Track, details::Acceptance},
         jobs::applications::{
             ApplicationPreview, ApplicationRow, ApplicationState, QueueApplication, Sending,
             SettleApplication, Vacancy, is_in_time,
@@ -30,7 +30,7 @@ use crate::{
         OpenHome,
         publication::{consent::kept_until, draft::Draft},
     },
-    store::{Progress, Thread},
+    store::Thread,
 };
 
 /// What is stored of an application only while it waits.
@@ -137,6 +137,7 @@ impl OpenHome {
             inquiry: None,
             at_hub: false,
             complete: complete.is_some(),
+            status: None,
         };
         self.store.add_application(&posting, &row, &Unsent { node, apply, openings, reply, complete })?;
         Ok(row)
@@ -146,7 +147,7 @@ impl OpenHome {
         let rows = self.applications(false)?;
         let stands =
             |row: &&ApplicationRow| matches!(row.state, ApplicationState::Waiting | ApplicationState::Sent);
-        if rows.iter().filter(stands).any(|row| row.posting == *posting) {
+        if rows.iter().filter(stands).any(|row| row.posting == *posting && !row.is_over()) {
             let hint = "see `knack job applications`";
             return Err(Error::new(Exit::Refused, "you have applied to this job already", hint)
                 .with_code(Code::ALREADY_APPLIED));
@@ -161,13 +162,15 @@ impl OpenHome {
         Ok(())
     }
 
-    /// Newest first. One whose conversation has ended is left out, so that she can apply again.
+    /// Newest first. One whose conversation was deleted from this home is left out.
     pub(crate) fn applications(&self, only_waiting: bool) -> Result<Vec<ApplicationRow>, Error> {
-        let mut rows = Vec::new();
-        for row in self.store.applications::<ApplicationRow>(only_waiting)? {
-            let thread = row.inquiry.map(|number| self.store.inquiries.get(number)).transpose()?;
-            if thread.is_none_or(|thread| thread.is_some_and(|thread| thread.state != Progress::Ended)) {
-                rows.push(row);
+        let mut rows = self.store.applications::<ApplicationRow>(only_waiting)?;
+        let sent: Vec<u64> = rows.iter().filter_map(|row| row.inquiry).collect();
+        if !sent.is_empty() {
+            let tracked = self.track(Track(sent))?;
+            rows.retain(|row| row.inquiry.is_none_or(|number| tracked.0.contains_key(&number)));
+            for row in &mut rows {
+                row.status = row.inquiry.and_then(|number| tracked.of(number).details.status);
             }
         }
         Ok(rows)

@@ -10,6 +10,7 @@ use knackmesh_protocol::{
     limits::{ADVERT_TEXT_BYTES_MAX, NOTICE_URL_BYTES_MAX, SERIES_LENGTH_MAX},
     notice::{Announced, Notice},
     posting::{Details, NO_PAGE},
+    retention,
     signed::Signed,
     text::shown,
     time::Timestamp,
@@ -26,7 +27,7 @@ use crate::{
         },
     },
     clock::now,
-    service::{OpenHome, search::shortlist::RETENTION_DAYS},
+    service::OpenHome,
     store::StoreError,
 };
 
@@ -49,6 +50,9 @@ pub(crate) struct OwnNotice {
     /// Whether it is meant for its hub's job board.
     #[serde(default)]
     pub board: bool,
+    /// The employer's period. Postings of earlier releases have none.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub keep_days: Option<u32>,
     /// What its hub last answered.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub receipt: Option<HostingReceipt>,
@@ -108,6 +112,20 @@ impl OwnNotice {
     }
 }
 
+/// The employer's period and the retention of a posting that is open until `closes`. An edit keeps both unless another
+/// period is `chosen`, because new terms refuse the applications that are under way.
+pub(crate) fn retention_terms(
+    earlier: Option<&OwnNotice>,
+    chosen: Option<u32>,
+    closes: Timestamp,
+) -> (Option<u32>, u32) {
+    let unchanged = earlier.filter(|own| chosen.is_none() || chosen == own.keep_days);
+    unchanged.and_then(|own| Some((own.keep_days, own.details().retention_days?))).unwrap_or_else(|| {
+        let keep_days = chosen.unwrap_or(PostingOptions::KEEP_DAYS);
+        (Some(keep_days), retention::days(now(), closes, keep_days))
+    })
+}
+
 /// The content with `hub` in its details. One whose URL has no room for that stays as it is.
 pub(crate) fn naming_hub(content: &Announced, hub: Option<&NodeId>) -> Announced {
     let (page, mut details) = Details::split(content.page().unwrap_or_default());
@@ -126,7 +144,7 @@ impl OpenHome {
         content: Announced,
         options: &PostingOptions,
         organisation: Option<&OrganisationProfile>,
-        posted: Timestamp,
+        (posted, retention_days): (Timestamp, u32),
     ) -> Result<Announced, Error> {
         let stated = |text: &String| Some(text.clone()).filter(|text| !text.is_empty());
         let mut details = Details::default();
@@ -136,7 +154,7 @@ impl OpenHome {
         (details.posted, details.hub_node) = (Some(posted), self.posting_hub()?);
         if content.is_role() && details.contact.is_some() {
             details.node = Some(self.identity.node_id.clone());
-            (details.retention_days, details.takes_complete) = (Some(RETENTION_DAYS), true);
+            (details.retention_days, details.takes_complete) = (Some(retention_days), true);
         }
         let title = shown(content.title());
         if options.text.len() > ADVERT_TEXT_BYTES_MAX {
@@ -235,6 +253,7 @@ mod tests {
                 number: 0,
                 notice: Notice::sign(content, &key, &key, 1, LEASE_MAX_MS, day(0)).unwrap(),
                 board: false,
+                keep_days: None,
                 receipt: None,
             }
         };

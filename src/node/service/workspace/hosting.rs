@@ -176,8 +176,8 @@ impl OpenHome {
             MailPermit::Later("the hub's operator has barred this organisation".to_owned())
         } else if self.remembered(&format!("unsubscribed {recipient}"))?.is_some() {
             MailPermit::Never("the recipient has unsubscribed".to_owned())
-        } else if self.store.setting(&format!("{}{pickup}", mails_of(id)))?
-            >= Some(WORKSPACE_MAILS_PER_PICKUP)
+        } else if let Some(pickup) = pickup
+            && self.store.setting(&format!("{}{pickup}", mails_of(id)))? >= Some(WORKSPACE_MAILS_PER_PICKUP)
         {
             MailPermit::Never(format!(
                 "the hub sends at most {WORKSPACE_MAILS_PER_PICKUP} e-mails for a certificate"
@@ -214,9 +214,10 @@ impl OpenHome {
     }
 
     pub(crate) fn count_mail(&self, CountMail { id, pickup, is_refused }: &CountMail) -> Result<(), Error> {
-        let (mut today, row) = (self.mail_day(id)?, format!("{}{pickup}", mails_of(id)));
+        let mut today = self.mail_day(id)?;
         (today.count, today.refused) = (today.count + 1, today.refused + u32::from(*is_refused));
         self.store.set(&format!("{}day", mails_of(id)), &today)?;
+        let Some(row) = pickup.map(|pickup| format!("{}{pickup}", mails_of(id))) else { return Ok(()) };
         Ok(self.store.set(&row, &(self.store.setting::<u64>(&row)?.unwrap_or(0) + 1))?)
     }
 

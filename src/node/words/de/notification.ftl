@@ -20,6 +20,27 @@ notification-restored-employer = Ihre Stellenanzeigen werden derzeit nicht gezei
 notification-restored-address = Der Hub hat Ihre E-Mail-Adresse gelöscht. Für weitere E-Mails geben Sie sie in Knack wieder ein.
 notification-app = Wenn Sie Knack auf dem Handy nutzen, öffnen Sie es hier
 notification-hide = Mein Profil vor Arbeitgebern verbergen
+
+# A workspace's e-mails to the address in an application. They hold no message of a recruiter.
+applicant-mail-subject = Ihre Bewerbung bei { $employer }
+applicant-mail =
+    Sie haben sich bei { $employer } auf diese Stelle beworben: { $job }
+
+    { $news }
+
+    Sie erreichen den Arbeitgeber unter { $contact }. Um seine Nachrichten zu lesen, öffnen Sie diesen Link in dem Browser, in dem Sie sich beworben haben:
+    { $link }
+
+    Falls Sie sich nicht beworben haben oder diese E-Mails nicht mehr möchten:
+    { $unsubscribe }
+applicant-mail-message = Der Arbeitgeber hat Ihnen geschrieben.
+applicant-mail-proposed = Der Arbeitgeber lädt Sie zu einem Vorstellungsgespräch ein: { $time }. Bitte teilen Sie ihm mit, ob Sie kommen können.
+applicant-mail-accepted = Ihr Vorstellungsgespräch ist bestätigt: { $time }.
+applicant-mail-cancelled = Dieses Vorstellungsgespräch ist abgesagt: { $time }.
+applicant-mail-hired = Der Arbeitgeber hat sich für Sie entschieden.
+applicant-mail-not_selected = Sie wurden diesmal leider nicht ausgewählt. Vielen Dank für Ihre Bewerbung.
+applicant-mail-closed = Ihre Bewerbung wurde ohne Entscheidung geschlossen. Vielen Dank für Ihre Bewerbung.
+
 notification-sign-in-subject = Ihr Anmeldecode für { $hub }
 notification-sign-in =
     Dieser Code öffnet in den nächsten 15 Minuten Ihr Knack-Profil:

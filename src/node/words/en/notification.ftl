@@ -20,6 +20,27 @@ notification-restored-employer = Your job postings are not shown at present. Sta
 notification-restored-address = The hub has deleted your e-mail address. To get these e-mails again, enter it in Knack.
 notification-app = If you use Knack on your phone, open it here
 notification-hide = Hide me from employers
+
+# A workspace's e-mails to the address in an application. They hold no message of a recruiter.
+applicant-mail-subject = Your application to { $employer }
+applicant-mail =
+    You applied to { $employer } for this job: { $job }
+
+    { $news }
+
+    You reach the employer at { $contact }. To read their messages, open this link in the browser in which you applied:
+    { $link }
+
+    If you did not apply, or want no more of these e-mails:
+    { $unsubscribe }
+applicant-mail-message = The employer has written to you.
+applicant-mail-proposed = The employer invites you to an interview: { $time }. Please tell them whether you can come.
+applicant-mail-accepted = Your interview is confirmed: { $time }.
+applicant-mail-cancelled = This interview is called off: { $time }.
+applicant-mail-hired = The employer has chosen you for this job.
+applicant-mail-not_selected = You were not selected this time. Thank you for applying.
+applicant-mail-closed = Your application was closed without a decision. Thank you for applying.
+
 notification-sign-in-subject = Your sign-in code for { $hub }
 notification-sign-in =
     This code opens your Knack profile for the next 15 minutes:

@@ -139,6 +139,41 @@ answer-bare = Es wurden keine Nachweise gesendet. Die Kenntnisse sind eigene Ang
 answer-until = Knack löscht die Daten dieser Person am { $day }.
 answer-recalled = Die Person hat die Löschung verlangt. Name, Lebenslauf, Nachweise und Nachrichten sind gelöscht. Löschen Sie auch Ihre Kopien.
 answer-expired = Die Speicherdauer ist abgelaufen. Name, Lebenslauf, Nachweise und Nachrichten sind gelöscht.
+application-status-applied = Beworben
+application-status-interview = Vorstellungsgespräch
+application-status-not_selected = Absage
+application-status-hired = Eingestellt
+application-status-closed = Geschlossen
+application-status-withdrawn = Zurückgezogen
+application-latest = Ihre letzten Bewerbungen
+retention-period = Bewerbungen aufbewahren für
+retention-period-hint = Gerechnet ab dem Ende der Ausschreibung oder ab Ihrer Entscheidung, höchstens ein Jahr ab Eingang. Die Frist steht im Bewerbungsformular.
+retention-of-job = Wie Bewerbungen: höchstens { $days } Tage
+retention-latest = Der Arbeitgeber löscht Ihre Daten bis { $day }.
+retention-over = Die Aufbewahrungsfrist des Arbeitgebers endete spätestens am { $day }.
+retention-before-interview = Das ist vor dem Vorstellungsgespräch.
+retention-longer = Länger aufbewahren
+retention-until = Aufbewahren bis
+retention-ask = Um Einwilligung bitten
+retention-asked = Die Einwilligung in ein späteres Datum steht noch aus.
+retention-is-asked = Der Arbeitgeber möchte Ihre Bewerbung länger aufbewahren.
+retention-request = Dürfen wir Ihre Bewerbung bis { $day } aufbewahren?
+retention-choice = Wenn Sie nichts tun, bleibt es beim früheren Datum. Unter Datenschutz können Sie jederzeit die Löschung verlangen.
+retention-agree = Ja, aufbewahren
+retention-agreement = Ich willige ein, dass Sie meine Bewerbung bis { $day } aufbewahren.
+retention-expiring = { $n ->
+    [one] 1 Bewerbung wird bald gelöscht
+   *[other] { $n } Bewerbungen werden bald gelöscht
+}
+retention-expiring-how = In einem noch offenen Gespräch können Sie um eine längere Aufbewahrung bitten.
+retention-unreached = { $n ->
+    [one] 1 Person sieht Ihre Nachricht vielleicht nicht
+   *[other] { $n } Personen sehen Ihre Nachricht vielleicht nicht
+}
+retention-write-to = Die Person öffnet Knack vielleicht nicht wieder. Schreiben Sie an { $contact }.
+retention-mailed = Die Person hat eine E-Mail ohne Ihren Text erhalten. Schreiben Sie Einzelheiten an { $contact }.
+error-retention-invalid = Wählen Sie ein späteres Ende, höchstens ein Jahr ab heute.
+error-extension-not-requested = Diese Anfrage wurde ersetzt, oder das Gespräch ist beendet.
 answer-notes = Notizen
 answer-shortlist = In die engere Auswahl
 recheck = Erneut prüfen
@@ -165,6 +200,7 @@ our-name = Name der Organisation
 our-website = Website
 our-website-hint = Optional. Zum Beispiel: example.org
 our-contact = Kontakt (E-Mail oder Telefon)
+our-contact-change = Ändern
 our-contact-hint = Auch für Fragen zum Datenschutz.
 our-logo = Logo
 our-logo-hint = Optional, für gedruckte Nachweise. PNG oder JPEG, bis 2 MB.
@@ -244,5 +280,5 @@ error-template-invalid = Eine Vorlage braucht einen kurzen Namen und einen Text 
 error-template-not-found = Diese Vorlage gibt es nicht mehr.
 inbox-late = Sie können noch antworten
 reply-kept-cv = Meinen Lebenslauf anhängen: { $name }
-reply-other-cv = Wählen Sie nur dann eine Datei, wenn Sie eine andere senden möchten.
+reply-other-cv = Wählen Sie nur dann eine Datei, wenn Sie eine andere senden möchten. Sie ersetzt die aufbewahrte, wenn sie höchstens 4 MB hat.
 reply-kept-gone = Der aufbewahrte Lebenslauf wurde ersetzt oder gelöscht. Wählen Sie eine Datei.

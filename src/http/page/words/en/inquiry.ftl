@@ -139,6 +139,41 @@ answer-bare = No certificates were sent. Their skills are self-declared.
 answer-until = Knack deletes this candidate's data on { $day }.
 answer-recalled = The candidate asked for deletion. Their name, CV, certificates and messages were deleted. Delete any copies that you made.
 answer-expired = The retention period has ended. Their name, CV, certificates and messages were deleted.
+application-status-applied = Applied
+application-status-interview = Interview
+application-status-not_selected = Not selected
+application-status-hired = Hired
+application-status-closed = Closed
+application-status-withdrawn = Withdrawn
+application-latest = Your latest applications
+retention-period = Keep applications for
+retention-period-hint = Counted from the job's closing, or from your decision. At most a year from their arrival. Applicants read the limit before they apply.
+retention-of-job = Like applications: at most { $days } days
+retention-latest = The employer deletes your data by { $day }.
+retention-over = The employer's retention period ended by { $day }.
+retention-before-interview = That is before the interview.
+retention-longer = Keep it longer
+retention-until = Keep until
+retention-ask = Ask for consent
+retention-asked = They have not agreed to a later date yet.
+retention-is-asked = They ask to keep your application longer.
+retention-request = May we keep your application until { $day }?
+retention-choice = If you do nothing, the earlier date stays. Under Privacy you can ask for deletion at any time.
+retention-agree = Yes, keep it
+retention-agreement = I agree that you keep my application until { $day }.
+retention-expiring = { $n ->
+    [one] 1 application is deleted soon
+   *[other] { $n } applications are deleted soon
+}
+retention-expiring-how = In a conversation that is still open, you can ask to keep it longer.
+retention-unreached = { $n ->
+    [one] 1 applicant may not see your message
+   *[other] { $n } applicants may not see your message
+}
+retention-write-to = They may not open Knack again. Write to { $contact }.
+retention-mailed = They got an e-mail without your text. For details, write to { $contact }.
+error-retention-invalid = Choose a later end, at most a year from today.
+error-extension-not-requested = This request was replaced, or the conversation has closed.
 answer-notes = Notes
 answer-shortlist = Add to shortlist
 recheck = Check again
@@ -165,6 +200,7 @@ our-name = Organisation name
 our-website = Website
 our-website-hint = Optional. For example: example.org
 our-contact = Contact e-mail or phone
+our-contact-change = Change it
 our-contact-hint = People also use it for questions about their data.
 our-logo = Logo
 our-logo-hint = Optional, for printed certificates. PNG or JPEG, up to 2 MB.
@@ -244,5 +280,5 @@ error-template-invalid = A template needs a short name and a text of ordinary le
 error-template-not-found = This template does not exist any more.
 inbox-late = You can still reply
 reply-kept-cv = Attach my CV: { $name }
-reply-other-cv = Choose a file only to send another one.
+reply-other-cv = Choose a file only to send another one. It replaces the one that is kept, unless it has more than 4 MB.
 reply-kept-gone = The CV that was kept has been replaced or deleted. Choose a file.

@@ -38,5 +38,5 @@ busy-why = Der Server hat gerade zu viele Anfragen. Ihr Link bleibt gültig. War
 hub-introduction = { $hub } betreibt einen Hub für Knack, ein Netzwerk, in dem Arbeitgeber Menschen anhand ihrer Fähigkeiten finden. Während Sie offline sind, hält der Hub Ihr Profil auffindbar und bewahrt verschlüsselte Nachrichten für Sie auf.
 hub-open-workspace = Als Arbeitgeber oder Schule eingeladen? Eröffnen Sie Ihren Arbeitsbereich
 hub-workspaces = Als Arbeitgeber oder Schule anmelden
-unsubscribe-school = Diese Schule kann Ihnen dann über diesen Hub keine Zertifikate mehr per E-Mail schicken.
-unsubscribe-school-done = Diese Schule schickt Ihnen über diesen Hub keine E-Mails mehr. Ihre Zertifikate bleiben gültig.
+unsubscribe-school = Diese Organisation kann Ihnen dann über diesen Hub keine Zertifikate und keine Nachrichten zu Bewerbungen mehr per E-Mail schicken.
+unsubscribe-school-done = Diese Organisation schickt Ihnen über diesen Hub keine E-Mails mehr. Ihre Zertifikate und Bewerbungen bleiben gültig.

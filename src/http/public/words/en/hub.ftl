@@ -38,5 +38,5 @@ busy-why = The server has too many requests right now. Your link stays valid. Wa
 hub-introduction = { $hub } runs a hub for Knack, a network in which employers find people by their skills. While you are offline, the hub keeps your profile findable and holds encrypted messages for you.
 hub-open-workspace = Invited as an employer or a school? Open your workspace
 hub-workspaces = Sign in as an employer or a school
-unsubscribe-school = This school then cannot send you certificates by e-mail through this hub.
-unsubscribe-school-done = This school sends you no more e-mails through this hub. Your certificates stay valid.
+unsubscribe-school = This organisation then cannot e-mail you certificates or news of an application through this hub.
+unsubscribe-school-done = This organisation sends you no more e-mails through this hub. Your certificates and applications stay valid.

@@ -1,0 +1,68 @@
+//! `knack inquiry extend`.
+
+use knackmesh_protocol::terms::Availability;
+
+use super::{Unsealed, answered};
+use crate::{Outcome, Screen, api::inquiry::retention::Retention, client, home::Home, screen::instant};
+
+/// Ask a candidate to let you keep an application longer, or agree to that
+///
+/// The retention period changes only when the candidate agrees.
+#[derive(Debug, clap::Args)]
+#[command(after_help = "\
+Examples:
+  knack inquiry extend 3
+  knack inquiry extend 3 --agree --until 2027-12-31")]
+pub struct Args {
+    /// The inquiry's number
+    #[arg(value_name = "N")]
+    number: u64,
+
+    /// The last day (YYYY-MM-DD), at most a year ahead [default: 180 days longer]
+    #[arg(long, value_name = "DATE")]
+    until: Option<Availability>,
+
+    /// Agree to the employer's request for that day
+    #[arg(long, requires = "until")]
+    agree: bool,
+
+    #[command(flatten)]
+    unsealed: Unsealed,
+}
+
+impl Args {
+    pub async fn run(self, home: &Home, screen: &Screen) -> Outcome {
+        self.unsealed.record(home, self.number).await?;
+        let report = match self.until.filter(|_| self.agree) {
+            Some(until) => client(home).inquiry().agree_to_extension(self.number, until).await?,
+            None => client(home).inquiry().request_extension(self.number, self.until).await?,
+        };
+        answered(home, screen, &report).await
+    }
+}
+
+pub(super) fn print(number: u64, is_employer: bool, retention: &Retention) {
+    data!("erased by  {}", instant(retention.until));
+    match retention.requested {
+        Some(day) if is_employer => data!("extension  until {day}: they have not agreed yet"),
+        Some(day) => data!("extension  to agree: `knack inquiry extend {number} --agree --until {day}`"),
+        None => {}
+    }
+}
+
+/// Tells an employer what is erased soon, and whom to write to outside Knack.
+pub(crate) async fn remind(home: &Home, screen: &Screen) {
+    let client = client(home);
+    for one in client.inquiry().expiring().await.unwrap_or_default() {
+        let (number, until) = (one.inquiry, instant(one.until));
+        screen.say(&format!(
+            "inquiry {number} is erased {until}; to ask for longer: `knack inquiry extend {number}`"
+        ));
+    }
+    for one in client.inquiry().unreached().await.unwrap_or_default() {
+        screen.say(&format!(
+            "the applicant of inquiry {} may not see your message; write to {}",
+            one.inquiry, one.contact
+        ));
+    }
+}

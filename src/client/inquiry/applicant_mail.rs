@@ -1,0 +1,109 @@
+//! A hosted workspace's e-mails to applicants who have confirmed no address at its hub.
+//!
+//! Nobody has checked the address in an application. So an e-mail has a fixed text without the recruiter's message, counts
+//! towards the workspace's quota, and can be unsubscribed from.
+
+use std::time::Duration;
+
+use knackmesh_protocol::{text::shown, vault::APP_PATH};
+
+use super::{ApplicationStatus, Inquiries};
+use crate::{
+    api::{
+        Error,
+        inquiry::retention::{
+            ApplicantMail, IsNotified, ListUnreached, News, SettleApplicantMail, Unreached,
+        },
+        workspace::MailPermit,
+    },
+    duties::Pass,
+    hub_settings::HubSettings,
+    issuer::papers::UNSUBSCRIBE_PATH,
+    language::{Language, Translate},
+    mail::{Mail, MailError, Sessions},
+};
+
+/// The pause after the relay or the quota has put an e-mail off.
+const RETRY: Duration = Duration::from_secs(600);
+
+#[knackmesh_macros::boxed]
+impl Inquiries<'_> {
+    /// The applicants who may not know what this home wrote in the last days.
+    #[doc(hidden)]
+    pub async fn unreached(&self) -> Result<Vec<Unreached>, Error> {
+        self.client.call_if_known(&ListUnreached {}).await
+    }
+
+    pub(crate) async fn applicant_mail_pass(self, pass: &mut Pass<'_>) -> Result<(), Error> {
+        let sessions = Sessions::default();
+        for one in self.unreached().await?.iter().filter(|one| one.mail == ApplicantMail::Due) {
+            match self.mail_applicant(one, sessions.clone()).await? {
+                ApplicantMail::Due => pass.again_in(RETRY),
+                mail => {
+                    self.client
+                        .call(&SettleApplicantMail { inquiry: one.inquiry, letters: one.letters, mail })
+                        .await?
+                }
+            }
+        }
+        Ok(())
+    }
+
+    async fn mail_applicant(&self, one: &Unreached, sessions: Sessions) -> Result<ApplicantMail, Error> {
+        let (Some(tenancy), Some(hub)) = (&self.client.tenancy, HubSettings::of_host(self.client.home()?)?)
+        else {
+            return Ok(ApplicantMail::Impossible);
+        };
+        match tenancy.hub().call(&IsNotified { view: one.view }).await? {
+            Some(false) => {}
+            None if !one.has_profile => return Ok(ApplicantMail::Impossible),
+            _ => return Ok(ApplicantMail::Needless),
+        }
+        let address = one.contact.split([' ', ',', ';', '<', '>', '(', ')']).find(|word| word.contains('@'));
+        let (Some(address), Some(relay), Some(url)) = (address, hub.mail.clone(), &hub.url) else {
+            return Ok(ApplicantMail::Impossible);
+        };
+        let mail = match tenancy.permit_mail(None, address).await? {
+            MailPermit::Granted(token) => self.applicant_mail(one, address, url, &token).await?,
+            MailPermit::Later(_) => return Ok(ApplicantMail::Due),
+            MailPermit::Never(_) => return Ok(ApplicantMail::Impossible),
+        };
+        let outcome =
+            match crate::system::spawn_blocking(move || relay.send(&sessions, hub.domain(), &mail)).await {
+                Ok(Ok(())) => ApplicantMail::Sent,
+                Ok(Err(MailError::Deferred(_) | MailError::Unreachable(_))) => return Ok(ApplicantMail::Due),
+                _ => ApplicantMail::Impossible,
+            };
+        tenancy.count_mail(None, outcome != ApplicantMail::Sent).await.map(|()| outcome)
+    }
+
+    /// In the language of the workspace's owner.
+    async fn applicant_mail(&self, one: &Unreached, to: &str, url: &str, token: &str) -> Result<Mail, Error> {
+        let (team, own) =
+            (self.client.workspace().team().await?, self.organisation().await?.unwrap_or_default());
+        let language = team.owners().find_map(|owner| Language::of_tag(&owner.language)).unwrap_or_default();
+        let news = match &one.news {
+            News::Message => language.say("applicant-mail-message"),
+            News::Interview(step, time) => {
+                language.with(&format!("applicant-mail-{}", step.as_str()), [("time", time.as_str().into())])
+            }
+            News::Decision(decision) => {
+                language.say(&format!("applicant-mail-{}", ApplicationStatus::from(*decision).as_str()))
+            }
+        };
+        let (employer, unsubscribe) = (shown(&own.name), format!("{url}{UNSUBSCRIBE_PATH}/{token}"));
+        let text = language.with(
+            "applicant-mail",
+            [
+                ("job", one.role.as_str().into()),
+                ("employer", employer.as_str().into()),
+                ("news", news.into()),
+                ("contact", shown(&own.contact).into()),
+                ("link", format!("{url}{APP_PATH}/inbox").into()),
+                ("unsubscribe", unsubscribe.as_str().into()),
+            ],
+        );
+        let subject = language.with("applicant-mail-subject", [("employer", employer.as_str().into())]);
+        Ok(Mail { to: to.to_owned(), subject, text: text + "\n", unsubscribe: Some(unsubscribe) })
+    }
+}

@@ -1,0 +1,82 @@
+//! How long an employer keeps a conversation, and extending that.
+
+use std::collections::BTreeMap;
+
+use knackmesh_protocol::{
+    hub::request::Action, id::NodeId, limits::MAILBOX_IDLE_MS, terms::Availability, time::Timestamp,
+};
+
+use super::{Inquiries, Retention};
+use crate::{
+    api::{
+        Code, Error, InquiryReport,
+        inquiry::retention::{AgreeToExtension, Expiring, GetLastRetention, ListExpiring, RequestExtension},
+    },
+    clock::now,
+    duties::Pass,
+};
+
+#[knackmesh_macros::boxed]
+impl Inquiries<'_> {
+    /// How long the employer keeps a conversation; `None` before the candidate's acceptance, and after an erasure.
+    ///
+    /// # Errors
+    /// When there is no such inquiry.
+    pub async fn retention(&self, number: u64) -> Result<Option<Retention>, Error> {
+        self.show(number, true).await?;
+        Ok(self.track(vec![number]).await?.of(number).details.retention)
+    }
+
+    /// Asks a candidate to let this home keep the conversation until the end of a day (UTC); by default 180 days longer.
+    /// Nothing changes unless the candidate agrees.
+    ///
+    /// # Errors
+    /// [`Code::RETENTION_INVALID`], [`Code::CONVERSATION_CLOSED`].
+    pub async fn request_extension(
+        &self,
+        number: u64,
+        until: Option<Availability>,
+    ) -> Result<InquiryReport, Error> {
+        Ok(self.signed(self.client.call(&RequestExtension { number, until }).await?).await)
+    }
+
+    /// Agrees to [`Retention::requested`], which `until` repeats so that a later request is not agreed to unseen.
+    ///
+    /// # Errors
+    /// [`Code::EXTENSION_NOT_REQUESTED`].
+    pub async fn agree_to_extension(&self, number: u64, until: Availability) -> Result<InquiryReport, Error> {
+        self.client.call(&AgreeToExtension { number, until }).await
+    }
+
+    /// The conversations that are erased within the warning period, the earliest first.
+    #[doc(hidden)]
+    pub async fn expiring(&self) -> Result<Vec<Expiring>, Error> {
+        self.client.call_if_known(&ListExpiring {}).await
+    }
+
+    /// Has the owner's hubs keep her mailbox for as long as an employer may write. `kept` is what each was told.
+    pub(crate) async fn mailbox_pass(
+        self,
+        pass: &mut Pass<'_>,
+        kept: &mut BTreeMap<NodeId, Timestamp>,
+    ) -> Result<(), Error> {
+        let mut hubs = self.client.hub().memberships().await?;
+        hubs.retain(|one| one.is_used() && !one.is_lost);
+        if hubs.is_empty() {
+            return Ok(());
+        }
+        let last = self.client.call_if_known(&GetLastRetention {}).await?;
+        let Some(until) = last.filter(|until| until.since_ms(now()) > MAILBOX_IDLE_MS) else { return Ok(()) };
+        hubs.retain(|one| kept.get(&one.hub.node) != Some(&until));
+        // A hub of an earlier release refuses it.
+        let refusals = [Code::HUB_ILLEGAL, Code::PEER_OUTDATED, Code::HUB_NOT_MEMBER];
+        for one in hubs {
+            let view = self.client.home()?.keys()?.view;
+            match self.client.hub().order(&one.hub, &view, Action::Keep { until }).await {
+                Err(error) if !refusals.contains(&error.code) => pass.problems.push(error),
+                _ => _ = kept.insert(one.hub.node, until),
+            }
+        }
+        Ok(())
+    }
+}

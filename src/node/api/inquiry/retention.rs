@@ -1,0 +1,167 @@
+//! The status of an application, how long its employer keeps it, and what a recruiter is reminded of.
+
+use std::fmt;
+
+use knackmesh_protocol::{
+    decision::Decision, interview::Step, key::PublicKey, terms::Availability, time::Timestamp,
+};
+use schemars::JsonSchema;
+use serde::{Deserialize, Serialize};
+
+use super::InquiryReport;
+use crate::api::{Code, method::methods, rfc3339, schemas};
+
+impl Code {
+    /// A retention period or the day of an extension is out of bounds.
+    pub const RETENTION_INVALID: Code = Code::new("retention_invalid");
+    /// The employer has not asked to keep the application until this day, or has erased it.
+    pub const EXTENSION_NOT_REQUESTED: Code = Code::new("extension_not_requested");
+}
+
+/// What a candidate knows of an application, or of a reply to a request.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
+#[serde(rename_all = "snake_case")]
+#[non_exhaustive]
+pub enum ApplicationStatus {
+    /// The employer has not decided.
+    Applied,
+    /// An interview is proposed, or was agreed.
+    Interview,
+    /// The employer has turned the candidate down.
+    NotSelected,
+    /// The candidate has got the job.
+    Hired,
+    /// The job or the retention period has ended without a decision.
+    Closed,
+    /// The candidate has ended the conversation, or asked for erasure.
+    Withdrawn,
+}
+
+impl ApplicationStatus {
+    /// Its name in JSON.
+    pub const fn as_str(self) -> &'static str {
+        match self {
+            ApplicationStatus::Applied => "applied",
+            ApplicationStatus::Interview => "interview",
+            ApplicationStatus::NotSelected => "not_selected",
+            ApplicationStatus::Hired => "hired",
+            ApplicationStatus::Closed => "closed",
+            ApplicationStatus::Withdrawn => "withdrawn",
+        }
+    }
+
+    /// Whether it has ended without a hire.
+    pub const fn is_over(self) -> bool {
+        matches!(self, Self::NotSelected | Self::Closed | Self::Withdrawn)
+    }
+}
+
+impl From<Decision> for ApplicationStatus {
+    fn from(decision: Decision) -> Self {
+        match decision {
+            Decision::Hired => ApplicationStatus::Hired,
+            Decision::NotSelected => ApplicationStatus::NotSelected,
+            _ => ApplicationStatus::Closed,
+        }
+    }
+}
+
+impl fmt::Display for ApplicationStatus {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.pad(&self.as_str().replace('_', " "))
+    }
+}
+
+/// How long the employer keeps an accepted conversation.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
+#[non_exhaustive]
+pub struct Retention {
+    /// When it is erased. In the candidate's home this is the latest time.
+    #[serde(with = "rfc3339")]
+    #[schemars(with = "schemas::DateTime")]
+    pub until: Timestamp,
+    /// The last day that the employer has asked for, while the candidate can agree; in days since 1970-01-01.
+    #[schemars(with = "Option<u32>")]
+    pub requested: Option<Availability>,
+}
+
+impl Retention {
+    /// The day that a request names by default: 180 days more, and at most a year from now.
+    #[doc(hidden)]
+    pub fn usual_extension(&self) -> Availability {
+        use crate::{api::jobs::PostingOptions, service::publication::consent::kept_until};
+        let latest = knackmesh_protocol::retention::latest_day(crate::clock::now());
+        Availability::from_now(kept_until(self.until, PostingOptions::KEEP_DAYS)).min(latest)
+    }
+
+    /// From when recruiters are warned. It is the start of a day, so that one e-mail covers that day's conversations.
+    #[doc(hidden)]
+    pub fn warning_at(end: Timestamp) -> Timestamp {
+        let at = end.minus_ms(knackmesh_protocol::limits::RETENTION_WARNING_MS);
+        at.minus_ms(at.unix_ms() % (24 * 3600 * 1000))
+    }
+}
+
+/// A conversation that is erased soon.
+#[derive(Clone, Debug, Serialize, Deserialize)]
+pub struct Expiring {
+    pub inquiry: u64,
+    pub name: Option<String>,
+    pub role: String,
+    pub until: Timestamp,
+}
+
+/// An applicant who may not know that the employer has written.
+#[derive(Clone, Debug, Serialize, Deserialize)]
+pub struct Unreached {
+    pub inquiry: u64,
+    pub view: PublicKey,
+    pub name: Option<String>,
+    pub role: String,
+    /// As she typed it.
+    pub contact: String,
+    pub news: News,
+    /// How many letters the conversation has.
+    pub letters: usize,
+    pub has_profile: bool,
+    pub mail: ApplicantMail,
+}
+
+/// What the employer's last letter does.
+#[derive(Clone, Debug, Serialize, Deserialize)]
+pub enum News {
+    Message,
+    /// With the time as the letter states it.
+    Interview(Step, String),
+    Decision(Decision),
+}
+
+/// The e-mail by which a hosted workspace tells an applicant of a letter.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum ApplicantMail {
+    Due,
+    Sent,
+    /// Her own hub notifies her.
+    Needless,
+    Impossible,
+}
+
+methods! {
+    RequestExtension "retention.request" { number: u64, until: Option<Availability> } -> InquiryReport where Computer
+        => |home, p| home.request_extension(p.number, p.until);
+    AgreeToExtension "retention.agree" { number: u64, until: Availability } -> InquiryReport
+        => |home, p| home.agree_to_extension(p.number, p.until);
+    /// Sets the employer's period for requests about a job.
+    SetKeepDays "retention.set_keep_days" { numbers: Vec<u64>, days: u32 } -> () where Computer, Internal
+        => |home, p| home.set_keep_days(&p.numbers, p.days);
+    /// The earliest first.
+    ListExpiring "retention.expiring" {} -> Vec<Expiring> where Computer, Internal => |home, _| home.expiring();
+    /// Until when an employer may keep anything that the owner has answered.
+    GetLastRetention "retention.last" {} -> Option<Timestamp> where Internal => |home, _| home.last_retention();
+    ListUnreached "retention.unreached" {} -> Vec<Unreached> where Computer, Internal => |home, _| home.unreached();
+    SettleApplicantMail "retention.settle_mail" { inquiry: u64, letters: usize, mail: ApplicantMail } -> ()
+        where Computer, Internal => |home, p| home.settle_applicant_mail(&p);
+    /// Asks a hub whether it e-mails a member about messages; `None` without a mailbox.
+    IsNotified "hosting.is_notified" { view: PublicKey } -> Option<bool> where Computer, Internal
+        => |home, p| home.hub_rules().is_notified(&home.store.mailboxes(), &p.view);
+}

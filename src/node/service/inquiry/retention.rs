@@ -1,0 +1,200 @@
+//! The retention of a conversation: the employer's period, the warning before its end, and extending it.
+
+use knackmesh_protocol::{
+    decision::Decision,
+    key::PublicKey,
+    letter::Tidings,
+    limits::{RETENTION_CLOSING_MS, RETENTION_DAYS_MAX},
+    posting::end_of,
+    retention::{Step, latest_day},
+    terms::Availability,
+    text::shown,
+    time::Timestamp,
+};
+
+use crate::{
+    api::{
+        Code, ConsentState, Error, Exit, InquiryReport,
+        inquiry::retention::{Expiring, Retention},
+    },
+    clock::now,
+    service::{
+        OpenHome,
+        publication::consent::{Given, NO_CREDENTIAL, kept_until},
+    },
+    store::{Act, Progress, Recipient, StoreError, Thread},
+};
+
+/// The conversations that the last sweep found in their warning period.
+const EXPIRING: &str = "expiring_conversations";
+
+impl OpenHome {
+    pub(super) fn retention(&self, number: u64, thread: &Thread) -> Result<Option<Retention>, StoreError> {
+        let journal = self.store.inquiries.journal(number)?;
+        let until = match thread.sent {
+            true => {
+                self.store.inquiries.retention_end(number, thread)?.filter(|_| thread.acceptance().is_some())
+            }
+            false => thread.latest_retention_end(&journal),
+        };
+        Ok(until.map(|until| {
+            let is_open = thread.state == Progress::Accepted && now() < until;
+            let agreed = thread.agreed_until(&journal).max(now());
+            Retention {
+                until,
+                requested: thread.requested_until().filter(|day| is_open && agreed < end_of(*day)),
+            }
+        }))
+    }
+
+    pub(crate) fn set_keep_days(&self, numbers: &[u64], days: u32) -> Result<(), StoreError> {
+        numbers
+            .iter()
+            .try_for_each(|one| self.store.inquiries.record(*one, |journal| journal.keep_days = Some(days)))
+    }
+
+    /// Moves the start of the employer's period for the applicants of an open posting.
+    pub(crate) fn set_closing(&self, posting: &PublicKey, closes: Timestamp) -> Result<(), StoreError> {
+        for (number, _) in self.store.answers(Some(posting))? {
+            self.store.inquiries.record(number, |journal| journal.closes = Some(closes))?;
+        }
+        Ok(())
+    }
+
+    pub(crate) fn request_extension(
+        &mut self,
+        number: u64,
+        until: Option<Availability>,
+    ) -> Result<InquiryReport, Error> {
+        let thread = self.thread(number)?;
+        let retention = self.retention(number, &thread)?.filter(|_| thread.sent).ok_or_else(|| {
+            let message = format!("you hold no candidate's acceptance for inquiry {number}");
+            Error::new(Exit::Refused, message, format!("see `knack inquiry show {number}`"))
+                .with_code(Code::CONVERSATION_CLOSED)
+        })?;
+        let until = until.unwrap_or(retention.usual_extension());
+        if end_of(until) <= retention.until || latest_day(now()) < until {
+            let end = Availability::from_now(retention.until);
+            let message = format!("the day must be after {end}, and at most {RETENTION_DAYS_MAX} days ahead");
+            return Err(
+                Error::new(Exit::Usage, message, "nothing was sent").with_code(Code::RETENTION_INVALID)
+            );
+        }
+        self.write(number, Tidings::Wrote { text: Step::Requested.write(until) })?;
+        Ok(self.inquiry(number)?.0)
+    }
+
+    /// An employer asks for an extension with an interview whose day the conversation would not outlast.
+    pub(super) fn cover_interview(&mut self, number: u64, start: Timestamp) -> Result<(), Error> {
+        let (thread, needed) = (self.thread(number)?, kept_until(start, 1));
+        let Some(retention) = self.retention(number, &thread)?.filter(|_| thread.sent) else { return Ok(()) };
+        let until = Retention { until: start, ..retention }.usual_extension();
+        if retention.requested.map_or(retention.until, end_of) < needed && needed <= end_of(until) {
+            self.request_extension(number, Some(until))?;
+        }
+        Ok(())
+    }
+
+    pub(crate) fn agree_to_extension(
+        &mut self,
+        number: u64,
+        until: Availability,
+    ) -> Result<InquiryReport, Error> {
+        let details = self.tracking(number, &self.received(number)?, &self.outgoing()?)?.details;
+        if details.retention.and_then(|one| one.requested) != Some(until) || latest_day(now()) < until {
+            let message = format!("inquiry {number} has no open request to keep your data until {until}");
+            return Err(Error::new(Exit::Refused, message, format!("see `knack inquiry show {number}`"))
+                .with_code(Code::EXTENSION_NOT_REQUESTED));
+        }
+        self.write(number, Tidings::Wrote { text: Step::Agreed.write(until) })?;
+        Ok(self.inquiry(number)?.0)
+    }
+
+    /// Records the consent that a message of the owner gives, also if she typed the agreement herself.
+    pub(super) fn note_agreement(&self, number: u64, thread: &Thread, text: &str) -> Result<(), StoreError> {
+        let Some(until) = Step::Agreed.read(text, now()).filter(|_| !thread.sent) else { return Ok(()) };
+        let (asked, audience) = (thread.inquiry.body(), thread.other().did().to_string());
+        let accepted = thread.acceptance().map_or(thread.at, |letter| letter.body().written());
+        let records =
+            self.store.consents.newest(Some(&audience), knackmesh_protocol::limits::DISCLOSURES_MAX)?;
+        let first = records
+            .into_iter()
+            .map(|(_, one)| one)
+            .find(|one| one.act == Act::Accepted && one.at <= accepted);
+        let presented = Vec::from_iter(self.store.inquiries.journal(number)?.presented);
+        let shown = match first {
+            Some(first) => first.shown,
+            None if presented.is_empty() => vec![NO_CREDENTIAL.to_owned()],
+            None => self.names_of(&presented)?,
+        };
+        self.note(Given {
+            act: Act::Accepted,
+            audience,
+            purpose: asked.undertaking().purpose.clone(),
+            contact: asked.undertaking().contact.clone(),
+            shown,
+            until: Some(end_of(until)),
+            recipient: asked
+                .invitation()
+                .map(|one| Recipient { seeker: asked.seeker(), node: one.node.clone() }),
+        })
+    }
+
+    pub(crate) fn last_retention(&self) -> Result<Option<Timestamp>, StoreError> {
+        let rows = self.consent_rows()?.into_iter().map(|(row, _)| row);
+        Ok(rows
+            .filter(|row| row.act == Act::Accepted && row.state == ConsentState::Given)
+            .filter_map(|row| row.until)
+            .max())
+    }
+
+    /// Shortly before its erasure, ends a conversation about a job, so that its candidate hears of it. Returns the
+    /// conversation, and when the sweep must look at it again.
+    pub(super) fn close_if_due(
+        &mut self,
+        number: u64,
+        thread: Thread,
+        end: Timestamp,
+    ) -> Result<(Thread, Timestamp), StoreError> {
+        let (warning, closing) = (Retention::warning_at(end), end.minus_ms(RETENTION_CLOSING_MS));
+        if let Some(next) = [warning, closing].into_iter().find(|at| now() < *at) {
+            return Ok((thread, next));
+        }
+        let is_about_job = self.store.inquiries.journal(number)?.keep_days.is_some()
+            || self.store.is_answer_to_application(number)?;
+        if !is_about_job || thread.state != Progress::Accepted || thread.recalled.is_some() {
+            return Ok((thread, end));
+        }
+        let closed = match thread.stated_decision() {
+            Some(_) => self.close_inquiries(&[number], ""),
+            None => self.decide(&[number], Decision::Closed, ""),
+        };
+        // The erasure must not depend on it.
+        if let Err(error) = closed {
+            tracing::warn!(%error, number, "a candidate is not told that a conversation has expired");
+        }
+        Ok((self.store.inquiries.get(number)?.unwrap_or(thread), end))
+    }
+
+    pub(super) fn set_expiring(&self, numbers: Vec<u64>) -> Result<(), StoreError> {
+        let known: Vec<u64> = self.store.setting(EXPIRING)?.unwrap_or_default();
+        if known == numbers { Ok(()) } else { self.store.set(EXPIRING, &numbers) }
+    }
+
+    pub(crate) fn expiring(&self) -> Result<Vec<Expiring>, StoreError> {
+        let mut all = Vec::new();
+        for inquiry in self.store.setting::<Vec<u64>>(EXPIRING)?.unwrap_or_default() {
+            let Some(thread) = self.store.inquiries.get(inquiry)? else { continue };
+            let end = self.store.inquiries.retention_end(inquiry, &thread)?;
+            if let Some(until) = end.filter(|end| (Retention::warning_at(*end)..*end).contains(&now())) {
+                all.push(Expiring { inquiry, name: thread.stated_name(), role: role_of(&thread), until });
+            }
+        }
+        all.sort_by_key(|one| one.until);
+        Ok(all)
+    }
+}
+
+pub(super) fn role_of(thread: &Thread) -> String {
+    thread.inquiry.body().invitation().map(|one| shown(&one.role)).unwrap_or_default()
+}

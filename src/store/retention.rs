@@ -1,0 +1,127 @@
+//! When a conversation is erased: by its terms, sooner after the employer's period, or later by the candidate's agreement.
+
+use knackmesh_protocol::{
+    decision::Decision,
+    letter::{Letter, Tidings},
+    limits::{INVITATION_CLOCK_SKEW_MAX_MS, LETTER_DELIVERY_MS},
+    posting::end_of,
+    retention::Step,
+    signed::Signed,
+    terms::Availability,
+    time::Timestamp,
+};
+
+use super::{Inquiries, StoreError, Thread, journal::Journal};
+
+const DAY_MS: u64 = 24 * 3600 * 1000;
+
+impl Journal {
+    fn arrival(&self, letter: &Signed<Letter>) -> Timestamp {
+        self.arrived.get(&letter.id()).copied().unwrap_or(letter.body().written())
+    }
+}
+
+impl Thread {
+    /// The end of a retention period that begins at `start`.
+    pub(super) fn retained_until(&self, start: Timestamp) -> Timestamp {
+        start.plus_ms(u64::from(self.inquiry.body().undertaking().retention_days) * DAY_MS)
+    }
+
+    fn is_employers(&self, letter: &Signed<Letter>) -> bool {
+        letter.body().from() == self.inquiry.body().seeker()
+    }
+
+    /// The messages of one party, with their texts.
+    fn messages(&self, of_employer: bool) -> impl DoubleEndedIterator<Item = (&Signed<Letter>, &str)> {
+        self.letters.iter().filter_map(move |letter| match letter.body().tidings() {
+            Tidings::Wrote { text } if self.is_employers(letter) == of_employer => {
+                Some((letter, text.as_str()))
+            }
+            _ => None,
+        })
+    }
+
+    /// The last decision that a letter of the employer states.
+    #[doc(hidden)]
+    pub fn stated_decision(&self) -> Option<Decision> {
+        self.messages(true).rev().find_map(|(_, text)| Some(Decision::read(text)?.0))
+    }
+
+    /// The same. An employer who ends the conversation without one has not selected the candidate.
+    #[doc(hidden)]
+    pub fn decision(&self) -> Option<Decision> {
+        let has_ended =
+            self.letters.iter().any(|one| *one.body().tidings() == Tidings::Ended && self.is_employers(one));
+        self.stated_decision().or(has_ended.then_some(Decision::NotSelected))
+    }
+
+    /// The day of the employer's last request for an extension.
+    #[doc(hidden)]
+    pub fn requested_until(&self) -> Option<Availability> {
+        self.messages(true)
+            .rev()
+            .find_map(|(letter, text)| Step::Requested.read(text, letter.body().written()))
+    }
+
+    /// The end of the last day that the candidate has agreed to, or the epoch.
+    #[doc(hidden)]
+    pub fn agreed_until(&self, journal: &Journal) -> Timestamp {
+        let days = self.messages(false).filter_map(|(letter, text)| {
+            let arrival = journal.arrival(letter).plus_ms(INVITATION_CLOCK_SKEW_MAX_MS);
+            let has_failed = journal.failed.contains_key(&letter.id());
+            Step::Agreed.read(text, letter.body().written().min(arrival)).filter(|_| !has_failed)
+        });
+        days.max().map_or(Timestamp::EPOCH, end_of)
+    }
+
+    /// In the candidate's home: the latest time at which the employer erases her acceptance. She knows only by when it
+    /// had arrived.
+    #[doc(hidden)]
+    pub fn latest_retention_end(&self, journal: &Journal) -> Option<Timestamp> {
+        let acceptance = self.acceptance()?;
+        let written = acceptance.body().written();
+        let answered = self.messages(true).next().map(|(letter, _)| letter.body().written());
+        let known = journal.arrived.get(&acceptance.id()).copied().into_iter().chain(answered);
+        let start = known.fold(written.plus_ms(LETTER_DELIVERY_MS), Timestamp::min).max(written);
+        Some(self.retained_until(start).max(self.agreed_until(journal)))
+    }
+
+    /// The end of the employer's period, which begins with the job's closing, a decision, or the conversation's end.
+    fn period_end(&self, journal: &Journal) -> Option<Timestamp> {
+        let days = u64::from(journal.keep_days?);
+        let decided =
+            self.messages(true).find(|(_, text)| Decision::read(text).is_some()).map(|(letter, _)| letter);
+        let ended = self.letters.iter().find(|letter| *letter.body().tidings() == Tidings::Ended);
+        let time = |letter: &Signed<Letter>| match self.is_employers(letter) {
+            true => letter.body().written(),
+            false => journal.arrival(letter),
+        };
+        Some(decided.into_iter().chain(ended).map(time).chain(journal.closes).min()?.plus_ms(days * DAY_MS))
+    }
+}
+
+impl Inquiries {
+    /// When the candidate's answer must be erased; `None` when none is held.
+    #[doc(hidden)]
+    pub fn retention_end(&self, number: u64, thread: &Thread) -> Result<Option<Timestamp>, StoreError> {
+        if !thread.sent {
+            return Ok(None);
+        }
+        let journal = self.journal(number)?;
+        let answered =
+            thread.letters.iter().find(|one| !thread.is_employers(one)).map(|one| journal.arrival(one));
+        let sql = "select at from presented where number = ?1";
+        let presented = self.0.row(sql, [super::integer(number)], |row| row.get(0).map(super::natural))?;
+        let Some(start) = presented.map(Timestamp::from_unix_ms).or(answered) else { return Ok(None) };
+        let end = thread.period_end(&journal).into_iter().fold(thread.retained_until(start), Timestamp::min);
+        // Earlier releases kept the letters after an erasure request.
+        Ok(Some(thread.recalled.filter(|at| *at >= start).unwrap_or(end.max(thread.agreed_until(&journal)))))
+    }
+
+    /// After this time neither party expects anything of a conversation that is over.
+    pub(super) fn last_activity(&self, number: u64, thread: &Thread) -> Result<Timestamp, StoreError> {
+        let journal = self.journal(number)?;
+        let times = [journal.heard, journal.erased, thread.latest_retention_end(&journal)];
+        Ok(times.into_iter().flatten().fold(thread.inquiry.body().reply_by(), Timestamp::max))
+    }
+}
