@@ -32,6 +32,7 @@ mod profiles;
 mod proofs;
 mod replication;
 mod replies;
+mod retention;
 mod saved_jobs;
 mod silence;
 mod statuses;

@@ -4,6 +4,7 @@
 //! All people and organisations are samples.
 
 mod browser;
+mod hiring;
 mod mail;
 mod phone;
 
@@ -126,7 +127,7 @@ impl Association {
     }
 
     /// A nurse comes by the e-mail with her licence, and everybody else by an invitation.
-    fn join(&self, member: usize) {
+    fn join(&self, member: usize) -> Browser {
         let trade = TRADES[member % TRADES.len()];
         let describe = |phone: &mut Browser| {
             phone.fill("Job title", trade).fill("Town", "Leeds").press("Continue").press("Save and continue");
@@ -137,11 +138,13 @@ impl Association {
             self.enter_code(&mut phone, member);
             describe(phone.follow("Home").follow("Review and publish").follow("Add your job and town"));
             phone.proceed().sees("You can be found until");
+            phone
         } else {
             let mut phone = Browser::open(&text(&self.hub.json(&["hub", "invite"])["link"]));
             describe(phone.follow("Create my profile"));
             self.enter_code(phone.fill("Your e-mail address", &address(member)).proceed(), member);
             phone.sees("You can be found until");
+            phone
         }
     }
 
@@ -203,7 +206,13 @@ fn an_associations_first_year() {
     let mut desk = guild.open_workspace(&mut console, "Sample Hospital", RECRUITER, false);
     let mut school = guild.open_workspace(&mut console, "Sample College", TEACHER, true);
     console.follow("Overview").sees("Employers: 1 · Schools: 1");
-    (0..MEMBERS).for_each(|member| guild.join(member));
+    let job = hiring::post(&mut desk);
+    for member in 0..MEMBERS {
+        let mut phone = guild.join(member);
+        if hiring::APPLICANTS.contains(&member) {
+            hiring::apply(&mut phone, &job, member);
+        }
+    }
 
     guild.advance_to(3);
     assert_eq!(guild.findable(), 20);
@@ -223,10 +232,14 @@ fn an_associations_first_year() {
     guild.advance_to(10);
     guild.hire(WARD_NURSE, 0, &["Verified by Sample Guild", "Verified by Sample College"]);
 
+    guild.fill_the_job();
+
     guild.advance_to(100);
     assert_eq!(guild.findable(), 2, "only those who renewed");
     // The session has ended.
     desk.follow("Jobs").sees("Sign in");
+
+    guild.erase_the_applicants();
 
     guild.advance_to(400);
     assert_eq!(guild.findable(), 2);
@@ -253,6 +266,8 @@ fn an_associations_first_year() {
             Vec::from_iter((first..=last).step_by(23))
         );
     }
+    // The nurse was hired on day 10, the applicants were told on day 70, and one agreed to stay through day 380.
+    assert_eq!(guild.days_of(RECRUITER, "deleted soon"), [176, 236, 367]);
     assert_eq!(guild.days_of(RECRUITER, "waits for you"), [10, 400]);
     assert_eq!(guild.mail.sent().len(), 125, "no e-mail is sent twice");
 }

@@ -75,7 +75,6 @@ test("from the invitation to a posted job in at most 12 actions", async (t) => {
   t.diagnostic(`${actions.count} actions`);
   assert.ok(actions.count <= 12);
   await look(page, "job");
-  await press(page, /^Show on the public job board/);
   const board = new Visitor(setting, guild.origin);
   const address = await eventually(async () => (await board.get("/jobs")).text.match(/href="(\/jobs\/[^"]+)"/)?.[1]);
   assert.match((await board.get(address)).text, /mailto:marta@example.org".*The people who run localhost host this employer/s);

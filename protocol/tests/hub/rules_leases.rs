@@ -284,3 +284,18 @@ fn an_employer_is_mailed_about_watched_replies_and_applications_at_a_limited_rat
     bench.reply(&member, &watched, message(6), false);
     assert_eq!(kinds_after(&mut bench, 5), []);
 }
+
+#[test]
+fn an_idle_mailbox_is_kept_on_request_for_at_most_400_days() {
+    for (asked, lasts) in [(10, 120), (250, 280), (9000, 400)] {
+        let member = key(1);
+        let mut bench = Bench::with_member(&member);
+        let keep = Action::Keep { until: bench.now.plus_ms(asked * DAY_MS) };
+        assert_eq!(bench.order(&key(2), keep.clone()), denied(Denial::NotMember));
+        assert_eq!(bench.order(&member, keep), DONE);
+        for (days, is_open) in [(lasts - 1, true), (3, false)] {
+            bench.wait(days * DAY_MS);
+            assert_eq!(bench.hub.has_mailbox(&bench.storage, &member.public()).unwrap(), is_open, "{asked}");
+        }
+    }
+}

@@ -7,7 +7,7 @@ use std::time::Duration;
 
 use knackmesh_protocol::{text::shown, vault::APP_PATH};
 
-use super::{ApplicationStatus, Inquiries};
+use super::{ApplicationStatus, Inquiries, OrganisationProfile};
 use crate::{
     api::{
         Error,
@@ -18,7 +18,7 @@ use crate::{
     },
     duties::Pass,
     hub_settings::HubSettings,
-    issuer::papers::UNSUBSCRIBE_PATH,
+    issuer::papers::{UNSUBSCRIBE_PATH, is_unfit_to_relay},
     language::{Language, Translate},
     mail::{Mail, MailError, Sessions},
 };
@@ -63,8 +63,12 @@ impl Inquiries<'_> {
         let (Some(address), Some(relay), Some(url)) = (address, hub.mail.clone(), &hub.url) else {
             return Ok(ApplicantMail::Impossible);
         };
+        let own = self.organisation().await?.unwrap_or_default();
+        if [&own.name, &own.contact, &one.role].iter().any(|text| is_unfit_to_relay(text)) {
+            return Ok(ApplicantMail::Impossible);
+        }
         let mail = match tenancy.permit_mail(None, address).await? {
-            MailPermit::Granted(token) => self.applicant_mail(one, address, url, &token).await?,
+            MailPermit::Granted(token) => self.applicant_mail(one, &own, address, url, &token).await?,
             MailPermit::Later(_) => return Ok(ApplicantMail::Due),
             MailPermit::Never(_) => return Ok(ApplicantMail::Impossible),
         };
@@ -78,9 +82,8 @@ impl Inquiries<'_> {
     }
 
     /// In the language of the workspace's owner.
-    async fn applicant_mail(&self, one: &Unreached, to: &str, url: &str, token: &str) -> Result<Mail, Error> {
-        let (team, own) =
-            (self.client.workspace().team().await?, self.organisation().await?.unwrap_or_default());
+    async fn applicant_mail(&self, one: &Unreached, own: &OrganisationProfile, to: &str, url: &str, token: &str) -> Result<Mail, Error> {
+        let team = self.client.workspace().team().await?;
         let language = team.owners().find_map(|owner| Language::of_tag(&owner.language)).unwrap_or_default();
         let news = match &one.news {
             News::Message => language.say("applicant-mail-message"),

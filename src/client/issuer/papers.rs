@@ -190,12 +190,7 @@ impl Papers {
             .header("Subject", Raw::new(encoded(&subject).unwrap_or(subject)))
             .text_body(self.letter(pickup));
         if let (Some(from), Some((hub, _)), Some((_, reply_to))) = (from, &self.host, &self.relayed) {
-            // Anybody's school writes in the hub's name, so its words must not lead anywhere.
-            let is_unfit = |text: &&String| {
-                text.len() > HEADER_VALUE_BYTES_MAX
-                    || ["://", "www."].iter().any(|mark| text.to_lowercase().contains(mark))
-            };
-            if [name, achievement, issuer_name].iter().any(is_unfit) {
+            if [name, achievement, issuer_name].iter().any(|text| is_unfit_to_relay(text)) {
                 let why = "the hub sends no name or title that is very long or holds a web address";
                 return Err(Error::new(Exit::Refused, why, "download the e-mail, and send it yourself"));
             }
@@ -430,3 +425,9 @@ pub fn stem(row: &PickupRow) -> String {
 fn failed(cause: impl ToString) -> Error {
     Error::new(Exit::Failed, cause.to_string(), "report this")
 }
+
+/// Any organisation writes in the hub's name, so its words must not lead anywhere.
+pub(crate) fn is_unfit_to_relay(text: &str) -> bool {
+    text.len() > HEADER_VALUE_BYTES_MAX || ["://", "www."].iter().any(|mark| text.to_lowercase().contains(mark))
+}
+

@@ -14,14 +14,14 @@ const POSTS: [(&str, &str); 5] = [
     (
         "inquire",
         "/conversations/{number}/interview /conversations/{number}/interview/answer /conversations/{number}/interview/calendar \
-         /end /inquire /message /saved-jobs/{number}/contact /saved-jobs/{number}/fill /saved-jobs/{number}/note \
+         /end /extend /inquire /message /saved-jobs/{number}/contact /saved-jobs/{number}/fill /saved-jobs/{number}/note \
          /saved-jobs/{number}/rate /saved-jobs/{number}/shortlist /templates",
     ),
     ("issue", "/issue /issue/batch /pickups /pickups/{number}/resend /pickups/{number}/revoke"),
     (
         "publish",
         "/accept /applications /applications/cancel /block /check-website /collect /courses /courses/withdraw /decline \
-         /hubs /hubs/confirm /hubs/leave /joined-hubs /joined-hubs/confirm /joined-hubs/mail /levels \
+         /extend/agree /hubs /hubs/confirm /hubs/leave /joined-hubs /joined-hubs/confirm /joined-hubs/mail /levels \
          /organisation /organisation/verification /place /postings \
          /postings/withdraw /publish /rules /saved-jobs/{number} /saved-jobs/{number}/delete /saved-jobs/{number}/posting \
          /withdraw",

@@ -23,7 +23,7 @@ use knackmesh::{
     api::{Code, Error, InquiryState, InviteOrder, ProfileOrder},
     client::{
         hub::UseHub,
-        inquiry::{Acceptance, Attachment, OrganisationProfile, Proposal},
+        inquiry::{Acceptance, ApplicationStatus, Attachment, OrganisationProfile, Proposal},
         issuer::{Certificate, CollectionState, PickupState},
         jobs::{Advert, ApplicationState, GainLine, Input, OfferFile, OfferLine},
         publication::Publish,
@@ -37,6 +37,7 @@ use knackmesh_protocol::{
     hub::request::{Action, Order, Request, Response},
     interview::Step,
     limits::MESSAGE_BYTES_MAX,
+    posting::end_of,
     role::Cost,
     team::State,
     vocabulary::Vocabulary,
@@ -48,7 +49,7 @@ use tokio::time::Instant;
 use self::party::Party;
 use crate::harness::world;
 
-const ROWS: [&str; 32] = [
+const ROWS: [&str; 35] = [
     "job posting",
     "course posting",
     "advert",
@@ -65,6 +66,9 @@ const ROWS: [&str; 32] = [
     "accepted interview",
     "cancelled interview",
     "last message",
+    "decision",
+    "request to extend",
+    "agreement to extend",
     "erasure request",
     "signed deletion",
     "application",
@@ -415,6 +419,7 @@ async fn everything_arrives(column: Column) -> Result<(), Error> {
     organisation.team().assign("", Vec::new()).await?;
     organisation.team().finish("").await?;
     organisation.inquiry().write(sent, "Tuesday?").await?;
+    organisation.inquiry().request_extension(sent, None).await?;
     let mut proposal = Proposal::at("2099-01-13 10:00+01:00")?;
     proposal.place = "Sample Street".to_owned();
     organisation.inquiry().propose_interview(sent, proposal).await?;
@@ -441,6 +446,10 @@ async fn everything_arrives(column: Column) -> Result<(), Error> {
         has_letter(&person, application, "Thank you for applying").await?
     );
     arrives!(story, "last message", has_letter(&person, application, "The job is taken").await?);
+    arrives!(story, "decision", person.jobs().applications().await?[0].status == Some(ApplicationStatus::NotSelected));
+    let day = until!("request to extend", person.inquiry().retention(received).await?.and_then(|one| one.requested));
+    story.seen.insert("request to extend");
+    person.inquiry().agree_to_extension(received, day).await?;
     arrives!(story, "assignment", person.team().status("").await?.places[0].member.is_some());
     arrives!(story, "end of the work", person.team().status("").await?.finished);
     let is_closed = |error: Error| error.code == Code::POSTING_CLOSED;
@@ -454,6 +463,7 @@ async fn everything_arrives(column: Column) -> Result<(), Error> {
     let organisation = story.begin(ORGANISATION).await;
     arrives!(story, "holder's message", has_letter(&organisation, sent, "Friday").await?);
     arrives!(story, "accepted interview", interview_is(&organisation, sent, Step::Accepted).await?);
+    arrives!(story, "agreement to extend", organisation.inquiry().retention(sent).await?.is_some_and(|one| one.until == end_of(day)));
     organisation.inquiry().cancel_interview(sent, 1, "").await?;
     arrives!(story, "agreement", organisation.team().status("").await?.row.state == State::Complete);
     story.end(ORGANISATION, organisation).await;

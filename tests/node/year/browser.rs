@@ -107,6 +107,12 @@ impl Browser {
         self.text_of(id).split(' ').find(|word| word.starts_with("https:")).expect("a link").to_owned()
     }
 
+    /// Where a link leads.
+    #[track_caller]
+    pub fn target(&self, words: &str) -> String {
+        self.url.join(self.page[self.named("a", words)].get("href").unwrap_or_default()).expect("a link").into()
+    }
+
     pub fn text(&self) -> String {
         self.page[0].words()
     }

@@ -14,6 +14,7 @@ use super::{
 use crate::{
     api::Error,
     client::jobs::{BoardState, HostingState, PostingAtHub},
+    hub_settings::{Audience, HubSettings},
 };
 
 /// Whether a form should offer the job board.
@@ -24,7 +25,7 @@ pub(crate) async fn has_hub(site: &Site) -> Result<bool, Error> {
 
 /// Whether this is a workspace of a hub that has a public job board. Its jobs go there by default.
 pub(crate) fn is_hosted_with_board(site: &Site) -> Result<bool, Error> {
-    Ok(crate::hub_settings::HubSettings::of_host(site.home())?.is_some_and(|hub| !hub.members_only))
+    Ok(HubSettings::of_host(site.home())?.is_some_and(|hub| hub.audience == Audience::Network))
 }
 
 pub(crate) fn board_checkbox(form: &Form) -> Markup {

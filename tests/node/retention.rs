@@ -1,0 +1,140 @@
+//! How long an employer keeps an application, and what its applicant reads. The two are members of a hub, and run no node.
+
+use std::fs;
+
+use knackmesh_protocol::terms::Availability;
+use serde_json::Value;
+
+use crate::{
+    consent::holding,
+    harness::{Knack, text, world},
+    hub::fixture,
+};
+
+const JOB: &str = "Welder";
+const NAME: &str = "Wanda Sample";
+
+fn date(day: u64) -> String {
+    Availability::from_now(world::START.plus_ms(day * 86_400_000)).to_string()
+}
+
+struct Hiring {
+    _hub: Knack,
+    firm: Knack,
+    welder: Knack,
+}
+
+impl Hiring {
+    /// She has applied on day 0 to a job that closes on day 9, and whose applications are kept for 30 days after that.
+    fn new() -> Hiring {
+        let (hub, [firm, welder]) = (fixture::hub("hub"), Knack::cast(["firm", "welder"]));
+        for member in [&firm, &welder] {
+            member.json(&["hub", "use", &fixture::address(&hub)]);
+        }
+        firm.json(&["inquiry", "organisation", "--name", "Sample Works", "--contact", "jobs@example.org"]);
+        let hiring = Hiring { _hub: hub, firm, welder };
+        hiring.save(9, &["--keep", "30"]);
+        hiring.firm.json(&["job", "saved", "post", "1"]);
+        let sent = hiring.welder.run(&["job", "apply", JOB, "--send", "--name", NAME, "--contact", "wanda@example.org"]);
+        assert!(sent.stderr.contains("at most 40 days"), "{sent:?}");
+        assert_eq!(hiring.ends(), date(40));
+        assert_eq!(hiring.status(), "applied");
+        hiring
+    }
+
+    fn save(&self, closes: u64, options: &[&str]) {
+        let file = self.firm.file("advert.txt");
+        let advert = format!("{JOB}\nLocation: Leeds, United Kingdom\nClosing date: {}\n", date(closes));
+        fs::write(&file, advert).expect("written");
+        self.firm.json(&[&["job", "save", &file], options].concat());
+    }
+
+    /// The day on which the employer erases the application.
+    fn ends(&self) -> String {
+        text(&self.firm.json(&["inquiry", "show", "1"])["retention"]["until"])[..10].to_owned()
+    }
+
+    fn status(&self) -> Value {
+        let status = self.welder.json(&["inquiry", "inbox"])[0]["status"].take();
+        assert_eq!(self.welder.json(&["job", "applications"])[0]["status"], status);
+        status
+    }
+
+    fn reminders(&self) -> String {
+        self.firm.run(&["inquiry", "list"]).stderr
+    }
+}
+
+#[test]
+#[virtual_time]
+fn an_undecided_application_is_announced_closed_and_erased_after_the_employers_period() {
+    let hiring = Hiring::new();
+    hiring.save(200, &["--replace", "1"]);
+    assert_eq!(hiring.ends(), date(40), "a later closing date extends nothing");
+    world::advance(2);
+    hiring.firm.json(&["job", "saved", "withdraw", "1"]);
+    hiring.save(200, &["--replace", "1", "--keep", "365"]);
+    hiring.firm.json(&["job", "saved", "post", "1"]);
+    assert_eq!(hiring.ends(), date(32), "nor does posting it again");
+
+    world::advance(15);
+    assert!(!hiring.reminders().contains("is erased"));
+    world::advance(1);
+    assert!(hiring.reminders().contains("inquiry 1 is erased"));
+    world::advance(15);
+    assert!(hiring.firm.json(&["inquiry", "show", "1"])["erased"].is_string());
+    assert_eq!(holding(hiring.firm.home(), NAME.as_bytes()), [""; 0]);
+    assert_eq!(hiring.status(), "closed");
+}
+
+#[test]
+#[virtual_time]
+fn only_her_agreement_extends_retention_and_an_erasure_request_still_ends_it() {
+    let hiring @ Hiring { firm, welder, .. } = &Hiring::new();
+    let agree = |day| welder.run(&["inquiry", "extend", "1", "--agree", "--until", &date(day)]);
+    assert!(agree(225).stderr.contains("no open request"));
+    for day in [30, 366] {
+        assert!(firm.run(&["inquiry", "extend", "1", "--until", &date(day)]).stderr.contains("the day must be"));
+    }
+    firm.json(&["inquiry", "message", "1", &format!("I agree that you keep my application until {}.", date(300))]);
+    firm.json(&["inquiry", "interview", "1", "--at", &format!("{} 10:00+00:00", date(45))]);
+    assert_eq!((hiring.ends(), hiring.status()), (date(40), "interview".into()));
+
+    // The interview has prompted the request.
+    agree(225).ok();
+    assert_eq!(hiring.ends(), date(226));
+    assert!(text(&welder.json(&["seen-by"])[0]["until"]).starts_with(&date(226)));
+    world::advance(50);
+    assert_eq!((hiring.ends(), hiring.status()), (date(226), "interview".into()));
+    welder.json(&["withdraw", "--all"]);
+    assert_eq!(hiring.status(), "withdrawn");
+    assert!(firm.json(&["inquiry", "show", "1"])["erased"].is_string());
+}
+
+#[test]
+#[virtual_time]
+fn an_ending_reads_as_not_selected_and_starts_the_period() {
+    let hiring = Hiring::new();
+    hiring.firm.json(&["inquiry", "end", "1"]);
+    assert!(hiring.reminders().contains("write to wanda@example.org"));
+    assert_eq!((hiring.ends(), hiring.status()), (date(30), "not_selected".into()));
+}
+
+#[test]
+#[virtual_time]
+fn a_deleted_job_reads_as_closed() {
+    let hiring = Hiring::new();
+    hiring.firm.json(&["job", "saved", "delete", "1"]);
+    assert_eq!((hiring.ends(), hiring.status()), (date(30), "closed".into()));
+}
+
+#[test]
+#[virtual_time]
+fn an_application_closes_also_if_its_employer_never_returns() {
+    let hiring = Hiring::new();
+    hiring.firm.json(&["inquiry", "interview", "1", "--at", &format!("{} 10:00+00:00", date(45))]);
+    assert_eq!((hiring.ends(), hiring.status()), (date(40), "interview".into()));
+    world::advance(41);
+    assert_eq!(hiring.status(), "closed");
+    assert_eq!(hiring.welder.json(&["inquiry", "interview", "1"])["state"], "cancelled");
+}

@@ -1,0 +1,105 @@
+//! A job that is open for ten weeks, with 14 members and a visitor as its applicants.
+
+use std::ops::Range;
+
+use knackmesh_protocol::terms::Availability;
+
+use super::{Association, MEMBERS, RECRUITER, WORK, address, browser::Browser, name};
+use crate::harness::world;
+
+pub const APPLICANTS: Range<usize> = 6..MEMBERS;
+/// She confirms no address, and never opens the app again.
+const VISITOR: usize = MEMBERS;
+const HIRED: usize = 8;
+const STAYS: usize = 13;
+const WITHDRAWS: usize = 6;
+const TITLE: &str = "Canteen Cook";
+const ADVERT: &str = "Canteen Cook\nLocation: Leeds, United Kingdom\n\nRequirements:\n- use cooking techniques\n";
+
+fn date(day: u64) -> String {
+    Availability::from_now(world::START.plus_ms(day * 86_400_000)).to_string()
+}
+
+/// Posts the job with the form's defaults, and returns the link of Apply on the board.
+pub fn post(desk: &mut Browser) -> String {
+    desk.fill("Job advert", ADVERT).press("Read the advert").press("Save and find matches");
+    desk.follow("Post this job").sees(&format!("{RECRUITER} Change it")).fill("Closing date", &date(70)).proceed();
+    let link = Browser::open("https://localhost:8443/jobs").follow(TITLE).target("Apply");
+    let mut phone = Browser::open(&link);
+    phone.fill("Your name", &name(VISITOR)).fill("E-mail or phone", &address(VISITOR));
+    phone.attach("CV", "cv.txt", "Sample CV").proceed().sees("Your application is sent");
+    link
+}
+
+pub fn apply(phone: &mut Browser, link: &str, member: usize) {
+    phone.go(link).sees("keeps your application for at most 251 days");
+    phone.fill("Your name", &name(member)).proceed().sees("Your application is sent").sees(&address(member));
+}
+
+impl Association {
+    fn messages(&self) -> Browser {
+        self.sign_in_at_work(&format!("{WORK}/inbox"), RECRUITER)
+    }
+
+    fn opens_news(&self, member: usize) -> Browser {
+        self.sign_in(self.mail.read(&address(member), "waiting for you").link("/app/"), member)
+    }
+
+    /// The applicants whose names the recruiter can still read.
+    fn held(&self) -> Vec<usize> {
+        let text = self.messages().text();
+        (APPLICANTS.start..=VISITOR).filter(|one| text.contains(&format!("{} ", name(*one)))).collect()
+    }
+
+    fn visitor_reads(&self, words: &str) {
+        let mail = self.mail.read(&address(VISITOR), "Your application to Sample Hospital");
+        assert!(mail.text.contains(words) && mail.text.contains(RECRUITER), "{mail:?}");
+    }
+
+    /// Days 12 to 70.
+    pub fn fill_the_job(&self) {
+        self.advance_to(12);
+        assert_eq!(self.held().len(), 15);
+        let mut phone = self.sign_in("https://localhost:8443/app/seen-by", WITHDRAWS);
+        phone.press("to delete my data").follow("Messages").sees("Withdrawn");
+        drop(phone);
+
+        self.advance_to(55);
+        let mut desk = self.messages();
+        for applicant in [HIRED, VISITOR] {
+            desk.follow(&name(applicant)).fill("Day", &date(60)).fill("Time", "10:00").press("Send the proposal");
+        }
+        self.visitor_reads(&format!("invites you to an interview: {} 10:00", date(60)));
+        desk.follow(&name(STAYS)).sees(&format!("For details, write to {}", address(VISITOR)));
+        desk.fill("Keep until", &date(380)).press("Ask for consent");
+        self.opens_news(HIRED).follow(TITLE).press("Accept this time").sees("Interview confirmed");
+        self.opens_news(STAYS).follow(TITLE).press("Yes, keep it").sees("I agree that you keep my application");
+
+        self.advance_to(60);
+        desk.follow(&name(HIRED)).sees("Interview confirmed");
+
+        self.advance_to(70);
+        desk.follow("Jobs").follow(TITLE).follow("Position filled").tick(&name(HIRED)).proceed();
+        self.visitor_reads("You were not selected");
+        self.opens_news(HIRED).sees("Hired").follow("Home").sees("Hired");
+        self.opens_news(STAYS).sees("Not selected");
+        for member in APPLICANTS.filter(|one| ![HIRED, STAYS, WITHDRAWS].contains(one)) {
+            assert_eq!(self.mail.read(&address(member), "waiting for you").day, 70);
+        }
+    }
+
+    /// Days 249 to 381. The employer's 180 days began on day 70.
+    pub fn erase_the_applicants(&self) {
+        self.advance_to(249);
+        assert_eq!(self.held(), Vec::from_iter(WITHDRAWS + 1..=VISITOR));
+        self.messages().sees("13 applications are deleted soon");
+        self.advance_to(251);
+        assert_eq!(self.held(), [STAYS]);
+        // Her mailbox has outlasted 180 idle days.
+        self.opens_news(HIRED).sees("Hired").sees("Ended the conversation");
+        self.advance_to(380);
+        assert_eq!(self.held(), [STAYS]);
+        self.advance_to(381);
+        assert_eq!(self.held(), [0; 0]);
+    }
+}
