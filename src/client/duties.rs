@@ -11,7 +11,7 @@ use self::{
     Place::{BesideCommand, Command, Node, Phone, Workspace},
     Visit::{Change, Opening, Poll},
     scheduler::{Duty, duty},
-    waking::Wake::{Asked, Exchange, Interval, Mail, Peers, Served, Store, Summaries},
+    waking::Wake::{Asked, Conversations, Exchange, Interval, Mail, Peers, Served, Store, Summaries},
 };
 pub(crate) use self::{
     retries::{Retries, Retry},
@@ -70,7 +70,7 @@ const DUTIES: &[Duty] = &[
     duty!("requests" [Node, Workspace, Command, Phone(Poll)] seconds(60), [Exchange, Store, Peers] => |pass, state| pass.client.hub().requests_pass(pass, state)),
     duty!("links" [Node, Workspace, Command, Phone(Change)] seconds(3), [Store] => |pass, state| pass.client.shares().links_pass(pass, state)),
     duty!("award status" [Node, Command] seconds(10 * 60), [Exchange, Store] => |pass, state| pass.client.team().awards_pass(pass, state)),
-    duty!("messages" [Node, Workspace, Command, Phone(Poll)] seconds(60), [Exchange, Store, Peers] => |pass, state| pass.client.hub().messages_pass(pass, state)),
+    duty!("messages" [Node, Workspace, Command, Phone(Poll)] seconds(60), [Exchange, Conversations, Store, Peers] => |pass, state| pass.client.hub().messages_pass(pass, state)),
     duty!("mailbox" [Node, Command, Phone(Poll)] seconds(3), [Store] => |pass, state| pass.client.inquiry().mailbox_pass(pass, state)),
     duty!("node lookups" [Node, BesideCommand] seconds(3), [] => |pass| pass.client.hub().lookups_pass(pass)),
     duty!("hub postings" [Node] seconds(3), [Store, Peers] => |pass| pass.client.hub().follow_postings(pass)),

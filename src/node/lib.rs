@@ -24,6 +24,7 @@ pub mod index;
 
 pub mod language;
 pub mod qr;
+mod shared_index;
 
 pub mod markup;
 

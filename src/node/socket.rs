@@ -4,7 +4,7 @@
 
 use std::{io, path::Path, time::Duration};
 
-use knackmesh_protocol::limits::CONTROL_BYTES_MAX;
+use knackmesh_protocol::{id::NodeId, limits::CONTROL_BYTES_MAX};
 use serde::{Deserialize, Serialize, de::DeserializeOwned};
 use serde_json::Value;
 use tokio::{
@@ -20,6 +20,7 @@ use crate::{
         method::{Call, not_understood},
     },
     home::Home,
+    shared_index::SharedIndex,
     system::control::{self, Incoming, Listener},
 };
 
@@ -33,6 +34,8 @@ pub type Errand = (Request, oneshot::Sender<Result<Reply, Refusal>>);
 pub(crate) enum Pending {
     Request(Request, oneshot::Sender<Result<Reply, Error>>),
     Call(Call, oneshot::Sender<Result<Value, Error>>),
+    /// A workspace asks its hub for one search.
+    Index(NodeId, oneshot::Sender<Result<SharedIndex, Error>>),
 }
 
 /// [`Answer`](crate::api::Answer) for any type of result.
@@ -103,6 +106,12 @@ impl Handle {
             return sleep(pause).await;
         }
         self.signals_after(seen).await;
+    }
+
+    /// This hub's index, for one search of a workspace.
+    pub(crate) async fn index_for(&self, workspace: NodeId) -> Result<SharedIndex, Error> {
+        let Channel::Node(node, _) = &self.0 else { return Err(stopped()) };
+        round_trip(node, |sender| Pending::Index(workspace, sender)).await?
     }
 
     /// Asks the node and waits.

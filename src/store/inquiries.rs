@@ -481,8 +481,8 @@ impl Inquiries {
     /// # Errors
     /// When the disk refuses.
     pub fn post(&self, parcel: &Parcel) -> Result<(), StoreError> {
-        let sql = "insert into parcels (receiver, value) values (?1, ?2)";
-        let row = params![parcel.to.as_bytes(), wire::encode(parcel)];
+        let sql = "insert into parcels (receiver, value, inquiry) values (?1, ?2, ?3)";
+        let row = params![parcel.to.as_bytes(), wire::encode(parcel), &parcel.inquiry.0[..]];
         self.0.execute(sql, row)
     }
 

@@ -60,6 +60,22 @@ pub(super) struct ItemTable {
 pub struct ItemReader(Weak<Committed>);
 
 impl ItemReader {
+    /// The id of a view's summary, which is not decoded; `None` for a tombstone.
+    pub fn summary_id(&self, view: &PublicKey, or_restricted: bool) -> Result<Option<Id>, StoreError> {
+        let kind = if or_restricted { RESTRICTED } else { PUBLIC };
+        self.id("select id from items where view = ?1 and kind <= ?2", params![view.as_bytes(), kind])
+    }
+
+    /// The id of the item that was stored last.
+    pub fn last_id(&self) -> Result<Option<Id>, StoreError> {
+        self.id("select id from items order by serial desc limit 1", [])
+    }
+
+    fn id(&self, sql: &str, params: impl Params) -> Result<Option<Id>, StoreError> {
+        let file = self.0.upgrade().ok_or_else(|| StoreError::Refused("the file is closed".to_owned()))?;
+        Ok(file.marking(file.database.cell(sql, params))?.map(Id))
+    }
+
     /// The summary of a view; `None` for a tombstone.
     pub fn summary(&self, view: &PublicKey) -> Result<Option<Signed<Summary>>, StoreError> {
         let item = self.0.upgrade().map_or(Ok(None), |file| file.get(view))?;

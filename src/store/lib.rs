@@ -82,6 +82,8 @@ use self::database::{Database, Form};
 pub use self::erasure::Erasure;
 pub use self::item_table::ItemReader;
 pub use self::postings::KeptPosting;
+pub use self::saved_jobs::scores::{LastSearch, RankedMatch, Verdict};
+#[doc(hidden)]
 pub use self::saved_jobs::{Mark as CandidateMark, Marks, Match, MatchFacts};
 pub use self::snapshot::parts_folder;
 pub use self::trends::Origin;
@@ -136,8 +138,12 @@ const FORM: Form = Form {
             hub::mailboxes::TABLES,
         ],
         &[shares::TABLES, mails::TABLES],
-        // Format 10 adds no table. It keeps out releases that would ignore records, such as a hub's bars.
-        &[],
+        // Format 10 also keeps out releases that would ignore records, such as a hub's bars.
+        &[
+            // Format 10.
+            saved_jobs::scores::TABLES,
+            hub::routes::INDEXES,
+        ],
     ],
 };
 

@@ -1,8 +1,9 @@
 //! Saved jobs, the published summaries that match them, and the inquiries that were sent for them.
 
 mod marks;
+pub(crate) mod scores;
 
-use std::collections::BTreeSet;
+use std::collections::BTreeMap;
 
 use knackmesh_protocol::{
     hub::series,
@@ -19,6 +20,7 @@ use rusqlite::params;
 use serde::{Deserialize, Serialize};
 
 pub use self::marks::{Mark, Marks};
+use self::scores::RankedMatch;
 use super::{Store, StoreError, database::Database, decode, integer, natural};
 
 pub(super) const TABLES: &str = "
@@ -128,24 +130,31 @@ impl SavedJobs<'_> {
         self.0.execute("delete from saved_jobs where number = ?1", [integer(job)])
     }
 
-    /// Replaces the matches of a job, best first. Those that it had keep their history. Returns whether any is new.
+    /// Replaces the matches of a job. Those that it had keep their history. Returns whether any is new.
     pub fn set_matches(
         &self,
         job: u64,
-        matches: &[Match],
+        matches: &[RankedMatch],
         now: Timestamp,
         has_webhook: bool,
     ) -> Result<bool, StoreError> {
-        let known =
-            self.0.rows("select view from job_matches where job = ?1", [integer(job)], |row| row.get(0))?;
-        let (mut former, mut has_new): (BTreeSet<String>, _) = (known.into_iter().collect(), false);
+        let sql = "select view, rank from job_matches where job = ?1";
+        let known = self.0.rows(sql, [integer(job)], |row| row.try_into())?;
+        let (mut former, mut has_new): (BTreeMap<String, i64>, _) = (known.into_iter().collect(), false);
         let sql =
             "insert into job_matches (job, view, rank, is_nearby, expires, found, is_announced, value, seen)
             values (?1, ?2, ?3, ?4, ?5, ?6, ?7, ?8, ?9)
             on conflict (job, view) do update set rank = ?3, is_nearby = ?4, expires = ?5, value = ?8";
-        for (rank, one) in (0_i64..).zip(matches) {
-            let (view, expires) = (one.summary.body().view().to_string(), one.summary.body().expires());
-            let is_listed = former.remove(&view);
+        for RankedMatch { view, rank, scored } in matches {
+            let view = view.to_string();
+            let former_rank = former.remove(&view);
+            let Some(one) = scored else {
+                if former_rank != Some(*rank) {
+                    self.set_rank(job, &view, *rank)?;
+                }
+                continue;
+            };
+            let (is_listed, expires) = (former_rank.is_some(), one.summary.body().expires());
             let history = self.remember_member(job, one.summary.body(), now)?;
             has_new |= !is_listed && history.is_none();
             let (found, seen) = history.unwrap_or((integer(now.unix_ms()), None));
@@ -156,7 +165,7 @@ impl SavedJobs<'_> {
                 params![integer(job), view, rank, one.is_nearby, expires, found, is_announced, value, seen],
             )?;
         }
-        for view in former {
+        for view in former.into_keys() {
             self.0.execute(
                 "delete from job_matches where job = ?1 and view = ?2",
                 params![integer(job), view],
@@ -190,12 +199,9 @@ impl SavedJobs<'_> {
         Ok(history)
     }
 
-    /// Puts matches in another order, best first.
-    pub fn set_ranks(&self, job: u64, matches: &[Match]) -> Result<(), StoreError> {
+    pub fn set_rank(&self, job: u64, view: &str, rank: i64) -> Result<(), StoreError> {
         let sql = "update job_matches set rank = ?3 where job = ?1 and view = ?2 and rank != ?3";
-        (0_i64..).zip(matches).try_for_each(|(rank, one)| {
-            self.0.execute(sql, params![integer(job), one.summary.body().view().to_string(), rank])
-        })
+        self.0.execute(sql, params![integer(job), view, rank])
     }
 
     /// By pseudonym. No summary is decoded.
@@ -216,13 +222,13 @@ impl SavedJobs<'_> {
     pub fn clear_matches(&self, job: u64) -> Result<(), StoreError> {
         self.clear_marks(job)?;
         self.0.execute("delete from job_members where job = ?1", [integer(job)])?;
+        self.clear_scores(Some(job))?;
         self.0.execute("delete from job_matches where job = ?1", [integer(job)])
     }
 
     /// The matches that have not expired, best first.
     pub fn match_heads(&self, job: u64, now: Timestamp) -> Result<Vec<MatchHead>, StoreError> {
-        let sql =
-            "select view, is_nearby, seen from job_matches where job = ?1 and expires > ?2 order by rank";
+        let sql = "select view, is_nearby, seen from job_matches where job = ?1 and expires > ?2 order by rank, view";
         self.0.rows(sql, [integer(job), integer(now.unix_ms())], |row| {
             let seen = row.get::<_, Option<i64>>(2)?.map(|at| Timestamp::from_unix_ms(natural(at)));
             Ok(MatchHead { view: row.get(0)?, is_nearby: row.get(1)?, seen })
@@ -244,6 +250,9 @@ impl SavedJobs<'_> {
 
     /// Deletes a pseudonym from the matches of all jobs; the greatest ceiling stands for an erasure. Returns whether it was there, and writes nothing otherwise.
     pub fn forget(&self, view: &PublicKey, ceiling: u64) -> Result<bool, StoreError> {
+        if ceiling == u64::MAX {
+            self.clear_scores(None)?;
+        }
         let withdrawn = "job_members where digest = ?1 and sequence <= ?2";
         let was_member = self.delete_any(withdrawn, params![digest(view), integer(ceiling)])?;
         let was_marked = self.forget_marks(&view.to_string(), ceiling == u64::MAX)?;
@@ -272,6 +281,7 @@ impl SavedJobs<'_> {
             .map_or(Ok(()), |job| self.put_mark(job, &view.to_string(), &Mark::default()))?;
         let sql = "delete from job_members where digest = ?2 and job = (select job from job_inquiries where inquiry = ?1)";
         self.0.execute(sql, params![integer(inquiry), digest(view)])?;
+        self.job_of(inquiry)?.map_or(Ok(()), |job| self.clear_scores(Some(job)))?;
         let sql = "delete from job_matches where view = ?2 and job = (select job from job_inquiries where inquiry = ?1)";
         self.0.execute(sql, params![integer(inquiry), view.to_string()])
     }

@@ -16,6 +16,7 @@ use crate::{
         hub::exchange::{AwaitSignals, Signals},
     },
     hub_settings::HubSettings,
+    workspace::Tenancy,
 };
 
 /// The pause before a node that sent no signals is asked again.
@@ -32,6 +33,8 @@ pub(super) enum Wake {
     Interval,
     /// At once: there is something to send or fetch.
     Exchange,
+    /// At once: the same in single conversations of a workspace.
+    Conversations,
     /// At once: the hub's e-mails have changed.
     Mail,
     /// The home's own records or its settings have changed.
@@ -59,6 +62,7 @@ impl Wake {
         let watched = |Events { node, edits, host }: &Events| match self {
             Wake::Interval => [0; 3],
             Wake::Exchange => [node.changed, node.asked, node.connected],
+            Wake::Conversations => [node.conversations, 0, 0],
             Wake::Mail => [node.codes, node.mail_at.map_or(u64::MAX, |at| at.unix_ms()), 0],
             Wake::Store => [node.stored, node.changed, *edits],
             Wake::Asked => [node.asked, 0, 0],
@@ -83,7 +87,7 @@ pub(super) async fn until_due(
         for wake in duty.wakes {
             let has_happened = wake.has_happened(&seen, &new);
             if seen.node.reset != new.node.reset
-                || (has_happened && matches!(wake, Wake::Exchange | Wake::Mail))
+                || (has_happened && matches!(wake, Wake::Exchange | Wake::Conversations | Wake::Mail))
             {
                 return;
             }
@@ -108,7 +112,7 @@ fn next_multiple(time: Duration, interval: Duration) -> Duration {
 pub(super) async fn listen(client: &Client, events: &watch::Sender<Events>) {
     let beside = async {
         match &client.tenancy {
-            Some(tenancy) => watch_host(tenancy.hub(), events).await,
+            Some(tenancy) => watch_host(tenancy, events).await,
             None => watch_settings(client, events).await,
         }
     };
@@ -163,13 +167,18 @@ async fn watch_settings(client: &Client, events: &watch::Sender<Events>) {
     }
 }
 
-/// A hub with peers also searches what they hold, of which it hears nothing.
-async fn watch_host(hub: &Client, events: &watch::Sender<Events>) {
+/// A hub that lacks some people also searches its peers, of whose news it hears nothing.
+async fn watch_host(tenancy: &Tenancy, events: &watch::Sender<Events>) {
+    let (hub, mut asked_peers) = (tenancy.hub(), false);
     let mut seen = Signals::default();
     loop {
         // The default differs from the signals of a hub with peers, so that one answers at once.
         let new = signals_after(hub, if seen.has_peers { Signals::default() } else { seen }).await.ok();
-        let has_news = new.is_none_or(|new| new.has_peers || new.summaries != seen.summaries);
+        let asks_peers = new.is_some_and(|new| new.has_peers) && !tenancy.holds_everybody().await;
+        let has_news = std::mem::replace(&mut asked_peers, asks_peers)
+            || new.is_none_or(|new| {
+                asks_peers || (new.summaries, new.has_peers) != (seen.summaries, seen.has_peers)
+            });
         seen = new.unwrap_or(seen);
         if has_news {
             events.send_modify(|events| events.host += 1);
@@ -199,6 +208,7 @@ mod tests {
         let idle = Signals::default();
         assert!(woken_at_once(Signals { stored: 1, peers: 1, summaries: 1, served: 1, ..idle }).is_empty());
         assert_eq!(woken_at_once(Signals { codes: 1, ..idle }), ["hub mail"]);
+        assert_eq!(woken_at_once(Signals { conversations: 1, ..idle }), ["messages"]);
         assert_eq!(
             woken_at_once(Signals { changed: 1, ..idle }),
             ["directories", "requests", "award status", "messages"]

@@ -2,19 +2,28 @@
 
 use std::time::Duration;
 
+use knackmesh_protocol::limits::HUB_GATEWAY_EVERY_MS;
 use tokio::time::Instant;
 
 use super::Hiring;
 use crate::{
     api::{
         Error,
-        hiring::methods::{Activity, SearchJob, TendJobs},
+        hiring::{
+            SavedJob,
+            methods::{Activity, SearchJob, TendJobs},
+        },
+        hub::search::Subject,
+        search::proof::RefreshProofs,
     },
     duties::Pass,
+    workspace::Tenancy,
 };
 
 /// The longest pause between the searches of two jobs.
 const BREAK_MAX: Duration = Duration::from_secs(2);
+/// The shortest in a workspace, which leaves its hub's burst of searches to recruiters.
+const HOSTED_BREAK: Duration = Duration::from_millis(HUB_GATEWAY_EVERY_MS);
 /// How long a steady stream of summaries may put off a search of the local index.
 const DEBOUNCE_MAX: Duration = Duration::from_secs(30);
 /// How often the network is asked, for what the local index does not hold.
@@ -84,8 +93,9 @@ impl Hiring<'_> {
         }
         for number in activity.open_jobs {
             let started = Instant::now();
-            let searched = match scope {
-                Scope::Local => {
+            let searched = match (&scope, &self.client.tenancy) {
+                (_, Some(tenancy)) => self.search_in_turn(number, tenancy).await,
+                (Scope::Local, None) => {
                     self.update_matches(SearchJob {
                         number,
                         is_local: true,
@@ -94,18 +104,35 @@ impl Hiring<'_> {
                     })
                     .await
                 }
-                Scope::Network => self.search(number).await,
+                (Scope::Network, None) => self.search(number).await,
             };
             if let Err(error) = searched {
                 tracing::warn!(%error, number, "a saved job was not searched");
                 schedule.covered.1.clear();
             }
             // Leaves the node free for its owner and its peers at least half of the time.
-            tokio::time::sleep(started.elapsed().min(BREAK_MAX)).await;
+            let least = if self.client.tenancy.is_some() { HOSTED_BREAK } else { Duration::ZERO };
+            tokio::time::sleep(started.elapsed().clamp(least, BREAK_MAX)).await;
         }
         // The next pass learns when the new matches expire.
         pass.again();
         Ok(())
+    }
+
+    /// Only the scoring waits for a turn, so that a slow server holds up no other workspace.
+    async fn search_in_turn(self, number: u64, tenancy: &Tenancy) -> Result<SavedJob, Error> {
+        // First, so that a status list that is fetched unchanged changes no score.
+        let refresh = RefreshProofs { job: Some(number) };
+        self.client.call(&refresh).await?;
+        let hubs = self.client.hub().search(Subject::SavedJob(number)).await?;
+        let search = SearchJob { number, is_local: false, hubs, only_news: None };
+        let job = tenancy.in_turn(self.client.call(&search)).await?;
+        match self.client.call(&refresh).await? {
+            true => {
+                tenancy.in_turn(self.client.call(&SearchJob { is_local: true, hubs: None, ..search })).await
+            }
+            false => Ok(job),
+        }
     }
 }
 

@@ -26,7 +26,7 @@ use crate::{
         Code, Error, Exit,
         hub::exchange::{
             Channel, Encoded, FetchNow, ListChannels, NoteFetched, NoteParcel, SealParcel, Signals,
-            TakeMessages,
+            TakeChannelChanges, TakeMessages,
         },
     },
     duties::{Pass, Place, Scheduler},
@@ -42,6 +42,9 @@ const CATCH_UP_WAIT: Duration = Duration::from_secs(20);
 /// Fetches in one visit, so that a hub that always has more keeps nothing from being sent.
 const FETCHES_IN_A_ROW: usize = 64;
 
+/// How long after a change of its records a workspace reads all its channels again. It is told of new messages at once.
+const RELIST_AFTER: Duration = Duration::from_secs(3600);
+
 /// What the passes over messages remember.
 #[derive(Default)]
 pub(crate) struct Exchange {
@@ -51,6 +54,7 @@ pub(crate) struct Exchange {
     reported: u64,
     /// The signals when the channels were last read.
     listed: Option<Signals>,
+    relist_at: Option<Instant>,
 }
 
 #[knackmesh_macros::boxed]
@@ -155,38 +159,20 @@ impl Hubs<'_> {
 
     /// Returns once no visit is under way.
     async fn exchange_until_idle(self, pass: &mut Pass<'_>, state: &mut Exchange) {
-        let (Exchange { schedule, signals, reported, listed }, mut visits) = (state, FuturesUnordered::new());
-        let mut is_first = true;
+        let (mut visits, mut is_first) = (FuturesUnordered::new(), true);
         loop {
             let new = pass.events.borrow_and_update().node;
-            if (new.asked, new.reset) != (signals.asked, signals.reset) {
-                schedule.fetch_all(Instant::now());
-                if pass.place == Place::Workspace {
-                    schedule.fetch_again();
-                }
+            if (new.asked, new.reset) != (state.signals.asked, state.signals.reset) {
+                state.schedule.fetch_all(Instant::now());
             }
-            if new.connected != signals.connected {
-                schedule.retry_soon();
+            if new.connected != state.signals.connected {
+                state.schedule.retry_soon();
             }
-            // Visits write to the store, so only the start of a pass looks at that.
-            let is_stale = |then: Signals| {
-                then.changed != new.changed
-                    || (is_first
-                        && (then.stored, then.peers, then.reset) != (new.stored, new.peers, new.reset))
-            };
-            if listed.is_none_or(is_stale) {
-                let channels = self.client.call(&ListChannels {}).await;
-                *listed = channels.is_ok().then_some(new);
-                match channels {
-                    Ok(channels) => {
-                        schedule.host =
-                            channels.iter().map(|one| &one.hub.node).find(|hub| self.is_host(hub)).cloned();
-                        schedule.update(channels, Instant::now());
-                    }
-                    Err(error) => pass.problems.push(error),
-                }
+            if let Err(error) = self.read_channels(state, new, std::mem::take(&mut is_first)).await {
+                state.listed = None;
+                pass.problems.push(error);
             }
-            is_first = false;
+            let Exchange { schedule, signals, reported, relist_at, .. } = &mut *state;
             *signals = new;
             visits.extend(schedule.start_due(Instant::now()).into_iter().map(|visit| self.visit(visit)));
             if *reported != signals.asked && schedule.has_fetched() {
@@ -197,6 +183,7 @@ impl Hubs<'_> {
             }
             let next = schedule.next_at();
             if visits.is_empty() {
+                pass.again_by(*relist_at);
                 return pass.again_by(next);
             }
             tokio::select! {
@@ -205,6 +192,33 @@ impl Hubs<'_> {
                 () = sleep_until(next.unwrap_or_else(Instant::now)), if next.is_some() => {}
             }
         }
+    }
+
+    /// Brings the schedule's channels up to date with the `new` signals.
+    async fn read_channels(self, state: &mut Exchange, new: Signals, is_first: bool) -> Result<(), Error> {
+        let (then, is_hosted) = (state.listed, self.client.tenancy.is_some());
+        // Visits write to the store, so only the start of a pass looks at that.
+        if is_first
+            && then.is_some_and(|then| {
+                (then.stored, then.peers, then.reset) != (new.stored, new.peers, new.reset)
+            })
+        {
+            state
+                .relist_at
+                .get_or_insert(Instant::now() + if is_hosted { RELIST_AFTER } else { Duration::ZERO });
+        }
+        state.schedule.host = self.client.tenancy.as_ref().map(|tenancy| tenancy.hub_id().clone());
+        if then.is_none_or(|then| then.changed != new.changed)
+            || state.relist_at.is_some_and(|at| at <= Instant::now())
+        {
+            state.relist_at = None;
+            state.schedule.update(self.client.call(&ListChannels {}).await?, Instant::now());
+            state.listed = Some(new);
+        }
+        if is_hosted && (then.is_none() || new.conversations != state.signals.conversations) {
+            state.schedule.apply(self.client.call(&TakeChannelChanges {}).await?, Instant::now());
+        }
+        Ok(())
     }
 
     /// Fetches and sends until nothing more is due.
@@ -239,6 +253,9 @@ impl Hubs<'_> {
     async fn exchange(&self, visit: &mut Visit) -> Result<(), Error> {
         let keys = self.client.home()?.keys()?;
         let key = visit.channel.inquiry.map_or(keys.view, |inquiry| conversation_key(&keys.root, inquiry));
+        if let Some((tenancy, inquiry)) = self.client.tenancy.as_ref().zip(visit.channel.inquiry) {
+            tenancy.note_conversation(&key.public(), inquiry);
+        }
         let mut result = Ok(());
         if visit.fetches {
             match self.fetch_messages(&visit.channel, &key).await {

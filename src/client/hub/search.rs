@@ -28,6 +28,12 @@ impl Hubs<'_> {
             let connected = self.connected().await;
             hubs.retain(|own| own.is_member || !connected.contains(&own.hub.node.to_string()));
         }
+        // A workspace's node reads its hub's index itself.
+        if let (Subject::SavedJob(_), Some(tenancy)) = (&subject, &self.client.tenancy)
+            && tenancy.holds_everybody().await
+        {
+            hubs.retain(|own| !tenancy.is_host(&own.hub.node));
+        }
         if hubs.is_empty() {
             return Ok(None);
         }

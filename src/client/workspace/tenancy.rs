@@ -1,7 +1,7 @@
 //! A running workspace and its hub, which are in one process: orders are calls, and the hub says when to look.
 
 use std::{
-    collections::BTreeMap,
+    collections::{BTreeMap, BTreeSet},
     sync::{Arc, Mutex, MutexGuard, PoisonError},
 };
 
@@ -10,7 +10,8 @@ use knackmesh_protocol::{
         HubAddress,
         request::{Request, Response},
     },
-    id::NodeId,
+    id::{Id, NodeId},
+    key::PublicKey,
     limits::{MESSAGE_BYTES_MAX, WORKSPACE_SEARCHES_MAX},
     time::Timestamp,
     wire,
@@ -19,13 +20,14 @@ use tokio::sync::{Notify, Semaphore, SemaphorePermit};
 
 use super::Workspace;
 use crate::{
-    Client,
+    Client, Connection,
     api::{
         Error,
         hub::employer::{AddJoinedHub, Admission},
         workspace::{
-            AnswerHosted, AwaitArrivals, BeginEndings, CountMail, InviteWithPickup, MailPermit, PermitMail,
-            RecallEndings, ReplayEndings, ReportEndings, TakeEndings, Wake,
+            AnswerHosted, AwaitArrivals, BeginEndings, CountMail, HoldsEverybody, InviteWithPickup,
+            ListUnread, MailPermit, PermitMail, RecallEndings, ReplayEndings, ReportEndings, TakeEndings,
+            Wake,
         },
     },
     clock::now,
@@ -41,8 +43,21 @@ pub struct Host {
     hub: Client,
     node: NodeId,
     /// Whom to wake for each key with which a workspace has signed an order.
-    listeners: Mutex<BTreeMap<NodeId, Arc<Notify>>>,
+    listeners: Mutex<BTreeMap<NodeId, Arc<Bell>>>,
     searches: Semaphore,
+    /// Held during a search that nobody waits for, so that those occupy one thread in all.
+    background: Semaphore,
+}
+
+#[derive(Debug, Default)]
+struct Bell {
+    /// The keys for which something has arrived.
+    keys: Mutex<BTreeSet<NodeId>>,
+    notify: Notify,
+}
+
+fn lock<T>(mutex: &Mutex<T>) -> MutexGuard<'_, T> {
+    mutex.lock().unwrap_or_else(PoisonError::into_inner)
 }
 
 /// One workspace's link to its host.
@@ -51,11 +66,13 @@ pub(crate) struct Tenancy {
     host: Arc<Host>,
     id: String,
     node: NodeId,
-    bell: Arc<Notify>,
+    bell: Arc<Bell>,
+    /// The inquiry of each conversation key.
+    conversations: Mutex<BTreeMap<NodeId, Id>>,
 }
 
 impl Host {
-    /// `hub` asks the hub's running node.
+    /// `hub` asks the hub's node, which runs in this process.
     pub fn new(hub: Client) -> Result<Arc<Host>, Error> {
         let node = NodeId::of(&hub.home()?.keys()?.node.public());
         Ok(Arc::new(Host {
@@ -63,23 +80,20 @@ impl Host {
             node,
             listeners: Mutex::default(),
             searches: Semaphore::new(WORKSPACE_SEARCHES_MAX),
+            background: Semaphore::new(1),
         }))
-    }
-
-    fn listeners(&self) -> MutexGuard<'_, BTreeMap<NodeId, Arc<Notify>>> {
-        self.listeners.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
     /// Wakes workspaces as messages arrive for them, until the register changes.
     pub async fn relay_arrivals(&self) -> Result<(), Error> {
         loop {
             let arrivals = self.hub.call(&AwaitArrivals {}).await?;
-            let listeners = self.listeners();
-            arrivals
-                .recipients
-                .iter()
-                .filter_map(|key| listeners.get(key))
-                .for_each(|bell| bell.notify_one());
+            for key in arrivals.recipients {
+                if let Some(bell) = lock(&self.listeners).get(&key) {
+                    lock(&bell.keys).insert(key);
+                    bell.notify.notify_one();
+                }
+            }
             if arrivals.has_register_changed {
                 return Ok(());
             }
@@ -88,9 +102,17 @@ impl Host {
 
     /// Starts a workspace's node without its duties, and replays what a restore has undone.
     pub async fn start(self: &Arc<Self>, id: &str, home: &Home) -> Result<(Running, Client), Error> {
-        let running = Node::open(home)?.start(&home.config()?).await?;
+        let Connection::Node(hub) = &self.hub.connection else { return Err(crate::socket::stopped()) };
+        let running =
+            Node::open(home)?.hosted_by(self.node.clone(), hub.clone()).start(&home.config()?).await?;
         let node = NodeId::of(&home.keys()?.node.public());
-        let tenancy = Tenancy { host: self.clone(), id: id.to_owned(), node, bell: Arc::default() };
+        let tenancy = Tenancy {
+            host: self.clone(),
+            id: id.to_owned(),
+            node,
+            bell: Arc::default(),
+            conversations: Mutex::default(),
+        };
         let client = Client { tenancy: Some(Arc::new(tenancy)), ..Client::of_node(home, &running) };
         match Box::pin(self.prepare(id, &client)).await {
             Ok(()) => Ok((running, client)),
@@ -130,6 +152,10 @@ impl Tenancy {
         self.host.node == *hub
     }
 
+    pub fn hub_id(&self) -> &NodeId {
+        &self.host.node
+    }
+
     /// The client of the hub's node.
     pub fn hub(&self) -> &Client {
         &self.host.hub
@@ -137,11 +163,33 @@ impl Tenancy {
 
     pub async fn ask(&self, request: &Request) -> Result<Response, Error> {
         if let Request::Order(order) = request {
-            self.host.listeners().insert(NodeId::of(&order.body().signer), self.bell.clone());
+            lock(&self.host.listeners).insert(NodeId::of(&order.body().signer), self.bell.clone());
         }
         let asked = AnswerHosted { request_hex: wire::hex(&wire::encode(request)), node: self.node.clone() };
         let bytes = wire::unhex(&self.host.hub.call(&asked).await?).ok_or_else(mismatch)?;
         wire::decode(&bytes, MESSAGE_BYTES_MAX).map_err(|_| mismatch())
+    }
+
+    /// Has a message for this key wake only its conversation.
+    pub fn note_conversation(&self, key: &PublicKey, inquiry: Id) {
+        lock(&self.conversations).insert(NodeId::of(key), inquiry);
+    }
+
+    fn take_arrivals(&self) -> Wake {
+        let keys = std::mem::take(&mut *lock(&self.bell.keys));
+        let known = lock(&self.conversations);
+        let conversations: Vec<Id> = keys.iter().filter_map(|key| known.get(key).copied()).collect();
+        Wake { is_for_node: conversations.len() < keys.len(), conversations }
+    }
+
+    pub async fn holds_everybody(&self) -> bool {
+        self.host.hub.call(&HoldsEverybody {}).await.unwrap_or(false)
+    }
+
+    /// Runs a background search after those of the other workspaces.
+    pub async fn in_turn<T>(&self, search: impl Future<Output = T>) -> T {
+        let _turn = self.host.background.acquire().await;
+        search.await
     }
 
     /// Waits for one of the search slots that the hub leaves to its workspaces.
@@ -170,15 +218,20 @@ impl Workspace<'_> {
         let Some(tenancy) = &self.client.tenancy else { return };
         let listening = async {
             loop {
-                tenancy.bell.notified().await;
+                tenancy.bell.notify.notified().await;
                 // It fails only if the node has stopped.
-                let _ = self.client.call(&Wake {}).await;
+                let _ = self.client.call(&tenancy.take_arrivals()).await;
             }
         };
         tokio::select! {
             () = Scheduler::default().run(self.client, Place::Workspace) => {}
             () = listening => {}
         }
+    }
+
+    /// The numbers of the conversations with candidates that have news.
+    pub async fn unread(&self) -> Result<Vec<u64>, Error> {
+        self.client.call(&ListUnread {}).await
     }
 
     /// Enters the workspace's endings in its hub's log.

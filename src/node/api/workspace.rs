@@ -340,8 +340,11 @@ methods! {
     /// Forgets the endings up to `reported`, and returns the others by their numbers.
     TakeEndings "workspace.take_endings" { reported: Option<u64> } -> Vec<(u64, u64)> where Computer, Internal
         => |home, p| home.take_endings(p.reported);
-    /// Has a hosted node look at its hub now.
-    Wake "workspace.wake" {} -> () where Computer, Internal => |node, _| { node.wake_duties(); Ok(()) };
+    /// Has a hosted node fetch these conversations. With `is_for_node` it also asks for requests and decisions.
+    Wake "workspace.wake" { conversations: Vec<knackmesh_protocol::id::Id>, is_for_node: bool } -> () where Computer, Internal
+        => |node, p| { node.wake_duties(p.conversations, p.is_for_node); Ok(()) };
+    /// The numbers of the conversations with candidates that have news.
+    ListUnread "workspace.unread" {} -> Vec<u64> where Computer, Internal => |home, _| home.store.inquiries.unread_sent();
 
     ListHosted "hosting.list" {} -> BTreeMap<String, Hosted> where Computer => |home, _| home.hosted_workspaces();
     IsEmployerCode "hosting.is_code" { code: String } -> bool where Computer, Internal => |home, p| home.is_employer_code(&p.code);
@@ -351,6 +354,8 @@ methods! {
     ChangeHosted "hosting.change" { id: String, change: HostedChange } -> () where Computer, WithoutIndex
         => |node, p| node.change_register(|home| home.change_hosted(&p.id, p.change));
     AwaitArrivals "hosting.await_arrivals" {} -> Arrivals where Computer, Internal => |node, _, sender| node.await_arrivals(sender);
+    /// Whether a search of the hub's index misses nobody.
+    HoldsEverybody "hosting.holds_everybody" {} -> bool where Computer, Internal => |node, _| Ok(node.holds_everybody());
     /// The hub's response to a request of one of its workspaces.
     AnswerHosted "hosting.answer" { request_hex: String, node: NodeId } -> String where Computer, Internal
         => |node, p, sender| node.answer_hosted(p, sender).await;

@@ -2,7 +2,6 @@
 
 use knackmesh_protocol::{
     id::Id,
-    limits::SAVED_JOB_MATCHES_MAX,
     message::Item,
     peer::{Change, Index, KnownLeads, Outcome, ReplicaOutcome, Reply, SearchTrace, Specification},
     query::Query,
@@ -11,7 +10,7 @@ use knackmesh_protocol::{
     signed::Signed,
     summary::Summary,
 };
-use tracing::warn;
+use tracing::{debug, warn};
 
 use super::{Node, NodeError, methods::Sender, read_query, requests::Wait};
 use crate::{
@@ -25,30 +24,39 @@ use crate::{
         method::encode,
     },
     clock::now,
-    service::hiring::fit::{Criteria, holdings},
+    service::hiring::{
+        fit::{Criteria, holdings},
+        matching::{LEADS, Recorded},
+    },
+    shared_index::SharedIndex,
     store::StoreError,
 };
 
 const DEADLINE_MS: u64 = 6_000;
-/// Some leads are no matches, so more are asked for than a job keeps.
-const LEADS: usize = 2 * SAVED_JOB_MATCHES_MAX;
 
 impl Node {
-    pub(super) fn search_job(&mut self, order: SearchJob, sender: Sender) -> Result<(), NodeError> {
+    pub(super) async fn search_job(&mut self, order: SearchJob, sender: Sender) -> Result<(), NodeError> {
         let SearchJob { number, is_local, hubs, only_news } = order;
-        if only_news == Some(true) && matches!(self.has_news(number), Ok(false)) {
+        if only_news == Some(true) && self.host.is_none() && matches!(self.has_news(number), Ok(false)) {
             self.job_news.note_no_news(number);
             respond(sender, self.own.saved_job(number).map(|(job, _)| job));
             return Ok(());
         }
-        if is_local || (self.network.is_none() && hubs.is_none()) {
-            respond(sender, self.update_matches(number, None, &[]));
+        let index = match &self.host {
+            Some(host) => {
+                let index = host.handle.index_for(self.own.identity.node_id.clone()).await;
+                index.inspect_err(|error| debug!(%error, "the hub did not admit a search")).ok()
+            }
+            None => None,
+        };
+        if is_local || ((self.network.is_none() || self.host.is_some()) && hubs.is_none()) {
+            respond(sender, self.update_matches(number, None, &[], index));
             return Ok(());
         }
         match self.job_specification(number) {
             Ok(specification) => {
                 let answers = hubs.unwrap_or_default();
-                let wait = Wait::Matches { number, hubs: answers.hubs.clone(), sender };
+                let wait = Wait::Matches { number, hubs: answers.hubs.clone(), index, sender };
                 self.search_after_hubs(specification, &answers, wait);
             }
             Err(error) => respond(sender, Err(error)),
@@ -65,12 +73,13 @@ impl Node {
         &mut self,
         number: u64,
         hubs: &[HubSearch],
+        index: Option<SharedIndex>,
         sender: Sender,
         reply: Reply,
         trace: SearchTrace,
     ) {
         let result = match reply {
-            Reply::Found(Ok(outcome)) => self.update_matches(number, Some((*outcome, trace)), hubs),
+            Reply::Found(Ok(outcome)) => self.update_matches(number, Some((*outcome, trace)), hubs, index),
             Reply::Found(Err(error)) => {
                 Err(Error::new(Exit::Refused, error.to_string(), "try again in a moment"))
             }
@@ -124,17 +133,45 @@ impl Node {
         number: u64,
         searched: Option<(Outcome, SearchTrace)>,
         hubs: &[HubSearch],
+        index: Option<SharedIndex>,
     ) -> Result<SavedJob, Error> {
+        let revision = self.own.store.revision();
+        let recorded = self.record_search(number, searched, hubs, index.as_ref());
+        self.own.store.mute_since(revision);
+        if let Some((named, Recorded { has_new, matches, .. })) = self.own.commit(recorded)? {
+            self.job_news.note_search(number, self.draft_digest(number)?, named, matches);
+            if has_new {
+                self.tell_change();
+            }
+        }
+        Ok(self.own.saved_job(number)?.0)
+    }
+
+    /// Also returns what other nodes named. `None` for a workspace's job without news.
+    fn record_search(
+        &self,
+        number: u64,
+        searched: Option<(Outcome, SearchTrace)>,
+        hubs: &[HubSearch],
+        index: Option<&SharedIndex>,
+    ) -> Result<Option<(KnownLeads, Recorded)>, Error> {
+        if let Some(index) = index
+            && self.own.confirm_matches(number, index)?
+        {
+            return Ok(None);
+        }
         let (outcome, trace) = searched.unzip();
         let SearchTrace { replicas, named, ranked, .. } = trace.unwrap_or_default();
-        let (anywhere, nearby) = self.job_queries(number)?;
+        let queries @ (anywhere, nearby) = &self.job_queries(number)?;
         let mut leads = Vec::new();
-        for query in nearby.iter().chain([&anywhere]) {
+        for query in nearby.iter().chain([anywhere]) {
             leads.extend(self.shelf.nominate(query, LEADS, now()).summaries);
         }
         // A node that indexes only a part of the network keeps the other matches until the network stops naming them.
         let was_answered = outcome.as_ref().is_some_and(|outcome| outcome.coverage.answered > 0);
-        for former in self.own.matched_summaries(number)? {
+        let has_everybody = index.is_some_and(|index| index.version.is_some());
+        let earlier = if has_everybody { Vec::new() } else { self.own.matched_summaries(number)? };
+        for former in earlier {
             let is_named = named.values().any(|tags| tags.contains(&Tag::of(&former.id())));
             let is_kept = is_named || !was_answered || self.peer.awaits_hub_of(&former);
             leads.extend(self.shelf.summary(&former.body().view()).or(is_kept.then_some(former)));
@@ -145,15 +182,12 @@ impl Node {
         let is_partial = outcome.as_ref().map(|outcome| is_cut || self.is_partial(hubs, &outcome.coverage));
         leads.extend(ranked.into_iter().flat_map(|(_, results)| results).map(|result| result.summary));
         leads.retain(|lead| !self.peer.has_withdrawn(&lead.body().view()));
-        let revision = self.own.store.revision();
-        let recorded = self.own.record_matches(number, &anywhere, leads, is_partial);
-        self.own.store.mute_since(revision);
-        let (has_new, matches) = self.own.commit(recorded)?;
-        self.job_news.note_search(number, self.draft_digest(number)?, named, matches);
-        if has_new {
-            self.tell_change();
-        }
-        Ok(self.own.saved_job(number)?.0)
+        let recorded = match index {
+            Some(index) => self.own.match_at_hub(number, queries, index, leads, is_partial)?,
+            None if self.host.is_some() => self.own.record_matches(number, anywhere, leads, Some(true))?,
+            None => self.own.record_matches(number, anywhere, leads, is_partial)?,
+        };
+        Ok(Some((named, recorded)))
     }
 
     pub(super) fn count_leads(&self, CountLeads { query, advert }: CountLeads) -> Result<usize, Error> {
@@ -180,6 +214,9 @@ impl Node {
 
     /// Counts an arriving summary, and deletes a withdrawn one from all jobs. If the disk refuses, the next search does.
     pub(super) fn note_for_jobs(&mut self, change: &Change) {
+        if matches!(change, Change::Keep(_) | Change::Forget(_)) {
+            self.post.exchange.note_summary();
+        }
         match change {
             Change::Keep(Item::Summary(summary)) => self.job_news.note_arrival(summary.body().view()),
             Change::Keep(Item::Tombstone(tombstone)) => {

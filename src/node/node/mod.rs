@@ -142,6 +142,7 @@ pub struct Node {
     doorbell: hub::workspaces::Doorbell,
     /// Whether it is a workspace on a hub, without a swarm or an index.
     is_hosted: bool,
+    host: Option<hub::workspaces::Host>,
     /// How many inquiries have news for the owner.
     news: watch::Sender<usize>,
     summaries: watch::Sender<usize>,
@@ -182,6 +183,7 @@ impl Node {
         let notices = Notices::new(&shelf.items.notices(), now()).with_blocklist(own.blocklist());
         let mut node = Node {
             is_hosted: own.home.host().is_some(),
+            host: None,
             doorbell: Default::default(),
             own,
             spreading: Spreading::new(&shelf.items, &seed),
@@ -419,6 +421,9 @@ impl Node {
                             break Err(e);
                         }
                     }
+                    Pending::Index(workspace, sender) => if !is_browser() {
+                        drop(sender.send(self.share_index(workspace)));
+                    },
                     Pending::Call(call, sender) if call.method == Stop::NAME => {
                         let _ = sender.send(api::method::encode(&()));
                         break Ok(());

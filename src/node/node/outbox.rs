@@ -97,6 +97,11 @@ impl Post {
         }
     }
 
+    /// The numbers of the parcels that go to a node, and not to a mailbox. `None` before the outbox is read.
+    pub fn direct(&self) -> Option<Vec<u64>> {
+        self.is_known.then(|| self.waiting.keys().copied().collect())
+    }
+
     /// Whether a direct attempt to reach a node has failed.
     pub fn has_failed(&self, node: &NodeId) -> bool {
         self.waiting.values().any(|waiting| waiting.to == *node && waiting.tries > 0)
@@ -114,6 +119,7 @@ impl Node {
         if self.network.is_none() {
             return Ok(());
         }
+        self.note_touched();
         if std::mem::take(&mut self.own.has_posted) || !self.post.is_known {
             self.post.is_known = true;
             self.post.exchange.changed();

@@ -48,6 +48,7 @@ pub(super) enum Wait {
     Matches {
         number: u64,
         hubs: Vec<HubSearch>,
+        index: Option<crate::shared_index::SharedIndex>,
         sender: super::methods::Sender,
     },
     Query {
@@ -262,8 +263,8 @@ impl Node {
         trace: SearchTrace,
     ) -> Result<(), NodeError> {
         let (sender, answer) = match (wait, reply) {
-            (Wait::Matches { number, hubs, sender }, reply) => {
-                self.finish_job_search(number, &hubs, sender, reply, trace);
+            (Wait::Matches { number, hubs, index, sender }, reply) => {
+                self.finish_job_search(number, &hubs, index, sender, reply, trace);
                 return Ok(());
             }
             (Wait::Publish { sender, linked, left_out }, PeerReply::Published(result)) => {

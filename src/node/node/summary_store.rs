@@ -237,19 +237,22 @@ pub struct Snapshot {
 }
 
 impl Snapshot {
-    pub fn nominate(&self, query: &Query, limit: usize, now: Timestamp) -> Nominated {
-        let Some(index) = &self.index else { return Nominated::default() };
+    fn matches(&self, query: &Query, summary: &Signed<Summary>) -> bool {
+        ranking::matches(query, summary.body(), &ranking::stated_for_anyone(summary.body()), &self.vocabulary)
+    }
+
+    /// The best views. No stored summary is read.
+    pub fn best(&self, query: &Query, limit: usize, now: Timestamp) -> index::Scored {
+        let Some(index) = &self.index else { return index::Scored::default() };
         let index::Scored { mut best, mut matched } =
             index.nominate(query, limit, now).unwrap_or_else(|error| {
                 warn!(%error, "the index cannot answer");
                 Default::default()
             });
-        let matches = |s: &Signed<Summary>| {
-            ranking::matches(query, s.body(), &ranking::stated_for_anyone(s.body()), &self.vocabulary)
-        };
         // The index leaves out what was replaced since its last commit, unless a write failed.
         best.retain(|(view, _)| !self.recent.contains_key(view));
-        let recent: Vec<&Summary> = self.recent.values().filter(|s| matches(s)).map(Signed::body).collect();
+        let recent: Vec<&Summary> =
+            self.recent.values().filter(|s| self.matches(query, s)).map(Signed::body).collect();
         matched += recent.len();
         if !recent.is_empty() && limit > 0 {
             let ranker = ranking::Ranker::new(query, &self.vocabulary, now);
@@ -261,16 +264,21 @@ impl Snapshot {
             best.sort_by_key(|(view, points)| (Reverse(*points), shuffle.place(view)));
             best.truncate(limit);
         }
+        index::Scored { best, matched }
+    }
+
+    pub fn nominate(&self, query: &Query, limit: usize, now: Timestamp) -> Nominated {
+        let index::Scored { best, matched } = self.best(query, limit, now);
         let summary = |(view, _): &(PublicKey, u64)| match self.recent.get(view) {
             Some(summary) => Some(summary.clone()),
-            None => stored(&self.items, view).filter(matches),
+            None => stored(&self.items, view).filter(|summary| self.matches(query, summary)),
         };
         let summaries: Vec<Signed<Summary>> = best.iter().filter_map(summary).collect();
         Nominated { matched: matched.max(summaries.len()), summaries }
     }
 }
 
-fn stored(items: &ItemReader, view: &PublicKey) -> Option<Signed<Summary>> {
+pub fn stored(items: &ItemReader, view: &PublicKey) -> Option<Signed<Summary>> {
     items.summary(view).unwrap_or_else(|error| {
         warn!(%view, %error, "a summary cannot be read");
         None

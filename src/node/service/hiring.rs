@@ -3,8 +3,10 @@
 mod exports;
 pub mod fit;
 mod marks;
-mod matching;
+pub(crate) mod matching;
+mod order;
 mod pipeline;
+mod rescoring;
 pub(crate) mod stages;
 
 use std::collections::BTreeMap;

@@ -61,6 +61,8 @@ pub(crate) struct OpenHome {
     pub rumours: Rumours,
     /// Whether something was written that is to be delivered.
     pub has_posted: bool,
+    /// The same for single inquiries, whose queued messages or routes have changed.
+    pub touched: BTreeSet<Id>,
     /// The end of the last publication that this process had while it was connected.
     pub shared_until: Option<Timestamp>,
     /// Contracts of which the other members are to be told something.
@@ -124,6 +126,7 @@ impl OpenHome {
             digests: Default::default(),
             rumours: Rumours::default(),
             has_posted: false,
+            touched: BTreeSet::new(),
             shared_until: None,
             untold: BTreeSet::new(),
             erasures: Erasures::default(),

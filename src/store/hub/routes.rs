@@ -14,7 +14,7 @@ use knackmesh_protocol::{
 use rusqlite::params;
 use serde::{Deserialize, Serialize, de::DeserializeOwned};
 
-use crate::{Inquiries, StoreError, integer};
+use crate::{Inquiries, Parcel, StoreError, integer, natural};
 
 /// `other` is the other party's key. A route outlives its inquiry until `kept_until`, for erasure requests.
 pub(crate) const TABLES: &str = "
@@ -23,6 +23,12 @@ pub(crate) const TABLES: &str = "
         kept_until integer not null, value blob not null
     ) strict;
     create index routes_by_other on routes (other);";
+
+/// What lets one conversation be handled without reading the others.
+pub(crate) const INDEXES: &str = "
+    alter table parcels add column inquiry blob;
+    create index parcels_by_inquiry on parcels (inquiry);
+    create index if not exists inquiries_unread on inquiries (sent, waits) where news = 1;";
 
 /// Where a summary says that its holder is reached.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -106,6 +112,35 @@ impl MemberRoute {
 }
 
 impl Inquiries {
+    /// The queued messages of one conversation, oldest first.
+    #[doc(hidden)]
+    pub fn parcels_of(&self, inquiry: Id) -> Result<Vec<(u64, Parcel)>, StoreError> {
+        let sql = "select number, value from parcels where inquiry = ?1
+            union all select number, value from parcels where inquiry is null order by number";
+        let mut parcels: Vec<(u64, Parcel)> = self.0.numbered("parcels", sql, [&inquiry.0[..]])?;
+        parcels.retain(|(_, parcel)| parcel.inquiry == inquiry);
+        Ok(parcels)
+    }
+
+    /// Indexes the messages that were queued before format 10.
+    #[doc(hidden)]
+    pub fn index_parcels(&self) -> Result<(), StoreError> {
+        let sql = "select number, value from parcels where inquiry is null";
+        for (number, parcel) in self.0.numbered::<Parcel>("parcels", sql, [])? {
+            let sql = "update parcels set inquiry = ?2 where number = ?1";
+            self.0.execute(sql, params![integer(number), &parcel.inquiry.0[..]])?;
+        }
+        Ok(())
+    }
+
+    /// The numbers of the sent inquiries that have news.
+    #[doc(hidden)]
+    pub fn unread_sent(&self) -> Result<Vec<u64>, StoreError> {
+        self.0.rows("select number from inquiries where news = 1 and sent = 1", [], |row| {
+            row.get(0).map(natural)
+        })
+    }
+
     #[doc(hidden)]
     pub fn searcher_route(&self, inquiry: Id) -> Result<Option<SearcherRoute>, StoreError> {
         Ok(self.routes("sent = 1 and inquiry = ?1", [&inquiry.0[..]])?.pop())

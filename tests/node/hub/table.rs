@@ -119,6 +119,7 @@ macro_rules! arrives {
 
 mod associations;
 mod enrolments;
+mod hosted_costs;
 mod index_hubs;
 mod links;
 mod party;

@@ -61,11 +61,37 @@ impl Hub {
         search: Search,
     ) -> Result<Outcome, Failure> {
         require(search.is_legal(), Denial::Illegal)?;
-        client.take_turn(&mut self.gateway.searches, now)?;
-        self.charge_find(storage, now, &client.contact.node)??;
+        self.charge_search(storage, now, client)?;
         let mut outcome = Outcome::from(Response::Denied(Denial::Unsupported));
         outcome.search = Some(search);
         Ok(outcome)
+    }
+
+    /// Admits and charges a search that a hosted workspace runs on the hub's index itself, like an [`Action::Search`].
+    #[doc(hidden)]
+    pub fn admit_search(
+        &mut self,
+        storage: &mut dyn Storage,
+        now: Timestamp,
+        from: &Contact,
+    ) -> Result<Result<(), Denial>> {
+        self.readmit_employer(storage, &from.node)?;
+        let client = Client { contact: from.clone(), party: Party::of(from) };
+        let charged = match self.has_barred(storage, &from.node)? {
+            true => Err(Denial::NotMember.into()),
+            false => self.charge_search(storage, now, &client),
+        };
+        self.counted(charged)
+    }
+
+    fn charge_search(
+        &mut self,
+        storage: &mut dyn Storage,
+        now: Timestamp,
+        client: &Client,
+    ) -> Result<(), Failure> {
+        client.take_turn(&mut self.gateway.searches, now)?;
+        Ok(self.charge_find(storage, now, &client.contact.node)??)
     }
 
     pub(super) fn proxy(

@@ -22,9 +22,10 @@ use crate::{
     },
     ranking::{self, Ranker},
     retrieval::Tag,
-    signed,
+    signed::{self, Kept},
     summary::Summary,
     time::Timestamp,
+    wire,
 };
 
 /// The summaries that each node named when a search was last run.
@@ -87,6 +88,8 @@ pub(in crate::peer) struct Delegation {
     /// Of searches that have not begun.
     repetitions: BTreeMap<CommandId, Repetition>,
     traces: BTreeMap<CommandId, SearchTrace>,
+    /// The hub in whose process this peer runs.
+    host: Option<NodeId>,
 }
 
 impl Delegation {
@@ -131,6 +134,12 @@ impl Peer {
         if !found.is_empty() {
             self.delegation.found.insert(search, found);
         }
+    }
+
+    /// Names the hub in whose process this peer runs. What that hub finds was verified there, and is not verified again.
+    #[doc(hidden)]
+    pub fn set_host(&mut self, hub: NodeId) {
+        self.delegation.host = Some(hub);
     }
 
     /// Has a search traced, and with `known` ask only for news. Call it before the search's command, and [`Peer::take_trace`] after
@@ -182,11 +191,16 @@ impl Peer {
             coverage.largest_index = coverage.largest_index.max(found.held as usize);
             let envelopes: Vec<&[u8]> =
                 found.summaries.iter().take(LEADS_MAX).map(|one| &one.0[..]).collect();
-            for summary in signed::decode_all::<Summary>(&envelopes).into_iter().flatten() {
+            let is_host = self.delegation.host.as_ref() == Some(&hub);
+            let summaries: Vec<_> = match is_host {
+                true => envelopes.into_iter().flat_map(wire::decode_kept).map(|Kept(one)| one).collect(),
+                false => signed::decode_all::<Summary>(&envelopes).into_iter().flatten().collect(),
+            };
+            for summary in summaries {
                 let (query, stated) =
                     (&search.specification.query, ranking::stated(summary.body(), lent.trust));
                 if ranking::matches(query, summary.body(), &stated, lent.vocabulary)
-                    && self.accept_unkept_lead(now, &hub, &summary)
+                    && (is_host || self.accept_unkept_lead(now, &hub, &summary))
                 {
                     search.offer(summary);
                 }
@@ -198,6 +212,12 @@ impl Peer {
     /// Whether a hub's own index has everybody whom its clients may find.
     pub(super) fn answers_clients_alone(&self, now: Timestamp) -> bool {
         self.is_complete_replica(now) || self.is_members_only()
+    }
+
+    /// Whether a search of a hub's own index misses nobody.
+    #[doc(hidden)]
+    pub fn holds_everybody(&self, now: Timestamp) -> bool {
+        self.answers_clients_alone(now) && self.has_spare_capacity()
     }
 
     /// Makes the leads of a client's search into its response.

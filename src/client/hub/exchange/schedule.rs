@@ -8,7 +8,10 @@ use std::{
 use knackmesh_protocol::id::{Id, NodeId};
 use tokio::time::Instant;
 
-use crate::{api::hub::exchange::Channel, backoff::Backoff};
+use crate::{
+    api::hub::exchange::{Channel, ChannelChanges},
+    backoff::Backoff,
+};
 
 /// The pauses between fetches: in the owner's mailbox, in an open conversation, and in any other.
 const MAILBOX_INTERVAL: Duration = Duration::from_secs(60);
@@ -20,7 +23,7 @@ const HOST_INTERVAL: Duration = Duration::from_secs(7 * 24 * 3600);
 /// The first pause after something was sent or received, or has failed. Each next one is twice as long.
 const SOON: Duration = Duration::from_secs(2);
 
-/// For each channel there is, how long a fetch is recent enough for an owner who looks.
+/// For each polled channel, how long a fetch is recent enough for an owner who looks.
 const RECENT: Duration = Duration::from_millis(250);
 
 /// How much of a parcel a hub has.
@@ -70,10 +73,8 @@ struct State {
     /// The fetches since something was last sent or received.
     quiet: u32,
     is_at_host: bool,
-    /// Whether the owner waits for the next fetch.
+    /// Whether the owner waits for the next fetch, or the hub has announced a message.
     is_asked: bool,
-    /// When a fetch that was put off is due.
-    postponed: Option<Instant>,
     repeated: Instant,
     backoff: Option<Failure>,
 }
@@ -89,11 +90,11 @@ impl State {
     }
 
     fn fetch_at(&self, now: Instant) -> Instant {
-        let usual = self
-            .fetched
-            .filter(|_| !self.is_asked)
-            .map_or(now, |at| at + Backoff::new(SOON, self.interval()).pause(self.quiet));
-        self.postponed.map_or(usual, |at| at.min(usual))
+        match self.fetched.filter(|_| !self.is_asked) {
+            Some(at) if self.is_at_host => at + HOST_INTERVAL,
+            Some(at) => at + Backoff::new(SOON, self.interval()).pause(self.quiet),
+            None => now,
+        }
     }
 
     fn has_unsent(&self) -> bool {
@@ -128,8 +129,35 @@ pub(super) struct Schedule {
 
 impl Schedule {
     pub fn update(&mut self, channels: Vec<Channel>, now: Instant) {
-        let mut before = std::mem::take(&mut self.channels);
-        for (position, channel) in channels.into_iter().enumerate() {
+        let before = std::mem::take(&mut self.channels);
+        self.insert(channels, before, now);
+        let hubs: BTreeSet<&NodeId> = self.channels.keys().map(|(hub, _)| hub).collect();
+        self.down.retain(|hub, _| hubs.contains(hub));
+    }
+
+    /// The same for some conversations. Those with a message at the host are fetched now.
+    pub fn apply(&mut self, ChannelChanges { inquiries, channels }: ChannelChanges, now: Instant) {
+        let changed = BTreeMap::from_iter(inquiries);
+        let is_changed = |inquiry: &Option<Id>| inquiry.is_some_and(|id| changed.contains_key(&id));
+        let before = self.channels.extract_if(.., |(_, inquiry), _| is_changed(inquiry)).collect();
+        self.insert(channels, before, now);
+        for (inquiry, has_message) in changed {
+            if let Some(state) =
+                self.host.clone().and_then(|host| self.channels.get_mut(&(host, Some(inquiry))))
+            {
+                state.is_asked |= has_message;
+            }
+        }
+    }
+
+    fn insert(
+        &mut self,
+        channels: Vec<Channel>,
+        mut before: BTreeMap<(NodeId, Option<Id>), State>,
+        now: Instant,
+    ) {
+        let is_whole = self.channels.is_empty();
+        for (position, channel) in (self.channels.len()..).zip(channels) {
             let key = (channel.hub.node.clone(), channel.inquiry);
             let mut state = before.remove(&key).unwrap_or_else(|| State {
                 channel: Channel { parcels: Vec::new(), ..channel.clone() },
@@ -139,38 +167,28 @@ impl Schedule {
                 quiet: u32::MAX,
                 is_at_host: self.host.as_ref() == Some(&key.0),
                 is_asked: false,
-                postponed: None,
                 repeated: now,
                 backoff: None,
             });
             if channel.parcels.iter().any(|parcel| !state.channel.parcels.contains(parcel)) {
                 self.down.entry(key.0.clone()).and_modify(|backoff| backoff.shorten(Duration::ZERO));
             }
-            state.position = position;
+            if is_whole {
+                state.position = position;
+            }
             state.replace(channel);
             self.channels.insert(key, state);
         }
-        let hubs: BTreeSet<&NodeId> = self.channels.keys().map(|(hub, _)| hub).collect();
-        self.down.retain(|hub, _| hubs.contains(hub));
     }
 
-    /// The owner looks: whatever was not fetched a moment ago is fetched now.
+    /// The owner looks: whatever is polled and was not fetched a moment ago is fetched now.
     pub fn fetch_all(&mut self, now: Instant) {
-        let recent = self.recent();
-        for state in self.channels.values_mut() {
+        let polled: Vec<&mut State> = self.channels.values_mut().filter(|state| !state.is_at_host).collect();
+        let recent = RECENT.saturating_mul(u32::try_from(polled.len()).unwrap_or(u32::MAX));
+        for state in polled {
             state.is_asked |= state.fetched.is_none_or(|at| now - at >= recent);
         }
         self.retry_soon();
-    }
-
-    /// Something has arrived: what was fetched a moment ago is fetched again once that moment is over.
-    pub fn fetch_again(&mut self) {
-        let recent = self.recent();
-        self.channels.values_mut().for_each(|state| state.postponed = state.fetched.map(|at| at + recent));
-    }
-
-    fn recent(&self) -> Duration {
-        RECENT.saturating_mul(u32::try_from(self.channels.len()).unwrap_or(u32::MAX))
     }
 
     /// Shortens the pauses of the hubs that were down.
@@ -211,20 +229,25 @@ impl Schedule {
         self.channels.values().filter_map(|state| self.due_at(state, now)).min()
     }
 
-    /// Begins a visit to each hub that has a channel due: one with something to send, else the one fetched longest ago.
+    /// Begins a visit to each hub that has a channel due: one with an announced message, else one with something to send, else
+    /// the one fetched longest ago.
     pub(super) fn start_due(&mut self, now: Instant) -> Vec<Visit> {
-        let due =
-            self.channels.iter().filter(|(_, state)| self.due_at(state, now).is_some_and(|at| at <= now));
-        let mut due: Vec<_> = due
-            .map(|(key, state)| (!state.has_unsent(), state.fetched, state.position, key.clone()))
-            .collect();
+        let order = |state: &State| {
+            (!(state.is_at_host && state.is_asked), !state.has_unsent(), state.fetched, state.position)
+        };
+        let mut first = BTreeMap::<&NodeId, _>::new();
+        for ((hub, inquiry), state) in &self.channels {
+            if self.due_at(state, now).is_some_and(|at| at <= now) {
+                let own = (order(state), *inquiry);
+                first.entry(hub).and_modify(|best| *best = own.min(*best)).or_insert(own);
+            }
+        }
+        let mut due =
+            Vec::from_iter(first.into_iter().map(|(hub, (order, inquiry))| (order, (hub.clone(), inquiry))));
         due.sort_unstable();
         let mut visits = Vec::new();
-        for (.., key) in due {
-            let Some(state) = self.channels.get_mut(&key).filter(|_| !self.visited.contains_key(&key.0))
-            else {
-                continue;
-            };
+        for (_, key) in due {
+            let Some(state) = self.channels.get_mut(&key) else { continue };
             if now >= state.repeated + DAY {
                 (state.repeated, state.progress) = (now, BTreeMap::new());
             }
@@ -232,7 +255,6 @@ impl Schedule {
             if fetches {
                 (state.fetched, state.is_asked, state.quiet) =
                     (Some(now), false, state.quiet.saturating_add(1));
-                state.postponed = None;
             }
             self.visited.insert(key.0, fetches);
             let (channel, progress) = (state.channel.clone(), state.progress.clone());
@@ -255,7 +277,7 @@ impl Schedule {
         let Some(state) = self.channels.get_mut(&(hub.clone(), visit.channel.inquiry)) else { return };
         let most = state.interval().min(OPEN_INTERVAL);
         state.progress = visit.progress;
-        if visit.was_active && !state.is_at_host {
+        if visit.was_active {
             state.quiet = 0;
         }
         if visit.has_failed && visit.fetches {

@@ -38,17 +38,8 @@ pub(super) async fn run(server: &Server, workspace: &Workspace) {
 }
 
 async fn waiting(server: &Server, workspace: &Workspace) -> Result<BTreeSet<Waiting>, Error> {
-    let mut items = BTreeSet::new();
-    if workspace.site.status().await?.news > 0 {
-        let unread = workspace
-            .client()
-            .inquiry()
-            .conversations(true)
-            .await?
-            .into_iter()
-            .filter(|one| one.inquiry.news);
-        items.extend(unread.map(|one| Waiting::Conversation(one.inquiry.number)));
-    }
+    let unread = workspace.client().workspace().unread().await?;
+    let mut items: BTreeSet<Waiting> = unread.into_iter().map(Waiting::Conversation).collect();
     items.extend(
         workspace.client().inquiry().expiring().await?.iter().map(|one| Waiting::Expiry(one.inquiry)),
     );

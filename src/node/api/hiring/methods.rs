@@ -58,7 +58,7 @@ methods! {
         => |node, p| node.own.candidates(p, |view| node.peer.has_withdrawn(view));
     /// Updates the matches from the local index and, unless `is_local`, from the network.
     SearchJob "hiring_search" { number: u64, is_local: bool, hubs: Option<crate::api::hub::search::HubAnswers>, only_news: Option<bool> }
-        -> SavedJob where Computer => |node, p, sender| node.search_job(p, sender);
+        -> SavedJob where Computer => |node, p, sender| node.search_job(p, sender).await;
     /// Counts the people in the local index who match a query and, if given, fit a job.
     CountLeads "hiring_count" { query: String, advert: Option<Advert> } -> usize where Computer => |node, p| node.count_leads(p);
     /// Deletes expired matches, and reports what the upkeep decides by.

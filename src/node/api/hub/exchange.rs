@@ -29,12 +29,23 @@ pub struct Channel {
     pub parcels: Vec<(u64, Id)>,
 }
 
+/// The conversations of a workspace that have changed.
+#[derive(Debug, Serialize, Deserialize)]
+pub struct ChannelChanges {
+    /// Each inquiry, and whether the hub has a message for it.
+    pub inquiries: Vec<(Id, bool)>,
+    /// All their channels.
+    pub channels: Vec<Channel>,
+}
+
 /// What duties wait for. Each counter grows when its event happens.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default)]
 pub struct Signals {
     /// The channels may have changed.
     pub changed: u64,
+    /// In a workspace: single conversations have changed, or have news at its hub.
+    pub conversations: u64,
     /// The owner looked at inquiries, or a workspace's hub rang.
     pub asked: u64,
     /// A hub was connected.
@@ -44,7 +55,7 @@ pub struct Signals {
     /// A peer came or went, or a hub began or ceased to answer over HTTPS.
     pub peers: u64,
     pub has_peers: bool,
-    /// A summary or a tombstone was admitted.
+    /// A summary or a tombstone was admitted or removed.
     pub summaries: u64,
     /// A request or the operator changed what this node's hub holds.
     pub served: u64,
@@ -73,6 +84,7 @@ impl Encoded {
 
 methods! {
     ListChannels "list_channels" {} -> Vec<Channel> where Internal => |node, _| node.channels().await;
+    TakeChannelChanges "take_channel_changes" {} -> ChannelChanges where Computer, Internal => |node, _| node.channel_changes();
     /// Answers when the signals differ from `seen`.
     AwaitSignals "await_signals" { seen: Signals } -> Signals where Internal => |node, p, sender| node.await_signals(p.seen, sender);
     /// Has every channel fetched; with `waits`, it answers when that is done.

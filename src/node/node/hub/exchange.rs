@@ -25,7 +25,10 @@ use tracing::warn;
 use crate::{
     api::{
         Code, Error, Exit,
-        hub::exchange::{Channel, Encoded, NoteParcel, SealParcel, Signals},
+        hub::{
+            exchange::{Channel, ChannelChanges, Encoded, NoteParcel, SealParcel, Signals},
+            membership::Membership,
+        },
         method::encode,
     },
     clock::now,
@@ -33,6 +36,7 @@ use crate::{
     node::{Node, NodeError, methods::Sender, outbox::TOO_LARGE},
     service::{OpenHome, inquiry::routing::Way},
     socket::Handle,
+    store::{Parcel, hub::routes::SearcherRoute},
     system::is_browser,
 };
 
@@ -62,6 +66,8 @@ pub(in crate::node) struct Exchange {
     deadline: Option<Timestamp>,
     /// Who waits for a fetch, with the value of `Signals::asked` that it raised.
     askers: Vec<(u64, Sender)>,
+    /// In a workspace: the changed conversations, and whether its hub has a message for each.
+    changes: BTreeMap<Id, bool>,
     /// The hubs of all channels.
     hubs: BTreeSet<NodeId>,
     /// The views from which something can still come.
@@ -78,6 +84,15 @@ impl Exchange {
     /// The outbox, a route or a membership has changed.
     pub fn changed(&mut self) {
         self.signals.changed += 1;
+    }
+
+    fn change_one(&mut self, inquiry: Id, has_message: bool) {
+        *self.changes.entry(inquiry).or_default() |= has_message;
+        self.signals.conversations += 1;
+    }
+
+    pub fn note_summary(&mut self) {
+        self.signals.summaries += 1;
     }
 
     pub fn connected(&mut self, node: &NodeId) {
@@ -170,7 +185,6 @@ impl Node {
 
     /// Notices a change that can send a conversation another way.
     pub(in crate::node) fn note_for_routes(&mut self, change: &Change) {
-        self.post.exchange.signals.summaries += u64::from(matches!(change, Change::Keep(_)));
         match change {
             Change::Keep(item) if self.post.exchange.watched.contains(&item.view()) => {
                 self.post.exchange.follow_soon();
@@ -193,7 +207,9 @@ impl Node {
 
     pub(in crate::node) fn fetch_now(&mut self, waits: bool, sender: Sender) -> Result<(), NodeError> {
         let exchange = &mut self.post.exchange;
-        let has_channels = !exchange.hubs.is_empty();
+        // A workspace's hub announces its messages.
+        let host = self.host.as_ref().map(|host| &host.node);
+        let has_channels = exchange.hubs.iter().any(|hub| waits || Some(hub) != host);
         if has_channels {
             exchange.signals.asked += 1;
         }
@@ -205,9 +221,22 @@ impl Node {
         Ok(())
     }
 
-    /// Has the duties fetch messages and requests now.
-    pub(in crate::node) fn wake_duties(&mut self) {
-        self.post.exchange.signals.asked += 1;
+    /// Has the duties fetch what a workspace's hub has announced.
+    pub(in crate::node) fn wake_duties(&mut self, conversations: Vec<Id>, is_for_node: bool) {
+        conversations.into_iter().for_each(|inquiry| self.post.exchange.change_one(inquiry, true));
+        self.post.exchange.signals.asked += u64::from(is_for_node);
+    }
+
+    /// A workspace follows a change in a member's conversation without reading the others.
+    pub(in crate::node) fn note_touched(&mut self) {
+        for inquiry in std::mem::take(&mut self.own.touched) {
+            let route =
+                self.host.as_ref().and_then(|_| self.own.store.inquiries.searcher_route(inquiry).ok()?);
+            match route.is_some_and(|route| route.newest.is_hub) {
+                true => self.post.exchange.change_one(inquiry, false),
+                false => self.own.has_posted = true,
+            }
+        }
     }
 
     /// Answers those who waited for the fetch that has ended.
@@ -232,15 +261,42 @@ impl Node {
                 warn!(%error, "the routes of conversations were not updated");
                 // Nothing has changed, and the next attempt must not begin at once.
                 self.own.has_posted = false;
+                self.own.touched.clear();
                 self.post.exchange.change_in(FOLLOW_INTERVAL);
             }
         }
         let (memberships, routes) = (self.own.memberships()?, self.own.store.inquiries.searcher_routes()?);
-        let mut parcels: BTreeMap<_, Vec<(u64, Id)>> = BTreeMap::new();
         let outbox = match memberships.is_empty() && routes.is_empty() {
             true => Vec::new(),
             false => self.own.store.inquiries.outbox()?,
         };
+        let channels = self.channels_of(memberships, &routes, outbox)?;
+        self.post.exchange.hubs = channels.iter().map(|channel| channel.hub.node.clone()).collect();
+        self.look_up_members(&channels).await?;
+        Ok(channels)
+    }
+
+    /// The same for the conversations that have changed since the last call.
+    pub(in crate::node) fn channel_changes(&mut self) -> Result<ChannelChanges, Error> {
+        let (mut routes, mut outbox) = (Vec::new(), Vec::new());
+        for inquiry in self.post.exchange.changes.keys() {
+            routes.extend(self.own.store.inquiries.searcher_route(*inquiry)?);
+            outbox.extend(self.own.store.inquiries.parcels_of(*inquiry)?);
+        }
+        let channels = self.channels_of(Vec::new(), &routes, outbox)?;
+        self.post.exchange.hubs.extend(channels.iter().map(|channel| channel.hub.node.clone()));
+        let inquiries = std::mem::take(&mut self.post.exchange.changes).into_iter().collect();
+        Ok(ChannelChanges { inquiries, channels })
+    }
+
+    fn channels_of(
+        &mut self,
+        memberships: Vec<Membership>,
+        routes: &[SearcherRoute],
+        outbox: Vec<(u64, Parcel)>,
+    ) -> Result<Vec<Channel>, Error> {
+        tracing::trace!(routes = routes.len(), "channels are listed");
+        let mut parcels: BTreeMap<_, Vec<(u64, Id)>> = BTreeMap::new();
         for (number, parcel) in outbox {
             let (inquiry, hubs) = match self.own.way(&parcel)? {
                 Way::Direct(_) => continue,
@@ -282,8 +338,6 @@ impl Node {
                 channels.push(Channel { hub, member, inquiry, is_open, parcels });
             }
         }
-        self.post.exchange.hubs = channels.iter().map(|channel| channel.hub.node.clone()).collect();
-        self.look_up_members(&channels).await?;
         Ok(channels)
     }
 
@@ -300,6 +354,9 @@ impl Node {
             }
         }
         self.own.ask_to_resend()?;
+        if self.host.is_some() {
+            self.own.store.inquiries.index_parcels()?;
+        }
         self.post.exchange.looked_up.retain(|view, _| watched.contains(view));
         self.post.exchange.watched = watched;
         Ok(())

@@ -78,8 +78,13 @@ impl Node {
                 }
             }
         }
-        self.own.store.inquiries.tidy_routes(now())?;
-        self.own.has_posted = true;
+        match params.inquiry {
+            Some(inquiry) => _ = self.own.touched.insert(inquiry),
+            None => {
+                self.own.store.inquiries.tidy_routes(now())?;
+                self.own.has_posted = true;
+            }
+        }
         Ok(receipts)
     }
 

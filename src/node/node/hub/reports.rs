@@ -97,7 +97,7 @@ impl Node {
             Ok(Response::Refused(Refusal::NotKept)) => false,
             _ => return Ok(()),
         };
-        for (queued, _) in inquiries.outbox()?.iter().filter(|(_, parcel)| parcel.item() == item) {
+        for (queued, _) in inquiries.parcels_of(inquiry)?.iter().filter(|(_, parcel)| parcel.item() == item) {
             inquiries.drop_parcel(*queued)?;
         }
         inquiries.record(number, |journal| match is_placed {

@@ -74,8 +74,14 @@ impl Node {
                 all.push(Unanswered { to, hubs, subject, steps, is_at_hub });
             }
         };
-        for (number, parcel) in self.own.store.inquiries.outbox()? {
-            if let Way::Direct(to) = self.own.way(&parcel)?
+        let inquiries = &self.own.store.inquiries;
+        let numbers = match self.post.direct().filter(|_| self.host.is_some()) {
+            Some(direct) => direct,
+            None => inquiries.parcels()?.into_iter().map(|(number, _)| number).collect(),
+        };
+        for number in numbers {
+            if let Some(parcel) = inquiries.parcel(number)?
+                && let Way::Direct(to) = self.own.way(&parcel)?
                 && now() < parcel.until
                 && self.is_wanted(&parcel)
                 && is_sealable(&parcel.request)

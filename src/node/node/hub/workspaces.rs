@@ -1,12 +1,16 @@
-//! A hub's node as the host of workspaces: it answers them by a call, and says when something has come for one.
+//! A hub's node as the host of workspaces: it answers them by a call, shares its index, and says when something has come for one.
 
 use std::collections::BTreeSet;
 
 use knackmesh_protocol::{
-    hub::request::{Action, Request},
-    id::NodeId,
+    hub::request::{Action, Denial, Request},
+    id::{Id, NodeId},
+    key::PublicKey,
     limits::MAILBOX_ERASURE_BYTES_MAX,
     peer::{Contact, Group},
+    query::Query,
+    signed::Signed,
+    summary::Summary,
     wire,
 };
 
@@ -17,14 +21,47 @@ use crate::{
         workspace::{AnswerHosted, Arrivals},
     },
     clock::now,
-    node::{Node, NodeError, methods::Sender},
+    node::{
+        Node, NodeError,
+        methods::Sender,
+        summary_store::{Snapshot, stored},
+    },
     service::OpenHome,
+    shared_index::{IndexReader, SharedIndex},
+    socket::Handle,
+    store::{ItemReader, StoreError},
 };
+
+/// The hub in whose process a workspace runs.
+pub(in crate::node) struct Host {
+    pub node: NodeId,
+    pub handle: Handle,
+}
+
+struct HubIndex {
+    snapshot: Snapshot,
+    items: ItemReader,
+    is_members_only: bool,
+}
+
+impl IndexReader for HubIndex {
+    fn best(&self, query: &Query, limit: usize) -> Vec<PublicKey> {
+        self.snapshot.best(query, limit, now()).best.into_iter().map(|(view, _)| view).collect()
+    }
+
+    fn id(&self, view: &PublicKey) -> Result<Option<Id>, StoreError> {
+        self.items.summary_id(view, self.is_members_only)
+    }
+
+    fn summary(&self, view: &PublicKey) -> Option<Signed<Summary>> {
+        stored(&self.items, view).filter(|summary| self.is_members_only || !summary.is_restricted())
+    }
+}
 
 /// What the supervisor of the workspaces has not been told yet.
 #[derive(Default)]
 pub(in crate::node) struct Doorbell {
-    /// `None` until a supervisor listens.
+    /// `None` until a supervisor listens or a workspace asks.
     recipients: Option<BTreeSet<NodeId>>,
     has_register_changed: bool,
     listener: Option<Sender>,
@@ -54,15 +91,44 @@ impl Doorbell {
         let has_news =
             self.has_register_changed || self.recipients.as_ref().is_some_and(|all| !all.is_empty());
         if let Some(listener) = self.listener.take_if(|listener| has_news && !listener.is_closed()) {
-            let recipients = self.recipients.replace(BTreeSet::new()).into_iter().flatten().collect();
-            let has_register_changed = std::mem::take(&mut self.has_register_changed);
-            // A supervisor that has stopped does not want the answer.
-            let _ = listener.send(encode(&Arrivals { recipients, has_register_changed }));
+            let recipients = self.recipients.iter().flatten().cloned().collect();
+            let arrivals = Arrivals { recipients, has_register_changed: self.has_register_changed };
+            if listener.send(encode(&arrivals)).is_ok() {
+                (self.recipients, self.has_register_changed) = (Some(BTreeSet::new()), false);
+            }
         }
     }
 }
 
 impl Node {
+    /// The same node as a workspace of a hub in this process.
+    #[doc(hidden)]
+    pub fn hosted_by(mut self, node: NodeId, handle: Handle) -> Self {
+        self.peer.set_host(node.clone());
+        Node { host: Some(Host { node, handle }), ..self }
+    }
+
+    pub(in crate::node) fn holds_everybody(&self) -> bool {
+        self.peer.holds_everybody(now())
+    }
+
+    /// Admits one search of a workspace, which runs it on its own thread.
+    pub(in crate::node) fn share_index(&mut self, workspace: NodeId) -> Result<SharedIndex, Error> {
+        let server = self.hub_server.as_mut().ok_or(Denial::Unsupported)?;
+        let from = Contact { node: workspace, group: Group::UNGROUPED };
+        server.decide(&self.own.store, |hub, table| hub.admit_search(table, now(), &from))?.value?;
+        // The store may lack a withdrawal.
+        if self.shelf.refused().is_some() {
+            return Err(Denial::Busy.into());
+        }
+        let (items, is_members_only) = (self.shelf.items.reader(), self.peer.is_members_only());
+        // A removal changes only the count, and a store that was made again repeats its serial numbers.
+        let state = (self.shelf.items.serial(), self.peer.summaries(), items.last_id()?);
+        let version = self.holds_everybody().then(|| Id::of(&wire::encode(&state)));
+        let reader = Box::new(HubIndex { snapshot: self.shelf.snapshot(), items, is_members_only });
+        Ok(SharedIndex { reader, version })
+    }
+
     pub(in crate::node) fn await_arrivals(&mut self, sender: Sender) -> Result<(), NodeError> {
         self.doorbell.recipients.get_or_insert_default();
         self.doorbell.listener = Some(sender);
@@ -86,6 +152,7 @@ impl Node {
         params: AnswerHosted,
         sender: Sender,
     ) -> Result<(), NodeError> {
+        self.doorbell.recipients.get_or_insert_default();
         let from = Contact { node: params.node, group: Group::UNGROUPED };
         self.answer_hub_call(&params.request_hex, Some(from), sender).await
     }

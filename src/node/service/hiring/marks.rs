@@ -1,8 +1,6 @@
 //! "Good fit", "not a fit" and notes on the candidates of a job. They stay in the home, and nobody is told.
 
-use std::cmp::Reverse;
-
-use knackmesh_protocol::{limits::CANDIDATE_NOTE_BYTES_MAX, ranking::Resemblance};
+use knackmesh_protocol::limits::CANDIDATE_NOTE_BYTES_MAX;
 
 use crate::{
     api::{
@@ -15,7 +13,7 @@ use crate::{
     },
     clock::now,
     service::OpenHome,
-    store::{CandidateMark as Mark, Marks, Match},
+    store::{CandidateMark as Mark, Marks},
 };
 
 impl OpenHome {
@@ -30,9 +28,7 @@ impl OpenHome {
                 mark.is_good_fit = is_good_fit
             })?;
         }
-        let mut matches = self.stored_matches(number)?;
-        self.sort_matches(&mut matches, &self.store.saved_jobs().marks(number)?);
-        Ok(self.store.saved_jobs().set_ranks(number, &matches)?)
+        self.rerank(number)
     }
 
     pub(crate) fn set_note(&self, SetNote { number, view, note }: SetNote) -> Result<(), Error> {
@@ -73,35 +69,6 @@ impl OpenHome {
             self.store.saved_jobs().link(job, inquiry, false)?;
         }
         Ok(self.store.saved_jobs().put_mark(job, &one.view, &mark)?)
-    }
-
-    /// Best first. Verdicts move people who resemble the marked ones, but never past somebody who meets more requirements.
-    pub(super) fn sort_matches(&self, matches: &mut [Match], marks: &Marks) {
-        let verdict =
-            |one: &Match| marks.of(&one.summary.body().view().to_string()).and_then(|mark| mark.is_good_fit);
-        let resemblance = |one: &Match| {
-            let content = one.summary.body().content();
-            let claims: Vec<_> =
-                content.claims().iter().map(|claim| (claim.skill().clone(), claim.level())).collect();
-            Resemblance::of(&claims, &content.own_words(), &self.vocabulary)
-        };
-        let marked: Vec<_> =
-            matches.iter().filter_map(|one| Some((verdict(one)?, resemblance(one)))).collect();
-        let [liked, disliked] = [true, false].map(|wanted| {
-            marked.iter().filter(|(is_good, _)| *is_good == wanted).map(|(_, one)| one).collect::<Vec<_>>()
-        });
-        matches.sort_by_cached_key(|one| {
-            let verdict = verdict(one);
-            let is_moved = verdict.is_none() && !marked.is_empty();
-            let points =
-                one.points + if is_moved { resemblance(one).adjustment(&liked, &disliked) } else { 0 };
-            let km = one.facts.km.unwrap_or(u32::MAX);
-            (
-                Reverse((one.is_nearby, verdict == Some(true), points, one.facts.met)),
-                km,
-                one.summary.body().view(),
-            )
-        });
     }
 }
 

@@ -1,13 +1,28 @@
 //! Turning the summaries that a search found into a job's matches.
 
-use std::collections::{BTreeMap, BTreeSet};
-
-use knackmesh_protocol::{
-    key::PublicKey, limits::SAVED_JOB_MATCHES_MAX, query::Query, ranking, retrieval::Tag, signed::Signed,
-    skill::SkillId, summary::Summary,
+use std::{
+    cell::OnceCell,
+    collections::{BTreeMap, BTreeSet},
 };
 
-use super::fit::{Criteria, holdings};
+use knackmesh_protocol::{
+    credential::Verifier,
+    id::Id,
+    key::PublicKey,
+    limits::SAVED_JOB_MATCHES_MAX,
+    published::Proofs,
+    query::Query,
+    ranking::{self, Ranker},
+    retrieval::Tag,
+    signed::Signed,
+    skill::SkillId,
+    summary::Summary,
+};
+
+use super::{
+    fit::{Criteria, holdings},
+    order::{MatchOrder, rating},
+};
 use crate::{
     api::{
         Error,
@@ -15,9 +30,35 @@ use crate::{
         search::{confirmation, proof::Verification},
     },
     clock::now,
-    service::OpenHome,
-    store::{Match, MatchFacts},
+    service::{OpenHome, search::proofs::ProofReader},
+    store::{Marks, Match, MatchFacts, RankedMatch, Verdict},
 };
+
+/// Some leads are no matches, so more are asked for than a job keeps.
+pub(crate) const LEADS: usize = 2 * SAVED_JOB_MATCHES_MAX;
+
+/// Somebody whom a search found.
+pub(super) enum Lead {
+    New(Signed<Summary>),
+    /// An earlier search has scored this summary.
+    Known(Tag, Verdict),
+}
+
+/// What came of a search.
+#[derive(Default)]
+pub(crate) struct Recorded {
+    pub has_new: bool,
+    pub matches: BTreeSet<Tag>,
+    pub(super) verdicts: Vec<(Tag, Verdict)>,
+    /// One match for each set of documents that proofs need.
+    pub(super) samples: BTreeMap<Tag, PublicKey>,
+}
+
+/// The latest summary of each view.
+pub(super) fn newest(mut summaries: Vec<Signed<Summary>>) -> BTreeMap<PublicKey, Signed<Summary>> {
+    summaries.sort_by_key(|one| one.body().sequence());
+    summaries.into_iter().map(|one| (one.body().view(), one)).collect()
+}
 
 impl OpenHome {
     /// What a job looks for, unless its position is filled.
@@ -37,74 +78,176 @@ impl OpenHome {
         Ok(matches)
     }
 
-    /// Replaces a job's matches by those of `leads` that fit it, scored by `query`. Returns whether any is new, and their tags.
-    /// `is_partial` is given after a search of the network.
+    /// Replaces a job's matches by those of `summaries` that fit it, scored by `query`. `is_partial` is given after a search of
+    /// the network.
     pub(crate) fn record_matches(
         &self,
         number: u64,
         query: &Query,
-        mut leads: Vec<Signed<Summary>>,
+        summaries: Vec<Signed<Summary>>,
         is_partial: Option<bool>,
-    ) -> Result<(bool, BTreeSet<Tag>), Error> {
-        let (mut record, at) = (self.open_record(number)?, now());
-        let pipeline = self.pipeline(number, &record, None)?;
-        leads.sort_by_key(|lead| lead.body().sequence());
-        let mut newest: BTreeMap<PublicKey, _> =
-            leads.into_iter().map(|lead| (lead.body().view(), lead)).collect();
-        newest.remove(&self.identity.view.public());
-        newest.retain(|view, lead| lead.body().is_current(at) && !pipeline.is_erased(&view.to_string()));
+    ) -> Result<Recorded, Error> {
+        self.store.saved_jobs().clear_scores(Some(number))?;
+        let leads = newest(summaries).into_iter().map(|(view, one)| (view, Lead::New(one))).collect();
+        self.record_leads(number, query, leads, &|_| None, is_partial)
+    }
 
-        let (criteria, within) =
-            (Criteria::new(&record.draft.advert, &self.vocabulary), record.draft.within());
-        let ranker = ranking::Ranker::new(query, &self.vocabulary, at);
-        let (mut matches, mut farther_away) = (Vec::new(), 0);
-        let mut reader = self.proof_reader(&|view| newest.contains_key(view));
-        for summary in newest.into_values() {
-            let held = holdings(summary.body());
-            let band = ranker.closeness(summary.body()).map(|closeness| closeness.band);
-            let Some(met) = criteria.judge(&held, band) else { continue };
-            let (area, region) = (summary.body().content().area(), &summary.body().content().terms().region);
-            let is_reached = within.is_none_or(|within| match (area, region) {
-                (Some(area), _) => within.reaches(area),
-                (None, Some(region)) => within.town.region().contains(region),
-                (None, None) => true,
-            });
-            if !is_reached {
-                farther_away += 1;
-                continue;
-            }
-            let km = area.zip(record.draft.advert.town).map(|(area, town)| area.km_from(town));
-            let (standing, proofs) = reader.judge(summary.body());
-            let lines = ranker.lines(summary.body(), &standing);
-            let ranking::Score { points, terms } = lines.as_slice().into();
-            let is_nearby = within.is_none() || area.is_some();
-            let relevant = criteria.relevant(&held);
-            let is = |skill: &SkillId, state| {
-                proofs.iter().any(|proof| proof.skill == *skill && proof.state == state)
-            };
-            let mut backed = standing.iter().filter(|one| relevant.contains(&one.skill));
-            let facts = MatchFacts {
-                met,
-                km,
-                band,
-                has_certificate: backed.clone().any(|one| one.named || one.award.is_some()),
-                has_verified: backed.any(|one| is(&one.skill, Verification::Verified)),
-                career: summary.body().content().introduction().career(),
-                updated: confirmation::of(summary.body()).unwrap_or(summary.body().issued()),
-            };
-            matches.push(Match { summary, points, terms, lines, is_nearby, facts });
+    /// `read` gives the summary of a known lead that moves up into the matches.
+    pub(super) fn record_leads(
+        &self,
+        number: u64,
+        query: &Query,
+        mut leads: BTreeMap<PublicKey, Lead>,
+        read: &dyn Fn(&PublicKey) -> Option<Signed<Summary>>,
+        is_partial: Option<bool>,
+    ) -> Result<Recorded, Error> {
+        let (mut record, jobs, at) = (self.open_record(number)?, self.store.saved_jobs(), now());
+        let pipeline = self.pipeline(number, &record, None)?;
+        leads.remove(&self.identity.view.public());
+        leads.retain(|view, _| !pipeline.is_erased(&view.to_string()));
+        let stored: BTreeSet<String> =
+            jobs.match_heads(number, at)?.into_iter().map(|head| head.view).collect();
+
+        let mut scorer = Scorer::new(self, &record.draft, query);
+        let mut verdicts = scorer.judge(number, leads, &pipeline.marks)?;
+        verdicts.sort_unstable_by_key(|(view, _, verdict)| match verdict {
+            Verdict::Fit(rank, _) => Ok((*rank, *view)),
+            _ => Err(()),
+        });
+        let mut fitting = verdicts.iter().filter_map(|(view, tag, verdict)| match verdict {
+            Verdict::Fit(rank, needs) => Some((*view, *tag, *rank, *needs)),
+            _ => None,
+        });
+        let best: Vec<_> = fitting.by_ref().take(SAVED_JOB_MATCHES_MAX).collect();
+        let is_missing =
+            |view: &&PublicKey| !scorer.matches.contains_key(view) && !stored.contains(&view.to_string());
+        let promoted = best.iter().map(|(view, ..)| view).filter(is_missing).filter_map(read).collect();
+        scorer.score_all(newest(promoted));
+
+        let (mut recorded, mut matches) = (Recorded::default(), Vec::new());
+        for (view, tag, rank, needs) in best {
+            recorded.matches.insert(tag);
+            recorded.samples.extend(needs.map(|needs| (needs, view)));
+            matches.push(RankedMatch { view, rank, scored: scorer.matches.remove(&view) });
         }
-        self.sort_matches(&mut matches, &pipeline.marks);
-        (record.searched, record.farther_away) = (Some(at), farther_away);
+        tracing::debug!(job = number, scored = scorer.scored, "a job was searched");
+        drop(scorer);
+        (record.searched, record.has_more) = (Some(at), fitting.next().is_some());
+        record.farther_away = verdicts.iter().filter(|(.., verdict)| *verdict == Verdict::TooFar).count();
         record.is_partial = is_partial.unwrap_or(record.is_partial);
-        record.has_more = matches.len() > SAVED_JOB_MATCHES_MAX;
         self.put_record(number, &record)?;
-        matches.truncate(SAVED_JOB_MATCHES_MAX);
         if !pipeline.marks.is_empty() {
-            self.store.saved_jobs().tidy_marks(number, &pipeline.open_views(), at)?;
+            jobs.tidy_marks(number, &pipeline.open_views(), at)?;
         }
-        let has_webhook = self.home.config()?.page.webhook.is_some();
-        let has_new = self.store.saved_jobs().set_matches(number, &matches, at, has_webhook)?;
-        Ok((has_new, matches.iter().map(|one| Tag::of(&one.summary.id())).collect()))
+        recorded.has_new =
+            jobs.set_matches(number, &matches, at, self.home.config()?.page.webhook.is_some())?;
+        recorded.verdicts = verdicts.into_iter().map(|(_, tag, verdict)| (tag, verdict)).collect();
+        Ok(recorded)
+    }
+}
+
+/// Scores summaries for one job.
+struct Scorer<'a> {
+    home: &'a OpenHome,
+    draft: &'a JobDraft,
+    query: &'a Query,
+    criteria: Criteria<'a>,
+    ranker: OnceCell<Ranker<'a>>,
+    /// How many it has scored, and those of them that fit.
+    scored: usize,
+    matches: BTreeMap<PublicKey, Match>,
+}
+
+impl<'a> Scorer<'a> {
+    fn new(home: &'a OpenHome, draft: &'a JobDraft, query: &'a Query) -> Self {
+        let criteria = Criteria::new(&draft.advert, &home.vocabulary);
+        Scorer { home, draft, query, criteria, ranker: OnceCell::new(), scored: 0, matches: BTreeMap::new() }
+    }
+
+    /// The verdict on each lead.
+    fn judge(
+        &mut self,
+        job: u64,
+        leads: BTreeMap<PublicKey, Lead>,
+        marks: &Marks,
+    ) -> Result<Vec<(PublicKey, Tag, Verdict)>, Error> {
+        let (mut verdicts, mut new, mut rated) = (Vec::new(), BTreeMap::new(), Vec::new());
+        for (view, lead) in leads {
+            match lead {
+                Lead::New(summary) => drop(new.insert(view, summary)),
+                Lead::Known(tag, verdict) => {
+                    verdicts.push((view, tag, verdict));
+                    if !marks.is_empty() && rating(marks, &view.to_string()).is_some() {
+                        rated.extend(self.home.store.saved_jobs().matched(job, &view.to_string())?);
+                    }
+                }
+            }
+        }
+        verdicts.extend(self.score_all(new));
+        let order = MatchOrder::new(marks, self.matches.values().chain(&rated), &self.home.vocabulary);
+        let verifier = Verifier::new(now(), &self.home.trust.for_candidates);
+        for (view, one) in &self.matches {
+            let needs = Proofs::of(one.summary.body()).needs(&verifier);
+            let needs = (!needs.is_empty()).then(|| Tag::of(&Id::of(format!("{needs:?}").as_bytes())));
+            verdicts.push((*view, Tag::of(&one.summary.id()), Verdict::Fit(order.rank(one), needs)));
+        }
+        Ok(verdicts)
+    }
+
+    /// Keeps the matches, and returns the verdicts on the others.
+    fn score_all(
+        &mut self,
+        mut summaries: BTreeMap<PublicKey, Signed<Summary>>,
+    ) -> Vec<(PublicKey, Tag, Verdict)> {
+        let (mut others, at) = (Vec::new(), now());
+        summaries.retain(|_, summary| summary.body().is_current(at));
+        if summaries.is_empty() {
+            return others;
+        }
+        self.scored += summaries.len();
+        let mut reader = self.home.proof_reader(&|view| summaries.contains_key(view));
+        for (view, summary) in summaries {
+            let tag = Tag::of(&summary.id());
+            match self.score(summary, &mut reader) {
+                Ok(one) => drop(self.matches.insert(view, one)),
+                Err(verdict) => others.push((view, tag, verdict)),
+            }
+        }
+        others
+    }
+
+    fn score(&self, summary: Signed<Summary>, reader: &mut ProofReader<'_>) -> Result<Match, Verdict> {
+        let ranker = self.ranker.get_or_init(|| Ranker::new(self.query, &self.home.vocabulary, now()));
+        let (held, within) = (holdings(summary.body()), self.draft.within());
+        let band = ranker.closeness(summary.body()).map(|closeness| closeness.band);
+        let met = self.criteria.judge(&held, band).ok_or(Verdict::Unfit)?;
+        let (area, region) = (summary.body().content().area(), &summary.body().content().terms().region);
+        let is_reached = within.is_none_or(|within| match (area, region) {
+            (Some(area), _) => within.reaches(area),
+            (None, Some(region)) => within.town.region().contains(region),
+            (None, None) => true,
+        });
+        if !is_reached {
+            return Err(Verdict::TooFar);
+        }
+        let km = area.zip(self.draft.advert.town).map(|(area, town)| area.km_from(town));
+        let (standing, proofs) = reader.judge(summary.body());
+        let lines = ranker.lines(summary.body(), &standing);
+        let ranking::Score { points, terms } = lines.as_slice().into();
+        let is_nearby = within.is_none() || area.is_some();
+        let relevant = self.criteria.relevant(&held);
+        let is =
+            |skill: &SkillId, state| proofs.iter().any(|proof| proof.skill == *skill && proof.state == state);
+        let mut backed = standing.iter().filter(|one| relevant.contains(&one.skill));
+        let facts = MatchFacts {
+            met,
+            km,
+            band,
+            has_certificate: backed.clone().any(|one| one.named || one.award.is_some()),
+            has_verified: backed.any(|one| is(&one.skill, Verification::Verified)),
+            career: summary.body().content().introduction().career(),
+            updated: confirmation::of(summary.body()).unwrap_or(summary.body().issued()),
+        };
+        Ok(Match { summary, points, terms, lines, is_nearby, facts })
     }
 }

@@ -70,7 +70,7 @@ impl OpenHome {
     }
 
     pub(crate) fn post(&mut self, parcel: &Parcel) -> Result<(), StoreError> {
-        self.has_posted = true;
+        self.touched.insert(parcel.inquiry);
         self.store.inquiries.post(parcel)
     }
 

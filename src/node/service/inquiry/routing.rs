@@ -134,7 +134,7 @@ impl OpenHome {
         (route.open_until, route.until) = (open_until, until);
         if !route.hubs.is_empty() && known.as_ref() != Some(&route) {
             inquiries.put_searcher_route(&route)?;
-            self.has_posted = true;
+            self.touched.insert(id);
             // The holder has the inquiry from before, and cannot answer without its conversation key.
             if known.is_none() && thread.state != Progress::Underway && now() < open_until {
                 let request = Request::Inquire(thread.inquiry.clone()).encode();
@@ -171,7 +171,7 @@ impl OpenHome {
         let inquiries = &self.store.inquiries;
         let Some((number, _)) = inquiries.of_inquiry(inquiry)? else { return Ok(()) };
         let at_hub = inquiries.journal(number)?.at_hub;
-        for (queued, parcel) in inquiries.outbox()?.iter().filter(|(_, parcel)| parcel.inquiry == inquiry) {
+        for (queued, parcel) in &inquiries.parcels_of(inquiry)? {
             let item = parcel.item();
             if item == inquiry || at_hub.get(&item).is_some_and(|at| *at < written) {
                 inquiries.drop_parcel(*queued)?;

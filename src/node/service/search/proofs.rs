@@ -4,11 +4,13 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use knackmesh_protocol::{
     credential::{Credential, Known, Need, Recognition, Verifier},
+    id::Id,
     key::{Did, PublicKey},
     limits::{SEARCH_NEEDS_MAX, STATUS_LISTS_MAX},
     peer::Wallet,
     published::{ProofState, Proofs, Published},
     ranking::{self, Standing},
+    signed::Signed,
     skill::SkillId,
     summary::Summary,
 };
@@ -84,8 +86,27 @@ pub(crate) fn safe_needs(credential: &Credential, verifier: &Verifier<'_>, hubs:
 impl OpenHome {
     /// A reader for the summaries of the `wanted` views.
     pub(crate) fn proof_reader(&self, wanted: &dyn Fn(&PublicKey) -> bool) -> ProofReader<'_> {
-        let presented = Wallet::presented(self, wanted);
-        ProofReader { home: self, known: Known::new(), read: BTreeSet::new(), presented }
+        ProofReader { presented: Wallet::presented(self, wanted), ..self.status_reader() }
+    }
+
+    fn status_reader(&self) -> ProofReader<'_> {
+        ProofReader { home: self, known: Known::new(), read: BTreeSet::new(), presented: BTreeMap::new() }
+    }
+
+    /// Changes when a cached status list for the proofs of these summaries is replaced or becomes too old.
+    pub(crate) fn status_digest(&self, summaries: &[Signed<Summary>]) -> Id {
+        let (mut reader, mut hasher) = (self.status_reader(), blake3::Hasher::new());
+        for summary in summaries {
+            let proofs = Proofs::of(summary.body());
+            reader.recall(&proofs);
+            hasher.update(&proofs.needs(&reader.verifier()).len().to_le_bytes());
+            for list in
+                proofs.credentials().flat_map(|credential| credential.staples(&reader.known.status_lists))
+            {
+                hasher.update(list.as_bytes());
+            }
+        }
+        Id(hasher.finalize().into())
     }
 
     /// The URLs of the hubs that the owner uses or has joined.
@@ -100,7 +121,7 @@ impl OpenHome {
     /// Credentials of a job's matches, or else of conversations, for which something is due that may be fetched; one for each thing.
     pub(crate) fn due_proofs(&self, job: Option<u64>) -> Result<Vec<Credential>, Error> {
         let hubs = self.hub_urls()?;
-        let (mut reader, mut due, mut seen) = (self.proof_reader(&|_| false), Vec::new(), BTreeSet::new());
+        let (mut reader, mut due, mut seen) = (self.status_reader(), Vec::new(), BTreeSet::new());
         let mut consider = |credential: &Credential, verifier: &Verifier<'_>| {
             let is_new = credential.needs(verifier).iter().any(|need| !seen.contains(need));
             if is_new && due.len() < SEARCH_NEEDS_MAX {
@@ -111,7 +132,7 @@ impl OpenHome {
         };
         match job {
             Some(number) => {
-                for summary in self.matched_summaries(number)? {
+                for summary in self.proof_samples(number)? {
                     let proofs = Proofs::of(summary.body());
                     reader.recall(&proofs);
                     proofs.credentials().for_each(|credential| consider(credential, &reader.verifier()));

@@ -15,20 +15,30 @@ const ROWS: [&str; 7] = [
     "signed deletion of a workspace",
 ];
 
-pub(super) async fn hosted_work_arrives(column: Column) -> Result<(), Error> {
-    let mut story = Box::pin(Story::with_sites(column, true)).await;
-    let (hub, url) = (story.hubs[0].client(), story.hubs[0].url_alone().await);
+/// Makes a workspace at a running hub, and returns its id.
+pub(super) async fn found(hub: &Party) -> Result<String, Error> {
+    let (hub, url) = (hub.client(), hub.url_alone().await);
     let settings = format!("url = \"{url}\"\n[workspaces]\ndomain = \"work.localhost\"\n");
     fs::write(hub.home()?.dir().join("hub.toml"), settings).expect("written");
     hub.hub().serve(&HubSettings::load(hub.home()?)?.expect("settings")).await?;
     let (organisation, owner) = ("Sample Works".to_owned(), "jobs@example.org".to_owned());
-    let (id, _) =
-        hub.hosting().create(&Founding { organisation, owner, is_school: false, code: None }).await?;
-    let (home, host) = (hub.hosting().home_of(&id)?, Host::new(hub)?);
-    let (mut running, workspace) = Box::pin(host.start(&id, &home)).await?;
+    Ok(hub.hosting().create(&Founding { organisation, owner, is_school: false, code: None }).await?.0)
+}
+
+pub(super) async fn start(hub: &Party, id: &str) -> Result<(Running, Client), Error> {
+    let hub = Client::of_node(hub.client().home()?, hub.node.as_ref().expect("running"));
+    let (home, host) = (hub.hosting().home_of(id)?, Host::new(hub)?);
+    let (mut running, workspace) = Box::pin(host.start(id, &home)).await?;
     let duties = workspace.clone();
     running.attach(async move { duties.workspace().upkeep().await });
     running.attach(async move { while host.relay_arrivals().await.is_ok() {} });
+    Ok((running, workspace))
+}
+
+pub(super) async fn hosted_work_arrives(column: Column) -> Result<(), Error> {
+    let mut story = Box::pin(Story::with_sites(column, true)).await;
+    let id = found(&story.hubs[0]).await?;
+    let (running, workspace) = start(&story.hubs[0], &id).await?;
 
     let (person, level) = (story.begin(PERSON).await, 3.try_into().expect("a level"));
     let claim = vec![("rust".to_owned(), level)];

@@ -1,0 +1,103 @@
+//! The order of a job's matches. Ratings move people who resemble the rated ones.
+
+use knackmesh_protocol::{ranking::Resemblance, vocabulary::Vocabulary};
+
+use crate::{
+    api::Error,
+    service::OpenHome,
+    store::{Marks, Match},
+};
+
+pub(super) struct MatchOrder<'a> {
+    marks: &'a Marks,
+    vocabulary: &'a Vocabulary,
+    /// The rated matches, and whether each is a good fit.
+    rated: Vec<(bool, Resemblance)>,
+}
+
+pub(super) fn rating(marks: &Marks, view: &str) -> Option<bool> {
+    marks.of(view).and_then(|mark| mark.is_good_fit)
+}
+
+impl<'a> MatchOrder<'a> {
+    /// `matches` must include the rated ones.
+    pub fn new<'m>(
+        marks: &'a Marks,
+        matches: impl Iterator<Item = &'m Match>,
+        vocabulary: &'a Vocabulary,
+    ) -> Self {
+        let mut order = MatchOrder { marks, vocabulary, rated: Vec::new() };
+        order.rated = matches.filter_map(|one| Some((order.rating(one)?, order.resemblance(one)))).collect();
+        order
+    }
+
+    /// The sort key: the best match has the lowest.
+    pub fn rank(&self, one: &Match) -> i64 {
+        let (rating, mut points) = (self.rating(one), one.points);
+        if rating.is_none() && !self.rated.is_empty() {
+            let [liked, disliked] = [true, false].map(|wanted| {
+                Vec::from_iter(
+                    self.rated.iter().filter(|(is_good, _)| *is_good == wanted).map(|(_, one)| one),
+                )
+            });
+            points += self.resemblance(one).adjustment(&liked, &disliked);
+        }
+        pack(one.is_nearby, rating == Some(true), points, one.facts.met, one.facts.km)
+    }
+
+    fn rating(&self, one: &Match) -> Option<bool> {
+        rating(self.marks, &one.summary.body().view().to_string())
+    }
+
+    fn resemblance(&self, one: &Match) -> Resemblance {
+        let content = one.summary.body().content();
+        let claims: Vec<_> =
+            content.claims().iter().map(|claim| (claim.skill().clone(), claim.level())).collect();
+        Resemblance::of(&claims, &content.own_words(), self.vocabulary)
+    }
+}
+
+/// The criteria in one integer, the most significant first.
+fn pack(is_nearby: bool, is_good_fit: bool, points: i64, met: usize, km: Option<u32>) -> i64 {
+    let fields: [(i64, u32); 5] = [
+        (i64::from(!is_nearby), 1),
+        (i64::from(!is_good_fit), 1),
+        ((1_i64 << 37).saturating_sub(points), 38),
+        (255 - i64::try_from(met).unwrap_or(255), 8),
+        (km.map_or(i64::MAX, i64::from), 15),
+    ];
+    fields.into_iter().fold(0, |key, (value, bits)| key << bits | value.clamp(0, (1 << bits) - 1))
+}
+
+impl OpenHome {
+    /// Orders the stored matches again after a rating.
+    pub(super) fn rerank(&self, number: u64) -> Result<(), Error> {
+        let jobs = self.store.saved_jobs();
+        let (matches, marks) = (self.stored_matches(number)?, jobs.marks(number)?);
+        let order = MatchOrder::new(&marks, matches.iter(), &self.vocabulary);
+        for one in &matches {
+            jobs.set_rank(number, &one.summary.body().view().to_string(), order.rank(one))?;
+        }
+        Ok(())
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn each_criterion_outweighs_all_later_ones() {
+        let best_first = [
+            pack(true, true, i64::MIN, 0, None),
+            pack(true, false, 1, 0, None),
+            pack(true, false, 0, 1, None),
+            pack(true, false, 0, 0, Some(0)),
+            pack(true, false, 0, 0, Some(20_000)),
+            pack(true, false, 0, 0, None),
+            pack(true, false, -1, usize::MAX, Some(0)),
+            pack(false, true, i64::MAX, usize::MAX, Some(0)),
+        ];
+        assert!(best_first.is_sorted_by(|a, b| a < b));
+    }
+}

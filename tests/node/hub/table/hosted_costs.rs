@@ -1,0 +1,268 @@
+//! A workspace as part of its hub: what its jobs find, and how much work its jobs and messages cause. All people are samples.
+
+use std::io::Read;
+
+use knackmesh::{
+    client::hiring::{Contact, JobDraft, SavedJob, Selection, Stage},
+    node::{now, skill_named},
+};
+use knackmesh_protocol::{
+    hub::{moderation::Measure, series::Tombstones, signing::Plan},
+    id::NodeId,
+    key::SecretKey,
+    limits::{HUB_GATEWAY_BURST, LEASE_MAX_MS, SAVED_JOB_MATCHES_MAX},
+    summary::{Content, Terms},
+};
+use tokio::time::sleep;
+use tracing_subscriber::util::SubscriberInitExt;
+
+use super::*;
+
+const MINUTE: Duration = Duration::from_secs(60);
+const SKILL: &str = "operate forklift";
+
+/// The counts that the nodes on this thread log.
+struct Work(fs::File);
+
+impl Work {
+    /// The sum of a field since the last call.
+    fn take(&mut self, field: &str) -> usize {
+        let mut log = String::new();
+        self.0.read_to_string(&mut log).expect("a log");
+        log.split_whitespace()
+            .filter_map(|word| word.strip_prefix(field)?.strip_prefix('=')?.parse::<usize>().ok())
+            .sum()
+    }
+}
+
+fn counting(test: impl AsyncFnOnce(Hosted, Work) -> Result<(), Error>) {
+    let file = tempfile::NamedTempFile::new().expect("a file");
+    let subscribe = || {
+        let filter = "knackmesh_node::service::hiring=debug,knackmesh_node::node::hub::exchange=trace";
+        let writer = Arc::new(file.reopen().expect("opened"));
+        tracing_subscriber::fmt().with_env_filter(filter).with_ansi(false).with_writer(writer).set_default()
+    };
+    // With a single subscriber, `tracing` lets the thread of another test disable an event for all.
+    let _outer = subscribe();
+    let _inner = subscribe();
+    let work = Work(file.reopen().expect("opened"));
+    world::block_on(async { test(Hosted::new().await?, work).await }).expect("no error");
+}
+
+fn key(member: u16) -> SecretKey {
+    SecretKey::from_seed(*blake3::hash(&member.to_le_bytes()).as_bytes())
+}
+
+struct Hosted {
+    hub: Party,
+    operator: Client,
+    id: String,
+    running: Running,
+    workspace: Client,
+}
+
+impl Hosted {
+    async fn new() -> Result<Hosted, Error> {
+        let hub = Party::hub(None).await;
+        let id = workspaces::found(&hub).await?;
+        let (running, workspace) = workspaces::start(&hub, &id).await?;
+        Ok(Hosted { operator: hub.client(), hub, id, running, workspace })
+    }
+
+    async fn restart(mut self) -> Result<Hosted, Error> {
+        self.running.stop().await?;
+        self.hub.stop().await;
+        self.hub.start(ANY_PORT, None).await;
+        (self.running, self.workspace) = workspaces::start(&self.hub, &self.id).await?;
+        Ok(self)
+    }
+
+    /// Each member has an address, and so rate limits, of its own.
+    async fn order(&self, member: u16, action: impl FnOnce(&NodeId) -> Action) -> Result<(), Error> {
+        let [high, low] = member.to_be_bytes();
+        let ask = async |request: Request| {
+            let bytes =
+                self.operator.hub().answer(&wire::encode(&request), [127, high, low, 1].into()).await?;
+            Ok::<Response, Error>(wire::decode(&bytes, MESSAGE_BYTES_MAX).expect("a response"))
+        };
+        let Response::Info(info) = ask(Request::Info).await? else { panic!("no description") };
+        let action = action(&info.address.node);
+        let order = Order::sign(&key(member), info.address.node, info.challenge, action).expect("an order");
+        match ask(Request::Order(order)).await? {
+            Response::Denied(denial) => Err(denial.into()),
+            _ => Ok(()),
+        }
+    }
+
+    async fn publish(&self, member: u16, level: u8) -> Result<(), Error> {
+        let (view, vocabulary) = (key(member), Vocabulary::standard());
+        let claims =
+            [(skill_named(SKILL, &vocabulary).expect("a skill"), level.try_into().expect("a level"))];
+        let (content, _) =
+            Content::draft(&[], &claims, Terms::default(), &vocabulary, &view).expect("a draft");
+        self.order(member, |_| Action::Open { code: String::new(), node: NodeId::of(&view.public()) })
+            .await?;
+        let deposit = |hub: &NodeId| {
+            let plan = Plan::new(content, vec![hub.clone()], now().plus_ms(LEASE_MAX_MS / 3));
+            let mut series = plan.sign(&view, now()).expect("a series");
+            Action::Deposit {
+                leases: series.leases.remove(0),
+                tombstones: series.tombstones,
+                standby_for: None,
+            }
+        };
+        self.order(member, deposit).await
+    }
+
+    async fn save_job(&self) -> Result<SavedJob, Error> {
+        sleep(MINUTE).await;
+        let mut advert = Advert::default();
+        advert.title = "Driver".to_owned();
+        advert.required = vec![Advert::need(skill_named(SKILL, &Vocabulary::standard()).expect("a skill"))];
+        self.workspace.hiring().save(JobDraft::new(advert)).await
+    }
+
+    /// The pseudonyms of the first job's matches.
+    async fn matches(&self) -> Result<BTreeSet<String>, Error> {
+        let mut all = Selection::of(Stage::Matches);
+        all.most = SAVED_JOB_MATCHES_MAX;
+        let page = self.workspace.hiring().candidates(1, &all).await?;
+        Ok(page.candidates.into_iter().map(|one| one.view).collect())
+    }
+
+    async fn requests(&self) -> Result<u64, Error> {
+        Ok(self.operator.hub().status().await?.requests)
+    }
+}
+
+fn views(members: impl IntoIterator<Item = u16>) -> BTreeSet<String> {
+    members.into_iter().map(|member| key(member).public().to_string()).collect()
+}
+
+#[test]
+#[virtual_time]
+fn a_job_has_its_best_thousand_and_scores_only_news() {
+    counting(async |mut hosted, mut work| {
+        for (members, level) in [(0..1000, 4), (1000..1001, 3), (1001..1010, 1)] {
+            for member in members {
+                hosted.publish(member, level).await?;
+            }
+        }
+        let job = hosted.save_job().await?;
+        assert_eq!((job.partial, job.has_more, work.take("scored")), (false, true, 1010));
+        assert_eq!(hosted.matches().await?, views(0..1000));
+
+        hosted.workspace.hiring().search(1).await?;
+        hosted = hosted.restart().await?;
+        sleep(40 * MINUTE).await;
+        assert!(hosted.workspace.hiring().job(1).await?.searched > job.searched);
+        assert_eq!(work.take("job"), 0, "the index is not even queried");
+
+        let tombstones = Tombstones::sign(&key(0), now().unix_ms(), now(), now().plus_ms(LEASE_MAX_MS));
+        hosted.order(0, |_| Action::Withdraw(tombstones)).await?;
+        hosted.operator.hub().remove(key(1).public()).await?;
+        hosted.publish(2000, 4).await?;
+        sleep(16 * MINUTE).await;
+        assert_eq!(hosted.matches().await?, views((2..=1000).chain([2000])));
+        assert!((2..=3).contains(&work.take("scored")), "the newcomer, and those who move up");
+        Ok(())
+    });
+}
+
+#[test]
+#[virtual_time]
+fn an_edit_a_rating_or_a_day_has_everybody_scored_again() {
+    counting(async |hosted, mut work| {
+        for member in 0..3 {
+            hosted.publish(member, 3).await?;
+        }
+        hosted.save_job().await?;
+        assert_eq!(work.take("scored"), 3);
+        let hiring = hosted.workspace.hiring();
+        let mut draft = hiring.draft(1).await?;
+        draft.advert.preferred =
+            vec![Advert::need(skill_named("first aid", &Vocabulary::standard()).expect("a skill"))];
+        hiring.edit(1, draft).await?;
+        assert_eq!(work.take("scored"), 3);
+        hiring
+            .rate(1, Vec::from_iter(views([2])), Some(knackmesh_node::api::search::feedback::Thumb::Up))
+            .await?;
+        hiring.search(1).await?;
+        assert_eq!(work.take("scored"), 3);
+        sleep(world::DAY + 60 * MINUTE).await;
+        assert_eq!(work.take("scored"), 3);
+        Ok(())
+    });
+}
+
+#[test]
+#[virtual_time]
+fn the_rate_limit_and_a_bar_apply_to_a_workspace() {
+    counting(async |hosted, _| {
+        hosted.publish(0, 3).await?;
+        hosted.save_job().await?;
+        sleep(MINUTE).await;
+        let hiring = hosted.workspace.hiring();
+        for search in 0..=HUB_GATEWAY_BURST {
+            assert_eq!(hiring.search(1).await?.partial, search == HUB_GATEWAY_BURST);
+        }
+        sleep(MINUTE).await;
+        assert!(!hiring.search(1).await?.partial);
+
+        let did = hosted.workspace.home()?.keys()?.root.did();
+        hosted.operator.console("Olga").decide(Measure::Bar(did), "Spam.", "", None).await?;
+        hosted.publish(1, 3).await?;
+        sleep(MINUTE).await;
+        assert!(hiring.search(1).await?.partial);
+        assert_eq!(hosted.matches().await?, views([0]));
+        Ok(())
+    });
+}
+
+#[test]
+#[virtual_time]
+fn a_message_and_a_screen_cost_the_same_among_many_conversations() {
+    counting(async |hosted, mut work| {
+        let (mut party, workspace) = (Party::new(), &hosted.workspace);
+        party.start(ANY_PORT, None).await;
+        party.join(hosted.hub.address.as_ref().expect("an address")).await;
+        let (person, claim) = (party.client(), vec![(SKILL.to_owned(), 3.try_into().expect("a level"))]);
+        person.wallet().profile(ProfileOrder { terms: None, claim, drop: Vec::new() }).await?;
+        person.publication().publish(Publish::default()).await?;
+        hosted.save_job().await?;
+        let contact =
+            async |people| workspace.hiring().contact(1, Contact::new(Vec::from_iter(people))).await;
+        let sent = contact(hosted.matches().await?).await?[0].number;
+        let received = until!("the inquiry", about(&person, false, "Driver").await?);
+        person.inquiry().reply(received, reply(b"Sample CV.")).await?;
+
+        let mut costs = Vec::new();
+        for others in [0..1, 1..20] {
+            for member in others.clone() {
+                hosted.publish(member, 3).await?;
+            }
+            sleep(MINUTE).await;
+            workspace.hiring().search(1).await?;
+            contact(views(others.clone())).await?;
+            party.stop().await;
+            sleep(180 * MINUTE).await;
+
+            let before = hosted.requests().await?;
+            workspace.hub().start_fetching().await;
+            sleep(MINUTE).await;
+            assert_eq!(hosted.requests().await?, before, "a screen asks the hub nothing");
+
+            party.start(ANY_PORT, None).await;
+            sleep(MINUTE / 3).await;
+            let (before, _, text) = (hosted.requests().await?, work.take("routes"), format!("{others:?}"));
+            workspace.hub().start_fetching().await;
+            person.inquiry().write(received, &text).await?;
+            sleep(Duration::from_secs(1)).await;
+            assert!(has_letter(workspace, sent, &text).await?);
+            costs.push((hosted.requests().await? - before, work.take("routes")));
+        }
+        assert_eq!(costs[0], costs[1]);
+        assert_eq!(costs[1].1, 2, "its route is read before and after the fetch");
+        Ok(())
+    });
+}
