@@ -208,6 +208,8 @@ commands! {
                 "candidates" = "job-candidates" (hiring::Candidates, async home),
                 "rate" = "rate-candidates" (hiring::Rate, async home),
                 "contact" = "contact-candidates" (hiring::Contact, async home),
+                "move" = "move-candidates" (hiring::Move, async home),
+                "turn-down" = "turn-down-candidates" (hiring::TurnDown, async home),
                 "fill" = "fill-job" (hiring::Fill, async home),
                 "matches" (matches::Args, async home),
                 "apply" (apply::Args, async home),

@@ -1,4 +1,4 @@
-//! `knack job save`, `saved`, `candidates`, `rate`, `contact` and `fill`.
+//! `knack job save`, `saved`, `candidates`, `rate`, `contact`, `move`, `turn-down` and `fill`.
 
 use std::{path::PathBuf, process::ExitCode};
 
@@ -17,7 +17,9 @@ use crate::{
     api::Error,
     client::{
         Client,
-        hiring::{self, Candidate, Filter, JobDraft, Order, SavedJob, Selection, Stage, Support},
+        hiring::{
+            self, Candidate, Filter, JobDraft, Milestone, Order, SavedJob, Selection, Stage, Step, Support,
+        },
         jobs::Doubt,
         search::Thumb,
     },
@@ -66,7 +68,7 @@ pub struct Save {
     corrections: Corrections,
 }
 
-/// List your saved jobs, or post or delete one
+/// List your saved jobs, or post, reopen, copy or delete one
 #[derive(Debug, clap::Args)]
 #[command(after_help = "\
 Examples:
@@ -89,7 +91,11 @@ enum Action {
     },
     /// Withdraw the posting of a saved job
     Withdraw(Number),
-    /// Delete a saved job and withdraw its posting; conversations remain
+    /// Open a filled job again, with its applications and notes
+    Reopen(Number),
+    /// Save a new job with the same advert
+    Copy(Number),
+    /// Delete a saved job, withdraw its posting, and tell applicants that it has closed
     Delete(Number),
 }
 
@@ -103,7 +109,7 @@ struct Number {
 /// List the candidates of a saved job
 ///
 /// Listing the matches counts as a visit, which clears their "new" marks. Shortlist somebody who said yes with
-/// `knack shortlist add --inquiry N`.
+/// `knack job move`.
 #[derive(Debug, clap::Args)]
 #[command(after_help = "\
 Examples:
@@ -118,23 +124,27 @@ pub struct Candidates {
     #[arg(long, value_name = "STAGE", default_value = "matches")]
     stage: Stage,
 
-    /// Only matches who list at least so many required skills
+    /// Only people who list at least so many required skills
     #[arg(long, value_name = "COUNT", default_value_t = 0, hide_default_value = true)]
     meets: usize,
 
-    /// Only matches with a certificate for something that the job asks for: on-request, or certificate for a verified one
+    /// Only people with a certificate for something that the job asks for: on-request, or certificate for a verified one
     #[arg(long, value_name = "PROOF")]
     proof: Option<Support>,
 
-    /// Only matches who live within this distance
+    /// Only people who live within this distance
     #[arg(long, value_name = "KM")]
     within: Option<u32>,
 
-    /// Only matches at this career stage: training, entry, experienced or senior
+    /// Only people at this career stage: training, entry, experienced or senior
     #[arg(long, value_name = "STAGE")]
     career: Option<CareerStage>,
 
-    /// The order of matches: new, best, nearest, updated or good-fits
+    /// Only people whose application has come so far: interview, offer, hired or rejected
+    #[arg(long, value_name = "MILESTONE")]
+    milestone: Option<Milestone>,
+
+    /// The order: new, best, nearest, updated or good-fits
     #[arg(long, value_name = "ORDER", default_value = "new")]
     sort: Order,
 
@@ -215,6 +225,40 @@ pub struct Contact {
     retention: Option<u32>,
 }
 
+/// Move people who applied or said yes to another stage; they are not told
+#[derive(Debug, clap::Args)]
+#[command(after_help = "Example:\n  knack job move 1 z6MkhaXg..ta2doK --to interview")]
+pub struct Move {
+    #[command(flatten)]
+    number: Number,
+
+    /// Pseudonyms, as `knack job candidates` prints them
+    #[arg(value_name = "PERSON", required = true)]
+    people: Vec<String>,
+
+    /// shortlist, interview, offer, or back to interested
+    #[arg(long, value_name = "STAGE")]
+    to: Step,
+}
+
+/// Tell applicants that they were not selected, and end their conversations
+#[derive(Debug, clap::Args)]
+#[command(
+    after_help = "Example:\n  knack job turn-down 1 z6MkhaXg..ta2doK --message 'Thank you, {name}. We chose somebody else.'"
+)]
+pub struct TurnDown {
+    #[command(flatten)]
+    number: Number,
+
+    /// Pseudonyms, as `knack job candidates` prints them
+    #[arg(value_name = "PERSON", required = true)]
+    people: Vec<String>,
+
+    /// The message, with {name} and {job} filled in [default: thanks, and that others were chosen]
+    #[arg(long, value_name = "TEXT")]
+    message: Option<String>,
+}
+
 /// Mark a position as filled: tell everybody who is waiting, and withdraw its posting
 #[derive(Debug, clap::Args)]
 #[command(after_help = "Example:\n  knack job fill 1 --hired z6MkhaXg..ta2doK")]
@@ -222,7 +266,7 @@ pub struct Fill {
     #[command(flatten)]
     number: Number,
 
-    /// Who got the job; their conversation stays open. May be repeated
+    /// Who got the job; they are told, and their conversation stays open. May be repeated
     #[arg(long, value_name = "PERSON")]
     hired: Vec<String>,
 
@@ -291,6 +335,13 @@ impl Saved {
                 super::announced::confirm_withdrawals(&client).await?;
                 screen.say(&format!("job {job} is not posted now; it stays saved"));
             }
+            Some(Action::Reopen(Number { job })) => {
+                client.hiring().reopen(job).await?;
+                screen.say(&format!("job {job} is open; to post it: `knack job saved post {job}`"));
+            }
+            Some(Action::Copy(Number { job })) => {
+                screen.say(&format!("saved as job {}", client.hiring().copy(job).await?.number));
+            }
             Some(Action::Delete(Number { job })) => {
                 client.hiring().delete(job).await?;
                 super::announced::confirm_withdrawals(&client).await?;
@@ -319,6 +370,7 @@ impl Candidates {
             proof: self.proof,
             within_km: self.within,
             career: self.career,
+            milestone: self.milestone,
             ..Filter::default()
         });
         let selection = update!(Selection {
@@ -377,7 +429,11 @@ impl Contact {
                     .hiring()
                     .candidates(number, &update!(Selection { most, ..Selection::of(Stage::Matches) }))
                     .await?;
-                page.candidates.into_iter().filter(|one| one.can_be_contacted).map(|one| one.view).collect()
+                page.candidates
+                    .into_iter()
+                    .filter(|one| one.can_be_contacted && !one.is_hired_elsewhere())
+                    .map(|one| one.view)
+                    .collect()
             }
             None => pseudonyms(&client, number, &Stage::ALL, self.people).await?,
         };
@@ -403,13 +459,32 @@ impl Contact {
     }
 }
 
+impl Move {
+    pub async fn run(self, home: &Home, screen: &Screen) -> Outcome {
+        let (client, number) = (client(home), self.number.job);
+        let people = pseudonyms(&client, number, &Stage::ALL[1..], self.people).await?;
+        client.hiring().move_to(number, people.clone(), self.to).await?;
+        let page = client.hiring().candidates(number, &Selection::people(people)).await?;
+        screen.show(&page, || print_candidates(&page.candidates));
+        Ok(ExitCode::SUCCESS)
+    }
+}
+
+impl TurnDown {
+    pub async fn run(self, home: &Home, screen: &Screen) -> Outcome {
+        let (client, number) = (client(home), self.number.job);
+        let people = pseudonyms(&client, number, &Stage::ALL[1..], self.people).await?;
+        print_ended(&client.hiring().turn_down(number, people, self.message.as_deref()).await?, screen);
+        Ok(ExitCode::SUCCESS)
+    }
+}
+
 impl Fill {
     pub async fn run(self, home: &Home, screen: &Screen) -> Outcome {
         let (client, number) = (client(home), self.number.job);
         let hired = pseudonyms(&client, number, &[Stage::Interested, Stage::Shortlist], self.hired).await?;
         let ended = client.hiring().fill(number, self.message.as_deref(), hired).await?;
-        screen.show(&json!({ "ended": ended }), || data!("ended {}", counted(ended.len(), "conversation")));
-        screen.say("the last messages are delivered while your node runs");
+        print_ended(&ended, screen);
         if let Err(unconfirmed) = super::announced::confirm_withdrawals(&client).await {
             screen.say(&unconfirmed.message);
         }
@@ -442,6 +517,11 @@ async fn pseudonyms(
     Ok(people)
 }
 
+fn print_ended(ended: &[u64], screen: &Screen) {
+    screen.show(&json!({ "ended": ended }), || data!("ended {}", counted(ended.len(), "conversation")));
+    screen.say("the last messages are delivered while your node runs");
+}
+
 fn print_jobs(jobs: &[SavedJob]) {
     let mut lines =
         table(["#", "job", "place", "matches", "new", "contacted", "interested", "shortlist", "closed"]);
@@ -466,7 +546,7 @@ fn print_candidates(candidates: &[Candidate]) {
     let mut lines =
         table(["candidate", "name", "state", "inquiry", "distance", "match", "required", "not listed"]);
     for one in candidates {
-        let profile = one.profile.as_ref();
+        let profile = one.profile.as_ref().filter(|profile| !profile.is_blank());
         let required = profile.iter().flat_map(|profile| &profile.required);
         let missing: Vec<_> =
             required.filter(|fit| fit.met_by.is_none()).map(|fit| fit.label.as_str()).collect();
@@ -477,7 +557,7 @@ fn print_candidates(candidates: &[Candidate]) {
                 (Stage::NotAFit, _) => "not a fit".to_owned(),
                 (Stage::Matches, Some(Thumb::Up)) => "good fit".to_owned(),
                 _ if one.is_new => "new".to_owned(),
-                _ => one.state.to_string(),
+                _ => one.milestone.map_or_else(|| one.state.to_string(), |reached| reached.to_string()),
             },
             one.inquiry.map(|number| number.to_string()).unwrap_or_default(),
             profile
@@ -501,7 +581,13 @@ fn print_candidates(candidates: &[Candidate]) {
         let proofs = super::screen::proof_lines(
             claims.filter_map(|claim| Some((claim.proof.as_ref()?, claim.label.as_str()))),
         );
-        for line in proofs.into_iter().chain(said.flatten()).chain(note) {
+        let is_read = one.profile.as_ref().is_some_and(|profile| !profile.read_from_cv.is_empty());
+        let read = is_read.then(|| "no profile: the skills were read from the CV".to_owned());
+        let others = one
+            .other_jobs
+            .iter()
+            .filter_map(|other| Some(format!("job {}: {}", other.job, other.milestone?)));
+        for line in proofs.into_iter().chain(said.flatten()).chain(read).chain(others).chain(note) {
             data!("{}  {line}", short(&one.view));
         }
     }

@@ -1,5 +1,6 @@
 //! Saved jobs: their matches, and the pipeline from first contact to a filled position.
 
+mod applicants;
 mod dossier;
 mod export;
 pub mod finding;
@@ -20,6 +21,7 @@ use super::{
 pub use crate::api::hiring::{
     Candidate, CandidateClaim, CandidatePage, CandidateProfile, CandidateState, Contact, Filter, JobDraft,
     Order, RequirementFit, SavedJob, Selection, Stage, StageCounts, Support,
+    applicants::{Milestone, MilestoneCounts, OtherApplication, Step},
     export::{ExportFormat, ExportRecord},
 };
 use crate::{
@@ -168,6 +170,9 @@ impl Hiring<'_> {
     /// # Errors
     /// When there is no such job, or a person named is not its candidate.
     pub async fn candidates(&self, number: u64, selection: &Selection) -> Result<CandidatePage, Error> {
+        if selection.people.is_empty() && matches!(selection.stage, Stage::Interested | Stage::Shortlist) {
+            self.read_new_cvs(number, selection.stage).await?;
+        }
         let mut page = self.client.call(&ListCandidates { number, selection: selection.clone() }).await?;
         let profiles = page.candidates.iter_mut().filter_map(|candidate| candidate.profile.as_mut());
         for profile in profiles.filter(|profile| profile.score_lines.is_empty()) {
@@ -230,7 +235,7 @@ impl Hiring<'_> {
         Ok(())
     }
 
-    /// Replaces the note on a candidate at any stage. It goes with them to the shortlist.
+    /// Replaces the note on a candidate at any stage.
     ///
     /// # Errors
     /// When the person is no candidate of the job, or the note is too long.
@@ -284,7 +289,7 @@ impl Hiring<'_> {
         Ok(())
     }
 
-    /// Takes somebody off a job's shortlist. The note is deleted unless another job shortlists them.
+    /// Takes somebody off a job's shortlist. The note stays with their application.
     ///
     /// # Errors
     /// When the person was not contacted for this job.
@@ -353,7 +358,7 @@ impl Hiring<'_> {
         }
     }
 
-    /// Closes the job: tells everybody who is waiting, except the people `hired`, and withdraws the posting. Returns the
+    /// Closes the job: records and tells the people `hired`, turns down all others, and withdraws the posting. Returns the
     /// numbers of the conversations that were ended.
     ///
     /// # Errors
@@ -373,7 +378,7 @@ impl Hiring<'_> {
         filled
     }
 
-    /// Deletes a job with its matches, and withdraws its posting. Conversations remain.
+    /// Deletes a job with its matches, and withdraws its posting. Undecided applications are closed, and can still be read.
     ///
     /// # Errors
     /// When there is no such job.

@@ -14,8 +14,9 @@ pub mod admin {
 pub mod hiring {
     pub use knackmesh_client::hiring::{
         Candidate, CandidateClaim, CandidatePage, CandidateProfile, CandidateState, ClaimProof, Contact,
-        Export, ExportFormat, ExportRecord, Exported, Filter, Hiring, JobDraft, Order, RequirementFit,
-        SavedJob, Selection, Stage, StageCounts, Support, Verification,
+        Export, ExportFormat, ExportRecord, Exported, Filter, Hiring, JobDraft, Milestone, MilestoneCounts,
+        Order, OtherApplication, RequirementFit, SavedJob, Selection, Stage, StageCounts, Step, Support,
+        Verification,
     };
 }
 

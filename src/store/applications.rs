@@ -75,7 +75,17 @@ impl Store {
         self.database.write(|c| {
             c.execute(tidy, [])?;
             c.execute(add, params![integer(inquiry), &posting.as_bytes()[..], &summary.0[..]]).map(drop)
-        })
+        })?;
+        self.link_applicant(inquiry, posting)
+    }
+
+    /// Adds an applicant to the saved job of the posting, if it has one.
+    #[doc(hidden)]
+    pub fn link_applicant(&self, inquiry: u64, posting: &PublicKey) -> Result<(), StoreError> {
+        match self.saved_jobs().job_of_posting(posting)?.zip(self.inquiries.get(inquiry)?) {
+            Some((job, thread)) => self.saved_jobs().link(job, inquiry, &thread.other().to_string()),
+            None => Ok(()),
+        }
     }
 
     /// The newest inquiry that answered an application.

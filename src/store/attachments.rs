@@ -17,6 +17,9 @@ pub(super) const TABLES: &str = "
         number integer not null, start integer not null, bytes blob not null, primary key (number, start)
     ) strict;";
 
+/// What was read from a received CV. A file that replaces it starts without one.
+pub(super) const READINGS: &str = "alter table attachments add column reading blob;";
+
 /// The id under which the delivery of an inquiry's file is recorded.
 pub fn attachment_item(inquiry: Id) -> Id {
     Id::of(&[b"attachment", &inquiry.0[..]].concat())
@@ -29,6 +32,19 @@ impl Inquiries {
         let sql = "select file, held from attachments where number = ?1";
         let found: Option<(Vec<u8>, u32)> = self.0.row(sql, [integer(number)], |row| row.try_into())?;
         found.map(|(file, held)| Ok((decode(&file, "attachments")?, held as usize))).transpose()
+    }
+
+    /// What was read from an inquiry's file.
+    #[doc(hidden)]
+    pub fn reading<T: serde::de::DeserializeOwned>(&self, number: u64) -> Result<Option<T>, StoreError> {
+        let sql = "select reading from attachments where number = ?1 and reading is not null";
+        self.0.record("attachments", sql, [integer(number)])
+    }
+
+    #[doc(hidden)]
+    pub fn put_reading(&self, number: u64, reading: &impl serde::Serialize) -> Result<(), StoreError> {
+        let sql = "update attachments set reading = ?2 where number = ?1";
+        self.0.execute(sql, params![integer(number), wire::encode(reading)])
     }
 
     /// The bytes of the part at `offset`.

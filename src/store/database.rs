@@ -45,6 +45,8 @@ pub(super) struct Form {
     pub tables: &'static [&'static str],
     /// What each later format adds to the one before.
     pub later: &'static [&'static [&'static str]],
+    /// Converts the rows of the format that it is given, once the tables exist.
+    pub convert: fn(&Connection, u32) -> rusqlite::Result<()>,
 }
 
 impl Form {
@@ -80,6 +82,8 @@ pub(super) struct Database {
     is_frozen: AtomicBool,
     /// Changed rows that wake no duty.
     pub muted: AtomicU64,
+    /// Changed rows of temporary tables, which are no change to the home.
+    pub temporary: AtomicU64,
 }
 
 impl Database {
@@ -132,9 +136,14 @@ impl Database {
         let version = self.version()?;
         let lacking = form.lacks(version).ok_or(StoreError::Version(version))?;
         if version != form.version() {
-            let made =
-                format!("begin; {} pragma user_version = {}; commit", lacking.concat(), form.version());
-            self.connection().execute_batch(&made).map_err(|e| self.refusal(&e))?;
+            let migrate = |connection: &mut Connection| {
+                let transaction = connection.transaction()?;
+                transaction.execute_batch(&lacking.concat())?;
+                (form.convert)(&transaction, version)?;
+                transaction.pragma_update(None, "user_version", form.version())?;
+                transaction.commit()
+            };
+            migrate(&mut self.connection()).map_err(|e| self.refusal(&e))?;
         }
         Ok(())
     }
@@ -176,7 +185,7 @@ impl Database {
     }
 
     fn over(connection: Connection, path: &Path, read_only: bool) -> Self {
-        connection.set_prepared_statement_cache_capacity(64);
+        connection.set_prepared_statement_cache_capacity(128);
         // Otherwise SQLite compiles a statement again whenever its `limit` or a bound of its range is set. A failure costs only time.
         let _ = connection.set_db_config(rusqlite::config::DbConfig::SQLITE_DBCONFIG_ENABLE_QPSG, true);
         Database {
@@ -187,6 +196,7 @@ impl Database {
             file: OnceLock::new(),
             is_frozen: AtomicBool::new(false),
             muted: AtomicU64::new(0),
+            temporary: AtomicU64::new(0),
         }
     }
 

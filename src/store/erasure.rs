@@ -81,6 +81,7 @@ impl Inquiries {
             }
         }
         self.delete_attachment(number)?;
+        self.erase_application(number, &thread)?;
         thread.letters.clear();
         // Published proofs are credentials too.
         thread.summary.take_if(|summary| !summary.body().content().proofs().is_empty());

@@ -300,9 +300,11 @@ impl Inquiries {
     /// # Errors
     /// When the disk refuses.
     pub fn put(&self, number: u64, thread: &Thread) -> Result<(), StoreError> {
+        self.note_milestone(number, thread)?;
         let waits = !thread.sent && thread.state == Progress::Delivered;
         let sql = "update inquiries set value = ?2, waits = ?3, news = ?4 where number = ?1";
         self.0.execute(sql, params![integer(number), wire::encode(thread), waits, thread.has_news])?;
+        self.retime_shortlisted(number)?;
         self.index_name(number, thread)
     }
 
@@ -473,6 +475,7 @@ impl Inquiries {
             }
         }
         self.tidy_routes(now)?;
+        self.delete_orphaned_applications()?;
         self.delete_orphans()
     }
 

@@ -31,6 +31,7 @@ const TABLE: &str = "items";
 /// `headers` covers a start. `leases` is a fifth of its size, and covers a count.
 const FORM: Form = Form {
     first: 1,
+    convert: |_, _| Ok(()),
     tables: &["
         create table items (
             serial integer primary key autoincrement, view blob not null unique, kind integer not null, id blob not null,

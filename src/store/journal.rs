@@ -55,7 +55,8 @@ impl Inquiries {
     pub fn record(&self, number: u64, change: impl FnOnce(&mut Journal)) -> Result<(), StoreError> {
         let mut journal = self.journal(number)?;
         change(&mut journal);
-        self.0.set(&format!("journal/{number}"), &journal)
+        self.0.set(&format!("journal/{number}"), &journal)?;
+        self.retime_shortlisted(number)
     }
 
     /// Deletes what belonged to inquiries that are gone.

@@ -25,6 +25,7 @@ mod issued;
 mod item_table;
 mod items;
 mod journal;
+pub mod listing;
 mod log;
 pub mod mails;
 #[cfg(not(target_os = "wasi"))]
@@ -83,8 +84,10 @@ pub use self::erasure::Erasure;
 pub use self::item_table::ItemReader;
 pub use self::postings::KeptPosting;
 pub use self::saved_jobs::scores::{LastSearch, RankedMatch, Verdict};
-#[doc(hidden)]
-pub use self::saved_jobs::{Mark as CandidateMark, Marks, Match, MatchFacts};
+pub use self::saved_jobs::applications::{
+    Application as JobApplication, Applications as JobApplications, Milestone,
+};
+pub use self::saved_jobs::{Match, MatchFacts};
 pub use self::snapshot::parts_folder;
 pub use self::trends::Origin;
 #[cfg(not(target_os = "wasi"))]
@@ -140,11 +143,13 @@ const FORM: Form = Form {
         &[shares::TABLES, mails::TABLES],
         // Format 10 also keeps out releases that would ignore records, such as a hub's bars.
         &[
-            // Format 10.
             saved_jobs::scores::TABLES,
             hub::routes::INDEXES,
+            saved_jobs::applications::TABLES,
+            attachments::READINGS,
         ],
     ],
+    convert: saved_jobs::conversion::convert,
 };
 
 /// The last publication, if it ended without a withdrawal. Inquiries sent during its lease may still arrive.
@@ -340,7 +345,10 @@ impl Store {
     /// How many rows were changed since the store was opened.
     #[doc(hidden)]
     pub fn changes(&self) -> u64 {
-        self.database.read(|c| Ok(c.total_changes())).unwrap_or_default()
+        let temporary = &self.database.temporary;
+        self.database
+            .read(|c| Ok(c.total_changes() - temporary.load(std::sync::atomic::Ordering::Relaxed)))
+            .unwrap_or_default()
     }
 
     /// The same without the muted changes. Duties wake when it grows.

@@ -289,7 +289,7 @@ mod tests {
         let file = Connection::open(home.own()).unwrap();
         let later = super::super::FORM.later.concat().concat();
         let tables = later.split("create table ").skip(1).filter_map(|made| made.split_whitespace().next());
-        let drops: String = tables.map(|table| format!("drop table {table};")).collect();
+        let drops: String = tables.map(|table| format!("drop table if exists {table};")).collect();
         file.execute_batch(&format!("{drops} pragma user_version = 2;")).unwrap();
         drop(file);
         for _ in 0..2 {

@@ -1,6 +1,7 @@
 //! Saved jobs, the published summaries that match them, and the inquiries that were sent for them.
 
-mod marks;
+pub(super) mod applications;
+pub(super) mod conversion;
 pub(crate) mod scores;
 
 use std::collections::BTreeMap;
@@ -19,7 +20,6 @@ use knackmesh_protocol::{
 use rusqlite::params;
 use serde::{Deserialize, Serialize};
 
-pub use self::marks::{Mark, Marks};
 use self::scores::RankedMatch;
 use super::{Store, StoreError, database::Database, decode, integer, natural};
 
@@ -126,7 +126,9 @@ impl SavedJobs<'_> {
 
     pub fn delete(&self, job: u64) -> Result<(), StoreError> {
         self.clear_matches(job)?;
-        self.0.execute("delete from job_inquiries where job = ?1", [integer(job)])?;
+        for table in ["job_applications", "job_conversations", "job_totals"] {
+            self.0.execute(&format!("delete from {table} where job = ?1"), [integer(job)])?;
+        }
         self.0.execute("delete from saved_jobs where number = ?1", [integer(job)])
     }
 
@@ -218,9 +220,9 @@ impl SavedJobs<'_> {
             .collect()
     }
 
-    /// Its marks go too.
+    /// Their ratings and notes go too. Applications with a conversation stay.
     pub fn clear_matches(&self, job: u64) -> Result<(), StoreError> {
-        self.clear_marks(job)?;
+        self.clear_unasked(job)?;
         self.0.execute("delete from job_members where job = ?1", [integer(job)])?;
         self.clear_scores(Some(job))?;
         self.0.execute("delete from job_matches where job = ?1", [integer(job)])
@@ -228,8 +230,21 @@ impl SavedJobs<'_> {
 
     /// The matches that have not expired, best first.
     pub fn match_heads(&self, job: u64, now: Timestamp) -> Result<Vec<MatchHead>, StoreError> {
-        let sql = "select view, is_nearby, seen from job_matches where job = ?1 and expires > ?2 order by rank, view";
-        self.0.rows(sql, [integer(job), integer(now.unix_ms())], |row| {
+        self.match_heads_of(job, None, now)
+    }
+
+    /// The same of one person, or of all.
+    pub fn match_heads_of(
+        &self,
+        job: u64,
+        view: Option<&str>,
+        now: Timestamp,
+    ) -> Result<Vec<MatchHead>, StoreError> {
+        let rows = if view.is_some() { "view = ?3" } else { "?3 is null order by rank, view" };
+        let sql = format!(
+            "select view, is_nearby, seen from job_matches where job = ?1 and expires > ?2 and {rows}"
+        );
+        self.0.rows(&sql, params![integer(job), integer(now.unix_ms()), view], |row| {
             let seen = row.get::<_, Option<i64>>(2)?.map(|at| Timestamp::from_unix_ms(natural(at)));
             Ok(MatchHead { view: row.get(0)?, is_nearby: row.get(1)?, seen })
         })
@@ -255,7 +270,7 @@ impl SavedJobs<'_> {
         }
         let withdrawn = "job_members where digest = ?1 and sequence <= ?2";
         let was_member = self.delete_any(withdrawn, params![digest(view), integer(ceiling)])?;
-        let was_marked = self.forget_marks(&view.to_string(), ceiling == u64::MAX)?;
+        let was_marked = self.forget_applications(&view.to_string(), ceiling == u64::MAX)?;
         Ok(self.delete_any("job_matches where view = ?1", params![view.to_string()])?
             || was_member
             || was_marked)
@@ -277,12 +292,10 @@ impl SavedJobs<'_> {
 
     /// Deletes the addressee of an inquiry from the matches of the job that it was sent for.
     pub fn forget_asked(&self, inquiry: u64, view: &PublicKey) -> Result<(), StoreError> {
-        self.job_of(inquiry)?
-            .map_or(Ok(()), |job| self.put_mark(job, &view.to_string(), &Mark::default()))?;
-        let sql = "delete from job_members where digest = ?2 and job = (select job from job_inquiries where inquiry = ?1)";
+        let sql = "delete from job_members where digest = ?2 and job = (select job from job_conversations where inquiry = ?1)";
         self.0.execute(sql, params![integer(inquiry), digest(view)])?;
         self.job_of(inquiry)?.map_or(Ok(()), |job| self.clear_scores(Some(job)))?;
-        let sql = "delete from job_matches where view = ?2 and job = (select job from job_inquiries where inquiry = ?1)";
+        let sql = "delete from job_matches where view = ?2 and job = (select job from job_conversations where inquiry = ?1)";
         self.0.execute(sql, params![integer(inquiry), view.to_string()])
     }
 
@@ -297,28 +310,6 @@ impl SavedJobs<'_> {
     pub fn mark_announced(&self, job: u64, found: Timestamp) -> Result<(), StoreError> {
         let sql = "update job_matches set is_announced = 1 where job = ?1 and found = ?2";
         self.0.execute(sql, [integer(job), integer(found.unix_ms())])
-    }
-
-    /// Records that an inquiry belongs to a job.
-    pub fn link(&self, job: u64, inquiry: u64, is_shortlisted: bool) -> Result<(), StoreError> {
-        let sql = "insert or replace into job_inquiries (inquiry, job, is_shortlisted) values (?1, ?2, ?3)";
-        self.0.execute(sql, params![integer(inquiry), integer(job), is_shortlisted])
-    }
-
-    /// The inquiries of a job, and whether each is shortlisted.
-    pub fn inquiries(&self, job: u64) -> Result<Vec<(u64, bool)>, StoreError> {
-        let sql = "select inquiry, is_shortlisted from job_inquiries where job = ?1";
-        self.0.rows(sql, [integer(job)], |row| Ok((natural(row.get(0)?), row.get(1)?)))
-    }
-
-    /// The shortlisted inquiries of all jobs.
-    pub fn shortlisted(&self) -> Result<Vec<u64>, StoreError> {
-        self.0
-            .rows("select inquiry from job_inquiries where is_shortlisted", [], |row| row.get(0).map(natural))
-    }
-
-    pub fn job_of(&self, inquiry: u64) -> Result<Option<u64>, StoreError> {
-        Ok(self.0.cell("select job from job_inquiries where inquiry = ?1", [integer(inquiry)])?.map(natural))
     }
 
     fn delete_any(&self, rows: &str, values: &[&dyn rusqlite::ToSql]) -> Result<bool, StoreError> {

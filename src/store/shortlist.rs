@@ -6,7 +6,7 @@ use knackmesh_protocol::{key::PublicKey, limits::SHORTLIST_MAX, time::Timestamp,
 use rusqlite::params;
 use serde::{Deserialize, Serialize};
 
-use super::{StoreError, database::Database, integer, natural};
+use super::{Inquiries, StoreError, database::Database, integer, natural};
 
 /// The shortlist.
 pub struct Shortlist(pub(super) Arc<Database>);
@@ -51,6 +51,13 @@ impl Shortlist {
         self.0.execute(sql, row)
     }
 
+    /// Makes a holder's entry last as long as the conversation that it comes from.
+    #[doc(hidden)]
+    pub fn follow(&self, holder: &str, inquiry: u64) -> Result<(), StoreError> {
+        self.0
+            .execute("update shortlist set inquiry = ?2 where holder = ?1", params![holder, integer(inquiry)])
+    }
+
     /// Everybody whose time is not over, oldest first, with their numbers.
     ///
     /// # Errors
@@ -84,5 +91,22 @@ impl Shortlist {
     pub fn tidy(&self, now: Timestamp) -> Result<(), StoreError> {
         let sql = "delete from shortlist where until <= ?1";
         self.0.execute(sql, [integer(now.unix_ms())])
+    }
+}
+
+impl Inquiries {
+    /// Gives the entry that follows a conversation the present end of its retention period.
+    pub(super) fn retime_shortlisted(&self, number: u64) -> Result<(), StoreError> {
+        let sql = "select value from shortlist where inquiry = ?1";
+        if let Some(listed) = self.0.record::<Listed>("shortlist", sql, [integer(number)])?
+            && let Some(thread) = self.get(number)?
+            && let Some(until) = self.retention_end(number, &thread)?.filter(|end| *end != listed.until)
+        {
+            // An applicant's consent is not a lease, and lasts as long.
+            let published_until =
+                if listed.published_until == listed.until { until } else { listed.published_until };
+            Shortlist(self.0.clone()).put(&Listed { until, published_until, ..listed })?;
+        }
+        Ok(())
     }
 }

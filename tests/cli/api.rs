@@ -131,7 +131,14 @@ fn answers_are_as_described_and_as_commands_print_them() {
     );
     own.post(&format!("{interview}/calendar"), json!({}));
     theirs.call("post", "saved-jobs/1/posting", &json!({ "withdraw": true }));
+    let moved = theirs.post("saved-jobs/1/move", json!({ "people": [person], "to": "offer" }));
+    assert_eq!(moved["counts"]["milestones"]["offer"], 1);
     theirs.call("post", "saved-jobs/1/fill", &json!({ "hired": [person] }));
+    assert!(theirs.post("saved-jobs/1/reopen", json!({}))["filled"].is_null());
+    theirs.post("saved-jobs/1/turn-down", json!({ "people": [person] }));
+    assert_eq!(theirs.get("saved-jobs/1/candidates?stage=closed&milestone=rejected")["total"], 1);
+    assert_eq!(theirs.post("saved-jobs/1/copy", json!({}))["title"], "First aider");
+    theirs.post("saved-jobs/2/delete", json!({}));
     assert_eq!(theirs.call("post", "saved-jobs/1/delete", &json!({})), json!([]));
     theirs.call("post", "message", &json!({ "number": 1, "text": "When?" }));
     theirs.call("post", "end", &json!({ "number": 1 }));

@@ -8,6 +8,7 @@ mod harness;
 #[path = "../../protocol/tests/shelf.rs"]
 mod shelf;
 
+mod applicants;
 mod applications;
 mod consent;
 mod copies;

@@ -39,7 +39,7 @@ fn candidates(employer: &Knack, stage: &str) -> Vec<Value> {
         .clone()
 }
 
-fn store_holds(home: &Knack, word: &str) -> bool {
+pub fn store_holds(home: &Knack, word: &str) -> bool {
     let files =
         ["own.db", "own.db-wal"].map(|name| std::fs::read(home.home().join(name)).unwrap_or_default());
     files.iter().any(|bytes| bytes.windows(word.len()).any(|window| window == word.as_bytes()))

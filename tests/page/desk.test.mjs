@@ -265,7 +265,7 @@ test("a rejection closes a candidate, and an erasure request calls off an interv
   const [page, hers] = await Promise.all([recruiter, best[0]].map((home) => enter(chromium, home)));
   const user = new User(page, { ...WAYS[0], keyboard: false });
   await page.goto(new URL("/inbox?job=Staff+Nurse", page.url()).href);
-  await user.follow("Shortlisted");
+  await user.follow("Hired");
   await user.follow("Turn down");
   await user.press("Send and end the conversation");
   await page.locator(".talk[aria-current] .pill.closed").waitFor();

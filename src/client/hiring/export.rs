@@ -72,8 +72,11 @@ impl Hiring<'_> {
         rows.retain(|row| backgrounds.contains_key(&row.number));
         let trusted = self.client.trust().list().await?.entries;
         let mut people = Vec::new();
-        for row in &rows {
+        for row in &mut rows {
             let mut background = backgrounds.remove(&row.number).unwrap_or_default();
+            if let Some(note) = background.note.take() {
+                row.note = note;
+            }
             background
                 .issuers
                 .extend(trusted.iter().filter_map(|one| Some((one.issuer.to_string(), one.name.clone()?))));

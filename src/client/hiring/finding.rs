@@ -165,6 +165,7 @@ impl Hiring<'_> {
                 score_lines: row.score_lines.clone(),
                 own_words: row.own_words.clone(),
                 introduction: row.introduction.clone(),
+                read_from_cv: Vec::new(),
             })
         };
         let profiles: Vec<_> = rows.iter().map(profile).collect();
@@ -206,7 +207,8 @@ fn claim(row: &ClaimRow, of: &Candidate) -> CandidateClaim {
         label: row.label.clone(),
         level: row.level,
         support,
-        proof
+        proof,
+        quote: None
     })
 }
 

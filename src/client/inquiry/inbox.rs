@@ -5,7 +5,10 @@ use crate::{
     api::{
         Error, InquiryReport,
         inquiry::{
-            inbox::{Conversation, ListConversations, ListTemplates, SetTemplate, Template},
+            inbox::{
+                Conversation, ConversationPage, ConversationQuery, GetConversation, ListConversations,
+                ListPeopleOutside, ListTemplates,  PageConversations, SetTemplate, Template,
+            },
             interview::{AnswerInterview, GetCalendar, Interview, Proposal, ProposeInterview},
             kept_reply::{ForgetReply, GetKeptReply, KeepReply, KeptReply},
         },
@@ -22,6 +25,23 @@ impl Inquiries<'_> {
     /// When the home cannot be read.
     pub async fn conversations(&self, sent: bool) -> Result<Vec<Conversation>, Error> {
         self.client.call(&ListConversations { sent }).await
+    }
+
+    /// One page of those that this home began.
+    #[doc(hidden)]
+    pub async fn conversation_page(&self, query: ConversationQuery) -> Result<ConversationPage, Error> {
+        self.client.call(&PageConversations(query)).await
+    }
+
+    #[doc(hidden)]
+    pub async fn conversation(&self, number: u64) -> Result<Conversation, Error> {
+        self.client.call(&GetConversation { number }).await
+    }
+
+    /// The pseudonyms that have conversations, but none about these saved jobs.
+    #[doc(hidden)]
+    pub async fn people_outside(&self, jobs: Vec<u64>) -> Result<Vec<String>, Error> {
+        self.client.call(&ListPeopleOutside { jobs }).await
     }
 
     /// The home's templates for messages, by name.

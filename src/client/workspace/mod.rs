@@ -3,6 +3,8 @@
 mod hosting;
 mod set_up;
 mod tenancy;
+#[cfg(not(target_os = "wasi"))]
+pub mod uploads;
 
 use knackmesh_protocol::{
     id::Id,

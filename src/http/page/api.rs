@@ -180,6 +180,10 @@ operations! {
     POST "/saved-jobs/{number}/shortlist", Inquire, Recruiter [Exclusive] => hiring::shortlist, "Shortlist a candidate, or remove one";
     POST "/saved-jobs/{number}/rate", Inquire, Recruiter => hiring::rate, "Mark candidates as a good fit or not a fit, as `knack job rate`";
     POST "/saved-jobs/{number}/note", Inquire, Recruiter [Exclusive] => hiring::note, "Replace the note on a candidate, as `knack job rate --note`";
+    POST "/saved-jobs/{number}/move", Inquire, Recruiter [Exclusive] => hiring::move_to, "Move applicants, as `knack job move`";
+    POST "/saved-jobs/{number}/turn-down", Inquire, Recruiter [Exclusive, Ending] => hiring::turn_down, "Turn down applicants, as `knack job turn-down`";
+    POST "/saved-jobs/{number}/reopen", Query, Recruiter [Exclusive] => hiring::reopen, "Open a filled job again, as `knack job saved reopen`";
+    POST "/saved-jobs/{number}/copy", Query, Recruiter => hiring::copy, "Save a new job with the same advert, as `knack job saved copy`";
     POST "/saved-jobs/{number}/posting", Publish, Recruiter [Logs("job-posted")] => hiring::posting, "Post a saved job, as `knack job saved post`";
     POST "/saved-jobs/{number}/fill", Inquire, Recruiter [Ending, Logs("job-filled")] => hiring::fill, "Mark the position as filled, as `knack job fill`";
     POST "/saved-jobs/{number}/delete", Publish, Recruiter [Ending, Logs("job-deleted")] => hiring::delete, "Delete a saved job, as `knack job saved delete`";

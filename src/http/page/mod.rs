@@ -56,11 +56,11 @@ pub(crate) mod workspace;
 pub use self::door::Door;
 #[cfg(not(target_os = "wasi"))]
 pub use self::server::{Page, PageError};
-#[cfg(not(target_os = "wasi"))]
-#[doc(hidden)]
-pub use self::workspace::uploads::{TRY_UPLOAD, try_upload};
 pub(crate) use self::{
     frame::asset,
     jobs::facts::{day_text, pay_text},
 };
+#[cfg(not(target_os = "wasi"))]
+#[doc(hidden)]
+pub use crate::client::workspace::uploads::{TRY_UPLOAD, try_upload};
 use crate::words;

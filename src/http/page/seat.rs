@@ -113,6 +113,12 @@ impl Site {
         self.seat().is_none_or(|seat| seat.account.roles.sees(job))
     }
 
+    /// The saved jobs to which a reviewer is limited.
+    pub(crate) fn visible_jobs(&self) -> Option<Vec<u64>> {
+        let roles = &self.seat().filter(|_| !self.sees(None))?.account.roles;
+        Some(if roles.reviewer { roles.jobs.clone() } else { Vec::new() })
+    }
+
     /// The colleagues who wrote each last.
     pub(crate) async fn authors(&self, topics: Vec<Topic>) -> Result<Vec<Option<String>>, Error> {
         let Some(seat) = self.seat() else { return Ok(vec![None; topics.len()]) };

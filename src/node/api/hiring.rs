@@ -1,5 +1,6 @@
 //! Saved jobs and their candidates.
 
+pub mod applicants;
 pub mod export;
 pub mod methods;
 
@@ -17,6 +18,7 @@ use knackmesh_protocol::{
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
+use self::applicants::{Milestone, MilestoneCounts, OtherApplication};
 use crate::api::{
     Code, Error, Exit, InviteOrder, inquiry::details::JobDetails, jobs::Advert, rfc3339, schemas,
     search::feedback::Thumb,
@@ -130,6 +132,12 @@ pub struct StageCounts {
     pub not_a_fit: usize,
     /// Conversations with an unread reply.
     pub unread: usize,
+    /// Those of them whose person is at the stage `interested`.
+    #[serde(default)]
+    pub unread_applicants: usize,
+    /// Applications by their milestone.
+    #[serde(default)]
+    pub milestones: MilestoneCounts,
 }
 
 impl StageCounts {
@@ -237,7 +245,7 @@ pub struct Selection {
     pub most: usize,
     /// When the present visit began: matches first seen since then still count as new.
     pub since: Option<Timestamp>,
-    /// Which of the matches, or of the dismissed ones, are listed.
+    /// Which of them are listed.
     #[serde(default)]
     pub filter: Filter,
     /// Their order.
@@ -245,7 +253,7 @@ pub struct Selection {
     pub order: Order,
 }
 
-/// Conditions on matches. The default has none.
+/// Conditions on candidates. The default has none.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct Filter {
@@ -257,15 +265,18 @@ pub struct Filter {
     pub within_km: Option<u32>,
     /// This career stage.
     pub career: Option<CareerStage>,
+    /// This milestone.
+    #[serde(default)]
+    pub milestone: Option<Milestone>,
 }
 
-/// An order of matches. The best meet the most requirements; among equals, good fits and people like them come first.
+/// An order of candidates. The best meet the most requirements; among equals, good fits and people like them come first.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[schemars(rename = "CandidateOrder")]
 #[serde(rename_all = "snake_case")]
 #[non_exhaustive]
 pub enum Order {
-    /// New ones, then the best.
+    /// New matches, then the best. Of people with a conversation: unread ones, then the latest.
     #[default]
     New,
     /// The best first.
@@ -298,7 +309,7 @@ pub struct CandidatePage {
     pub job: SavedJob,
     /// How many there are on all pages.
     pub total: usize,
-    /// Matches in the order that was asked for. Otherwise unread ones, then the latest first.
+    /// In the order that was asked for.
     pub candidates: Vec<Candidate>,
 }
 
@@ -328,8 +339,25 @@ pub struct Candidate {
     /// Whether they have said yes, and are not shortlisted.
     #[serde(default)]
     pub can_be_shortlisted: bool,
+    /// How far their application has come.
+    #[serde(default)]
+    #[schemars(with = "Option<schemas::Milestone>")]
+    pub milestone: Option<Milestone>,
+    /// Whether they sent a CV.
+    #[serde(default)]
+    pub has_cv: bool,
+    /// Their applications for other jobs that have a milestone or notes, the newest job first.
+    #[serde(default)]
+    pub other_jobs: Vec<OtherApplication>,
     /// Null once it is withdrawn, expired or erased.
     pub profile: Option<CandidateProfile>,
+}
+
+impl Candidate {
+    /// Whether this home has hired them for another job.
+    pub fn is_hired_elsewhere(&self) -> bool {
+        self.other_jobs.iter().any(|other| other.milestone == Some(Milestone::Hired))
+    }
 }
 
 /// Where a candidate stands.
@@ -429,9 +457,17 @@ pub struct CandidateProfile {
     #[serde(default, skip_serializing_if = "Introduction::is_empty")]
     #[schemars(with = "schemas::Introduction")]
     pub introduction: Introduction,
+    /// For somebody without a profile: what was read from their CV. `required` and `preferred` are then compared with this.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub read_from_cv: Vec<CandidateClaim>,
 }
 
 impl CandidateProfile {
+    /// Whether nothing is known of their skills, which is not the same as lacking them.
+    pub fn is_blank(&self) -> bool {
+        self.claims.is_empty() && self.read_from_cv.is_empty()
+    }
+
     /// How many of the required skills they list.
     pub fn met(&self) -> usize {
         self.required.iter().filter(|fit| fit.met_by.is_some()).count()
@@ -460,6 +496,9 @@ pub struct CandidateClaim {
     /// The credential behind it, if this home has seen one.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub proof: Option<crate::api::search::proof::ClaimProof>,
+    /// The words of the CV from which it was read, if it is not from a profile.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub quote: Option<String>,
 }
 
 /// What stands behind a claim.

@@ -56,6 +56,16 @@ enums! {
     WorkMode = terms::WorkMode { Remote, Hybrid, Onsite }
 }
 
+/// How far an application has come.
+#[derive(JsonSchema)]
+#[serde(rename_all = "snake_case")]
+pub enum Milestone {
+    Interview,
+    Offer,
+    Hired,
+    Rejected,
+}
+
 // A timestamp that `rfc3339` serializes.
 #[derive(JsonSchema)]
 #[schemars(inline, extend("format" = "date-time"))]

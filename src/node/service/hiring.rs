@@ -1,13 +1,14 @@
 //! Saved jobs: storing them, posting links, and the events of the webhook.
 
+mod applications;
+mod candidates;
 mod exports;
 pub mod fit;
 mod marks;
 pub(crate) mod matching;
 mod order;
-mod pipeline;
+pub(crate) mod pipeline;
 mod rescoring;
-pub(crate) mod stages;
 
 use std::collections::BTreeMap;
 
@@ -87,13 +88,14 @@ impl OpenHome {
 
     pub(crate) fn saved_job(&self, number: u64) -> Result<(SavedJob, JobDraft), Error> {
         let record = self.job_record(number)?;
-        let counts = self.pipeline(number, &record, None)?.counts();
+        let counts = self.stage_counts(number)?;
         Ok((self.job_row(number, &record, counts), record.draft))
     }
 
-    /// Its conversations remain.
-    pub(crate) fn delete_job(&self, number: u64) -> Result<(), Error> {
+    /// Its conversations remain. Applicants who wait for a decision are told that it has closed.
+    pub(crate) fn delete_job(&mut self, number: u64) -> Result<(), Error> {
         self.job_record(number)?;
+        self.close_applications(number)?;
         Ok(self.store.saved_jobs().delete(number)?)
     }
 
@@ -101,7 +103,9 @@ impl OpenHome {
         let mut record = self.open_record(number)?;
         record.postings.retain(|known| *known != key);
         record.postings.push(key);
-        self.put_record(number, &record)
+        self.put_record(number, &record)?;
+        let early = self.store.answers(Some(&key))?;
+        Ok(early.iter().try_for_each(|(inquiry, key)| self.store.link_applicant(*inquiry, key))?)
     }
 
     pub(crate) fn mark_job_seen(&self, number: u64) -> Result<(), Error> {
@@ -110,17 +114,6 @@ impl OpenHome {
             self.store.saved_jobs().mark_seen(number, now())?;
         }
         Ok(())
-    }
-
-    /// The job for which an inquiry was sent, or to whose posting it is an application.
-    pub(crate) fn job_of_inquiry(&self, inquiry: u64) -> Result<Option<u64>, Error> {
-        if let Some(job) = self.store.saved_jobs().job_of(inquiry)? {
-            return Ok(Some(job));
-        }
-        if !self.store.is_answer_to_application(inquiry)? {
-            return Ok(None);
-        }
-        Ok(self.stages()?.job_of(inquiry))
     }
 
     pub(crate) fn shortlist_views(&self, _: ShortlistViews) -> Result<BTreeMap<u64, String>, StoreError> {
@@ -204,7 +197,7 @@ impl OpenHome {
 
 pub fn filled(number: u64) -> Error {
     let message = format!("the position of saved job {number} is filled");
-    Error::new(Exit::Refused, message, "save a new job: `knack job save FILE`")
+    Error::new(Exit::Refused, message, format!("reopen it: `knack job saved reopen {number}`"))
         .with_code(Code::POSITION_FILLED)
 }
 

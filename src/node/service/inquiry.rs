@@ -7,6 +7,7 @@ pub(crate) mod erasure;
 pub mod inbox;
 mod interview;
 mod kept_reply;
+pub(crate) mod listing;
 mod organisation;
 pub(crate) mod presented;
 mod reply;

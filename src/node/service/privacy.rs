@@ -133,13 +133,12 @@ impl OpenHome {
             record.results.push(json!({ "result": one, "feedback": self.thumb_of(one.rank)? }));
         }
         for job in self.store.saved_jobs().numbers(false)? {
-            let marks = self.store.saved_jobs().marks(job)?;
             for view in &views {
-                if let Some(mark) = marks.of(&view.to_string()) {
-                    let title = self.saved_job(job)?.0.title;
-                    record
-                        .matches
-                        .push(json!({ "job": title, "good_fit": mark.is_good_fit, "note": mark.note }));
+                if let Some(one) = self.store.saved_jobs().application(job, &view.to_string())? {
+                    record.matches.push(json!({
+                        "job": self.saved_job(job)?.0.title, "good_fit": one.is_good_fit, "note": one.note,
+                        "shortlisted": one.is_shortlisted, "milestone": one.milestone,
+                    }));
                 }
                 let Some(found) = self.store.saved_jobs().matched(job, &view.to_string())? else { continue };
                 let title = self.saved_job(job)?.0.title;

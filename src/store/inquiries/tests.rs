@@ -131,3 +131,78 @@ fn the_owner_says_who_may_ask_and_how_often() {
     let taken = many.filter(|one| store.inquiries.receive(one, 7, &Rules::default()).unwrap()).count();
     assert_eq!(taken, INBOX_PER_SEEKER_MAX);
 }
+
+#[test]
+fn a_filled_job_of_format_9_keeps_its_rating_and_note_and_knows_its_hire() {
+    use crate::{FORM, JobApplication, Milestone, Store, database::Form, saved_jobs::applications::person};
+
+    let dir = tempfile::tempdir().unwrap();
+    let (path, view) = (dir.path().join("own.db"), SecretKey::from_seed([1; 32]));
+    let old = Store::over(
+        Database::open(&path, &Form { later: &FORM.later[..7], convert: |_, _| Ok(()), ..FORM }).unwrap(),
+    );
+    let (posting, who) = (seeker(2).public(), view.public().to_string());
+    let mut applied = Thread { sent: true, state: Progress::Accepted, ..thread(&summary(), &seeker(1), 1) };
+    let yes = Tidings::Accepted { contact: String::new(), text: String::new() };
+    applied
+        .letters
+        .push(Signed::sign(Letter::write(&applied.inquiry, view.public(), 1, NOW, yes).unwrap(), &view));
+    old.inquiries.send(&applied).unwrap();
+    old.database.execute("insert into applicants values (1, ?1, x'')", [posting.as_bytes()]).unwrap();
+    let job = format!(r#"{{"postings":["{posting}"],"filled":{}}}"#, NOW.unix_ms() + 1);
+    old.database.execute("insert into saved_jobs values (12, 0, ?1)", [job]).unwrap();
+    let mark = JobApplication { is_good_fit: Some(true), note: "calm".into(), ..JobApplication::default() };
+    old.set(&format!("mark/{}/12", person(&who)), &mark).unwrap();
+    old.flush().unwrap();
+    drop(old);
+
+    let interrupted =
+        Form { convert: |c, from| (FORM.convert)(c, from).and(Err(rusqlite::Error::InvalidQuery)), ..FORM };
+    assert!(Database::open(&path, &interrupted).is_err());
+    let store = Store::over(Database::open(&path, &FORM).unwrap());
+    let one = store.saved_jobs().application(12, &who).unwrap().unwrap();
+    assert_eq!(
+        (one.is_good_fit, one.note.as_str(), one.milestone),
+        (Some(true), "calm", Some(Milestone::Hired))
+    );
+    assert_eq!(store.saved_jobs().job_of(1).unwrap(), Some(12));
+}
+
+#[test]
+fn the_listing_rereads_only_what_changed_and_works_without_a_writable_disk() {
+    use crate::{FORM, Store, listing::ListingRow};
+
+    let dir = tempfile::tempdir().unwrap();
+    let path = dir.path().join("own.db");
+    let mut store = Store::over(Database::open(&path, &FORM).unwrap());
+    for nonce in 1..=3 {
+        store.inquiries.send(&Thread { sent: true, ..thread(&summary(), &seeker(1), nonce) }).unwrap();
+    }
+    let refresh = |store: &Store| {
+        let (changes, listing) = (store.changes(), store.listing().unwrap());
+        let stale = listing.stale(NOW).unwrap();
+        for &number in &stale {
+            let row = ListingRow {
+                number,
+                until: None,
+                at: NOW,
+                folders: 1,
+                job: None,
+                role: "",
+                view: "",
+                words: "",
+            };
+            listing.put(&row, &number).unwrap();
+        }
+        assert_eq!(store.changes(), changes, "reading wakes no duty");
+        stale
+    };
+    assert_eq!(refresh(&store), [1, 2, 3]);
+    store.compact().unwrap();
+    store.inquiries.record(2, |journal| journal.heard = Some(NOW)).unwrap();
+    assert_eq!(refresh(&store), [2]);
+    store.undo();
+    assert_eq!(refresh(&store), [0; 0]);
+    drop(store);
+    assert_eq!(refresh(&Store::over(Database::unwritable(&path, &FORM).unwrap())), [1, 2, 3]);
+}

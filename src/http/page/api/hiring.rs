@@ -10,8 +10,8 @@ use crate::{
     client::{
         Client,
         hiring::{
-            CandidatePage, Contact, Export, ExportFormat, ExportRecord, Exported, Filter, JobDraft, Order,
-            SavedJob, Selection, Stage, Support,
+            CandidatePage, Contact, Export, ExportFormat, ExportRecord, Exported, Filter, JobDraft,
+            Milestone, Order, SavedJob, Selection, Stage, Step, Support,
         },
         jobs::Input,
         search::Thumb,
@@ -45,16 +45,19 @@ query_parameters! {
     struct StageFilter {
         /// `matches` if it is left out.
         stage: Option<Stage>,
-        /// Of matches: those who list at least so many required skills.
+        /// Those who list at least so many required skills.
         meets: Option<usize>,
-        /// Of matches: those with at least this behind something that the job asks for.
+        /// Those with at least this behind something that the job asks for.
         proof: Option<Support>,
-        /// Of matches: those who live within so many kilometres.
+        /// Those who live within so many kilometres.
         within_km: Option<u32>,
-        /// Of matches: those at this career stage.
+        /// Those at this career stage.
         #[schemars(with = "Option<schemas::CareerStage>")]
         career: Option<CareerStage>,
-        /// The order of matches; `new` if it is left out.
+        /// Those whose application has this milestone.
+        #[schemars(with = "Option<schemas::Milestone>")]
+        milestone: Option<Milestone>,
+        /// The order; `new` if it is left out.
         order: Option<Order>,
     }
 }
@@ -136,6 +139,23 @@ pub(super) struct PositionFilled {
     message: Option<String>,
 }
 
+#[derive(Deserialize, JsonSchema)]
+#[serde(deny_unknown_fields)]
+pub(super) struct ApplicantMove {
+    /// Their pseudonyms.
+    people: Vec<String>,
+    to: Step,
+}
+
+#[derive(Deserialize, JsonSchema)]
+#[serde(deny_unknown_fields)]
+pub(super) struct Rejection {
+    /// Their pseudonyms.
+    people: Vec<String>,
+    /// `{name}` stands for each one's name, and `{job}` for the job title.
+    message: Option<String>,
+}
+
 #[derive(Serialize, JsonSchema)]
 pub(super) struct EndedInquiries {
     /// The numbers of the inquiries that were ended.
@@ -187,6 +207,7 @@ pub(super) async fn candidates(
             proof: filter.proof,
             within_km: filter.within_km,
             career: filter.career,
+            milestone: filter.milestone,
             ..Filter::default()
         }),
         order: filter.order.unwrap_or_default(),
@@ -238,6 +259,33 @@ pub(super) async fn note(
 ) -> Result<SavedJob, Error> {
     client.hiring().set_note(at.number, &note.person, &note.note).await?;
     client.hiring().job(at.number).await
+}
+
+pub(super) async fn move_to(
+    client: Client,
+    Path(at): Path<JobNumber>,
+    Body(asked): Body<ApplicantMove>,
+) -> Result<SavedJob, Error> {
+    client.hiring().move_to(at.number, asked.people, asked.to).await?;
+    client.hiring().job(at.number).await
+}
+
+pub(super) async fn turn_down(
+    client: Client,
+    Path(at): Path<JobNumber>,
+    Body(asked): Body<Rejection>,
+) -> Result<EndedInquiries, Error> {
+    Ok(EndedInquiries {
+        ended: client.hiring().turn_down(at.number, asked.people, asked.message.as_deref()).await?,
+    })
+}
+
+pub(super) async fn reopen(client: Client, Path(at): Path<JobNumber>) -> Result<SavedJob, Error> {
+    client.hiring().reopen(at.number).await
+}
+
+pub(super) async fn copy(client: Client, Path(at): Path<JobNumber>) -> Result<SavedJob, Error> {
+    client.hiring().copy(at.number).await
 }
 
 pub(super) async fn export(client: Client, Body(asked): Body<ShortlistExport>) -> Result<Exported, Error> {

@@ -10,14 +10,18 @@ use super::{
 };
 use crate::{
     api::Error,
-    client::{hiring::Stage, inquiry::normalised, search::Thumb},
+    client::{
+        hiring::{Stage, Step},
+        inquiry::normalised,
+        search::Thumb,
+    },
     words::Translate,
 };
 
 pub(super) async fn act(site: &Site, number: u64, mut form: Form) -> Outcome {
     // A reviewer opens, rates and notes.
-    if ["contact", "shortlist", "unlist"].iter().any(|name| !form.sent.get(name).is_empty())
-        || form.sent.get("do") == "contact"
+    if ["contact", "shortlist", "unlist", "unhire"].iter().any(|name| !form.sent.get(name).is_empty())
+        || ["contact", "move", "turn-down"].contains(&form.sent.get("do"))
     {
         site.require(Access::Recruiter)?;
     }
@@ -41,7 +45,8 @@ async fn carry_out(site: &Site, view: &View<'_>) -> Result<Option<String>, Error
     if normalised(sent.get("note")) != normalised(sent.get("note-before")) {
         hiring.set_note(number, sent.get("noted"), sent.get("note")).await?;
     }
-    let buttons = ["open", "good", "bad", "clear", "contact", "shortlist", "unlist", "select", "do"];
+    let buttons =
+        ["open", "good", "bad", "clear", "contact", "shortlist", "unlist", "unhire", "select", "do"];
     let pressed = buttons.into_iter().map(|name| (name, sent.get(name))).find(|(_, value)| !value.is_empty());
     let (name, value) = pressed.unwrap_or_default();
     let ticked: Vec<&str> = sent.all("person").collect();
@@ -74,7 +79,24 @@ async fn carry_out(site: &Site, view: &View<'_>) -> Result<Option<String>, Error
             let people: Vec<&str> = sent.all("dismissed").collect();
             rate(&people, None).await.map(|()| format!("open:{}", people.first().unwrap_or(&"")))?
         }
-        ("do", "dismiss") if ticked.is_empty() => return Ok(None),
+        ("do", "dismiss" | "move" | "turn-down") if ticked.is_empty() => return Ok(None),
+        ("do", "turn-down") => {
+            let people: Vec<_> = ticked.iter().map(|view| ("person", *view)).collect();
+            return Ok(Some(view.address_of("/turn-down", &[], &people)));
+        }
+        ("do", "move") => {
+            hiring
+                .move_to(number, sent.all("person").map(str::to_owned).collect(), sent.get("to").parse()?)
+                .await?;
+            return Ok(Some(view.address(&[], &[("moved", &ticked.len().to_string())])));
+        }
+        ("unhire", _) => {
+            hiring.move_to(number, vec![value.to_owned()], Step::Interested).await.map(|()| String::new())?
+        }
+        // A rating hides no applicant.
+        ("bad", _) if !view.is_of_matches() => {
+            rate(&[value], Some(Thumb::Down)).await.map(|()| String::new())?
+        }
         ("bad", _) | ("do", "dismiss") => {
             gone = if name == "bad" { vec![value] } else { ticked.clone() };
             let next = following(sent, &gone);

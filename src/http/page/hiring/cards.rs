@@ -59,7 +59,8 @@ impl Cards<'_> {
 
     /// What they call their work, or else their occupation.
     pub fn title(&self, profile: &CandidateProfile) -> Option<String> {
-        let occupations = profile.claims.iter().filter(|claim| claim.skill.is_occupation());
+        let occupations =
+            profile.claims.iter().chain(&profile.read_from_cv).filter(|claim| claim.skill.is_occupation());
         let main = occupations.min_by_key(|claim| std::cmp::Reverse(claim.level));
         let main =
             || main.map(|claim| card::name(self.site, self.language, &claim.skill, claim.label.clone()));
@@ -112,11 +113,9 @@ impl Cards<'_> {
 
     /// "Close match · 3 of 5 required".
     pub fn summary(&self, profile: &CandidateProfile) -> String {
-        if profile.claims.is_empty() {
-            return self.language.say("hire-no-profile");
-        }
-        let met = (!profile.required.is_empty()).then(|| self.met(profile));
-        self.band(profile).into_iter().chain(met).collect::<Vec<_>>().join(" · ")
+        let met = (!profile.required.is_empty() && !profile.is_blank()).then(|| self.met(profile));
+        let bare = profile.claims.is_empty().then(|| self.language.say("hire-no-profile"));
+        bare.or_else(|| self.band(profile)).into_iter().chain(met).collect::<Vec<_>>().join(" · ")
     }
 
     fn met(&self, profile: &CandidateProfile) -> String {
@@ -157,8 +156,8 @@ impl Cards<'_> {
                                     td data-name=(name) {
                                         @match &fit.met_by {
                                             Some(claim) => {
-                                                b { @if has_levels(&claim.skill) { (parts::level(language, claim.level)) } @else { (language.say("hire-listed")) } }
-                                                small { (Backing::of(claim).say(language)) }
+                                                b { @if has_levels(&claim.skill) && claim.quote.is_none() { (parts::level(language, claim.level)) } @else { (language.say("hire-listed")) } }
+                                                small { @if claim.quote.is_some() { (language.say("applicants-from-cv")) } @else { (Backing::of(claim).say(language)) } }
                                             }
                                             None => {
                                                 span.soft { (language.say("hire-not-listed")) }

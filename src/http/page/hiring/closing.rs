@@ -1,4 +1,4 @@
-//! The ends of a saved job: withdrawing its posting, filling its position, and deleting it.
+//! The ends of a saved job: withdrawing its posting, filling its position, and deleting it. Also reopening and copying it.
 
 use maud::html;
 
@@ -12,7 +12,7 @@ use super::{
 };
 use crate::{
     api::Error,
-    client::hiring::{Candidate, Selection, Stage},
+    client::hiring::{Candidate, Milestone, Selection, Stage},
 };
 
 /// People of each stage who are offered as hired.
@@ -30,12 +30,12 @@ pub(super) async fn show_fill(site: &Site, language: Language, number: u64) -> O
 }
 
 /// Who may have got the job.
-async fn offered(site: &Site, number: u64) -> Result<Vec<(Stage, Candidate)>, Error> {
+async fn offered(site: &Site, number: u64) -> Result<Vec<Candidate>, Error> {
     let mut offered = Vec::new();
     for stage in [Stage::Shortlist, Stage::Interested] {
         let selection = update!(Selection { most: OFFERED_MAX, ..Selection::of(stage) });
         let page = site.client().hiring().candidates(number, &selection).await?;
-        offered.extend(page.candidates.into_iter().map(|one| (stage, one)));
+        offered.extend(page.candidates.into_iter().filter(|one| one.milestone != Some(Milestone::Hired)));
     }
     Ok(offered)
 }
@@ -55,7 +55,7 @@ async fn fill_screen(site: &Site, number: u64, form: &Form) -> Outcome {
                     legend { (language.say("hire-fill-who")) }
                     p.hint { (language.say("hire-fill-who-hint")) }
                     (form.at("hired"))
-                    @for (_, one) in &offered {
+                    @for one in &offered {
                         label.pick {
                             input type="checkbox" name="hired" value=(one.view) checked[form.sent.all("hired").any(|view| view == one.view)];
                             (names.person(language, &one.view))
@@ -84,19 +84,22 @@ pub(super) async fn fill(site: &Site, number: u64, mut form: Form) -> Outcome {
     if !offered.is_empty() && hired.is_empty() == form.sent.get("nobody").is_empty() {
         form.fault("hired", form.language.say("hire-fill-choose"));
     }
-    let stage =
-        offered.iter().find(|(_, one)| hired.contains(&one.view)).map_or(Stage::Closed, |(stage, _)| *stage);
-    let query = form_urlencoded::Serializer::new(String::new())
-        .append_pair("tab", stage.as_str())
-        .extend_pairs(hired.iter().map(|view| ("hired", view)))
-        .finish();
     if !form.has_faults() {
         match site.client().hiring().fill(number, Some(&message), hired).await {
-            Ok(_) => return Ok(Answer::Go(format!("/hire/{number}?{query}"))),
+            Ok(_) => return to_job(number),
             Err(error) => form.error("", &error),
         }
     }
     fill_screen(site, number, &form).await
+}
+
+pub(super) async fn reopen(site: &Site, number: u64) -> Outcome {
+    site.client().hiring().reopen(number).await?;
+    to_job(number)
+}
+
+pub(super) async fn copy(site: &Site, number: u64) -> Outcome {
+    to_job(site.client().hiring().copy(number).await?.number)
 }
 
 pub(super) async fn show_delete(site: &Site, language: Language, number: u64) -> Outcome {

@@ -19,7 +19,8 @@ use crate::{
     api::Error,
     client::{
         hiring::{
-            Candidate, CandidateClaim, CandidateProfile, CandidateState, RequirementFit, Stage, Verification,
+            Candidate, CandidateClaim, CandidateProfile, CandidateState, Milestone, RequirementFit, Stage,
+            Verification,
         },
         search::Thumb,
     },
@@ -40,6 +41,8 @@ pub(super) struct Details<'d> {
     pub focus: &'d str,
     /// From [`unknown_issuers`].
     pub issuers: Markup,
+    /// Their message and CV.
+    pub application: Markup,
 }
 
 /// Asks whether the issuers of a candidate's certificates are trusted, where nothing is said on them yet.
@@ -88,14 +91,32 @@ impl Details<'_> {
                         div { h2 #person { (heading) } p { (facts.collect::<Vec<_>>().join(" · ")) } }
                     }
                     @if let Some(profile) = one.profile.as_ref().filter(|profile| profile.band.is_some()) { p { b { (self.cards.summary(profile)) } } }
-                    @if one.inquiry.is_some() { p { (marks::stage(language, one.state)) } }
+                    @if one.inquiry.is_some() { p { (marks::stage(language, one.state, one.milestone)) } }
                     div.actions { (self.actions()) }
                     @if let Some(Some(who)) = self.authors.get(1).filter(|_| one.fit.is_some()) {
                         p.soft { (language.with("colleague-rated", [("who", who.into())])) }
                     }
                 }
+                @if !one.other_jobs.is_empty() {
+                    section {
+                        h3 { (language.say("applicants-other-jobs")) }
+                        @for other in &one.other_jobs {
+                            p {
+                                a href={ "/hire/" (other.job) } { (other.title) }
+                                @if let Some(reached) = other.milestone { " · " (marks::reached(language, reached)) }
+                                @if !other.note.is_empty() { " · " q { (other.note) } }
+                            }
+                        }
+                    }
+                }
                 @match (&one.profile, &card) {
-                    (Some(profile), _) if profile.claims.is_empty() => { section { p.soft { (self.cards.summary(profile)) } } }
+                    (Some(profile), _) if profile.claims.is_empty() => {
+                        section {
+                            p.soft { (self.cards.summary(profile)) }
+                            @if !profile.is_blank() { p.soft { (language.say("applicants-from-cv-how")) } }
+                        }
+                        @if !profile.is_blank() { (self.skills(profile)) }
+                    }
                     (Some(profile), Some(card)) => {
                         @if !profile.introduction.text().is_empty() {
                             section { h3 { (language.say("desk-own-words")) } p { q { (profile.introduction.text()) } } }
@@ -108,6 +129,7 @@ impl Details<'_> {
                     _ => { @if one.state != CandidateState::Erased { section { p.soft { (language.say("hire-profile-gone")) } } } }
                 }
                 (self.notes())
+                (self.application)
                 @if let Some(profile) = one.profile.as_ref().filter(|profile| !profile.score_lines.is_empty()) {
                     section {
                         details {
@@ -126,20 +148,25 @@ impl Details<'_> {
 
     fn actions(&self) -> Markup {
         let (language, one) = (self.cards.language, self.one);
+        let is_hired = one.milestone == Some(Milestone::Hired);
         let button = |name: &str, text: &str| html! { button form="people" name=(name) value=(one.view) { (language.say(text)) } };
         html! {
             @if one.can_be_contacted { (button("contact", "desk-contact")) }
             @if let Some(inquiry) = one.inquiry {
                 a.button href={ "/inbox/" (inquiry) } { (language.say(if one.unread { "hire-read-reply" } else { "hire-conversation" })) }
-            } @else {
+            }
+            @if !self.is_filled && !matches!(one.state.stage(), Stage::Contacted | Stage::Closed) {
                 @for (name, thumb, symbol) in [("good", Thumb::Up, "up"), ("bad", Thumb::Down, "down")] {
                     button form="people" name=(if one.fit == Some(thumb) { "clear" } else { name }) value=(one.view) aria-pressed=(one.fit == Some(thumb)) {
                         (stroke(symbol)) (language.say(&format!("desk-{name}")))
                     }
                 }
             }
-            @if one.can_be_shortlisted { (button("shortlist", "hire-add-to-shortlist")) }
-            @if one.state.stage() == Stage::Shortlist && self.cards.site.allows(super::Access::Recruiter) { (button("unlist", "shortlist-remove")) }
+            @if one.can_be_shortlisted && !is_hired { (button("shortlist", "hire-add-to-shortlist")) }
+            @if self.cards.site.allows(super::Access::Recruiter) {
+                @if is_hired { (button("unhire", "applicants-unhire")) }
+                @else if one.state.stage() == Stage::Shortlist { (button("unlist", "shortlist-remove")) }
+            }
         }
     }
 
@@ -199,10 +226,9 @@ impl Details<'_> {
 
     fn notes(&self) -> Markup {
         let (language, one) = (self.cards.language, self.one);
-        let (saved, is_shortlisted) =
-            (one.note.as_deref().unwrap_or_default(), one.state.stage() == Stage::Shortlist);
+        let saved = one.note.as_deref().unwrap_or_default();
         html! {
-            @if one.state != CandidateState::Erased && (is_shortlisted || !self.is_filled) {
+            @if one.state != CandidateState::Erased {
                 section {
                     h3 { label for="note" { (language.say("hire-notes")) } " " span { "· " (language.say("desk-notes-who")) } }
                     input type="hidden" form="people" name="noted" value=(one.view);
@@ -221,8 +247,12 @@ impl Details<'_> {
     }
 }
 
+/// The level of a claim, or the words of the CV that state it.
 fn level(language: Language, claim: &CandidateClaim) -> Markup {
-    html! { @if has_levels(&claim.skill) { small { " · " (parts::level(language, claim.level)) } } }
+    html! {
+        @if let Some(quote) = &claim.quote { small { " · " q { (quote) } } }
+        @else if has_levels(&claim.skill) { small { " · " (parts::level(language, claim.level)) } }
+    }
 }
 
 /// Who verifies a claim, or why its certificate does not.

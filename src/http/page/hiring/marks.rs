@@ -10,7 +10,9 @@ use super::{
     site::Site,
     words::{Language, Translate},
 };
-use crate::client::hiring::{CandidateClaim, CandidateProfile, CandidateState, RequirementFit, Verification};
+use crate::client::hiring::{
+    CandidateClaim, CandidateProfile, CandidateState, Milestone, RequirementFit, Stage, Verification,
+};
 
 /// Told by shape and not by colour: the more ink, the more proof.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -47,6 +49,8 @@ impl Proof {
         let proof = Proof::of(claim);
         proof.drawn(Some(if claim.proof.is_some() {
             Backing::of(claim).say(language)
+        } else if claim.quote.is_some() {
+            language.say("applicants-from-cv")
         } else {
             proof.say(language)
         }))
@@ -126,8 +130,19 @@ pub(crate) fn face(view: &str, name: Option<&str>) -> Markup {
 }
 
 /// Where a candidate stands, as every screen words it.
-pub(crate) fn stage(language: Language, state: CandidateState) -> Markup {
-    html! { span class={ "pill " (state.stage().as_str()) } { (language.say(&format!("hire-state-{state}"))) } }
+pub(crate) fn stage(language: Language, state: CandidateState, milestone: Option<Milestone>) -> Markup {
+    // An interview or an offer ends with its conversation.
+    let holds = |one: &Milestone| {
+        state.stage() != Stage::Closed || matches!(one, Milestone::Hired | Milestone::Rejected)
+    };
+    let text = milestone
+        .filter(holds)
+        .map_or_else(|| language.say(&format!("hire-state-{state}")), |one| reached(language, one));
+    html! { span class={ "pill " (state.stage().as_str()) } { (text) } }
+}
+
+pub(crate) fn reached(language: Language, milestone: Milestone) -> String {
+    language.say(&format!("milestone-{milestone}"))
 }
 
 pub(crate) fn career(language: Language, stage: CareerStage) -> String {

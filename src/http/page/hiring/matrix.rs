@@ -13,7 +13,7 @@ use super::{
     words::{Language, Translate},
 };
 use crate::client::{
-    hiring::{Candidate, CandidatePage, JobDraft, Stage},
+    hiring::{Candidate, CandidatePage, JobDraft, Milestone, Stage},
     search::Thumb,
 };
 
@@ -34,13 +34,9 @@ pub(super) struct Matrix<'m> {
 }
 
 impl Matrix<'_> {
-    fn is_of_matches(&self) -> bool {
-        matches!(self.view.stage(), Stage::Matches | Stage::NotAFit)
-    }
-
     pub fn filters(&self) -> Markup {
         let (language, sent, advert) = (self.cards.language, self.view.sent, &self.draft.advert);
-        if !self.is_of_matches() || self.page.job.counts.of(self.view.stage()) == 0 {
+        if self.page.job.counts.of(self.view.stage()) == 0 {
             return Markup::default();
         }
         let all = advert.required.len();
@@ -57,14 +53,22 @@ impl Matrix<'_> {
             .filter(|km| advert.town.is_some() && self.draft.distance_km.is_none_or(|most| *km < most));
         let nearer = nearer.map(|km| (km.to_string(), language.with("desk-within", [("km", km.into())])));
         let careers = CareerStage::ALL.map(|stage| (stage.to_string(), marks::career(language, stage)));
-        let choices: [Vec<_>; 4] = [meets.collect(), proofs.into(), nearer.collect(), careers.into()];
+        let milestones: &[_] = match self.view.stage() {
+            Stage::Shortlist => &[Milestone::Interview, Milestone::Offer, Milestone::Hired],
+            Stage::Closed => &[Milestone::Rejected, Milestone::Hired],
+            _ => &[],
+        };
+        let reached = milestones.iter().map(|one| (one.to_string(), marks::reached(language, *one)));
+        let choices: [Vec<_>; 5] =
+            [meets.collect(), proofs.into(), nearer.collect(), careers.into(), reached.collect()];
+        let chosen = self.view.selection().order;
         html! {
             div.filters-button {
                 (language.with("found", [("people", self.page.total.into())]))
                 button type="button" popovertarget="filters" { (language.say("desk-filter")) }
             }
             form.filters #filters popover method="get" action={ "/hire/" (self.view.number) } {
-                (self.view.hidden(&["meets", "proof", "km", "career", "sort", "page"]))
+                (self.view.hidden(&["meets", "proof", "km", "career", "reached", "sort", "page"]))
                 @for (name, options) in FILTERS.into_iter().zip(choices).filter(|(_, options)| !options.is_empty()) {
                     select name=(name) aria-label=(language.say(&format!("desk-by-{name}"))) {
                         option value="" { (language.say(&format!("desk-any-{name}"))) }
@@ -72,7 +76,7 @@ impl Matrix<'_> {
                     }
                 }
                 select.sort name="sort" aria-label=(language.say("desk-sort")) {
-                    @for (name, _) in ORDERS { option value=(name) selected[name == sent.get("sort")] { (language.say(&format!("desk-sort-{name}"))) } }
+                    @for (name, order) in ORDERS { option value=(name) selected[order == chosen] { (language.say(&format!("desk-sort-{name}"))) } }
                 }
                 button { (language.say("desk-apply")) }
             }
@@ -83,6 +87,7 @@ impl Matrix<'_> {
         match self.view.stage() {
             Stage::Matches => one.can_be_contacted,
             Stage::Closed | Stage::NotAFit => false,
+            Stage::Interested | Stage::Shortlist => true,
             _ => one.profile.is_some() && self.page.total > 1,
         }
     }
@@ -90,7 +95,9 @@ impl Matrix<'_> {
     /// Those whom "Select best" takes.
     fn strong(&self) -> Vec<&str> {
         let is_strong = |one: &&Candidate| {
-            self.can_select(one) && one.profile.as_ref().is_some_and(|profile| profile.meets_half())
+            self.can_select(one)
+                && !one.is_hired_elsewhere()
+                && one.profile.as_ref().is_some_and(|profile| profile.meets_half())
         };
         self.page
             .candidates
@@ -105,6 +112,8 @@ impl Matrix<'_> {
         let (sent, strong) = (self.view.sent, self.strong());
         let is_selected = |one: &&Candidate| match sent.get("select") {
             "" => sent.all("person").any(|person| person == one.view),
+            "all" => true,
+            "bad" => one.fit == Some(Thumb::Down),
             "good" => one.fit == Some(Thumb::Up),
             count => strong.iter().take(count.parse().unwrap_or(0)).any(|view| *view == one.view),
         };
@@ -133,7 +142,7 @@ impl Matrix<'_> {
                         @let name = if at < advert.required.len() { name.clone() } else { language.with("desk-preferred", [("name", name.as_str().into())]) };
                         th.need.extra[at >= advert.required.len()] role="columnheader" scope="col" title=(name) { span { (name) } }
                     }
-                    @if self.is_of_matches() {
+                    @if self.view.is_of_matches() {
                         th.yes role="columnheader" scope="col" { (language.say("desk-good")) }
                         th.no role="columnheader" scope="col" { (language.say("desk-bad")) }
                     } @else {
@@ -149,8 +158,7 @@ impl Matrix<'_> {
 
     fn row(&self, one: &Candidate, columns: usize, is_selected: bool) -> Markup {
         let (language, advert) = (self.cards.language, &self.draft.advert);
-        // Without a profile nothing is known of their skills, which is not the same as lacking them.
-        let profile = one.profile.as_ref().filter(|profile| !profile.claims.is_empty());
+        let profile = one.profile.as_ref().filter(|profile| !profile.is_blank());
         let label = self.names.person(language, &one.view);
         let title = profile.and_then(|profile| self.cards.title(profile));
         let career = profile
@@ -159,6 +167,9 @@ impl Matrix<'_> {
         let (first, second) = match (&one.name, title) {
             _ if one.profile.is_some() && profile.is_none() => {
                 (label.clone(), [Some(language.say("hire-no-profile")), None])
+            }
+            (_, title) if profile.is_some_and(|profile| profile.claims.is_empty()) => {
+                (label.clone(), [Some(language.say("applicants-from-cv")), title])
             }
             (Some(_), title) => (label.clone(), [title, career]),
             (None, Some(title)) => (title, [career, Some(parts::person(&one.view))]),
@@ -183,6 +194,9 @@ impl Matrix<'_> {
                             b { (first) } " "
                             small {
                                 @if one.is_new { em.new-mark { (language.say("hire-new-mark")) } " " }
+                                @if let Some(reached) = one.other_jobs.iter().find_map(|other| other.milestone) {
+                                    em { (language.say(&format!("milestone-before-{reached}"))) } " "
+                                }
                                 @if one.unread { em { (language.say("desk-unread")) } " " }
                                 (profile.and_then(|profile| self.cards.band(profile)).into_iter().chain(second.into_iter().flatten()).collect::<Vec<_>>().join(" · "))
                             }
@@ -197,7 +211,7 @@ impl Matrix<'_> {
                     td.has role="cell" { @if let Some(profile) = profile { b.all[profile.met() == profile.required.len()] { (profile.met()) "/" (profile.required.len()) } } }
                 }
                 @for at in 0..columns { td.need role="cell" { @if let Some(fit) = fits.get(at) { (Proof::of_fit(language, fit)) } } }
-                @if self.is_of_matches() {
+                @if self.view.is_of_matches() {
                     @for (class, name, thumb, symbol) in [("yes", "good", Thumb::Up, "up"), ("no", "bad", Thumb::Down, "down")] {
                         @let text = language.say(&format!("desk-{name}"));
                         td class=(class) role="cell" {
@@ -206,7 +220,10 @@ impl Matrix<'_> {
                         }
                     }
                 } @else {
-                    td.at role="cell" { (marks::stage(language, one.state)) }
+                    td.at role="cell" {
+                        (marks::stage(language, one.state, one.milestone))
+                        @if let Some(fit) = one.fit { " " small { (language.say(if fit == Thumb::Up { "desk-good" } else { "desk-bad" })) } }
+                    }
                 }
             }
         }
@@ -219,6 +236,8 @@ impl Matrix<'_> {
         let hidden = (advert.required.len() + advert.preferred.len()).saturating_sub(COLUMNS_MAX);
         let (strong, can_select) =
             (self.strong().len(), self.page.candidates.iter().any(|one| self.can_select(one)));
+        let decides = self.view.is_of_applicants() && self.cards.site.allows(super::Access::Recruiter);
+        let has = |fit| self.page.candidates.iter().any(|one| one.fit == Some(fit));
         html! {
             div.below {
                 (key(language, hidden))
@@ -230,10 +249,23 @@ impl Matrix<'_> {
                                 (language.with("hire-select-best", [("people", strong.into())]))
                             }
                         }
-                        @if is_matches && self.page.candidates.iter().any(|one| one.fit == Some(Thumb::Up)) {
+                        @if decides && self.page.total > 1 { button.as-link name="select" value="all" { (language.say("applicants-select-all")) } }
+                        @if decides && has(Thumb::Down) { button.as-link name="select" value="bad" { (language.say("applicants-select-bad")) } }
+                        @if (is_matches || decides) && has(Thumb::Up) {
                             button.as-link name="select" value="good" { (language.say("desk-select-good")) }
                         }
                         @if can_select { button.apart.wide-only name="do" value="compare" { (language.say("hire-compare")) } }
+                        @if decides {
+                            select name="to" aria-label=(language.say("applicants-move-to")) {
+                                @for step in ["shortlist", "interview", "offer", "interested"] {
+                                    option value=(step) selected[step == "interview" && self.view.stage() == Stage::Shortlist] {
+                                        (language.say(&format!("applicants-to-{step}")))
+                                    }
+                                }
+                            }
+                            button name="do" value="move" autofocus[self.focus == "bar"] { (language.say("applicants-move")) }
+                            button name="do" value="turn-down" { (language.say("applicants-turn-down")) }
+                        }
                         @if is_matches {
                             button.wide-only name="do" value="dismiss" { (language.say("desk-bad")) }
                             @if self.cards.site.allows(super::Access::Recruiter) { (cards::contact_button(language, self.selected().len(), self.focus == "bar")) }

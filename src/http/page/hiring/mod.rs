@@ -1,6 +1,7 @@
 //! Hire people: saved jobs with their candidates, Search, and the shortlist.
 
 mod acting;
+mod application;
 mod cards;
 mod closing;
 mod contacting;
@@ -12,6 +13,7 @@ mod matrix;
 mod notes;
 mod pipeline;
 mod points;
+mod rejection;
 mod requirements;
 mod results;
 mod review;
@@ -41,6 +43,9 @@ screens! { v:
     post "/hire/{job}/shortlist" Recruiter [Exclusive] => pipeline::shortlist(&v.site, v.number(1), form::Form::of(v.language, v.sent)).await,
     get "/hire/{job}/contact" Recruiter => contacting::show(&v.site, v.number(1), form::Form::of(v.language, v.sent)).await,
     post "/hire/{job}/contact" Recruiter [Exclusive] => contacting::send(&v.site, v.number(1), form::Form::of(v.language, v.sent)).await,
+    get "/hire/{job}/turn-down" Recruiter => rejection::show(&v.site, v.number(1), form::Form::of(v.language, v.sent)).await,
+    post "/hire/{job}/turn-down" Recruiter [Exclusive, Ending] => rejection::send(&v.site, v.number(1), form::Form::of(v.language, v.sent)).await,
+    get "/inbox/{inquiry}/cv-picture" Reviewer => application::cv_picture(&v.site, v.number(1)).await,
     get "/hire/{job}/edit" Recruiter => editing::show(&v.site, v.language, v.number(1)).await,
     post "/hire/{job}/edit" Recruiter [Exclusive] => editing::save(&v.site, v.number(1), form::Form::of(v.language, v.sent)).await,
     get "/hire/{job}/post" Recruiter => editing::show_posting(&v.site, v.language, v.number(1)).await,
@@ -48,6 +53,8 @@ screens! { v:
     post "/hire/{job}/withdraw" Recruiter [Ending, Logs("withdrew")] => closing::withdraw(&v.site, v.number(1)).await,
     get "/hire/{job}/fill" Recruiter => closing::show_fill(&v.site, v.language, v.number(1)).await,
     post "/hire/{job}/fill" Recruiter [Ending, Logs("job-filled")] => closing::fill(&v.site, v.number(1), form::Form::of(v.language, v.sent)).await,
+    post "/hire/{job}/reopen" Recruiter [Exclusive] => closing::reopen(&v.site, v.number(1)).await,
+    post "/hire/{job}/copy" Recruiter => closing::copy(&v.site, v.number(1)).await,
     get "/hire/{job}/delete" Recruiter => closing::show_delete(&v.site, v.language, v.number(1)).await,
     post "/hire/{job}/delete" Recruiter [Ending, Logs("job-deleted")] => closing::delete(&v.site, v.number(1)).await,
 

@@ -18,10 +18,8 @@ use crate::{
 pub(super) async fn saved(site: &Site, job: Option<u64>, sent: &Sent) -> Result<(Topic, String), Error> {
     let (mut job, mut view, mut note) = (job, sent.get("noted").to_owned(), None);
     if let Some(number) = sent.parsed::<u64>("conversation")?.filter(|_| job.is_none()) {
-        let all = site.client().inquiry().conversations(true).await?;
-        if let Some(one) = all.into_iter().find(|one| one.inquiry.number == number) {
-            (job, view, note) = (one.saved_job, one.inquiry.with, one.note);
-        }
+        let one = site.client().inquiry().conversation(number).await?;
+        (job, view, note) = (one.saved_job, one.inquiry.with, one.note);
     }
     if let Some(job) = job.filter(|_| note.is_none())
         && let Ok(mut page) =

@@ -17,14 +17,13 @@ use super::{
     sent::Sent,
     shortlist,
     site::{Answer, Outcome, Screen, Site},
-    to_job,
     view::{FILTERS, ROWS, View},
     words::{Language, Translate},
 };
 use crate::{
     api::{Code, Error},
     client::{
-        hiring::{Candidate, CandidatePage, JobDraft, SavedJob, Selection, Stage},
+        hiring::{Candidate, CandidatePage, JobDraft, Milestone, SavedJob, Selection, Stage},
         jobs::OwnPosting,
         workspace::Topic,
     },
@@ -32,18 +31,28 @@ use crate::{
 };
 
 /// The list beside the details of one person. Without room for both, the details are shown if the address names somebody.
-pub(super) async fn show(site: &Site, number: u64, form: Form) -> Outcome {
+pub(super) async fn show(site: &Site, number: u64, mut form: Form) -> Outcome {
+    let job = match site.client().hiring().job(number).await {
+        Err(error) if error.code == Code::SAVED_JOB_NOT_FOUND => return Ok(Answer::Nothing),
+        job => job?,
+    };
+    let hires = hires(site, &job).await?;
+    if form.sent.prefixed("").next().is_none() {
+        if job.filled.is_some() {
+            form.sent.set("tab", hires.first().map_or(Stage::Closed, |one| one.state.stage()).as_str());
+        } else if job.counts.unread_applicants > 0 {
+            form.sent.set("tab", Stage::Interested.as_str());
+        }
+    }
     let (language, hiring, sent) = (form.language, site.client().hiring(), &form.sent);
     let view = View { number, sent };
     let (stage, selection) = (view.stage(), view.selection());
     site.client().hub().start_fetching().await;
-    let mut page = match hiring.candidates(number, &selection).await {
-        Err(error) if error.code == Code::SAVED_JOB_NOT_FOUND => return Ok(Answer::Nothing),
-        page => page?,
-    };
+    let mut page = hiring.candidates(number, &selection).await?;
     let recruits = site.allows(Access::Recruiter);
     for one in page.candidates.iter_mut().filter(|_| !recruits) {
         (one.can_be_contacted, one.can_be_shortlisted) = (false, false);
+        one.other_jobs.retain(|other| site.sees(Some(other.job)));
     }
     crate::page::navigation::assume_recruiter(site).await?;
     let CandidatePage { job, total, candidates, .. } = &page;
@@ -82,6 +91,7 @@ pub(super) async fn show(site: &Site, number: u64, form: Form) -> Outcome {
     });
     let authors = site.authors(topics.collect()).await?;
     let issuers = details::unknown_issuers(cards, &names, shown, &view.address(&[], &[])).await?;
+    let application = super::application::render(site, language, shown).await?;
     let details = shown.map(|one| {
         let row = format!("open:{}", one.view);
         let ticks = sent.all("person").map(|view| ("person", view));
@@ -95,6 +105,7 @@ pub(super) async fn show(site: &Site, number: u64, form: Form) -> Outcome {
             one,
             focus,
             issuers,
+            application,
         }
     });
     let exports =
@@ -103,12 +114,16 @@ pub(super) async fn show(site: &Site, number: u64, form: Form) -> Outcome {
         @if recruits {
             (head(language, job, &draft, posting.as_ref()))
             (hosting::unconfirmed(site, language).await?)
+            (crate::page::inquiry::retention::reminders(site, language, None).await?)
         } @else {
             div.head { h1 { (job.title) } p { (saved::location(language, job)) } }
         }
         (form.summary())
-        @for one in candidates.iter().filter(|one| job.filled.is_some() && sent.all("hired").any(|view| view == one.view)) {
-            p.done role="status" {
+        @for name in ["told", "moved"] {
+            @if let Ok(count) = sent.get(name).parse::<usize>() { p.done role="status" { (language.with(&format!("applicants-{name}"), [("people", count.into())])) } }
+        }
+        @for one in &hires {
+            p.done {
                 (language.with("hire-hired", [("who", names.person(language, &one.view).into())])) " "
                 @if let Some(inquiry) = one.inquiry { a href={ "/inbox/" (inquiry) } { (language.say("hire-hired-write")) } }
             }
@@ -117,6 +132,9 @@ pub(super) async fn show(site: &Site, number: u64, form: Form) -> Outcome {
             @for other in Stage::ALL {
                 a href=(view.tab(other)) aria-current=[(other == stage).then_some("page")] {
                     (stage_name(language, other)) " " span { (job.counts.of(other)) }
+                    @if other == Stage::Interested && job.counts.unread_applicants > 0 {
+                        " " b { "(" (language.with("hire-tab-new", [("n", job.counts.unread_applicants.into())])) ")" }
+                    }
                     @if other == Stage::Matches && job.counts.new > 0 {
                         " " b { "(" (language.with("hire-tab-new", [("n", job.counts.new.into())])) ")" }
                     }
@@ -151,10 +169,26 @@ pub(super) async fn show(site: &Site, number: u64, form: Form) -> Outcome {
         @if recruits {
             @if stage == Stage::Shortlist && *total > 0 { p.hint { (language.say("shortlist-file")) " " a href="/shortlist#exports" { (language.say("exports-title")) } } }
             @if stage == Stage::Matches && job.filled.is_none() { (search_state(language, job)) }
-            p { a.button.slim.grave href={ "/hire/" (number) "/delete" } { (language.say("hire-delete")) } }
+            form.actions method="post" action={ "/hire/" (number) "/copy" } {
+                @if job.filled.is_none() { button.slim { (language.say("hire-copy")) } }
+                a.button.slim.grave href={ "/hire/" (number) "/delete" } { (language.say("hire-delete")) }
+            }
         }
     };
     Screen::with_form(job.title.clone(), JOBS, &form, body)
+}
+
+/// The people who got the job, while their data is kept.
+async fn hires(site: &Site, job: &SavedJob) -> Result<Vec<Candidate>, Error> {
+    let mut hires = Vec::new();
+    for stage in [Stage::Shortlist, Stage::Interested, Stage::Closed] {
+        if hires.len() < job.counts.milestones.hired {
+            let mut selection = Selection::of(stage);
+            selection.filter.milestone = Some(Milestone::Hired);
+            hires.extend(site.client().hiring().candidates(job.number, &selection).await?.candidates);
+        }
+    }
+    Ok(hires)
 }
 
 fn stage_name(language: Language, stage: Stage) -> String {
@@ -186,6 +220,10 @@ fn head(language: Language, job: &SavedJob, draft: &JobDraft, posting: Option<&O
                 p.soft { (about.join(" · ")) }
                 @if let Some(at) = job.filled {
                     (tag("good", &language.with("hire-filled-on", [("day", dates::day(language, at).into())])))
+                    form.actions method="post" action={ (here) "/reopen" } {
+                        button { (language.say("hire-reopen")) }
+                        button formaction={ (here) "/copy" } { (language.say("hire-copy")) }
+                    }
                 } @else {
                     div.actions {
                         a.button href={ (here) "/edit" } { (language.say("hire-edit")) }
@@ -267,14 +305,14 @@ fn search_state(language: Language, job: &SavedJob) -> Markup {
 
 /// Searches now, with another distance if the form has one.
 pub(super) async fn search(site: &Site, number: u64, sent: &Sent) -> Outcome {
-    let hiring = site.client().hiring();
+    let (hiring, matches) = (site.client().hiring(), Answer::Go(format!("/hire/{number}?tab=matches")));
     let distance_km = match sent.get("distance") {
-        "" => return hiring.search(number).await.and_then(|_| to_job(number)),
+        "" => return hiring.search(number).await.map(|_| matches),
         "any" => None,
         _ => sent.parsed("distance")?,
     };
     hiring.edit(number, update!(JobDraft { distance_km, ..hiring.draft(number).await? })).await?;
-    to_job(number)
+    Ok(matches)
 }
 
 /// The selected people who are still candidates, and how many are not.

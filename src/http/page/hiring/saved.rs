@@ -68,7 +68,7 @@ fn line(language: Language, job: &SavedJob) -> Markup {
             p { @if counts.new > 0 { b { (matches) } } @else { (matches) } ", " (replies) ", " (waiting) }
         }
         @if counts.unread > 0 {
-            p { a href="/inbox" { (language.with("hire-count-unread", [("n", counts.unread.into())])) } }
+            p { a href=(if counts.unread == counts.unread_applicants { format!("/hire/{}", job.number) } else { "/inbox".to_owned() }) { (language.with("hire-count-unread", [("n", counts.unread.into())])) } }
         }
     }
 }

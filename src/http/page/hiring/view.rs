@@ -17,9 +17,9 @@ pub(super) const ORDERS: [(&str, Order); 5] = [
     ("updated", Order::Updated),
     ("good", Order::GoodFits),
 ];
-pub(super) const FILTERS: [&str; 4] = ["meets", "proof", "km", "career"];
+pub(super) const FILTERS: [&str; 5] = ["meets", "proof", "km", "career", "reached"];
 /// `since` is the start of the visit: new matches keep their mark during it.
-const KEPT: [&str; 8] = ["since", "tab", "meets", "proof", "km", "career", "sort", "page"];
+const KEPT: [&str; 9] = ["since", "tab", "meets", "proof", "km", "career", "reached", "sort", "page"];
 
 pub(super) struct View<'s> {
     pub number: u64,
@@ -29,6 +29,14 @@ pub(super) struct View<'s> {
 impl View<'_> {
     pub fn stage(&self) -> Stage {
         self.sent.get("tab").parse().unwrap_or_default()
+    }
+
+    pub fn is_of_matches(&self) -> bool {
+        matches!(self.stage(), Stage::Matches | Stage::NotAFit)
+    }
+
+    pub fn is_of_applicants(&self) -> bool {
+        matches!(self.stage(), Stage::Interested | Stage::Shortlist)
     }
 
     pub fn selection(&self) -> Selection {
@@ -42,6 +50,7 @@ impl View<'_> {
                 .map(|(_, support)| support),
             within_km: sent.get("km").parse().ok(),
             career: sent.get("career").parse().ok(),
+            milestone: sent.get("reached").parse().ok(),
             ..Filter::default()
         });
         update!(Selection {
@@ -51,7 +60,7 @@ impl View<'_> {
             order: ORDERS
                 .into_iter()
                 .find(|(name, _)| *name == sent.get("sort"))
-                .map_or(Order::Best, |(_, order)| order),
+                .map_or(if self.is_of_matches() { Order::Best } else { Order::New }, |(_, order)| order),
             filter,
             ..Selection::of(self.stage())
         })
@@ -68,9 +77,14 @@ impl View<'_> {
 
     /// The address of this view without some of its parameters, and with others.
     pub fn address(&self, without: &[&str], with: &[(&str, &str)]) -> String {
+        self.address_of("", without, with)
+    }
+
+    /// The same for a screen below the job's, which leads back to this view.
+    pub fn address_of(&self, screen: &str, without: &[&str], with: &[(&str, &str)]) -> String {
         let mut query = form_urlencoded::Serializer::new(String::new());
         let query = query.extend_pairs(self.kept(without)).extend_pairs(with).finish();
-        format!("/hire/{}{}{query}", self.number, if query.is_empty() { "" } else { "?" })
+        format!("/hire/{}{screen}{}{query}", self.number, if query.is_empty() { "" } else { "?" })
     }
 
     /// Another stage of the same visit.

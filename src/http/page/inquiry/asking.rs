@@ -269,9 +269,9 @@ pub(super) async fn answered(
                         @if let Some(km) = profile.and_then(|profile| profile.distance_km) { " · " (places::km_away(language, km)) }
                     }
                 }
-                @if let Some(stage) = stage { (marks::stage(language, stage)) }
+                @if let Some(stage) = stage { (marks::stage(language, stage, listed.and_then(|one| one.milestone))) }
             }
-            @if let Some(profile) = profile.filter(|profile| !profile.required.is_empty() && !profile.claims.is_empty()) {
+            @if let Some(profile) = profile.filter(|profile| !profile.required.is_empty() && !profile.is_blank()) {
                 ul.chips aria-label=(language.say("hire-required")) {
                     @for fit in &profile.required { li { (Proof::of_fit(language, fit)) (labels.of(&fit.skill)) } }
                 }

@@ -81,11 +81,9 @@ pub(super) async fn show(site: &Site, number: u64, form: &Form) -> Outcome {
     let conversation =
         Conversation { report: &report, tracking, names: &names, form, other, projects, authors, may_write };
     if report.row.sent && !is_browser() {
-        let mut all = inquiries.conversations(true).await?;
-        all.retain(|one| site.sees(one.saved_job));
-        let listed = all.iter().find(|one| one.inquiry.number == number);
-        let pane = html! { (form.summary()) (asking::answered(site, &conversation, listed).await?) };
-        let body = desk::render(site, language, &form.sent, &all, Some((number, pane))).await?;
+        let listed = inquiries.conversation(number).await?;
+        let pane = html! { (form.summary()) (asking::answered(site, &conversation, Some(&listed)).await?) };
+        let body = desk::render(site, language, &form.sent, &names, Some((number, pane))).await?;
         return Screen::with_form(
             format!("{} · {}", conversation.other, report.row.role),
             "/inbox",

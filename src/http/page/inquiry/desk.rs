@@ -10,26 +10,16 @@ use super::{
     words::{Language, Translate},
 };
 use crate::{
-    api::Error,
-    client::{
-        hiring::Stage,
-        inquiry::{Conversation, DeliveryState},
+    api::{
+        Error,
+        inquiry::inbox::{ConversationPage, ConversationQuery, Folder},
     },
+    client::inquiry::{Conversation, DeliveryState},
     page::hiring::marks::{self, stroke},
 };
 
 /// Conversations on one page.
 const ROWS: usize = 50;
-const TABS: [&str; 4] = ["all", "yours", "waiting", "undelivered"];
-
-fn is_under(tab: &str, one: &Conversation) -> bool {
-    match tab {
-        "yours" => one.is_your_turn || one.inquiry.news,
-        "waiting" => !one.is_your_turn && one.stage.is_some_and(|state| state.stage() != Stage::Closed),
-        "undelivered" => matches!(one.delivery, Some(DeliveryState::Queued | DeliveryState::Failed)),
-        _ => true,
-    }
-}
 
 /// The list's filters as a query that is ready for one more parameter, without some of them.
 pub(super) fn query(sent: &Sent, without: &[&str]) -> String {
@@ -47,24 +37,31 @@ pub(super) async fn render(
     site: &Site,
     language: Language,
     sent: &Sent,
-    all: &[Conversation],
+    names: &Names,
     open: Option<(u64, Markup)>,
 ) -> Result<Markup, Error> {
-    let (names, sought, tab) = (Names::read(site).await?, sent.get("q").to_lowercase(), sent.get("tab"));
-    let mut jobs: Vec<&str> = all.iter().map(|one| one.inquiry.role.as_str()).collect();
-    jobs.sort_unstable();
-    jobs.dedup();
-    let is_found = |one: &&Conversation| {
-        let said = one.last.iter().map(|last| last.text.clone()).chain(one.note.clone());
-        let mut texts =
-            [names.person(language, &one.inquiry.with), one.inquiry.role.clone()].into_iter().chain(said);
-        ["", &one.inquiry.role].contains(&sent.get("job"))
-            && (sought.is_empty() || texts.any(|text| text.to_lowercase().contains(&sought)))
+    let folder = Folder::ALL
+        .into_iter()
+        .find(|(_, name)| *name == sent.get("tab"))
+        .map(|(folder, _)| folder)
+        .unwrap_or_default();
+    let page = sent.parsed::<u16>("page")?.map_or(1, usize::from).max(1);
+    // The index has a candidate's number without the word before it.
+    let (sought, label) = (
+        sent.get("q").to_lowercase(),
+        language.with("names-candidate", [("code", "".into())]).to_lowercase(),
+    );
+    let asked = ConversationQuery {
+        folder,
+        jobs: site.visible_jobs(),
+        role: sent.get("job").to_owned(),
+        words: sought.strip_prefix(&label).unwrap_or(&sought).to_owned(),
+        skip: (page - 1) * ROWS,
+        most: ROWS,
     };
-    let found: Vec<&Conversation> = all.iter().filter(is_found).collect();
-    let rows: Vec<&Conversation> = found.iter().copied().filter(|one| is_under(tab, one)).collect();
-    let pages = rows.len().div_ceil(ROWS).max(1);
-    let page = sent.parsed::<usize>("page")?.unwrap_or(1).clamp(1, pages);
+    let ConversationPage { conversations: rows, counts, roles: jobs } =
+        site.client().inquiry().conversation_page(asked).await?;
+    let pages = counts[folder as usize].div_ceil(ROWS).max(1);
     let (here, opened) = (query(sent, &[]), open.as_ref().map(|(number, _)| *number));
     let here = here.trim_end_matches(['?', '&']);
     Ok(html! {
@@ -81,10 +78,9 @@ pub(super) async fn render(
         }
         (super::retention::reminders(site, language, opened).await?)
         nav.stages #inbox-tabs data-live="news" aria-label=(language.say("inbox-tabs")) {
-            @for name in TABS {
-                @let is_current = name == tab || (name == TABS[0] && !TABS.contains(&tab));
-                a href={ "/inbox" (query(sent, &["tab", "page"])) "tab=" (name) } aria-current=[is_current.then_some("page")] {
-                    (language.say(&format!("inbox-tab-{name}"))) " " span { (found.iter().filter(|one| is_under(name, one)).count()) }
+            @for ((other, name), count) in Folder::ALL.into_iter().zip(counts) {
+                a href={ "/inbox" (query(sent, &["tab", "page"])) "tab=" (name) } aria-current=[(other == folder).then_some("page")] {
+                    (language.say(&format!("inbox-tab-{name}"))) " " span { (count) }
                 }
             }
         }
@@ -92,11 +88,11 @@ pub(super) async fn render(
             section #inquiries data-live="news" aria-label=(language.say("inbox-open")) {
                 @if rows.is_empty() { p.nothing { (language.say("inbox-none-found")) } }
                 ul.talks {
-                    @for one in rows.chunks(ROWS).nth(page - 1).unwrap_or_default() {
-                        li { (row(language, one, &names, here, opened == Some(one.inquiry.number))) }
+                    @for one in &rows {
+                        li { (row(language, one, names, here, opened == Some(one.inquiry.number))) }
                     }
                 }
-                (inbox::pager(language, &format!("/inbox{}", query(sent, &["page"])), page, pages))
+                (inbox::pager(language, &format!("/inbox{}", query(sent, &["page"])), page.min(pages), pages))
             }
             section.detail.thread aria-label=(language.say("inbox-conversation")) {
                 @match open {
@@ -124,7 +120,7 @@ fn row(language: Language, one: &Conversation, names: &Names, query: &str, is_op
             b { (names.person(language, &one.inquiry.with)) }
             time datetime=(one.at.to_rfc3339_seconds()) { (dates::ago(language, one.at)) }
             span.job { (one.inquiry.role) }
-            @if let Some(state) = one.stage { (marks::stage(language, state)) }
+            @if let Some(state) = one.stage { (marks::stage(language, state, one.milestone)) }
             span.last { (inbox::last_words(language, one)) }
             span class={ "state " (class) } data-queued[one.delivery == Some(DeliveryState::Queued)] {
                 @if !message.is_empty() { (stroke(symbol)) (language.say(message)) }

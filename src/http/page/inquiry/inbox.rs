@@ -21,7 +21,10 @@ use super::{
 use crate::{
     api::{
         InquiryRow, InquiryState,
-        inquiry::delivery::{Delivery, Tracking},
+        inquiry::{
+            delivery::{Delivery, Tracking},
+            inbox::ConversationQuery,
+        },
         party::PartyStanding,
     },
     client::inquiry::{Conversation, MessageKind},
@@ -52,35 +55,34 @@ fn section(one: &Conversation) -> (u8, &'static str) {
 pub(super) async fn show(site: &Site, language: Language, asked: &Sent) -> Outcome {
     site.client().hub().start_fetching().await;
     let inquiries = site.client().inquiry();
-    let (received, mut sent) = (inquiries.conversations(false).await?, inquiries.conversations(true).await?);
+    let names = Names::read(site).await?;
     if site.seat().is_some() {
-        sent.retain(|one| site.sees(one.saved_job));
         return Screen::of(
             language.say("inbox-title"),
             "/inbox",
-            desk::render(site, language, asked, &sent, None).await?,
+            desk::render(site, language, asked, &names, None).await?,
         );
     }
+    let received = inquiries.conversations(false).await?;
+    let has_sent =
+        !is_browser() && inquiries.conversation_page(ConversationQuery::default()).await?.counts[0] > 0;
     let (role, title) = (Preferences::read(site.home()).role, language.say("inbox-title"));
     let is_hiring = role == Some(Role::Hire);
-    if !is_browser()
-        && !sent.is_empty()
-        && (received.is_empty() || (is_hiring && asked.get("tab") != "received"))
-    {
+    if !is_browser() && has_sent && (received.is_empty() || (is_hiring && asked.get("tab") != "received")) {
         let body = html! {
-            (desk::render(site, language, asked, &sent, None).await?)
+            (desk::render(site, language, asked, &names, None).await?)
             @if !received.is_empty() { p { a href="/inbox?tab=received" { (language.with("inbox-received", [("n", received.len().into())])) } } }
-            (applying::pending(site, language, &Names::read(site).await?).await?)
+            (applying::pending(site, language, &names).await?)
         };
         return Screen::of(title, "/inbox", body);
     }
-    let mut rows = if is_hiring { received } else { [received, sent].concat() };
+    let mut rows =
+        if is_hiring { received } else { [received, inquiries.conversations(true).await?].concat() };
     rows.sort_by_key(|one| (section(one), !one.inquiry.news, Reverse((one.at, one.inquiry.number))));
     let pages = rows.len().div_ceil(PAGE).max(1);
     let page = asked.parsed::<usize>("page")?.unwrap_or(1).clamp(1, pages);
     let rows = rows.chunks(PAGE).nth(page - 1).unwrap_or_default();
     let tracked = inquiries.track(rows.iter().map(|one| one.inquiry.number).collect()).await?;
-    let names = Names::read(site).await?;
     let applications = applying::pending(site, language, &names).await?;
     let body = html! {
         div.head { h1 { (title) } p { (language.say(if is_hiring { "inbox-how-hiring" } else { "inbox-how" })) } }
@@ -171,7 +173,7 @@ fn line(language: Language, one: &Conversation, tracking: &Tracking, names: &Nam
                 a href={ "/inbox/" (row.number) } { (row.role) }
                 @if row.news { " " span.count { (language.say("new")) } }
             }
-            @match one.stage { Some(stage) => { (marks::stage(language, stage)) } None => { (state(language, row, tracking)) } }
+            @match one.stage { Some(stage) => { (marks::stage(language, stage, one.milestone)) } None => { (state(language, row, tracking)) } }
         }
         p {
             @match one.party.as_ref().filter(|party| party.standing == PartyStanding::Confirmed) {

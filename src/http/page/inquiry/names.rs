@@ -35,13 +35,9 @@ impl Names {
         let mut report = site.client().trust().list().await?;
         let mut directory = site.client().inquiry().directory().await?;
         // A reviewer does not learn the name that somebody gave for another job.
-        if !site.sees(None) {
-            let mut sent = site.client().inquiry().conversations(true).await?;
-            sent.sort_by_key(|one| !site.sees(one.saved_job));
-            let mut known = std::collections::BTreeSet::new();
-            for one in sent.iter().filter(|one| known.insert(&one.inquiry.with) && !site.sees(one.saved_job))
-            {
-                directory.names.remove(&one.inquiry.with);
+        if let Some(jobs) = site.visible_jobs() {
+            for view in site.client().inquiry().people_outside(jobs).await? {
+                directory.names.remove(&view);
             }
         }
         // The trust list does not back the name of somebody whom it distrusts.

@@ -25,7 +25,7 @@ pub(crate) async fn own(site: &Site, name: &str) -> Result<Option<Template>, Err
 }
 
 /// An own template goes before a built-in one of its name.
-pub(super) async fn named(site: &Site, language: Language, name: &str) -> Result<Option<Template>, Error> {
+pub(crate) async fn named(site: &Site, language: Language, name: &str) -> Result<Option<Template>, Error> {
     Ok(own(site, name).await?.or_else(|| built_in(language).into_iter().find(|one| one.name == name)))
 }
 

@@ -79,6 +79,9 @@ pub struct Background {
     pub view: String,
     pub name: Option<String>,
     pub inquiry: Option<u64>,
+    /// The note of the job that is exported.
+    #[serde(default)]
+    pub note: Option<String>,
     pub content: Option<Content>,
     pub claims: Vec<CandidateClaim>,
     /// The names that the presented credentials state for their issuers.

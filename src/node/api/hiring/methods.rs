@@ -6,7 +6,8 @@ use knackmesh_protocol::{id::Id, key::PublicKey};
 use serde::{Deserialize, Serialize};
 
 use super::{
-    CandidatePage, JobDraft, SavedJob, Selection,
+    CandidatePage, JobDraft, SavedJob, Selection, Stage,
+    applicants::{CvReading, Step},
     export::{Background, ExportRecord},
 };
 use crate::api::{
@@ -33,6 +34,19 @@ methods! {
     /// Shortlists a person with a note, or removes them without one.
     SetShortlisted "hiring_shortlist" { number: u64, view: String, note: Option<String> } -> () where Computer
         => |home, p| home.set_shortlisted(p);
+    MoveCandidates "hiring_move" { number: u64, people: Vec<String>, to: Step } -> () where Computer
+        => |home, p| home.move_candidates(p);
+    /// Returns the numbers of the inquiries that were ended.
+    TurnDown "hiring_turn_down" { number: u64, people: Vec<String>, message: String } -> Vec<u64> where Computer
+        => |home, p| home.turn_down(p);
+    ReopenJob "hiring_reopen" { number: u64 } -> () where Computer => |home, p| home.reopen_job(p.number);
+    /// The conversations at a stage whose CV stands in for a profile and is not read yet, the latest first.
+    ListUnreadCvs "hiring_unread_cvs" { number: u64, stage: Stage } -> Vec<u64> where Computer
+        => |home, p| home.unread_cvs(p.number, p.stage);
+    GetCvReading "hiring_cv_reading" { inquiry: u64 } -> Option<CvReading> where Computer
+        => |home, p| home.store.inquiries.reading(p.inquiry);
+    PutCvReading "hiring_put_cv_reading" { inquiry: u64, reading: CvReading } -> () where Computer
+        => |home, p| home.store.inquiries.put_reading(p.inquiry, &p.reading);
     RateCandidates "hiring_rate" { number: u64, people: Vec<String>, fit: Option<Thumb> } -> () where Computer
         => |home, p| home.rate_candidates(p);
     SetNote "hiring_note" { number: u64, view: String, note: String } -> () where Computer => |home, p| home.set_note(p);
@@ -49,7 +63,7 @@ methods! {
     /// Returns the numbers of the inquiries that were ended.
     FillPosition "hiring_fill" { number: u64, message: String, hired: Vec<String> } -> Vec<u64> where Computer
         => |home, p| home.fill_position(p);
-    JobOfInquiry "hiring_job_of" { inquiry: u64 } -> Option<u64> => |home, p| home.job_of_inquiry(p.inquiry);
+    JobOfInquiry "hiring_job_of" { inquiry: u64 } -> Option<u64> => |home, p| home.store.saved_jobs().job_of(p.inquiry);
     /// The pseudonym of each entry of the shortlist, by its number.
     ShortlistViews "hiring_shortlist_views" {} -> BTreeMap<u64, String> where Computer => |home, p| home.shortlist_views(p);
     ListMatchEvents "hiring_events" {} -> Vec<Event> where Computer => |home, p| home.match_events(p);

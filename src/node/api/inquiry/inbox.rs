@@ -26,7 +26,11 @@ pub struct Conversation {
     pub saved_job: Option<u64>,
     /// Where the candidate of a sent inquiry stands.
     pub stage: Option<CandidateState>,
-    /// The shortlist's note on that candidate.
+    /// How far that candidate's application has come.
+    #[serde(default)]
+    #[schemars(with = "Option<schemas::Milestone>")]
+    pub milestone: Option<crate::store::Milestone>,
+    /// The note on that candidate.
     pub note: Option<String>,
     /// What was said last; null once it is erased.
     pub last: Option<LastMessage>,
@@ -49,6 +53,49 @@ pub struct Conversation {
     /// The employer of a received request, and who stands behind its name.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub party: Option<crate::api::party::Party>,
+}
+
+/// A tab of a recruiter's Messages.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum Folder {
+    #[default]
+    All,
+    Yours,
+    Waiting,
+    Undelivered,
+}
+
+impl Folder {
+    pub const ALL: [(Folder, &'static str); 4] = [
+        (Folder::All, "all"),
+        (Folder::Yours, "yours"),
+        (Folder::Waiting, "waiting"),
+        (Folder::Undelivered, "undelivered"),
+    ];
+}
+
+/// Which sent conversations to list. An empty text is no condition.
+#[derive(Clone, Debug, Default, Serialize, Deserialize)]
+pub struct ConversationQuery {
+    pub folder: Folder,
+    /// Only those of these saved jobs.
+    pub jobs: Option<Vec<u64>>,
+    pub role: String,
+    /// Text in the name, the candidate number, the job title, the note or the last message.
+    pub words: String,
+    pub skip: usize,
+    pub most: usize,
+}
+
+#[derive(Clone, Debug, Default, Serialize, Deserialize)]
+pub struct ConversationPage {
+    /// The latest first.
+    pub conversations: Vec<Conversation>,
+    /// How many each folder has.
+    pub counts: [usize; 4],
+    /// The job titles by which the list can be filtered.
+    pub roles: Vec<String>,
 }
 
 /// The last message of a conversation.
@@ -127,6 +174,12 @@ impl Template {
 methods! {
     /// Sent or received ones, the latest first.
     ListConversations "list_conversations" { sent: bool } -> Vec<Conversation> => |home, p| home.conversations(p.sent);
+    PageConversations "page_conversations" (ConversationQuery) -> ConversationPage where Computer
+        => |home, p| home.conversation_page(&p.0);
+    GetConversation "get_conversation" { number: u64 } -> Conversation where Computer => |home, p| home.conversation(p.number);
+    /// The pseudonyms that have conversations, but none about these jobs.
+    ListPeopleOutside "list_people_outside" { jobs: Vec<u64> } -> Vec<String> where Computer
+        => |home, p| home.conversation_index().and_then(|index| Ok(index.people_outside(&p.jobs)?));
     ListTemplates "list_templates" {} -> Vec<Template> where Computer => |home, _| home.templates();
     /// Adds or replaces a template; without a text it is deleted.
     SetTemplate "set_template" { name: String, text: Option<String> } -> Vec<Template> where Computer

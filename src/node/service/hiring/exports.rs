@@ -17,7 +17,7 @@ use crate::{
         },
     },
     clock::{now, today},
-    service::OpenHome,
+    service::{OpenHome, inquiry::listing::Head},
     store::StoreError,
 };
 
@@ -35,17 +35,18 @@ fn digest(person: &str) -> Id {
 
 impl OpenHome {
     pub(crate) fn backgrounds(&self, job: Option<u64>) -> Result<BTreeMap<u64, Background>, Error> {
-        let stages = job.map_or_else(|| self.stages(), |job| self.stages_of(job, &self.job_record(job)?))?;
-        let inquiries = match job {
-            Some(_) => stages.inquiries(),
-            None => self.store.inquiries.all(true)?.into_iter().map(|(number, _)| number).collect(),
+        let index = self.conversation_index()?;
+        let mut heads: Vec<Head> = match job {
+            Some(job) => self.job_record(job).and_then(|_| Ok(index.of_job(job, None)?))?,
+            None => index.all()?,
         };
-        let mut standings = self.standings(&inquiries)?;
-        standings.retain(|one| match job {
-            Some(_) => stages.state(one) == CandidateState::Shortlisted,
-            None => one.was_accepted && stages.note(one).is_some(),
+        heads.retain(|Head { standing, state, .. }| {
+            *state == CandidateState::Shortlisted
+                || (job.is_none() && standing.was_accepted && !standing.erased)
         });
-        let latest: BTreeMap<_, _> = standings.into_iter().map(|one| (one.with.clone(), one)).collect();
+        heads.sort_by_key(|head| (head.state == CandidateState::Shortlisted, head.standing.has_cv));
+        let latest: BTreeMap<_, _> =
+            heads.into_iter().map(|head| (head.standing.with.clone(), head.standing)).collect();
         let mut all = BTreeMap::new();
         for (number, listed) in self.store.shortlist.all(now())? {
             let mut background = Background { view: listed.view.to_string(), ..Background::default() };
@@ -60,6 +61,10 @@ impl OpenHome {
                     background.claims = self.candidate_claims(&mut reader, summary.body(), &proven);
                     background.content = Some(summary.body().content().clone());
                 }
+            }
+            if let Some(job) = job {
+                background.note =
+                    self.store.saved_jobs().application(job, &background.view)?.map(|one| one.note);
             }
             if job.is_none() || background.inquiry.is_some() {
                 all.insert(number, background);

@@ -63,6 +63,11 @@ impl<'a> Criteria<'a> {
         (does_the_work || has_the_skills || coverage.meeting(occupation).is_some()).then_some(met)
     }
 
+    /// How many required skills somebody meets, match or not.
+    pub fn met(&self, holdings: &[Holding]) -> usize {
+        Coverage::new(holdings, self.vocabulary).count(&self.advert.required).met
+    }
+
     /// The claims that meet something which the job asks for; all of them if it asks for no skill.
     pub fn relevant(&self, holdings: &[Holding]) -> Vec<SkillId> {
         let Advert { required, preferred, .. } = self.advert;

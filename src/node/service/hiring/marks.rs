@@ -13,7 +13,7 @@ use crate::{
     },
     clock::now,
     service::OpenHome,
-    store::{CandidateMark as Mark, Marks},
+    store::JobApplication,
 };
 
 impl OpenHome {
@@ -21,54 +21,35 @@ impl OpenHome {
         &self,
         RateCandidates { number, people, fit }: RateCandidates,
     ) -> Result<(), Error> {
-        let pipeline = self.pipeline(number, &self.open_record(number)?, None)?;
-        let is_good_fit = fit.map(|thumb| thumb == Thumb::Up);
+        self.open_record(number)?;
+        let (pipeline, is_good_fit) = (self.pipeline(number, None)?, fit.map(|thumb| thumb == Thumb::Up));
         for view in &people {
-            self.change_mark(number, &pipeline.marks, pipeline.markable(view)?, |mark| {
-                mark.is_good_fit = is_good_fit
-            })?;
+            self.mark(number, pipeline.markable(view)?, |one| one.is_good_fit = is_good_fit)?;
         }
         self.rerank(number)
     }
 
     pub(crate) fn set_note(&self, SetNote { number, view, note }: SetNote) -> Result<(), Error> {
         check_note(&note)?;
-        let record = self.job_record(number)?;
-        let pipeline = self.pipeline(number, &record, None)?;
-        match pipeline.markable(&view)? {
+        self.job_record(number)?;
+        match self.pipeline_of(number, Some(&view), None)?.markable(&view)? {
             Candidate { state: CandidateState::Shortlisted, inquiry: Some(inquiry), .. } => {
                 self.list_accepted(*inquiry, Some(note))
             }
-            _ if record.filled.is_some() => Err(super::filled(number)),
-            candidate => self.change_mark(number, &pipeline.marks, candidate, |mark| mark.note = note),
+            candidate => self.mark(number, candidate, |one| one.note = note),
         }
     }
 
-    /// Moves the note on a candidate out of a job's marks, for the shortlist.
-    pub(crate) fn take_note(&self, job: u64, view: &str) -> Result<Option<String>, Error> {
-        let Some(mut mark) = self.store.saved_jobs().marks(job)?.of(view).cloned() else { return Ok(None) };
-        let note = std::mem::take(&mut mark.note);
-        self.store.saved_jobs().put_mark(job, view, &mark)?;
-        Ok(Some(note).filter(|note| !note.is_empty()))
-    }
-
-    fn change_mark(
+    fn mark(
         &self,
         job: u64,
-        marks: &Marks,
-        one: &Candidate,
-        change: impl FnOnce(&mut Mark),
+        candidate: &Candidate,
+        change: impl FnOnce(&mut JobApplication),
     ) -> Result<(), Error> {
-        let earlier = marks.of(&one.view).cloned().unwrap_or_default();
-        let mut mark = Mark { at: now(), is_asked: one.inquiry.is_some(), ..earlier };
-        change(&mut mark);
-        // The end of retention finds an applicant's job by this link.
-        if let Some(inquiry) = one.inquiry
-            && self.store.saved_jobs().job_of(inquiry)?.is_none()
-        {
-            self.store.saved_jobs().link(job, inquiry, false)?;
-        }
-        Ok(self.store.saved_jobs().put_mark(job, &one.view, &mark)?)
+        Ok(self.store.saved_jobs().change_application(job, &candidate.view, |one| {
+            (one.at, one.is_asked) = (now(), candidate.inquiry.is_some());
+            change(one);
+        })?)
     }
 }
 

@@ -31,7 +31,7 @@ use crate::{
     },
     clock::now,
     service::{OpenHome, search::proofs::ProofReader},
-    store::{Marks, Match, MatchFacts, RankedMatch, Verdict},
+    store::{JobApplications, Match, MatchFacts, RankedMatch, Verdict},
 };
 
 /// Some leads are no matches, so more are asked for than a job keeps.
@@ -102,14 +102,14 @@ impl OpenHome {
         is_partial: Option<bool>,
     ) -> Result<Recorded, Error> {
         let (mut record, jobs, at) = (self.open_record(number)?, self.store.saved_jobs(), now());
-        let pipeline = self.pipeline(number, &record, None)?;
+        let pipeline = self.pipeline(number, None)?;
         leads.remove(&self.identity.view.public());
         leads.retain(|view, _| !pipeline.is_erased(&view.to_string()));
         let stored: BTreeSet<String> =
             jobs.match_heads(number, at)?.into_iter().map(|head| head.view).collect();
 
         let mut scorer = Scorer::new(self, &record.draft, query);
-        let mut verdicts = scorer.judge(number, leads, &pipeline.marks)?;
+        let mut verdicts = scorer.judge(number, leads, &pipeline.applications)?;
         verdicts.sort_unstable_by_key(|(view, _, verdict)| match verdict {
             Verdict::Fit(rank, _) => Ok((*rank, *view)),
             _ => Err(()),
@@ -136,8 +136,8 @@ impl OpenHome {
         record.farther_away = verdicts.iter().filter(|(.., verdict)| *verdict == Verdict::TooFar).count();
         record.is_partial = is_partial.unwrap_or(record.is_partial);
         self.put_record(number, &record)?;
-        if !pipeline.marks.is_empty() {
-            jobs.tidy_marks(number, &pipeline.open_views(), at)?;
+        if !pipeline.applications.is_empty() {
+            jobs.tidy_applications(number, &pipeline.open_views(), at)?;
         }
         recorded.has_new =
             jobs.set_matches(number, &matches, at, self.home.config()?.page.webhook.is_some())?;
@@ -169,7 +169,7 @@ impl<'a> Scorer<'a> {
         &mut self,
         job: u64,
         leads: BTreeMap<PublicKey, Lead>,
-        marks: &Marks,
+        marks: &JobApplications,
     ) -> Result<Vec<(PublicKey, Tag, Verdict)>, Error> {
         let (mut verdicts, mut new, mut rated) = (Vec::new(), BTreeMap::new(), Vec::new());
         for (view, lead) in leads {

@@ -5,24 +5,24 @@ use knackmesh_protocol::{ranking::Resemblance, vocabulary::Vocabulary};
 use crate::{
     api::Error,
     service::OpenHome,
-    store::{Marks, Match},
+    store::{JobApplications, Match},
 };
 
 pub(super) struct MatchOrder<'a> {
-    marks: &'a Marks,
+    marks: &'a JobApplications,
     vocabulary: &'a Vocabulary,
     /// The rated matches, and whether each is a good fit.
     rated: Vec<(bool, Resemblance)>,
 }
 
-pub(super) fn rating(marks: &Marks, view: &str) -> Option<bool> {
+pub(super) fn rating(marks: &JobApplications, view: &str) -> Option<bool> {
     marks.of(view).and_then(|mark| mark.is_good_fit)
 }
 
 impl<'a> MatchOrder<'a> {
     /// `matches` must include the rated ones.
     pub fn new<'m>(
-        marks: &'a Marks,
+        marks: &'a JobApplications,
         matches: impl Iterator<Item = &'m Match>,
         vocabulary: &'a Vocabulary,
     ) -> Self {
@@ -73,7 +73,7 @@ impl OpenHome {
     /// Orders the stored matches again after a rating.
     pub(super) fn rerank(&self, number: u64) -> Result<(), Error> {
         let jobs = self.store.saved_jobs();
-        let (matches, marks) = (self.stored_matches(number)?, jobs.marks(number)?);
+        let (matches, marks) = (self.stored_matches(number)?, jobs.applications(number, None)?);
         let order = MatchOrder::new(&marks, matches.iter(), &self.vocabulary);
         for one in &matches {
             jobs.set_rank(number, &one.summary.body().view().to_string(), order.rank(one))?;

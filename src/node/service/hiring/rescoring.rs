@@ -123,7 +123,7 @@ impl OpenHome {
 
     fn score_basis(&self, number: u64) -> Result<Id, Error> {
         let jobs = self.store.saved_jobs();
-        let marks = jobs.marks(number)?;
+        let marks = jobs.applications(number, None)?;
         let heads = if marks.is_empty() { Vec::new() } else { jobs.match_heads(number, now())? };
         let ratings = BTreeMap::from_iter(
             heads.iter().filter_map(|head| Some((&head.view, rating(&marks, &head.view)?))),

@@ -150,6 +150,7 @@ impl OpenHome {
             None => {}
         }
         self.erase_shortlisted(&mut erasure, |listed| listed.until <= at)?;
+        erasure.views.iter().try_for_each(|view| self.relist(&view.to_string()).map(drop))?;
         self.store.inquiries.tidy(at)?;
         if !erasure.views.is_empty() {
             let people: Vec<String> = erasure.views.iter().map(ToString::to_string).collect();

@@ -1,6 +1,6 @@
 //! The list of conversations with what was said last, and the templates for messages.
 
-use std::cmp::Reverse;
+use std::{cmp::Reverse, collections::BTreeMap};
 
 use knackmesh_protocol::{
     headers::Headers,
@@ -11,55 +11,105 @@ use knackmesh_protocol::{
     time::Timestamp,
 };
 
+use super::delivery::Outgoing;
 use crate::{
     api::{
         Code, Error, Exit, InquiryState,
         inquiry::{
             delivery::Delivery,
-            details::normalised,
+            details::{Standing, normalised},
             inbox::{Conversation, DeliveryState, LastMessage, MessageKind, SetTemplate, Template},
         },
     },
-    service::{OpenHome, hiring::stages::Stages},
-    store::Thread,
+    service::{
+        OpenHome,
+        hiring::pipeline::{milestone_of, note_of, state_of},
+    },
+    store::{JobApplication, Thread},
 };
 
 const TEMPLATES: &str = "message_templates";
 
+/// Reads any number of conversations, and what they share only once.
+pub(super) struct ConversationReader<'h> {
+    home: &'h OpenHome,
+    outgoing: Outgoing,
+    /// The shortlist's notes by pseudonym, once they are needed.
+    notes: Option<BTreeMap<String, String>>,
+}
+
+impl ConversationReader<'_> {
+    pub fn read(&mut self, number: u64, thread: &Thread) -> Result<(Conversation, Standing), Error> {
+        let (home, sent) = (self.home, thread.sent);
+        let (standing, tracking) =
+            (home.standing(number, thread)?, home.tracking(number, thread, &self.outgoing)?);
+        let (has_applied, job) =
+            (home.store.is_answer_to_application(number)?, home.store.saved_jobs().job_of(number)?);
+        let application = self.application(job, &standing)?.unwrap_or_default();
+        let stage = state_of(&standing, has_applied, &application);
+        let (last, at) = last_message(thread, has_applied);
+        let is_open = standing.state == InquiryState::Accepted && !standing.erased;
+        let interview = tracking.details.interview.clone();
+        let is_settled = last.kind == MessageKind::Interview;
+        let conversation = Conversation {
+            is_your_turn: (!sent && standing.state == InquiryState::Waiting)
+                || (is_open && !last.is_own && !is_settled)
+                || interview.as_ref().is_some_and(|one| one.can_be_accepted),
+            delivery: tracking.latest.as_ref().map(|latest| match latest {
+                _ if tracking.is_queued() => DeliveryState::Queued,
+                Delivery::Queued => DeliveryState::Queued,
+                Delivery::AtHub { .. } => DeliveryState::AtHub,
+                Delivery::Delivered { .. } => DeliveryState::Delivered,
+                Delivery::Failed { .. } => DeliveryState::Failed,
+            }),
+            inquiry: home.inquiry_row(number, thread)?,
+            saved_job: job,
+            stage: sent.then_some(stage),
+            milestone: milestone_of(&application, stage),
+            note: note_of(&application),
+            last: Some(last).filter(|_| !standing.erased),
+            name: standing.name.clone(),
+            status: tracking.details.status,
+            retention: tracking.details.retention,
+            party: tracking.details.party.clone(),
+            at,
+            interview,
+        };
+        Ok((conversation, standing))
+    }
+
+    /// A conversation that belongs to no job is shortlisted if its person is.
+    fn application(
+        &mut self,
+        job: Option<u64>,
+        standing: &Standing,
+    ) -> Result<Option<JobApplication>, Error> {
+        if !standing.sent || standing.erased {
+            return Ok(None);
+        } else if let Some(job) = job {
+            return Ok(self.home.store.saved_jobs().application(job, &standing.with)?);
+        } else if self.notes.is_none() {
+            let listed = self.home.store.shortlist.all(crate::clock::now())?.into_iter();
+            self.notes = Some(listed.map(|(_, listed)| (listed.view.to_string(), listed.note)).collect());
+        }
+        let note = self.notes.as_ref().and_then(|notes| notes.get(&standing.with)).cloned();
+        Ok(note.map(|note| JobApplication { note, is_shortlisted: true, ..JobApplication::default() }))
+    }
+}
+
 impl OpenHome {
+    pub(super) fn conversation_reader(&self) -> Result<ConversationReader<'_>, Error> {
+        Ok(ConversationReader { home: self, outgoing: self.outgoing()?, notes: None })
+    }
+
+    pub(crate) fn conversation(&self, number: u64) -> Result<Conversation, Error> {
+        Ok(self.conversation_reader()?.read(number, &self.thread(number)?)?.0)
+    }
+
     pub(crate) fn conversations(&self, sent: bool) -> Result<Vec<Conversation>, Error> {
-        let (outgoing, stages) = (self.outgoing()?, if sent { self.stages()? } else { Stages::default() });
-        let mut all = Vec::new();
+        let (mut reader, mut all) = (self.conversation_reader()?, Vec::new());
         for (number, thread) in self.store.inquiries.all(sent)? {
-            let (standing, tracking) =
-                (self.standing(number, &thread)?, self.tracking(number, &thread, &outgoing)?);
-            let (last, at) = last_message(&thread, self.store.is_answer_to_application(number)?);
-            let is_open = standing.state == InquiryState::Accepted && !standing.erased;
-            let interview = tracking.details.interview.clone();
-            let is_settled = last.kind == MessageKind::Interview;
-            all.push(Conversation {
-                is_your_turn: (!sent && standing.state == InquiryState::Waiting)
-                    || (is_open && !last.is_own && !is_settled)
-                    || interview.as_ref().is_some_and(|one| one.can_be_accepted),
-                delivery: tracking.latest.as_ref().map(|latest| match latest {
-                    _ if tracking.is_queued() => DeliveryState::Queued,
-                    Delivery::Queued => DeliveryState::Queued,
-                    Delivery::AtHub { .. } => DeliveryState::AtHub,
-                    Delivery::Delivered { .. } => DeliveryState::Delivered,
-                    Delivery::Failed { .. } => DeliveryState::Failed,
-                }),
-                inquiry: self.inquiry_row(number, &thread)?,
-                saved_job: stages.job_of(number),
-                stage: sent.then(|| stages.state(&standing)),
-                note: stages.note(&standing).cloned(),
-                last: Some(last).filter(|_| !standing.erased),
-                name: standing.name,
-                status: tracking.details.status,
-                retention: tracking.details.retention,
-                party: tracking.details.party.clone(),
-                at,
-                interview,
-            });
+            all.push(reader.read(number, &thread)?.0);
         }
         all.sort_by_key(|one| Reverse((one.at, one.inquiry.number)));
         Ok(all)

@@ -56,15 +56,54 @@ impl OpenHome {
             }
             ShortlistOrder::AddAccepted { inquiry, note } => self.list_accepted(inquiry, given(&note)),
             ShortlistOrder::List => Ok(()),
-            ShortlistOrder::Remove { number } => match self.store.shortlist.remove(number)? {
-                true => Ok(()),
-                false => {
+            ShortlistOrder::Remove { number } => {
+                let listed = self
+                    .store
+                    .shortlist
+                    .all(Timestamp::EPOCH)?
+                    .into_iter()
+                    .find(|(entry, _)| *entry == number);
+                let Some(view) = listed.map(|(_, listed)| listed.view.to_string()) else {
                     let message = format!("there is no number {number} on the shortlist");
-                    Err(Error::new(Exit::Usage, message, "see `knack shortlist list`")
-                        .with_code(Code::NOT_SHORTLISTED))
+                    return Err(Error::new(Exit::Usage, message, "see `knack shortlist list`")
+                        .with_code(Code::NOT_SHORTLISTED));
+                };
+                for (job, _) in self.store.saved_jobs().applications_of(&view)? {
+                    self.store
+                        .saved_jobs()
+                        .change_application(job, &view, |one| one.is_shortlisted = false)?;
                 }
-            },
+                Ok(self.store.shortlist.remove(number).map(drop)?)
+            }
         }
+    }
+
+    /// Takes somebody off a job's shortlist, and off the whole one unless another job has them.
+    pub(crate) fn unlist(&self, job: u64, view: &str) -> Result<(), Error> {
+        let mut was_listed = false;
+        self.store
+            .saved_jobs()
+            .change_application(job, view, |one| was_listed = std::mem::take(&mut one.is_shortlisted))?;
+        if was_listed && !self.relist(view)? {
+            for (entry, listed) in self.store.shortlist.all(now())? {
+                if listed.view.to_string() == view {
+                    self.store.shortlist.remove(entry)?;
+                }
+            }
+        }
+        Ok(())
+    }
+
+    /// Makes a person's entry from an application that is still shortlisted. Returns whether there is one.
+    pub(crate) fn relist(&self, view: &str) -> Result<bool, StoreError> {
+        let jobs = self.store.saved_jobs();
+        for (job, one) in jobs.applications_of(view)?.into_iter().filter(|(_, one)| one.is_shortlisted) {
+            let is_listed = |inquiry| self.list_accepted(inquiry, Some(one.note.clone())).is_ok();
+            if jobs.conversations_of(job, view)?.into_iter().any(is_listed) {
+                return Ok(true);
+            }
+        }
+        Ok(false)
     }
 
     fn list_found(&self, rank: usize, note: &str) -> Result<(), Error> {
@@ -82,13 +121,13 @@ impl OpenHome {
         };
         let found = found_of(&row);
         let contact = None;
-        self.list(row.holder, &summary, until, sought, contact, given(note), &found)
+        self.list(row.holder, &summary, until, sought, contact, given(note), &found).map(drop)
     }
 
     /// Also puts the person on the shortlist of the saved job that the inquiry belongs to. Without a note, an earlier one stays.
     pub(crate) fn list_accepted(&self, number: u64, note: Option<String>) -> Result<(), Error> {
         let (report, thread) = self.inquiry(number)?;
-        let job = self.job_of_inquiry(number)?;
+        let job = self.store.saved_jobs().job_of(number)?;
         let retention_end = self.store.inquiries.retention_end(number, &thread)?;
         let acceptance = report.letters.iter().find(|letter| !letter.own && letter.kind == "accepted");
         let (Some(acceptance), Some(summary), InquiryState::Accepted) =
@@ -128,10 +167,20 @@ impl OpenHome {
         }
         let mut note = note;
         if let Some(job) = job {
-            self.store.saved_jobs().link(job, number, true)?;
-            note = note.or(self.take_note(job, &summary.body().view().to_string())?);
+            self.store.saved_jobs().change_application(job, &summary.body().view().to_string(), |one| {
+                (one.is_asked, one.is_shortlisted, one.at) = (true, true, now());
+                note = note.take().or_else(|| given(&one.note));
+                one.note = note.clone().unwrap_or_default();
+            })?;
         }
-        self.list(holder, &summary, until, report.row.role, acceptance.contact.clone(), note, &found)
+        let contact = acceptance.contact.clone();
+        // An entry that keeps the contact details of another conversation goes on following that one.
+        if self.list(holder.clone(), &summary, until, report.row.role, contact.clone(), note, &found)?.contact
+            == contact
+        {
+            self.store.shortlist.follow(&holder, number)?;
+        }
+        Ok(())
     }
 
     #[expect(clippy::too_many_arguments, reason = "each is a column")]
@@ -144,7 +193,7 @@ impl OpenHome {
         contact: Option<String>,
         note: Option<String>,
         found: &FoundRow,
-    ) -> Result<(), Error> {
+    ) -> Result<Listed, Error> {
         let found = serde_json::to_string(found).unwrap_or_default();
         // An application's summary has no lease: its consent lasts for the retention period.
         let is_application = application::is_private(summary.body());
@@ -164,7 +213,8 @@ impl OpenHome {
                 listed.until = listed.until.min(earlier.until);
             }
         }
-        Ok(self.store.shortlist.put(&listed)?)
+        self.store.shortlist.put(&listed)?;
+        Ok(listed)
     }
 
     /// All that the score of a result was made from.

@@ -124,7 +124,7 @@ hire-empty-filled = Die Stelle ist besetzt, deshalb sucht Knack nicht weiter.
 hire-empty-contacted = Sie warten auf keine Antwort.
 hire-empty-interested = Hier erscheint, wer Interesse hat oder sich bewirbt.
 hire-empty-shortlist = Nehmen Sie Interessierte hier auf. Dann können Sie die Liste für Kollegen exportieren.
-hire-empty-closed = Hier erscheint, wer ablehnt oder nicht rechtzeitig antwortet.
+hire-empty-closed = Hier erscheint, wer eine Absage bekommt, ablehnt oder nicht rechtzeitig antwortet.
 hire-not-connected = Sie sind nicht verbunden, deshalb sieht Knack keine Profile anderer.
 hire-connect = Mit einer Einladung verbinden
 hire-farther = { $people ->
@@ -177,15 +177,15 @@ hire-public = Das können alle im Knack-Netzwerk lesen
 hire-filled = Stelle besetzt
 hire-filled-on = Stelle besetzt am { $day }
 hire-fill-how = { $people ->
-    [0] Niemand wartet. Knack zieht die Ausschreibung zurück und beendet die Suche. Das ist endgültig.
-    [one] 1 Person wartet auf Ihre Nachricht. Knack zieht auch die Ausschreibung zurück und beendet die Suche. Das ist endgültig.
-   *[other] { $people } Personen warten auf Ihre Nachricht. Knack informiert sie, zieht die Ausschreibung zurück und beendet die Suche. Das ist endgültig.
+    [0] Niemand wartet. Knack zieht die Ausschreibung zurück und beendet die Suche.
+    [one] 1 Person wartet auf Ihre Nachricht. Knack zieht auch die Ausschreibung zurück und beendet die Suche.
+   *[other] { $people } Personen warten auf Ihre Nachricht. Knack informiert sie, zieht die Ausschreibung zurück und beendet die Suche.
 }
 hire-fill-who = Wer bekommt die Stelle?
-hire-fill-who-hint = Diese Personen erhalten die Nachricht nicht, und das Gespräch bleibt offen. Termine mit allen anderen werden abgesagt.
+hire-fill-who-hint = Wer eingestellt ist, erfährt das, und die Unterhaltung bleibt offen. Gespräche mit allen anderen werden abgesagt.
 hire-fill-nobody = Keine dieser Personen
 hire-fill-choose = Kreuzen Sie an, wer die Stelle bekommt, oder „Keine dieser Personen“.
-hire-hired = Eingestellt: { $who }. Knack hat der Person dazu nichts gesendet.
+hire-hired = Eingestellt: { $who }.
 hire-hired-write = Nachricht schreiben
 hire-fill-to-others = Nachricht an alle anderen
 hire-fill-message = Die Stelle ist inzwischen besetzt. Vielen Dank für Ihre Zeit.
@@ -193,8 +193,8 @@ hire-fill-confirm = Senden und Stelle schließen
 hire-delete = Stelle löschen
 hire-delete-how = Die Stelle und ihre Treffer werden gelöscht, die Ausschreibung wird zurückgezogen. Gespräche bleiben unter Nachrichten.
 hire-delete-waiting = { $people ->
-    [one] 1 Person wartet noch und wird nicht informiert. Um sie zu informieren, wählen Sie:
-   *[other] { $people } Personen warten noch und werden nicht informiert. Um sie zu informieren, wählen Sie:
+    [one] 1 Person wartet noch. Bewerbende erfahren nur, dass die Stelle geschlossen ist. Für eine eigene Nachricht wählen Sie:
+   *[other] { $people } Personen warten noch. Bewerbende erfahren nur, dass die Stelle geschlossen ist. Für eine eigene Nachricht wählen Sie:
 }
 error-saved-job-not-found = Diese Stelle gibt es nicht mehr.
 error-saved-job-invalid = Eine Stelle braucht einen kurzen Titel, einen Beruf oder mindestens eine Kenntnis und eine Anzeige üblicher Länge.
@@ -320,7 +320,7 @@ desk-by-meets = Erfüllte Anforderungen
 desk-by-proof = Nachweis
 desk-by-km = Entfernung
 desk-by-career = Karrierestufe
-desk-any-meets = Alle Treffer
+desk-any-meets = Alle
 desk-any-proof = Nachweis egal
 desk-any-km = Entfernung egal
 desk-any-career = Stufe egal
@@ -369,6 +369,49 @@ desk-other-skills = Außerdem im Profil
 desk-notes-who = die Person kann Auskunft verlangen
 desk-why = Warum dieser Rang?
 desk-why-how = Ihre passenden Personen stehen vorn, dann zählen diese Punkte. Wer ihnen ähnelt, rückt vor; wer den ausgeblendeten ähnelt, zurück.
+hire-reopen = Stelle wieder öffnen
+hire-copy = Stelle kopieren
+desk-by-reached = Phase
+desk-any-reached = Jede Phase
+milestone-interview = Gespräch
+milestone-offer = Angebot
+milestone-hired = Eingestellt
+milestone-rejected = Abgesagt
+milestone-before-interview = Schon im Gespräch
+milestone-before-offer = Hatte ein Angebot
+milestone-before-hired = Schon eingestellt
+milestone-before-rejected = Früher abgesagt
+applicants-other-jobs = Ihre anderen Stellen
+applicants-message = Nachricht und Kontakt
+applicants-from-cv = Aus dem Lebenslauf gelesen
+applicants-from-cv-how = Diese Angaben wurden automatisch aus dem Lebenslauf gelesen und können falsch sein. Lesen Sie ihn, bevor Sie entscheiden.
+applicants-cv-picture = Der Lebenslauf als Foto
+applicants-cv-unread = Diese Datei enthält keinen Text, der sich anzeigen lässt. Laden Sie sie herunter.
+applicants-cv-partial = Nur ein Teil lässt sich anzeigen. Laden Sie die Datei herunter, um alles zu lesen.
+applicants-select-all = Alle auswählen
+applicants-select-bad = Unpassende auswählen
+applicants-move-to = Verschieben nach
+applicants-move = Verschieben
+applicants-to-shortlist = In die engere Auswahl
+applicants-to-interview = Zum Gespräch
+applicants-to-offer = Zum Angebot
+applicants-to-interested = Zurück zu Interessiert
+applicants-unhire = Einstellung zurücknehmen
+applicants-turn-down = Absagen
+applicants-turn-down-how = Jede Person bekommt ihre eigene Nachricht. Das beendet die Unterhaltung und sagt Gespräche ab.
+applicants-turn-down-hint = Knack setzt jeweils den Namen und die Stelle ein.
+applicants-turn-down-title = { $people ->
+    [one] 1 Person absagen
+   *[other] { $people } Personen absagen
+}
+applicants-told = { $people ->
+    [one] 1 Person wurde abgesagt. Sie steht jetzt unter Abgeschlossen.
+   *[other] { $people } Personen wurde abgesagt. Sie stehen jetzt unter Abgeschlossen.
+}
+applicants-moved = { $people ->
+    [one] 1 Person wurde verschoben und erfährt davon nichts.
+   *[other] { $people } Personen wurden verschoben und erfahren davon nichts.
+}
 exports-as = Export
 exports-as-xlsx = Tabelle
 exports-as-html = Dossier zum Drucken

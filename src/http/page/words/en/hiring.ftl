@@ -124,7 +124,7 @@ hire-empty-filled = The position is filled, so Knack has stopped looking.
 hire-empty-contacted = You are not waiting for any reply.
 hire-empty-interested = People who say yes or apply appear here.
 hire-empty-shortlist = Add people from Interested. You can then export the list for colleagues.
-hire-empty-closed = People who decline or do not reply in time appear here.
+hire-empty-closed = People who are turned down, decline or do not reply in time appear here.
 hire-not-connected = You are not connected, so Knack cannot see other people's profiles.
 hire-connect = Connect with an invitation
 hire-farther = { $people ->
@@ -177,15 +177,15 @@ hire-public = Everybody in the Knack network can read this
 hire-filled = Position filled
 hire-filled-on = Position filled on { $day }
 hire-fill-how = { $people ->
-    [0] Nobody is waiting. Knack withdraws the posting and stops looking. This cannot be undone.
-    [one] 1 person is waiting to hear from you. Knack also withdraws the posting and stops looking. This cannot be undone.
-   *[other] { $people } people are waiting to hear from you. Knack tells them, withdraws the posting and stops looking. This cannot be undone.
+    [0] Nobody is waiting. Knack withdraws the posting and stops looking.
+    [one] 1 person is waiting to hear from you. Knack also withdraws the posting and stops looking.
+   *[other] { $people } people are waiting to hear from you. Knack tells them, withdraws the posting and stops looking.
 }
 hire-fill-who = Who got the job?
-hire-fill-who-hint = They do not get this message, and your conversation stays open. Interviews with everybody else are called off.
+hire-fill-who-hint = They read that they are hired, and your conversation stays open. Interviews with everybody else are called off.
 hire-fill-nobody = None of these people
 hire-fill-choose = Tick who got the job, or “None of these people”.
-hire-hired = Hired: { $who }. Knack has sent them nothing about it.
+hire-hired = Hired: { $who }.
 hire-hired-write = Write to them
 hire-fill-to-others = Message to everybody else
 hire-fill-message = The position has been filled. Thank you for your time.
@@ -193,8 +193,8 @@ hire-fill-confirm = Send and close the job
 hire-delete = Delete job
 hire-delete-how = This deletes the job and its matches, and withdraws its posting. Conversations stay in Messages.
 hire-delete-waiting = { $people ->
-    [one] 1 person is still waiting and will not be told. To tell them, choose:
-   *[other] { $people } people are still waiting and will not be told. To tell them, choose:
+    [one] 1 person is still waiting. Applicants are told only that the job has closed. To send your own message, choose:
+   *[other] { $people } people are still waiting. Applicants are told only that the job has closed. To send your own message, choose:
 }
 error-saved-job-not-found = This job no longer exists.
 error-saved-job-invalid = A job needs a short title, an occupation or at least one skill, and an advert of ordinary length.
@@ -320,7 +320,7 @@ desk-by-meets = Requirements met
 desk-by-proof = Proof
 desk-by-km = Distance
 desk-by-career = Career stage
-desk-any-meets = All matches
+desk-any-meets = Everybody
 desk-any-proof = Any proof
 desk-any-km = Any distance
 desk-any-career = Any career stage
@@ -369,6 +369,49 @@ desk-other-skills = Also in the profile
 desk-notes-who = they can ask to see these
 desk-why = Why this rank?
 desk-why-how = Your good fits come first, then these points count. People who resemble your good fits move up, and those like your dismissals move down.
+hire-reopen = Reopen job
+hire-copy = Copy job
+desk-by-reached = Stage
+desk-any-reached = Any stage
+milestone-interview = Interview
+milestone-offer = Offer
+milestone-hired = Hired
+milestone-rejected = Turned down
+milestone-before-interview = Interviewed before
+milestone-before-offer = Had an offer
+milestone-before-hired = Already hired
+milestone-before-rejected = Turned down before
+applicants-other-jobs = Your other jobs
+applicants-message = Message and contact
+applicants-from-cv = Read from the CV
+applicants-from-cv-how = These marks were read from the CV automatically, and can be wrong. Read it before you decide.
+applicants-cv-picture = The CV as a photo
+applicants-cv-unread = This file has no text that can be shown. Download it to read it.
+applicants-cv-partial = Only a part can be shown. Download the file to read all of it.
+applicants-select-all = Select all
+applicants-select-bad = Select poor fits
+applicants-move-to = Move to
+applicants-move = Move
+applicants-to-shortlist = To shortlist
+applicants-to-interview = To interview
+applicants-to-offer = To offer
+applicants-to-interested = Back to Interested
+applicants-unhire = Undo hire
+applicants-turn-down = Turn down
+applicants-turn-down-how = Each person gets their own message. This ends the conversation and calls off any interview.
+applicants-turn-down-hint = Knack fills in each name and the job title.
+applicants-turn-down-title = { $people ->
+    [one] Turn down 1 person
+   *[other] Turn down { $people } people
+}
+applicants-told = { $people ->
+    [one] 1 person was turned down, and is now under Closed.
+   *[other] { $people } people were turned down, and are now under Closed.
+}
+applicants-moved = { $people ->
+    [one] 1 person was moved, and is not told.
+   *[other] { $people } people were moved, and are not told.
+}
 exports-as = Export
 exports-as-xlsx = Spreadsheet
 exports-as-html = Dossier to print

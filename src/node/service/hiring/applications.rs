@@ -1,0 +1,198 @@
+//! Changes to applications: contacting, moving and turning down people, and filling or reopening a position.
+
+use std::collections::BTreeSet;
+
+use knackmesh_protocol::decision::Decision;
+
+use super::{
+    marks::check_note,
+    pipeline::{Pipeline, not_a_candidate},
+};
+use crate::{
+    api::{
+        Code, Error, Exit,
+        hiring::{
+            CandidateState, Stage,
+            applicants::{Milestone, Step},
+            methods::{ContactMatches, FillPosition, MoveCandidates, SetShortlisted, TurnDown},
+        },
+        inquiry::inbox::Template,
+    },
+    clock::{now, today},
+    service::OpenHome,
+};
+
+impl OpenHome {
+    /// Sends a request to each of `invite.people`, or to nobody.
+    pub(crate) fn contact_matches(&mut self, order: ContactMatches) -> Result<Vec<u64>, Error> {
+        let ContactMatches { number, mut invite, details } = order;
+        self.open_record(number)?;
+        let pipeline = self.pipeline(number, None)?;
+        let (mut named, mut summaries) = (BTreeSet::new(), Vec::new());
+        for view in std::mem::take(&mut invite.people).into_iter().filter(|view| named.insert(view.clone())) {
+            if !pipeline.entry(&view)?.candidate.can_be_contacted {
+                let message = format!("{view} was already contacted about this job");
+                let hint = "nothing was sent; leave that person out";
+                return Err(Error::new(Exit::Refused, message, hint).with_code(Code::ALREADY_CONTACTED));
+            }
+            summaries
+                .push(self.store.saved_jobs().matched(number, &view)?.ok_or_else(not_a_candidate)?.summary);
+        }
+        if summaries.is_empty() {
+            return Err(Error::new(
+                Exit::Usage,
+                "there is nobody to contact",
+                "see `knack job candidates N`",
+            ));
+        }
+        let inquiries = self.invite_all(&summaries, &invite, &details)?;
+        for inquiry in &inquiries {
+            self.store.saved_jobs().link(number, *inquiry, &self.thread(*inquiry)?.other().to_string())?;
+        }
+        Ok(inquiries)
+    }
+
+    pub(crate) fn set_shortlisted(
+        &self,
+        SetShortlisted { number, view, note }: SetShortlisted,
+    ) -> Result<(), Error> {
+        self.job_record(number)?;
+        let pipeline = self.pipeline_of(number, Some(&view), None)?;
+        let candidate = &pipeline.entry(&view)?.candidate;
+        let inquiry = candidate.inquiry.ok_or_else(not_an_applicant)?;
+        let Some(note) = note else { return self.unlist(number, &view) };
+        check_note(&note)?;
+        let is_listed = candidate.state == CandidateState::Shortlisted;
+        self.list_accepted(inquiry, Some(note).filter(|note| is_listed || !note.is_empty()))
+    }
+
+    /// Moves all of them, or nobody. Of somebody whose conversation is over, only the hire can be taken back.
+    pub(crate) fn move_candidates(
+        &self,
+        MoveCandidates { number, people, to }: MoveCandidates,
+    ) -> Result<(), Error> {
+        self.job_record(number)?;
+        let pipeline = self.pipeline(number, None)?;
+        for view in &people {
+            let one = pipeline.markable(view)?;
+            let can_move = matches!(one.state.stage(), Stage::Interested | Stage::Shortlist)
+                || one.milestone == Some(Milestone::Hired);
+            let inquiry = one.inquiry.filter(|_| can_move).ok_or_else(not_an_applicant)?;
+            match to {
+                Step::Interested => self.unlist(number, view)?,
+                _ => self.list_accepted(inquiry, None)?,
+            }
+            let milestone = match to {
+                Step::Interview => Some(Milestone::Interview),
+                Step::Offer => Some(Milestone::Offer),
+                Step::Interested | Step::Shortlist => None,
+            };
+            self.set_milestone(number, view, milestone)?;
+            self.mark_application_read(inquiry)?;
+        }
+        Ok(())
+    }
+
+    /// Somebody who is closed already is passed over, so that a repeated request tells nobody twice.
+    pub(crate) fn turn_down(
+        &mut self,
+        TurnDown { number, people, message }: TurnDown,
+    ) -> Result<Vec<u64>, Error> {
+        let (pipeline, mut ended) = (self.pipeline(number, None)?, Vec::new());
+        let title = self.job_record(number)?.draft.advert.title;
+        for view in BTreeSet::from_iter(people) {
+            pipeline.entry(&view)?.candidate.inquiry.ok_or_else(not_an_applicant)?;
+            ended.extend(self.end_application(number, &pipeline, &view, (&message, &title))?);
+        }
+        Ok(ended)
+    }
+
+    /// Ends every open conversation but those with the people hired, now or before a reopening, and deletes the matches.
+    pub(crate) fn fill_position(&mut self, order: FillPosition) -> Result<Vec<u64>, Error> {
+        let FillPosition { number, message, hired } = order;
+        let (mut record, pipeline) = (self.open_record(number)?, self.pipeline(number, None)?);
+        for view in BTreeSet::from_iter(&hired) {
+            let entry = pipeline.entry(view)?;
+            if entry.candidate.milestone != Some(Milestone::Hired) {
+                self.decide(&entry.open, Decision::Hired, "")?;
+                self.set_milestone(number, view, Some(Milestone::Hired))?;
+            }
+        }
+        let mut ended = Vec::new();
+        for (view, entry) in &pipeline.entries {
+            if !hired.contains(view) && entry.candidate.milestone != Some(Milestone::Hired) {
+                ended.extend(self.end_application(
+                    number,
+                    &pipeline,
+                    view,
+                    (&message, &record.draft.advert.title),
+                )?);
+            }
+        }
+        ended.sort_unstable();
+        (record.filled, record.has_more, record.farther_away) = (Some(now()), false, 0);
+        self.put_record(number, &record)?;
+        self.store.saved_jobs().clear_matches(number)?;
+        Ok(ended)
+    }
+
+    /// Ends the conversations of those who applied or said yes, and were not hired.
+    pub(super) fn close_applications(&mut self, job: u64) -> Result<(), Error> {
+        let entries = self.pipeline(job, None)?.entries.into_values();
+        let waiting = entries.filter(|one| one.was_accepted && one.candidate.milestone != Some(Milestone::Hired));
+        self.decide(&waiting.flat_map(|one| one.open).collect::<Vec<_>>(), Decision::Closed, "").map(drop)
+    }
+
+    /// Applications stay as they are, and no retention period changes.
+    pub(crate) fn reopen_job(&self, number: u64) -> Result<(), Error> {
+        let mut record = self.job_record(number)?;
+        record.filled = None;
+        record.draft.advert.closes.take_if(|day| *day < today());
+        self.put_record(number, &record)
+    }
+
+    /// Tells a person in each open conversation, and returns those. The message is a template.
+    fn end_application(
+        &mut self,
+        job: u64,
+        pipeline: &Pipeline,
+        view: &str,
+        (message, title): (&str, &str),
+    ) -> Result<Vec<u64>, Error> {
+        let entry = pipeline.entry(view)?;
+        if entry.open.is_empty() {
+            return Ok(Vec::new());
+        }
+        entry.open.iter().try_for_each(|inquiry| self.mark_application_read(*inquiry))?;
+        let has_applied = entry.candidate.state.stage() != Stage::Contacted;
+        let text = Template::new("", message).filled(entry.candidate.name.as_deref(), title);
+        self.set_milestone(job, view, has_applied.then_some(Milestone::Rejected))?;
+        self.decide(&entry.open, if has_applied { Decision::NotSelected } else { Decision::Closed }, &text)
+    }
+
+    fn set_milestone(&self, job: u64, view: &str, milestone: Option<Milestone>) -> Result<(), Error> {
+        Ok(self
+            .store
+            .saved_jobs()
+            .change_application(job, view, |one| (one.milestone, one.at) = (milestone, now()))?)
+    }
+
+    /// The list shows the application itself, so a decision on it counts as reading it. A later message stays unread.
+    fn mark_application_read(&self, inquiry: u64) -> Result<(), Error> {
+        let mut thread = self.thread(inquiry)?;
+        if thread.has_news && thread.letters.len() <= 1 {
+            thread.has_news = false;
+            self.store.inquiries.put(inquiry, &thread)?;
+        }
+        Ok(())
+    }
+}
+
+fn not_an_applicant() -> Error {
+    Error::new(
+        Exit::NotVerified,
+        "this person has not said yes, or the conversation has ended",
+        "contact them first",
+    )
+    .with_code(Code::CANDIDATE_UNVERIFIED)
+}
