@@ -155,9 +155,11 @@ test("a visitor contacts sample people, gets replies, and switches to the nurse,
   await page.getByText("1 certificate was issued.").waitFor();
   await menu(page, "Certificates");
   await page.getByRole("main").getByRole("link", { name: "Issue certificates" }).click();
+  await page.waitForURL("**/certificates/new");
   await page.getByLabel("Title", { exact: true }).fill("Night Duty");
   await page.getByLabel("Upload your class list").setInputFiles(join(CASES, "class-list.xlsx"));
-  await page.getByRole("button", { name: "Preview" }).click();
+  await Promise.all([page.waitForEvent("load"), page.getByRole("button", { name: "Preview" }).click()]);
+  assert.match(await page.locator("body").innerText(), /Issue 6 certificates/);
   await page.getByRole("button", { name: "Issue 6 certificates" }).click();
   await until(page, page.getByText(/6 issued, [45] collected/));
 
