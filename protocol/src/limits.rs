@@ -124,6 +124,8 @@ limits! {
     REQUESTS_PER_MINUTE: u32 = 1200;
     /// Peers whose request budgets are remembered.
     BUDGETS_MAX: usize = 4096;
+    /// Statements whose verification a process remembers.
+    SIGNATURE_CACHE_MAX: usize = 131_072;
     /// What the peers of one address group may send together, in budgets of one peer.
     GROUP_BUDGETS: u64 = 10;
     /// Announcements and withdrawals that one party may forward to us by gossip at once, after silence.

@@ -10,6 +10,8 @@
 //!
 //! Specification: `spec/signed.md`.
 
+mod cache;
+
 use std::sync::Arc;
 
 use serde::{Deserialize, Deserializer, Serialize, Serializer, de, de::DeserializeOwned};
@@ -89,6 +91,13 @@ struct Envelope {
     signature: Signature,
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     restricted: bool,
+}
+
+impl Envelope {
+    /// Only for an envelope that was verified before.
+    fn into_kept<T: Statement>(self) -> Result<Signed<T>, WireError> {
+        Ok(Signed::over(T::decode_kept(&self.body)?, self.body, self.signature, self.restricted))
+    }
 }
 
 /// An envelope that is only written.
@@ -255,9 +264,7 @@ pub(crate) struct Kept<T>(pub Signed<T>);
 
 impl<'de, T: Statement> Deserialize<'de> for Kept<T> {
     fn deserialize<D: Deserializer<'de>>(d: D) -> Result<Self, D::Error> {
-        let Envelope { body: bytes, signature, restricted } = Envelope::deserialize(d)?;
-        let body = T::decode_kept(&bytes).map_err(de::Error::custom)?;
-        Ok(Kept(Signed::over(body, bytes, signature, restricted)))
+        Envelope::deserialize(d)?.into_kept().map(Kept).map_err(de::Error::custom)
     }
 }
 
@@ -268,9 +275,17 @@ impl<T: Statement> Serialize for Signed<T> {
     }
 }
 
+/// Verifies the signature, unless this process has verified the very same envelope before.
 impl<'de, T: Statement> Deserialize<'de> for Signed<T> {
     fn deserialize<D: Deserializer<'de>>(d: D) -> Result<Self, D::Error> {
-        Stated::deserialize(d)?.verify().map_err(de::Error::custom)
+        let envelope = Envelope::deserialize(d)?;
+        let digest = cache::digest::<T>(&envelope);
+        if cache::VERIFIED.contains(&digest) {
+            return envelope.into_kept().map_err(de::Error::custom);
+        }
+        let signed = Stated::read(envelope).and_then(Stated::verify).map_err(de::Error::custom)?;
+        cache::VERIFIED.insert(digest);
+        Ok(signed)
     }
 }
 
@@ -322,6 +337,42 @@ mod tests {
 
         fn signer(&self) -> PublicKey {
             self.by
+        }
+    }
+
+    #[test]
+    fn a_stored_statement_is_verified_once_and_damage_is_still_found() {
+        use std::sync::atomic::{AtomicUsize, Ordering::Relaxed};
+
+        static KEYS_USED: AtomicUsize = AtomicUsize::new(0);
+
+        #[derive(Debug, PartialEq, Eq, Serialize, Deserialize)]
+        struct Counted(Note);
+
+        impl Statement for Counted {
+            const DOMAIN: &'static str = "counted";
+            const BYTES_MAX: usize = 256;
+
+            fn signer(&self) -> PublicKey {
+                KEYS_USED.fetch_add(1, Relaxed);
+                self.0.by
+            }
+        }
+
+        let key = SecretKey::from_seed([2; 32]);
+        let note = Signed::sign(Counted(Note { by: key.public(), text: "hello".into() }), &key);
+        let (row, before, read) = (note.encode(), KEYS_USED.load(Relaxed), wire::decode_kept::<Signed<Counted>>);
+        (0..3).for_each(|_| assert_eq!(read(&row).as_ref(), Ok(&note)));
+        assert_eq!(KEYS_USED.load(Relaxed) - before, 1);
+
+        assert!(wire::decode_kept::<Signed<Note>>(&row).is_err());
+        let envelope = || wire::decode_kept::<Envelope>(&row).unwrap();
+        assert!(read(&wire::encode(&Envelope { restricted: true, ..envelope() })).is_err());
+        for at in 0..note.bytes().len() + 64 {
+            let mut damaged = envelope();
+            *damaged.body.iter_mut().chain(&mut damaged.signature.0).nth(at).unwrap() ^= 1;
+            // A failure must not be remembered as a success.
+            (0..2).for_each(|_| assert!(read(&wire::encode(&damaged)).is_err(), "byte {at}"));
         }
     }
 
