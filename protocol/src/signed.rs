@@ -361,7 +361,8 @@ mod tests {
 
         let key = SecretKey::from_seed([2; 32]);
         let note = Signed::sign(Counted(Note { by: key.public(), text: "hello".into() }), &key);
-        let (row, before, read) = (note.encode(), KEYS_USED.load(Relaxed), wire::decode_kept::<Signed<Counted>>);
+        let (row, before, read) =
+            (note.encode(), KEYS_USED.load(Relaxed), wire::decode_kept::<Signed<Counted>>);
         (0..3).for_each(|_| assert_eq!(read(&row).as_ref(), Ok(&note)));
         assert_eq!(KEYS_USED.load(Relaxed) - before, 1);
 

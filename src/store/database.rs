@@ -84,6 +84,8 @@ pub(super) struct Database {
     pub muted: AtomicU64,
     /// Changed rows of temporary tables, which are no change to the home.
     pub temporary: AtomicU64,
+    /// Transactions that may have changed a hub's job board.
+    pub board_changes: AtomicU64,
 }
 
 impl Database {
@@ -197,6 +199,7 @@ impl Database {
             is_frozen: AtomicBool::new(false),
             muted: AtomicU64::new(0),
             temporary: AtomicU64::new(0),
+            board_changes: AtomicU64::new(0),
         }
     }
 

@@ -28,9 +28,10 @@ use crate::{
         Code, Error, Exit, Reply, Request,
         hub::employer::ListJoinedHubs,
         jobs::hosting::{
-            BoardJob, BoardPage, GetBoardJob, GetBoardPage, HostedPostingRow, HostingDuty, HostingReceipt,
-            HostingState, ListCursor, ListCursors, ListHostedPostings, ListHostingDuties, NoteHosting,
-            RemoveHostedPosting, SignHostings, SignUnhosting, TakeListed, Version,
+            BoardJob, BoardPage, BoardRevision, GetBoardJob, GetBoardPage, GetBoardRevision,
+            HostedPostingRow, HostingDuty, HostingReceipt, HostingState, ListCursor, ListCursors,
+            ListHostedPostings, ListHostingDuties, NoteHosting, RemoveHostedPosting, SignHostings,
+            SignUnhosting, TakeListed, Version,
         },
     },
     clock::now,
@@ -127,6 +128,11 @@ impl Hubs<'_> {
     #[doc(hidden)]
     pub async fn board_page(&self, after: Option<PublicKey>) -> Result<BoardPage, Error> {
         self.client.call(&GetBoardPage { after }).await
+    }
+
+    #[doc(hidden)]
+    pub async fn board_revision(&self) -> Result<BoardRevision, Error> {
+        self.client.call(&GetBoardRevision {}).await
     }
 
     #[doc(hidden)]

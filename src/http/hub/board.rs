@@ -28,10 +28,11 @@ use serde_json::{Value, json};
 use super::{
     State,
     frame::{Accepted, page},
+    snapshot,
 };
 use crate::{
     api::{
-        hub::site::JOBS_PATH,
+        hub::site::{JOBS_PATH, job_code},
         jobs::{hosting::BoardJob, postings::Listing},
         party::{Party, PartyStanding},
     },
@@ -66,7 +67,14 @@ async fn job(
     if !is_open(&state.settings) {
         return closed(&state, language);
     }
-    let Ok(key) = key.parse() else { return gone(&state, language) };
+    let key = match key.parse() {
+        Ok(key) => key,
+        Err(_) => match snapshot::key_of(&state, &key).await {
+            Ok(Some(key)) => key,
+            Ok(None) => return gone(&state, language),
+            Err(_) => return unavailable(&state, language),
+        },
+    };
     let Ok(found) = state.client.hub().board_job(key).await else { return unavailable(&state, language) };
     let Some(BoardJob { listing, text, party }) = &found else { return gone(&state, language) };
     let Some(job) = Job::of(listing, party) else { return gone(&state, language) };
@@ -93,7 +101,19 @@ impl<'l> Job<'l> {
         Some(Job { listing, role, details: listing.details(), party })
     }
 
-    pub fn employer(&self, language: Language) -> Markup {
+    pub fn card(&self, language: Language) -> Markup {
+        html! {
+            h3 { a href={ (JOBS_PATH) "/" (job_code(&self.listing.key)) } dir="auto" { (shown(self.role.title())) } }
+            p { (self.employer(language)) }
+            p.aside { (self.location(language)) @if let Some(hours) = self.hours(language) { " · " (hours) } }
+            p.last {
+                @if let Some(pay) = self.role.pay() { b { (pay_text(pay, language)) } }
+                span.aside { (language.day(self.posted())) }
+            }
+        }
+    }
+
+    fn employer(&self, language: Language) -> Markup {
         let Party { name, by, domain, .. } = self.party;
         html! {
             @if self.party.standing == PartyStanding::Confirmed && by.as_ref().is_some_and(|by| !by.is_empty()) {

@@ -1,7 +1,5 @@
 //! The front page and the list of jobs, with their search, and the sitemap.
 
-use std::{sync::Arc, time::Duration};
-
 use axum::{
     Router,
     extract::{self, RawQuery},
@@ -14,16 +12,15 @@ use knackmesh_protocol::{
     text::shown,
 };
 use maud::{Markup, html};
-use tokio::time::Instant;
 
 use super::{
-    State,
-    board::{self, Job},
+    State, board,
     frame::{Accepted, name, wide_page},
+    snapshot::{Entry, all},
 };
 use crate::{
-    api::{Error, hub::site::JOBS_PATH, jobs::postings::Listing, party::Party},
-    page::{pay_text, sent::Sent},
+    api::hub::site::{JOBS_PATH, job_code},
+    page::sent::Sent,
     words::{Language, Translate},
 };
 
@@ -32,15 +29,6 @@ const FIRST: usize = 6;
 const AT_ONCE: usize = 50;
 /// In kilometres and miles. The second is the default.
 const DISTANCES: [(u32, u32); 3] = [(15, 10), (40, 25), (80, 50)];
-/// A board of this many jobs is read at most every few seconds.
-const LARGE: usize = 200;
-const LARGE_FRESH: Duration = Duration::from_secs(5);
-
-type Jobs = Arc<Vec<(Listing, Party)>>;
-
-/// The last reading of a large board. Its lock lets one request read at a time.
-#[derive(Clone, Default)]
-pub(super) struct Cache(Arc<tokio::sync::Mutex<Option<(Instant, Jobs)>>>);
 
 pub(super) fn routes() -> Router<State> {
     Router::new()
@@ -48,26 +36,6 @@ pub(super) fn routes() -> Router<State> {
         .route(JOBS_PATH, get(list))
         .route("/sitemap.xml", get(sitemap))
         .route("/robots.txt", get(robots))
-}
-
-/// The whole board, newest first.
-async fn all(state: &State) -> Result<Jobs, Error> {
-    let mut cache = state.board.0.lock().await;
-    if let Some((_, jobs)) = cache.as_ref().filter(|(at, _)| at.elapsed() < LARGE_FRESH) {
-        return Ok(jobs.clone());
-    }
-    let (mut jobs, mut after) = (Vec::new(), None);
-    while board::is_open(&state.settings) {
-        let part = state.client.hub().board_page(after).await?;
-        jobs.extend(part.jobs.into_iter().zip(part.parties));
-        after = part.next;
-        if after.is_none() || jobs.len() >= knackmesh_protocol::limits::NOTICES_MAX {
-            break;
-        }
-    }
-    let jobs = Arc::new(jobs);
-    *cache = (jobs.len() >= LARGE).then(|| (Instant::now(), jobs.clone()));
-    Ok(jobs)
 }
 
 fn search_form(language: Language, asked: &Sent) -> Markup {
@@ -87,29 +55,14 @@ fn search_form(language: Language, asked: &Sent) -> Markup {
     }
 }
 
-fn cards(language: Language, jobs: &[Job<'_>]) -> Markup {
-    html! {
-        ul.offers {
-            @for job in jobs {
-                li {
-                    h3 { a href={ (JOBS_PATH) "/" (job.listing.key) } dir="auto" { (shown(job.role.title())) } }
-                    p { (job.employer(language)) }
-                    p.aside { (job.location(language)) @if let Some(hours) = job.hours(language) { " · " (hours) } }
-                    p.last {
-                        @if let Some(pay) = job.role.pay() { b { (pay_text(pay, language)) } }
-                        span.aside { (language.day(job.posted())) }
-                    }
-                }
-            }
-        }
-    }
+fn cards(language: Language, jobs: &[&Entry]) -> Markup {
+    html! { ul.offers { @for job in jobs { li { (job.card(language)) } } } }
 }
 
 async fn front(extract::State(state): extract::State<State>, Accepted(language): Accepted) -> Response {
     let (all, look, is_open) =
         (all(&state).await.unwrap_or_default(), state.looks.get(), board::is_open(&state.settings));
-    let jobs: Vec<Job<'_>> =
-        all.iter().take(FIRST).filter_map(|(listing, party)| Job::of(listing, party)).collect();
+    let jobs: Vec<&Entry> = all.iter().take(FIRST).collect();
     let title = Some(look.appearance.headline.clone())
         .filter(|own| !own.is_empty())
         .unwrap_or_else(|| language.say("site-headline"));
@@ -154,22 +107,18 @@ async fn list(
             _ => None,
         };
     let within = asked.get("within").parse().unwrap_or(DISTANCES[1].0);
-    let has_words = |job: &Job<'_>| {
-        let text = job.searched(language).to_lowercase();
-        words.split_whitespace().all(|word| text.contains(word))
-    };
-    let is_near = |job: &Job<'_>| {
-        towns.as_ref().is_none_or(|towns| {
-            job.is_remote()
-                || job.details.town.is_some_and(|at| towns.iter().any(|town| town.km_to(at) <= within))
-        })
-    };
-    let mut jobs: Vec<Job<'_>> =
-        all.iter().filter_map(|(listing, party)| Job::of(listing, party)).filter(has_words).collect();
+    let has_words =
+        |entry: &&Entry| words.split_whitespace().all(|word| entry.searched(language).contains(word));
+    let mut jobs: Vec<&Entry> = all.iter().filter(has_words).collect();
     let anywhere = jobs.len();
-    jobs.retain(is_near);
-    let from =
-        jobs.iter().position(|job| job.listing.key.to_string() == asked.get("after")).map_or(0, |at| at + 1);
+    if let Some(towns) = &towns {
+        let is_near = |at: Town| towns.iter().any(|town| town.km_to(at) <= within);
+        jobs.retain(|entry| {
+            entry.job().is_some_and(|job| job.is_remote() || job.details.town.is_some_and(is_near))
+        });
+    }
+    let after = asked.get("after").parse().ok();
+    let from = jobs.iter().position(|job| Some(job.listing.key) == after).map_or(0, |at| at + 1);
     let part = &jobs[from..jobs.len().min(from + AT_ONCE)];
     let link = |pairs: &[(&str, &str)]| {
         let pairs = pairs.iter().filter(|(_, value)| !value.is_empty());
@@ -205,8 +154,8 @@ async fn sitemap(extract::State(state): extract::State<State>, Accepted(language
     let urls = html! {
         urlset xmlns="http://www.sitemaps.org/schemas/sitemap/0.9" {
             url { loc { (origin) "/" } }
-            @for job in all.iter().filter_map(|(listing, party)| Job::of(listing, party)).take(49_999) {
-                url { loc { (origin) (JOBS_PATH) "/" (job.listing.key) } lastmod { (job.posted().to_rfc3339_seconds()) } }
+            @for job in all.iter().filter_map(Entry::job).take(49_999) {
+                url { loc { (origin) (JOBS_PATH) "/" (job_code(&job.listing.key)) } lastmod { (job.posted().to_rfc3339_seconds()) } }
             }
         }
     };

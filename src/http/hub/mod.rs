@@ -9,6 +9,7 @@ mod look;
 mod mail_links;
 mod pages;
 mod requests;
+mod snapshot;
 
 use std::{future::pending, sync::Arc};
 
@@ -47,7 +48,7 @@ struct State {
     /// The phone app, if it is installed.
     app: Option<Arc<app::Files>>,
     looks: look::Looks,
-    board: listing::Cache,
+    board: snapshot::Cache,
     banner: Option<Banner>,
 }
 

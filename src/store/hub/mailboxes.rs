@@ -1,8 +1,15 @@
 //! A hub's mailboxes: the ordered key-value table of its state machine.
 
-use std::{collections::BTreeMap, ops::Bound, sync::Arc};
+use std::{
+    collections::BTreeMap,
+    ops::Bound,
+    sync::{Arc, atomic::Ordering},
+};
 
-use knackmesh_protocol::hub::storage::{Row, Storage, StorageError};
+use knackmesh_protocol::hub::{
+    rules::Hub,
+    storage::{Row, Storage, StorageError},
+};
 use rusqlite::params;
 
 use crate::{Store, StoreError, database::Database, integer};
@@ -25,6 +32,12 @@ impl Store {
         Mailboxes { database: self.database.clone(), changes: BTreeMap::new() }
     }
 
+    /// Grows with each transaction that may change the hub's job board.
+    #[doc(hidden)]
+    pub fn board_changes(&self) -> u64 {
+        self.database.board_changes.load(Ordering::Relaxed)
+    }
+
     /// Bytes that deletions have freed in the store's file.
     #[doc(hidden)]
     pub fn reusable_bytes(&self) -> u64 {
@@ -45,6 +58,9 @@ impl Mailboxes {
     pub fn commit(self) -> Result<(), StoreError> {
         if !self.is_changed() {
             return Ok(());
+        }
+        if self.changes.keys().any(|key| Hub::affects_board(key)) {
+            self.database.board_changes.fetch_add(1, Ordering::Relaxed);
         }
         let put =
             "insert into hub_rows (key, value) values (?1, ?2) on conflict (key) do update set value = ?2";

@@ -122,8 +122,10 @@ fn a_job_is_listed_read_shown_on_the_board_and_removed_with_no_node_but_the_hub(
     site.hub.json(&["hub", "jobs", "--approve", &key]);
     assert_eq!(employer.run(&["job", "board", JOB]).ok().stdout.trim(), format!("{}{path}", site.url));
     let (list, (status, page)) = (site.get("/jobs", "en").1, site.get(&path, "en"));
+    let short = format!("/jobs/{}", &key[key.len() - 11..]);
+    assert_eq!(site.get(&short, "en"), (status, page.clone()));
     assert!(
-        list.contains(&path) && list.contains("Clinic &lt;b&gt;&amp; Co") && list.contains("(not verified)")
+        list.contains(&short) && list.contains("Clinic &lt;b&gt;&amp; Co") && list.contains("(not verified)")
     );
     assert!(
         status == 200 && page.contains("its own statement") && page.contains("mailto:jobs@clinic.example"),
@@ -157,7 +159,8 @@ fn a_job_is_listed_read_shown_on_the_board_and_removed_with_no_node_but_the_hub(
     assert!(german.contains("So bewerben Sie sich") || german.contains("Andere Bewerbungswege"));
     assert_eq!([site.get("/jobs/%3Cb%3E", "en").0, site.get("/jobs?after=%00", "en").0], [404, 200]);
     employer.json(&["job", "board", JOB, "--off"]);
-    assert_eq!(site.get(&path, "en").0, 404);
+    assert_eq!([site.get(&path, "en").0, site.get(&short, "en").0], [404, 404]);
+    assert!(!site.get("/jobs", "en").1.contains(&short));
 
     employer.json(&["job", "withdraw", JOB]);
     until("the reader misses the job", || titles(&reader, "role").is_empty().then_some(()));

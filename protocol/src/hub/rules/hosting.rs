@@ -525,6 +525,15 @@ impl Hub {
         Ok(rows.into_iter().map(|(_, record)| record.hosted.posting).collect())
     }
 
+    /// Whether a change of this row can change the board's jobs, or how their employers are shown.
+    #[doc(hidden)]
+    pub fn affects_board(key: &[u8]) -> bool {
+        use Table::{Approval, Board, Directory, Organisation, Partner, Partnered, Posting, Removed};
+        [Approval, Board, Directory, Organisation, Partner, Partnered, Posting, Removed]
+            .iter()
+            .any(|table| table.has(key))
+    }
+
     /// A page of the keys of the jobs on the board, newest first. It is the first page if `after` is no longer hosted.
     pub fn board(
         &self,

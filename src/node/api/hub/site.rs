@@ -19,8 +19,14 @@ pub const WELL_KNOWN_PATH: &str = "/.well-known/knack";
 pub const REQUEST_PATH: &str = "/hub/1";
 /// The path of an invitation link. The code is its fragment, which browsers do not send.
 pub const JOIN_PATH: &str = "/join";
-/// The job board. A job's page is below it, under its key.
+/// The job board. A job's page is below it, under its key and under its short code.
 pub const JOBS_PATH: &str = "/jobs";
+
+/// A job's short code: the end of its key. Eleven base58 digits are 64 bits, too many to make a key for another job's link.
+pub fn job_code(posting: &knackmesh_protocol::key::PublicKey) -> String {
+    let mut key = posting.to_string();
+    key.split_off(key.len() - 11)
+}
 
 /// The ACME directory of Let's Encrypt.
 pub const LETS_ENCRYPT: &str = "https://acme-v02.api.letsencrypt.org/directory";

@@ -151,6 +151,17 @@ pub struct BoardPage {
     pub next: Option<PublicKey>,
 }
 
+/// All that a hub's board depends on. Members' requests do not change it.
+#[derive(Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct BoardRevision {
+    pub postings: u64,
+    /// Of the hub's own home, which has the trust list.
+    pub home: u64,
+    pub approval: knackmesh_protocol::hub::moderation::Approval,
+    /// Partners' directories expire by the day.
+    pub day: u64,
+}
+
 /// A job on a hub's board.
 #[derive(Debug, Serialize, Deserialize)]
 pub struct BoardJob {
@@ -256,5 +267,6 @@ methods! {
     RemoveHostedPosting "hub.remove_hosted_posting" { posting: PublicKey } -> () where Computer
         => |node, p| node.remove_hosted_posting(p.posting).await;
     GetBoardPage "hub.get_board_page" { after: Option<PublicKey> } -> BoardPage where Computer => |node, p| node.board_page(p.after);
+    GetBoardRevision "hub.get_board_revision" {} -> BoardRevision where Computer => |node, _| node.board_revision();
     GetBoardJob "hub.get_board_job" { posting: PublicKey } -> Option<BoardJob> where Computer => |node, p| node.board_job(p.posting);
 }

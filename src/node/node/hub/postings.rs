@@ -18,7 +18,7 @@ use crate::{
     api::{
         Code, Error, Exit,
         jobs::{
-            hosting::{BoardJob, BoardPage, HostedPostingRow},
+            hosting::{BoardJob, BoardPage, BoardRevision, HostedPostingRow},
             postings::Listing,
         },
     },
@@ -141,6 +141,16 @@ impl Node {
             }
             ruled => ruled.map(drop),
         }
+    }
+
+    pub(in crate::node) fn board_revision(&mut self) -> Result<BoardRevision, Error> {
+        let (server, store) = self.operated_hub()?;
+        Ok(BoardRevision {
+            postings: store.board_changes(),
+            home: store.revision(),
+            approval: server.settings.moderation.approve,
+            day: now().unix_ms() / 86_400_000,
+        })
     }
 
     pub(in crate::node) fn board_page(&mut self, after: Option<PublicKey>) -> Result<BoardPage, Error> {

@@ -19,7 +19,7 @@ use super::postings::{OwnNotice, SETTING};
 use crate::{
     api::{
         Code, Error, Exit,
-        hub::site::JOBS_PATH,
+        hub::site::{JOBS_PATH, job_code},
         jobs::{
             hosting::{
                 BoardState, HostingDuties, HostingDuty, HostingReceipt, HostingState, ListCursor,
@@ -45,7 +45,7 @@ impl OwnNotice {
         self.receipt.as_ref().filter(|receipt| receipt.version == self.version())
     }
 
-    fn at_hub(&self, hub: String, is_required: bool) -> PostingAtHub {
+    fn at_hub(&self, hub: String, is_required: bool, is_hosted: bool) -> PostingAtHub {
         let receipt = self.current_receipt();
         let state = receipt.map_or(HostingState::Waiting, |receipt| receipt.state);
         let site = receipt.and_then(|receipt| receipt.site.as_ref());
@@ -60,13 +60,15 @@ impl OwnNotice {
             _ => BoardState::Waiting,
         };
         let site = site.filter(|_| board == BoardState::Shown);
+        // Only a workspace knows that its hub runs a release with short links.
+        let name = if is_hosted { job_code(&self.key()) } else { self.key().to_string() };
         PostingAtHub {
             hub,
             state,
             problem: receipt.and_then(|receipt| receipt.problem.clone()),
             is_required,
             board,
-            board_url: site.map(|site| format!("{site}{JOBS_PATH}/{}", self.key())),
+            board_url: site.map(|site| format!("{site}{JOBS_PATH}/{name}")),
         }
     }
 }
@@ -81,13 +83,14 @@ impl OpenHome {
             let joined = || joined.iter().find(|one| one.hub.node == *hub).map(|one| one.label());
             used.or_else(joined).unwrap_or_else(|| hub.to_string())
         };
+        let is_hosted = self.home.host().is_some();
         let at_hub = |own: &OwnNotice| match own.details() {
-            Details { hub_node: Some(hub), .. } => Some(own.at_hub(label(&hub), !used.is_empty())),
+            Details { hub_node: Some(hub), .. } => Some(own.at_hub(label(&hub), !used.is_empty(), is_hosted)),
             // It was posted before joining, and names a node that nobody can reach now.
             Details { node: Some(_), .. } => used.first().map(|first| PostingAtHub {
                 state: HostingState::Refused,
                 problem: Some("its URL leaves no room to name the hub; shorten it".to_owned()),
-                ..own.at_hub(first.label(), true)
+                ..own.at_hub(first.label(), true, is_hosted)
             }),
             _ => None,
         };

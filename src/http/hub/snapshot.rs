@@ -1,0 +1,104 @@
+//! The board as it was last read. Visitors share it until the node reports another revision.
+
+use std::{
+    sync::{Arc, OnceLock},
+    time::Duration,
+};
+
+use knackmesh_protocol::{key::PublicKey, limits::NOTICES_MAX};
+use maud::Markup;
+use tokio::time::Instant;
+
+use super::{
+    State,
+    board::{self, Job},
+};
+use crate::{
+    api::{
+        Error,
+        hub::site::job_code,
+        jobs::{hosting::BoardRevision, postings::Listing},
+        party::Party,
+    },
+    words::Language,
+};
+
+/// A board of this many jobs is listed from a reading that may be a few seconds behind.
+const LARGE: usize = 200;
+const LARGE_FRESH: Duration = Duration::from_secs(5);
+
+/// Its lock lets one request read at a time.
+#[derive(Clone, Default)]
+pub(super) struct Cache(Arc<tokio::sync::Mutex<Option<Snapshot>>>);
+
+struct Snapshot {
+    read: Instant,
+    revision: BoardRevision,
+    entries: Arc<[Entry]>,
+}
+
+/// A job, with its texts in each language once a visitor has needed them.
+pub(super) struct Entry {
+    pub listing: Listing,
+    /// The end of its link.
+    pub code: String,
+    party: Party,
+    cards: [OnceLock<Markup>; Language::ALL.len()],
+    searched: [OnceLock<String>; Language::ALL.len()],
+}
+
+impl Entry {
+    fn new((listing, party): (Listing, Party)) -> Entry {
+        let code = job_code(&listing.key);
+        Entry { listing, code, party, cards: Default::default(), searched: Default::default() }
+    }
+
+    pub fn job(&self) -> Option<Job<'_>> {
+        Job::of(&self.listing, &self.party)
+    }
+
+    pub fn card(&self, language: Language) -> &Markup {
+        self.cards[language as usize]
+            .get_or_init(|| self.job().map(|job| job.card(language)).unwrap_or_default())
+    }
+
+    /// What a search looks at, in lower case.
+    pub fn searched(&self, language: Language) -> &str {
+        self.searched[language as usize]
+            .get_or_init(|| self.job().map(|job| job.searched(language).to_lowercase()).unwrap_or_default())
+    }
+}
+
+/// The whole board, newest first.
+pub(super) async fn all(state: &State) -> Result<Arc<[Entry]>, Error> {
+    read(state, |last| last.entries.len() >= LARGE && last.read.elapsed() < LARGE_FRESH).await
+}
+
+/// The key of the job whose short link ends in `code`. A link works as soon as its job is posted.
+pub(super) async fn key_of(state: &State, code: &str) -> Result<Option<PublicKey>, Error> {
+    let find =
+        |entries: &[Entry]| entries.iter().find(|entry| entry.code == code).map(|entry| entry.listing.key);
+    Ok(find(&read(state, |last| find(&last.entries).is_some()).await?))
+}
+
+async fn read(state: &State, is_enough: impl Fn(&Snapshot) -> bool) -> Result<Arc<[Entry]>, Error> {
+    let mut cache = state.board.0.lock().await;
+    if let Some(last) = cache.as_ref().filter(|last| is_enough(last)) {
+        return Ok(last.entries.clone());
+    }
+    // Before the pages, so that a change between them causes another reading.
+    let revision = state.client.hub().board_revision().await?;
+    if let Some(last) = cache.as_ref().filter(|last| last.revision == revision) {
+        return Ok(last.entries.clone());
+    }
+    let (mut entries, mut after) = (Vec::new(), None);
+    while board::is_open(&state.settings) {
+        let part = state.client.hub().board_page(after).await?;
+        entries.extend(part.jobs.into_iter().zip(part.parties).map(Entry::new));
+        after = part.next;
+        if after.is_none() || entries.len() >= NOTICES_MAX {
+            break;
+        }
+    }
+    Ok(cache.insert(Snapshot { read: Instant::now(), revision, entries: entries.into() }).entries.clone())
+}
