@@ -245,10 +245,10 @@ impl Reports {
                         word(&case.kind)
                     );
                     data!(
-                        "{}{}",
+                        "{}{}{}",
                         case.title,
-                        case.stated
-                            .as_ref()
+                        case.confirmed.as_ref().map(|party| format!(", from {party}")).unwrap_or_default(),
+                        case.unconfirmed_name()
                             .map(|name| format!(", says it is from {name}"))
                             .unwrap_or_default()
                     );

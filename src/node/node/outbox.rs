@@ -25,6 +25,7 @@ use tracing::{debug, warn};
 
 use super::{Node, NodeError, hub::exchange::Exchange};
 use crate::{
+    api::party::PartyStanding,
     backoff::Backoff,
     clock::now,
     network::{self, RequestFailure},
@@ -443,7 +444,9 @@ impl Node {
                 let issuer = organisation.as_ref().map(|organisation| &organisation.issuer);
                 let is_hidden =
                     rules.hidden_from.iter().any(|domain| comes_from(inquiry.body(), issuer, domain));
-                !is_hidden && (rules.from != Askers::Organisations || organisation.is_some())
+                let is_barred =
+                    self.own.party(&inquiry.body().seeker().did(), None).standing == PartyStanding::Barred;
+                !is_hidden && !is_barred && (rules.from != Askers::Organisations || organisation.is_some())
             }
             // Only an acceptance may carry a presentation, and it need not.
             Change::Letter { letter, disclosure, .. } => {

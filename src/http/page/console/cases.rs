@@ -32,7 +32,8 @@ pub(super) fn rows(page: &Page, desk: &Desk) -> Vec<Markup> {
         let from = page.say(if case.is_from_member { "console-from-member" } else { "console-from-visitor" });
         let detail = html! {
             (item_name(page, case.kind)) @if !case.title.is_empty() { ": " bdi { (case.title) } }
-            @if let Some(name) = &case.stated { " · " bdi { (page.language.with("console-says", [("name", name.into())])) } }
+            @if let Some(party) = &case.confirmed { " · " bdi { (party.text(page.language)) } }
+            @if let Some(name) = case.unconfirmed_name() { " · " bdi { (page.language.with("console-says", [("name", name.into())])) } }
             " · " (from)
         };
         page.row(&heading(page, case), detail, Some(case.at), &format!("{PLACE}/{}", case.number))

@@ -109,6 +109,9 @@ pub struct CaseRow {
     pub text: String,
     /// The organisation's name, as the item states it.
     pub stated: Option<String>,
+    /// The organisation that signed the item, if the hub or a partner stands behind its name.
+    #[serde(default)]
+    pub confirmed: Option<Party>,
     pub target: Option<Target>,
     pub posting: Option<PublicKey>,
     pub named: Option<Named>,
@@ -139,6 +142,7 @@ impl From<&Case> for CaseRow {
             title: String::new(),
             text: String::new(),
             stated: None,
+            confirmed: None,
             target: case.target(),
             posting: case.posting().map(|lease| lease.body().view()),
             named: None,
@@ -165,6 +169,13 @@ fn without_code(mut decision: Decision) -> Decision {
 }
 
 impl CaseRow {
+    /// The name that the item states, unless that is its signer's confirmed one.
+    pub fn unconfirmed_name(&self) -> Option<&str> {
+        self.stated
+            .as_deref()
+            .filter(|_| self.confirmed.as_ref().is_none_or(|party| party.name != self.stated))
+    }
+
     fn describe(&mut self, item: &Reported) {
         match item {
             Reported::Posting(lease) => {

@@ -6,7 +6,7 @@ use knackmesh_protocol::{
         cases::{Report, Reported},
         moderation::{
             Matter, MemberRecord, Objection, OrganisationRecord, Partner, PostingRecord, Ruled, Ruling,
-            Status,
+            Status, Target,
         },
         rules::Hub,
         storage::StorageError,
@@ -81,7 +81,7 @@ impl Node {
     }
 
     pub(in crate::node) fn desk(&mut self) -> Result<Desk, Error> {
-        self.moderate(|hub, table| {
+        let mut desk = self.moderate(|hub, table| {
             Ok(Desk {
                 organisations: hub.organisations(table)?,
                 cases: hub.open_cases(table)?.iter().map(CaseRow::from).collect(),
@@ -89,11 +89,19 @@ impl Node {
                 partners: hub.partners(table)?,
                 members: hub.statistics(table)?.mailboxes,
             })
-        })
+        })?;
+        desk.cases.iter_mut().for_each(|case| self.name_signer(case));
+        Ok(desk)
+    }
+
+    fn name_signer(&self, case: &mut CaseRow) {
+        if let Some(Target::Organisation(did)) = &case.target {
+            case.confirmed = Some(self.own.party(did, None)).filter(|party| party.is_backed());
+        }
     }
 
     pub(in crate::node) fn case_file(&mut self, number: u64) -> Result<Option<CaseFile>, Error> {
-        self.moderate(|hub, table| {
+        let mut file = self.moderate(|hub, table| {
             let Some(case) = hub.case(table, number)? else { return Ok(None) };
             let mut row = CaseRow::from(&case);
             if let Some(digest) = case.posting().and_then(|lease| Listing::new(lease, false).details().text) {
@@ -106,7 +114,9 @@ impl Node {
             };
             let sealed = hub.licence_check(table, &case)?.as_ref().map(Encoded::of);
             Ok(Some(CaseFile { row, summary, sealed, item: case.item().map(Encoded::of) }))
-        })
+        })?;
+        file.iter_mut().for_each(|file| self.name_signer(&mut file.row));
+        Ok(file)
     }
 
     pub(super) fn passed(
