@@ -15,7 +15,13 @@ static PUBLIC: Catalogue = catalogue!("public/words": "check" "wallet" "hub" "bo
 static PUBLIC: Catalogue = catalogue!("public/words": "check");
 
 static WEB_UI: Catalogue = catalogue!("page/words": "frame" "common" "errors" "columns" "places" "profile" "privacy" "inquiry"
-    "jobs" "trends" "hiring" "issuer" "wallets" "tools" "admin" "sample" "app" "workspace" "association" "console");
+    "jobs" "trends" "hiring" "issuer" "wallets" "tools" "admin" "sample" "app" "workspace" "association" "console"
+    "server");
+
+tokio::task_local! {
+    /// Whether the screen is a workspace's, which runs on a server and not on its reader's computer.
+    pub(crate) static ON_SERVER: bool;
+}
 
 /// The messages of all catalogues. An unknown id yields itself.
 pub trait Translate: Copy {
@@ -37,8 +43,10 @@ pub trait Translate: Copy {
 
 impl Translate for Language {
     fn message(self, id: &str, values: &[(&str, FluentValue<'_>)]) -> Option<String> {
-        // The phone app says some things in its own way.
-        let own = is_browser().then(|| WEB_UI.message(self, &format!("phone-{id}"), values)).flatten();
+        // The phone app and workspaces say some things in their own way.
+        let is_on_server = ON_SERVER.try_with(|is| *is).unwrap_or(false);
+        let prefix = if is_browser() { Some("phone-") } else { is_on_server.then_some("server-") };
+        let own = prefix.and_then(|prefix| WEB_UI.message(self, &[prefix, id].concat(), values));
         // Smallest first: a catalogue is parsed only when those before it lack a message.
         own.or_else(|| [&DOCUMENTS, &PUBLIC, &WEB_UI].iter().find_map(|one| one.message(self, id, values)))
     }

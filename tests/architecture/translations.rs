@@ -55,10 +55,10 @@ fn each_language_has_the_same_messages_with_the_same_variables() {
         }
     }
     let all = messages(&CATALOGUES, Language::English);
-    for id in all.keys().filter_map(|id| id.strip_prefix("phone-")) {
+    for id in all.keys().filter_map(|id| id.strip_prefix("phone-").or(id.strip_prefix("server-"))) {
         assert!(
             all.contains_key(id) || all.contains_key(&id.replace("advice-", "error-")),
-            "phone-{id} replaces nothing"
+            "a variant of {id} replaces nothing"
         );
     }
 }

@@ -36,6 +36,7 @@ use crate::{
         site::{Answer, Outcome, Site},
         tokens::{self, Permission},
     },
+    words::ON_SERVER,
     words::{Language, Translate},
 };
 
@@ -132,8 +133,9 @@ async fn screen(server: Arc<Server>, session: Session, route: Route, request: Re
         Err(error) => return routes::framed(&site, language, None, Err(error)).await,
     };
     let zone = zone(&request);
-    routes::respond(site, request, move |visit| Box::pin(dates::ZONE.scope(zone, run(route, asked, visit))))
-        .await
+    // The screen has a task of its own, and its frame is made in this one.
+    let screen = move |visit| ON_SERVER.scope(true, dates::ZONE.scope(zone, run(route, asked, visit)));
+    ON_SERVER.scope(true, routes::respond(site, request, move |visit| Box::pin(screen(visit)))).await
 }
 
 /// What the page's script has noted, or else the server's.

@@ -1,0 +1,26 @@
+# In a workspace, `server-ID` replaces the message `ID`.
+server-advice-backup-unreadable = Prüfen Sie, ob die Datei vollständig ist.
+server-advice-hub-illegal = Wenden Sie sich an den Betreiber dieses Servers.
+server-advice-node-stopped = Versuchen Sie es in einigen Minuten erneut.
+server-advice-version-mismatch = Bitten Sie den Betreiber, diesen Server neu zu starten.
+server-announce-how = Alle im Knack-Netzwerk sehen, was Sie veröffentlichen. Es bleibt bis zur Frist sichtbar.
+server-certs-reach-machine = Diese Codes funktionieren nur auf diesem Server, weil er keine öffentliche Adresse hat.
+server-check-link-pending = Dieser Link funktioniert erst, sobald Ihr Hub ihn hat.
+server-check-link-undelivered = Ihrem Hub fehlen Ihre neuesten Links oder Widerrufe, andere sehen sie also noch nicht. Knack versucht es weiter.
+server-check-no-news-why = Die Liste des Ausstellers wurde nicht abgerufen.
+server-check-unsigned-why = Der Schlüssel des Ausstellers ist hier nicht bekannt.
+server-complete-alone = Nur die { $entries } Profile, die dieser Arbeitsbereich kennt, wurden durchsucht.
+server-complete-asked = Befragte Quellen: { $asked }; Antworten: { $answered }.
+server-complete-requests = Anfragen an das Netzwerk: { $asked }; Antworten: { $answered }.
+server-delivery-queued-why = (Knack versucht es weiter, bis die Person oder ihr Hub erreichbar ist)
+server-error-hub-unsupported = Der Hub bietet das nicht an.
+server-error-peer-busy = Die Gegenseite ist ausgelastet. Versuchen Sie es in einigen Minuten erneut.
+server-error-peer-unreachable = Die Gegenseite ist nicht erreichbar. Versuchen Sie es später erneut.
+server-hire-post-how = Wer sich bewirbt, erscheint unter Interessiert. Die Stelle bleibt bis zum Bewerbungsschluss ausgeschrieben.
+server-hire-searched = Zuletzt gesucht: { $when }. Knack sucht weiter.
+server-hosting-hosted = Ausgeschrieben bei { $hub }.
+server-hosting-unconfirmed = Ihr Hub hat das Zurückziehen noch nicht bestätigt und zeigt möglicherweise weiter: { $titles }. Knack versucht es weiter.
+server-hosting-waiting = { $hub } hat diese Fassung noch nicht. Knack versucht es weiter.
+server-mail-password-hint = Diese Einstellungen und das Passwort werden in diesem Arbeitsbereich und in seinen Sicherungen gespeichert.
+server-mail-waits = Der Versand pausiert und geht von selbst weiter.
+server-model-remote = Dokumente, die Knack nicht selbst lesen kann, werden an das KI-Modell { $model } bei { $host } gesendet und verlassen diesen Server.

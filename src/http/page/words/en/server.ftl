@@ -1,0 +1,26 @@
+# In a workspace, `server-ID` replaces the message `ID`.
+server-advice-backup-unreadable = Check that the file is complete.
+server-advice-hub-illegal = Tell the operator of this server.
+server-advice-node-stopped = Try again in a few minutes.
+server-advice-version-mismatch = Ask the operator of this server to restart it.
+server-announce-how = Everybody in the network can see what you post. It stays up until its closing date.
+server-certs-reach-machine = These codes work only on this server, because it has no public address.
+server-check-link-pending = This link does not work yet. It will as soon as your hub has it.
+server-check-link-undelivered = Your hub does not have your latest links or revocations yet, so others do not see them. Knack keeps trying.
+server-check-no-news-why = The issuer's list has not been fetched.
+server-check-unsigned-why = The issuer's key is not known here.
+server-complete-alone = Only the { $entries } profiles that this workspace knows were searched.
+server-complete-asked = Sources asked: { $asked }, of which answered: { $answered }.
+server-complete-requests = Requests to the network: { $asked }, of which answered: { $answered }.
+server-delivery-queued-why = (Knack keeps trying until this person or their hub is reached)
+server-error-hub-unsupported = The hub does not offer this.
+server-error-peer-busy = The other side is busy. Try again in a few minutes.
+server-error-peer-unreachable = The other side cannot be reached. Try again later.
+server-hire-post-how = People can then apply, and appear under Interested. The job stays posted until its closing date.
+server-hire-searched = Last searched: { $when }. Knack keeps looking.
+server-hosting-hosted = Posted at { $hub }.
+server-hosting-unconfirmed = Your hub has not confirmed the withdrawal yet, and may still show: { $titles }. Knack keeps trying.
+server-hosting-waiting = { $hub } does not have this version yet. Knack keeps trying.
+server-mail-password-hint = These settings and the password are saved in this workspace and in its backups.
+server-mail-waits = Sending is paused, and goes on by itself.
+server-model-remote = Documents that Knack cannot read by itself are sent to the AI model { $model } at { $host }, outside this server.
