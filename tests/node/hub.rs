@@ -1,5 +1,6 @@
 //! Hubs, with real nodes.
 
+mod bars;
 mod board;
 mod capacity;
 pub(crate) mod fixture;
