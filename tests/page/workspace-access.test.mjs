@@ -115,6 +115,31 @@ test("no screen links to one that its reader cannot open, and a reviewer sees on
   for (const button of ["contact", "shortlist", "unlist"]) assert.equal((await as.reviewer.post("/hire/1/act", { [button]: "x" })).status, 403);
 });
 
+test("no screen speaks of the reader's computer, and a job in Ohio has miles and a short link", async () => {
+  const advert = "Tax Accountant\nLocation: Columbus, Ohio\n\nRequirements:\n- calculate tax\n";
+  await as.owner.api("/saved-jobs", { advert });
+  await as.owner.post("/hire/3/post", { text: advert, board: "on" });
+  await as.owner.post("/find", { skill: "nurse" });
+  const job = (await as.owner.get("/hire/3")).text;
+  assert.match(job, /Columbus \+ 20 miles/);
+  assert.doesNotMatch(job + (await as.owner.get("/hire/3/edit")).text, /\d km/);
+  const link = new URL(found(job, /(https:[^\s"<>]+\/jobs\/\w{11})</));
+  assert.match((await new Visitor(setting, link.origin).get(link.pathname)).text, /<h1>Tax Accountant/);
+
+  const screens = ROUTES.filter(({ method, path, access }) => method === "GET" && access !== "Local" && !path.startsWith("/api/"));
+  const paths = new Set(screens.flatMap(({ path }) => ["1", "2", "3"].map((number) => path.replace(/\{\w+\}/g, number))));
+  const local = /(your|this|other) (own )?computer|while (it|Knack) (runs|is running)|keep Knack running|(Ihr|dies|ander)\w* (eigenen )?Computer|solange (es|Knack) läuft|Knack laufen/i;
+  for (const language of ["en", "de"]) {
+    let read = 0;
+    for (const path of paths) {
+      const { status, text } = await as.owner.send("GET", path, undefined, { "accept-language": language });
+      assert.equal(text.match(local)?.[0], undefined, `${language}: ${path}`);
+      if (status === 200 && text.includes(`<html lang="${language}"`)) read += 1;
+    }
+    assert.ok(read > 35, `${read} screens in ${language}`);
+  }
+});
+
 test("strangers, removed colleagues, other workspaces and the other host name get nothing", async () => {
   const turnedAway = (/** @type {unknown} */ _, /** @type {import("./workspace.mjs").Answer} */ answer, /** @type {string} */ name) => assert.ok(isTurnedAway(answer), name);
   await sweep(new Visitor(setting, guild.work), turnedAway);

@@ -20,6 +20,9 @@ const OFFERS: usize = 8;
 const DISTANCES: [u32; 6] = [10, 20, 30, 50, 100, Within::KM_MAX];
 /// The value of the distance field for no limit.
 const ANY: &str = "any";
+/// The countries whose road signs are in miles.
+const USING_MILES: [&str; 4] = ["GB", "LR", "MM", "US"];
+const KM_PER_MILE: f64 = 1.609_344;
 
 screens! { v:
     get "/places" Staff => suggest(&v.site, v.language, &v.sent).await,
@@ -85,19 +88,25 @@ pub(crate) fn town_value(language: Language, town: Town) -> String {
     town.label(language.is_german())
 }
 
-/// A choice of distances. One that was set elsewhere is offered as well.
+/// A choice of distances from the form's town, in both units until it has one. One that was set elsewhere is offered as well.
 pub(crate) fn distance_field(form: &Form, name: &str, label: &str) -> Markup {
     let current = match form.sent.get(name) {
         ANY => None,
         value => Some(value.parse().unwrap_or(Within::KM_DEFAULT)),
     };
     let distances: std::collections::BTreeSet<u32> = DISTANCES.into_iter().chain(current).collect();
+    let (language, typed) = (form.language, Some(form.sent.get("town")).filter(|typed| !typed.is_empty()));
+    let town = typed.and_then(|typed| place::find(typed).found());
+    let text = |km| match town {
+        None if !language.is_german() => format!("{km} km, {}", miles(language, km, step_of(km))),
+        _ => length(language, km, town),
+    };
     html! {
         div.field {
             label for=(name) { (form.language.say(label)) }
             (form.at(name))
             select id=(name) name=(name) aria-describedby=[form.is_faulty(name).then(|| format!("{name}-fault"))] {
-                @for km in distances { option value=(km) selected[current == Some(km)] { (km) " km" } }
+                @for km in distances { option value=(km) selected[current == Some(km)] { (text(km)) } }
                 option value=(ANY) selected[current.is_none()] { (form.language.say("places-any-distance")) }
             }
         }
@@ -197,9 +206,28 @@ pub(crate) fn town(language: Language, town: Town) -> String {
     town.name(language.is_german()).to_owned()
 }
 
+/// A radius or an area's distance, in the unit of the town's country: "30 km", "20 miles".
+pub(crate) fn length(language: Language, km: u32, near: Option<Town>) -> String {
+    if uses_miles(near) { miles(language, km, step_of(km)) } else { format!("{km} km") }
+}
+
+fn uses_miles(town: Option<Town>) -> bool {
+    town.is_some_and(|town| USING_MILES.contains(&town.region().country()))
+}
+
+/// Round kilometres become round miles. The difference is far below the width of an area.
+fn step_of(km: u32) -> u32 {
+    if km.is_multiple_of(10) { 5 } else { 1 }
+}
+
+fn miles(language: Language, km: u32, step: u32) -> String {
+    let miles = (f64::from(km) / KM_PER_MILE / f64::from(step)).round() as u32 * step;
+    language.with("places-miles", [("miles", miles.into())])
+}
+
 /// "Bremen + 30 km".
 pub(crate) fn within(language: Language, within: Within) -> String {
-    format!("{} + {} km", town(language, within.town), within.km)
+    format!("{} + {}", town(language, within.town), length(language, within.km, Some(within.town)))
 }
 
 /// "near Bremen".
@@ -212,12 +240,18 @@ pub(crate) fn area(language: Language, area: Area) -> String {
 
 /// "about 10 km away".
 pub(crate) fn distance(language: Language, area: Area, from: Town) -> String {
-    language.with("places-about-km", [("km", area.km_from(from).into())])
+    about(language, area.km_from(from), Some(from))
 }
 
-/// "12 km away".
-pub(crate) fn km_away(language: Language, km: u32) -> String {
-    language.with("places-km-away", [("km", km.into())])
+/// The same for a distance that is known.
+pub(crate) fn about(language: Language, km: u32, near: Option<Town>) -> String {
+    language.with("places-about", [("distance", length(language, km, near).into())])
+}
+
+/// "12 km away", between two towns.
+pub(crate) fn away(language: Language, km: u32, near: Option<Town>) -> String {
+    let distance = if uses_miles(near) { miles(language, km, 1) } else { length(language, km, near) };
+    language.with("places-away", [("distance", distance.into())])
 }
 
 /// "part time".

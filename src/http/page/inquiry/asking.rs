@@ -266,7 +266,7 @@ pub(super) async fn answered(
                             Some((job, one)) => { a href={ "/hire/" (job) "?tab=" (one.state.stage().as_str()) "&open=" (row.with) } { (row.role) } }
                             None => { (row.role) }
                         }
-                        @if let Some(km) = profile.and_then(|profile| profile.distance_km) { " · " (places::km_away(language, km)) }
+                        @if let Some(km) = profile.and_then(|profile| profile.distance_km) { " · " (places::about(language, km, profile.and_then(|profile| profile.area?.town()))) }
                     }
                 }
                 @if let Some(stage) = stage { (marks::stage(language, stage, listed.and_then(|one| one.milestone))) }

@@ -49,7 +49,7 @@ pub(super) fn cards(language: Language, rows: &[JobRow], names: &Names) -> Marku
 pub(super) fn line(language: Language, row: &JobRow) -> String {
     let parts = [
         row.town.map(|town| places::town(language, town)),
-        row.distance_km.filter(|km| *km > 0).map(|km| places::km_away(language, km)),
+        row.distance_km.filter(|km| *km > 0).map(|km| places::away(language, km, row.town)),
         row.is_remote.then(|| language.say("mode-remote")),
         row.hours.map(|hours| places::hours(language, hours)),
         row.pay.as_ref().map(|pay| facts::pay_text(pay, language)),

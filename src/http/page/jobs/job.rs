@@ -175,7 +175,7 @@ fn compute(
 fn fact_list(language: Language, row: &JobRow, role: &Role, until: String) -> Markup {
     let terms = role.terms();
     let mut location = facts::location(language, row.town, terms);
-    location.extend(row.distance_km.filter(|km| *km > 0).map(|km| places::km_away(language, km)));
+    location.extend(row.distance_km.filter(|km| *km > 0).map(|km| places::away(language, km, row.town)));
     let lines = [
         ("job-location", location.join(" · ")),
         ("places-hours", row.hours.map(|hours| places::hours(language, hours)).unwrap_or_default()),

@@ -26,10 +26,11 @@ places-hours-part-time = Teilzeit
 places-hours-either = Voll- oder Teilzeit
 places-near = Raum { $town }
 places-remote-area = fern von größeren Orten
-places-about-km = etwa { $km } km entfernt
-places-km-away = { $km ->
-    [0] an Ihrem Wohnort
-   *[other] { $km } km entfernt
+places-about = etwa { $distance } entfernt
+places-away = { $distance } entfernt
+places-miles = { $miles ->
+    [one] 1 Meile
+   *[other] { $miles } Meilen
 }
 error-place-unknown = Dieser Name wurde nicht gefunden. Prüfen Sie die Schreibweise.
 error-place-postcode = Postleitzahlen können wir nicht nachschlagen. Geben Sie den Namen des Ortes ein.

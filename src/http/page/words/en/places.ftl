@@ -26,10 +26,11 @@ places-hours-part-time = part time
 places-hours-either = full or part time
 places-near = near { $town }
 places-remote-area = far from any town
-places-about-km = about { $km } km away
-places-km-away = { $km ->
-    [0] in your town
-   *[other] { $km } km away
+places-about = about { $distance } away
+places-away = { $distance } away
+places-miles = { $miles ->
+    [one] 1 mile
+   *[other] { $miles } miles
 }
 error-place-unknown = We could not find this name. Check the spelling.
 error-place-postcode = We cannot look up postcodes. Enter the name of the town.
