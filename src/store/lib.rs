@@ -25,6 +25,7 @@ mod issued;
 mod item_table;
 mod items;
 mod journal;
+mod last_query;
 pub mod listing;
 mod log;
 pub mod mails;
@@ -147,6 +148,7 @@ const FORM: Form = Form {
             hub::routes::INDEXES,
             saved_jobs::applications::TABLES,
             attachments::READINGS,
+            last_query::TABLES,
         ],
     ],
     convert: saved_jobs::conversion::convert,

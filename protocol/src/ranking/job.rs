@@ -197,9 +197,19 @@ impl JobScorer {
         self.words.as_ref()
     }
 
-    pub(super) fn add_words(&self, content: &Content, vocabulary: &Vocabulary, score: &mut Scored) {
-        if let Some(words) = &self.words {
-            words.lines(&Phrase::of(content, vocabulary)).for_each(|line| score.add(line));
+    pub(super) fn add_words(
+        &self,
+        content: &Content,
+        vocabulary: &Vocabulary,
+        is_explained: bool,
+        score: &mut Scored,
+    ) {
+        let Some(words) = &self.words else { return };
+        let phrases = Phrase::of(content, vocabulary);
+        if is_explained {
+            words.lines(&phrases).for_each(|line| score.add(line));
+        } else {
+            score.points += points(words.points(words.fits(&phrases).into_iter()));
         }
     }
 

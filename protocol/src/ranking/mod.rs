@@ -426,7 +426,7 @@ impl Scorer<'_> {
             let relevance = |skill: &SkillId| job.relevance(skill, self.vocabulary);
             let claims = self.standing.iter().filter(|s| (term.min..=term.max).contains(&s.level));
             let mut score = job.scorer.score(claims, relevance, self.is_explained, self.vocabulary, self.now);
-            job.scorer.add_words(self.summary.content(), self.vocabulary, &mut score);
+            job.scorer.add_words(self.summary.content(), self.vocabulary, self.is_explained, &mut score);
             return score;
         }
         let claims = self.standing.iter().filter(|s| term.is_met_by(&s.skill, s.level));

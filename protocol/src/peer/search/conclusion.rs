@@ -1,4 +1,4 @@
-//! The end of a search: every lead is judged and scored, and only the results are explained and signed.
+//! The end of a search: every lead is judged, those that can be results are scored, and only the results are explained and signed.
 
 use std::cmp::Reverse;
 
@@ -93,6 +93,24 @@ impl Scoring {
     }
 }
 
+/// Where scoring can stop among the own index's leads that count just as the index scored them, and so come best first.
+struct Cutoff {
+    top: usize,
+    points: Vec<i64>,
+}
+
+impl Cutoff {
+    fn new(top: usize) -> Self {
+        Cutoff { top, points: Vec::new() }
+    }
+
+    /// Whether `top` leads are strictly better than the last one. Never with an index that is seen to order otherwise.
+    fn is_reached(&self) -> bool {
+        self.points.get(self.top.saturating_sub(1)) > self.points.last()
+            && self.points.is_sorted_by(|a, b| a >= b)
+    }
+}
+
 impl Peer {
     pub(super) fn conclude(
         &mut self,
@@ -107,7 +125,7 @@ impl Peer {
         coverage.matched = coverage.matched.max(leads.len()).max(routing.matched());
         coverage.cells = routing.coverage();
         coverage.index_age_ms = self.reconciled().map(|at| now.since_ms(at));
-        let (mut found, mut withheld) = (Vec::new(), Vec::new());
+        let (mut matching, mut withheld) = (Vec::new(), Vec::new());
         let elapsed_ms = now.since_ms(started);
         if leads.is_empty() {
             return Outcome { query, results: Vec::new(), withheld, coverage, elapsed_ms };
@@ -146,7 +164,18 @@ impl Peer {
                 withheld.push(Withheld { view, reason, can_be_asked });
                 continue;
             }
+            matching.push((lead, standing, published));
+        }
+        matching.sort_by_key(|(lead, ..)| lead.own_place);
+        let (mut found, mut cutoff) = (Vec::new(), Cutoff::new(specification.top));
+        for (lead, standing, published) in matching {
+            let summary = lead.summary.body();
+            let is_in_order = lead.own_place.is_some() && standing == ranking::stated_for_anyone(summary);
+            if is_in_order && cutoff.is_reached() {
+                continue;
+            }
             let points = if is_contested { ranker.points(summary, &standing) } else { 0 };
+            cutoff.points.extend(is_in_order.then_some(points));
             found.push(((Reverse(points), ranking::tie_break(&seed, summary)), lead, standing, published));
         }
         found.sort_by_key(|(place, ..)| *place);
@@ -168,5 +197,19 @@ impl Peer {
         results.sort_by_key(|found| Reverse(found.score.points));
         drop(ranker);
         Outcome { query, results, withheld, coverage, elapsed_ms }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn scoring_goes_on_through_ties_and_disorder() {
+        let is_reached = |points: &[i64]| Cutoff { top: 2, points: points.to_vec() }.is_reached();
+        for open in [&[][..], &[9], &[9, 8], &[9, 8, 8], &[8, 9, 7]] {
+            assert!(!is_reached(open), "{open:?}");
+        }
+        assert!(is_reached(&[9, 8, 7]) && is_reached(&[9, 8, 8, 7]));
     }
 }

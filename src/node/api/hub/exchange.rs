@@ -73,7 +73,11 @@ pub struct Encoded(String);
 
 impl Encoded {
     pub fn of(value: &impl Serialize) -> Encoded {
-        Encoded(wire::hex(&wire::encode(value)))
+        Encoded::of_cbor(&wire::encode(value))
+    }
+
+    pub fn of_cbor(bytes: &[u8]) -> Encoded {
+        Encoded(wire::hex(bytes))
     }
 
     pub fn decode<T: Serialize + DeserializeOwned>(&self) -> Result<T, Error> {

@@ -57,7 +57,7 @@ impl<'a> Criteria<'a> {
             let is_borne_out = meets_any || (required + self.advert.preferred.len() == 0 && typical >= 2);
             is_borne_out && 2 * typical >= skills.len()
         } else {
-            occupations.iter().any(|held| cosine(held) >= SIMILAR_OCCUPATION)
+            occupations.iter().any(|held| self.is_the_work(&held.skill))
         };
         let has_the_skills = met >= 2 && 3 * met >= 2 * required;
         (does_the_work || has_the_skills || coverage.meeting(occupation).is_some()).then_some(met)
@@ -66,6 +66,14 @@ impl<'a> Criteria<'a> {
     /// How many required skills somebody meets, match or not.
     pub fn met(&self, holdings: &[Holding]) -> usize {
         Coverage::new(holdings, self.vocabulary).count(&self.advert.required).met
+    }
+
+    /// Whether a claim is the job's occupation or a similar one, which alone makes a match.
+    pub fn is_the_work(&self, claim: &SkillId) -> bool {
+        let work = self.work.as_ref().filter(|_| claim.is_occupation());
+        work.is_some_and(|(_, work)| {
+            work.cosine(&Embedding::of_concept(claim, self.vocabulary)) >= SIMILAR_OCCUPATION
+        })
     }
 
     /// The claims that meet something which the job asks for; all of them if it asks for no skill.

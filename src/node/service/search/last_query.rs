@@ -31,12 +31,11 @@ use crate::{
 
 /// Set while there is a last query.
 const HEAD: &str = "last_query/head";
+const ALL: &str = "last_query";
 const REPORT: &str = "last_query/report";
 const QUOTE: &str = "last_query/quote";
 const SCORING: &str = "last_query/scoring";
-const ROWS: &str = "last_query/rank/";
-/// SQLite reads the whole of a larger value whenever it passes it on the way to another setting.
-const PART_BYTES: usize = 900;
+const ROWS: &str = "last_query/rank";
 const ASKED_AT: &str = "last_query_at";
 /// Up to 0.4.0: the whole report, and the summaries of all ranks.
 const EARLIER_REPORT: &str = "last_query";
@@ -59,9 +58,9 @@ impl Row {
         Row { view: Some(summary.body().view()), summary: Some(Envelope(summary.encode())), ..Row::default() }
     }
 
-    pub fn unexplained(one: &Unexplained) -> Row {
+    pub fn unexplained(one: &Unexplained, encoded: Vec<u8>) -> Row {
         let view = Some(one.result.summary.body().view());
-        Row { view, unexplained: Some(Envelope(wire::encode(one))), ..Row::default() }
+        Row { view, unexplained: Some(Envelope(encoded)), ..Row::default() }
     }
 
     fn to_explain(&self) -> Option<Unexplained> {
@@ -94,25 +93,16 @@ impl Row {
 }
 
 fn row_name(rank: usize) -> String {
-    format!("{ROWS}{rank:06}")
+    format!("{ROWS}/{rank:06}")
 }
 
-/// The value that the parts of a setting make up. They come last first.
-fn joined<T: Serialize + DeserializeOwned>(parts: &[(String, Envelope)]) -> Option<T> {
-    let bytes: Vec<u8> = parts.iter().rev().map(|(_, part)| &part.0[..]).collect::<Vec<_>>().concat();
-    wire::decode(&bytes, bytes.len()).ok()
+fn named(name: &str, value: &impl Serialize) -> (String, Vec<u8>) {
+    (name.to_owned(), wire::encode(value))
 }
 
 impl OpenHome {
-    fn set_in_parts(&self, name: &str, value: &impl Serialize) -> Result<(), StoreError> {
-        self.store.remove_between(&format!("{name}/"), &format!("{name}/~"))?;
-        let bytes = wire::encode(value);
-        let mut parts = bytes.chunks(PART_BYTES).enumerate();
-        parts.try_for_each(|(at, part)| self.store.set(&format!("{name}/{at:05}"), &Envelope(part.to_vec())))
-    }
-
-    fn setting_in_parts<T: Serialize + DeserializeOwned>(&self, name: &str) -> Result<Option<T>, StoreError> {
-        Ok(joined(&self.store.settings_under(&format!("{name}/"))?))
+    fn query_value<T: DeserializeOwned>(&self, name: &str) -> Result<Option<T>, StoreError> {
+        Ok(self.store.query_values(name)?.first().and_then(|(_, bytes)| wire::decode_kept(bytes).ok()))
     }
 
     /// Keeps a search for `knack score show` and `knack inquiry send`. If the disk refuses, the query is still answered.
@@ -133,8 +123,7 @@ impl OpenHome {
             outcome.withheld.iter().filter_map(|withheld| withheld.can_be_asked.as_deref()).map(Row::of),
         );
         let remember = || {
-            self.store_query(report, rows, &wire::hex(&wire::encode(&outcome.query)), now())?;
-            self.set_in_parts(SCORING, &scoring)?;
+            self.store_query(report, rows, &wire::hex(&wire::encode(&outcome.query)), scoring, now())?;
             self.forget_feedback()?;
             self.store.flush()
         };
@@ -149,6 +138,7 @@ impl OpenHome {
         report: &mut SearchReport,
         mut rows: Vec<Row>,
         quote: &str,
+        scoring: Option<&Scoring>,
         asked: Timestamp,
     ) -> Result<(), StoreError> {
         for result in &mut report.results {
@@ -163,12 +153,14 @@ impl OpenHome {
         head.fetched.clear();
         head.withheld.iter_mut().for_each(|row| row.reason.clear());
         [EARLIER_REPORT, EARLIER_SUMMARIES].into_iter().try_for_each(|name| self.store.remove(name))?;
-        self.store.remove_between(ROWS, &format!("{ROWS}~"))?;
-        (1..).zip(&rows).try_for_each(|(rank, row)| self.set_in_parts(&row_name(rank), row))?;
-        self.store.set(HEAD, &true)?;
-        self.set_in_parts(REPORT, &serde_json::to_string(&head).unwrap_or_default())?;
-        self.set_in_parts(QUOTE, &quote)?;
+        let report = serde_json::to_string(&head).unwrap_or_default();
+        let mut values = vec![named(REPORT, &report), named(QUOTE, &quote), named(SCORING, &scoring)];
+        values.extend((1..).zip(&rows).map(|(rank, row)| named(&row_name(rank), row)));
+        let revision = self.store.revision();
+        self.store.replace_query_values(ALL, values)?;
         self.store.set(ASKED_AT, &asked)?;
+        self.store.mute_since(revision);
+        self.store.set(HEAD, &true)?;
         self.store.inquiries.sweep_by(self.query_retention_end(&head)?)
     }
 
@@ -190,19 +182,19 @@ impl OpenHome {
     pub(crate) fn convert_earlier_query(&self) -> Result<(), StoreError> {
         let Some((mut report, rows)) = self.earlier_query()? else { return Ok(()) };
         let asked = self.asked_at(&report)?;
-        self.store_query(&mut report, rows, "", asked)?;
+        self.store_query(&mut report, rows, "", None, asked)?;
         self.store.flush_erased()
     }
 
     fn query_rows(&self) -> Result<Vec<(usize, Row)>, StoreError> {
-        let rank = |name: &str| name.strip_prefix(ROWS)?.split('/').next()?.parse::<usize>().ok();
-        let parts = self.store.settings_under::<Envelope>(ROWS)?;
-        let rows = parts.chunk_by(|one, next| rank(&one.0) == rank(&next.0)).rev();
-        Ok(rows.filter_map(|parts| Some((rank(&parts.first()?.0)?, joined(parts)?))).collect())
+        let row = |(name, bytes): (String, Vec<u8>)| {
+            Some((name.rsplit('/').next()?.parse().ok()?, wire::decode_kept(&bytes).ok()?))
+        };
+        Ok(self.store.query_values(ROWS)?.into_iter().filter_map(row).collect())
     }
 
     fn quote(&self) -> Result<String, StoreError> {
-        Ok(self.setting_in_parts(QUOTE)?.unwrap_or_default())
+        Ok(self.query_value(QUOTE)?.unwrap_or_default())
     }
 
     fn results_of<'a>(
@@ -211,7 +203,7 @@ impl OpenHome {
     ) -> Result<Vec<Candidate>, StoreError> {
         let quote = self.quote()?;
         let mut results: Vec<Candidate> = rows.clone().filter_map(|row| row.result(&quote)).collect();
-        if let Some(scoring) = self.setting_in_parts::<Option<Scoring>>(SCORING)?.flatten() {
+        if let Some(scoring) = self.query_value::<Option<Scoring>>(SCORING)?.flatten() {
             results.extend(self.explain(&scoring, rows.filter_map(Row::to_explain).collect()));
             results.sort_by_key(|result| result.rank);
         }
@@ -220,7 +212,7 @@ impl OpenHome {
 
     /// The last query without its results.
     pub(crate) fn last_query_head(&self) -> Result<Option<SearchReport>, StoreError> {
-        Ok(self.setting_in_parts::<String>(REPORT)?.and_then(|text| serde_json::from_str(&text).ok()))
+        Ok(self.query_value::<String>(REPORT)?.and_then(|text| serde_json::from_str(&text).ok()))
     }
 
     pub(crate) fn last_query(&self) -> Result<Option<SearchReport>, StoreError> {
@@ -240,7 +232,7 @@ impl OpenHome {
                 (report, rank.checked_sub(1).and_then(|at| rows.into_iter().nth(at)))
             }
             (None, Some(mut head)) => {
-                let row = self.setting_in_parts::<Row>(&row_name(rank))?;
+                let row = self.query_value::<Row>(&row_name(rank))?;
                 head.results = self.results_of(row.iter())?;
                 (head, row)
             }
@@ -278,7 +270,7 @@ impl OpenHome {
     ) -> Result<(), StoreError> {
         if let Some((mut report, rows)) = self.earlier_query()? {
             let asked = self.asked_at(&report)?;
-            self.store_query(&mut report, rows, "", asked)?;
+            self.store_query(&mut report, rows, "", None, asked)?;
         }
         for (rank, mut row) in self.query_rows()? {
             let view = row.result("").and_then(|result| erased(&result));
@@ -293,7 +285,8 @@ impl OpenHome {
                 (row.view, row.summary, row.unexplained) = (None, None, None);
             }
             if view.is_some() || loses_summary {
-                self.set_in_parts(&row_name(rank), &row)?;
+                let name = row_name(rank);
+                self.store.replace_query_values(&name, vec![named(&name, &row)])?;
             }
         }
         Ok(())

@@ -3,8 +3,9 @@
 use knackmesh_protocol::{
     growth::Holding,
     peer::{Coverage, Found, Outcome, Proof, Ranked, Scoring},
-    ranking::{Ranker, Standing},
+    ranking::{self, Ranker, Standing},
     skill::Tier,
+    wire,
 };
 use serde::{Deserialize, Serialize};
 
@@ -28,7 +29,24 @@ use crate::{
 pub(super) struct Unexplained {
     rank: usize,
     presentation: String,
+    /// Its `standing` is empty if the claims count as the summary states them, which halves most rows.
     pub result: Ranked,
+}
+
+impl Unexplained {
+    fn new((rank, mut result): (usize, Ranked)) -> Self {
+        if result.standing == ranking::stated_for_anyone(result.summary.body()) {
+            result.standing.clear();
+        }
+        Unexplained { rank, presentation: presentation(&result.proof), result }
+    }
+
+    fn into_parts(mut self) -> ((usize, String), Ranked) {
+        if self.result.standing.is_empty() {
+            self.result.standing = ranking::stated_for_anyone(self.result.summary.body());
+        }
+        ((self.rank, self.presentation), self.result)
+    }
 }
 
 impl OpenHome {
@@ -42,8 +60,7 @@ impl OpenHome {
     }
 
     pub(super) fn explain(&self, scoring: &Scoring, results: Vec<Unexplained>) -> Vec<Candidate> {
-        let (places, ranked): (Vec<_>, _) =
-            results.into_iter().map(|one| ((one.rank, one.presentation), one.result)).unzip();
+        let (places, ranked): (Vec<_>, _) = results.into_iter().map(Unexplained::into_parts).unzip();
         let results: Vec<Found> = scoring.explain(ranked, &self.vocabulary, &self.identity.root);
         let (query, coverage) = (scoring.query.clone(), Coverage::default());
         let outcome = Outcome { query, results, withheld: Vec::new(), coverage, elapsed_ms: 0 };
@@ -70,31 +87,31 @@ impl OpenHome {
         let count = ranked.len();
         report.withheld.iter_mut().filter_map(|row| row.rank.as_mut()).for_each(|rank| *rank += count);
         let is_match = self.matches_among(&ranked, &scoring, advert);
-        let unexplained = |(rank, result): (usize, Ranked)| Unexplained {
-            rank,
-            presentation: presentation(&result.proof),
-            result,
-        };
-        let all: Vec<Unexplained> = (1..).zip(ranked).map(unexplained).collect();
+        let all: Vec<Unexplained> = (1..).zip(ranked).map(Unexplained::new).collect();
         let has_presented = |one: &Unexplained| matches!(one.result.proof, Proof::Presented(_));
         report.results =
             self.explain(&scoring, all.iter().filter(|one| has_presented(one)).cloned().collect());
         self.erasures.filter(&mut report);
-        let row = |one: &Unexplained| {
-            if has_presented(one) { Row::of(&one.result.summary) } else { Row::unexplained(one) }
+        let encoded: Vec<Vec<u8>> = all.iter().map(wire::encode).collect();
+        let row = |(one, bytes): (&Unexplained, &Vec<u8>)| {
+            if has_presented(one) {
+                Row::of(&one.result.summary)
+            } else {
+                Row::unexplained(one, bytes.clone())
+            }
         };
-        self.remember_rows(&mut report, all.iter().map(row).collect(), outcome, Some(&scoring));
+        self.remember_rows(&mut report, all.iter().zip(&encoded).map(row).collect(), outcome, Some(&scoring));
 
         let mut explained = std::mem::take(&mut report.results).into_iter().peekable();
-        let entry = |(one, is_match): (&Unexplained, bool)| {
+        let entry = |((one, bytes), is_match): ((&Unexplained, &Vec<u8>), bool)| {
             let content = match explained.next_if(|candidate| candidate.rank == one.rank) {
                 Some(candidate) => EntryContent::Explained(Box::new(without_statement(candidate))),
                 None if has_presented(one) || !is_match => return None,
-                None => EntryContent::Unexplained(Encoded::of(one)),
+                None => EntryContent::Unexplained(Encoded::of_cbor(bytes)),
             };
             is_match.then(|| Entry { view: one.result.summary.body().view().to_string(), content })
         };
-        let entries = all.iter().zip(is_match).filter_map(entry).collect();
+        let entries = all.iter().zip(&encoded).zip(is_match).filter_map(entry).collect();
         Listing { report, entries, ranked: count, scoring: Some(Encoded::of(&scoring)) }
     }
 
@@ -103,6 +120,9 @@ impl OpenHome {
         let criteria = Criteria::new(advert, &self.vocabulary);
         let ranker = Ranker::new(&scoring.query, &self.vocabulary, scoring.time);
         let is_match = |one: &Ranked| {
+            if one.standing.iter().any(|claim| criteria.is_the_work(&claim.skill)) {
+                return true;
+            }
             let summary = one.summary.body();
             let holding = |standing: &Standing| {
                 let tier =
