@@ -84,10 +84,10 @@ use self::database::{Database, Form};
 pub use self::erasure::Erasure;
 pub use self::item_table::ItemReader;
 pub use self::postings::KeptPosting;
-pub use self::saved_jobs::scores::{LastSearch, RankedMatch, Verdict};
 pub use self::saved_jobs::applications::{
     Application as JobApplication, Applications as JobApplications, Milestone,
 };
+pub use self::saved_jobs::scores::{LastSearch, RankedMatch, Verdict};
 pub use self::saved_jobs::{Match, MatchFacts};
 pub use self::snapshot::parts_folder;
 pub use self::trends::Origin;

@@ -35,7 +35,16 @@ impl Hiring {
         let hiring = Hiring { _hub: hub, firm, welder };
         hiring.save(9, &["--keep", "30"]);
         hiring.firm.json(&["job", "saved", "post", "1"]);
-        let sent = hiring.welder.run(&["job", "apply", JOB, "--send", "--name", NAME, "--contact", "wanda@example.org"]);
+        let sent = hiring.welder.run(&[
+            "job",
+            "apply",
+            JOB,
+            "--send",
+            "--name",
+            NAME,
+            "--contact",
+            "wanda@example.org",
+        ]);
         assert!(sent.stderr.contains("at most 40 days"), "{sent:?}");
         assert_eq!(hiring.ends(), date(40));
         assert_eq!(hiring.status(), "applied");
@@ -94,9 +103,16 @@ fn only_her_agreement_extends_retention_and_an_erasure_request_still_ends_it() {
     let agree = |day| welder.run(&["inquiry", "extend", "1", "--agree", "--until", &date(day)]);
     assert!(agree(225).stderr.contains("no open request"));
     for day in [30, 366] {
-        assert!(firm.run(&["inquiry", "extend", "1", "--until", &date(day)]).stderr.contains("the day must be"));
+        assert!(
+            firm.run(&["inquiry", "extend", "1", "--until", &date(day)]).stderr.contains("the day must be")
+        );
     }
-    firm.json(&["inquiry", "message", "1", &format!("I agree that you keep my application until {}.", date(300))]);
+    firm.json(&[
+        "inquiry",
+        "message",
+        "1",
+        &format!("I agree that you keep my application until {}.", date(300)),
+    ]);
     firm.json(&["inquiry", "interview", "1", "--at", &format!("{} 10:00+00:00", date(45))]);
     assert_eq!((hiring.ends(), hiring.status()), (date(40), "interview".into()));
 

@@ -12,7 +12,7 @@ limits! {
     /// How long a mark or note on somebody who is no match any more is kept.
     CANDIDATE_MARK_TTL_MS: u64 = 15_552_000_000;
     /// The text of an applicant's CV that is shown beside the list: about 20 pages.
-    CV_TEXT_BYTES_MAX: usize = 65_536;
+    CV_SHOWN_BYTES_MAX: usize = 65_536;
     /// How long one listing of candidates goes on reading CVs. The next listing reads the rest.
     CV_READING_MS: u64 = 3_000;
     /// Message templates of one home.

@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use knackmesh_protocol::{
     credential::{cv::CvFormat, import::Form},
-    limits::{CV_READING_MS, CV_TEXT_BYTES_MAX},
+    limits::{CV_READING_MS, CV_SHOWN_BYTES_MAX},
     vocabulary::Vocabulary,
 };
 use tokio::time::Instant;
@@ -128,7 +128,7 @@ fn read(bytes: &[u8], vocabulary: &Vocabulary) -> CvReading {
     let skills = stated
         .filter(|one| !one.is_guess)
         .filter_map(|one| Some((one.skill?, one.sentence.unwrap_or(one.name))));
-    let shown = (0..=CV_TEXT_BYTES_MAX.min(document.text.len()))
+    let shown = (0..=CV_SHOWN_BYTES_MAX.min(document.text.len()))
         .rev()
         .find_map(|end| document.text.get(..end))
         .unwrap_or_default();

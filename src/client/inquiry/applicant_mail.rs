@@ -82,7 +82,14 @@ impl Inquiries<'_> {
     }
 
     /// In the language of the workspace's owner.
-    async fn applicant_mail(&self, one: &Unreached, own: &OrganisationProfile, to: &str, url: &str, token: &str) -> Result<Mail, Error> {
+    async fn applicant_mail(
+        &self,
+        one: &Unreached,
+        own: &OrganisationProfile,
+        to: &str,
+        url: &str,
+        token: &str,
+    ) -> Result<Mail, Error> {
         let team = self.client.workspace().team().await?;
         let language = team.owners().find_map(|owner| Language::of_tag(&owner.language)).unwrap_or_default();
         let news = match &one.news {

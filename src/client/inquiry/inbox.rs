@@ -7,7 +7,7 @@ use crate::{
         inquiry::{
             inbox::{
                 Conversation, ConversationPage, ConversationQuery, GetConversation, ListConversations,
-                ListPeopleOutside, ListTemplates,  PageConversations, SetTemplate, Template,
+                ListPeopleOutside, ListTemplates, PageConversations, SetTemplate, Template,
             },
             interview::{AnswerInterview, GetCalendar, Interview, Proposal, ProposeInterview},
             kept_reply::{ForgetReply, GetKeptReply, KeepReply, KeptReply},

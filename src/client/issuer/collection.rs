@@ -268,7 +268,7 @@ impl Wallet<'_> {
         }
         // The lists are files, so the store does not signal a revocation.
         if pass.repeats() && !collected.is_empty() {
-            self.client.call(&Wake {}).await?;
+            self.client.call(&Wake { conversations: Vec::new(), is_for_node: true }).await?;
         }
         Ok(())
     }

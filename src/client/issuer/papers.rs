@@ -428,6 +428,6 @@ fn failed(cause: impl ToString) -> Error {
 
 /// Any organisation writes in the hub's name, so its words must not lead anywhere.
 pub(crate) fn is_unfit_to_relay(text: &str) -> bool {
-    text.len() > HEADER_VALUE_BYTES_MAX || ["://", "www."].iter().any(|mark| text.to_lowercase().contains(mark))
+    text.len() > HEADER_VALUE_BYTES_MAX
+        || ["://", "www."].iter().any(|mark| text.to_lowercase().contains(mark))
 }
-

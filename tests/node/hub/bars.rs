@@ -28,7 +28,14 @@ fn reports_tell_an_employer_from_its_impostor_whose_requests_end_with_the_bar() 
     let did = |home: &Knack| text(&home.status()["did"]);
     hub.json(&["hub", "organisation", &did(&employer), "--confirm", "--name", "Sample Foundry"]);
     for (number, sender, job) in [("1", &employer, "Analyst"), ("2", &impostor, "Buyer")] {
-        sender.json(&["inquiry", "organisation", "--name", "Sample Foundry", "--contact", "jobs@example.org"]);
+        sender.json(&[
+            "inquiry",
+            "organisation",
+            "--name",
+            "Sample Foundry",
+            "--contact",
+            "jobs@example.org",
+        ]);
         contact(sender, &member, job);
         member.json(&["hub", "report", "--inquiry", number, "--ground", "spam"]);
     }

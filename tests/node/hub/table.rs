@@ -447,8 +447,15 @@ async fn everything_arrives(column: Column) -> Result<(), Error> {
         has_letter(&person, application, "Thank you for applying").await?
     );
     arrives!(story, "last message", has_letter(&person, application, "The job is taken").await?);
-    arrives!(story, "decision", person.jobs().applications().await?[0].status == Some(ApplicationStatus::NotSelected));
-    let day = until!("request to extend", person.inquiry().retention(received).await?.and_then(|one| one.requested));
+    arrives!(
+        story,
+        "decision",
+        person.jobs().applications().await?[0].status == Some(ApplicationStatus::NotSelected)
+    );
+    let day = until!(
+        "request to extend",
+        person.inquiry().retention(received).await?.and_then(|one| one.requested)
+    );
     story.seen.insert("request to extend");
     person.inquiry().agree_to_extension(received, day).await?;
     arrives!(story, "assignment", person.team().status("").await?.places[0].member.is_some());
@@ -464,7 +471,11 @@ async fn everything_arrives(column: Column) -> Result<(), Error> {
     let organisation = story.begin(ORGANISATION).await;
     arrives!(story, "holder's message", has_letter(&organisation, sent, "Friday").await?);
     arrives!(story, "accepted interview", interview_is(&organisation, sent, Step::Accepted).await?);
-    arrives!(story, "agreement to extend", organisation.inquiry().retention(sent).await?.is_some_and(|one| one.until == end_of(day)));
+    arrives!(
+        story,
+        "agreement to extend",
+        organisation.inquiry().retention(sent).await?.is_some_and(|one| one.until == end_of(day))
+    );
     organisation.inquiry().cancel_interview(sent, 1, "").await?;
     arrives!(story, "agreement", organisation.team().status("").await?.row.state == State::Complete);
     story.end(ORGANISATION, organisation).await;

@@ -110,7 +110,10 @@ impl Browser {
     /// Where a link leads.
     #[track_caller]
     pub fn target(&self, words: &str) -> String {
-        self.url.join(self.page[self.named("a", words)].get("href").unwrap_or_default()).expect("a link").into()
+        self.url
+            .join(self.page[self.named("a", words)].get("href").unwrap_or_default())
+            .expect("a link")
+            .into()
     }
 
     pub fn text(&self) -> String {

@@ -14,7 +14,8 @@ const HIRED: usize = 8;
 const STAYS: usize = 13;
 const WITHDRAWS: usize = 6;
 const TITLE: &str = "Canteen Cook";
-const ADVERT: &str = "Canteen Cook\nLocation: Leeds, United Kingdom\n\nRequirements:\n- use cooking techniques\n";
+const ADVERT: &str =
+    "Canteen Cook\nLocation: Leeds, United Kingdom\n\nRequirements:\n- use cooking techniques\n";
 
 fn date(day: u64) -> String {
     Availability::from_now(world::START.plus_ms(day * 86_400_000)).to_string()
@@ -23,7 +24,10 @@ fn date(day: u64) -> String {
 /// Posts the job with the form's defaults, and returns the link of Apply on the board.
 pub fn post(desk: &mut Browser) -> String {
     desk.fill("Job advert", ADVERT).press("Read the advert").press("Save and find matches");
-    desk.follow("Post this job").sees(&format!("{RECRUITER} Change it")).fill("Closing date", &date(70)).proceed();
+    desk.follow("Post this job")
+        .sees(&format!("{RECRUITER} Change it"))
+        .fill("Closing date", &date(70))
+        .proceed();
     let link = Browser::open("https://localhost:8443/jobs").follow(TITLE).target("Apply");
     let mut phone = Browser::open(&link);
     phone.fill("Your name", &name(VISITOR)).fill("E-mail or phone", &address(VISITOR));
@@ -67,13 +71,19 @@ impl Association {
         self.advance_to(55);
         let mut desk = self.messages();
         for applicant in [HIRED, VISITOR] {
-            desk.follow(&name(applicant)).fill("Day", &date(60)).fill("Time", "10:00").press("Send the proposal");
+            desk.follow(&name(applicant))
+                .fill("Day", &date(60))
+                .fill("Time", "10:00")
+                .press("Send the proposal");
         }
         self.visitor_reads(&format!("invites you to an interview: {} 10:00", date(60)));
         desk.follow(&name(STAYS)).sees(&format!("For details, write to {}", address(VISITOR)));
         desk.fill("Keep until", &date(380)).press("Ask for consent");
         self.opens_news(HIRED).follow(TITLE).press("Accept this time").sees("Interview confirmed");
-        self.opens_news(STAYS).follow(TITLE).press("Yes, keep it").sees("I agree that you keep my application");
+        self.opens_news(STAYS)
+            .follow(TITLE)
+            .press("Yes, keep it")
+            .sees("I agree that you keep my application");
 
         self.advance_to(60);
         desk.follow(&name(HIRED)).sees("Interview confirmed");

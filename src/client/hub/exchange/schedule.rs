@@ -139,7 +139,8 @@ impl Schedule {
     pub fn apply(&mut self, ChannelChanges { inquiries, channels }: ChannelChanges, now: Instant) {
         let changed = BTreeMap::from_iter(inquiries);
         let is_changed = |inquiry: &Option<Id>| inquiry.is_some_and(|id| changed.contains_key(&id));
-        let before = self.channels.extract_if(.., |(_, inquiry), _| is_changed(inquiry)).collect();
+        let keys: Vec<_> = self.channels.keys().filter(|(_, inquiry)| is_changed(inquiry)).cloned().collect();
+        let before = keys.iter().filter_map(|key| self.channels.remove_entry(key)).collect();
         self.insert(channels, before, now);
         for (inquiry, has_message) in changed {
             if let Some(state) =

@@ -139,7 +139,8 @@ impl OpenHome {
     /// Ends the conversations of those who applied or said yes, and were not hired.
     pub(super) fn close_applications(&mut self, job: u64) -> Result<(), Error> {
         let entries = self.pipeline(job, None)?.entries.into_values();
-        let waiting = entries.filter(|one| one.was_accepted && one.candidate.milestone != Some(Milestone::Hired));
+        let waiting =
+            entries.filter(|one| one.was_accepted && one.candidate.milestone != Some(Milestone::Hired));
         self.decide(&waiting.flat_map(|one| one.open).collect::<Vec<_>>(), Decision::Closed, "").map(drop)
     }
 
