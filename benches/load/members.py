@@ -1,0 +1,67 @@
+"""Seeded sample members. They join over HTTPS as in `protocol/spec/hub.md`, so any release can host them."""
+
+import random
+import time
+from pathlib import Path
+from typing import Any
+
+import cbor2
+from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PrivateKey
+from homes import Browser, Home
+
+TITLES = ["accountant", "cook", "electrician", "receptionist", "welder"]
+OCCUPATIONS = 500
+LEASE_MS = 7 * 86_400_000
+Record = dict[str, Any]
+
+
+def occupations(home: Home) -> list[Record]:
+    """ESCO occupations with their skills, the most frequent first."""
+    ids = (Path(__file__).parents[2] / "protocol/occupations/ids.txt").read_text().split()
+    names = TITLES + [f"http://data.europa.eu/esco/occupation/{one}" for one in ids]
+    return [home.json("skill", "show", name) for name in names[:OCCUPATIONS]]
+
+
+def content(draw: random.Random, trades: list[Record]) -> Record:
+    """An occupation by Zipf's law, 3 to 22 of its skills, and an area near Bremen."""
+    [trade] = draw.choices(trades, [1 / (rank + 1.7) for rank in range(len(trades))])
+    skills = trade["essential"] + trade["optional"]
+    labels = {one["uri"]: one["label"] for one in [trade, *draw.choices(skills, k=draw.randint(3, 22))]}
+    levels = {uri: draw.randint(2, 4) for uri in labels}
+    levels[f"urn:knackmesh:area:{draw.randint(710, 716)}-{draw.randint(592, 610)}"] = 1
+    return {
+        "claims": [{"skill": uri, "level": level, "tier": "claimed"} for uri, level in levels.items()],
+        "headline": ", ".join(labels.values()).encode()[:190].decode(errors="ignore").rsplit(", ", 1)[0],
+        "terms": {"region": "DE", "languages": ["de"]},
+    }
+
+
+def sign(key: Ed25519PrivateKey, domain: str, statement: Record) -> Record:
+    body = cbor2.dumps(statement, canonical=True)
+    return {"body": body, "signature": key.sign(f"knackmesh/1 {domain}\0".encode() + body)}
+
+
+def ask(site: Browser, request: object) -> Record:
+    while True:
+        answer = dict(cbor2.loads(site.send("/hub/1", cbor2.dumps(request, canonical=True), "application/cbor")[1]))
+        if answer != {"denied": "busy"}:
+            assert "denied" not in answer, answer
+            return answer
+        time.sleep(1)
+
+
+def join(site: Browser, code: str, count: int, trades: list[Record]) -> None:
+    draw = random.Random(7)
+    for number in range(count):
+        if number % 500 == 0:
+            info = ask(site, "info")["info"]
+        key = Ed25519PrivateKey.from_private_bytes(draw.randbytes(32))
+        view, hub, now = key.public_key().public_bytes_raw(), info["address"]["node"], int(time.time() * 1000)
+        lease = {"view": view, "sequence": now - 1, "issued": now, "expires": now + LEASE_MS, "reach": {"direct": hub}}
+        lease |= {"content": content(draw, trades), "present": "ask", "consent": bytes(32)}
+        tombstone = {"view": view, "ceiling": now, "issued": now, "until": now + LEASE_MS}
+        for action in (
+            {"open": {"code": code, "node": hub[:-32] + view}},
+            {"deposit": {"leases": [sign(key, "summary", lease)], "tombstones": [sign(key, "tombstone", tombstone)]}},
+        ):
+            ask(site, {"order": sign(key, "hub", {"signer": view, "hub": hub, "challenge": info["challenge"], "action": action})})
