@@ -8,7 +8,7 @@ use super::{
     labels::Labels,
     marks::{self, Proof, stroke},
     parts::{self, Names},
-    requirements,
+    places, requirements,
     view::{FILTERS, ORDERS, View},
     words::{Language, Translate},
 };
@@ -51,7 +51,13 @@ impl Matrix<'_> {
         let nearer = DISTANCES
             .into_iter()
             .filter(|km| advert.town.is_some() && self.draft.distance_km.is_none_or(|most| *km < most));
-        let nearer = nearer.map(|km| (km.to_string(), language.with("desk-within", [("km", km.into())])));
+        let nearer = nearer.map(|km| {
+            (
+                km.to_string(),
+                language
+                    .with("desk-within", [("distance", places::length(language, km, advert.town).into())]),
+            )
+        });
         let careers = CareerStage::ALL.map(|stage| (stage.to_string(), marks::career(language, stage)));
         let milestones: &[_] = match self.view.stage() {
             Stage::Shortlist => &[Milestone::Interview, Milestone::Offer, Milestone::Hired],
@@ -205,7 +211,7 @@ impl Matrix<'_> {
                     }
                 }
                 @if advert.town.is_some() {
-                    td.far role="cell" { @if let Some(km) = profile.and_then(|profile| profile.distance_km) { "~" (km) " km" } }
+                    td.far role="cell" { @if let Some(km) = profile.and_then(|profile| profile.distance_km) { "~" (places::length(language, km, advert.town)) } }
                 }
                 @if !advert.required.is_empty() {
                     td.has role="cell" { @if let Some(profile) = profile { b.all[profile.met() == profile.required.len()] { (profile.met()) "/" (profile.required.len()) } } }

@@ -1,6 +1,9 @@
 //! A saved job's screen: its candidates, stage by stage.
 
-use knackmesh_protocol::{limits::SAVED_JOB_MATCHES_MAX, place::Within};
+use knackmesh_protocol::{
+    limits::SAVED_JOB_MATCHES_MAX,
+    place::{self, Within},
+};
 use maud::{Markup, html};
 
 use super::{
@@ -273,7 +276,8 @@ fn nobody(site: &Site, language: Language, job: &SavedJob, stage: Stage, is_conn
             p { (language.with("hire-farther", [("people", job.farther_away.into())])) }
             form.actions method="post" action={ "/hire/" (job.number) "/search" } {
                 @if let Some(km) = [50, 100, Within::KM_MAX].into_iter().find(|km| Some(*km) > job.distance_km) {
-                    button name="distance" value=(km) { (language.with("hire-widen", [("km", km.into())])) }
+                    @let distance = places::length(language, km, job.town.as_deref().and_then(|label| place::find(label).found()));
+                    button name="distance" value=(km) { (language.with("hire-widen", [("distance", distance.into())])) }
                 }
                 button name="distance" value="any" { (language.say("hire-widen-any")) }
             }

@@ -131,7 +131,7 @@ hire-farther = { $people ->
     [one] 1 Person passt, wohnt aber weiter weg.
    *[other] { $people } Personen passen, wohnen aber weiter weg.
 }
-hire-widen = Im Umkreis von { $km } km suchen
+hire-widen = Im Umkreis von { $distance } suchen
 hire-widen-any = Ohne Umkreis suchen
 hire-searched = Zuletzt gesucht: { $when }. Knack sucht weiter, solange es läuft.
 hire-not-searched = Für diese Stelle wurde noch nicht gesucht.
@@ -328,7 +328,7 @@ desk-meets = Erfüllt mind. { $n }
 desk-meets-all = Erfüllt alle { $n }
 desk-proof-certificate = Hat Nachweis
 desk-proof-verified = Hat bestätigten Nachweis
-desk-within = Bis { $km } km
+desk-within = Bis { $distance }
 desk-sort = Reihenfolge
 desk-sort-best = Beste zuerst
 desk-sort-new = Neue zuerst

@@ -131,7 +131,7 @@ hire-farther = { $people ->
     [one] 1 person fits but lives farther away.
    *[other] { $people } people fit but live farther away.
 }
-hire-widen = Search within { $km } km
+hire-widen = Search within { $distance }
 hire-widen-any = Search at any distance
 hire-searched = Last searched: { $when }. Knack keeps looking while it runs.
 hire-not-searched = This job has not been searched yet.
@@ -328,7 +328,7 @@ desk-meets = Meets { $n } or more
 desk-meets-all = Meets all { $n }
 desk-proof-certificate = Has a certificate
 desk-proof-verified = Has a verified one
-desk-within = Within { $km } km
+desk-within = Within { $distance }
 desk-sort = Order
 desk-sort-best = Best first
 desk-sort-new = New first
