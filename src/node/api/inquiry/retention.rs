@@ -152,13 +152,13 @@ methods! {
     AgreeToExtension "retention.agree" { number: u64, until: Availability } -> InquiryReport
         => |home, p| home.agree_to_extension(p.number, p.until);
     /// Sets the employer's period for requests about a job.
-    SetKeepDays "retention.set_keep_days" { numbers: Vec<u64>, days: u32 } -> () where Computer, Internal
+    SetKeepDays "retention.set_keep_days" { numbers: Vec<u64>, days: u32 } -> () where Computer
         => |home, p| home.set_keep_days(&p.numbers, p.days);
     /// The earliest first.
-    ListExpiring "retention.expiring" {} -> Vec<Expiring> where Computer, Internal => |home, _| home.expiring();
+    ListExpiring "retention.expiring" {} -> Vec<Expiring> where Computer => |home, _| home.expiring();
     /// Until when an employer may keep anything that the owner has answered.
-    GetLastRetention "retention.last" {} -> Option<Timestamp> where Internal => |home, _| home.last_retention();
-    ListUnreached "retention.unreached" {} -> Vec<Unreached> where Computer, Internal => |home, _| home.unreached();
+    GetLastRetention "retention.last" {} -> Option<Timestamp> => |home, _| home.last_retention();
+    ListUnreached "retention.unreached" {} -> Vec<Unreached> where Computer => |home, _| home.unreached();
     SettleApplicantMail "retention.settle_mail" { inquiry: u64, letters: usize, mail: ApplicantMail } -> ()
         where Computer, Internal => |home, p| home.settle_applicant_mail(&p);
     /// Asks a hub whether it e-mails a member about messages; `None` without a mailbox.
