@@ -11,7 +11,7 @@ use self::{
     Place::{BesideCommand, Command, Node, Phone, Workspace},
     Visit::{Change, Opening, Poll},
     scheduler::{Duty, duty},
-    waking::Wake::{Asked, Conversations, Exchange, Interval, Mail, Peers, Served, Store, Summaries},
+    waking::Wake::{Asked, Conversations, Exchange, Mail, Peers, Served, Store, Summaries},
 };
 pub(crate) use self::{
     retries::{Retries, Retry},
@@ -57,8 +57,8 @@ const DUTIES: &[Duty] = &[
     duty!("signing" [Node, Phone(Opening)] seconds(3600), [] => |pass| pass.client.hub().sign_for_present_hubs()),
     duty!("memberships" [Node, Phone(Opening)] seconds(5 * 60), [Store] => |pass| pass.client.hub().tend_hubs(pass)),
     // Well within the age that verifiers accept.
-    duty!("certificate status" [Node, Phone(Opening)] seconds(6 * 3600), [Interval] => |pass| pass.client.wallet().refresh_collected(pass)),
-    duty!("presented status" [Node, Workspace] seconds(6 * 3600), [Interval] => |pass| pass.client.hiring().refresh_presented()),
+    duty!("certificate status" [Node, Phone(Opening)] seconds(6 * 3600), [Store] => |pass| pass.client.wallet().refresh_collected(pass)),
+    duty!("presented status" [Node, Workspace] seconds(6 * 3600), [Store] => |pass| pass.client.hiring().refresh_presented(pass)),
     duty!("directories" [Node, Workspace, Command, Phone(Poll)] seconds(60), [Exchange, Store] => |pass, state| pass.client.associations().pass(pass, state)),
     duty!("copies" [Node, Command, Phone(Opening)] seconds(5), [Store] => |pass, state| pass.client.wallet().copies_pass(pass, state)),
     duty!("series" [Node, Command, Phone(Change)] seconds(2), [Store, Asked] => |pass, state| pass.client.hub().series_pass(pass, state)),

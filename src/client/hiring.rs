@@ -6,8 +6,8 @@ mod export;
 pub mod finding;
 mod upkeep;
 
-use crate::api::search::proof::RefreshProofs;
 pub use crate::api::search::proof::{ClaimProof, Verification};
+use crate::api::search::proof::{HasPresentations, RefreshProofs};
 use std::collections::BTreeMap;
 
 use knackmesh_protocol::{id::Id, key::PublicKey, limits::LETTER_TEXT_BYTES_MAX};
@@ -161,7 +161,11 @@ impl Hiring<'_> {
     }
 
     /// Fetches the status of what candidates presented, so that it stays verified.
-    pub(crate) async fn refresh_presented(self) -> Result<(), Error> {
+    pub(crate) async fn refresh_presented(self, pass: &mut crate::duties::Pass<'_>) -> Result<(), Error> {
+        if !self.client.call(&HasPresentations {}).await? {
+            return Ok(());
+        }
+        pass.again();
         self.client.call_if_known(&RefreshProofs { job: None }).await.map(drop)
     }
 

@@ -23,7 +23,7 @@ pub use crate::api::workforce::{JoinedReport, SurveyCode, SurveyReport};
 use crate::{
     api::{
         Code, Error, Reply, Request, SurveyOrder, SurveyReply,
-        workforce::{FollowSurvey, RefreshSurveys},
+        workforce::{FollowSurvey, HasJoinedSurveys, RefreshSurveys},
     },
     readers::job_file::usual_level,
 };
@@ -105,6 +105,9 @@ impl Workforce<'_> {
 
     /// Sends surveyors the skills that they lack.
     pub(crate) async fn refresh_consents(self, pass: &mut crate::duties::Pass<'_>) -> Result<(), Error> {
+        if !self.client.call(&HasJoinedSurveys {}).await? {
+            return Ok(());
+        }
         // A credential can expire or be revoked without a change of the store.
         pass.again_in(std::time::Duration::from_secs(6 * 3600));
         let refreshed = self.client.call(&RefreshSurveys {}).await.map(drop);

@@ -116,7 +116,7 @@ impl Store {
 
     #[doc(hidden)]
     pub fn schedule_sweep(&self, at: Timestamp) -> Result<(), StoreError> {
-        self.set(DUE, &at)
+        self.set_muted(DUE, &at)
     }
 
     /// Commits and rewrites the file. `secure_delete` zeroes a deleted row, but not the stale copies that an earlier

@@ -359,6 +359,13 @@ impl Store {
         self.changes().saturating_sub(self.database.muted.load(std::sync::atomic::Ordering::Relaxed))
     }
 
+    /// Writes a setting on which no duty depends, and so wakes none.
+    #[doc(hidden)]
+    pub fn set_muted<T: Serialize>(&self, name: &str, value: &T) -> Result<(), StoreError> {
+        let revision = self.revision();
+        self.set(name, value).map(|()| self.mute_since(revision))
+    }
+
     /// Takes the changes since `revision` out of [`Store::revision`], since no duty depends on them.
     #[doc(hidden)]
     pub fn mute_since(&self, revision: u64) {

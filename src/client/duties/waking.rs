@@ -29,8 +29,6 @@ const HOST_INTERVAL: Duration = Duration::from_secs(15 * 60);
 /// A reason for a pass. Unless it says "at once", the pass waits for the duty's next interval.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Wake {
-    /// Every interval.
-    Interval,
     /// At once: there is something to send or fetch.
     Exchange,
     /// At once: the same in single conversations of a workspace.
@@ -60,7 +58,6 @@ pub(crate) struct Events {
 impl Wake {
     fn has_happened(self, seen: &Events, new: &Events) -> bool {
         let watched = |Events { node, edits, host }: &Events| match self {
-            Wake::Interval => [0; 3],
             Wake::Exchange => [node.changed, node.asked, node.connected],
             Wake::Conversations => [node.conversations, 0, 0],
             Wake::Mail => [node.codes, node.mail_at.map_or(u64::MAX, |at| at.unix_ms()), 0],
@@ -70,7 +67,7 @@ impl Wake {
             Wake::Summaries => [node.summaries, *host, 0],
             Wake::Served => [node.served, 0, 0],
         };
-        self == Wake::Interval || watched(seen) != watched(new)
+        watched(seen) != watched(new)
     }
 }
 

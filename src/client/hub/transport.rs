@@ -153,13 +153,9 @@ impl Hubs<'_> {
         action: Action,
     ) -> Result<Response, Error> {
         let own = self.membership_at(&hub.node).await?;
-        let target = Target::new(
-            hub,
-            own.as_ref(),
-            self.gateways().await?,
-            action.may_be_proxied(),
-            self.client.tenancy.is_some(),
-        );
+        let gateways = if self.is_host(&hub.node) { Vec::new() } else { self.gateways().await? };
+        let target =
+            Target::new(hub, own.as_ref(), gateways, action.may_be_proxied(), self.client.tenancy.is_some());
         let is_about_mailbox =
             matches!(action, Action::Status | Action::Deposit { .. } | Action::Reply { .. });
         let cached = self.client.contacts.recent().sessions.get(&hub.node).copied();
@@ -261,6 +257,10 @@ impl Hubs<'_> {
     }
 
     async fn membership_at(&self, node: &NodeId) -> Result<Option<Membership>, Error> {
+        // A workspace is an employer at its hub.
+        if self.is_host(node) {
+            return Ok(None);
+        }
         Ok(self.memberships().await?.into_iter().find(|one| one.hub.node == *node))
     }
 

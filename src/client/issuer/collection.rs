@@ -255,9 +255,9 @@ impl Wallet<'_> {
 
     /// Fetches the status of collected certificates.
     pub(crate) async fn refresh_collected(&self, pass: &mut Pass<'_>) -> Result<(), Error> {
-        let collected = Vec::from_iter(
-            self.collections().await.unwrap_or_default().into_iter().filter_map(|one| one.credential),
-        );
+        let collections = self.collections().await;
+        let collected =
+            Vec::from_iter(pass.or_retry(collections).into_iter().filter_map(|one| one.credential));
         for id in &collected {
             if let Some(credential) =
                 self.export(id).await.ok().and_then(|text| Credential::parse(&text).ok())
@@ -268,6 +268,7 @@ impl Wallet<'_> {
         }
         // The lists are files, so the store does not signal a revocation.
         if pass.repeats() && !collected.is_empty() {
+            pass.again();
             self.client.call(&Wake { conversations: Vec::new(), is_for_node: true }).await?;
         }
         Ok(())

@@ -32,6 +32,8 @@ methods! {
         => |home, p| home.follow_survey(p);
     /// Sends changed skills to the surveyors. Returns the number of consents that were renewed.
     RefreshSurveys "workforce_refresh" {} -> usize where Computer, Internal => |home, _| home.refresh_surveys().await;
+    HasJoinedSurveys "workforce_has_joined" {} -> bool where Computer, Internal
+        => |home, _| home.store.joined_surveys().map(|all| !all.is_empty());
 }
 
 /// What a name in a staff export is a name of.

@@ -15,7 +15,7 @@ impl OpenHome {
     }
 
     pub(crate) fn backed_up(&self) -> Answer {
-        self.store.set("backed_up", &now())?;
+        self.store.set_muted("backed_up", &now())?;
         Ok(Reply::BackedUp)
     }
 }

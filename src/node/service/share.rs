@@ -237,7 +237,7 @@ impl OpenHome {
         }
         let mut uploaded: UploadedLists = self.store.setting(&lists_setting(&hub))?.unwrap_or_default();
         uploaded.extend(lists.into_iter().map(|(name, digest)| (name, (digest, now()))));
-        Ok(self.store.set(&lists_setting(&hub), &uploaded)?)
+        Ok(self.store.set_muted(&lists_setting(&hub), &uploaded)?)
     }
 
     /// Takes over what was ended at the hub, and makes due what the hub has lost.

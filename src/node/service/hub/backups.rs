@@ -146,11 +146,12 @@ impl OpenHome {
         let Some(log) = &mut self.backups.log else { return false };
         if let Some((next, result)) = &log.writing {
             let Some(written) = result.result_within(Duration::ZERO) else { return true };
-            let mut table = self.store.mailboxes();
+            let (mut table, revision) = (self.store.mailboxes(), self.store.revision());
             let noted = written.and_then(|()| {
                 log.hub.note_logged(&mut table, *next).map_err(io::Error::other)?;
                 table.commit().map_err(io::Error::other)
             });
+            self.store.mute_since(revision);
             let since = log.failure.take().map(|(since, _)| since);
             if let Err(error) = noted {
                 if since.is_none() {
