@@ -1,4 +1,4 @@
-//! How long an employer keeps an application, and what its applicant reads. The two are members of a hub, and run no node.
+//! How long an employer keeps an application, and what its applicant reads. The two are members of a hub, and take turns.
 
 use std::fs;
 
@@ -7,8 +7,9 @@ use serde_json::Value;
 
 use crate::{
     consent::holding,
-    harness::{Knack, text, world},
+    harness::{Knack, text, until, world},
     hub::fixture,
+    notices::titles,
 };
 
 const JOB: &str = "Welder";
@@ -32,9 +33,11 @@ impl Hiring {
             member.json(&["hub", "use", &fixture::address(&hub)]);
         }
         firm.json(&["inquiry", "organisation", "--name", "Sample Works", "--contact", "jobs@example.org"]);
-        let hiring = Hiring { _hub: hub, firm, welder };
+        let mut hiring = Hiring { _hub: hub, firm, welder };
         hiring.save(9, &["--keep", "30"]);
         hiring.firm.json(&["job", "saved", "post", "1"]);
+        hiring.welder.up(&[]);
+        until("she knows the job", || (titles(&hiring.welder, "role") == [JOB]).then_some(()));
         let sent = hiring.welder.run(&[
             "job",
             "apply",
@@ -45,6 +48,7 @@ impl Hiring {
             "--contact",
             "wanda@example.org",
         ]);
+        hiring.welder.stop();
         assert!(sent.stderr.contains("at most 40 days"), "{sent:?}");
         assert_eq!(hiring.ends(), date(40));
         assert_eq!(hiring.status(), "applied");

@@ -266,8 +266,8 @@ fn an_associations_first_year() {
             Vec::from_iter((first..=last).step_by(23))
         );
     }
-    // The nurse was hired on day 10, the applicants were told on day 70, and one agreed to stay through day 380.
-    assert_eq!(guild.days_of(RECRUITER, "deleted soon"), [176, 236, 367]);
+    // Erasures are due on days 190, 250 and 380. Warnings begin at midnight, and the test's days at 9:00.
+    assert_eq!(guild.days_of(RECRUITER, "deleted soon"), [175, 235, 366]);
     assert_eq!(guild.days_of(RECRUITER, "waits for you"), [10, 400]);
     assert_eq!(guild.mail.sent().len(), 125, "no e-mail is sent twice");
 }

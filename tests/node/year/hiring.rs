@@ -106,7 +106,7 @@ impl Association {
         self.advance_to(251);
         assert_eq!(self.held(), [STAYS]);
         // Her mailbox has outlasted 180 idle days.
-        self.opens_news(HIRED).sees("Hired").sees("Ended the conversation");
+        self.opens_news(HIRED).sees("Hired").follow(TITLE).sees("Ended the conversation");
         self.advance_to(380);
         assert_eq!(self.held(), [STAYS]);
         self.advance_to(381);

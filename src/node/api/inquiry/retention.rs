@@ -9,7 +9,9 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use super::InquiryReport;
-use crate::api::{Code, method::methods, rfc3339, schemas};
+use crate::api::{Code, jobs::PostingOptions, method::methods, rfc3339, schemas};
+
+const DAY_MS: u64 = 24 * 3600 * 1000;
 
 impl Code {
     /// A retention period or the day of an extension is out of bounds.
@@ -89,16 +91,15 @@ impl Retention {
     /// The day that a request names by default: 180 days more, and at most a year from now.
     #[doc(hidden)]
     pub fn usual_extension(&self) -> Availability {
-        use crate::{api::jobs::PostingOptions, service::publication::consent::kept_until};
         let latest = knackmesh_protocol::retention::latest_day(crate::clock::now());
-        Availability::from_now(kept_until(self.until, PostingOptions::KEEP_DAYS)).min(latest)
+        Availability::from_now(self.until.plus_ms(u64::from(PostingOptions::KEEP_DAYS) * DAY_MS)).min(latest)
     }
 
     /// From when recruiters are warned. It is the start of a day, so that one e-mail covers that day's conversations.
     #[doc(hidden)]
     pub fn warning_at(end: Timestamp) -> Timestamp {
         let at = end.minus_ms(knackmesh_protocol::limits::RETENTION_WARNING_MS);
-        at.minus_ms(at.unix_ms() % (24 * 3600 * 1000))
+        at.minus_ms(at.unix_ms() % DAY_MS)
     }
 }
 
