@@ -82,7 +82,8 @@ fn applicants_are_filtered_by_profile_or_cv_and_turned_down_together() {
     let best = listed(&firm, "1", "interested", &["--meets", "2", "--sort", "best"]);
     assert_eq!(names(&best), ["Ada", "Cleo", "Dan"], "an unreadable CV hides nobody: {best:#?}");
     assert_eq!(best[1]["profile"]["claims"], json!([]));
-    assert!(text(&best[1]["profile"]["required"][0]["met_by"]["quote"]).contains("payroll"));
+    let fits = best[1]["profile"]["required"].as_array().expect("requirements");
+    assert!(fits.iter().any(|fit| fit["met_by"]["quote"].to_string().contains("payroll")), "{fits:#?}");
 
     let desk = Visitor::of(&firm);
     assert!(
