@@ -93,7 +93,7 @@ impl Matrix<'_> {
         match self.view.stage() {
             Stage::Matches => one.can_be_contacted,
             Stage::Closed | Stage::NotAFit => false,
-            Stage::Interested | Stage::Shortlist => true,
+            Stage::Interested | Stage::Shortlist => one.milestone != Some(Milestone::Hired),
             _ => one.profile.is_some() && self.page.total > 1,
         }
     }
@@ -236,7 +236,7 @@ impl Matrix<'_> {
     }
 
     /// The key to the marks, and what can be done with the selected people. It stays in view.
-    pub fn bar(&self, more: &Markup) -> Markup {
+    pub fn bar(&self) -> Markup {
         let (language, advert, is_matches) =
             (self.cards.language, &self.draft.advert, self.view.stage() == Stage::Matches);
         let hidden = (advert.required.len() + advert.preferred.len()).saturating_sub(COLUMNS_MAX);
@@ -247,9 +247,8 @@ impl Matrix<'_> {
         html! {
             div.below {
                 (key(language, hidden))
-                @if can_select || !more.0.is_empty() {
+                @if can_select {
                     div.bulk {
-                        (more)
                         @if is_matches && strong > 1 {
                             button.as-link name="select" value=(cards::FIRST) title=(language.say("hire-select-best-why")) {
                                 (language.with("hire-select-best", [("people", strong.into())]))

@@ -111,8 +111,6 @@ pub(super) async fn show(site: &Site, number: u64, mut form: Form) -> Outcome {
             application,
         }
     });
-    let exports =
-        html! { @if stage == Stage::Shortlist && recruits { (shortlist::exports(language, Some(number))) } };
     let body = html! {
         @if recruits {
             (head(language, job, &draft, posting.as_ref()))
@@ -158,7 +156,7 @@ pub(super) async fn show(site: &Site, number: u64, mut form: Form) -> Outcome {
                     @if *total > 0 {
                         (matrix.table())
                         (cards::pager(language, &format!("{}&", view.address(&["tab", "page"], &[("tab", stage.as_str())])), (selection.skip, ROWS), *total))
-                        (matrix.bar(&exports))
+                        (matrix.bar())
                     }
                 }
                 @if *total == 0 && view.is_filtered() && job.counts.of(stage) > 0 {
@@ -170,7 +168,10 @@ pub(super) async fn show(site: &Site, number: u64, mut form: Form) -> Outcome {
             @if let Some(details) = details { (details.render()) }
         }
         @if recruits {
-            @if stage == Stage::Shortlist && *total > 0 { p.hint { (language.say("shortlist-file")) " " a href="/shortlist#exports" { (language.say("exports-title")) } } }
+            @if stage == Stage::Shortlist && *total > 0 {
+                p.actions { (shortlist::exports(language, Some(number))) }
+                p.hint { (language.say("shortlist-file")) " " a href="/shortlist#exports" { (language.say("exports-title")) } }
+            }
             @if stage == Stage::Matches && job.filled.is_none() { (search_state(language, job)) }
             form.actions method="post" action={ "/hire/" (number) "/copy" } {
                 @if job.filled.is_none() { button.slim { (language.say("hire-copy")) } }
