@@ -3,7 +3,7 @@
 use std::io::Read;
 
 use knackmesh::{
-    client::hiring::{Contact, JobDraft, SavedJob, Selection, Stage},
+    client::hiring::{Contact, JobDraft, SavedJob, Selection, Stage, Support},
     node::{now, skill_named},
 };
 use knackmesh_protocol::{
@@ -11,6 +11,7 @@ use knackmesh_protocol::{
     id::NodeId,
     key::SecretKey,
     limits::{HUB_GATEWAY_BURST, LEASE_MAX_MS, SAVED_JOB_MATCHES_MAX},
+    skill::{Level, SkillId},
     summary::{Content, Terms},
 };
 use tokio::time::sleep;
@@ -19,7 +20,8 @@ use tracing_subscriber::util::SubscriberInitExt;
 use super::*;
 
 const MINUTE: Duration = Duration::from_secs(60);
-const SKILL: &str = "operate forklift";
+/// The job requires the first, and prefers the others.
+const SKILLS: [&str; 3] = ["operate forklift", "first aid", "carry out wound care"];
 
 /// The counts that the nodes on this thread log.
 struct Work(fs::File);
@@ -53,6 +55,10 @@ fn key(member: u16) -> SecretKey {
     SecretKey::from_seed(*blake3::hash(&member.to_le_bytes()).as_bytes())
 }
 
+fn skills() -> impl Iterator<Item = SkillId> {
+    SKILLS.into_iter().map(|name| skill_named(name, &Vocabulary::standard()).expect("a skill"))
+}
+
 struct Hosted {
     hub: Party,
     operator: Client,
@@ -69,10 +75,10 @@ impl Hosted {
         Ok(Hosted { operator: hub.client(), hub, id, running, workspace })
     }
 
-    async fn restart(mut self) -> Result<Hosted, Error> {
+    async fn restart(mut self, bootstrap: Option<String>) -> Result<Hosted, Error> {
         self.running.stop().await?;
         self.hub.stop().await;
-        self.hub.start(ANY_PORT, None).await;
+        self.hub.start(ANY_PORT, bootstrap).await;
         (self.running, self.workspace) = workspaces::start(&self.hub, &self.id).await?;
         Ok(self)
     }
@@ -94,10 +100,10 @@ impl Hosted {
         }
     }
 
-    async fn publish(&self, member: u16, level: u8) -> Result<(), Error> {
+    /// Publishes a profile with so many of the job's skills.
+    async fn publish(&self, member: u16, count: usize) -> Result<(), Error> {
         let (view, vocabulary) = (key(member), Vocabulary::standard());
-        let claims =
-            [(skill_named(SKILL, &vocabulary).expect("a skill"), level.try_into().expect("a level"))];
+        let claims = Vec::from_iter(skills().take(count).map(|skill| (skill, Level::MAX)));
         let (content, _) =
             Content::draft(&[], &claims, Terms::default(), &vocabulary, &view).expect("a draft");
         self.order(member, |_| Action::Open { code: String::new(), node: NodeId::of(&view.public()) })
@@ -118,7 +124,8 @@ impl Hosted {
         sleep(MINUTE).await;
         let mut advert = Advert::default();
         advert.title = "Driver".to_owned();
-        advert.required = vec![Advert::need(skill_named(SKILL, &Vocabulary::standard()).expect("a skill"))];
+        advert.required = skills().map(Advert::need).collect();
+        advert.preferred = advert.required.split_off(1);
         self.workspace.hiring().save(JobDraft::new(advert)).await
     }
 
@@ -143,17 +150,17 @@ fn views(members: impl IntoIterator<Item = u16>) -> BTreeSet<String> {
 #[virtual_time]
 fn a_job_has_its_best_thousand_and_scores_only_news() {
     counting(async |mut hosted, mut work| {
-        for (members, level) in [(0..1000, 4), (1000..1001, 3), (1001..1010, 1)] {
+        for (members, count) in [(0..1000, 3), (1000..1001, 2), (1001..1010, 1)] {
             for member in members {
-                hosted.publish(member, level).await?;
+                hosted.publish(member, count).await?;
             }
         }
         let job = hosted.save_job().await?;
         assert_eq!((job.partial, job.has_more, work.take("scored")), (false, true, 1010));
-        assert_eq!(hosted.matches().await?, views(0..1000));
+        assert_eq!(&hosted.matches().await? ^ &views(0..1000), views([]));
 
         hosted.workspace.hiring().search(1).await?;
-        hosted = hosted.restart().await?;
+        hosted = hosted.restart(None).await?;
         sleep(40 * MINUTE).await;
         assert!(hosted.workspace.hiring().job(1).await?.searched > job.searched);
         assert_eq!(work.take("job"), 0, "the index is not even queried");
@@ -161,10 +168,21 @@ fn a_job_has_its_best_thousand_and_scores_only_news() {
         let tombstones = Tombstones::sign(&key(0), now().unix_ms(), now(), now().plus_ms(LEASE_MAX_MS));
         hosted.order(0, |_| Action::Withdraw(tombstones)).await?;
         hosted.operator.hub().remove(key(1).public()).await?;
-        hosted.publish(2000, 4).await?;
+        hosted.publish(2000, 3).await?;
         sleep(16 * MINUTE).await;
-        assert_eq!(hosted.matches().await?, views((2..=1000).chain([2000])));
+        assert_eq!(&hosted.matches().await? ^ &views(2..=1000), views([2000]));
         assert!((2..=3).contains(&work.take("scored")), "the newcomer, and those who move up");
+
+        let mut partner = Party::hub(None).await;
+        partner.stop().await;
+        hosted = hosted.restart(partner.address).await?;
+        sleep(MINUTE).await;
+        let job = hosted.workspace.hiring().search(1).await?;
+        assert_eq!(
+            (job.partial, job.counts.matches, work.take("scored")),
+            (true, 1000, 0),
+            "a hub that is cut off"
+        );
         Ok(())
     });
 }
@@ -180,8 +198,7 @@ fn an_edit_a_rating_or_a_day_has_everybody_scored_again() {
         assert_eq!(work.take("scored"), 3);
         let hiring = hosted.workspace.hiring();
         let mut draft = hiring.draft(1).await?;
-        draft.advert.preferred =
-            vec![Advert::need(skill_named("first aid", &Vocabulary::standard()).expect("a skill"))];
+        draft.advert.preferred.pop();
         hiring.edit(1, draft).await?;
         assert_eq!(work.take("scored"), 3);
         hiring
@@ -191,6 +208,39 @@ fn an_edit_a_rating_or_a_day_has_everybody_scored_again() {
         assert_eq!(work.take("scored"), 3);
         sleep(world::DAY + 60 * MINUTE).await;
         assert_eq!(work.take("scored"), 3);
+        Ok(())
+    });
+}
+
+#[test]
+#[virtual_time]
+fn a_revocation_has_only_those_with_proofs_scored_again() {
+    counting(async |hosted, mut work| {
+        let (mut party, workspace) = (Party::new(), &hosted.workspace);
+        party.start(ANY_PORT, None).await;
+        party.join(hosted.hub.address.as_ref().expect("an address")).await;
+        let mut certificate = Certificate::new("Sample Person", "person@example.org", "Forklift basics");
+        (certificate.skills, certificate.level) = (vec![SKILLS[0].to_owned()], Some(Level::MAX));
+        let (pickup, person) = (workspace.issuer().create_pickup(certificate).await?, party.client());
+        person.wallet().collect(&pickup.code.expect("a code")).await?;
+        sleep(5 * MINUTE).await;
+        let mut publish = Publish::default();
+        publish.proofs_from = Some(vec!["all".to_owned()]);
+        assert_eq!(person.publication().publish(publish).await?.proofs, 1);
+        hosted.publish(0, 3).await?;
+        assert_eq!(hosted.save_job().await?.counts.matches, 2);
+        party.stop().await;
+
+        let mut verified = Selection::of(Stage::Matches);
+        verified.filter.proof = Some(Support::Certificate);
+        assert_eq!(workspace.hiring().candidates(1, &verified).await?.candidates.len(), 1);
+        workspace.issuer().revoke_pickup(pickup.row.number, None).await?;
+        sleep(120 * MINUTE).await;
+        work.take("scored");
+        hosted.publish(1, 3).await?;
+        sleep(16 * MINUTE).await;
+        assert!(workspace.hiring().candidates(1, &verified).await?.candidates.is_empty());
+        assert_eq!(work.take("scored"), 2, "she and the newcomer");
         Ok(())
     });
 }
@@ -226,7 +276,7 @@ fn a_message_and_a_screen_cost_the_same_among_many_conversations() {
         let (mut party, workspace) = (Party::new(), &hosted.workspace);
         party.start(ANY_PORT, None).await;
         party.join(hosted.hub.address.as_ref().expect("an address")).await;
-        let (person, claim) = (party.client(), vec![(SKILL.to_owned(), 3.try_into().expect("a level"))]);
+        let (person, claim) = (party.client(), vec![(SKILLS[0].to_owned(), 3.try_into().expect("a level"))]);
         person.wallet().profile(ProfileOrder { terms: None, claim, drop: Vec::new() }).await?;
         person.publication().publish(Publish::default()).await?;
         hosted.save_job().await?;
