@@ -44,13 +44,7 @@ impl FromStr for SkillId {
     type Err = NotASkillId;
 
     fn from_str(s: &str) -> Result<Self, NotASkillId> {
-        let rest = ["http://", "https://", "urn:"].iter().find_map(|scheme| s.strip_prefix(scheme));
-        let printable = s.bytes().all(|b| b.is_ascii_graphic() && !b"\"<>\\^`{|}".contains(&b));
-        if rest.is_some_and(|r| !r.is_empty()) && printable && s.len() <= SKILL_ID_BYTES_MAX {
-            Ok(SkillId(s.to_owned()))
-        } else {
-            Err(NotASkillId(s.chars().take(80).collect()))
-        }
+        SkillId::try_from(s.to_owned())
     }
 }
 
@@ -58,9 +52,27 @@ impl TryFrom<String> for SkillId {
     type Error = NotASkillId;
 
     fn try_from(s: String) -> Result<Self, NotASkillId> {
-        s.parse()
+        let rest = ["http://", "https://", "urn:"].iter().find_map(|scheme| s.strip_prefix(scheme));
+        if rest.is_some_and(|r| !r.is_empty())
+            && s.len() <= SKILL_ID_BYTES_MAX
+            && s.bytes().all(|b| IN_URI[usize::from(b)])
+        {
+            Ok(SkillId(s))
+        } else {
+            Err(NotASkillId(s.chars().take(80).collect()))
+        }
     }
 }
+
+/// Whether an id may have each byte. A search decodes thousands of ids.
+static IN_URI: [bool; 256] = {
+    let (mut table, mut byte) = ([false; 256], b'!');
+    while byte <= b'~' {
+        table[byte as usize] = !matches!(byte, b'"' | b'<' | b'>' | b'\\' | b'^' | b'`' | b'{' | b'|' | b'}');
+        byte += 1;
+    }
+    table
+};
 
 impl From<SkillId> for String {
     fn from(id: SkillId) -> String {

@@ -359,18 +359,18 @@ pub mod bytes {
 
 /// Lower-case hexadecimal digits, two a byte.
 pub fn hex(bytes: &[u8]) -> String {
-    let digit = |half: u8| b"0123456789abcdef"[usize::from(half)];
+    let digit = |half: u8| half + if half < 10 { b'0' } else { b'a' - 10 };
     let pairs: Vec<[u8; 2]> = bytes.iter().map(|b| [digit(b >> 4), digit(b & 15)]).collect();
     String::from_utf8(pairs.into_flattened()).unwrap_or_default()
 }
 
 /// The bytes that hexadecimal digits stand for; `None` for anything else.
 pub fn unhex(digits: &str) -> Option<Vec<u8>> {
-    let digit = |b: u8| char::from(b).to_digit(16).and_then(|n| u8::try_from(n).ok());
-    let pairs = digits.as_bytes().chunks(2);
-    pairs
-        .map(|pair| if let [high, low] = pair { Some(digit(*high)? << 4 | digit(*low)?) } else { None })
-        .collect()
+    // Two passes without branches, which the compiler vectorises.
+    let (pairs, rest) = digits.as_bytes().as_chunks::<2>();
+    let is_hex = digits.bytes().fold(rest.is_empty(), |all, b| all & b.is_ascii_hexdigit());
+    let value = |b: u8| (b & 15) + 9 * (b >> 6);
+    is_hex.then(|| pairs.iter().map(|&[high, low]| value(high) << 4 | value(low)).collect())
 }
 
 #[cfg(test)]
@@ -381,6 +381,15 @@ mod tests {
     use serde::Deserialize;
 
     use super::*;
+
+    #[test]
+    fn every_byte_is_read_from_hexadecimal_in_either_case() {
+        let bytes: Vec<u8> = (0..=u8::MAX).collect();
+        let digits = bytes.iter().map(|byte| format!("{byte:02x}")).collect::<Vec<_>>().concat();
+        assert_eq!(hex(&bytes), digits);
+        assert_eq!([unhex(&digits), unhex(&digits.to_uppercase())], [Some(bytes.clone()), Some(bytes)]);
+        assert!(["0", "0g", "+1", "é", "@0"].iter().all(|text| unhex(text).is_none()));
+    }
 
     #[derive(Debug, PartialEq, Serialize, Deserialize)]
     #[serde(deny_unknown_fields)]

@@ -216,13 +216,14 @@ impl Job {
 
     /// Further claims by which somebody is a candidate, the most telling of each kind first.
     pub(super) fn reach(&self, vocabulary: &Vocabulary) -> Vec<SkillId> {
+        // A search through a hub reads its query twice, and popular titles are asked for again.
+        static RECENT: Memo<Vec<SkillId>> = Memo::new(64);
+        let key = format!("{} {} {self:?}", vocabulary.digest(), vocabulary.weights());
+        RECENT.get(&key, || self.compute_reach(vocabulary))
+    }
+
+    fn compute_reach(&self, vocabulary: &Vocabulary) -> Vec<SkillId> {
         let work = self.work(vocabulary);
-        // Hundreds of common skills have no row of their own, and every job is compared with them.
-        static OF_LABELS: Memo<Embedding> = Memo::new(1 << 11);
-        let cosine_of = |id: &SkillId, label: &str| match Embedding::has_row(id) {
-            true => work.cosine(&Embedding::of_concept(id, vocabulary)),
-            false => work.cosine(&OF_LABELS.get(label, || Embedding::of_text(label))),
-        };
         let mut typical = Vec::new();
         for (place, (id, _)) in self.occupations.iter().enumerate() {
             let Some(occupation) = vocabulary.occupation(id) else { continue };
@@ -231,12 +232,15 @@ impl Job {
             let others =
                 vocabulary.optional(occupation).chain(vocabulary.tools(occupation)).map(|skill| (skill, 0));
             for (skill, bonus) in essential.chain(others) {
-                typical.push((Reverse(cosine_of(&skill.id, &skill.label) + bonus), &skill.id));
+                typical.push((
+                    Reverse(work.cosine(&Embedding::of_concept(&skill.id, vocabulary)) + bonus),
+                    &skill.id,
+                ));
             }
         }
         // ESCO's lists miss some of the skills that people claim most.
         for skill in vocabulary.skills().iter().filter(|skill| skill.is_common()) {
-            let cosine = cosine_of(&skill.id, &skill.label);
+            let cosine = work.cosine(&Embedding::of_concept(&skill.id, vocabulary));
             typical.extend((cosine >= SKILL_COSINE).then_some((Reverse(cosine + 2 * BONUS), &skill.id)));
         }
         typical.sort_unstable();

@@ -205,7 +205,7 @@ impl JobScorer {
         score: &mut Scored,
     ) {
         let Some(words) = &self.words else { return };
-        let phrases = Phrase::of(content, vocabulary);
+        let phrases = Phrase::cached(content, vocabulary);
         if is_explained {
             words.lines(&phrases).for_each(|line| score.add(line));
         } else {

@@ -71,7 +71,7 @@ impl JobScorer {
             (self.points(&claims.collect::<Vec<_>>()), self.requirements.iter().sum::<u64>());
         let mut most = (self.rest + required) * BARE_WORD / 1000;
         if let Some(words) = &self.words {
-            earned += words.points(words.fits(&Phrase::of(content, vocabulary)).into_iter());
+            earned += words.points(words.fits(&Phrase::cached(content, vocabulary)).into_iter());
             if self.unproven == Unproven::Flat {
                 most = self.stated_share + words.most() + required * STATED / SCALE;
             }

@@ -142,6 +142,19 @@ impl Phrase {
         all
     }
 
+    /// The same, cached: a result is scored, explained and banded, and other searches find the same people.
+    pub(super) fn cached(content: &Content, vocabulary: &Vocabulary) -> Arc<[Phrase]> {
+        static RECENT: Memo<Arc<[Phrase]>> = Memo::new(1 << 12);
+        let mut key = blake3::Hasher::new();
+        key.update(&vocabulary.digest().0).update(&vocabulary.weights().to_be_bytes());
+        // Neither a headline nor an id has control characters.
+        key.update(content.headline().as_bytes());
+        for claim in content.claims() {
+            key.update(&[0, claim.level().get()]).update(claim.skill().as_str().as_bytes());
+        }
+        RECENT.get(&key.finalize().to_hex(), || Phrase::of(content, vocabulary).into())
+    }
+
     /// The labels of occupations count as titles too, and those of all claims fill up the keywords.
     /// So nobody loses by keeping their own words to themselves, or by having them in another language.
     pub(in crate::ranking) fn of_parts<'c>(
