@@ -58,6 +58,9 @@ def requests(association: Association, node: Node) -> Figures:
         ("the board", site, "/jobs", jobs),
     ]:
         figures[f"{name}, CPU ms"] = cpu_ms(node, partial(browser.page, path), expected)
+    figures["the first search for a title in a workspace, CPU ms"] = statistics.median(
+        cpu_ms(node, partial(recruiter.post, "/find", skill=title), "Close match", 1) for title in TITLES
+    )
     figures["a title search in a workspace, to the page, CPU ms"] = statistics.mean(
         cpu_ms(node, partial(recruiter.post, "/find", skill=title), "Close match", 3) for title in TITLES
     )

@@ -40,6 +40,7 @@ const printed = (/** @type {Home} */ home, /** @type {string[]} */ ...args) => e
  */
 async function look(page, name) {
   await accessible(page);
+  if (new URL(page.url()).pathname.startsWith("/console")) assert.doesNotMatch(await page.content(), /(your|this) computer|while it runs/i);
   await shot(page, `association-${name}`);
 }
 
@@ -175,6 +176,8 @@ test("a stranger's scam job is reported and taken down, and returns on undo", as
 test("a spamming recruiter is barred, reads why, and returns on undo", async () => {
   const request = (await homes.nurse.ask("inquiry", "inbox")).find((/** @type {{party: {standing: string}}} */ one) => one.party.standing === "confirmed");
   await sheReports(`/inbox/${request.number}`, "Report this message", "Spam");
+  await visit(pages.olga, "/console");
+  assert.match(await pages.olga.locator("li", { hasText: "Spam" }).innerText(), CONFIRMED);
   await task("Reports", review("Spam"), ...decide("Bar the organisation", "Forty messages a day."));
   await sheSees("/inbox", CONFIRMED, false);
   await sheSees("/jobs", /Ward Nurse/, false);
