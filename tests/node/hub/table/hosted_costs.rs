@@ -160,6 +160,7 @@ fn a_job_has_its_best_thousand_and_scores_only_news() {
         assert_eq!(&hosted.matches().await? ^ &views(0..1000), views([]));
 
         hosted.workspace.hiring().search(1).await?;
+        sleep(MINUTE).await;
         hosted = hosted.restart(None).await?;
         sleep(40 * MINUTE).await;
         assert!(hosted.workspace.hiring().job(1).await?.searched > job.searched);
