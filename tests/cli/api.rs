@@ -141,6 +141,13 @@ fn answers_are_as_described_and_as_commands_print_them() {
     theirs.post("saved-jobs/2/delete", json!({}));
     assert_eq!(theirs.call("post", "saved-jobs/1/delete", &json!({})), json!([]));
     theirs.call("post", "message", &json!({ "number": 1, "text": "When?" }));
+    let asked = theirs.post("extend", json!({ "number": 1 }))["retention"]["requested"].take();
+    until("she is asked", || {
+        (own.get(&format!("inbox/{}", number("Medic")))["retention"]["requested"] == asked).then_some(())
+    });
+    let day: knackmesh_protocol::terms::Availability = serde_json::from_value(asked).expect("a day");
+    let agreed = own.post("extend/agree", json!({ "number": number("Medic"), "until": day.to_string() }));
+    assert!(agreed["retention"]["requested"].is_null(), "{agreed}");
     theirs.call("post", "end", &json!({ "number": 1 }));
     for path in own.description["paths"].as_object().expect("paths").clone() {
         let (path, methods) = (path.0.trim_start_matches('/'), path.1);

@@ -215,6 +215,8 @@ fn an_associations_first_year() {
     }
 
     guild.advance_to(3);
+    // One e-mail for the first applicant, and one for all of the next quarter of an hour.
+    (0..2).for_each(|_| drop(guild.mail.read(RECRUITER, "waits for you")));
     assert_eq!(guild.findable(), 20);
     school.fill("Title", "Modern Wound Care").fill("Skills", "wound care");
     school
@@ -268,6 +270,6 @@ fn an_associations_first_year() {
     }
     // Erasures are due on days 190, 250 and 380. Warnings begin at midnight, and the test's days at 9:00.
     assert_eq!(guild.days_of(RECRUITER, "deleted soon"), [175, 235, 366]);
-    assert_eq!(guild.days_of(RECRUITER, "waits for you"), [10, 400]);
-    assert_eq!(guild.mail.sent().len(), 125, "no e-mail is sent twice");
+    assert_eq!(guild.days_of(RECRUITER, "waits for you"), [0, 0, 10, 55, 55, 400]);
+    assert_eq!(guild.mail.sent().len(), 176, "no e-mail is sent twice");
 }

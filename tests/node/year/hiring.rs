@@ -46,6 +46,7 @@ impl Association {
     }
 
     fn opens_news(&self, member: usize) -> Browser {
+        world::sleep(world::DAY / 24);
         self.sign_in(self.mail.read(&address(member), "waiting for you").link("/app/"), member)
     }
 
@@ -86,6 +87,7 @@ impl Association {
             .sees("I agree that you keep my application");
 
         self.advance_to(60);
+        (0..2).for_each(|_| drop(self.mail.read(RECRUITER, "waits for you")));
         desk.follow(&name(HIRED)).sees("Interview confirmed");
 
         self.advance_to(70);
