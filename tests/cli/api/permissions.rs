@@ -10,12 +10,17 @@ use crate::harness::{Knack, text};
 /// What the first five permissions allow besides GET. Tokens with them exist, so a new kind of power never goes here.
 const POSTS: [(&str, &str); 5] = [
     ("read", "/courses/draft /jobs/draft /jobs/gap /jobs/matches /jobs/path /jobs/show"),
-    ("query", "/jobs/advert /query /query/feedback /saved-jobs /saved-jobs/{number}/search"),
+    (
+        "query",
+        "/jobs/advert /query /query/feedback /saved-jobs /saved-jobs/{number}/copy /saved-jobs/{number}/reopen \
+         /saved-jobs/{number}/search",
+    ),
     (
         "inquire",
         "/conversations/{number}/interview /conversations/{number}/interview/answer /conversations/{number}/interview/calendar \
          /end /extend /inquire /message /saved-jobs/{number}/contact /saved-jobs/{number}/fill /saved-jobs/{number}/note \
-         /saved-jobs/{number}/rate /saved-jobs/{number}/shortlist /templates",
+         /saved-jobs/{number}/move /saved-jobs/{number}/rate /saved-jobs/{number}/shortlist /saved-jobs/{number}/turn-down \
+         /templates",
     ),
     ("issue", "/issue /issue/batch /pickups /pickups/{number}/resend /pickups/{number}/revoke"),
     (
