@@ -171,9 +171,14 @@ impl Release {
             if wanted(command) {
                 let (mut now, then) = (home.json(&Vec::from_iter(command.split(' '))), &line["printed"]);
                 // A migration adds tables.
-                if let Some(bytes) = now.get_mut("store_bytes") {
-                    assert!(bytes.as_u64() >= then["store_bytes"].as_u64());
-                    bytes.clone_from(&then["store_bytes"]);
+                let workspaces = ["/0/bytes", "/1/bytes", "/2/bytes"]
+                    .into_iter()
+                    .filter(|_| command == "hub workspace list");
+                for path in workspaces.chain(["/store_bytes"]) {
+                    if let Some((bytes, before)) = now.pointer_mut(path).zip(then.pointer(path)) {
+                        assert!(bytes.as_u64() >= before.as_u64());
+                        bytes.clone_from(before);
+                    }
                 }
                 // 0.3.0 counted contacted people as matches too.
                 for path in ["/0/counts", "/job/counts"] {
