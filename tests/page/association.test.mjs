@@ -366,7 +366,7 @@ test("the hub checks a website that two recruiters share, and its board names it
   await eventually(async () => (await proven()).length === 2);
   writeFileSync(`${file}.txt`, ADVERT);
   await colleague.ask("job", "publish", `${file}.txt`, "--until", CLOSING, "--board");
-  const job = await new Visitor(setting, guild.origin).get(found(await board(), /href="(\/jobs\/did:[^"]+)"/));
+  const job = await new Visitor(setting, guild.origin).get(found(await board(), /href="(\/jobs\/\w{11})"/));
   assert.match(job.text, new RegExp(`Sample Hill Clinic.*Confirmed by Sample Guild.*${website.slice("https://".length)}`, "s"));
 });
 
@@ -402,7 +402,7 @@ test("the site shows the association's look, and a logo is never served as it ca
   await eventually(async () => (await reader.get("/logo.png")).status === 200);
   const served = await reader.get("/logo.png");
   assert.ok(served.text.includes("PNG") && !served.text.includes(MARKUP));
-  assert.match((await reader.get("/sitemap.xml")).text, /<loc>https:[^<]+\/jobs\/did:/);
+  assert.match((await reader.get("/sitemap.xml")).text, /<loc>https:[^<]+\/jobs\/\w{11}</);
   await visit(visitor, "/imprint");
   await visitor.getByText(MARKUP).waitFor();
   assert.match((await reader.get("/jobs?q=ward")).text, /Ward Nurse/);

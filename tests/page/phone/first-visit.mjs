@@ -289,7 +289,7 @@ test("from the board a newcomer applies in one visit and at most 6 actions, whil
     await clinic.ask("job", "publish", join(CVS, "advert.txt"), "--town", "Leeds", "--board", "--until", new Date(Date.now() + 20 * 86_400_000).toISOString().slice(0, 10));
     await eventually(async () => (await (await fetch(`${guild.origin}/jobs`)).text()).includes("Staff Nurse"));
   });
-  const [job] = /\/jobs\/[^"]{20,}/.exec(await (await fetch(`${guild.origin}/jobs`)).text()) ?? [];
+  const [job] = /\/jobs\/\w{11}/.exec(await (await fetch(`${guild.origin}/jobs`)).text()) ?? [];
   const before = guild.run("hub", "status").series;
   await visit(guild.origin + job, async (phone) => {
     await phone.look("board-job");
