@@ -183,6 +183,7 @@ impl Association {
             self.sign_in_at_work(self.mail.read(RECRUITER, "waits for you").link("/inbox"), RECRUITER);
         desk.follow(&name(member)).sees("Download CV").follow("Jobs").follow(title).follow("Position filled");
         desk.tick(&name(member)).proceed().sees(&format!("Hired: {}", name(member)));
+        self.mail.read(&address(member), "waiting for you");
     }
 
     fn findable(&self) -> u64 {
@@ -271,5 +272,5 @@ fn an_associations_first_year() {
     // Erasures are due on days 190, 250 and 380. Warnings begin at midnight, and the test's days at 9:00.
     assert_eq!(guild.days_of(RECRUITER, "deleted soon"), [175, 235, 366]);
     assert_eq!(guild.days_of(RECRUITER, "waits for you"), [0, 0, 10, 55, 55, 400]);
-    assert_eq!(guild.mail.sent().len(), 176, "no e-mail is sent twice");
+    assert_eq!(guild.mail.sent().len(), 179, "no e-mail is sent twice");
 }
