@@ -68,7 +68,9 @@ impl Thread {
     pub fn agreed_until(&self, journal: &Journal) -> Timestamp {
         let days = self.messages(false).filter_map(|(letter, text)| {
             let arrival = journal.arrival(letter).plus_ms(INVITATION_CLOCK_SKEW_MAX_MS);
-            let has_failed = journal.failed.contains_key(&letter.id());
+            // One that a hub took may have arrived, although its receipt expired before she came back.
+            let has_failed =
+                journal.failed.contains_key(&letter.id()) && !journal.at_hub.contains_key(&letter.id());
             Step::Agreed.read(text, letter.body().written().min(arrival)).filter(|_| !has_failed)
         });
         days.max().map_or(Timestamp::EPOCH, end_of)
