@@ -225,6 +225,12 @@ for (const [round, way] of WAYS.entries()) {
     await home.getByText("Interview confirmed: Thursday, 1 January 2099").first().waitFor();
     await hers.locator("#interview").getByText("Interview confirmed").waitFor();
     assert.equal(await hers.getByText("The position has been filled.").count(), 0);
+    // The next round would list a hired person last.
+    if (round < WAYS.length - 1) {
+      if (way.width === 360) await user.go(rows.locator(".who button"));
+      await user.press("Undo hire");
+      assert.equal(await page.getByText(`Hired: ${NAME}`).count(), 0);
+    }
     await Promise.all(chromium.contexts().map((/** @type {Context} */ context) => context.close()));
   });
 }

@@ -136,7 +136,7 @@ fn start_pages(
         recruiter: recruiter.home.clone(),
         school: school.home.clone(),
         hub: hub.home.clone(),
-        landing: format!("/hire/{job}"),
+        landing: format!("/hire/{job}?tab=matches"),
         has_begun: false.into(),
         origin,
         site: site.to_owned(),

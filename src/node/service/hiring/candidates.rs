@@ -89,7 +89,8 @@ impl<'a> Comparison<'a> {
             };
             let key = if is_of_matches {
                 let others = self.home.store.saved_jobs().applications_of(&one.view)?;
-                (others.iter().any(|(_, other)| other.milestone == Some(Milestone::Hired)), first, rank)
+                let is_hired = others.iter().any(|(_, other)| other.milestone == Some(Milestone::Hired));
+                (is_hired && !matches!(order, Order::Nearest | Order::Updated), first, rank)
             } else {
                 (
                     false,

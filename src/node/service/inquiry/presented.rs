@@ -28,9 +28,21 @@ fn credentials(disclosure: &Disclosure) -> Vec<Credential> {
 }
 
 impl OpenHome {
+    pub(crate) fn presented_credentials(&self, number: u64) -> Result<Vec<Credential>, Error> {
+        Ok(self
+            .store
+            .inquiries
+            .presented(number)?
+            .map(|(disclosure, _)| credentials(&disclosure))
+            .unwrap_or_default())
+    }
+
     pub(crate) fn presented_texts(&self, number: u64) -> Result<Vec<String>, Error> {
-        let shown = self.store.inquiries.presented(number)?.map(|(disclosure, _)| credentials(&disclosure));
-        Ok(shown.iter().flatten().map(|credential| credential.text().to_owned()).collect())
+        Ok(self
+            .presented_credentials(number)?
+            .iter()
+            .map(|credential| credential.text().to_owned())
+            .collect())
     }
 
     /// The names that the presented credentials state for their issuers.

@@ -140,11 +140,9 @@ impl OpenHome {
             }
             None => {
                 for number in self.store.inquiries.presented_numbers()? {
-                    let shown = self
-                        .presented_texts(number)?
-                        .into_iter()
-                        .filter_map(|text| Credential::parse(&text).ok());
-                    shown.for_each(|credential| consider(&credential, &reader.verifier()));
+                    self.presented_credentials(number)?
+                        .iter()
+                        .for_each(|one| consider(one, &reader.verifier()));
                 }
             }
         }
