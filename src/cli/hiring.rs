@@ -482,7 +482,9 @@ impl TurnDown {
 impl Fill {
     pub async fn run(self, home: &Home, screen: &Screen) -> Outcome {
         let (client, number) = (client(home), self.number.job);
-        let hired = pseudonyms(&client, number, &[Stage::Interested, Stage::Shortlist], self.hired).await?;
+        let hired =
+            pseudonyms(&client, number, &[Stage::Interested, Stage::Shortlist, Stage::Closed], self.hired)
+                .await?;
         let ended = client.hiring().fill(number, self.message.as_deref(), hired).await?;
         print_ended(&ended, screen);
         if let Err(unconfirmed) = super::announced::confirm_withdrawals(&client).await {
@@ -582,7 +584,7 @@ fn print_candidates(candidates: &[Candidate]) {
             claims.filter_map(|claim| Some((claim.proof.as_ref()?, claim.label.as_str()))),
         );
         let is_read = one.profile.as_ref().is_some_and(|profile| !profile.read_from_cv.is_empty());
-        let read = is_read.then(|| "no profile: the skills were read from the CV".to_owned());
+        let read = is_read.then(|| "skills that were read from the CV count too".to_owned());
         let others = one
             .other_jobs
             .iter()

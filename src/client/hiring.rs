@@ -16,7 +16,7 @@ pub use self::export::{Export, Exported};
 use super::{
     Client,
     inquiry::{JobDetails, normalised},
-    jobs::{Advert, Input, OwnPosting},
+    jobs::{Advert, Input, OwnPosting, PostingOptions},
 };
 pub use crate::api::hiring::{
     Candidate, CandidateClaim, CandidatePage, CandidateProfile, CandidateState, Contact, Filter, JobDraft,
@@ -331,7 +331,9 @@ impl Hiring<'_> {
         replaces: Option<PublicKey>,
         board: Option<bool>,
     ) -> Result<OwnPosting, Error> {
-        let posting = self.client.jobs().post_advert_with(advert, replaces, board).await?;
+        let options =
+            update!(PostingOptions { replaces, board, spares_saved_jobs: true, ..PostingOptions::default() });
+        let posting = self.client.jobs().post_advert_as(advert, options).await?;
         self.client.call(&LinkPosting { number, key: posting.key }).await?;
         Ok(posting)
     }

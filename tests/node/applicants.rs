@@ -74,13 +74,15 @@ fn applicants_are_filtered_by_profile_or_cv_and_turned_down_together() {
     let [ada, ben, cleo, dan] = [("Ada", &all[..]), ("Ben", &all[..1]), ("Cleo", &[]), ("Dan", &[])]
         .map(|(name, claims)| person(name, claims, &firm));
     apply(&ada, None, &firm);
-    apply(&ben, None, &firm);
+    apply(&ben, Some(("cv.txt", b"Skills\n- manage payroll\n- Microsoft Excel\n")), &firm);
     apply(&cleo, Some(("cv.txt", CV.as_bytes())), &firm);
     apply(&dan, Some(("cv.pdf", b"%PDF-1.7 cut off")), &firm);
 
     assert_eq!(names(&listed(&firm, "1", "interested", &[])), ["Dan", "Cleo", "Ben", "Ada"]);
     let best = listed(&firm, "1", "interested", &["--meets", "2", "--sort", "best"]);
-    assert_eq!(names(&best), ["Ada", "Cleo", "Dan"], "an unreadable CV hides nobody: {best:#?}");
+    assert_eq!(names(&best), ["Ada", "Cleo", "Ben", "Dan"], "a CV fills the gaps of a profile: {best:#?}");
+    let strict = listed(&firm, "1", "interested", &["--meets", "3", "--career", "senior"]);
+    assert_eq!(names(&strict), ["Dan", "Ada"], "what is unknown hides nobody");
     assert_eq!(best[1]["profile"]["claims"], json!([]));
     let fits = best[1]["profile"]["required"].as_array().expect("requirements");
     assert!(fits.iter().any(|fit| fit["met_by"]["quote"].to_string().contains("payroll")), "{fits:#?}");
@@ -102,7 +104,7 @@ fn applicants_are_filtered_by_profile_or_cv_and_turned_down_together() {
 
     let stranger = firm.run(&["job", "turn-down", "1", &ben.view(), &firm.view()]);
     assert!(stranger.stderr.contains("not a candidate"), "{}", stranger.stderr);
-    assert_eq!(counts(&firm)["unread_applicants"], 4, "nobody was turned down");
+    assert_eq!(counts(&firm)["unread_applicants"], 3, "one was opened, and nobody turned down");
     let command = ["job", "turn-down", "1", &ben.view(), &dan.view(), "--message", "Sorry, {name}: {job}."];
     assert_eq!(firm.json(&command)["ended"].as_array().map(Vec::len), Some(2));
     assert_eq!(firm.json(&command)["ended"], json!([]));
@@ -110,7 +112,7 @@ fn applicants_are_filtered_by_profile_or_cv_and_turned_down_together() {
         assert_eq!(ending(home, "1").matches(&format!("Sorry, {}: Bookkeeper.", home.name)).count(), 1);
     }
     assert_eq!(names(&listed(&firm, "1", "closed", &["--milestone", "rejected"])), ["Dan", "Ben"]);
-    assert_eq!((found("tab=yours"), &counts(&firm)["unread"]), (2, &json!(2)));
+    assert_eq!((found("tab=yours"), &counts(&firm)["unread"]), (2, &json!(1)));
 
     firm.json(&["job", "move", "1", &ada.view(), &cleo.view(), "--to", "interview"]);
     firm.json(&["job", "move", "1", &ada.view(), "--to", "offer"]);
@@ -159,6 +161,9 @@ fn a_hire_is_remembered_by_the_next_job_and_only_totals_outlast_the_retention_pe
     assert_eq!(next[1]["other_jobs"][0]["milestone"], "hired", "the better match is last");
 
     firm.json(&["job", "saved", "reopen", "1"]);
+    firm.json(&["job", "saved", "post", "1"]);
+    let jobs = firm.json(&["job", "saved", "post", "2"]);
+    assert_ne!(text(&jobs[0]["posting"]), text(&jobs[1]["posting"]), "a copy has its own posting");
     assert_eq!(listed(&firm, "1", "closed", &[])[0]["note"], "a close second");
     firm.json(&["job", "contact", "1", &ben.view()]);
     until("he is asked again", || (ben.run(&["inquiry", "show", "3"]).code == Some(0)).then_some(()));

@@ -100,7 +100,7 @@ impl Hiring<'_> {
         Ok(reading)
     }
 
-    /// Reads the CVs of the applicants at a stage who have no profile, as far as the time allows.
+    /// Reads the CVs of the applicants at a stage, as far as the time allows.
     pub(super) async fn read_new_cvs(&self, number: u64, stage: Stage) -> Result<(), Error> {
         let end = Instant::now() + Duration::from_millis(CV_READING_MS);
         for inquiry in self.client.call_if_known(&ListUnreadCvs { number, stage }).await? {

@@ -64,18 +64,20 @@ impl Jobs<'_> {
         replaces: Option<PublicKey>,
         board: Option<bool>,
     ) -> Result<OwnPosting, Error> {
+        self.post_advert_as(advert, update!(PostingOptions { replaces, board, ..PostingOptions::default() }))
+            .await
+    }
+
+    /// The advert's facts are added to `options`.
+    pub(crate) async fn post_advert_as(
+        &self,
+        advert: &Advert,
+        options: PostingOptions,
+    ) -> Result<OwnPosting, Error> {
         let (town, hours, closes) = (advert.town, advert.hours, advert.closes);
         let text = advert.text.clone();
-        let options = update!(PostingOptions {
-            town,
-            hours,
-            closes,
-            replaces,
-            text,
-            board,
-            keep_days: advert.keep_days,
-            ..PostingOptions::default()
-        });
+        let options =
+            update!(PostingOptions { town, hours, closes, text, keep_days: advert.keep_days, ..options });
         self.post_until(vec![Announced::Role(Box::new(advert.role()?))], options)
             .await?
             .pop()

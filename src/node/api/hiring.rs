@@ -457,7 +457,7 @@ pub struct CandidateProfile {
     #[serde(default, skip_serializing_if = "Introduction::is_empty")]
     #[schemars(with = "schemas::Introduction")]
     pub introduction: Introduction,
-    /// For somebody without a profile: what was read from their CV. `required` and `preferred` are then compared with this.
+    /// What was read from their CV besides the claims. It meets the requirements that these do not.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub read_from_cv: Vec<CandidateClaim>,
 }

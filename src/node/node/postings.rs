@@ -84,7 +84,10 @@ impl Node {
         let mut signed = Vec::new();
         for content in contents {
             let is_same = |own: &OwnNotice| {
-                has_title_of(own, &content) && (options.town.is_none() || own.details().town == options.town)
+                has_title_of(own, &content)
+                    && (options.town.is_none() || own.details().town == options.town)
+                    && !(options.spares_saved_jobs
+                        && matches!(self.own.store.saved_jobs().job_of_posting(&own.key()), Ok(Some(_))))
             };
             let edited =
                 own.notices.iter().position(|own| signed.is_empty() && Some(own.key()) == options.replaces);

@@ -36,7 +36,7 @@ pub(crate) const TABLES: &str = "
 
 /// Finds the saved job that was posted under a key.
 pub(super) const JOB_OF_POSTING: &str = "select number from saved_jobs where instr(value, ?1)
-    and exists (select 1 from json_each(saved_jobs.value, '$.postings') where atom = ?1)";
+    and exists (select 1 from json_each(saved_jobs.value, '$.postings') where atom = ?1) order by is_open desc, number desc";
 
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
 #[serde(default)]

@@ -91,7 +91,8 @@ async fn carry_out(site: &Site, view: &View<'_>) -> Result<Option<String>, Error
             return Ok(Some(view.address(&[], &[("moved", &ticked.len().to_string())])));
         }
         ("unhire", _) => {
-            hiring.move_to(number, vec![value.to_owned()], Step::Interested).await.map(|()| String::new())?
+            hiring.move_to(number, vec![value.to_owned()], Step::Interested).await?;
+            return Ok(Some(view.address(&[], &[("unhired", "1")])));
         }
         // A rating hides no applicant.
         ("bad", _) if !view.is_of_matches() => {

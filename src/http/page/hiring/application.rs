@@ -7,12 +7,17 @@ use super::{
     site::{Answer, Outcome, Site},
     words::{Language, Translate},
 };
-use crate::{api::Error, client::hiring::Candidate, files::picture};
+use crate::{
+    api::Error,
+    client::hiring::{Candidate, Milestone},
+    files::picture,
+};
 
 pub(super) async fn render(
     site: &Site,
     language: Language,
     one: Option<&Candidate>,
+    marks_read: bool,
 ) -> Result<Markup, Error> {
     let Some((one, inquiry)) = one.and_then(|one| Some((one, one.inquiry?))) else {
         return Ok(Markup::default());
@@ -21,6 +26,10 @@ pub(super) async fn render(
     let Some(letter) = letters.iter().rfind(|letter| letter.kind == "accepted") else {
         return Ok(Markup::default());
     };
+    // A later message is not shown here, so it stays unread.
+    if marks_read && one.unread && letters.len() == 1 {
+        site.client().inquiry().show(inquiry, false).await?;
+    }
     let message = Headers::read(&letter.text).1;
     let cv = if one.has_cv {
         Some(site.client().hiring().read_cv(inquiry).await.unwrap_or_default())
@@ -33,6 +42,9 @@ pub(super) async fn render(
                 h3 { (language.say("applicants-message")) }
                 @for line in lines(message) { p { (line) } }
                 @if let Some(contact) = &letter.contact { p.soft { (contact) } }
+                @if one.milestone == Some(Milestone::Rejected) && !one.can_be_contacted && letter.contact.is_some() {
+                    p.soft { (language.say("applicants-write-there")) }
+                }
             }
         }
         @if let Some(cv) = cv {

@@ -46,6 +46,15 @@ async fn fill_screen(site: &Site, number: u64, form: &Form) -> Outcome {
     let job = hiring.job(number).await?;
     let waiting = job.counts.contacted + job.counts.interested + job.counts.shortlist;
     let title = language.say("hire-filled");
+    let mut closed = update!(Selection { most: OFFERED_MAX, ..Selection::of(Stage::Closed) });
+    closed.filter.milestone = Some(Milestone::Rejected);
+    let rejected = hiring.candidates(number, &closed).await?.candidates;
+    let is_ticked = |one: &Candidate| form.sent.all("hired").any(|view| view == one.view);
+    let ticks = |people: &[Candidate]| {
+        html! { @for one in people {
+            label.pick { input type="checkbox" name="hired" value=(one.view) checked[is_ticked(one)]; (names.person(language, &one.view)) }
+        } }
+    };
     let body = html! {
         div.head { h1 { (title) ": " (job.title) } p { (language.with("hire-fill-how", [("people", waiting.into())])) } }
         (form.summary())
@@ -55,16 +64,18 @@ async fn fill_screen(site: &Site, number: u64, form: &Form) -> Outcome {
                     legend { (language.say("hire-fill-who")) }
                     p.hint { (language.say("hire-fill-who-hint")) }
                     (form.at("hired"))
-                    @for one in &offered {
-                        label.pick {
-                            input type="checkbox" name="hired" value=(one.view) checked[form.sent.all("hired").any(|view| view == one.view)];
-                            (names.person(language, &one.view))
-                        }
-                    }
+                    (ticks(&offered))
                     label.pick {
                         input type="checkbox" name="nobody" value="yes" checked[!form.sent.get("nobody").is_empty()];
                         (language.say("hire-fill-nobody"))
                     }
+                }
+            }
+            @if !rejected.is_empty() {
+                details open[rejected.iter().any(is_ticked)] {
+                    summary { (language.say("hire-fill-rejected")) }
+                    p.hint { (language.say("hire-fill-rejected-hint")) }
+                    (ticks(&rejected))
                 }
             }
             (form.field("message", "hire-fill-to-others").lines(4))

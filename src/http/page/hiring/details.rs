@@ -111,10 +111,7 @@ impl Details<'_> {
                 }
                 @match (&one.profile, &card) {
                     (Some(profile), _) if profile.claims.is_empty() => {
-                        section {
-                            p.soft { (self.cards.summary(profile)) }
-                            @if !profile.is_blank() { p.soft { (language.say("applicants-from-cv-how")) } }
-                        }
+                        section { p.soft { (self.cards.summary(profile)) } }
                         @if !profile.is_blank() { (self.skills(profile)) }
                     }
                     (Some(profile), Some(card)) => {
@@ -193,6 +190,7 @@ impl Details<'_> {
                     section { h3 { (language.say(name)) } ul.needs { @for fit in fits { li { (self.requirement(fit)) } } } }
                 }
             }
+            @if !profile.read_from_cv.is_empty() { section { p.soft { (language.say("applicants-from-cv-how")) } } }
             @if !others.is_empty() || !words.is_empty() {
                 section {
                     h3 { (language.say(if fits().next().is_some() { "desk-other-skills" } else { "desk-skills" })) }

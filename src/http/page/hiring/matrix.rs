@@ -171,9 +171,13 @@ impl Matrix<'_> {
             .and_then(|profile| profile.introduction.career())
             .map(|stage| marks::career(language, stage));
         let (first, second) = match (&one.name, title) {
-            _ if one.profile.is_some() && profile.is_none() => {
-                (label.clone(), [Some(language.say("hire-no-profile")), None])
-            }
+            _ if one.profile.is_some() && profile.is_none() => (
+                label.clone(),
+                [
+                    one.has_cv.then(|| language.say("applicants-cv-not-compared")),
+                    Some(language.say("hire-no-profile")),
+                ],
+            ),
             (_, title) if profile.is_some_and(|profile| profile.claims.is_empty()) => {
                 (label.clone(), [Some(language.say("applicants-from-cv")), title])
             }

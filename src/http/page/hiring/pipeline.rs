@@ -45,6 +45,11 @@ pub(super) async fn show(site: &Site, number: u64, mut form: Form) -> Outcome {
             form.sent.set("tab", hires.first().map_or(Stage::Closed, |one| one.state.stage()).as_str());
         } else if job.counts.unread_applicants > 0 {
             form.sent.set("tab", Stage::Interested.as_str());
+        } else if job.counts.matches == 0
+            && let Some(stage) =
+                [Stage::Interested, Stage::Shortlist].into_iter().find(|stage| job.counts.of(*stage) > 0)
+        {
+            form.sent.set("tab", stage.as_str());
         }
     }
     let (language, hiring, sent) = (form.language, site.client().hiring(), &form.sent);
@@ -94,7 +99,7 @@ pub(super) async fn show(site: &Site, number: u64, mut form: Form) -> Outcome {
     });
     let authors = site.authors(topics.collect()).await?;
     let issuers = details::unknown_issuers(cards, &names, shown, &view.address(&[], &[])).await?;
-    let application = super::application::render(site, language, shown).await?;
+    let application = super::application::render(site, language, shown, recruits && opened.is_some()).await?;
     let details = shown.map(|one| {
         let row = format!("open:{}", one.view);
         let ticks = sent.all("person").map(|view| ("person", view));
@@ -120,13 +125,13 @@ pub(super) async fn show(site: &Site, number: u64, mut form: Form) -> Outcome {
             div.head { h1 { (job.title) } p { (saved::location(language, job)) } }
         }
         (form.summary())
-        @for name in ["told", "moved"] {
+        @for name in ["told", "moved", "unhired"] {
             @if let Ok(count) = sent.get(name).parse::<usize>() { p.done role="status" { (language.with(&format!("applicants-{name}"), [("people", count.into())])) } }
         }
         @for one in &hires {
             p.done {
                 (language.with("hire-hired", [("who", names.person(language, &one.view).into())])) " "
-                @if let Some(inquiry) = one.inquiry { a href={ "/inbox/" (inquiry) } { (language.say("hire-hired-write")) } }
+                @if let Some(inquiry) = one.inquiry.filter(|_| one.state.stage() != Stage::Closed) { a href={ "/inbox/" (inquiry) } { (language.say("hire-hired-write")) } }
             }
         }
         nav.stages aria-label=(language.say("hire-stages")) {

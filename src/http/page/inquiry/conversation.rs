@@ -175,7 +175,7 @@ impl Conversation<'_> {
                         div.actions {
                             @let is_last = self.form.sent.get("template") == language.say("template-decline");
                             @if is_last { button.main-action name="do" value="write-last" { (language.say("letter-send-last")) } }
-                            button.main-action[!is_last] name="do" value="write" { (language.say("letter-send")) }
+                            button.main-action[!is_last && !proposed.is_some_and(|one| one.can_be_accepted)] name="do" value="write" { (language.say("letter-send")) }
                             (tools)
                         }
                     }

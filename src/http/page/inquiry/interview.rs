@@ -61,7 +61,7 @@ pub(super) fn card(language: Language, number: u64, interview: Option<&Interview
                 h2 { (when(language, one.start, one.minutes, one.offset_minutes)) }
                 @if !one.place.is_empty() { p { (one.place) } }
                 div.actions {
-                    @if is_open && one.can_be_accepted { button name="do" value="accept-time" { (language.say("interview-accept")) } }
+                    @if is_open && one.can_be_accepted { button.main-action name="do" value="accept-time" { (language.say("interview-accept")) } }
                     @if is_to_come && one.state != Step::Proposed {
                         a.button href={ "/inbox/" (number) "/interview.ics" } download {
                             (language.say(if one.state == Step::Accepted { "interview-calendar" } else { "interview-calendar-cancel" }))

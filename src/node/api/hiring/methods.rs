@@ -40,7 +40,7 @@ methods! {
     TurnDown "hiring_turn_down" { number: u64, people: Vec<String>, message: String } -> Vec<u64> where Computer
         => |home, p| home.turn_down(p);
     ReopenJob "hiring_reopen" { number: u64 } -> () where Computer => |home, p| home.reopen_job(p.number);
-    /// The conversations at a stage whose CV stands in for a profile and is not read yet, the latest first.
+    /// The conversations at a stage whose CV is not read yet, the latest first.
     ListUnreadCvs "hiring_unread_cvs" { number: u64, stage: Stage } -> Vec<u64> where Computer
         => |home, p| home.unread_cvs(p.number, p.stage);
     GetCvReading "hiring_cv_reading" { inquiry: u64 } -> Option<CvReading> where Computer

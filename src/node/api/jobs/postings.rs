@@ -47,6 +47,10 @@ pub struct PostingOptions {
     /// keeps the posting's terms, and a new job has [`PostingOptions::KEEP_DAYS`].
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub keep_days: Option<u32>,
+    /// Whether the posting of a saved job is replaced only if `replaces` names it.
+    #[doc(hidden)]
+    #[serde(default)]
+    pub spares_saved_jobs: bool,
 }
 
 impl PostingOptions {

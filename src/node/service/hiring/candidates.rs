@@ -11,6 +11,7 @@ use knackmesh_protocol::{
     key::PublicKey,
     skill::{Level, SkillId, Tier},
     summary::Summary,
+    vocabulary::licence,
 };
 
 use super::{
@@ -43,7 +44,8 @@ struct Comparison<'a> {
     has_withdrawn: &'a dyn Fn(&PublicKey) -> bool,
 }
 
-fn passes(filter: &Filter, facts: &MatchFacts) -> bool {
+/// `unstated` says whether somebody without an area or a career stage passes a filter on it.
+fn passes(filter: &Filter, facts: &MatchFacts, unstated: bool) -> bool {
     let has_proof = match filter.proof {
         Some(Support::Certificate) => facts.has_verified,
         Some(Support::OnRequest) => facts.has_certificate,
@@ -51,8 +53,8 @@ fn passes(filter: &Filter, facts: &MatchFacts) -> bool {
     };
     has_proof
         && facts.met >= filter.meets
-        && filter.within_km.is_none_or(|most| facts.km.is_some_and(|km| km <= most))
-        && filter.career.is_none_or(|stage| facts.career == Some(stage))
+        && filter.within_km.is_none_or(|most| facts.km.map_or(unstated, |km| km <= most))
+        && filter.career.is_none_or(|stage| facts.career.map_or(unstated, |own| own == stage))
 }
 
 impl<'a> Comparison<'a> {
@@ -70,9 +72,11 @@ impl<'a> Comparison<'a> {
             Order::Best | Order::GoodFits if !is_filtered => BTreeMap::new(),
             _ => self.home.store.saved_jobs().match_facts(self.job)?.into_iter().collect(),
         };
-        // A CV that could not be read hides nobody from a filter on skills.
+        // No applicant is hidden for what is not known of her.
         let unknown = MatchFacts { met: filter.meets, ..MatchFacts::default() };
-        entries.retain(|entry| passes(filter, facts.get(&entry.candidate.view).unwrap_or(&unknown)));
+        entries.retain(|entry| {
+            passes(filter, facts.get(&entry.candidate.view).unwrap_or(&unknown), !is_of_matches)
+        });
         let mut keyed = Vec::new();
         for entry in entries {
             let (one, (is_nearby, rank)) = (&entry.candidate, entry.matched.unwrap_or_default());
@@ -183,11 +187,11 @@ impl<'a> Comparison<'a> {
         ))
     }
 
-    /// What the CV of somebody without a profile states.
+    /// What a CV states. Beside a profile it adds no licence, and nothing that the profile has at any level.
     fn cv_claims(&self, entry: &Entry, summary: &Summary) -> Result<Vec<CandidateClaim>, Error> {
-        let lacks_profile =
-            summary.content().claims().iter().any(|claim| claim.skill().as_str() == NO_PROFILE);
-        let Some(inquiry) = retained(&entry.candidate).filter(|_| lacks_profile) else {
+        let has =
+            |skill: &str| summary.content().claims().iter().any(|claim| claim.skill().as_str() == skill);
+        let Some(inquiry) = retained(&entry.candidate).filter(|_| entry.candidate.has_cv) else {
             return Ok(Vec::new());
         };
         let claim = |(skill, words): (SkillId, String)| CandidateClaim {
@@ -199,7 +203,8 @@ impl<'a> Comparison<'a> {
             quote: Some(words),
         };
         let reading: CvReading = self.home.store.inquiries.reading(inquiry)?.unwrap_or_default();
-        Ok(reading.skills.into_iter().map(claim).collect())
+        let adds = |skill: &SkillId| has(NO_PROFILE) || !(licence::is_exact(skill) || has(skill.as_str()));
+        Ok(reading.skills.into_iter().filter(|(skill, _)| adds(skill)).map(claim).collect())
     }
 
     /// A CV rarely states levels, so its skills meet a requirement at any.
@@ -224,8 +229,15 @@ impl<'a> Comparison<'a> {
         let Some((summary, kept)) = self.summary(entry)? else { return Ok(None) };
         let (claims, read_from_cv) =
             (self.claims(reader, entry, &summary)?, self.cv_claims(entry, &summary)?);
-        let compared = if read_from_cv.is_empty() { &claims } else { &read_from_cv };
-        let [required, preferred] = self.criteria.fits(&self.holdings(&summary, &read_from_cv), compared);
+        let mut fits = self.criteria.fits(&holdings(&summary), &claims);
+        if !read_from_cv.is_empty() {
+            let with_cv = self
+                .criteria
+                .fits(&self.holdings(&summary, &read_from_cv), &[&claims[..], &read_from_cv].concat());
+            let pairs = fits.iter_mut().flatten().zip(with_cv.into_iter().flatten());
+            pairs.filter(|(fit, _)| fit.met_by.is_none()).for_each(|(fit, read)| *fit = read);
+        }
+        let [required, preferred] = fits;
         let (explanation, score_lines, band) =
             kept.map(|kept| (kept.terms, kept.lines, kept.facts.band)).unwrap_or_default();
         let content = summary.content();
@@ -298,11 +310,8 @@ impl OpenHome {
 
     pub(crate) fn unread_cvs(&self, job: u64, stage: Stage) -> Result<Vec<u64>, Error> {
         let mut unread = Vec::new();
-        for Head { standing, state, lacks_profile } in
-            self.conversation_index()?.of_job(job, None)?.into_iter().rev()
-        {
-            if lacks_profile
-                && standing.has_cv
+        for Head { standing, state } in self.conversation_index()?.of_job(job, None)?.into_iter().rev() {
+            if standing.has_cv
                 && state.stage() == stage
                 && self.store.inquiries.reading::<serde::de::IgnoredAny>(standing.number)?.is_none()
             {

@@ -1,6 +1,5 @@
 //! Keeps the store's index of sent conversations current, and reads pages from it.
 
-use knackmesh_protocol::application::NO_PROFILE;
 use serde::{Deserialize, Serialize};
 
 use crate::{
@@ -26,7 +25,6 @@ const DELIVERY_RECHECK_MS: u64 = 3_600_000;
 pub(crate) struct Head {
     pub standing: Standing,
     pub state: CandidateState,
-    pub lacks_profile: bool,
 }
 
 /// In the order of `Folder::ALL`.
@@ -74,12 +72,7 @@ impl OpenHome {
                 view,
                 words: &words,
             };
-            let mut claims = thread.summary.iter().flat_map(|summary| summary.body().content().claims());
-            let lacks_profile = claims.any(|claim| claim.skill().as_str() == NO_PROFILE);
-            listing.put(
-                &row,
-                &Head { standing, state: one.stage.unwrap_or(CandidateState::Ended), lacks_profile },
-            )?;
+            listing.put(&row, &Head { standing, state: one.stage.unwrap_or(CandidateState::Ended) })?;
         }
         Ok(listing)
     }
