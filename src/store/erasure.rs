@@ -75,8 +75,8 @@ impl Inquiries {
     #[doc(hidden)]
     pub fn erase(&self, number: u64, mut thread: Thread, at: Timestamp) -> Result<(), StoreError> {
         self.0.execute("delete from presented where number = ?1", [integer(number)])?;
-        for (queued, parcel) in self.outbox()? {
-            if parcel.inquiry == thread.inquiry.id() && (thread.recalled.is_some() || !is_closing(&parcel)) {
+        for (queued, parcel) in self.parcels_of(thread.inquiry.id())? {
+            if thread.recalled.is_some() || !is_closing(&parcel) {
                 self.drop_parcel(queued)?;
             }
         }

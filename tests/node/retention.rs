@@ -103,7 +103,8 @@ fn an_undecided_application_is_announced_closed_and_erased_after_the_employers_p
 #[test]
 #[virtual_time]
 fn only_her_agreement_extends_retention_and_an_erasure_request_still_ends_it() {
-    let hiring @ Hiring { firm, welder, .. } = &Hiring::new();
+    let mut hiring = Hiring::new();
+    let Hiring { firm, welder, .. } = &hiring;
     let agree = |day| welder.run(&["inquiry", "extend", "1", "--agree", "--until", &date(day)]);
     assert!(agree(225).stderr.contains("no open request"));
     for day in [30, 366] {
@@ -126,9 +127,11 @@ fn only_her_agreement_extends_retention_and_an_erasure_request_still_ends_it() {
     assert!(text(&welder.json(&["seen-by"])[0]["until"]).starts_with(&date(226)));
     world::advance(50);
     assert_eq!((hiring.ends(), hiring.status()), (date(226), "interview".into()));
-    welder.json(&["withdraw", "--all"]);
+    // This hub has no site, so a withdrawal needs her node.
+    hiring.welder.up(&[]);
+    hiring.welder.json(&["withdraw", "--all"]);
     assert_eq!(hiring.status(), "withdrawn");
-    assert!(firm.json(&["inquiry", "show", "1"])["erased"].is_string());
+    until("it is erased", || hiring.firm.json(&["inquiry", "show", "1"])["erased"].as_str().map(drop));
 }
 
 #[test]

@@ -115,22 +115,8 @@ impl Inquiries {
     /// The queued messages of one conversation, oldest first.
     #[doc(hidden)]
     pub fn parcels_of(&self, inquiry: Id) -> Result<Vec<(u64, Parcel)>, StoreError> {
-        let sql = "select number, value from parcels where inquiry = ?1
-            union all select number, value from parcels where inquiry is null order by number";
-        let mut parcels: Vec<(u64, Parcel)> = self.0.numbered("parcels", sql, [&inquiry.0[..]])?;
-        parcels.retain(|(_, parcel)| parcel.inquiry == inquiry);
-        Ok(parcels)
-    }
-
-    /// Indexes the messages that were queued before format 10.
-    #[doc(hidden)]
-    pub fn index_parcels(&self) -> Result<(), StoreError> {
-        let sql = "select number, value from parcels where inquiry is null";
-        for (number, parcel) in self.0.numbered::<Parcel>("parcels", sql, [])? {
-            let sql = "update parcels set inquiry = ?2 where number = ?1";
-            self.0.execute(sql, params![integer(number), &parcel.inquiry.0[..]])?;
-        }
-        Ok(())
+        let sql = "select number, value from parcels where inquiry = ?1 order by number";
+        self.0.numbered("parcels", sql, [&inquiry.0[..]])
     }
 
     /// The numbers of the sent inquiries that have news.

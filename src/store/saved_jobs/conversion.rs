@@ -1,4 +1,4 @@
-//! Builds the applications of a home before format 10, which kept their parts in three tables.
+//! Builds the applications of a home before format 10, which kept their parts in three tables, and indexes its outbox.
 
 use std::collections::BTreeMap;
 
@@ -6,12 +6,21 @@ use knackmesh_protocol::{key::PublicKey, time::Timestamp, wire};
 use rusqlite::{Connection, OptionalExtension, params};
 
 use super::applications::{Application, JOB_OF_POSTING, Milestone, person};
-use crate::{Listed, Progress, Thread, decode, natural};
+use crate::{Listed, Parcel, Progress, Thread, decode, natural};
 
 /// Runs in the transaction of the migration. A damaged row is passed over, so that the home still opens.
 pub(crate) fn convert(c: &Connection, from: u32) -> rusqlite::Result<()> {
     if from >= 10 {
         return Ok(());
+    }
+    for row in c.prepare("select number, value from parcels")?.query_map([], |row| row.try_into())? {
+        let (number, value): (i64, Vec<u8>) = row?;
+        if let Ok(parcel) = decode::<Parcel>(&value, "parcels") {
+            c.execute(
+                "update parcels set inquiry = ?2 where number = ?1",
+                params![number, parcel.inquiry.0],
+            )?;
+        }
     }
     // A mark was named `mark/DIGEST/JOB`, and has the first fields of an application.
     c.execute_batch(

@@ -354,9 +354,6 @@ impl Node {
             }
         }
         self.own.ask_to_resend()?;
-        if self.host.is_some() {
-            self.own.store.inquiries.index_parcels()?;
-        }
         self.post.exchange.looked_up.retain(|view, _| watched.contains(view));
         self.post.exchange.watched = watched;
         Ok(())

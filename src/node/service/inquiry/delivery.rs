@@ -28,8 +28,6 @@ use crate::{
 
 /// What is read once for the tracking of any number of conversations.
 pub(crate) struct Outgoing {
-    /// Of each item in the outbox.
-    deadlines: BTreeMap<Id, Timestamp>,
     /// When each employer was last asked for erasure.
     erasures: BTreeMap<PublicKey, Timestamp>,
 }
@@ -50,11 +48,9 @@ impl OpenHome {
     }
 
     pub(crate) fn outgoing(&self) -> Result<Outgoing, StoreError> {
-        let outbox = self.store.inquiries.outbox()?;
         let mut erasures = self.store.consents.deletions()?;
         erasures.sort_by_key(|(_, asked)| asked.since);
         Ok(Outgoing {
-            deadlines: outbox.iter().map(|(_, parcel)| (parcel.item(), parcel.until)).collect(),
             erasures: erasures
                 .into_iter()
                 .filter_map(|(_, asked)| Some((asked.seeker?, asked.since)))
@@ -69,6 +65,8 @@ impl OpenHome {
         outgoing: &Outgoing,
     ) -> Result<Tracking, StoreError> {
         let (journal, asked) = (self.store.inquiries.journal(number)?, thread.inquiry.body());
+        let queued = self.store.inquiries.parcels_of(thread.inquiry.id())?;
+        let deadlines = BTreeMap::from_iter(queued.iter().map(|(_, parcel)| (parcel.item(), parcel.until)));
         // Earlier releases recorded one failure for the whole inquiry.
         let unattributed = thread.undeliverable.as_ref().filter(|_| journal.failed.is_empty());
         let state = |id: Id| {
@@ -80,12 +78,12 @@ impl OpenHome {
             let can_time_out = !thread.sent || at_hub.is_none();
             let is_unanswered = |left: &Timestamp| journal.heard.is_none_or(|heard| heard < *left);
             let has_expired = thread.sent
-                && outgoing.deadlines.get(&id).is_none_or(|until| *until <= now())
+                && deadlines.get(&id).is_none_or(|until| *until <= now())
                 && journal
                     .at_hub
                     .get(&id)
                     .is_some_and(|left| is_unanswered(left) && left.plus_ms(MAILBOX_MESSAGE_TTL_MS) <= now());
-            match (outgoing.deadlines.get(&id), journal.failed.get(&id).or(unattributed)) {
+            match (deadlines.get(&id), journal.failed.get(&id).or(unattributed)) {
                 _ if at.is_some() || is_answered || journal.fetched.contains(&id) => {
                     Delivery::Delivered { at }
                 }
