@@ -78,7 +78,15 @@ export async function shot(page, name) {
  */
 export async function until(page, wanted) {
   for (const end = Date.now() + 30_000; Date.now() < end && (await wanted.count()) === 0; ) await page.reload();
-  await wanted.first().waitFor();
+  try {
+    await wanted.first().waitFor();
+  } catch (cause) {
+    // The reason is often on the other party's screen.
+    /** @type {Page[]} */
+    const pages = page.context().browser()?.contexts().flatMap((/** @type {import("playwright-core").BrowserContext} */ one) => one.pages()) ?? [page];
+    const screens = pages.slice(-4).map(async (one) => `${one.url()}: ${(await one.locator("body").innerText()).replace(/\s+/g, " ").slice(0, 1200)}`);
+    throw new Error(`${wanted} did not appear\n${(await Promise.all(screens)).join("\n")}`, { cause });
+  }
 }
 
 /**
