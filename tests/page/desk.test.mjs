@@ -166,10 +166,13 @@ for (const [round, way] of WAYS.entries()) {
       await theirs.getByRole("link", { name: way.title }).click();
     }
     await hers.getByRole("link", { name: "I'm interested" }).click();
+    // Otherwise this page's load could be taken for that of the next.
+    await hers.waitForURL("**/reply");
     await hers.getByLabel("Your name").fill(NAME);
     await hers.getByLabel("E-mail or phone").fill("sam@example.org");
     await hers.getByLabel("CV", { exact: true }).setInputFiles(join(import.meta.dirname, "cases/cv-nurse.txt"));
     await candidate.press("Send my reply");
+    assert.match(await hers.locator("body").innerText(), /sam@example\.org/);
 
     await until(page, stage("Interested 1"));
     await user.go(stage("Interested 1"));
