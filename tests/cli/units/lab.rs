@@ -63,6 +63,14 @@ fn who_crowds_is_nearer_to_a_cell_than_nodes_are_to_each_other() {
 #[cfg(target_os = "linux")]
 #[test]
 fn a_process_that_works_and_allocates_is_seen_to() {
+    // Resident memory belongs to the whole process, in which other tests free theirs. So this one runs alone.
+    if std::env::var_os("KNACK_TEST_ALONE").is_none() {
+        let mut alone = std::process::Command::new(std::env::current_exe().unwrap());
+        alone.arg("a_process_that_works_and_allocates_is_seen_to").env("KNACK_TEST_ALONE", "1");
+        let printed = String::from_utf8(alone.output().unwrap().stdout).unwrap();
+        assert!(printed.contains(" 1 passed"), "{printed}");
+        return;
+    }
     let before = Taken::now();
     let filled = vec![1_u8; 32 * 1024 * 1024];
     while cpu_seconds().unwrap() - before.cpu_seconds.unwrap() < 0.05 {
