@@ -178,8 +178,7 @@ fn a_conversation_continues_at_a_new_hub_when_the_first_is_deleted() {
 }
 
 #[test]
-#[ignore = "starts many nodes"]
-fn long_a_conversation_continues_at_a_new_hub_when_the_first_is_deleted() {
+fn a_conversation_continues_at_a_new_hub_when_the_first_is_killed() {
     continue_at_a_new_hub(Knack::kill);
 }
 
@@ -207,8 +206,7 @@ fn a_conversation_continues_at_the_standby() {
 }
 
 #[test]
-#[ignore = "starts many nodes"]
-fn long_a_conversation_continues_at_the_standby() {
+fn a_conversation_continues_at_the_standby_when_the_hub_is_killed() {
     continue_at_the_standby(Knack::kill);
 }
 
