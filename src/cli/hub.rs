@@ -7,4 +7,5 @@ pub(super) mod member;
 pub(super) mod moderation;
 pub(super) mod operator;
 pub(super) mod operator_set_up;
+mod roll;
 pub(super) mod site;

@@ -1,6 +1,7 @@
 //! What a hub's operator does, in the console or by command: rulings, invitations, members, partners and the site.
 
 mod licences;
+pub mod roll;
 mod site;
 
 use std::{net::IpAddr, time::Duration};
@@ -203,16 +204,18 @@ impl Console<'_> {
 
     /// All that the hub holds about a member, for her data request.
     pub async fn export_member(&self, query: &str) -> Result<Value, Error> {
-        let confirmations = self.confirmations_of(query).await?;
+        let (confirmations, roll) = self.issued_to(query).await?;
         let (member, subject) = match self.member(query).await {
-            Err(_) if !confirmations.is_empty() => {
+            Err(_) if !confirmations.is_empty() || !roll.is_empty() => {
                 self.record("export", "").await?;
-                return Ok(json!({ "hub": self.settings()?.name, "licence_confirmations": confirmations }));
+                return Ok(
+                    json!({ "hub": self.settings()?.name, "licence_confirmations": confirmations, "roll": roll }),
+                );
             }
             found => found?,
         };
         self.record("export", &subject).await?;
-        let confirmations = self.confirmations_of(member.address.as_deref().unwrap_or_default()).await?;
+        let (confirmations, roll) = self.issued_to(member.address.as_deref().unwrap_or_default()).await?;
         let decision = |one: &Decision| json!({ "at": one.at.to_rfc3339_seconds(), "outcome": one.outcome, "subject": one.subject, "reason": one.reason });
         Ok(json!({
             "hub": self.settings()?.name,
@@ -225,6 +228,7 @@ impl Console<'_> {
             "sealed_messages_waiting": member.messages,
             "decisions": member.decisions.iter().map(decision).collect::<Vec<_>>(),
             "licence_confirmations": confirmations,
+            "roll": roll,
             "note": "Messages and the phone app's data are encrypted to the member. She exports them herself, under Privacy.",
         }))
     }

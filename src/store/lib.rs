@@ -35,6 +35,7 @@ mod names;
 pub mod pickups;
 mod postings;
 mod retention;
+pub mod roll;
 #[cfg(test)]
 mod samples;
 mod saved_jobs;
@@ -146,6 +147,7 @@ const FORM: Form = Form {
         &[
             saved_jobs::scores::TABLES,
             hub::routes::INDEXES,
+            roll::TABLES,
             saved_jobs::applications::TABLES,
             attachments::READINGS,
             last_query::TABLES,

@@ -237,11 +237,11 @@ class School(Case):
         student.run("node", "config", "set", "fetch.allow_loopback", "true")
         student.run("import", str(self.folder / "out" / f"1-{PEOPLE[1]}.eml"))
         school.run("issuer", "suspend", PEOPLE[1])
-        self.assertIn("Suspended", page(corrected["check"]["url"]))
+        self.assertIn("Not currently confirmed", page(corrected["check"]["url"]))
         page(corrected["personal_link"], "POST")
         school.run("issuer", "pickup", "link", "1", code=5)
         renewed = school.json("issuer", "pickup", "link", "1", "--renew")["check"]["url"]
-        self.assertIn("Suspended", page(renewed))
+        self.assertIn("Not currently confirmed", page(renewed))
         school.run("issuer", "reinstate", PEOPLE[1])
         self.assertEqual((page(corrected["check"]["url"]), "Valid certificate" in page(renewed)), ("404", True))
 

@@ -7,6 +7,7 @@ mod browser;
 mod hiring;
 mod mail;
 mod phone;
+mod roll;
 
 use std::{fs, time::Duration};
 
@@ -126,14 +127,15 @@ impl Association {
         phone.fill("Code from the e-mail", self.mail.read(&address(member), "code").code()).proceed();
     }
 
-    /// A nurse comes by the e-mail with her licence, and everybody else by an invitation.
+    /// Whoever is on a list comes by its e-mail, and everybody else by an invitation.
     fn join(&self, member: usize) -> Browser {
         let trade = TRADES[member % TRADES.len()];
         let describe = |phone: &mut Browser| {
             phone.fill("Job title", trade).fill("Town", "Leeds").press("Continue").press("Save and continue");
         };
-        if trade == "nurse" {
-            let mut phone = Browser::open(self.mail.read(&address(member), "").link("~"));
+        world::sleep(Duration::from_secs(5));
+        if let Some(confirmation) = self.mail.unread(&address(member), "Sample Guild") {
+            let mut phone = Browser::open(confirmation.link("~"));
             phone.press("Collect my certificate").fill("Your e-mail address", &address(member)).proceed();
             self.enter_code(&mut phone, member);
             describe(phone.follow("Home").follow("Review and publish").follow("Add your job and town"));
@@ -201,9 +203,7 @@ impl Association {
 fn an_associations_first_year() {
     let _app = phone::install_app();
     let (guild, mut console) = Association::found();
-    console.follow("Members").fill("Licence", "Registered Nurse licence (RN)");
-    console.attach("Member list", "nurses.csv", &list((0..MEMBERS).step_by(TRADES.len())));
-    console.press("Preview").press("Issue 4").press("Send 4");
+    guild.confirm_the_members(&mut console);
     let mut desk = guild.open_workspace(&mut console, "Sample Hospital", RECRUITER, false);
     let mut school = guild.open_workspace(&mut console, "Sample College", TEACHER, true);
     console.follow("Overview").sees("Employers: 1 · Schools: 1");
@@ -235,6 +235,7 @@ fn an_associations_first_year() {
     guild.advance_to(10);
     guild.hire(WARD_NURSE, 0, &["Verified by Sample Guild", "Verified by Sample College"]);
 
+    guild.upload_the_second_list(&mut console);
     guild.fill_the_job();
 
     guild.advance_to(100);
@@ -243,6 +244,9 @@ fn an_associations_first_year() {
     desk.follow("Jobs").sees("Sign in");
 
     guild.erase_the_applicants();
+    guild.renew_the_nurses();
+    guild.erase_the_last_applicant();
+    guild.upload_late();
 
     guild.advance_to(400);
     assert_eq!(guild.findable(), 2);

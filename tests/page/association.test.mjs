@@ -297,10 +297,10 @@ test("each of a list of 50 members gets one e-mail, whose link invites and confi
     async () => {
       assert.doesNotMatch(await olga.locator("main").innerText(), /not verified/);
       await look(olga, "member-list");
-      await press(olga, "Issue 50");
+      await press(olga, "Apply the list");
     },
-    () => press(olga, /^Send 50/),
   );
+  await look(olga, "member-roll");
   const mails = await Promise.all(addresses.map((address) => setting.mail(address)));
   assert.deepEqual(addresses.filter((address) => setting.unread(address)), []);
   const member = setting.home();
@@ -330,13 +330,15 @@ test("a list with other licences or an expired one confirms nobody until the ope
   await olga.getByLabel("Licence", { exact: true }).selectOption({ label: "Registered Nurse licence (RN)" });
   await olga.getByLabel("Member list").setInputFiles({ name: "members.csv", mimeType: "text/csv", buffer: Buffer.from(`Name,Email,Credentials,License Exp.\n${rows.join("\n")}\n`) });
   await press(olga, "Preview");
-  await olga.getByRole("heading", { name: "Choose who gets a certificate" }).waitFor();
+  await olga.getByRole("heading", { name: "Questions about your list" }).waitFor();
+  await look(olga, "member-questions");
   await olga.getByRole("checkbox", { name: /Credentials: RN/ }).check();
-  await press(olga, "Update preview");
-  await olga.getByText("This licence has expired").waitFor();
-  await olga.getByRole("checkbox", { name: /Leave out, .*3/i }).check();
-  await olga.locator("button.main-action").click();
-  await press(olga, /^Issue (1|one) /);
+  await press(olga, "Show the changes");
+  await olga.getByRole("heading", { name: "1 new, 49 no longer listed" }).waitFor();
+  await olga.getByRole("link", { name: "1 left out as expired" }).waitFor();
+  await look(olga, "member-changes");
+  await olga.getByLabel("No: they stay confirmed").check();
+  await press(olga, "Apply the list");
   const [{ valid_until }] = (await guild.ask("hub", "member", "ada@example.org")).licence_confirmations;
   assert.ok(valid_until.startsWith(soon));
 });

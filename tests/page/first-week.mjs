@@ -156,8 +156,7 @@ step("the operator sets up a hub, imports a member list, and confirms a hospital
   await olga.getByLabel("Licence", { exact: true }).selectOption({ label: "Registered Nurse licence (RN)" });
   await olga.getByLabel("Member list").setInputFiles(table("Name,Email\nMaren Sample,maren@example.org\nBen Sample,ben@example.org\n"));
   await press(olga, "Preview");
-  await press(olga, /^Issue 2/);
-  await press(olga, /^Send 2/);
+  await press(olga, "Apply the list");
   // He leaves it unused.
   await invitationOf("ben@example.org");
 

@@ -17,6 +17,18 @@ limits! {
     COLLECTIONS_MAX: usize = 64;
     /// Enrolments in courses that a student's home remembers.
     OWN_ENROLMENTS_MAX: usize = 64;
+    /// Entries of a member roll that one request reads or writes.
+    ROLL_AT_ONCE_MAX: usize = 2048;
+    /// Characters that the roll keeps of a grade or a member number.
+    ROLL_GRADE_CHARS_MAX: usize = 64;
+    /// How long the roll confirms a member whose row has no end: 365 days.
+    ROLL_UNDATED_MS: u64 = 31_536_000_000;
+    /// Days for which a confirmation outlasts a membership, unless the operator says otherwise.
+    ROLL_GRACE_DAYS_DEFAULT: u64 = 60;
+    /// The same at most.
+    ROLL_GRACE_DAYS_MAX: u64 = 365;
+    /// How long before a confirmation lapses the operator is warned: 30 days.
+    ROLL_WARNING_MS: u64 = 2_592_000_000;
     /// Enrolments without a result that a school keeps.
     OPEN_ENROLMENTS_MAX: usize = 10_000;
 }

@@ -5,21 +5,16 @@ use std::{path::PathBuf, process::ExitCode};
 use knackmesh_protocol::{
     hub::moderation::{Entry, Measure, Objection, Target},
     letter::lines,
-    skill::SkillId,
     text::shown,
 };
 use serde::Serialize;
 use serde_json::{Value, json};
 
-use super::association::licence_named;
 use crate::{
     Outcome, Screen,
     api::{Error, Exit},
     client,
-    client::{
-        console::{CaseKind, CaseRow, Decided, Method, named},
-        wallet::File,
-    },
+    client::console::{CaseKind, CaseRow, Decided, Method, named},
     clock::now,
     home::Home,
     language::Language,
@@ -331,7 +326,7 @@ impl Member {
     }
 }
 
-/// List the licences that members want confirmed, decide one, or confirm those of a member list
+/// List the licences that members want confirmed, decide one, or apply a member list
 ///
 /// The hub must be running to confirm any.
 #[derive(Debug, clap::Args)]
@@ -339,7 +334,8 @@ impl Member {
 Examples:
   knack hub licences
   knack hub licences 7 --confirm register
-  knack hub licences --members members.csv --licence 'Registered Nurse'")]
+  knack hub licences --members members.csv --licence 'Registered Nurse'
+  knack hub licences --members members.csv --membership --complete --send")]
 pub struct Licences {
     /// A request's number
     #[arg(value_name = "N")]
@@ -357,21 +353,12 @@ pub struct Licences {
     #[arg(long, requires = "number", conflicts_with = "confirm")]
     decline: bool,
 
-    /// A table of names and e-mail addresses. Each gets one e-mail, whose link joins the hub and adds the licence
-    #[arg(long, value_name = "FILE", requires = "licence", conflicts_with = "number")]
-    members: Option<PathBuf>,
+    #[command(flatten)]
+    list: super::roll::MemberList,
 
-    /// The licence of everybody in that table
-    #[arg(long, value_name = "LICENCE", requires = "members", value_parser = licence_named)]
-    licence: Option<SkillId>,
-
-    /// Send those e-mails; otherwise the list is only shown
-    #[arg(long, requires = "members")]
-    send: bool,
-
-    /// For how long a confirmation holds
-    #[arg(long = "for", value_name = "DURATION", default_value = "365d", value_parser = lasting_ms)]
-    valid_ms: u64,
+    /// For how long a confirmation holds at most [default: 365d, or until the member list's date]
+    #[arg(long = "for", value_name = "DURATION", value_parser = lasting_ms)]
+    valid_ms: Option<u64>,
 
     /// The language of the confirmation
     #[arg(long, default_value = "en", value_parser = ["en", "de"])]
@@ -386,24 +373,11 @@ impl Licences {
         let knack = client(home);
         let (console, until, language) = (
             knack.console(BY),
-            now().plus_ms(self.valid_ms),
+            now().plus_ms(self.valid_ms.unwrap_or(knackmesh_protocol::limits::ROLL_UNDATED_MS)),
             Language::of_tag(&self.language).unwrap_or_default(),
         );
-        if let Some((file, licence)) = self.members.zip(self.licence) {
-            let class = console.confirmation(&licence, Method::Members, until, language)?;
-            let (people, queued) =
-                console.confirm_members(&File::read(file)?, class, self.send.then_some(language)).await?;
-            screen.show(&json!({ "members": people, "queued": queued }), || {
-                people.iter().for_each(|person| data!("{person}"));
-                match self.send {
-                    true => screen.say(&format!("{} queued", counted(queued, "e-mail"))),
-                    false => screen.say(&format!(
-                        "{} read; add --send to confirm and e-mail them",
-                        counted(people.len(), "member")
-                    )),
-                }
-            });
-            return Ok(ExitCode::SUCCESS);
+        if self.list.members.is_some() {
+            return self.list.run(&knack, self.valid_ms, language, screen).await;
         }
         let Some(number) = self.number else {
             let mut cases = console.desk().await?.cases;

@@ -17,12 +17,8 @@ use knackmesh_protocol::{
 use super::{CaseKind, Console, Decided};
 use crate::{
     Client,
+    api::issuer::pickup::{PickupFilter, PickupRow},
     api::{Code, Error, Exit},
-    api::{
-        issuer::pickup::{PickupFilter, PickupRow},
-        table::TableChoices,
-    },
-    batch::people::{self, Columns, Person},
     clock::now,
     files::picture,
     issuer::Certificate,
@@ -94,7 +90,7 @@ fn label_of(licence: &SkillId) -> String {
 #[knackmesh_macros::boxed]
 impl Console<'_> {
     /// The association's workspace.
-    async fn office(&self) -> Result<Client, Error> {
+    pub(super) async fn office(&self) -> Result<Client, Error> {
         let hosting = self.client.hosting();
         let id = hosting.association().await?.ok_or_else(|| {
             Error::new(Exit::Usage, "this hub has no workspace of its own", "create it: `knack hub console`")
@@ -182,49 +178,6 @@ impl Console<'_> {
         let code = office.issuer().create_pickup(certificate).await?.code.ok_or_else(mismatch)?;
         office.release().await;
         self.decide(Measure::Close(Outcome::LicenceConfirmed, Some(code)), "", &label, Some(number)).await
-    }
-
-    /// Reads a member list. With a language, everybody gets the confirmation by e-mail. Returns them, and how many are queued.
-    pub async fn confirm_members(
-        &self,
-        file: &File,
-        class: Certificate,
-        send: Option<Language>,
-    ) -> Result<(Vec<String>, u64), Error> {
-        let unread = |message: String| {
-            Error::new(Exit::Usage, message, "correct the file, or import it in the console, which asks")
-        };
-        let choices = update!(TableChoices { is_member_list: true, ..TableChoices::default() });
-        let list = people::read_list(&file.bytes, &choices).map_err(|fault| unread(fault.message))?;
-        if list.reading().columns.iter().any(|column| column.needs_choice) {
-            return Err(unread("a column of the list may say who is to be left out".to_owned()));
-        }
-        let members = Columns::of(&list).people(&list);
-        if let Some(one) = members.iter().find(|one| one.email.is_empty()) {
-            return Err(unread(format!("{} has no e-mail address", shown(&one.name))));
-        }
-        let certificate = |one: &Person| {
-            let valid_until = class.valid_until.and_then(|until| people::confirmed_until(one, until, now()));
-            valid_until.ok_or_else(|| unread(format!("the licence of {} has expired", shown(&one.name))))?;
-            Ok(update!(Certificate {
-                name: one.name.clone(),
-                email: one.email.clone(),
-                valid_until,
-                ..class.clone()
-            }))
-        };
-        let certificates = members.iter().map(certificate).collect::<Result<_, Error>>()?;
-        let office = self.office().await?;
-        let plan = office.issuer().check_pickups(certificates, false).await?;
-        plan.checked().iter().try_for_each(|one| one.as_ref().map(drop).map_err(Clone::clone))?;
-        let mut queued = 0;
-        if let Some(language) = send {
-            let made = office.issuer().create_pickups(&plan).await?;
-            let numbers: Vec<u64> =
-                made.iter().filter(|one| one.pickup.is_mailed()).map(|one| one.pickup.row.number).collect();
-            queued = office.issuer().queue_emails(&numbers, language, false).await?;
-        }
-        Ok((members.iter().map(|one| shown(&format!("{} <{}>", one.name, one.email))).collect(), queued))
     }
 
     /// What the association has issued to an e-mail address.

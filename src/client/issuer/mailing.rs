@@ -36,6 +36,11 @@ impl Issuer<'_> {
         }
     }
 
+    #[doc(hidden)]
+    pub async fn require_relay(&self) -> Result<(), Error> {
+        self.relay().await?.map(drop).ok_or_else(|| invalid("this home has no SMTP relay"))
+    }
+
     /// Logs in at a relay and saves it, with its password. `None` forgets it.
     ///
     /// # Errors
@@ -67,7 +72,7 @@ impl Issuer<'_> {
     /// # Errors
     /// [`Code::RELAY_INVALID`] without a relay; [`Code::PICKUP_NOT_FOUND`].
     pub async fn queue_emails(&self, numbers: &[u64], language: Language, again: bool) -> Result<u64, Error> {
-        self.relay().await?.ok_or_else(|| invalid("this home has no SMTP relay"))?;
+        self.require_relay().await?;
         let mut queued = 0;
         for some in numbers.chunks(ISSUE_AT_ONCE_MAX) {
             let is_german = MailLanguage::of_tag(language.tag());

@@ -182,6 +182,10 @@ impl Tenancy {
         Wake { is_for_node: conversations.len() < keys.len(), conversations }
     }
 
+    pub async fn is_association(&self) -> Result<bool, Error> {
+        Ok(self.host.hub.hosting().association().await?.as_ref() == Some(&self.id))
+    }
+
     pub async fn holds_everybody(&self) -> bool {
         self.host.hub.call(&HoldsEverybody {}).await.unwrap_or(false)
     }

@@ -22,6 +22,7 @@ mod operation;
 mod pickups;
 mod privacy;
 mod publication;
+mod roll;
 mod search;
 mod trust;
 mod wallet;
@@ -108,6 +109,7 @@ operations! {
     POST "/pickups/{number}/resend", Issue, Issuer [Logs("certificate")] => pickups::resend, "Replace a code, as `knack issuer pickup resend`";
     POST "/pickups/{number}/revoke", Issue, Issuer [Ending, Logs("certificate")] => pickups::revoke, "Revoke a pickup, as `knack issuer pickup revoke`";
     GET "/collections", Read, Local => pickups::collections, "What became of the collection codes that this home was given";
+    POST "/roll", Issue, Owner [Exclusive, Logs("issued")] => roll::upload, "Preview or apply a member list, as `knack hub licences --members`";
     POST "/collect", Publish, Local => pickups::collect, "Collect a certificate, as `knack import CODE`";
 
     GET "/preview", Read, Local => publication::preview, "The publication as a stranger would see it, as `knack preview`";

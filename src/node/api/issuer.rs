@@ -6,6 +6,7 @@ pub mod mailing;
 pub mod once;
 pub mod pickup;
 pub mod report;
+pub mod roll;
 
 use knackmesh_protocol::{
     credential::{Format, status::Purpose},

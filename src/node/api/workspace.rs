@@ -174,6 +174,8 @@ pub struct Notified {
 pub enum Waiting {
     /// An unread reply or application.
     Conversation(u64),
+    /// A week, counted from 1970, in which confirmations of the member roll lapse.
+    Lapse(u64),
     /// A report, or an organisation's request to be confirmed.
     Case(u64),
     /// A member's licence to be checked.
@@ -186,7 +188,7 @@ impl Waiting {
     pub fn concerns(self, roles: &Roles) -> bool {
         match self {
             Waiting::Conversation(_) | Waiting::Expiry(_) => roles.recruits(),
-            Waiting::Case(_) => roles.owner,
+            Waiting::Case(_) | Waiting::Lapse(_) => roles.owner,
             Waiting::Licence(_) => roles.issues(),
         }
     }

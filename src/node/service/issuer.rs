@@ -11,3 +11,4 @@ mod once;
 mod openid4vci;
 pub(crate) mod pickups;
 pub(crate) mod register;
+mod roll;

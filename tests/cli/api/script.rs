@@ -249,6 +249,7 @@ pub enum Story {
     Workforce,
     Demand,
     Privacy,
+    Roll,
 }
 
 impl Story {
@@ -258,6 +259,7 @@ impl Story {
             | (["trust" | "issued" | "credentials", ..], "post") => Story::Certificates,
             (["courses", ..] | ["jobs", "draft" | "show" | "matches" | "gap" | "path"], _)
             | (["profile"], "post") => Story::Growth,
+            (["roll"], _) => Story::Roll,
             (["contracts", ..], _) => Story::Contracts,
             (["maps" | "workforce", ..], _) => Story::Workforce,
             (["demand", ..], _) => Story::Demand,

@@ -17,7 +17,7 @@ const TITLE: &str = "Canteen Cook";
 const ADVERT: &str =
     "Canteen Cook\nLocation: Leeds, United Kingdom\n\nRequirements:\n- use cooking techniques\n";
 
-fn date(day: u64) -> String {
+pub fn date(day: u64) -> String {
     Availability::from_now(world::START.plus_ms(day * 86_400_000)).to_string()
 }
 
@@ -100,7 +100,7 @@ impl Association {
         }
     }
 
-    /// Days 249 to 381. The employer's 180 days began on day 70.
+    /// Days 249 to 251. The employer's 180 days began on day 70.
     pub fn erase_the_applicants(&self) {
         self.advance_to(249);
         assert_eq!(self.held(), Vec::from_iter(WITHDRAWS + 1..=VISITOR));
@@ -109,6 +109,10 @@ impl Association {
         assert_eq!(self.held(), [STAYS]);
         // Her mailbox has outlasted 180 idle days.
         self.opens_news(HIRED).sees("Hired").follow(TITLE).sees("Ended the conversation");
+    }
+
+    /// Days 380 and 381.
+    pub fn erase_the_last_applicant(&self) {
         self.advance_to(380);
         assert_eq!(self.held(), [STAYS]);
         self.advance_to(381);

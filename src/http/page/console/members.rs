@@ -1,14 +1,10 @@
-//! Members: finding one, her data request, removing her, and importing the member list. There is no list of who is who.
+//! Members: finding one, her data request, and removing her. There is no list of who is who.
 
 use knackmesh_protocol::hub::moderation::{Measure, Target};
 use maud::{Markup, html};
 
-use super::{Answer, Form, Outcome, Page, Translate, concluded, licences};
-use crate::{
-    api::Error,
-    client::console::Method,
-    page::{association::licence_field, association::read_licence, dates, issuer::class_list},
-};
+use super::{Answer, Form, Outcome, Page, Translate, concluded, roll};
+use crate::page::dates;
 
 const PLACE: &str = "/console/members";
 
@@ -19,6 +15,7 @@ pub(super) async fn show(page: Page, form: Form) -> Outcome {
 async fn draw(page: &Page, form: &Form, found: Markup) -> Outcome {
     let members = page.console().desk().await?.members;
     let body = html! {
+        (roll::notices(page, form).await?)
         section.box {
             h2 { (page.language.with("console-member-count", [("n", members.into())])) }
             // A POST, so that no address ends up in a browser's history.
@@ -28,18 +25,7 @@ async fn draw(page: &Page, form: &Form, found: Markup) -> Outcome {
             }
         }
         (found)
-        @if page.site.seat().is_some() {
-            section.box {
-                h2 { (page.say("console-import")) }
-                form.pad.flow method="post" action="/console/members/list" enctype="multipart/form-data" {
-                    p { (page.say("console-import-how")) }
-                    (licence_field(form))
-                    (licences::validity(form))
-                    (form.field("list", "console-import-file").kind("file").hint("console-import-hint").required())
-                    button.main-action { (page.say("certs-preview")) }
-                }
-            }
-        }
+        (roll::section(page, form).await?)
     };
     page.screen(page.say("console-members"), PLACE, form, body).await
 }
@@ -105,30 +91,4 @@ pub(super) async fn act(page: Page, mut form: Form) -> Outcome {
         (issued(false))
     };
     draw(&page, &form, found).await
-}
-
-/// Leads on to the class list's preview. Nothing is issued yet.
-pub(super) async fn import(page: Page, mut form: Form) -> Outcome {
-    let (licence, file) = (
-        read_licence(&mut form),
-        form.sent.files.iter().find(|file| file.field == "list").map(|file| file.bytes.clone()),
-    );
-    let (Some(licence), Some(bytes), true) = (licence, file, page.site.seat().is_some()) else {
-        return show(page, form).await;
-    };
-    let class =
-        page.console().confirmation(&licence, Method::Members, licences::until(&form), page.language)?;
-    let mut choices = page.site.client().table_choices(Default::default()).await?;
-    choices.is_member_list = true;
-    let begun = match page.site.work(move |_| class_list::Source::read(bytes, choices)).await? {
-        Ok(table) => class_list::begin(&page.site, class, None, table).await,
-        Err(fault) => Err(Error::new(crate::api::Exit::Usage, fault.message, "")),
-    };
-    match begun {
-        Ok(address) => Ok(Answer::Go(address)),
-        Err(error) => {
-            form.error("list", &error);
-            show(page, form).await
-        }
-    }
 }

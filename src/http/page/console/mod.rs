@@ -8,6 +8,7 @@ mod log;
 mod members;
 mod organisations;
 mod overview;
+mod roll;
 mod site;
 
 use maud::{Markup, html};
@@ -55,7 +56,9 @@ screens! { v:
     post "/console/job" Owner [Ending] => page!(v, jobs::decide),
     get "/console/members" Owner => page!(v, members::show),
     post "/console/members" Owner [Ending] => page!(v, members::act),
-    post "/console/members/list" Owner => page!(v, members::import),
+    post "/console/members/list" Owner => page!(v, roll::upload),
+    get "/console/members/list/{draft}" Owner => page!(v, roll::show, v.number(3)),
+    post "/console/members/list/{draft}" Owner [Exclusive, LogsAt("issued", "/console/members?applied")] => page!(v, roll::save, v.number(3)),
     get "/console/licences" Issuer => page!(v, licences::list),
     get "/console/licences/{case}" Issuer => page!(v, licences::show, v.number(2)),
     post "/console/licences/{case}" Issuer => page!(v, licences::decide, v.number(2)),

@@ -43,6 +43,7 @@ pub(super) async fn show(page: Page, form: Form) -> Outcome {
             a.button href="/console/invitations" { (page.say("console-invite")) }
         }
         (recipients::stopped_codes(&page.site, page.language).await?)
+        (super::roll::notices(&page, &form).await?)
         div.cols {
             div.pile {
                 @for (name, place, rows) in queues.iter().filter(|(.., rows)| !rows.is_empty()) {

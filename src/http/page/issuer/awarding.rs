@@ -60,6 +60,7 @@ pub(crate) struct Tables {
     /// How many forms with files.
     kept: AtomicU64,
     pub(super) lists: Recent<Draft>,
+    pub(crate) rolls: Recent<crate::client::console::roll::RollPlan>,
     files: Recent<Vec<Upload>>,
 }
 

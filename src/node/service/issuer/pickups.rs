@@ -289,6 +289,7 @@ impl OpenHome {
         (record.name, record.email) = (format!("#{number}"), String::new());
         (record.revocation_reason, record.employment) = (None, None);
         self.store.pickups().put(&mut record)?;
+        self.store.roll().forget(number)?;
         self.store.flush_erased()?;
         self.pickup_row(record)
     }

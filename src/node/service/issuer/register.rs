@@ -113,6 +113,9 @@ impl OpenHome {
                 format!("it was revoked on {}, and revocation is permanent", mark.at.to_rfc3339_seconds());
             return Err(Error::new(Exit::Refused, message, "issue a new credential"));
         }
+        if order.purpose == Purpose::Suspension {
+            self.note_suspension_by_hand(&record.id, order.set)?;
+        }
         let changed = issued.mark(&order.purpose, place)?.is_some() != order.set;
         if changed {
             let mark = order.set.then(|| Mark { at: now(), reason: order.reason });
@@ -206,8 +209,13 @@ impl OpenHome {
             if issued.outdated()?.contains(&number) {
                 outdated.push((name.clone(), format!("{}/{name}", page.base)));
             } else if !is_current(&name, digest) {
-                let list =
-                    self.sign_list_for(HOSTED_STATUS_LIST_VALID_MS, (number, &page, &purpose), Format::Rdfc)?;
+                // The roll's confirmations have no expiry, so their lists bound the error if this home stops.
+                let valid_ms = if self.store.roll().is_empty()? {
+                    HOSTED_STATUS_LIST_VALID_MS
+                } else {
+                    STATUS_LIST_VALID_MS
+                };
+                let list = self.sign_list_for(valid_ms, (number, &page, &purpose), Format::Rdfc)?;
                 // The hub's refusal would hold up every other upload.
                 if purpose != copy_purpose() || list.text.len() <= HOSTED_STATUS_LIST_BYTES_MAX {
                     return Ok(Some((digest, list)));

@@ -6,7 +6,10 @@
 use serde_json::json;
 
 use super::{LATEST, Site, holds, use_again};
-use crate::harness::{Knack, finish, until};
+use crate::{
+    api::script::{Script, Story},
+    harness::{Knack, finish, until},
+};
 
 const WORKSPACES: &str = "work.localhost:18540";
 const PASSWORD: &str = "four sample words here";
@@ -90,4 +93,29 @@ fn its_daily_backup_is_restored_with_what_only_the_log_has() {
     LATEST.start(&mut hub, &[]);
     let site = site_of(&hub);
     assert_sample_works(&site);
+}
+
+#[test]
+fn a_member_list_continues_the_confirmation_that_it_made_on_request() {
+    let hub = LATEST.running("association", &[]);
+    site_of(&hub);
+    let mut script = Script::of(&hub);
+    let table = json!({ "text": "Name,Email,Licence expires\nAda Sample,ada@example.org,2031-01-31\n" });
+    let preview = script.post("roll", json!({ "table": table, "confirms": "RN" }));
+    assert_eq!(preview["counts"], json!({ "unsure": 1 }));
+    let applied =
+        script.post("roll", json!({ "table": table, "confirms": "RN", "same": [2], "apply": true }));
+    assert!(holds(&applied, &json!({ "counts": { "changed": 1 }, "queued": 0 })), "{applied:#}");
+    let hers = &hub.json(&["hub", "member", "ada@example.org"])["licence_confirmations"];
+    let expected = json!([{ "number": 1, "state": "collected", "standing": "good" }]);
+    assert!(holds(hers, &expected) && hers[0]["valid_until"].to_string().contains("2031-01-31"), "{hers:#}");
+
+    let unclear = json!({ "text": "Name,Email,Deceased\nBen Sample,ben@example.org,1\n" });
+    assert_eq!(
+        script
+            .refused("post", "roll", &json!({ "table": unclear, "confirms": "membership", "apply": true }))
+            .0,
+        422
+    );
+    Story::Roll.assert_covered(&[&script]);
 }

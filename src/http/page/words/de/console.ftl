@@ -144,17 +144,87 @@ console-member-count = { $n ->
    *[other] { $n } Mitglieder
 }
 console-member-search = Profilnummer oder E-Mail-Adresse
-console-member-search-hint = Die Nummer, die Personalverantwortliche sehen, etwa C1F-KE. Eine Mitgliederliste gibt es nicht.
+console-member-search-hint = Die Nummer, die Personalverantwortliche sehen, etwa C1F-KE. Eine Liste der Profile gibt es nicht.
 console-member-found = Das Mitglied mit dieser Adresse
 console-member-seen = Letzter Besuch
 console-member-findable = Auffindbar
 console-member-hidden = Hat kein veröffentlichtes Profil
 console-export = Daten des Mitglieds exportieren
-console-import = Mitglieder mit bestätigter Zulassung einladen
-console-import-how = Jede Person der Liste erhält eine E-Mail. Ihr Link nimmt sie in den Hub auf und fügt die Zulassung hinzu. Sie sehen die Liste, bevor etwas gesendet wird.
+console-import = Mitgliederliste hochladen
+console-import-how = Neue Mitglieder erhalten eine E-Mail, deren Link sie in den Hub aufnimmt. Alle anderen werden ohne eigenes Zutun verlängert oder beendet. Sie sehen die Änderungen vorher.
 console-import-file = Mitgliederliste
-console-import-hint = Excel, LibreOffice oder CSV, mit Spalten für Name und E-Mail. Mit einer Spalte für den Ablauf der Lizenz endet jede Bestätigung spätestens dann.
-console-member-confirmations = Lizenzbestätigungen für diese Adresse
+console-import-hint = Excel, LibreOffice oder CSV, so wie Ihre Mitgliederverwaltung sie exportiert. Nötig sind Namen und E-Mail-Adressen; Mitgliedsnummern und Enddaten helfen.
+roll-heading = Aus Ihren Listen bestätigt
+roll-totals = Bestätigt: { $confirmed } · Davon abgeholt: { $collected } · Beendet: { $ended }
+roll-due = Noch in Arbeit: { $n }
+roll-recipients = Alle Personen und ihre E-Mails ansehen
+roll-lapsing = { $n ->
+    [one] 1 Bestätigung endet nach dem { $day }.
+   *[other] { $n } Bestätigungen enden innerhalb von 30 Tagen, die erste nach dem { $day }.
+}
+roll-lapsing-upload = Aktuelle Liste hochladen
+roll-no-licence = Keine: Mitgliedschaft bestätigen
+roll-valid = Eine Bestätigung gilt
+roll-as-listed = Bis zum Datum in der Liste, sonst ein Jahr
+roll-at-most = { $n ->
+    [one] Höchstens 1 Jahr
+   *[other] Höchstens { $n } Jahre
+}
+roll-grace = Nachfrist
+roll-grace-hint = Für spät verlängerte Mitgliedschaften. Eine abgelaufene Zulassung erhält keine.
+roll-days = { $n ->
+    [0] Keine
+    [one] 1 Tag
+   *[other] { $n } Tage
+}
+roll-applied = Die Liste ist übernommen.
+roll-lost = Diese Vorschau liegt nicht mehr vor. Laden Sie die Liste erneut hoch.
+roll-questions = Fragen zu Ihrer Liste
+roll-continue = Änderungen zeigen
+roll-not-yet = Noch ist nichts geändert oder gesendet.
+roll-no-change = Diese Liste ändert nichts
+roll-answers = Ändern, wie die Liste gelesen wird
+roll-unsure-first = { $n ->
+    [one] 1 Zeile ähnelt einer früher bestätigten Person. Sie wird übersprungen, bis Sie unten antworten.
+   *[other] { $n } Zeilen ähneln früher bestätigten Personen. Sie werden übersprungen, bis Sie unten antworten.
+}
+roll-complete = { $n ->
+    [one] 1 bestätigte Person fehlt in dieser Liste. Ist die Liste vollständig?
+   *[other] { $n } bestätigte Personen fehlen in dieser Liste. Ist die Liste vollständig?
+}
+roll-complete-yes = Ja: Bestätigung beenden
+roll-complete-no = Nein: Bestätigung bleibt
+roll-complete-open = Geben Sie an, ob die Liste vollständig ist.
+roll-mails = { $n ->
+    [0] Niemand erhält eine E-Mail.
+    [one] 1 Person erhält eine E-Mail mit ihrem Link.
+   *[other] { $n } Personen erhalten eine E-Mail mit ihrem Link.
+}
+roll-no-relay = Dieser Hub hat keinen Mailserver. Laden Sie die E-Mails danach unter Empfänger herunter.
+roll-apply = Liste übernehmen
+roll-change = Änderung
+roll-until = Bis
+roll-before = Bisher:
+roll-same = Dieselbe Person
+roll-other = Jemand anderes
+roll-anew = Neue Bestätigung senden
+roll-save-answers = Antworten speichern
+roll-is-unsure = Zu prüfen
+roll-is-bad_name = Übersprungen: unlesbarer Name
+roll-is-bad_address = Übersprungen: ungültige Adresse
+roll-is-ended = Endet
+roll-is-missing = Nicht mehr aufgeführt
+roll-is-revoked = Bleibt widerrufen
+roll-is-suspended = Bleibt ausgesetzt
+roll-is-changed = Geändert
+roll-is-new = Neu
+roll-is-renewed = Verlängert
+roll-is-unchanged = Unverändert
+roll-is-expired = Ausgelassen: abgelaufen
+roll-is-excluded = Ausgelassen: zählt nicht
+error-roll-changed = Inzwischen wurde eine Liste übernommen. Dies ändert Ihre Liste jetzt.
+error-roll-lapsed = Ihre Mitgliederliste bestätigt diese Person derzeit nicht. Laden Sie eine Liste hoch, die sie enthält.
+console-member-confirmations = Bestätigungen für diese Adresse
 console-member-confirmations-how = Jede enthält Namen und Adresse der Person. Widerrufen oder löschen Sie sie auf ihrer Seite.
 console-valid = Die Bestätigung gilt
 console-check = Anfrage { $n }

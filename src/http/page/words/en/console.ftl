@@ -144,17 +144,87 @@ console-member-count = { $n ->
    *[other] { $n } members
 }
 console-member-search = Candidate number or e-mail address
-console-member-search-hint = The number that recruiters see, such as C1F-KE. There is no list of members.
+console-member-search-hint = The number that recruiters see, such as C1F-KE. There is no list of profiles.
 console-member-found = The member with this address
 console-member-seen = Last visit
 console-member-findable = Can be found
 console-member-hidden = Has no published profile
 console-export = Export the member’s data
-console-import = Invite members with a confirmed licence
-console-import-how = Each person on the list gets one e-mail. Its link joins the hub and adds the licence. You see the list before anything is sent.
+console-import = Upload your member list
+console-import-how = New members get one e-mail, whose link joins the hub. Everybody else is renewed or ended without a step of their own. You see the changes first.
 console-import-file = Member list
-console-import-hint = Excel, LibreOffice or CSV, with columns for name and e-mail. With a column for the licence’s expiry, each confirmation ends then at the latest.
-console-member-confirmations = Licence confirmations for this address
+console-import-hint = Excel, LibreOffice or CSV, as your membership program exports it. It needs names and e-mail addresses; member numbers and end dates help.
+roll-heading = Confirmed from your lists
+roll-totals = Confirmed: { $confirmed } · Of those collected: { $collected } · Ended: { $ended }
+roll-due = Still being processed: { $n }
+roll-recipients = See each person and their e-mail
+roll-lapsing = { $n ->
+    [one] 1 confirmation lapses after { $day }.
+   *[other] { $n } confirmations lapse within 30 days, the first after { $day }.
+}
+roll-lapsing-upload = Upload your current list
+roll-no-licence = None: confirm membership
+roll-valid = A confirmation holds
+roll-as-listed = Until the date in the list, or else for a year
+roll-at-most = { $n ->
+    [one] For at most 1 year
+   *[other] For at most { $n } years
+}
+roll-grace = Grace period
+roll-grace-hint = For late renewals of a membership. An expired licence gets none.
+roll-days = { $n ->
+    [0] None
+    [one] 1 day
+   *[other] { $n } days
+}
+roll-applied = The list is applied.
+roll-lost = That preview is no longer kept. Upload the list again.
+roll-questions = Questions about your list
+roll-continue = Show the changes
+roll-not-yet = Nothing is changed or sent yet.
+roll-no-change = This list changes nothing
+roll-answers = Change how the list is read
+roll-unsure-first = { $n ->
+    [one] 1 row resembles somebody whom you confirmed before. It is skipped until you answer below.
+   *[other] { $n } rows resemble people whom you confirmed before. They are skipped until you answer below.
+}
+roll-complete = { $n ->
+    [one] 1 confirmed person is not in this list. Is the list complete?
+   *[other] { $n } confirmed people are not in this list. Is the list complete?
+}
+roll-complete-yes = Yes: end their confirmation
+roll-complete-no = No: they stay confirmed
+roll-complete-open = Say whether the list is complete.
+roll-mails = { $n ->
+    [0] Nobody gets an e-mail.
+    [one] 1 person gets an e-mail with their link.
+   *[other] { $n } people get an e-mail with their link.
+}
+roll-no-relay = This hub has no mail server. Afterwards, download the e-mails under Recipients.
+roll-apply = Apply the list
+roll-change = Change
+roll-until = Until
+roll-before = Before:
+roll-same = The same person
+roll-other = Somebody else
+roll-anew = Send a new confirmation
+roll-save-answers = Save my answers
+roll-is-unsure = To check
+roll-is-bad_name = Skipped: unreadable name
+roll-is-bad_address = Skipped: invalid address
+roll-is-ended = Ends
+roll-is-missing = No longer listed
+roll-is-revoked = Stays revoked
+roll-is-suspended = Stays suspended
+roll-is-changed = Changed
+roll-is-new = New
+roll-is-renewed = Renewed
+roll-is-unchanged = Unchanged
+roll-is-expired = Left out: expired
+roll-is-excluded = Left out: does not count
+error-roll-changed = A list was applied in the meantime. This is what yours changes now.
+error-roll-lapsed = Your member list does not confirm this person now. Upload a list that does.
+console-member-confirmations = Confirmations sent to this address
 console-member-confirmations-how = Each has the person’s name and address. Revoke or delete it on its page.
 console-valid = The confirmation holds for
 console-check = Request { $n }

@@ -1,0 +1,306 @@
+//! The member roll: entries say what should hold, and reconciling issues, revises, suspends and reinstates their pickups.
+
+use knackmesh_protocol::{
+    credential::status::Purpose,
+    limits::{ISSUE_AT_ONCE_MAX, ROLL_AT_ONCE_MAX, ROLL_GRACE_DAYS_DEFAULT, ROLL_WARNING_MS},
+    time::Timestamp,
+    vocabulary::licence,
+};
+
+use crate::{
+    api::{
+        Code, Error, Exit,
+        issuer::{
+            pickup::{Certificate, ResendPickup},
+            roll::{
+                Hold, MEMBERSHIP, Member, RollEntry, RollRecord, RollSummary, RollTarget, RollTerms,
+                WriteRoll, subject_label,
+            },
+        },
+    },
+    clock::now,
+    language::{Language, Translate},
+    service::OpenHome,
+    store::{
+        Mark, StoreError,
+        mails::{MailLanguage, MailRecord, MailStage},
+        pickups::{PickupRecord, Stage},
+    },
+};
+
+const TERMS: &str = "roll/terms";
+const REVISION: &str = "roll/revision";
+/// The batches of confirmations that were made from a list, and on request.
+const FROM_LIST: &str = "";
+const ON_REQUEST: &str = "#*";
+
+impl OpenHome {
+    pub(crate) fn roll_summary(&self) -> Result<RollSummary, Error> {
+        let terms: Option<RollTerms> = self.store.setting(TERMS)?;
+        Ok(RollSummary {
+            revision: self.store.setting(REVISION)?.unwrap_or(0),
+            grace_days: terms.map_or(ROLL_GRACE_DAYS_DEFAULT as u16, |terms| terms.grace_days),
+            totals: self.store.roll().totals(now())?,
+        })
+    }
+
+    pub(crate) fn roll_lapses(&self) -> Result<Vec<(Timestamp, u64)>, Error> {
+        Ok(self.store.roll().lapses(now(), now().plus_ms(ROLL_WARNING_MS))?)
+    }
+
+    pub(crate) fn find_in_roll(&self, email: &str) -> Result<Vec<RollRecord>, Error> {
+        Ok(self.store.roll().of_address(email)?)
+    }
+
+    pub(crate) fn list_roll(
+        &self,
+        subject: &str,
+        after: u64,
+    ) -> Result<(Vec<RollEntry>, Option<u64>), Error> {
+        let records = self.store.roll().page(subject, after, ROLL_AT_ONCE_MAX)?;
+        let next = records.last().filter(|_| records.len() == ROLL_AT_ONCE_MAX).map(|last| last.id);
+        let mut entries = Vec::new();
+        for record in records {
+            entries.push(self.roll_entry(RollTarget::Entry(record.id), record)?);
+        }
+        if next.is_none() {
+            for number in self.store.roll().other_pickups(ON_REQUEST)? {
+                let record = record_of(&self.pickup_record(number)?).filter(|one| one.subject == subject);
+                let entry = record.map(|one| self.roll_entry(RollTarget::Pickup(number), one)).transpose()?;
+                entries.extend(entry.filter(|one| one.hold.is_none() && now() < one.member.lapses));
+            }
+        }
+        Ok((entries, next))
+    }
+
+    fn roll_entry(&self, target: RollTarget, record: RollRecord) -> Result<RollEntry, Error> {
+        let pickup = record.pickup.map(|number| self.pickup_record(number)).transpose()?;
+        let hold = pickup.as_ref().map(|pickup| self.hold_of(pickup)).transpose()?.flatten();
+        Ok(RollEntry {
+            target,
+            member: record.member,
+            hold: hold.filter(|hold| *hold == Hold::Revoked || !record.has_suspended),
+            is_collected: pickup.is_some_and(|pickup| pickup.collected.is_some()),
+        })
+    }
+
+    fn hold_of(&self, pickup: &PickupRecord) -> Result<Option<Hold>, Error> {
+        if pickup.stage == Stage::Revoked || self.pickup_mark(pickup, &Purpose::Revocation)?.is_some() {
+            return Ok(Some(Hold::Revoked));
+        }
+        Ok(self.pickup_mark(pickup, &Purpose::Suspension)?.map(|_| Hold::Suspended))
+    }
+
+    pub(crate) fn write_roll(
+        &mut self,
+        WriteRoll { subject, revision, terms, members }: WriteRoll,
+    ) -> Result<(), Error> {
+        if self.store.setting(REVISION)?.unwrap_or(0_u64) != revision {
+            let message = "the member roll has changed since this preview";
+            return Err(
+                Error::new(Exit::Refused, message, "preview the list again").with_code(Code::ROLL_CHANGED)
+            );
+        }
+        if let Some((_, member)) = members.iter().find(|(target, _)| *target == RollTarget::New) {
+            self.draft_pickup(certificate(&subject, member, &terms))?;
+        }
+        let roll = self.store.roll();
+        for (target, member) in members {
+            let record = match target {
+                RollTarget::New => RollRecord::new(&subject, member, None),
+                RollTarget::Pickup(number) => RollRecord::new(&subject, member, Some(number)),
+                RollTarget::Replacement(id) => RollRecord { id, ..RollRecord::new(&subject, member, None) },
+                RollTarget::Entry(id) => {
+                    // She may have been erased since the preview.
+                    let Some(old) = roll.get(id)? else { continue };
+                    let is_reworded = old.member.name != member.name
+                        || subject == MEMBERSHIP && old.member.grade != member.grade;
+                    RollRecord {
+                        needs_revision: old.needs_revision || is_reworded,
+                        needs_address: old.needs_address || old.member.email != member.email,
+                        member,
+                        ..old
+                    }
+                }
+            };
+            roll.put(&record, Some(now()))?;
+        }
+        self.store.set(TERMS, &terms)?;
+        Ok(self.store.set(REVISION, &(revision + 1))?)
+    }
+
+    /// Each keeps its end, which the roll enforces from now on. Of one person's confirmations, the newest is entered.
+    pub(crate) fn adopt_confirmations(&self, recheck: bool) -> Result<(), Error> {
+        let roll = self.store.roll();
+        let methods =
+            [Language::English, Language::German].map(|one| Some(one.say("licence-method-members")));
+        for number in roll.other_pickups(FROM_LIST)? {
+            let pickup = self.pickup_record(number)?;
+            let Some(record) = record_of(&pickup).filter(|_| methods.contains(&pickup.criteria)) else {
+                continue;
+            };
+            let is_over = pickup.stage == Stage::Revoked
+                && (pickup.email.is_empty()
+                    || roll.of_address(&pickup.email)?.iter().any(|newer| newer.subject == record.subject));
+            if !is_over {
+                roll.put(&record, Some(now()))?;
+            }
+        }
+        // A restore replays the reinstatements that followed its backup, but not the list that caused them.
+        if recheck {
+            roll.recheck(now())?;
+        }
+        Ok(())
+    }
+
+    pub(crate) fn reconcile_roll(&mut self) -> Result<Option<Timestamp>, Error> {
+        let (at, next) = (now(), self.store.roll().next_due()?);
+        if next.is_none_or(|next| at < next) {
+            return Ok(next);
+        }
+        for mut record in self.store.roll().due(at, ISSUE_AT_ONCE_MAX)? {
+            let is_current = at < record.member.lapses;
+            match record.pickup.map(|number| self.pickup_record(number)).transpose()? {
+                Some(pickup) => match self.hold_of(&pickup)? {
+                    Some(Hold::Revoked) => {}
+                    _ if is_current => self.continue_confirmation(&mut record, pickup)?,
+                    Some(Hold::Suspended) => {}
+                    None => {
+                        self.end_confirmation(&pickup)?;
+                        record.has_suspended = true;
+                    }
+                },
+                None if is_current => {
+                    let terms = self.roll_terms()?;
+                    let mut pickup =
+                        self.draft_pickup(certificate(&record.subject, &record.member, &terms))?;
+                    self.new_check_link(&mut pickup)?;
+                    self.store.pickups().put(&mut pickup)?;
+                    self.mail_confirmation(pickup.number, &record.member, &terms)?;
+                    (record.pickup, record.needs_revision) = (Some(pickup.number), false);
+                }
+                None => {}
+            }
+            self.store.roll().put(&record, is_current.then_some(record.member.lapses))?;
+        }
+        Ok(self.store.roll().next_due()?)
+    }
+
+    fn end_confirmation(&mut self, pickup: &PickupRecord) -> Result<(), Error> {
+        if self.store.mails().get(pickup.number)?.is_some_and(|mail| mail.stage == MailStage::Queued) {
+            self.store.mails().remove(pickup.number)?;
+        }
+        self.suspend_pickup(
+            pickup,
+            Some(&Mark { at: now(), reason: Some("ended in the member roll".to_owned()) }),
+        )
+    }
+
+    fn continue_confirmation(
+        &mut self,
+        record: &mut RollRecord,
+        mut pickup: PickupRecord,
+    ) -> Result<(), Error> {
+        let has_returned = std::mem::take(&mut record.has_suspended);
+        if has_returned {
+            self.suspend_pickup(&pickup, None)?;
+            pickup = self.pickup_record(pickup.number)?;
+        }
+        if std::mem::take(&mut record.needs_revision) {
+            if record.subject == MEMBERSHIP {
+                let new = self.draft_pickup(certificate(MEMBERSHIP, &record.member, &self.roll_terms()?))?;
+                (pickup.achievement, pickup.skills, pickup.labels) =
+                    (new.achievement, new.skills, new.labels);
+            }
+            (pickup.name, pickup.valid_until) = (record.member.name.clone(), None);
+            self.revise_pickup(&mut pickup)?;
+        }
+        let has_moved = std::mem::take(&mut record.needs_address) && pickup.email != record.member.email;
+        let email = has_moved.then(|| record.member.email.clone());
+        if pickup.collected.is_none() && (has_moved || has_returned) {
+            let (number, terms) = (pickup.number, self.roll_terms()?);
+            let code_valid_for_ms = Some(terms.code_valid_for_ms);
+            self.resend_pickup(ResendPickup { number, email, code_valid_for_ms, addresses: Vec::new() })?;
+            self.mail_confirmation(number, &record.member, &terms)?;
+        } else if let Some(email) = email {
+            pickup.email = email;
+            self.store.pickups().put(&mut pickup)?;
+        }
+        Ok(())
+    }
+
+    fn mail_confirmation(&self, number: u64, member: &Member, terms: &RollTerms) -> Result<(), Error> {
+        if terms.sends_mail && !member.email.is_empty() {
+            let language = MailLanguage::of_tag(&terms.language);
+            self.store
+                .mails()
+                .put(number, &MailRecord { stage: MailStage::Queued, at: now(), language, problem: None })?;
+        }
+        Ok(())
+    }
+
+    fn roll_terms(&self) -> Result<RollTerms, StoreError> {
+        self.store.setting(TERMS)?.ok_or(StoreError::Entry("settings"))
+    }
+
+    /// A person suspends or reinstates a credential. No renewal lifts that suspension, and nobody lifts the roll's.
+    pub(super) fn note_suspension_by_hand(&self, credential: &str, is_set: bool) -> Result<(), Error> {
+        let (roll, Some(pickup)) = (self.store.roll(), self.store.pickups().of_credential(credential)?)
+        else {
+            return Ok(());
+        };
+        let Some(record) = roll.of_pickup(pickup.number)? else { return Ok(()) };
+        if !is_set && record.member.lapses <= now() {
+            let (message, hint) =
+                ("the member roll does not confirm this person now", "upload a list that does");
+            return Err(Error::new(Exit::Refused, message, hint).with_code(Code::ROLL_LAPSED));
+        }
+        Ok(roll.put(&RollRecord { has_suspended: false, ..record }, Some(now()))?)
+    }
+}
+
+/// The entry that an expiring confirmation of one licence stands for.
+fn record_of(pickup: &PickupRecord) -> Option<RollRecord> {
+    let ([subject], Some(until)) = (pickup.skills.as_slice(), pickup.valid_until) else { return None };
+    let (name, email) = (pickup.name.clone(), pickup.email.clone());
+    let member = Member { number: String::new(), name, email, grade: String::new(), until, lapses: until };
+    Some(RollRecord::new(subject, member, Some(pickup.number)))
+}
+
+/// It has a status and no expiry, so that a renewal needs nothing from its holder.
+fn certificate(subject: &str, member: &Member, terms: &RollTerms) -> Certificate {
+    let language = Language::of_tag(&terms.language).unwrap_or_default();
+    let method = language.say(if subject == MEMBERSHIP { "roll-method" } else { "licence-method-members" });
+    let say = |id: &str| {
+        language.with(
+            id,
+            [
+                ("hub", terms.association.as_str().into()),
+                ("licence", subject_label(subject, language).into()),
+                ("grade", member.grade.as_str().into()),
+                ("day", language.day(now()).into()),
+                ("method", method.as_str().into()),
+            ],
+        )
+    };
+    let (title, skill, description) = if subject == MEMBERSHIP {
+        // The association's name or a grade may read as a licence.
+        let is_plain = |title: &String| {
+            licence::credential_id(title).is_some_and(|id| licence::is_named_credential(&id))
+        };
+        let general = Some(say("roll-title")).filter(is_plain).unwrap_or_else(|| say("roll-membership"));
+        let graded =
+            member.grade.contains(char::is_alphabetic).then(|| say("roll-title-grade")).filter(is_plain);
+        (graded.unwrap_or_else(|| general.clone()), format!("credential:{general}"), say("roll-statement"))
+    } else {
+        (say("licence-title"), subject.to_owned(), say("licence-statement"))
+    };
+    Certificate {
+        description: Some(description),
+        criteria: Some(method),
+        skills: vec![skill],
+        status: true,
+        code_valid_for_ms: Some(terms.code_valid_for_ms),
+        ..Certificate::new(&member.name, &member.email, title)
+    }
+}
