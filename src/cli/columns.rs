@@ -1,9 +1,13 @@
 //! The options of every command that imports a table, and how its reading is printed.
 
+use std::{fs::File, io::Read, path::Path};
+
+use knackmesh_protocol::limits::CSV_BYTES_MAX;
+
 use crate::{
     api::{
-        Error,
-        table::{ColumnReading, ColumnRole, RoleSource, TableChoices, TableReading},
+        Error, Exit,
+        table::{ColumnReading, ColumnRole, ListAnswers, RoleSource, TableChoices, TableReading},
     },
     client::Client,
     screen::{Screen, counted, table},
@@ -15,7 +19,7 @@ const VALUE_CHARS: usize = 30;
 
 /// Corrections to how a table is read.
 #[derive(Debug, Default, clap::Args)]
-pub struct Choices {
+pub struct Corrections {
     /// Correct a column's role, such as 'Login=email' or 'Notes=ignore'; remembered for tables with the same headings, until
     /// 'HEADING=auto'; may be repeated
     #[arg(long, value_name = "HEADING=ROLE")]
@@ -34,7 +38,7 @@ pub struct Choices {
     sheet: Option<String>,
 }
 
-impl Choices {
+impl Corrections {
     pub fn is_empty(&self) -> bool {
         self.column.is_empty() && self.only.is_empty() && self.headings.is_none() && self.sheet.is_none()
     }
@@ -52,12 +56,75 @@ impl Choices {
     }
 }
 
+/// The corrections, and the answers about a list of people.
+#[derive(Debug, Default, clap::Args)]
+pub struct Choices {
+    #[command(flatten)]
+    corrections: Corrections,
+
+    /// Everybody in the list counts, whatever the columns that are not understood say
+    #[arg(long)]
+    everybody: bool,
+
+    /// Only the columns of --only decide who counts
+    #[arg(long)]
+    ignore_others: bool,
+
+    /// No column says until when somebody counts
+    #[arg(long)]
+    no_end: bool,
+
+    /// A cell that means "no end", such as 'Renewal due=Never', or 'Renewal due=' for an empty one; may be repeated
+    #[arg(long, value_name = "HEADING=VALUE")]
+    no_end_if: Vec<String>,
+
+    /// How a date such as 03/12/2026 is read, where its column does not show it
+    #[arg(long, value_name = "ORDER", value_parser = ["day-first", "month-first"])]
+    dates: Option<String>,
+
+    /// How a name with a comma is read: surname-first makes Ada Voigt of 'Voigt, Ada'
+    #[arg(long, value_name = "ORDER", value_parser = ["as-written", "surname-first"])]
+    names: Option<String>,
+}
+
+impl Choices {
+    /// These, and what the home remembers.
+    pub async fn read(&self, client: &Client) -> Result<TableChoices, Error> {
+        let mut choices = self.corrections.read(client).await?;
+        choices.answers = update!(ListAnswers {
+            everybody: self.everybody,
+            ignore_others: self.ignore_others,
+            no_end: self.no_end,
+            no_end_if: self.no_end_if.clone(),
+            date_order: serde_json::from_value(self.dates.clone().into()).ok(),
+            name_order: serde_json::from_value(self.names.clone().into()).ok(),
+            ..ListAnswers::default()
+        });
+        Ok(choices)
+    }
+}
+
+/// Reads a list of people from disk.
+pub fn read_table(path: &Path) -> Result<Vec<u8>, Error> {
+    read(path, CSV_BYTES_MAX)
+}
+
+/// Reads a file, up to one byte over the bound, which the reader of its content refuses.
+pub fn read(path: &Path, bytes_max: usize) -> Result<Vec<u8>, Error> {
+    let mut bytes = Vec::new();
+    let read = File::open(path).and_then(|file| file.take(bytes_max as u64 + 1).read_to_end(&mut bytes));
+    read.map_err(|e| Error::new(Exit::Failed, format!("{}: {e}", path.display()), "name a readable file"))?;
+    Ok(bytes)
+}
+
 /// Prints each column with its role and values, and the skipped rows.
 pub fn print(file: &str, reading: &TableReading, screen: &Screen) {
     let mut lines = table(["column", "read as", "values (rows)"]);
     for column in &reading.columns {
         let role = match column.source {
-            _ if column.needs_choice => "outcome: choose".to_owned(),
+            _ if column.needs_choice && matches!(column.role, ColumnRole::Unread | ColumnRole::Outcome) => {
+                "may say who counts".to_owned()
+            }
             RoleSource::Remembered => format!("{} (remembered)", column.role),
             _ if column.role == ColumnRole::Unread => "not read".to_owned(),
             _ => column.role.to_string(),

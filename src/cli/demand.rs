@@ -59,7 +59,7 @@ pub struct Args {
     forget_imported: bool,
 
     #[command(flatten)]
-    choices: super::columns::Choices,
+    choices: super::columns::Corrections,
 
     #[command(flatten)]
     having: Having,

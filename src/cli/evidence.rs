@@ -66,7 +66,7 @@ pub(super) struct Tables {
     person: Option<String>,
 
     #[command(flatten)]
-    choices: columns::Choices,
+    choices: columns::Corrections,
 }
 
 impl Tables {

@@ -62,7 +62,7 @@ A table has a line for each course:
         duration: Option<String>,
 
         #[command(flatten)]
-        choices: columns::Choices,
+        choices: columns::Corrections,
 
         /// Confirm the guessed skills
         #[arg(long)]

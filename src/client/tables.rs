@@ -1,4 +1,4 @@
-//! The column roles that a home remembers for each layout of a table.
+//! The column roles and answers that a home remembers for each layout of a table.
 
 use std::sync::Arc;
 
@@ -24,7 +24,7 @@ impl Client {
         }))
     }
 
-    /// Remembers the chosen roles of a table for the next one with the same headings. Chosen values are not remembered.
+    /// Remembers the chosen roles of a table, and the answers about a list of people, for the next one with the same headings.
     ///
     /// # Errors
     /// When the home cannot be written.

@@ -96,8 +96,8 @@ pub mod hub_settings {
 /// Many credentials from one table: a template says what a credential states, a row of a table who gets it and what differs.
 pub mod batch {
     pub use knackmesh_node::api::table::{
-        ColumnReading, ColumnRole, ColumnValue, RoleSource, RowKind, SkippedRow, TableChoices, TableKind,
-        TableReading,
+        ColumnReading, ColumnRole, ColumnValue, DateOrder, ListAnswers, ListQuestion, NameOrder, RoleSource,
+        RowKind, SkippedRow, TableChoices, TableKind, TableReading, Topic,
     };
     pub use knackmesh_node::batch::{
         Batch, Fault, OrderedRow, Row, Table, TableFault, Template, TemplateError, is_same_achievement, rows,

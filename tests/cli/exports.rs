@@ -53,7 +53,9 @@ fn only_people_get_certificates_and_other_rows_are_named() {
         ("class-html.xls", "3 rows below"),
         ("class-xml.xls", "3 rows below"),
     ] {
-        let run = batch(&school, &case(file), &["--pickup", "--dry-run"]).ok();
+        let mut flags = vec!["--pickup", "--dry-run", "--everybody", "--names=surname-first"];
+        flags.extend((file == "class-canvas.csv").then_some("--column=SIS Login ID=email"));
+        let run = batch(&school, &case(file), &flags).ok();
         assert_eq!(names(&run.json()), ["Ada Voigt", "Ben Okoro", "Cleo Lind"], "{file}");
         assert!(run.stderr.contains(skipped), "{run:?}");
     }
@@ -61,7 +63,9 @@ fn only_people_get_certificates_and_other_rows_are_named() {
     assert!(siblings.code == Some(1) && siblings.stderr.contains("or leave it empty"), "{siblings:?}");
     let joins = "Name,Email,Join time\nAda Voigt,a@example.org,19:00\nAda Voigt,a@example.org,19:20\nClass average,,\n";
     let report =
-        batch(&school, &written(&school, "joins.csv", joins), &["--pickup", "--dry-run"]).ok().json();
+        batch(&school, &written(&school, "joins.csv", joins), &["--pickup", "--dry-run", "--everybody"])
+            .ok()
+            .json();
     assert_eq!(
         (names(&report).len(), each(&report["reading"]["skipped"], "/reason")),
         (1, vec!["repeated".into(), "total".into()])
@@ -94,7 +98,32 @@ fn an_outcome_stops_the_batch_until_its_values_are_chosen() {
         |more: &[&str]| batch(&school, &case("class-failed.csv"), &[&["--by-email"], more].concat());
     assert_eq!(by_email(&[]).code, Some(1));
     assert_eq!(by_email(&["--only", "Result=Passed"]).ok().json()["issued"], 1);
-    assert_eq!(by_email(&[]).code, Some(1), "chosen values are not remembered");
+    let again = by_email(&[]).ok().json();
+    assert_eq!([&again["issued"], &again["issued_before"]], [0, 1], "the answer is remembered");
+    let merit = written(&school, "merit.csv", "Name,Email,Result\nDev Patel,dev@example.org,Merit\n");
+    assert_eq!(batch(&school, &merit, &["--by-email"]).json()["faults"][0]["code"], "table_outcome_open");
+}
+
+#[test]
+fn a_class_list_gives_each_certificate_its_own_expiry_and_hours() {
+    let school = school();
+    let table = written(
+        &school,
+        "list.csv",
+        "Name,Valid until,CPE hours\nAda Voigt,01/02/2090,8\nBen Okoro,Never,8\n",
+    );
+    let asked = batch(&school, &table, &["--pickup"]);
+    for flag in ["--dates day-first", "--no-end-if 'Valid until=Never'"] {
+        assert!(asked.code == Some(1) && asked.stderr.contains(flag), "{asked:?}");
+    }
+    let report = batch(&school, &table, &["--pickup", "--dates=day-first", "--no-end-if=Valid until=Never"])
+        .ok()
+        .json();
+    let [ada, ben] = [0, 1].map(|at| &report["pickups"][at]);
+    assert_eq!(
+        json!([ada["valid_until"], ben["valid_until"], ada["hours"]]),
+        json!(["2090-02-01T23:59:59Z", null, 8.0])
+    );
 }
 
 #[test]
@@ -106,7 +135,7 @@ fn roles_are_remembered_for_a_layout() {
         "Who,Contact,Status\nAda,+gu@example.org,Day\nBen,b@example.org,Evening\n",
     );
     let run = |more: &[&str]| batch(&school, &table, &[&["--by-email"], more].concat());
-    let chosen = ["--column", "Contact=email", "--column", "Status=ignore"];
+    let chosen = ["--column", "Contact=email", "--column", "Status=ignore", "--column", "Who=name"];
     run(&[&chosen[..], &["--dry-run"]].concat()).ok();
     assert_eq!(run(&[]).code, Some(1), "a dry run remembers nothing");
     assert_eq!(run(&chosen).ok().json()["issued"], 2);
@@ -115,7 +144,7 @@ fn roles_are_remembered_for_a_layout() {
     );
     let again = run(&[]).ok().json();
     assert_eq!(again["issued_before"], 2);
-    assert_eq!(each(&again["reading"]["columns"], "/source"), ["detected", "remembered", "remembered"]);
+    assert_eq!(each(&again["reading"]["columns"], "/source"), ["remembered"; 3]);
     assert_eq!(run(&["--column", "Status=auto"]).json()["faults"][0]["code"], "table_outcome_open");
     for wrong in ["Nowhere=email", "Status=price"] {
         assert_eq!(run(&["--column", wrong]).json()["faults"][0]["code"], "table_choice_invalid");

@@ -57,25 +57,39 @@ fn a_class_list_gives_the_right_people_their_names() {
     let home = Knack::new("school");
     home.run(&["node", "config", "set", "issuer.name", "Sample School"]).ok();
     let template = sample("course.toml");
-    let issue = |file| {
-        home.run(&[
-            "issue",
-            "batch",
-            &sample(file),
-            "--template",
-            &template,
-            "--pickup",
-            "--dry-run",
-            "--json",
-        ])
+    let issue = |file, more: &[&str]| {
+        home.run(
+            &[
+                &[
+                    "issue",
+                    "batch",
+                    &sample(file),
+                    "--template",
+                    &template,
+                    "--pickup",
+                    "--dry-run",
+                    "--json",
+                ],
+                more,
+            ]
+            .concat(),
+        )
     };
-    let stopped = issue("class-moodle-completion.csv");
+    let guesses = [
+        "--column=foreName=first-name",
+        "--column=longName=surname",
+        "--column=address.email=email",
+        "--everybody",
+    ];
+    let asked = issue("class-webuntis.csv", &[]);
+    assert!(asked.stderr.contains("--column 'foreName=first-name' --column 'longName=surname'"), "{asked:?}");
+    let stopped = issue("class-moodle-completion.csv", &[]);
     assert!(stopped.code == Some(1) && stopped.stderr.contains("did not achieve pass grade"), "{stopped:?}");
-    for (file, names) in [
-        ("class-webuntis.csv", ["Max Mustermann", "Erika Beispiel", "Jonas Probe"]),
-        ("class-name-order.csv", ["山田 太郎", "김민준", "王伟"]),
+    for (file, answers, names) in [
+        ("class-webuntis.csv", &guesses[..], ["Max Mustermann", "Erika Beispiel", "Jonas Probe"]),
+        ("class-name-order.csv", &[], ["山田 太郎", "김민준", "王伟"]),
     ] {
-        let batch = issue(file).ok().json();
+        let batch = issue(file, answers).ok().json();
         assert_eq!([0, 1, 2].map(|at| text(&batch["pickups"][at]["name"])), names);
     }
 }

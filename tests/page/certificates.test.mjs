@@ -206,7 +206,7 @@ test("one question settles day and month for a list, and one tick covers a value
   await look(office, "certificates-dates");
   await office.getByRole("button", { name: "Save and check again" }).click();
   await office.getByRole("button", { name: "Issue 2 certificates" }).waitFor();
-  await office.getByText("These certificates never expire: the column “Valid until” is not read.").waitFor();
+  assert.equal(await office.getByLabel("Expiry date, Row 3").inputValue(), "2036-02-04");
   assert.equal(await office.getByLabel(/Date.*, Row 3/).inputValue(), "2026-02-04");
 });
 

@@ -61,6 +61,11 @@ test("rows that are no people are named, and get no certificate", async () => {
   ]) {
     await classList(file);
     await see(said);
+    if (file.endsWith(".csv")) {
+      await page.getByRole("checkbox", { name: "Everybody on this list" }).check();
+      await look(file.replace(".csv", "-questions"));
+      await press("Save and check again");
+    }
     await page.getByRole("button", { name: "Issue 3 certificates" }).waitFor();
     await page.locator(".certificate").getByText("Ada Voigt").waitFor();
   }
@@ -76,6 +81,8 @@ test("nothing is issued until the school has chosen who passed", async () => {
   ])) {
     await classList(file);
     await page.getByRole("heading", { name: "Choose who gets a certificate" }).waitFor();
+    await press("Save and check again");
+    await see("Knack does not guess this");
     assert.equal(await page.getByRole("button", { name: /^Issue/ }).count(), 0);
     for (const tick of ticks) await page.getByRole("checkbox", { name: tick }).check();
     if (file === "results.csv") await look("class-outcome");
@@ -104,6 +111,23 @@ test("nothing is issued until the school has chosen who passed", async () => {
   await page.getByRole("checkbox", { name: "Result: Pass" }).check();
   await press("Update preview");
   await see("not chosen: did:web:b.example");
+});
+
+test("a remembered answer is asked again for a new value, and corrections survive turning the page", async () => {
+  const rows = Array.from({ length: 102 }, (_, n) => `Sample Person ${n},p${n}@example.org,hyvä\n`).join("");
+  const everybody = page.getByRole("checkbox", { name: "Everybody on this list" });
+  await classList(csv(`Name,Email,Tulos\n${rows}`));
+  await everybody.check();
+  await press("Save and check again");
+  await classList(csv(`Name,Email,Tulos\n${rows}`));
+  await page.getByRole("checkbox", { name: "Leave out, Row 2", exact: true }).check();
+  await press("Next");
+  await page.getByRole("checkbox", { name: "Leave out, Row 103", exact: true }).check();
+  // This button is offered only because turning the page has not checked the list again.
+  await press("Save and check again");
+  await page.getByRole("button", { name: "Issue 100 certificates" }).waitFor();
+  await classList(csv(`Name,Email,Tulos\n${rows}Ada Voigt,ada@example.org,hylätty\n`));
+  assert.equal(await everybody.isChecked(), false);
 });
 
 test("HR exports show their reading, and an unknown column is named", async () => {

@@ -21,7 +21,7 @@ use crate::{
 
 pub(super) async fn import(
     paths: &[PathBuf],
-    choices: &columns::Choices,
+    choices: &columns::Corrections,
     home: &Home,
     screen: &Screen,
 ) -> Outcome {

@@ -1,15 +1,13 @@
 //! `knack issue batch`.
 
 use std::{
-    fs::File,
-    io::Read,
     path::{Path, PathBuf},
     process::ExitCode,
 };
 
 use encoding_rs::Encoding;
 use knackmesh_protocol::{
-    limits::{CSV_BYTES_MAX, CSV_FAULTS_MAX, TEMPLATE_BYTES_MAX},
+    limits::{CSV_FAULTS_MAX, TEMPLATE_BYTES_MAX},
     text::shown,
 };
 use serde::Serialize;
@@ -40,8 +38,8 @@ use crate::{
 /// differs. A folder can take several tables: its files are kept, and issued.csv lists them all. People whose badge
 /// is revoked or suspended are skipped and reported.
 ///
-/// It first shows how each column is read, and which rows are skipped. A column that looks like an outcome, such as
-/// Result or Attended, stops the batch until --only says who gets a certificate.
+/// It first shows how each column is read, and which rows are skipped. A column that is not understood stops the
+/// batch until --only or --everybody says who gets a certificate. Answers are remembered for tables with the same headings.
 #[derive(Debug, clap::Args)]
 #[command(after_help = "\
 The table has at most 50,000 people. Its header row names the columns: `did` is the credential's subject, \
@@ -140,7 +138,7 @@ struct Pickups<'a> {
 
 impl Args {
     pub async fn run(self, home: &Home, screen: &Screen) -> Outcome {
-        let (template, bytes) = (self.template()?, read(&self.people, CSV_BYTES_MAX)?);
+        let (template, bytes) = (self.template()?, columns::read_table(&self.people)?);
         let (out, has_status) = (self.out(), template.has_status());
         let Args { reissue, award_revoked, by_email, encoding, pickup: for_pickup, .. } = self;
         let options = update!(BatchOptions {
@@ -262,7 +260,7 @@ impl Args {
     }
 
     fn template(&self) -> Result<Template, Error> {
-        let text = read(&self.template, TEMPLATE_BYTES_MAX)?;
+        let text = columns::read(&self.template, TEMPLATE_BYTES_MAX)?;
         let text = String::from_utf8(text).map_err(|_| "not UTF-8".to_owned());
         text.and_then(|text| Template::read(&text).map_err(|e| e.to_string())).map_err(|e| {
             let message = format!("{}: {e}", self.template.display());
@@ -291,8 +289,8 @@ impl Args {
         };
         let (message, hint) = match faults.iter().filter(|fault| fault.line.is_some()).count() {
             _ if faults.iter().all(|fault| fault.code == Code::TABLE_OUTCOME_OPEN) => (
-                format!("{people} may list people who did not pass; nothing was issued"),
-                "choose with --only, and run the command again",
+                format!("{people} has open questions; nothing was issued"),
+                "add the options that answer them, and run the command again",
             ),
             0 if table.is_none() => (
                 format!("{people} was not read; nothing was issued"),
@@ -401,12 +399,4 @@ fn preview(report: &BatchReport, first: Option<&Map<String, Value>>, screen: &Sc
     let count = report.would_issue.unwrap_or_default();
     screen.say(&format!("{} would be issued into {}", counted(count, "credential"), report.out));
     screen.say("nothing was issued; omit --dry-run to issue them");
-}
-
-/// Reads a file, up to one byte over the bound, which the reader of its content refuses.
-fn read(path: &Path, bytes_max: usize) -> Result<Vec<u8>, Error> {
-    let mut bytes = Vec::new();
-    let read = File::open(path).and_then(|file| file.take(bytes_max as u64 + 1).read_to_end(&mut bytes));
-    read.map_err(|e| Error::new(Exit::Failed, format!("{}: {e}", path.display()), "name a readable file"))?;
-    Ok(bytes)
 }

@@ -95,7 +95,7 @@ pub(super) struct FromExport {
     #[command(flatten)]
     pub meanings: Meanings,
     #[command(flatten)]
-    pub choices: columns::Choices,
+    pub choices: columns::Corrections,
 }
 
 impl FromExport {

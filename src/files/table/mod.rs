@@ -39,7 +39,7 @@ pub enum TableError {
         "the table or one of its rows is too large to read; copy the cells that you need into a new file"
     )]
     TooLarge,
-    #[error("more than {CSV_ROWS_MAX} rows; split the table: one --out folder takes both parts")]
+    #[error("more than {CSV_ROWS_MAX} rows; split the table")]
     TooManyRows,
     #[error("it is a web page without a table; open it in your spreadsheet program, and save it as .xlsx")]
     WebPage,

@@ -1,5 +1,9 @@
 //! How an uploaded table was read: each column with its role and values, and the skipped rows. The owner corrects it here.
 
+mod questions;
+
+use std::collections::BTreeSet;
+
 use maud::{Markup, html};
 
 use super::{
@@ -9,15 +13,31 @@ use super::{
 use crate::{
     api::{
         Error,
-        table::{ColumnReading, ColumnRole, RoleSource, RowKind, TableChoices, TableKind, TableReading},
+        table::{
+            ColumnReading, ColumnRole, ListAnswers, RoleSource, RowKind, TableChoices, TableKind,
+            TableReading,
+        },
     },
+    batch::number::score,
     client::Client,
 };
 
-/// Columns that get controls, so that a form stays within `PAGE_FIELDS_MAX`. Those that need a choice always do.
+/// Columns that get controls, so that a form stays within `PAGE_FIELDS_MAX`. Those that have a role always do.
 const CONTROLLED: usize = 120;
 /// The fields of a form that hold choices, apart from bounds.
-const FIELDS: [&str; 4] = ["column", "only", "headings", "sheet"];
+const FIELDS: [&str; 11] = [
+    "column",
+    "only",
+    "headings",
+    "sheet",
+    "asked",
+    "everybody",
+    "ignore-others",
+    "no-end",
+    "undated",
+    "dates",
+    "names",
+];
 
 /// The choices of a form as it was sent, with those that the home remembers.
 pub(super) async fn choices(client: &Client, sent: &Sent) -> Result<TableChoices, Error> {
@@ -29,9 +49,47 @@ pub(super) async fn choices(client: &Client, sent: &Sent) -> Result<TableChoices
         .prefixed("only:")
         .filter(|(_, number)| !number.is_empty())
         .map(|(start, number)| format!("{start}{number}"));
-    let choices = TableChoices::new(filled("column"), filled("only").into_iter().chain(bounds).collect());
+    let undated = |kind: &'static str| {
+        sent.all("undated").filter_map(move |answer| answer.strip_prefix(kind)).map(str::to_owned)
+    };
+    let only = filled("only").into_iter().chain(bounds).chain(undated("only:")).collect();
+    let mut choices = TableChoices::new(filled("column"), only);
+    choices.is_form = !sent.get("asked").is_empty();
+    choices.answers = update!(ListAnswers {
+        everybody: !sent.get("everybody").is_empty(),
+        ignore_others: !sent.get("ignore-others").is_empty(),
+        no_end: !sent.get("no-end").is_empty(),
+        no_end_if: undated("no-end:").collect::<Vec<_>>(),
+        date_order: serde_json::from_value(sent.get("dates").into()).ok(),
+        name_order: serde_json::from_value(sent.get("names").into()).ok(),
+        ..ListAnswers::default()
+    });
     let (headings_row, sheet) = (sent.parsed("headings")?, filled("sheet").pop());
+    if choices.is_form && sent.get("asked") != part(headings_row, sheet.as_deref()) {
+        choices = TableChoices::default();
+    }
     client.table_choices(update!(TableChoices { headings_row, sheet, ..choices })).await
+}
+
+/// Names the part of a file that questions were about. Their answers do not hold for another sheet or other headings.
+fn part(headings_row: Option<u64>, sheet: Option<&str>) -> String {
+    format!("{}:{}", sheet.unwrap_or_default(), headings_row.unwrap_or_default())
+}
+
+/// Whether a form came back as it was drawn from a reading and the choices `before`, so that the list need not be read again.
+pub(super) fn is_unchanged(reading: &TableReading, before: &TableChoices, sent: &TableChoices) -> bool {
+    let set = |only: &[String]| BTreeSet::from_iter(only.iter().map(|one| one.to_lowercase()));
+    let has_role = |choice: &String| {
+        reading.columns.iter().any(|column| *choice == format!("{}={}", column.heading, column.role))
+    };
+    let mut answers = sent.answers.clone();
+    answers.date_order = answers.date_order.or(reading.answers.date_order);
+    answers.name_order = answers.name_order.or(reading.answers.name_order);
+    !reading.is_open()
+        && (sent.headings_row, &sent.sheet) == (before.headings_row, &before.sheet)
+        && sent.columns.iter().all(has_role)
+        && set(&sent.only) == set(&reading.only)
+        && answers == reading.answers
 }
 
 /// Takes the choices out of a form, because it has another table now.
@@ -56,33 +114,16 @@ pub(super) fn panel(
     reading: &TableReading,
     choices: &TableChoices,
 ) -> Markup {
-    let is_class = reading.kind == TableKind::ClassList;
-    let mut columns: Vec<(usize, &ColumnReading)> = reading.columns.iter().enumerate().collect();
-    columns.sort_by_key(|(_, column)| !column.needs_choice);
-    let heads = ["columns-heading", "columns-role", "columns-values"];
     html! {
         fieldset.columns {
             legend { (language.say("columns-title")) @if !file.is_empty() { ": " (file) } }
             div.panel {
-                p { (language.with("columns-rows", [("rows", reading.rows.into())])) @if is_class { " " (language.say("columns-tick")) } }
-                table.table role="table" {
-                    thead role="rowgroup" { tr role="row" { @for head in heads { th scope="col" role="columnheader" { (language.say(head)) } } } }
-                    tbody role="rowgroup" {
-                        @for (at, column) in columns {
-                            @let has_controls = at < CONTROLLED || column.needs_choice || column.role != ColumnRole::Unread;
-                            tr.bad[column.needs_choice] role="row" {
-                                th scope="row" role="rowheader" { (column.heading) }
-                                td role="cell" data-name=(language.say(heads[1])) {
-                                    @if has_controls { (roles(language, reading.kind, column)) } @else { (name(language, column.role)) }
-                                    @if column.source == RoleSource::Remembered { span.hint { (language.say("columns-remembered")) } }
-                                }
-                                td role="cell" data-name=(language.say(heads[2])) {
-                                    @if column.needs_choice { span.wrong { (language.say("columns-choose")) } }
-                                    (values(language, column, Some(choices).filter(|_| has_controls && can_filter(reading.kind, column))))
-                                }
-                            }
-                        }
-                    }
+                p { (language.with("columns-rows", [("rows", reading.rows.into())])) }
+                @if reading.questions.is_empty() {
+                    (table(language, reading, &Vec::from_iter(&reading.columns), false))
+                } @else {
+                    input type="hidden" name="asked" value=(part(choices.headings_row, choices.sheet.as_deref()));
+                    (questions::all(language, reading))
                 }
                 (skipped(language, reading))
                 @if file.is_empty() && (choices.headings_row.is_some() || reading.skipped.iter().any(|row| matches!(row.reason, RowKind::Preamble | RowKind::SecondTable))) {
@@ -104,71 +145,123 @@ pub(super) fn panel(
     }
 }
 
-fn name(language: Language, role: ColumnRole) -> String {
-    language.say(&format!("columns-role-{role}"))
+/// Columns with their roles and values. If they `are_guesses`, sending the form accepts their roles.
+fn table(
+    language: Language,
+    reading: &TableReading,
+    columns: &[&ColumnReading],
+    are_guesses: bool,
+) -> Markup {
+    let heads = ["columns-heading", "columns-role", "columns-values"];
+    html! {
+        @if !columns.is_empty() {
+            table.table role="table" {
+                thead role="rowgroup" { tr role="row" { @for head in heads { th scope="col" role="columnheader" { (language.say(head)) } } } }
+                tbody role="rowgroup" {
+                    @for (at, column) in columns.iter().enumerate() {
+                        @let has_controls = at < CONTROLLED || column.role != ColumnRole::Unread;
+                        tr role="row" {
+                            th scope="row" role="rowheader" { (column.heading) }
+                            td role="cell" data-name=(language.say(heads[1])) {
+                                @if has_controls { (roles(language, reading.kind, column, are_guesses)) } @else { (name(language, reading.kind, column.role)) }
+                                @if column.source == RoleSource::Remembered { span.hint { (language.say("columns-remembered")) } }
+                            }
+                            td role="cell" data-name=(language.say(heads[2])) { (values(language, reading, column, has_controls)) }
+                        }
+                    }
+                }
+            }
+        }
+    }
 }
 
-/// A detected role is sent as nothing, so that it is not remembered as a choice.
-fn roles(language: Language, kind: TableKind, column: &ColumnReading) -> Markup {
-    let (heading, is_detected) = (&column.heading, column.source == RoleSource::Detected);
+fn name(language: Language, kind: TableKind, role: ColumnRole) -> String {
+    match (kind, role) {
+        (TableKind::MemberList, ColumnRole::Id | ColumnRole::Outcome | ColumnRole::Left) => {
+            language.say(&format!("columns-member-{role}"))
+        }
+        _ => language.say(&format!("columns-role-{role}")),
+    }
+}
+
+/// A detected role is sent as nothing, so that it is not remembered as a choice, unless it was asked about.
+fn roles(language: Language, kind: TableKind, column: &ColumnReading, is_guess: bool) -> Markup {
+    let (heading, is_detected) = (&column.heading, column.source == RoleSource::Detected && !is_guess);
     html! {
         select name="column" aria-label={ (language.say("columns-role")) ": " (heading) } {
-            @if is_detected { option value="" selected { (name(language, column.role)) } }
+            @if is_detected { option value="" selected { (name(language, kind, column.role)) } }
             @for role in kind.roles().iter().filter(|role| !is_detected || **role != column.role) {
-                option value={ (heading) "=" (role) } selected[*role == column.role] { (name(language, *role)) }
+                option value={ (heading) "=" (role) } selected[*role == column.role] { (name(language, kind, *role)) }
             }
-            @if !is_detected { option value={ (heading) "=auto" } { (language.say("columns-detect")) } }
+            @if column.source != RoleSource::Detected { option value={ (heading) "=auto" } { (language.say("columns-detect")) } }
         }
     }
 }
 
 /// Whether rows can be chosen by a column.
-fn can_filter(kind: TableKind, column: &ColumnReading) -> bool {
-    let is_other = matches!(
-        column.role,
-        ColumnRole::Unread | ColumnRole::Outcome | ColumnRole::Template | ColumnRole::Date
-    );
-    kind == TableKind::ClassList && is_other || column.role == ColumnRole::Status
+fn can_filter(reading: &TableReading, column: &ColumnReading) -> bool {
+    use ColumnRole::*;
+    !reading.questions.is_empty()
+        && matches!(column.role, Unread | Outcome | Template | Date | Grade | Id | Hours)
+        || column.role == Status
 }
 
-/// The values, as tick boxes if there are `choices` to make. Of numbers the bounds are chosen.
-fn values(language: Language, column: &ColumnReading, choices: Option<&TableChoices>) -> Markup {
+/// The values, as tick boxes if rows can be chosen by them. Of scores the bounds are chosen. Every condition in force has a field.
+fn values(language: Language, reading: &TableReading, column: &ColumnReading, has_controls: bool) -> Markup {
     let heading = &column.heading;
     let text = |value: &str, rows: usize| {
         html! { @if value.is_empty() { i { (language.say("columns-empty")) } } @else { (value) } @if rows > 1 { " " small.soft { "(" (rows) ")" } } }
     };
-    let given = |start: &str| {
-        choices
-            .into_iter()
-            .flat_map(|choices| &choices.only)
-            .find_map(|only| only.strip_prefix(start))
-            .map(str::to_owned)
-    };
-    let tick = |value: &str, label: Markup| {
-        let only = format!("{heading}={value}");
-        let is_ticked = choices.is_some_and(|choices| choices.only.contains(&only));
-        html! { label.pick { input type="checkbox" name="only" value=(only) checked[is_ticked]; span { span.quiet { (heading) ": " } (label) } } }
-    };
-    let is_asked = column.needs_choice || column.role == ColumnRole::Outcome;
-    let is_ticked_alone = choices.is_some()
+    let given = reading.only.iter().filter_map(|only| only.strip_prefix(heading.as_str()));
+    let given: Vec<&str> = given
+        .filter(|rest| ["=", "!=", ">=", "<="].iter().any(|operator| rest.starts_with(*operator)))
+        .collect();
+    let can_filter = has_controls && can_filter(reading, column);
+    let is_asked =
+        can_filter && (column.needs_choice || column.role == ColumnRole::Outcome || !given.is_empty());
+    let is_bound = |rest: &&str| rest.starts_with(['<', '>']);
+    let has_bounds = given.iter().any(is_bound)
+        || is_asked
+            && column.is_numeric
+            && (column.more_values > 0 || column.values.len() > 2 && reading.kind != TableKind::MemberList);
+    let has_ticks = can_filter
+        && !has_bounds
         && column.more_values == 0
         && (column.values.len() > 1 || is_asked)
-        && !(column.is_numeric && column.values.len() > 2);
+        && !matches!(column.role, ColumnRole::Date | ColumnRole::Id);
+    let mut ticks: Vec<(String, Markup)> = Vec::new();
+    if has_ticks {
+        ticks.extend(column.values.iter().map(|one| (format!("={}", one.value), text(&one.value, one.rows))));
+    } else if is_asked {
+        ticks.extend(
+            [("=*", "columns-filled"), ("=", "columns-unfilled")]
+                .map(|(rest, label)| (rest.to_owned(), html! { (language.say(label)) })),
+        );
+    }
+    for rest in given.iter().copied().filter(|rest| !is_bound(rest)) {
+        if ticks.iter().all(|(offered, _)| offered.to_lowercase() != rest) {
+            let value = rest.split_once('=').unwrap_or_default().1;
+            ticks.push((
+                rest.to_owned(),
+                html! { @if rest.starts_with('!') { (language.say("columns-except")) " " } (text(value, 0)) },
+            ));
+        }
+    }
     html! {
-        @if is_ticked_alone && column.role != ColumnRole::Date {
-            div.column-values { @for one in &column.values { (tick(&one.value, text(&one.value, one.rows))) } }
-        } @else {
+        @if !has_ticks {
             @for (at, one) in column.values.iter().enumerate() { @if at > 0 { "; " } (text(&one.value, one.rows)) }
             @if column.more_values > 0 { "; " (language.with("columns-more", [("n", column.more_values.into())])) }
-            @if choices.is_some() && column.is_numeric && is_asked {
-                div.column-values {
-                    @for (operator, label) in [(">=", "columns-at-least"), ("<=", "columns-at-most")] {
-                        @let start = format!("{heading}{operator}");
-                        label.bound { span.quiet { (heading) ": " } (language.say(label)) input type="number" step="any" name={ "only:" (start) } value=[given(&start)]; }
-                    }
+        }
+        div.column-values {
+            @if has_bounds {
+                @for (operator, label) in [(">=", "columns-at-least"), ("<=", "columns-at-most")] {
+                    @let bound = given.iter().find_map(|rest| score(rest.strip_prefix(operator)?));
+                    label.bound { span.quiet { (heading) ": " } (language.say(label)) input type="number" step="any" name={ "only:" (heading) (operator) } value=[bound]; }
                 }
-            } @else if choices.is_some() && (is_asked || given(&format!("{heading}=*")).is_some()) {
-                (tick("*", html! { (language.say("columns-filled")) }))
+            }
+            @for (rest, label) in ticks {
+                @let is_ticked = given.iter().any(|one| *one == rest.to_lowercase());
+                label.pick { input type="checkbox" name="only" value={ (heading) (rest) } checked[is_ticked]; span { span.quiet { (heading) ": " } (label) } }
             }
         }
     }

@@ -1,8 +1,12 @@
 //! How an imported table was read, and how its owner corrects that.
 
-use std::{fmt, sync::Arc};
+use std::{
+    collections::{BTreeMap, BTreeSet},
+    fmt,
+    sync::Arc,
+};
 
-use knackmesh_protocol::text::shown;
+use knackmesh_protocol::{text::shown, time::Timestamp};
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
@@ -11,7 +15,7 @@ use crate::api::{Code, Error, Exit, method::methods};
 impl Code {
     /// A choice names a column, a role or a value that the table does not have.
     pub const TABLE_CHOICE_INVALID: Code = Code::new("table_choice_invalid");
-    /// A column looks like an outcome, and nobody has chosen which of its values get a certificate.
+    /// A question about a list of people is open: name, address, who counts, or until when.
     pub const TABLE_OUTCOME_OPEN: Code = Code::new("table_outcome_open");
 
     /// Tables of results list several people, or not the one who was named.
@@ -20,7 +24,7 @@ impl Code {
 
 methods! {
     ListLayouts "table_layouts" {} -> Vec<Layout> where Computer => |home, _| home.layouts();
-    /// Replaces the layout of the same digest. One without roles is forgotten.
+    /// Replaces the layout of the same digest. An empty one is forgotten.
     RememberLayout "table_remember" { layout: Layout } -> () where Computer => |home, p| home.remember_layout(p.layout);
 }
 
@@ -39,6 +43,8 @@ pub enum TableKind {
     Results,
     /// Dated job postings.
     Postings,
+    /// An association's members.
+    MemberList,
 }
 
 macro_rules! roles {
@@ -74,7 +80,7 @@ roles! {
     Email "email",
     /// A holder's DID.
     Did "did",
-    /// A personnel number.
+    /// A personnel or member number.
     Id "id",
     /// The date of an award, a result or a posting.
     Date "date",
@@ -134,6 +140,12 @@ roles! {
     Country "country",
     /// How many people or full-time posts a row stands for.
     Count "count",
+    /// The last day of a licence or a certificate.
+    Expires "expires",
+    /// The last day of a membership period.
+    PaidUntil "paid-until",
+    /// A grade of membership.
+    Grade "grade",
 }
 
 impl fmt::Display for ColumnRole {
@@ -147,7 +159,12 @@ impl TableKind {
     pub const fn roles(self) -> &'static [ColumnRole] {
         use ColumnRole::*;
         match self {
-            TableKind::ClassList => &[Name, FirstName, Surname, Email, Did, Date, Outcome, Ignore],
+            TableKind::ClassList => {
+                &[Name, FirstName, Surname, Email, Did, Date, Expires, Hours, Outcome, Ignore]
+            }
+            TableKind::MemberList => {
+                &[Name, FirstName, Surname, Email, Id, Grade, Outcome, Expires, PaidUntil, Left, Ignore]
+            }
             TableKind::Staff => &[
                 Id, Name, Email, Department, JobTitle, Skill, Level, Rating, Status, Active, Hired, Left,
                 Count, Ignore,
@@ -250,10 +267,129 @@ pub struct TableReading {
     pub skipped: Vec<SkippedRow>,
     /// How many more were skipped.
     pub more_skipped: usize,
-    /// The chosen roles, if they differ from the remembered ones.
+    /// The questions about a list of people.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub questions: Vec<ListQuestion>,
+    /// The given and remembered answers, and the guesses for open questions.
+    #[serde(default, skip_serializing_if = "ListAnswers::is_empty")]
+    pub answers: ListAnswers,
+    /// The given or remembered conditions on the rows, with one value each, in lower case.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub only: Vec<String>,
+    /// The chosen roles and the answers, if they differ from the remembered ones.
     #[serde(skip)]
     #[doc(hidden)]
     pub layout: Option<Layout>,
+}
+
+impl TableReading {
+    /// Whether nothing is issued until a question is answered.
+    pub fn is_open(&self) -> bool {
+        self.questions.iter().any(|question| question.is_open)
+    }
+}
+
+/// What a question about a list of people asks.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
+#[serde(rename_all = "kebab-case")]
+#[schemars(rename = "ListTopic")]
+#[non_exhaustive]
+pub enum Topic {
+    /// Which columns have the name.
+    Name,
+    /// Whether a name with a comma has the surname first.
+    NameOrder,
+    /// Which column has the e-mail address.
+    Email,
+    /// Which rows count.
+    WhoCounts,
+    /// Until when they count.
+    Until,
+    /// Whether a date has the day or the month first.
+    DateOrder,
+}
+
+/// A question about a list of people.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
+#[non_exhaustive]
+pub struct ListQuestion {
+    /// What it asks.
+    pub topic: Topic,
+    /// Whether it still needs an answer.
+    pub is_open: bool,
+    /// The headings of the columns that it is about.
+    pub columns: Vec<String>,
+    /// The cells that it is about, each as its heading and its text.
+    pub cells: Vec<(String, String)>,
+    /// The question in words, if it is open.
+    pub message: String,
+    /// The command's options that would answer it.
+    pub options: String,
+}
+
+/// Answers about a list of people, besides the roles of its columns and the conditions on its rows.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
+#[serde(default, deny_unknown_fields)]
+#[non_exhaustive]
+pub struct ListAnswers {
+    /// Everybody counts. It replaces remembered conditions.
+    pub everybody: bool,
+    /// Only the columns with a condition decide who counts.
+    pub ignore_others: bool,
+    /// No column says until when somebody counts, unless its role was chosen.
+    pub no_end: bool,
+    /// Cells that mean "no end", as `HEADING=VALUE`.
+    pub no_end_if: Vec<String>,
+    /// How a date such as `03/12/2026` is read where its column does not show it.
+    pub date_order: Option<DateOrder>,
+    /// How a name with a comma is read.
+    pub name_order: Option<NameOrder>,
+}
+
+impl ListAnswers {
+    fn is_empty(&self) -> bool {
+        *self == ListAnswers::default()
+    }
+}
+
+/// The order of day and month.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
+#[serde(rename_all = "kebab-case")]
+#[non_exhaustive]
+pub enum DateOrder {
+    /// `03/12/2026` is in December.
+    DayFirst,
+    /// `03/12/2026` is in March.
+    MonthFirst,
+}
+
+/// The order of the parts of a name.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
+#[serde(rename_all = "kebab-case")]
+#[non_exhaustive]
+pub enum NameOrder {
+    /// `Ben Okoro, BSN` stays as it is.
+    AsWritten,
+    /// `Voigt, Ada` is Ada Voigt.
+    SurnameFirst,
+}
+
+/// A person in a member list.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Listed {
+    /// Her row's number in a spreadsheet.
+    pub row: u64,
+    /// Her member number, or nothing.
+    pub number: String,
+    pub name: String,
+    pub email: String,
+    pub grade: String,
+    /// Whether her row meets the conditions. Its dates may be past.
+    pub counts: bool,
+    /// The last second of her membership period.
+    pub paid_until: Option<Timestamp>,
+    /// The last second of the day on which her licence expires, she leaves or she died, whichever is first.
+    pub ends: Option<Timestamp>,
 }
 
 /// How a column was read.
@@ -298,13 +434,28 @@ pub struct SkippedRow {
     pub text: String,
 }
 
-/// The roles that were chosen for tables with the same headings.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+/// What was chosen for tables with the same headings.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Layout {
     /// Of the table's kind and headings.
     pub digest: String,
     /// By the column's position.
     pub roles: Vec<(usize, ColumnRole)>,
+    #[serde(default)]
+    pub answers: ListAnswers,
+    /// Who counts, by [`TableChoices::subject`].
+    #[serde(default)]
+    pub selections: BTreeMap<String, Selection>,
+}
+
+/// An answer to who counts.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Selection {
+    pub only: Vec<String>,
+    /// Whether the owner said that the other columns decide nothing.
+    pub is_waived: bool,
+    /// Digests of the values that the answer covers, with the column's position.
+    pub seen: Vec<(usize, BTreeSet<u32>)>,
 }
 
 /// Corrections to how a table is read. `Client::table_choices` adds the remembered ones.
@@ -322,9 +473,15 @@ pub struct TableChoices {
     /// Whether several tables share these choices, so that each need not have every column.
     #[doc(hidden)]
     pub is_shared: bool,
-    /// Whether it lists the holders of one licence. Its date is then the licence's expiry.
+    /// Answers about a list of people.
+    pub answers: ListAnswers,
+    /// What a member list confirms: a licence's id, or `membership`. Who counts is remembered for each.
     #[doc(hidden)]
-    pub is_member_list: bool,
+    pub subject: String,
+    /// Whether these come from a form that showed the remembered answers, and so replace them. Each condition then has one
+    /// value, which no row need have.
+    #[doc(hidden)]
+    pub is_form: bool,
     #[doc(hidden)]
     pub remembered: Arc<Vec<Layout>>,
 }

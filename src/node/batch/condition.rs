@@ -1,5 +1,7 @@
 //! The conditions by which an owner chooses the rows of a table: `Result=Pass,Merit`, `Score>=50`.
 
+use std::collections::BTreeSet;
+
 use knackmesh_protocol::{limits::TABLE_VALUES_MAX, text::shown};
 
 use super::{import::Import, number};
@@ -19,7 +21,7 @@ impl Import {
     ) -> Result<Vec<usize>, Error> {
         let mut conditions: Vec<Condition> = Vec::new();
         for text in &choices.only {
-            let new = match Condition::read(text, self) {
+            let new = match Condition::read(text, self, choices.is_form) {
                 Err(_) if choices.is_shared => continue,
                 read => read?,
             };
@@ -48,7 +50,7 @@ impl Import {
                 shown(&absent.join("`, `")),
                 self.key(condition.column)
             );
-            if absent.len() == condition.values.len() {
+            if absent.len() == condition.values.len() && !choices.is_form {
                 return Err(invalid_choice(
                     message,
                     format!("it has {}", self.listed(condition.column, &all)),
@@ -57,6 +59,11 @@ impl Import {
                 self.note(message);
             }
         }
+        let mut only = BTreeSet::new();
+        for Condition { column, operator, values } in &conditions {
+            only.extend(values.iter().map(|value| format!("{}{operator}{value}", self.key(*column))));
+        }
+        self.only = Vec::from_iter(only);
         let mut is_out = false;
         self.skip(RowKind::NotChosen, |import, row| {
             if !continues(import, row) {
@@ -89,7 +96,7 @@ struct Condition {
 }
 
 impl Condition {
-    fn read(text: &str, import: &Import) -> Result<Condition, Error> {
+    fn read(text: &str, import: &Import, is_one_value: bool) -> Result<Condition, Error> {
         let splits = ["!=", ">=", "<=", "="]
             .into_iter()
             .flat_map(|operator| text.match_indices(operator).map(move |(at, _)| (at, operator)));
@@ -111,6 +118,7 @@ impl Condition {
         let whole = value.to_lowercase();
         let is_list = operator.len() == 1 || operator == "!=";
         let is_whole = !is_list
+            || is_one_value
             || !whole.contains(',')
             || import.rows().any(|row| comparable(import.cell(row, column)) == whole);
         let values = if is_whole {
@@ -137,6 +145,6 @@ impl Condition {
 }
 
 /// A cell as it is shown for choosing.
-fn comparable(cell: &str) -> String {
+pub(super) fn comparable(cell: &str) -> String {
     shown(cell).to_lowercase()
 }

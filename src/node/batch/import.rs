@@ -21,13 +21,13 @@ use super::{
 };
 use crate::{
     api::{
-        Error,
+        Code, Error, Exit,
         table::{
-            ColumnReading, ColumnRole, ColumnValue, Layout, RoleSource, RowKind, SkippedRow, TableChoices,
-            TableKind, TableReading, invalid_choice,
+            ColumnReading, ColumnRole, ColumnValue, Layout, ListAnswers, ListQuestion, RoleSource, RowKind,
+            SkippedRow, TableChoices, TableKind, TableReading, invalid_choice,
         },
     },
-    files::table::Fits,
+    files::table::{Fits, TableError},
 };
 
 /// Values that are shown of a column with many, and cells of a skipped row.
@@ -43,8 +43,13 @@ pub struct Import {
     /// The name of each column in choices.
     keys: Vec<String>,
     roles: Vec<(ColumnRole, RoleSource)>,
-    /// The chosen roles, if they differ from the remembered ones.
-    layout: Option<Layout>,
+    /// What is to be remembered, and what was.
+    pub(super) layout: Layout,
+    former: Layout,
+    /// The conditions in force, with one value each, in lower case.
+    pub(super) only: Vec<String>,
+    pub(super) answers: ListAnswers,
+    pub(super) questions: Vec<ListQuestion>,
     /// Columns whose values must be chosen.
     pub(super) open: Vec<usize>,
 }
@@ -57,6 +62,22 @@ pub enum Refused {
 }
 
 impl Refused {
+    /// The error for a list of people.
+    pub fn into_error(self) -> Error {
+        let Unread { fault, cause } = match self {
+            Refused::Unread(unread) => unread,
+            Refused::Choice(error) => return error,
+        };
+        let (code, hint) = match cause {
+            Some(TableError::TooLarge | TableError::TooManyRows) => (
+                Code::TABLE_TOO_LARGE,
+                "export only the people and the columns that you need, or import the list in parts",
+            ),
+            _ => (Code::TABLE_UNREADABLE, "a list needs a row of headings, and then one row for each person"),
+        };
+        Error::new(Exit::Usage, fault.message, hint).with_code(code)
+    }
+
     pub fn into_fault(self) -> Fault {
         match self {
             Refused::Unread(unread) => unread.fault,
@@ -122,16 +143,31 @@ impl Import {
         };
         let keys: Vec<String> = table.columns().iter().enumerate().map(key).collect();
         let roles = vec![(ColumnRole::Unread, RoleSource::Detected); keys.len()];
-        Import { table, kind, keys, roles, layout: None, open: Vec::new() }
+        Import {
+            table,
+            kind,
+            keys,
+            roles,
+            layout: Layout::default(),
+            former: Layout::default(),
+            only: Vec::new(),
+            answers: ListAnswers::default(),
+            questions: Vec::new(),
+            open: Vec::new(),
+        }
     }
 
     fn choose(&mut self, chosen: &[(&str, ColumnRole)], choices: &TableChoices) -> Result<(), Error> {
         let digest = digest(self.kind, self.columns());
-        let before = remembered(choices, &digest).map(|layout| layout.roles.clone()).unwrap_or_default();
-        for (at, role) in before.iter().filter(|(at, _)| *at < self.keys.len()) {
+        self.former = remembered(choices, &digest).cloned().unwrap_or(Layout { digest, ..Layout::default() });
+        for (at, role) in self.former.roles.iter().filter(|(at, _)| *at < self.keys.len()) {
             self.roles[*at] = (*role, RoleSource::Remembered);
         }
         for (heading, role) in chosen {
+            // In a form, a correction comes after the guess that it replaces.
+            if let Some(guessed) = self.first(*role).filter(|_| choices.is_form && !self.is_plural(*role)) {
+                self.retract(guessed);
+            }
             match self.find(heading) {
                 Some(at) if *role == ColumnRole::Unread => self.roles[at] = (*role, RoleSource::Detected),
                 Some(at) => self.roles[at] = (*role, RoleSource::Chosen),
@@ -156,7 +192,7 @@ impl Import {
         }
         let roles: Vec<_> =
             (0..self.roles.len()).filter(|at| self.is_chosen(*at)).map(|at| (at, self.role(at))).collect();
-        self.layout = (roles != before).then_some(Layout { digest, roles });
+        self.layout = Layout { roles, ..self.former.clone() };
         Ok(())
     }
 
@@ -176,6 +212,8 @@ impl Import {
                 | Active
                 | Hired
                 | Left
+                | Expires
+                | PaidUntil
                 | Description
                 | Value
         ) || role == Name && self.kind == TableKind::Staff
@@ -211,6 +249,14 @@ impl Import {
     #[doc(hidden)]
     pub fn role(&self, at: usize) -> ColumnRole {
         self.roles[at].0
+    }
+
+    pub(super) fn source(&self, at: usize) -> RoleSource {
+        self.roles[at].1
+    }
+
+    pub(super) fn is_member_list(&self) -> bool {
+        self.kind == TableKind::MemberList
     }
 
     pub(crate) fn is_chosen(&self, at: usize) -> bool {
@@ -329,10 +375,12 @@ impl Import {
                         | ColumnRole::Template
                         | ColumnRole::Status
                         | ColumnRole::Level
+                        | ColumnRole::Grade
                 );
             let is_numeric = self.is_mostly(at, |cell| number::score(cell).is_some());
-            let most =
-                if role == ColumnRole::Outcome && !is_numeric { CSV_FAULTS_MAX } else { TABLE_VALUES_MAX };
+            let is_offered =
+                matches!(role, ColumnRole::Outcome | ColumnRole::Grade) || is_open && all * all <= rows.len();
+            let most = if is_offered && !is_numeric { CSV_FAULTS_MAX } else { TABLE_VALUES_MAX };
             if !is_category || all > most {
                 values.retain(|(value, _)| !value.is_empty());
                 values.truncate(SAMPLES);
@@ -359,7 +407,10 @@ impl Import {
             columns: (0..self.keys.len()).filter(is_there).map(column).collect(),
             more_skipped: counts.values().sum::<usize>() - skipped.len(),
             skipped,
-            layout: self.layout.clone(),
+            questions: self.questions.clone(),
+            answers: self.answers.clone(),
+            only: self.only.clone(),
+            layout: (self.layout != self.former).then(|| self.layout.clone()),
         }
     }
 

@@ -6,12 +6,16 @@
 mod cell;
 mod compat;
 mod condition;
+mod expiry;
 pub mod import;
+pub mod members;
 pub mod number;
 pub mod outcome;
 pub mod people;
 pub mod proficiency;
+mod questions;
 mod row;
+mod selection;
 mod structure;
 mod table;
 mod template;
@@ -57,6 +61,8 @@ pub struct TableFault {
 impl Code {
     /// The file is no table, or exceeds a limit.
     pub const TABLE_UNREADABLE: Code = Code::new("table_unreadable");
+    /// A list of people has too many rows or bytes.
+    pub const TABLE_TOO_LARGE: Code = Code::new("table_too_large");
     /// A column that is needed is missing, or appears twice.
     pub const TABLE_COLUMN_MISSING: Code = Code::new("table_column_missing");
     /// There is no row below the headings.

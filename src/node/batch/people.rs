@@ -6,16 +6,19 @@ use encoding_rs::Encoding;
 use knackmesh_protocol::{text::shown, time::Timestamp};
 
 use super::{
-    Fault, Table, cell,
+    Fault, Table, cell, expiry,
     import::{Import, Refused},
-    outcome,
+    members, number, outcome, questions,
     row::awarded_at,
     table::{self, plain},
     template::{DID, EMAIL},
-    wording::Wording,
+    wording::{Wording, entries},
 };
 use crate::{
-    api::table::{ColumnRole, RowKind, TableChoices, TableKind},
+    api::{
+        Error,
+        table::{ColumnRole, NameOrder, RowKind, TableChoices, TableKind},
+    },
     files::date::{self, Order},
 };
 
@@ -33,24 +36,19 @@ const NAMES: &str = "name nom nume";
 /// Words of headings of names that are not the learner's.
 const OTHERS: &str = "course class school company organisation organization group file event meeting teacher instructor trainer \
     tutor manager parent guardian father mother contact middle nick kurs curso cours corso";
-const DATES: &str = "date dates datum fecha data on am at";
+pub(super) const DATES: &str = "date dates datum fecha data on am at";
 /// Parts of headings of dates that are not the award's.
 const OTHER_DATES: &str = "birth dob geburt gebdat naissance nacimiento nascita nascimento urodz nasterii expir ablauf valid \
     due regist enrol start begin join anmeld inscri iscri creat order hire login access download assign";
-/// Words of headings of a licence's last day.
-const EXPIRIES: &str = "exp expiry expires expire expiration expired valid validity until thru through renew renewal revalidation \
-    ablauf ablaufdatum gultig bis vencimiento caducidad echeance validite scadenza validade geldig verloopt wazne";
 /// Rows that gradebooks have among the people.
 const LABELS: &str = "pointspossible possiblepoints points maxpoints maximumpoints maximum date duedate weight studenttest \
     teststudent datum punkte fecha puntos";
-/// What follows a comma without being a first name.
-const SUFFIXES: &str = "jr sr ii iii iv phd md rn mba msc bsc ma ba cpa esq";
 
 /// Positions of columns.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Columns {
     /// The whole name, or its parts in order.
-    names: Vec<usize>,
+    pub(super) names: Vec<usize>,
     /// Whether names are written as `Voigt, Ada`.
     is_inverted: bool,
     pub email: Option<usize>,
@@ -59,7 +57,7 @@ pub struct Columns {
 }
 
 /// A row as text, which may be wrong.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq)]
 pub struct Person {
     /// The row's number in a spreadsheet.
     pub row: u64,
@@ -67,23 +65,39 @@ pub struct Person {
     pub email: String,
     /// As 2026-06-30, if it could be read.
     pub date: String,
+    /// The last day of her certificate in the same form, or nothing.
+    pub expires: String,
+    pub hours: Option<f64>,
 }
 
 /// How a class list is used.
 #[derive(Clone, Copy)]
 pub struct Purpose<'t> {
+    pub kind: TableKind,
     /// The columns that the template quotes.
     pub quoted: &'t [&'t str],
     /// Whether people are known by their names, and not by DIDs or addresses alone.
     pub is_by_name: bool,
     /// Whether a column may give the date of the award.
     pub takes_date: bool,
+    /// Whether a column may give its end.
+    pub takes_expiry: bool,
+}
+
+impl Purpose<'static> {
+    /// A class list without a template.
+    pub(super) const BY_NAME: Self = Purpose {
+        kind: TableKind::ClassList,
+        quoted: &[],
+        is_by_name: true,
+        takes_date: true,
+        takes_expiry: true,
+    };
 }
 
 /// Reads a list of names. One without headings is refused: its first person would be taken for them.
-pub fn read_list(bytes: &[u8], choices: &TableChoices) -> Result<Import, Fault> {
-    let list = read(bytes, None, Purpose { quoted: &[], is_by_name: true, takes_date: true }, choices);
-    list.map_err(Refused::into_fault)
+pub fn read_list(bytes: &[u8], choices: &TableChoices) -> Result<Import, Error> {
+    read(bytes, None, Purpose::BY_NAME, choices).map_err(Refused::into_error)
 }
 
 pub fn read(
@@ -92,7 +106,7 @@ pub fn read(
     purpose: Purpose<'_>,
     choices: &TableChoices,
 ) -> Result<Import, Refused> {
-    let mut list = Import::read(bytes, TableKind::ClassList, encoding, &|row| fits(row, purpose), choices)?;
+    let mut list = Import::read(bytes, purpose.kind, encoding, &|row| fits(row, purpose), choices)?;
     if purpose.is_by_name && list.columns().iter().any(|heading| is_email(heading)) {
         let fault = Fault::of_line(list.head(), "the first row must name the columns");
         return Err(Refused::Unread(table::Unread { fault, cause: None }));
@@ -130,19 +144,23 @@ fn classify(list: &mut Import, purpose: Purpose<'_>, choices: &TableChoices) -> 
         addresses.sort_by_key(|at| (!is_own(*at), std::cmp::Reverse(list.variety(*at))));
         list.suggest(ColumnRole::Email, addresses);
         suggest_names(list);
+        suggest_first_name(list);
     } else {
         list.suggest(ColumnRole::Name, list.column("name").ok());
     }
     let quoted: Vec<usize> = purpose.quoted.iter().filter_map(|name| list.column(name).ok()).collect();
     list.suggest(ColumnRole::Template, quoted.iter().copied());
     skip_labels(list);
-    if choices.is_member_list {
-        suggest_expiry(list);
+    if list.is_member_list() {
+        members::suggest(list);
     } else if purpose.takes_date {
         suggest_date(list);
     }
-    outcome::choose(list, choices).map_err(Refused::Choice)?;
-    if purpose.is_by_name && list.open.is_empty() {
+    if purpose.is_by_name && !list.is_member_list() {
+        suggest_hours(list);
+    }
+    questions::ask(list, purpose, choices).map_err(Refused::Choice)?;
+    if purpose.is_by_name && !list.is_member_list() && list.open_questions().is_empty() {
         skip_repeated(list, &quoted);
     }
     Ok(())
@@ -265,6 +283,52 @@ fn suggest_names(list: &mut Import) {
     }
 }
 
+/// Beside surnames alone, the nearest column of words may have the first names.
+fn suggest_first_name(list: &mut Import) {
+    if let (Some(surname), None) = (list.first(ColumnRole::Surname), list.first(ColumnRole::Name)) {
+        let texts =
+            list.unread(|at| list.is_mostly(at, |cell| !cell.contains(|c: char| c == '@' || c.is_numeric())));
+        list.suggest(ColumnRole::FirstName, texts.into_iter().min_by_key(|at| at.abs_diff(surname)));
+    }
+}
+
+/// Whether a whole heading names a part of a name.
+pub(super) fn names_part(heading: &Wording) -> bool {
+    [FIRST_NAMES, SURNAMES, NAMES, "fullname"].iter().any(|list| heading.is(list))
+}
+
+/// Whether a heading says which name its column has: `Student first name` does, and `Sponsor name` does not.
+pub(super) fn is_name_understood(list: &Import, at: usize) -> bool {
+    let heading = Wording::of_heading(&list.columns()[at]);
+    let is_person = |word: &str| Wording::of(word).is(FULL_NAMES) || word == "member";
+    let rest = heading
+        .as_str()
+        .split_once(' ')
+        .filter(|(first, _)| is_person(first))
+        .map(|(_, rest)| Wording::of(rest));
+    let is = |words: &str| heading.is(words) || rest.as_ref().is_some_and(|rest| rest.is(words));
+    is(NAMES)
+        || match list.role(at) {
+            ColumnRole::FirstName => is(FIRST_NAMES),
+            ColumnRole::Surname => is(SURNAMES),
+            _ => {
+                is("fullname")
+                    || (is(FULL_NAMES) || is(FIRST_NAMES)) && list.is_mostly(at, |cell| cell.contains(' '))
+            }
+        }
+}
+
+/// `Patel, Dev, Jr.` as `Dev Patel, Jr.`.
+pub fn surname_last(name: &str) -> String {
+    match name.splitn(3, ',').map(str::trim).collect::<Vec<_>>()[..] {
+        [surname, first] => {
+            in_east_asian_order(first, surname).unwrap_or_else(|| format!("{first} {surname}"))
+        }
+        [surname, first, letters] => format!("{first} {surname}, {letters}"),
+        _ => name.to_owned(),
+    }
+}
+
 /// The letters by which a name goes into a login.
 fn beginning(name: &str) -> String {
     name.to_lowercase().chars().take(3).collect()
@@ -336,27 +400,27 @@ fn skip_labels(list: &mut Import) {
     });
 }
 
-/// Whether a heading may name the last day of a certificate or a licence.
-pub fn names_expiry(heading: &str) -> bool {
-    Wording::of(heading).has(EXPIRIES)
+/// Whether a heading names a date that is neither an award nor a leaving.
+pub(super) fn is_other_date(heading: &Wording) -> bool {
+    heading.has(expiry::EXPIRIES)
+        || entries(OTHER_DATES).any(|part| heading.as_str().replace(' ', "").contains(part))
 }
 
-/// The licence's expiry comes before the membership's.
-fn suggest_expiry(list: &mut Import) {
-    let heading = |at: usize| Wording::of(&list.columns()[at]);
-    let is_expiry = |at: usize| names_expiry(&list.columns()[at]) && list.is_mostly(at, cell::is_date);
-    let column =
-        list.unread(is_expiry).into_iter().min_by_key(|at| heading(*at).has("member membership dues"));
-    list.suggest(ColumnRole::Date, column);
+/// `Hours`, also behind an abbreviation such as `CPE`.
+fn suggest_hours(list: &mut Import) {
+    let hours = list.unread(|at| {
+        let heading = list.columns()[at].as_str();
+        let rest =
+            heading.split_once(' ').filter(|(first, _)| first.len() < 4 && *first == first.to_uppercase());
+        Wording::of(rest.map_or(heading, |(_, rest)| rest)).is("hours")
+            && list.is_mostly(at, |cell| number::score(cell).is_some())
+    });
+    list.suggest(ColumnRole::Hours, hours);
 }
 
-/// When the confirmation of a member ends: at `until`, or with her licence. `None` if that has expired, or is no date.
-pub fn confirmed_until(person: &Person, until: Timestamp, now: Timestamp) -> Option<Timestamp> {
-    if person.date.is_empty() {
-        return Some(until);
-    }
-    let last_second: Timestamp = format!("{}T23:59:59Z", person.date.trim()).parse().ok()?;
-    (last_second > now).then(|| last_second.min(until))
+/// The hours of learning that a row states.
+pub(super) fn hours(list: &Import, row: usize) -> Option<f64> {
+    number::score(list.cell(row, list.first(ColumnRole::Hours)?)).filter(|hours| *hours > 0.0)
 }
 
 fn suggest_date(list: &mut Import) {
@@ -364,7 +428,7 @@ fn suggest_date(list: &mut Import) {
         |at: usize| list.rows().take(20).any(|row| cell::instant(list.date(row, at), None).is_some());
     let rank = |at: usize| {
         let (heading, joined) = (Wording::of(&list.columns()[at]), plain(&list.columns()[at]));
-        let is_other = OTHER_DATES.split(' ').any(|part| heading.as_str().replace(' ', "").contains(part));
+        let is_other = is_other_date(&heading);
         let is_award =
             heading.has(outcome::OUTCOMES) || heading.has("award awarded issued issue abschlussdatum");
         let is_date = heading.is(DATES) || ["date", "datum"].iter().any(|end| joined.ends_with(end));
@@ -379,9 +443,7 @@ impl Columns {
         let parts =
             || list.first(ColumnRole::FirstName).into_iter().chain(list.all(ColumnRole::Surname)).collect();
         let names: Vec<usize> = list.first(ColumnRole::Name).map_or_else(parts, |whole| vec![whole]);
-        let is_inverted =
-            |cell: &str| cell.split_once(',').is_some_and(|(_, rest)| !Wording::of(rest).is(SUFFIXES));
-        let is_inverted = matches!(names[..], [whole] if list.is_mostly(whole, is_inverted));
+        let is_inverted = names.len() == 1 && list.answers.name_order == Some(NameOrder::SurnameFirst);
         Columns {
             names,
             is_inverted,
@@ -396,10 +458,9 @@ impl Columns {
 
     pub(super) fn full_name(&self, table: &Table, row: usize) -> String {
         let mut parts: Vec<&str> = self.names.iter().map(|column| table.cell(row, *column)).collect();
-        if let Some((surname, first)) =
-            parts.first().filter(|_| self.is_inverted).and_then(|whole| whole.split_once(','))
-        {
-            parts = vec![first, surname];
+        let turned = parts.first().filter(|_| self.is_inverted).map(|whole| surname_last(whole));
+        if let Some(turned) = &turned {
+            parts = vec![turned.as_str()];
         }
         if let [first, surname] = parts[..]
             && let Some(name) = in_east_asian_order(first.trim(), surname.trim())
@@ -410,8 +471,9 @@ impl Columns {
     }
 
     /// Every row of data.
-    pub fn people(&self, table: &Table) -> Vec<Person> {
-        let order = self.date.and_then(|column| table.order(column));
+    pub fn people(&self, table: &Import) -> Vec<Person> {
+        let order = self.date.and_then(|column| table.date_order(column));
+        let ends = expiry::days(table, ColumnRole::Expires);
         let person = |row: usize| {
             let date = self.date.map_or("", |column| table.date(row, column));
             let day = cell::instant(date, order).and_then(Result::ok);
@@ -420,6 +482,8 @@ impl Columns {
                 name: self.full_name(table, row),
                 email: self.email.map_or("", |column| table.cell(row, column)).to_owned(),
                 date: day.map_or_else(|| date.to_owned(), |(day, _)| day.to_string()),
+                hours: hours(table, row),
+                expires: ends[row].map(|day| day.to_string()).unwrap_or_default(),
             }
         };
         table.rows().map(person).collect()
@@ -433,6 +497,11 @@ pub fn readings(text: &str) -> Option<[String; 2]> {
         [Some(a), Some(b)] if a != b => Some([a, b].map(|day| day.to_string())),
         _ => None,
     }
+}
+
+/// The end of a last day; `Some(None)` for a date that means no end, and `None` for a text that is no date.
+pub fn expiry_date(text: &str) -> Option<Option<Timestamp>> {
+    expiry::last_day(text, None).map(expiry::last_second)
 }
 
 /// The start of a day that has come.

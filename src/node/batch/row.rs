@@ -18,9 +18,8 @@ use serde_json::json;
 use unicode_normalization::UnicodeNormalization;
 
 use super::{
-    Fault, Table, TableFault, Template, cell,
+    Fault, Table, TableFault, Template, cell, expiry,
     import::{Import, Refused, option},
-    outcome,
     people::{self, Columns, Purpose},
     table::Missing,
     template::{DID, EMAIL, Pattern},
@@ -28,9 +27,9 @@ use super::{
 use crate::api::{
     Code, IssueOrder, Registered,
     issuer::pickup::Certificate,
-    table::{ColumnRole, TableChoices, TableReading},
+    table::{ColumnRole, ListQuestion, TableChoices, TableReading},
 };
-use crate::files::date::Order;
+use crate::files::date::{Date, Order};
 
 /// The longest name of a file, in bytes, without what is added to it.
 const STEM_BYTES_MAX: usize = 100;
@@ -53,6 +52,8 @@ pub struct Batch {
     people: Option<Columns>,
     /// The column of award dates, where the template has none, and how it writes them.
     awarded: Option<(usize, Option<Order>)>,
+    /// The last day that the list gives, by row.
+    expires: Vec<Option<Date>>,
     /// Whether those without a DID get theirs by their address.
     by_email: bool,
 }
@@ -87,8 +88,16 @@ impl Batch {
         now: Timestamp,
     ) -> (Self, Vec<Row>, Vec<Fault>) {
         let quoted: Vec<&str> = template.columns().into_iter().collect();
-        let table =
-            people::of_table(table, Purpose { quoted: &quoted, is_by_name: false, takes_date: false });
+        let table = people::of_table(
+            table,
+            Purpose {
+                quoted: &quoted,
+                is_by_name: false,
+                takes_date: false,
+                takes_expiry: template.expires.is_none(),
+                ..Purpose::BY_NAME
+            },
+        );
         let (batch, rows, faults) = Self::of(table, template, by_email, None, now);
         (batch, rows, faults.into_iter().map(|coded| coded.fault).collect())
     }
@@ -108,6 +117,8 @@ impl Batch {
             quoted: &quoted,
             is_by_name: for_pickup,
             takes_date: for_pickup && template.awarded.is_none(),
+            takes_expiry: template.expires.is_none(),
+            ..Purpose::BY_NAME
         };
         let table = people::read(bytes, encoding, purpose, choices)?;
         let people = for_pickup.then(|| Columns::of(&table));
@@ -127,6 +138,7 @@ impl Batch {
             issuer_name: order.issuer_name,
             awarded: order.awarded,
             valid_until: order.valid_for_ms.map(|ms| self.now.plus_ms(ms)),
+            hours: people::hours(&self.table, row.at),
             status: order.status,
             format: order.format,
             algorithm: order.algorithm,
@@ -190,16 +202,25 @@ impl Batch {
         }
         let (did, name) = (did.ok().filter(|_| people.is_none()), table.first(ColumnRole::Name));
         let awarded = award_dates(&mut table, &template, now);
-        let batch = Batch { table, template, now, columns, did, email, name, people, awarded, by_email };
+        let expires = expiry::days(&table, ColumnRole::Expires);
+        let batch =
+            Batch { table, template, now, columns, did, email, name, people, awarded, expires, by_email };
         if !faults.is_empty() {
             let faults = faults.into_iter().map(|fault| fault.with_code(Code::TABLE_COLUMN_MISSING));
             return (batch, Vec::new(), faults.collect());
         }
-        if !batch.table.open.is_empty() {
-            let faults = outcome::questions(&batch.table)
-                .into_iter()
-                .map(|fault| fault.with_code(Code::TABLE_OUTCOME_OPEN));
-            return (batch, Vec::new(), faults.collect());
+        let fault = |question: &ListQuestion| {
+            let message = format!(
+                "{} Add {}",
+                question.message.clone() + if question.message.ends_with('?') { "" } else { "." },
+                question.options
+            );
+            let column = question.columns.first().cloned();
+            Fault { line: Some(batch.table.head()), column, message }.with_code(Code::TABLE_OUTCOME_OPEN)
+        };
+        let open: Vec<TableFault> = batch.table.open_questions().into_iter().map(fault).collect();
+        if !open.is_empty() {
+            return (batch, Vec::new(), open);
         }
         let (rows, faults) = batch.check();
         (batch, rows, faults)
@@ -353,8 +374,9 @@ impl Batch {
         let person = self.person(at).map_err(|fault| faults.push(fault));
         let fill = |pattern: &Pattern| pattern.fill(|name| self.used(at, name)).trim().to_owned();
         let optional = |pattern: &Option<Pattern>| pattern.as_ref().map(fill).filter(|text| !text.is_empty());
-        let order_of =
-            |pattern: &Pattern| pattern.columns().next().and_then(|name| self.columns.get(name)?.1);
+        let order_of = |pattern: &Pattern| {
+            pattern.columns().next().and_then(|name| self.columns.get(name)?.1.or(self.table.stated_order()))
+        };
         let of = |pattern: &Pattern, message: &str| {
             pattern.columns().next().map(|column| Fault::at(line, column, message))
         };
@@ -382,7 +404,15 @@ impl Batch {
             );
         }
         let from = begins.clone().ok().flatten().unwrap_or(self.now);
-        let ends = read(expires, &|text, order| ends_at(text, order, from, self.now));
+        let mut ends = read(expires, &|text, order| ends_at(text, order, from, self.now));
+        if let Some((day, column)) = self.expires[at].zip(self.table.first(ColumnRole::Expires)) {
+            let end = expiry::last_second(day);
+            let has_passed = end.is_some_and(|end| end <= self.now);
+            faults.extend(
+                has_passed.then(|| Fault::at(line, self.table.key(column), format!("{day} has passed"))),
+            );
+            ends = Ok(end);
+        }
         for (found, pattern) in [(&begins, awarded), (&ends, expires)] {
             if let (Err(message), Some(pattern), true) = (found, pattern, faults.is_empty()) {
                 faults.extend(of(pattern, message));
@@ -515,10 +545,10 @@ impl Batch {
 /// The column that dates the awards. One that was only detected must have a past date in each filled cell.
 fn award_dates(table: &mut Import, template: &Template, now: Timestamp) -> Option<(usize, Option<Order>)> {
     let column = table.first(ColumnRole::Date).filter(|_| template.awarded.is_none())?;
-    let order = table.order(column);
+    let order = table.date_order(column);
     let filled = table.rows().filter(|row| !table.cell(*row, column).is_empty());
     let fault = filled.into_iter().find_map(|row| awarded_at(table.date(row, column), order, now).err());
-    match fault.filter(|_| !table.is_chosen(column)) {
+    match fault.filter(|_| !table.is_chosen(column) && table.open_questions().is_empty()) {
         Some(why) => {
             table.note(format!("certificates are dated today, and not by `{}`: {why}", table.key(column)));
             table.retract(column);

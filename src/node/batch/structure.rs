@@ -39,7 +39,9 @@ pub(super) fn skip_foreign_rows(table: &mut Table, kind: TableKind, fits: Fits<'
             let words = cell.split_whitespace().count();
             let is_prose =
                 cell.contains(": ") || words > 5 || words > 1 && cell.contains(|c: char| c.is_ascii_digit());
-            if cell.ends_with(':') || is_prose && (is_apart || kind == TableKind::ClassList) {
+            if cell.ends_with(':')
+                || is_prose && (is_apart || matches!(kind, TableKind::ClassList | TableKind::MemberList))
+            {
                 labels.push(row);
             }
         }

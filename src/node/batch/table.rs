@@ -12,6 +12,7 @@ use knackmesh_protocol::{
 use super::{
     Fault, cell, number,
     template::{DID, EMAIL},
+    wording::entries,
 };
 use crate::{
     api::table::{RowKind, TableChoices},
@@ -92,8 +93,11 @@ impl Table {
         choices: &TableChoices,
     ) -> Result<Self, Unread> {
         if bytes.len() > CSV_BYTES_MAX {
-            let fault = Fault::of_all(format!("the file has over {} MiB: split it", CSV_BYTES_MAX >> 20));
-            return Err(Unread { fault, cause: None });
+            let fault = Fault::of_all(format!(
+                "the file has over {} MiB: export fewer columns, or split it",
+                CSV_BYTES_MAX >> 20
+            ));
+            return Err(Unread { fault, cause: Some(TableError::TooLarge) });
         }
         let refuse = |e: TableError| Unread { fault: Fault::of_all(e.to_string()), cause: Some(e) };
         let mut grid =
@@ -309,7 +313,10 @@ fn position(columns: &[&str], name: &str) -> Result<usize, Missing> {
     let readings: [&dyn Fn(&str) -> bool; 4] = [
         &|column| column == name,
         &|column| !plain.is_empty() && self::plain(column) == plain,
-        &|column| usual.contains(&self::plain(column).as_str()),
+        &|column| {
+            let column = self::plain(column);
+            usual.iter().copied().flat_map(entries).any(|own| own == column)
+        },
         &|column| name == EMAIL && is_qualified_email(&self::plain(column)),
     ];
     readings.into_iter().map(of).find(|found| *found != Err(Missing::Absent)).unwrap_or(Err(Missing::Absent))

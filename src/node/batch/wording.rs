@@ -41,7 +41,7 @@ impl Wording {
     /// Its place in a list of whole texts, which are written without their spaces.
     pub fn rank(&self, list: &str) -> Option<usize> {
         let joined = self.0.replace(' ', "");
-        list.split(' ').position(|own| own == joined)
+        entries(list).position(|own| own == joined)
     }
 
     pub fn is(&self, list: &str) -> bool {
@@ -52,11 +52,30 @@ impl Wording {
     pub fn has(&self, list: &str) -> bool {
         let words: Vec<&str> = self.words().collect();
         let runs = (1..=4).flat_map(|length| words.windows(length)).map(|run| run.concat());
-        runs.into_iter().any(|run| list.split(' ').any(|own| own == run))
+        runs.into_iter().any(|run| entries(list).any(|own| own == run))
+    }
+
+    /// Whether it has words, and each is in one of the lists.
+    pub(super) fn is_made_of(&self, lists: &[&str]) -> bool {
+        !self.0.is_empty()
+            && self.words().all(|word| lists.iter().any(|list| entries(list).any(|own| own == word)))
     }
 
     /// Whether its last word is in the list.
     pub fn ends_in(&self, list: &str) -> bool {
-        self.words().next_back().is_some_and(|last| list.split(' ').any(|own| own == last))
+        self.words().next_back().is_some_and(|last| entries(list).any(|own| own == last))
     }
+}
+
+/// The entries of a word list.
+pub(super) fn entries(list: &str) -> impl Iterator<Item = &str> {
+    let entries = list.split(' ');
+    #[cfg(test)]
+    let entries = entries.filter(|_| !ARE_LISTS_EMPTY.get());
+    entries
+}
+
+#[cfg(test)]
+thread_local! {
+    pub(super) static ARE_LISTS_EMPTY: std::cell::Cell<bool> = const { std::cell::Cell::new(false) };
 }

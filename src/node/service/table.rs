@@ -16,7 +16,7 @@ impl OpenHome {
     pub(crate) fn remember_layout(&self, layout: Layout) -> Result<(), Error> {
         let mut all = self.layouts()?;
         all.retain(|known| known.digest != layout.digest);
-        if !layout.roles.is_empty() {
+        if layout != (Layout { digest: layout.digest.clone(), ..Layout::default() }) {
             all.insert(0, layout);
         }
         all.truncate(TABLE_LAYOUTS_MAX);

@@ -89,6 +89,12 @@ fn a_certificate_is_issued_imported_verified_and_revoked() {
     };
     let (status, refusal) = school.refused("post", "issue/batch", &batch("9", false));
     assert_eq!((status, &refusal["faults"][0]["line"]), (422, &json!(3)), "{refusal}");
+    let mut unread = batch("2", true);
+    unread["table"] = json!({ "text": format!("did;course;level;Tulos\n{holder};Größe;4;hyvä\n") });
+    let (_, refusal) = school.refused("post", "issue/batch", &unread);
+    assert_eq!(refusal["reading"]["questions"][0]["columns"], json!(["Tulos"]), "{refusal}");
+    unread["table"]["answers"] = json!({ "everybody": true });
+    assert_eq!(school.post("issue/batch", unread)["would_issue"], 1);
     let preview = school.post("issue/batch", batch("2", true));
     assert_eq!((&preview["would_issue"], &preview["files"]), (&json!(2), &json!([])));
     assert_eq!(school.get("issued")["rows"].as_array().map(Vec::len), Some(1));

@@ -16,7 +16,10 @@ use serde::{Deserialize, de::DeserializeOwned};
 
 use super::{Failure, notes::Notes, openapi::Signature};
 use crate::{
-    api::{Error, Exit, table::TableChoices},
+    api::{
+        Error, Exit,
+        table::{ListAnswers, TableChoices},
+    },
     client::{Client, jobs, wallet::File},
     page::sent::Sent,
     taxonomies,
@@ -145,6 +148,9 @@ pub(super) struct Upload {
     /// For a table: the rows that count, such as `Result=Pass,Merit` or `Score>=50`.
     #[serde(default)]
     only: Vec<String>,
+    /// For a list of people: the other answers to the questions in `reading`.
+    #[serde(default)]
+    answers: ListAnswers,
     /// For a table: the row of its headings.
     headings_row: Option<u64>,
     /// For a workbook: the name of its sheet.
@@ -168,6 +174,7 @@ impl Upload {
         let choices = update!(TableChoices {
             headings_row: self.headings_row,
             sheet: self.sheet,
+            answers: self.answers,
             ..TableChoices::new(self.columns, self.only)
         });
         Ok(jobs::Input::new(name, bytes.as_slice())?.with_choices(choices))

@@ -14,7 +14,7 @@ use super::{
 };
 use crate::{
     api::{
-        Error, Exit,
+        Error,
         inquiry::details::{Attachment, OrganisationProfile},
         issuer::pickup::Class,
     },
@@ -198,8 +198,8 @@ pub(super) async fn upload(site: &Site, language: Language, sent: Sent) -> Outco
             }
         }
         Some(Ok(_)) => form.fault("list", language.say("certs-list-again")),
-        Some(Err(fault)) => {
-            let error = Error::new(Exit::Usage, fault.message, "");
+        Some(Err(error)) if error.code == crate::api::Code::TABLE_TOO_LARGE => form.error("list", &error),
+        Some(Err(error)) => {
             form.fault("list", language.say("certs-list-unread"));
             form.error("", &error);
         }

@@ -15,19 +15,18 @@ use super::{
 };
 use crate::{
     api::{
-        Code, Error, Exit,
+        Code, Error,
         table::{ColumnRole, TableChoices, TableReading},
     },
     batch::{
-        Fault,
-        people::{Columns, Person, award_date, confirmed_until, names_expiry, read_list, readings},
+        people::{Columns, Person, award_date, expiry_date, read_list, readings},
         valid_for_ms,
     },
     client::issuer::{Certificate, PickupPlan, Prepared, Verdict},
     clock::now,
 };
 
-/// Each row has four fields, and a form at most `PAGE_FIELDS_MAX`.
+/// Each row has six fields, and a form at most `PAGE_FIELDS_MAX`.
 const ROWS_A_PAGE: usize = 100;
 
 /// An uploaded list, and how it was read.
@@ -38,26 +37,17 @@ pub(in crate::page) struct Source {
     reading: TableReading,
     notes: Vec<String>,
     people: Vec<Person>,
-    has_dates: bool,
 }
 
 impl Source {
-    pub(in crate::page) fn read(bytes: Bytes, choices: TableChoices) -> Result<Source, Fault> {
+    pub(in crate::page) fn read(bytes: Bytes, choices: TableChoices) -> Result<Source, Error> {
         let list = read_list(&bytes, &choices)?;
         let (columns, notes) = (Columns::of(&list), list.notes().to_vec());
-        Ok(Source {
-            bytes,
-            choices,
-            reading: list.reading(),
-            notes,
-            people: columns.people(&list),
-            has_dates: columns.date.is_some(),
-        })
+        Ok(Source { bytes, choices, reading: list.reading(), notes, people: columns.people(&list) })
     }
 
-    /// Whether the school has yet to say who gets a certificate.
-    fn is_open(&self) -> bool {
-        self.reading.columns.iter().any(|column| column.needs_choice)
+    fn has(&self, role: ColumnRole) -> bool {
+        self.reading.columns.iter().any(|column| column.role == role)
     }
 
     fn everybody(&self) -> Vec<(Person, bool)> {
@@ -79,12 +69,18 @@ struct List {
 }
 
 /// A list that was checked. Its plan has an entry for each person who is not left out.
-#[derive(Debug)]
+#[derive(Clone, Debug)]
 pub(super) struct Draft {
     list: List,
-    plan: PickupPlan,
+    plan: Arc<PickupPlan>,
     /// By position in the list.
     findings: Vec<Finding>,
+    /// The positions as they are shown: rows with problems come first, then those without an address.
+    order: Vec<usize>,
+    /// How many rows have a problem, get a new certificate, get it without an address, and had one revoked.
+    counts: [usize; 4],
+    /// Whether rows were corrected after the check. Turning a page checks nothing.
+    is_stale: bool,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -113,25 +109,20 @@ pub(in crate::page) async fn begin(
 impl List {
     /// `None` for a date that cannot be used.
     fn awarded(&self, person: &Person) -> Option<Timestamp> {
-        // A class with a fixed end is a confirmation, which is dated today whatever the list says.
-        if person.date.is_empty() || self.class.valid_until.is_some() {
-            self.class.awarded
-        } else {
-            award_date(&person.date, now())
-        }
+        if person.date.is_empty() { self.class.awarded } else { award_date(&person.date, now()) }
     }
 
     fn certificate(&self, person: &Person) -> Certificate {
         let awarded = self.awarded(person).or(self.class.awarded);
         let end = |(from, valid): (Timestamp, &str)| Some(from.plus_ms(valid_for_ms(valid, from).ok()?));
-        let confirmed =
-            self.class.valid_until.map(|until| confirmed_until(person, until, now()).unwrap_or(until));
-        let valid_until = awarded.zip(self.valid_for.as_deref()).and_then(end).or(confirmed);
+        let valid_until = expiry_date(&person.expires)
+            .unwrap_or_else(|| awarded.zip(self.valid_for.as_deref()).and_then(end));
         update!(Certificate {
             name: person.name.clone(),
             email: person.email.clone(),
             awarded,
             valid_until,
+            hours: person.hours.or(self.class.hours),
             ..self.class.clone()
         })
     }
@@ -139,7 +130,9 @@ impl List {
     /// Fails on what no correction of a row can fix.
     async fn check(mut self, site: &Site) -> Result<Draft, Error> {
         self.class.status = site.can_revoke().await?;
-        let kept = self.people.iter().filter(|(_, is_out)| !is_out);
+        // While a question is open no row is shown, and one is enough to check what the class has in common.
+        let most = if self.source.reading.is_open() { 1 } else { usize::MAX };
+        let kept = self.people.iter().filter(|(_, is_out)| !is_out).take(most);
         let certificates = kept.map(|(person, _)| self.certificate(person)).collect();
         let plan = site.client().issuer().check_pickups(certificates, self.award_revoked).await?;
         let mut checked = plan.checked().iter();
@@ -150,20 +143,36 @@ impl List {
                     Finding::Problem("date", "certs-fault-order")
                 }
                 Some(Ok(_)) if self.awarded(person).is_none() => Finding::Problem("date", "certs-fault-date"),
-                Some(Ok(_))
-                    if self
-                        .class
-                        .valid_until
-                        .is_some_and(|until| confirmed_until(person, until, now()).is_none()) =>
+                Some(_)
+                    if !person.expires.is_empty()
+                        && expiry_date(&person.expires)
+                            .is_none_or(|end| end.is_some_and(|end| end <= now())) =>
                 {
-                    Finding::Problem("date", "certs-fault-expired")
+                    Finding::Problem("expires", "certs-fault-expired")
                 }
                 Some(Ok(prepared)) => Finding::Good(prepared.verdict),
                 Some(Err(error)) => problem(error).ok_or_else(|| error.clone())?,
             })
         };
         let findings = self.people.iter().map(finding).collect::<Result<_, Error>>()?;
-        Ok(Draft { list: self, plan, findings })
+        let mut draft = Draft {
+            list: self,
+            plan: Arc::new(plan),
+            findings,
+            order: Vec::new(),
+            counts: [0; 4],
+            is_stale: false,
+        };
+        let mut order: Vec<usize> = (0..draft.findings.len()).collect();
+        let is_problem = |at: usize| matches!(draft.findings[at], Finding::Problem(..));
+        order.sort_by_key(|at| (!is_problem(*at), !draft.is_print_only(*at)));
+        draft.counts = [
+            order.iter().filter(|at| is_problem(**at)).count(),
+            draft.plan.count(Verdict::New),
+            order.iter().filter(|at| draft.is_print_only(**at)).count(),
+            draft.plan.count(Verdict::Revoked),
+        ];
+        Ok(Draft { order, ..draft })
     }
 }
 
@@ -181,10 +190,6 @@ fn problem(error: &Error) -> Option<Finding> {
 }
 
 impl Draft {
-    fn problems(&self) -> usize {
-        self.findings.iter().filter(|finding| matches!(finding, Finding::Problem(..))).count()
-    }
-
     /// Whether the person gets a new certificate, and has no address.
     fn is_print_only(&self, at: usize) -> bool {
         self.findings[at] == Finding::Good(Verdict::New) && self.list.people[at].0.email.is_empty()
@@ -197,35 +202,29 @@ impl Draft {
 
 pub(super) async fn show(site: &Site, language: Language, number: u64, asked: &Sent) -> Outcome {
     let Some(draft) = site.tables().lists.find(number) else { return Ok(gone()) };
-    let (list, problems, new) = (&draft.list, draft.problems(), draft.plan.count(Verdict::New));
-    let is_open = list.source.is_open();
+    let (list, [problems, new, print_only, revoked]) = (&draft.list, draft.counts);
+    let is_open = list.source.reading.is_open();
     let title = match (problems, new) {
-        _ if is_open => language.say("columns-open"),
+        _ if list.source.reading.columns.iter().any(|column| column.needs_choice) => {
+            language.say("columns-open")
+        }
+        _ if is_open => language.say("columns-questions"),
+        _ if draft.is_stale => language.say("certs-check"),
         (0, 0) => language.say("certs-nobody-new"),
         (0, _) => language.with("certs-ready", [("n", new.into())]),
         _ => language.with("award-faults", [("faults", problems.into())]),
     };
-    let preview = match draft.first_new().filter(|_| problems == 0 && !is_open) {
+    let preview = match draft.first_new().filter(|_| problems == 0 && !is_open && !draft.is_stale) {
         Some(first) => Some(downloads::sheet(site, language, first.pickup.clone(), true).await?),
         None => None,
     };
     let from = asked.parsed("from")?.unwrap_or(0);
-    let has_revoked = list.award_revoked || draft.plan.count(Verdict::Revoked) > 0;
-    let print_only = (0..draft.findings.len()).filter(|at| draft.is_print_only(*at)).count();
+    let has_revoked = list.award_revoked || revoked > 0;
     let revocation = revocation::offer(site, language, &format!("/certificates/list/{number}")).await?;
     let private = if site.is_served().await? { "certs-private-link" } else { "certs-private" };
-    let is_endless = list.valid_for.is_none() && list.class.valid_until.is_none();
-    let mut unread = list.source.reading.columns.iter().filter(|column| column.role == ColumnRole::Unread);
-    let expiry = unread.find(|column| is_endless && names_expiry(&column.heading));
     let body = html! {
         div.head { h1 { (title) } p { (list.class.achievement) ". " (language.say("certs-not-yet")) } }
         @if print_only > 0 && !is_open { p.note.care { (language.with("certs-no-email-rows", [("n", print_only.into())])) } }
-        @if let Some(column) = expiry {
-            p.note.care {
-                (language.with("certs-no-expiry", [("column", column.heading.as_str().into())])) " "
-                a href="/certificates/new" { (language.say("certs-no-expiry-set")) }
-            }
-        }
         (revocation)
         form.class-list method="post" action={ "/certificates/list/" (number) } novalidate {
             input type="hidden" name="count" value=(new);
@@ -242,7 +241,7 @@ pub(super) async fn show(site: &Site, language: Language, number: u64, asked: &S
                     (parts::notes(&language.say("award-notes"), &list.source.notes))
                 }
             }
-            @if !is_open { (date_order(language, list)) (rows(language, &draft, from)) }
+            @if !is_open { (rows(language, &draft, from)) }
             @if has_revoked {
                 label.pick { input type="checkbox" name="award-revoked" value="1" checked[list.award_revoked]; (language.say("award-revoked")) }
             }
@@ -260,33 +259,12 @@ pub(super) async fn show(site: &Site, language: Language, number: u64, asked: &S
     Screen::of(title, PLACE, body)
 }
 
-/// One question for all dates whose column does not show whether the day comes first.
-fn date_order(language: Language, list: &List) -> Markup {
-    let mut kept = list.people.iter().filter(|(_, is_out)| !is_out);
-    html! {
-        @if let Some((written, days)) = kept.find_map(|(person, _)| Some((&person.date, readings(&person.date)?))) {
-            fieldset {
-                legend { (language.with("certs-order", [("date", written.into())])) }
-                @for (at, day) in days.iter().enumerate() {
-                    label.pick { input type="radio" name="order" value=(at); (language.date(day)) }
-                }
-                p.hint { (language.say("certs-order-hint")) }
-            }
-        }
-    }
-}
-
-/// Rows with problems come first, then those without an address.
 fn rows(language: Language, draft: &Draft, from: usize) -> Markup {
-    let mut order: Vec<usize> = (0..draft.findings.len()).collect();
-    order.sort_by_key(|at| (!matches!(draft.findings[*at], Finding::Problem(..)), !draft.is_print_only(*at)));
-    let (all, has_dates) = (order.len(), draft.list.source.has_dates);
-    let cells = [
-        ("name", "certs-name"),
-        ("email", "certs-email"),
-        ("date", if draft.list.source.choices.is_member_list { "certs-expiry" } else { "certs-date" }),
-    ];
-    let cells = &cells[..if has_dates { 3 } else { 2 }];
+    let (order, all, source) = (&draft.order, draft.order.len(), &draft.list.source);
+    let mut cells = vec![("name", "certs-name"), ("email", "certs-email")];
+    cells.extend(source.has(ColumnRole::Date).then_some(("date", "certs-date")));
+    cells.extend(source.has(ColumnRole::Expires).then_some(("expires", "columns-role-expires")));
+    let cells = &cells[..];
     let end = from.saturating_add(ROWS_A_PAGE).min(all);
     html! {
         section aria-labelledby="people" {
@@ -330,7 +308,8 @@ fn row(language: Language, draft: &Draft, at: usize, cells: &[(&str, &str)]) -> 
             th scope="row" role="rowheader" data-name=(language.say("certs-row")) {
                 (person.row) input type="hidden" name="shown" value=(at);
             }
-            @for ((cell, heading), value) in cells.iter().zip([&person.name, &person.email, &person.date]) {
+            @for (cell, heading) in cells {
+                @let value = match *cell { "name" => &person.name, "email" => &person.email, "date" => &person.date, _ => &person.expires };
                 @let fault = match finding { Finding::Problem(wrong, said) if wrong == *cell => Some(said), _ => None };
                 td role="cell" data-name=(language.say(heading)) {
                     input name={ (cell) "-" (at) } value=(value) aria-label=(label(heading))
@@ -350,49 +329,54 @@ fn row(language: Language, draft: &Draft, at: usize, cells: &[(&str, &str)]) -> 
 /// Saves what was entered. It issues only if that leaves the columns and the number on the button as they were.
 pub(super) async fn save(site: &Site, number: u64, sent: &Sent) -> Outcome {
     let Some(draft) = site.tables().lists.find(number) else { return Ok(gone()) };
-    let mut list = List { award_revoked: !sent.get("award-revoked").is_empty(), ..draft.list.clone() };
-    let mut choices = columns::choices(site.client(), sent).await?;
-    choices.is_member_list = list.source.choices.is_member_list;
-    let (before, bytes) = (&list.source.choices, list.source.bytes.clone());
-    let is_unchanged = (&choices.columns, &choices.only, choices.headings_row, &choices.sheet)
-        == (&before.columns, &before.only, before.headings_row, &before.sheet);
+    let from = sent.parsed::<usize>("from")?;
+    let back = Answer::Go(format!("/certificates/list/{number}?from={}", from.unwrap_or(0)));
+    let (choices, source) = (columns::choices(site.client(), sent).await?, &draft.list.source);
+    let is_unchanged = columns::is_unchanged(&source.reading, &source.choices, &choices);
+    let (award_revoked, edits) = (!sent.get("award-revoked").is_empty(), edits(&draft.list, sent));
+    if from.is_some() && is_unchanged && award_revoked == draft.list.award_revoked {
+        if !edits.is_empty() {
+            let mut draft = Draft { is_stale: true, ..Draft::clone(&draft) };
+            edits.into_iter().for_each(|(at, row)| draft.list.people[at] = row);
+            site.tables().lists.put(number, draft);
+        }
+        return Ok(back);
+    }
+    let mut list = List { award_revoked, ..draft.list.clone() };
     if !is_unchanged {
-        let source = site.work(move |_| Source::read(bytes, choices)).await?;
-        list.source = Arc::new(source.map_err(|fault| {
-            Error::new(Exit::Usage, fault.message, "").with_code(Code::TABLE_CHOICE_INVALID)
-        })?);
+        let bytes = source.bytes.clone();
+        list.source = Arc::new(site.work(move |_| Source::read(bytes, choices)).await??);
         site.client().remember_columns(&list.source.reading).await?;
     }
-    let is_same = list.source.people == draft.list.source.people;
+    let is_same = list.source.people == source.people;
     if is_same {
-        for at in sent.all("shown").filter_map(|at| at.parse::<usize>().ok()) {
-            let Some((person, is_out)) = list.people.get_mut(at) else { continue };
-            let cell = |name: &str| sent.get(&format!("{name}-{at}")).to_owned();
-            *is_out = !cell("out").is_empty();
-            *person =
-                Person { row: person.row, name: cell("name"), email: cell("email"), date: cell("date") };
-        }
+        edits.into_iter().for_each(|(at, row)| list.people[at] = row);
     } else {
         list.people = list.source.everybody();
     }
-    if let Some(order) = sent.parsed::<usize>("order")? {
-        for (person, _) in &mut list.people {
-            if let Some(day) = readings(&person.date).and_then(|days| days.into_iter().nth(order)) {
-                person.date = day;
-            }
-        }
-    }
-    let was_shown = !draft.list.source.is_open();
+    let was_shown = !draft.list.source.reading.is_open();
     let draft = site.tables().lists.put(number, list.check(site).await?);
-    let is_agreed =
-        sent.get("do") == "issue" && sent.parsed("count")? == Some(draft.plan.count(Verdict::New));
-    if is_same && is_agreed && was_shown && draft.problems() == 0 && !draft.list.source.is_open() {
+    let [problems, new, ..] = draft.counts;
+    let is_agreed = sent.get("do") == "issue" && sent.parsed("count")? == Some(new);
+    if is_same && is_agreed && was_shown && problems == 0 && !draft.list.source.reading.is_open() {
         let created = site.client().issuer().create_pickups(&draft.plan).await?;
         if let Some(first) = created.iter().find(|one| one.verdict == Verdict::New) {
             return Ok(Answer::Go(format!("/recipients?class={}&issued=1", first.pickup.row.number)));
         }
     }
-    Ok(Answer::Go(format!("/certificates/list/{number}?from={}", sent.parsed::<usize>("from")?.unwrap_or(0))))
+    Ok(back)
+}
+
+/// The rows of a page that came back changed, with their positions.
+fn edits(list: &List, sent: &Sent) -> Vec<(usize, (Person, bool))> {
+    let edit = |at: usize| {
+        let before = list.people.get(at)?;
+        let [name, email, date, expires, out] = ["name", "email", "date", "expires", "out"]
+            .map(|cell| sent.get(&format!("{cell}-{at}")).to_owned());
+        let row = (Person { name, email, date, expires, ..before.0.clone() }, !out.is_empty());
+        (row != *before).then_some((at, row))
+    };
+    sent.all("shown").filter_map(|at| edit(at.parse().ok()?)).collect()
 }
 
 /// Lists are kept in memory alone.
