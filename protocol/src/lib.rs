@@ -70,5 +70,6 @@ pub mod recovery;
 pub mod copies;
 pub mod hub;
 pub mod peer;
+pub mod reissue;
 
 pub mod application;

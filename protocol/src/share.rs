@@ -214,6 +214,16 @@ pub enum Upload {
         /// The signed list.
         text: String,
     },
+    /// Adds a share or replaces its document, unless it was ended.
+    Replace {
+        /// [`ShareKey::id`].
+        id: Id,
+        /// [`ShareKey::seal`].
+        #[serde(with = "wire::bytes")]
+        sealed: Vec<u8>,
+        /// When the hub deletes it.
+        until: crate::time::Timestamp,
+    },
 }
 
 /// A share or a status list in a folder.

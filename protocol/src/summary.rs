@@ -31,6 +31,7 @@ use crate::{
 mod identifiers;
 mod introduction;
 mod month;
+mod renewal;
 mod selection;
 
 pub use self::{
@@ -326,12 +327,7 @@ impl Content {
         vocabulary: &Vocabulary,
     ) -> Result<Content, SummaryError> {
         let kept: Vec<&Claim> = self.claims().iter().filter(|claim| !skills.contains(&claim.skill)).collect();
-        let proof = |(index, text): (usize, &String)| {
-            let proven = kept.iter().filter(|claim| claim.proof() == Some(index));
-            let skills: Vec<SkillId> = proven.map(|claim| claim.skill.clone()).collect();
-            (!skills.is_empty()).then(|| (text.clone(), skills))
-        };
-        let proofs = self.proofs.iter().enumerate().filter_map(proof).collect();
+        let proofs = self.proofs_of(&kept);
         let mut claims: Vec<Claim> =
             kept.iter().map(|&claim| Claim { proof: None, ..claim.clone() }).collect();
         let headline = selection::headline(&claims, &self.own_words(), vocabulary);
@@ -340,6 +336,16 @@ impl Content {
         }
         Content::try_from(ContentDraft { claims, headline, terms: self.terms.clone(), proofs: Vec::new() })?
             .with_proofs(proofs)
+    }
+
+    /// The proofs that `claims` refer to, each with their skills.
+    fn proofs_of(&self, claims: &[&Claim]) -> Vec<(String, Vec<SkillId>)> {
+        let proof = |(index, text): (usize, &String)| {
+            let proven = claims.iter().filter(|claim| claim.proof() == Some(index));
+            let skills: Vec<SkillId> = proven.map(|claim| claim.skill.clone()).collect();
+            (!skills.is_empty()).then(|| (text.clone(), skills))
+        };
+        self.proofs.iter().enumerate().filter_map(proof).collect()
     }
 
     /// Replaces the proofs of the content. Each proof comes with the skills whose claims it proves.

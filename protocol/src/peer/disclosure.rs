@@ -1,13 +1,13 @@
 //! Disclosure: whether, and with which credentials, an inquiry is answered. Consent decides, nothing else.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use super::{Change, Identity, Lent, Output, Peer, Wallet, contact::Contact};
 use crate::{
     credential::{Credential, Known},
     id::{Id, NodeId},
     inquiry::{Disclosure, Inquiry},
-    limits::{PRESENTATION_BYTES_MAX, STAPLED_BYTES_MAX, STAPLED_LISTS_MAX},
+    limits::{PRESENTATION_BYTES_MAX, PRESENTED_CREDENTIALS_MAX, STAPLED_BYTES_MAX, STAPLED_LISTS_MAX},
     message::Response,
     signed::Signed,
     skill::SkillId,
@@ -115,6 +115,18 @@ impl Answering<'_> {
         skills: &[SkillId],
         openings: &[Opening],
     ) -> Option<(Disclosure, Vec<Id>)> {
+        self.answer_with_names(now, inquiry, skills, openings, &BTreeMap::new())
+    }
+
+    /// The same, with the name credential of each credential that is shown. `names` has them by the ids of those.
+    pub fn answer_with_names(
+        &self,
+        now: Timestamp,
+        inquiry: &Signed<Inquiry>,
+        skills: &[SkillId],
+        openings: &[Opening],
+        names: &BTreeMap<Id, Credential>,
+    ) -> Option<(Disclosure, Vec<Id>)> {
         let mut openings: Vec<Opening> =
             openings.iter().filter(|o| skills.contains(&o.skill)).cloned().collect();
         let ids: BTreeSet<Id> = openings.iter().map(|o| o.credential).collect();
@@ -139,7 +151,9 @@ impl Answering<'_> {
         // Of a credential that allows it, nothing but the skills asked for is shown.
         let reduced: Vec<Credential> =
             credentials.iter().map(|(_, c)| c.disclosing(&c.stated_of(skills, self.vocabulary))).collect();
-        let shown: Vec<&Credential> = reduced.iter().collect();
+        let names = credentials.iter().filter_map(|(id, _)| names.get(id)).filter(|name| fits(name));
+        let names = names.take(PRESENTED_CREDENTIALS_MAX.saturating_sub(reduced.len()));
+        let shown: Vec<&Credential> = reduced.iter().chain(names).collect();
         // Earlier releases report the opening of a name as a mismatch. Any other opening of the credential implies it.
         for (id, credential) in &credentials {
             let is_name = |o: &Opening| {

@@ -96,6 +96,25 @@ fn nobody_replaces_ends_or_takes_the_place_of_what_is_anothers() {
 }
 
 #[test]
+fn only_its_owner_replaces_a_share_and_never_one_that_was_ended() {
+    let (school, other, id) = (key(1), key(2), Id::of(b"1"));
+    let mut bench = Bench::with_member(&school);
+    bench.order(&other, opening(&other, ""));
+    let replace = |byte| Upload::Replace { id, sealed: vec![byte], until: start().plus_ms(SHARE_TTL_MAX_MS) };
+    for (signer, change, expected) in [
+        (&school, replace(1), Some(vec![1])),
+        (&school, replace(2), Some(vec![2])),
+        (&school, share(id, &[3]), Some(vec![2])),
+        (&other, replace(4), Some(vec![2])),
+        (&school, Upload::End(id), None),
+        (&school, replace(5), None),
+    ] {
+        assert_eq!(upload(&mut bench, signer, vec![change]), DONE);
+        assert_eq!(served(&bench, &school, id).0, expected);
+    }
+}
+
+#[test]
 fn a_folder_serves_only_status_lists_that_verify_and_never_under_a_documents_name() {
     let school = key(1);
     let mut bench = Bench::with_member(&school);

@@ -57,6 +57,22 @@ fn a_request_for_copies_and_its_answers_are_as_the_schema_says() {
 }
 
 #[test]
+fn a_request_for_current_versions_and_its_answers_are_as_the_schema_says() {
+    use knackmesh_protocol::reissue::{Held, Reissue, Reissued, Update};
+    let original = credential();
+    let held = Held::of(&original, Some("Sample".into()), Some(super::copies::request(&original).key));
+    accepts("reissue-request", &wire::encode(&Reissue::new(vec![held.expect("an id")], original.id())));
+    let mut update = Update::default();
+    (update.credential, update.copies, update.name) =
+        (Some("{}".into()), vec!["ey".into()], Some("{}".into()));
+    for answer in
+        [Reissued::Updates(vec![update, Update::default()]), Reissued::Unknown, Reissued::Unavailable]
+    {
+        accepts("reissue-answer", &wire::encode(&answer));
+    }
+}
+
+#[test]
 fn every_wire_type_is_as_the_schema_says() {
     let (contract, join) = (contract_of_two(), join_of(11, 0, 1));
     let roster = roster_of(1, &[&join]);

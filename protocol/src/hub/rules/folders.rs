@@ -199,10 +199,13 @@ impl Hub {
     }
 
     /// A list that has changed is deleted, so that its credentials' status is unknown until their issuer uploads it.
+    /// So is a share that was replaced.
     pub(super) fn replay_folders(&self, storage: &mut dyn Storage, replay: &Replay) -> Result<()> {
         for (_, Uploaded { id, .. }) in storage.rows(&Table::FolderEntry.key(&[]), ALL)? {
             if replay.contains_key(&self.mark(kind::SHARE, &[&id.0])) {
                 self.end_share(storage, id)?;
+            } else if replay.contains_key(&self.mark(kind::REPLACED, &[&id.0])) {
+                delete(storage, &file_key(Kind::Share, id))?;
             }
             if replay.contains_key(&self.mark(kind::LIST, &[&id.0])) {
                 delete(storage, &file_key(Kind::StatusList, id))?;
@@ -246,8 +249,9 @@ impl Hub {
         let (folder, latest) = (key.name(), now.plus_ms(SHARE_TTL_MAX_MS));
         let (mut changes, mut added, mut has_new) = (Vec::new(), 0, false);
         for upload in uploads {
+            let replaces = matches!(upload, Upload::Replace { .. });
             let (kind, id, mut bytes, until) = match upload {
-                Upload::Share { id, sealed, until } => {
+                Upload::Share { id, sealed, until } | Upload::Replace { id, sealed, until } => {
                     require((1..=SHARE_BYTES_MAX).contains(&sealed.len()), Denial::TooLarge)?;
                     (Kind::Share, id, sealed, until.min(latest))
                 }
@@ -263,11 +267,11 @@ impl Hub {
                 (None, _) if bytes.is_empty() => continue,
                 (Some(earlier), _) if earlier.folder != folder || earlier.bytes.is_empty() => continue,
                 (Some(earlier), Kind::Share) if bytes.is_empty() => earlier.until,
-                (Some(_), Kind::Share) => continue,
+                (Some(earlier), Kind::Share) if !replaces || earlier.bytes == bytes => continue,
                 _ => until,
             };
             // A revocation and an ending need neither a mailbox nor room.
-            if earlier.is_none() {
+            if earlier.is_none() || replaces {
                 (added, has_new) = (added + ROW_BYTES + bytes.len() as u64, true);
             }
             let is_changed = earlier.as_ref().is_some_and(|earlier| !says_the_same(&earlier.bytes, &bytes));
@@ -302,6 +306,7 @@ impl Hub {
                 Kind::Share if file.bytes.is_empty() => {
                     self.note_lasting(storage, kind::SHARE, &file.id.0, 0)?
                 }
+                Kind::Share if *is_changed => self.note(storage, kind::REPLACED, &[&file.id.0], 0)?,
                 Kind::StatusList if *is_changed => self.note(storage, kind::LIST, &[&file.id.0], 0)?,
                 _ => {}
             }

@@ -45,6 +45,8 @@ pub(super) mod kind {
     pub const POSTING: &str = "ended posting";
     /// Of a share: it was ended.
     pub const SHARE: &str = "ended share";
+    /// Of a share: its document was replaced.
+    pub const REPLACED: &str = "replaced share";
     /// Of a status list: its entries changed.
     pub const LIST: &str = "changed list";
     /// Of a vault: a number for its head, its deletion or its move.

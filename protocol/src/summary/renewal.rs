@@ -1,0 +1,35 @@
+//! Moving published claims to another version of their credential.
+
+use super::{Content, Month, Opening, Salt, SummaryError};
+use crate::{credential::Credential, id::Id, key::SecretKey, time::Timestamp};
+
+impl Content {
+    /// Has the claims and `openings` of the credential `old` commit to `new`, and removes their proofs.
+    ///
+    /// # Errors
+    /// As [`Content::with_proofs`].
+    pub fn with_version(
+        mut self,
+        openings: &mut [Opening],
+        old: Id,
+        new: &Credential,
+        view: &SecretKey,
+    ) -> Result<Content, SummaryError> {
+        let salt = Salt::of(view, new.id());
+        for opening in openings.iter_mut().filter(|opening| opening.credential == old) {
+            opening.credential = new.id();
+            if opening.is_committed() {
+                opening.salt = salt;
+            }
+            if let Some(claim) = self.claims.iter_mut().find(|claim| claim.skill == opening.skill)
+                && let Some(backing) = &mut claim.backing
+            {
+                backing.awarded = Month::of(new.valid_from().unwrap_or(Timestamp::EPOCH));
+                backing.commitment = salt.commit(new.id());
+                claim.proof = None;
+            }
+        }
+        let proofs = self.proofs_of(&Vec::from_iter(self.claims()));
+        self.with_proofs(proofs)
+    }
+}
