@@ -72,6 +72,11 @@ pub struct Args {
     #[arg(long, requires = "send")]
     bare: bool,
 
+    /// Show each credential with the name that its issuer has checked [default: yes with --name, unless discreet]
+    #[arg(long, value_name = "yes|no", num_args = 0..=1, default_missing_value = "yes", hide_possible_values = true, requires = "send")]
+    #[arg(value_parser = clap::builder::BoolishValueParser::new())]
+    checked_name: Option<bool>,
+
     /// Cancel an application that is waiting to be sent
     #[arg(long, conflicts_with_all = ["out", "send"])]
     cancel: bool,
@@ -169,6 +174,7 @@ impl Args {
             cv,
             share: self.share,
             bare: self.bare,
+            checked_name: self.checked_name,
             ..Acceptance::default()
         });
         let row = client(home).jobs().send_application(posting, reply, None, vocabulary).await?;

@@ -270,6 +270,14 @@ fn print_one(
             data!("{} (issuer {issuer}{})", row.credential, short(&row.issuer));
             print_checks(row, screen);
         }
+        for one in &tracking.details.checked_names {
+            let warning = if one.differs { "; WARNING: the reply gives another name" } else { "" };
+            data!(
+                "issued to  {} ({}){warning}",
+                one.name.as_deref().unwrap_or("Name not shown"),
+                one.credential
+            );
+        }
         presented.failures.iter().for_each(|failure| data!("  {failure}"));
         data!("kept until {}, then deleted", instant(presented.kept_until));
     }

@@ -96,6 +96,10 @@ struct One {
     #[arg(long, conflicts_with = "to")]
     pin: bool,
 
+    /// The hours of training, which the certificate and its check page show
+    #[arg(long, value_name = "N", conflicts_with = "to")]
+    hours: Option<f64>,
+
     /// The language of the certificate and the e-mail [default: en]
     #[arg(long, value_name = "LANGUAGE", conflicts_with = "to", value_parser = pickup::languages())]
     language: Option<PaperLanguage>,
@@ -297,6 +301,7 @@ impl One {
             algorithm: Some(self.alg),
             code_valid_for_ms: self.by,
             pin: self.pin,
+            hours: self.hours,
             ..Certificate::new(name, email, achievement)
         });
         let (client, out) = (client(home), self.out.unwrap_or_else(|| pickup::FOLDER.into()));

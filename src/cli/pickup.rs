@@ -123,6 +123,16 @@ Examples:
         #[command(flatten)]
         files: Files,
     },
+    /// Correct the recipient's name; the code and the check link stay valid
+    #[command(after_help = "Example:\n  knack issuer pickup correct 3 --name 'Ray Sample'")]
+    Correct {
+        /// The pickup's number
+        #[arg(value_name = "N")]
+        number: u64,
+        /// The correct name
+        #[arg(long, value_name = "TEXT")]
+        name: String,
+    },
     /// Void the code, and revoke the credential if it was collected
     #[command(after_help = "Example:\n  knack issuer pickup revoke 3 --reason 'did not pass'")]
     Revoke {
@@ -238,6 +248,7 @@ impl Args {
                 let pickup = issuer.resend_pickup(number, email, by).await?;
                 deliver(&client, pickup, &files.out, files.language, screen).await?;
             }
+            Action::Correct { number, name } => correct(&client, number, &name, screen).await?,
             Action::Revoke { number, reason, erase } => {
                 let row = if erase {
                     issuer.erase_pickup(number).await?
@@ -262,6 +273,24 @@ impl Args {
         }
         Ok(ExitCode::SUCCESS)
     }
+}
+
+async fn correct(client: &Client, number: u64, name: &str, screen: &Screen) -> Result<(), Error> {
+    let before = client.issuer().pickup_row(number).await?.check.map(|link| link.url);
+    let row = client.issuer().correct_name(number, name).await?;
+    screen.show(&row, || data!("corrected: {} ({})", row.name, row.achievement));
+    if let Some(link) = row.check.as_ref().filter(|link| link.is_open()) {
+        let state = match link.state {
+            _ if before.as_ref() != Some(&link.url) => {
+                "the hub cannot replace a certificate, so it has a new link"
+            }
+            LinkState::Pending => "the hub was not reached; the link shows the name after `knack up` has run",
+            _ => "the same link shows the new name",
+        };
+        screen.say(&format!("{state}: {}", link.url));
+    }
+    screen.say("`knack issuer pickup export` writes the certificate again");
+    Ok(())
 }
 
 async fn send(

@@ -60,6 +60,7 @@ const DUTIES: &[Duty] = &[
     duty!("certificate status" [Node, Phone(Opening)] seconds(6 * 3600), [Store] => |pass| pass.client.wallet().refresh_collected(pass)),
     duty!("presented status" [Node, Workspace] seconds(6 * 3600), [Store] => |pass| pass.client.hiring().refresh_presented(pass)),
     duty!("directories" [Node, Workspace, Command, Phone(Poll)] seconds(60), [Exchange, Store] => |pass, state| pass.client.associations().pass(pass, state)),
+    duty!("versions" [Node, Command, Phone(Opening)] seconds(5), [Store] => |pass, state| pass.client.wallet().versions_pass(pass, state)),
     duty!("copies" [Node, Command, Phone(Opening)] seconds(5), [Store] => |pass, state| pass.client.wallet().copies_pass(pass, state)),
     duty!("series" [Node, Command, Phone(Change)] seconds(2), [Store, Asked] => |pass, state| pass.client.hub().series_pass(pass, state)),
     duty!("hub checks" [Command] seconds(60), [] => |pass| pass.client.hub().observe_all()),
@@ -126,8 +127,11 @@ mod tests {
         );
         assert_eq!(
             opening,
-            [&["signing", "memberships", "certificate status", "directories", "copies"], &change[1..]]
-                .concat()
+            [
+                &["signing", "memberships", "certificate status", "directories", "versions", "copies"],
+                &change[1..]
+            ]
+            .concat()
         );
     }
 }

@@ -17,7 +17,7 @@ pub use crate::api::{
     inquiry::{
         Askers,
         details::{
-            Acceptance, Attachment, JobDetails, OrganisationProfile, Standing, VerificationFile,
+            Acceptance, Attachment, CheckedName, JobDetails, OrganisationProfile, Standing, VerificationFile,
             WebsiteCheck, WebsiteState,
         },
         inbox::{Conversation, DeliveryState, LastMessage, MessageKind, Template},
@@ -159,9 +159,16 @@ impl Inquiries<'_> {
         reply.check()?;
         match reply {
             // A node that was started before an upgrade understands this.
-            Acceptance { name, contact, text, cv: None, share, bare, .. } if name.is_empty() => {
-                self.accept(number, Accept { share, bare, contact, text }).await
-            }
+            Acceptance {
+                name,
+                contact,
+                text,
+                cv: None,
+                share,
+                bare,
+                checked_name: None | Some(false),
+                ..
+            } if name.is_empty() => self.accept(number, Accept { share, bare, contact, text }).await,
             reply => {
                 self.check_default(number, reply.share.is_empty() && !reply.bare).await?;
                 self.client.call(&SendReply { number, reply }).await

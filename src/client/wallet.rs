@@ -9,6 +9,7 @@ pub mod openid;
 pub mod profile;
 mod scans;
 pub mod source;
+mod versions;
 
 use knackmesh_protocol::{
     key::Did,

@@ -38,8 +38,8 @@ pub mod hub {
 /// Inquiries between a searcher and a candidate, and their messages.
 pub mod inquiry {
     pub use knackmesh_client::inquiry::{
-        Accept, Acceptance, ApplicationStatus, Askers, Attachment, Conversation, DeliveryState, Inquiries,
-        Interview, InviteOrder, JobDetails, LastMessage, MessageKind, OrganisationProfile, Party,
+        Accept, Acceptance, ApplicationStatus, Askers, Attachment, CheckedName, Conversation, DeliveryState,
+        Inquiries, Interview, InviteOrder, JobDetails, LastMessage, MessageKind, OrganisationProfile, Party,
         PartyStanding, Proposal, Retention, Rules, Standing, Template, VerificationFile, WebsiteCheck,
         WebsiteState,
     };

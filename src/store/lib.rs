@@ -148,6 +148,7 @@ const FORM: Form = Form {
             saved_jobs::scores::TABLES,
             hub::routes::INDEXES,
             roll::TABLES,
+            pickups::UPDATES,
             saved_jobs::applications::TABLES,
             attachments::READINGS,
             last_query::TABLES,

@@ -27,6 +27,11 @@ pub(super) const TABLES: &str = "
     create index pickups_credential on pickups (credential);
     create table pickup_codes (id blob primary key, number integer not null) strict, without rowid;";
 
+/// The pickups whose holder lacks the current version. `due` is when she is e-mailed; null once that is queued, or for never.
+pub(super) const UPDATES: &str = "
+    create table pickup_updates (pickup integer primary key, due integer) strict;
+    create index pickup_updates_due on pickup_updates (due) where due is not null;";
+
 /// How far a pickup has come.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Stage {
@@ -79,6 +84,15 @@ pub struct PickupRecord {
     /// The status entries of the credentials that were behind its links.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub places: Vec<Place>,
+    /// The hours of training, in hundredths.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub centihours: Option<u32>,
+}
+
+impl PickupRecord {
+    pub fn hours(&self) -> Option<f64> {
+        self.centihours.map(|hundredths| f64::from(hundredths) / 100.0)
+    }
 }
 
 /// A transaction code.
@@ -232,6 +246,34 @@ impl Pickups<'_> {
     pub fn credential_revoked(&self, id: &str) -> Result<(), StoreError> {
         let (sql, id) = ("update pickups set stage = ?1 where credential = ?2", Id::of(id.as_bytes()));
         self.0.execute(sql, params![Stage::Revoked as i64, id.0])
+    }
+
+    /// Records that the holder lacks the current version. An earlier `due` stays.
+    pub fn add_update(&self, number: u64, due: Option<Timestamp>) -> Result<(), StoreError> {
+        let sql = "insert into pickup_updates values (?1, ?2)
+            on conflict (pickup) do update set due = coalesce(min(due, ?2), due, ?2)";
+        self.0.execute(sql, params![integer(number), due.map(|at| integer(at.unix_ms()))])
+    }
+
+    pub fn has_update(&self, number: u64) -> Result<bool, StoreError> {
+        let count =
+            self.0.scalar("select count(*) from pickup_updates where pickup = ?1", [integer(number)])?;
+        Ok(natural(count) > 0)
+    }
+
+    pub fn remove_update(&self, number: u64) -> Result<(), StoreError> {
+        self.0.execute("delete from pickup_updates where pickup = ?1", [integer(number)])
+    }
+
+    /// The pickup whose holder is e-mailed next, and when.
+    pub fn next_update(&self) -> Result<Option<(u64, Timestamp)>, StoreError> {
+        let sql = "select pickup, due from pickup_updates where due is not null order by due limit 1";
+        let mut rows: Vec<(i64, i64)> = self.0.rows(sql, [], |row| row.try_into())?;
+        Ok(rows.pop().map(|(number, due)| (natural(number), Timestamp::from_unix_ms(natural(due)))))
+    }
+
+    pub fn note_update_mailed(&self, number: u64) -> Result<(), StoreError> {
+        self.0.execute("update pickup_updates set due = null where pickup = ?1", [integer(number)])
     }
 
     /// Stops every waiting code: it may have been collected, replaced or revoked since the backup was made.

@@ -34,9 +34,19 @@ pub struct ShareRecord {
     pub until: Timestamp,
     /// The titles in a portfolio; `None` for a certificate.
     pub portfolio: Option<Vec<String>>,
+    /// Set once its first document was replaced.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub replaced: Option<Replaced>,
     /// Whether the hub has yet to learn of the share, or of its end.
     #[serde(skip)]
     pub is_due: bool,
+}
+
+/// Whose check link a share is, and how often its document was replaced.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Replaced {
+    pub pickup: u64,
+    pub times: u32,
 }
 
 impl ShareRecord {

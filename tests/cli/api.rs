@@ -188,6 +188,10 @@ fn answers_are_as_described_and_as_commands_print_them() {
     let certificate = json!({ "name": "Ada", "email": "ada@example.org", "achievement": "Induction", "issuer_name": "Clinic" });
     theirs.call("post", "pickups", &json!({ "certificates": [certificate] }));
     let code = theirs.call("post", "pickups/1/resend", &json!({}))["code"].clone();
+    assert_eq!(
+        theirs.call("post", "pickups/1/correct", &json!({ "name": "Ray Sample" }))["name"],
+        "Ray Sample"
+    );
     assert_eq!(own.call("post", "collect", &json!({ "code": code }))["state"], "collected");
     assert_eq!(own.get("collections")[0]["achievement"], "Induction");
     assert_eq!(theirs.get("pickups/1")["holder"], did);

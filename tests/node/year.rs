@@ -6,6 +6,7 @@
 mod browser;
 mod hiring;
 mod mail;
+mod names;
 mod phone;
 mod roll;
 

@@ -7,7 +7,7 @@ use knackmesh_protocol::limits::ATTACHMENT_BYTES_MAX;
 use super::{Unsealed, answered, attachment, written};
 use crate::{
     Outcome, Screen,
-    api::{DisclosedRow, Occasion},
+    api::{DisclosedRow, Occasion, wallet::versions::OwnName},
     client,
     client::inquiry::Acceptance,
     home::Home,
@@ -38,6 +38,11 @@ pub struct Args {
     #[arg(long, conflicts_with = "share")]
     bare: bool,
 
+    /// Show each credential with the name that its issuer has checked [default: yes with --name, unless discreet]
+    #[arg(long, value_name = "yes|no", num_args = 0..=1, default_missing_value = "yes", hide_possible_values = true)]
+    #[arg(value_parser = clap::builder::BoolishValueParser::new())]
+    checked_name: Option<bool>,
+
     /// Your name
     #[arg(long, value_name = "TEXT")]
     name: Option<String>,
@@ -61,7 +66,7 @@ pub struct Args {
 impl Args {
     pub async fn run(self, home: &Home, screen: &Screen) -> Outcome {
         self.unsealed.record(home, self.number).await?;
-        let Args { number, share, bare, name, cv, contact, message, .. } = self;
+        let Args { number, share, bare, name, cv, contact, message, checked_name, .. } = self;
         let cv = cv.map(|path| attachment(&path, ATTACHMENT_BYTES_MAX)).transpose()?;
         let reply = update!(Acceptance {
             name: name.unwrap_or_default(),
@@ -70,14 +75,17 @@ impl Args {
             cv,
             share,
             bare,
+            checked_name,
             ..Acceptance::default()
         });
+        let shows_name = reply.shows_checked_name(client(home).privacy().is_discreet().await?);
         let before = client(home).wallet().disclosures(RECENT).await?;
         let report = client(home).inquiry().reply(number, reply).await?;
         let after = client(home).wallet().disclosures(RECENT).await?;
         let code = answered(home, screen, &report).await?;
         if !screen.json {
-            print_presented(added(&before, &after, &report.row.with));
+            let names = if shows_name { client(home).wallet().checked_names().await? } else { Vec::new() };
+            print_presented(added(&before, &after, &report.row.with), &names);
         }
         Ok(code)
     }
@@ -96,13 +104,16 @@ fn added<'a>(before: &[DisclosedRow], after: &'a [DisclosedRow], sender: &str) -
     (count(after) > count(before)).then_some(newest)
 }
 
-fn print_presented(disclosure: Option<&DisclosedRow>) {
+fn print_presented(disclosure: Option<&DisclosedRow>, names: &[OwnName]) {
     let Some(disclosure) = disclosure else {
         data!("presented  no credential; your DID was not revealed");
         return;
     };
     for credential in &disclosure.credentials {
         data!("presented  {}", credential.name.as_ref().unwrap_or(&credential.id));
+        for own in names.iter().filter(|own| own.id.to_string() == credential.id) {
+            data!("  with the name that its issuer has checked: {}", own.name);
+        }
     }
     data!("revealed   your DID, which the sender can now link to your pseudonym");
 }

@@ -73,6 +73,7 @@ fn print_one(one: &SharedCredential, checks: &VerificationReport, screen: &Scree
         (Some(name), None) => data!("  its issuer says that it is {name}; no website is verified"),
         (None, None) => {}
     }
+    one.hours.iter().for_each(|hours| data!("  hours: {hours}"));
     if let Some(period) = one.employment {
         let until = period.until.map(|until| format!(" to {}", day(until)));
         data!("  employed from {}{}", day(period.from), until.unwrap_or_default());

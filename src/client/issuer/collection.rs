@@ -57,7 +57,11 @@ impl Wallet<'_> {
         if let Some(invitation) = crate::invitation::beside_code(text)
             && !self.client.hub().is_member().await?
         {
-            self.client.hub().use_hub(&crate::hub::UseHub::new(invitation)).await?;
+            self.client
+                .hub()
+                .use_hub(&crate::hub::UseHub::new(invitation))
+                .await
+                .map_err(explain_used_link)?;
         }
         let ((code, waiting), home) = (self.expect_collection(text).await?, self.client.home()?);
         let may_start = matches!(self.client.connection, Connection::Home(_));
@@ -228,9 +232,9 @@ impl Wallet<'_> {
         let source =
             Source { node: code.node(), addresses: code.addresses(), hubs: self.hubs_for(code).await? };
         let (original, topic) = (Original::Pickup(code.secret()), code.secret().id());
-        // The certificate does not depend on its copies.
+        // The certificate does not depend on its copies or its name credential.
         let note = |result: Result<(), Error>| {
-            result.unwrap_or_else(|error| debug!(%error, "no copies were ordered"))
+            result.unwrap_or_else(|error| debug!(%error, "a certificate lacks its copies or its name"))
         };
         let text = match handover {
             None => {
@@ -250,6 +254,7 @@ impl Wallet<'_> {
             self.store(ImportOrder { name: "the certificate".to_owned(), text, email: None }).await?;
         self.fetch_status(&credential).await?;
         note(self.collect_copies(NoteSource { id: credential.id(), topic, source }, original).await);
+        note(self.fetch_updates_from(Some(&code.node())).await);
         Ok(Some((credential, stored.credential.checks.id)))
     }
 
@@ -318,6 +323,16 @@ impl Wallet<'_> {
         let kept = Some(KeptCollection { collection: collection.clone(), code });
         self.client.call(&SetCollection { id: collection.id.clone(), kept }).await
     }
+}
+
+/// The invitation in an association's e-mail works once, also for somebody to whom it was forwarded.
+fn explain_used_link(error: Error) -> Error {
+    if error.code != Code::HUB_CODE {
+        return error;
+    }
+    let message = "this link was already used, or has expired; whoever opened it first got your certificate";
+    let hint = "if that was you, go on with that profile; otherwise ask its sender to revoke the certificate and send a new link";
+    Error::new(error.exit, message, hint).with_code(Code::HUB_CODE)
 }
 
 /// The addresses of a member's codes: through its hub, as through a relay.

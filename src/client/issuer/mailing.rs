@@ -143,7 +143,9 @@ impl Issuer<'_> {
             match tenancy.permit_mail(Some(number), &pickup.row.email).await? {
                 MailPermit::Granted(token) => {
                     papers.relayed = Some((token, self.reply_address(&papers).await?));
-                    papers.invitation = tenancy.invitation(number, pickup.row.code_expires).await?;
+                    if !pickup.row.has_update {
+                        papers.invitation = tenancy.invitation(number, pickup.row.code_expires).await?;
+                    }
                 }
                 MailPermit::Later(why) => return Ok(moved(Queued, Queued, Some(&why))),
                 MailPermit::Never(why) => return Ok(moved(Queued, Failed, Some(&why))),

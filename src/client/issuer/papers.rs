@@ -111,6 +111,7 @@ impl Papers {
                     p.certificate-title { (row.achievement) }
                     @if let Some(period) = row.employment { p { (language.period(period.from, period.until)) } }
                     @if !row.skills.is_empty() { p { (language.say("certificate-skills")) ": " (row.skills.join(" · ")) } }
+                    @if let Some(hours) = row.hours { p { (language.say("certificate-hours")) ": " (language.number(&hours.to_string())) } }
                     p { (language.day(row.awarded)) }
                     @if let Some(end) = row.valid_until { p { (language.say("certificate-valid-until")) " " (language.day(end)) } }
                     @if let Some(link) = row.check.as_ref().filter(|link| link.is_open()) {
@@ -232,6 +233,7 @@ impl Papers {
     fn letter(&self, pickup: &Pickup) -> String {
         let (Pickup { row, code, wallet, personal_link, .. }, language) = (pickup, self.language);
         let opening = match (row.employment.is_some(), self.relayed.is_some()) {
+            _ if row.has_update => "email-certificate-updated",
             (true, false) => "email-reference",
             (false, false) => "email-certificate",
             (_, true) => "email-certificate-linked",
@@ -261,7 +263,7 @@ impl Papers {
         if code.as_ref().and_then(|code| self.app_link(code)).is_none() {
             paragraphs.append(&mut checking);
         }
-        paragraphs.extend(joining.is_none().then(|| language.say("email-digital-copy")));
+        paragraphs.extend((joining.is_none() && !row.has_update).then(|| language.say("email-digital-copy")));
         if let (Some(code), None) = (code, &joining) {
             if let Some(link) = self.app_link(code) {
                 paragraphs.extend([language.say("email-on-phone"), link, language.say("email-on-computer")]);
@@ -368,6 +370,9 @@ impl Papers {
     }
 
     fn terms(&self, pickup: &Pickup) -> String {
+        if pickup.row.has_update {
+            return self.language.say("certificate-update-terms");
+        }
         let id = if pickup.code.is_some() { "certificate-code-terms" } else { "certificate-link-terms" };
         let terms = self.language.with(id, [("day", self.language.day(pickup.row.code_expires).into())]);
         // The association's own pickups, which bring an invitation, have no third party.

@@ -10,9 +10,9 @@ use crate::{
     api::{
         Code, Error, Exit, IssuedPage, Registered, Standing,
         issuer::pickup::{
-            AddCheckLinks, Certificate, CheckPickups, Class, CreatePickups, GetPickups, GetStatusUrl,
-            ListClasses, ListIssuedDirectly, ListPickups, Pickup, PickupFilter, PickupPage, PickupRow,
-            PickupState, Prepared, ResendPickup, RevokePickup, Verdict,
+            AddCheckLinks, Certificate, CheckPickups, Class, CorrectName, CreatePickups, GetPickups,
+            GetStatusUrl, ListClasses, ListIssuedDirectly, ListPickups, Pickup, PickupFilter, PickupPage,
+            PickupRow, Prepared, ResendPickup, RevokePickup, Verdict,
         },
         jobs::enrolments::{CountOpenEnrolments, EnrolledClass, ListEnrolledClasses, MarkResults},
     },
@@ -168,6 +168,17 @@ impl Issuer<'_> {
         self.pickup(number).await
     }
 
+    /// Corrects the recipient's name. The code, the check link and a collected credential stay valid; the document that was
+    /// behind the link is revoked. At a hub that cannot replace it, the pickup gets a new link.
+    ///
+    /// # Errors
+    /// [`Code::PICKUP_NOT_FOUND`], [`Code::PICKUP_NAME`]; [`Code::PICKUP_CLOSED`] once it is revoked.
+    pub async fn correct_name(&self, number: u64, name: &str) -> Result<PickupRow, Error> {
+        self.client.call(&CorrectName { number, name: name.to_owned() }).await?;
+        self.client.shares().deliver().await;
+        self.pickup_row(number).await
+    }
+
     /// Gives a pickup a new check link in place of one that its recipient has ended. Do that only when they ask for it.
     ///
     /// # Errors
@@ -244,7 +255,7 @@ impl Issuer<'_> {
 
     #[doc(hidden)]
     pub async fn with_codes(&self, rows: &[PickupRow]) -> Result<Vec<Pickup>, Error> {
-        let addresses = match rows.iter().any(|row| row.state == PickupState::Waiting) {
+        let addresses = match rows.iter().any(PickupRow::has_code) {
             true => self.code_addresses().await?,
             false => Vec::new(),
         };

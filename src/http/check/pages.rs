@@ -217,6 +217,7 @@ fn facts(language: Language, one: &SharedCredential) -> Markup {
                 }
             }
             @if let Some(period) = one.employment { (fact("link-employed", language.period(period.from, period.until))) }
+            @if let Some(hours) = one.hours { (fact("certificate-hours", language.number(&hours.to_string()))) }
             @if let Some(at) = one.awarded {
                 (fact(if one.employment.is_some() { "link-issued" } else { "link-awarded" }, language.day(at)))
             }

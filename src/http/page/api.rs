@@ -107,6 +107,7 @@ operations! {
     GET "/pickups/{number}", Issue, Issuer => pickups::show, "A pickup with its collection code";
     POST "/pickups", Issue, Issuer [Logs("issued")] => pickups::create, "Issue to names and e-mail addresses, as `knack issue --pickup`";
     POST "/pickups/{number}/resend", Issue, Issuer [Logs("certificate")] => pickups::resend, "Replace a code, as `knack issuer pickup resend`";
+    POST "/pickups/{number}/correct", Issue, Issuer [Logs("certificate")] => pickups::correct, "Correct a name, as `knack issuer pickup correct`";
     POST "/pickups/{number}/revoke", Issue, Issuer [Ending, Logs("certificate")] => pickups::revoke, "Revoke a pickup, as `knack issuer pickup revoke`";
     GET "/collections", Read, Local => pickups::collections, "What became of the collection codes that this home was given";
     POST "/roll", Issue, Owner [Exclusive, Logs("issued")] => roll::upload, "Preview or apply a member list, as `knack hub licences --members`";

@@ -13,6 +13,7 @@ use serde::{Deserialize, Serialize};
 use crate::{
     api::{Code, method::methods, rfc3339, schemas},
     language::{Language, Translate},
+    store::shares::Replaced,
 };
 
 impl Code {
@@ -195,6 +196,9 @@ pub struct SharedCredential {
     /// The names of its skills, with their levels.
     #[schemars(with = "Vec<(String, Option<u8>)>")]
     pub skills: Vec<(String, Option<Level>)>,
+    /// The hours of training that a certificate states.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub hours: Option<f64>,
     /// How it is secured.
     pub format: String,
     /// Its issuer, if a hub's directory or the trust list says something of that.
@@ -271,6 +275,9 @@ pub struct DueUploads {
     pub lists: Vec<(String, Id)>,
     /// The names and URLs of lists that a restored home must read first.
     pub outdated: Vec<(String, String)>,
+    /// The replacements among them.
+    #[serde(default)]
+    pub replaced: Vec<Replaced>,
 }
 
 methods! {
@@ -280,8 +287,10 @@ methods! {
     ListFolderHubs "list_folder_hubs" {} -> Vec<FolderHub> => |home, _| home.folder_hubs();
     ListDueUploads "list_due_uploads" { hub: NodeId } -> DueUploads => |home, p| home.due_uploads(&p.hub);
     /// Each share with whether it was uploaded as ended.
-    NoteUploaded "note_uploaded" { hub: NodeId, shares: Vec<(Id, bool)>, lists: Vec<(String, Id)> } -> ()
+    NoteUploaded "note_uploaded" { hub: NodeId, shares: Vec<(Id, bool)>, lists: Vec<(String, Id)>, replaced: Option<Vec<Replaced>> } -> ()
         => |home, p| home.note_uploaded(p);
+    /// Gives pickups new links, because their hub cannot replace a document.
+    RelinkPickups "relink_pickups" { numbers: Vec<u64> } -> () where Computer => |home, p| home.relink_pickups(&p.numbers);
     /// Compares a page of a hub's folder with what the hub should have.
     CompareFolder "compare_folder" { hub: NodeId, after: Option<Id>, entries: Vec<Uploaded> } -> ()
         => |home, p| home.compare_folder(p);

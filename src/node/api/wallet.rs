@@ -5,6 +5,7 @@ pub mod paper;
 pub(crate) mod presentation;
 pub(crate) mod profile;
 pub mod report;
+pub mod versions;
 pub mod words;
 
 use knackmesh_protocol::{

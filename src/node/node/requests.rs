@@ -168,10 +168,13 @@ impl Node {
                     Err(refusal) => Err(refusal),
                 }
             }
-            Request::Withdraw if self.uses_hubs() => self.withdraw_as_member(),
             Request::Withdraw => {
-                self.command(Command::Withdraw, Wait::Withdraw(sender));
-                return Ok(());
+                self.end_pause();
+                if !self.uses_hubs() {
+                    self.command(Command::Withdraw, Wait::Withdraw(sender));
+                    return Ok(());
+                }
+                self.withdraw_as_member()
             }
             Request::Query(order) => {
                 self.begin_search(order, &HubAnswers::default(), Searcher::Rows(sender));

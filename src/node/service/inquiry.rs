@@ -1,5 +1,6 @@
 //! Inquiries and their messages: delivery, verification and erasure.
 
+mod checked_name;
 pub mod conversation;
 mod decision;
 pub(crate) mod delivery;

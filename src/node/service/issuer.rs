@@ -12,3 +12,4 @@ mod openid4vci;
 pub(crate) mod pickups;
 pub(crate) mod register;
 mod roll;
+mod versions;

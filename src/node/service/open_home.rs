@@ -25,7 +25,7 @@ use super::{
     Answer,
     inquiry::erasure::Erasures,
     knowledge::Knowledge,
-    publication::validity::Reviewed,
+    publication::revision::Reviewed,
     tlog::split_view::Rumours,
     trust::{anchors, list::Recognised},
 };

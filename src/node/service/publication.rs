@@ -7,6 +7,7 @@ pub(crate) mod draft;
 pub(crate) mod exposure;
 mod offers;
 pub(crate) mod proofs;
+pub(crate) mod revision;
 pub(crate) mod state;
 mod unrecorded;
 pub(crate) mod validity;

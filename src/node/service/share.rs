@@ -187,6 +187,7 @@ impl OpenHome {
             created: now(),
             until,
             portfolio,
+            replaced: None,
         };
         self.store.shares().put(&record)?;
         Ok(record)
@@ -222,7 +223,14 @@ impl OpenHome {
             let Some(left) = room.checked_sub(sealed.as_ref().map_or(0, Vec::len)) else { break };
             room = left;
             due.shares.push((id, sealed.is_none()));
-            let upload = sealed.map_or(Upload::End(id), |sealed| Upload::Share { id, sealed, until });
+            let upload = match (sealed, record.replaced) {
+                (None, _) => Upload::End(id),
+                (Some(sealed), None) => Upload::Share { id, sealed, until },
+                (Some(sealed), Some(replaced)) => {
+                    due.replaced.push(replaced);
+                    Upload::Replace { id, sealed, until }
+                }
+            };
             due.uploads.push(wire::hex(&wire::encode(&upload)));
         }
         Ok(due)
@@ -230,10 +238,15 @@ impl OpenHome {
 
     pub(crate) fn note_uploaded(
         &self,
-        NoteUploaded { hub, shares, lists }: NoteUploaded,
+        NoteUploaded { hub, shares, lists, replaced }: NoteUploaded,
     ) -> Result<(), Error> {
         for (id, is_ended) in shares {
-            self.store.shares().set_due(id, is_ended, false)?;
+            // A document that was replaced during the upload stays due.
+            let current = self.store.shares().get(id)?.and_then(|record| record.replaced);
+            if is_ended || current.is_none_or(|one| replaced.as_ref().is_none_or(|sent| sent.contains(&one)))
+            {
+                self.store.shares().set_due(id, is_ended, false)?;
+            }
         }
         let mut uploaded: UploadedLists = self.store.setting(&lists_setting(&hub))?.unwrap_or_default();
         uploaded.extend(lists.into_iter().map(|(name, digest)| (name, (digest, now()))));

@@ -8,3 +8,4 @@ mod openid;
 mod paper;
 pub(crate) mod presentation;
 pub(crate) mod signing;
+mod versions;

@@ -180,6 +180,7 @@ fn read(credential: &Credential, validity: Validity, known: &Known) -> SharedCre
         valid_until: None,
         status_as_of: None,
         employment: None,
+        hours: None,
         skills: Vec::new(),
         format: format_of(credential),
         party: None,
@@ -212,9 +213,14 @@ fn read(credential: &Credential, validity: Validity, known: &Known) -> SharedCre
         status_as_of: status_urls(credential).iter().filter_map(signed_at).min(),
         employment: from.map(|from| Employment::new(from, day("activityEndDate"))),
         skills: skills.map(|one| (one.name, one.level.filter(|_| !licence::is_exact(&one.skill)))).collect(),
+        hours: hours(&subject["creditsEarned"]).filter(|_| is_certificate(credential)),
         title,
         ..blank
     }
+}
+
+fn hours(credits: &Value) -> Option<f64> {
+    credits.as_f64().or_else(|| credits.as_str()?.parse().ok()).filter(|hours| hours.is_finite())
 }
 
 /// The narrative that the holder signed, with the titles of all else that the holder issued.

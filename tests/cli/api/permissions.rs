@@ -22,7 +22,10 @@ const POSTS: [(&str, &str); 5] = [
          /saved-jobs/{number}/move /saved-jobs/{number}/rate /saved-jobs/{number}/shortlist /saved-jobs/{number}/turn-down \
          /templates",
     ),
-    ("issue", "/issue /issue/batch /pickups /pickups/{number}/resend /pickups/{number}/revoke /roll"),
+    (
+        "issue",
+        "/issue /issue/batch /pickups /pickups/{number}/correct /pickups/{number}/resend /pickups/{number}/revoke /roll",
+    ),
     (
         "publish",
         "/accept /applications /applications/cancel /block /check-website /collect /courses /courses/withdraw /decline \

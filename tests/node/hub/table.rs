@@ -127,6 +127,7 @@ mod profiles;
 mod proofs;
 mod unlinkability;
 mod vaults;
+mod versions;
 mod workspaces;
 
 #[derive(Clone, Copy, PartialEq)]
@@ -599,6 +600,16 @@ columns! {
     proofs_at_two_hubs: TwoHubs,
     proofs_over_https_only: HttpsOnly,
     proofs_at_a_hub_that_is_restored_after_every_turn: Restored,
+}
+
+columns! {
+    versions::corrections_arrive,
+    corrections_at_one_hub: BothMembers,
+    corrections_for_a_person_without_a_hub: PersonWithoutHub,
+    corrections_at_two_hubs: TwoHubs,
+    corrections_over_https_only: HttpsOnly,
+    corrections_at_a_hub_that_is_restored_after_every_turn: Restored,
+    corrections_at_a_hub_that_replays_its_log_after_every_turn: Replayed,
 }
 
 columns! {

@@ -73,6 +73,8 @@ pub struct Yes {
     /// Show nothing, and only agree to talk.
     #[serde(default)]
     bare: bool,
+    /// Show each credential with the name that its issuer has checked. Default: if `name` is given, unless discreet.
+    checked_name: Option<bool>,
     #[serde(default)]
     contact: String,
     #[serde(default)]
@@ -190,10 +192,18 @@ pub(super) async fn inquire(client: Client, Body(question): Body<Question>) -> R
 }
 
 pub(super) async fn accept(client: Client, Body(yes): Body<Yes>) -> Result<Conversation, Error> {
-    let Yes { number, share, bare, contact, message, name, cv, unsealed } = yes;
+    let Yes { number, share, bare, contact, message, name, cv, unsealed, checked_name } = yes;
     client.inquiry().allow_unsealed_if(unsealed, number).await?;
-    let reply =
-        update!(Acceptance { name, contact, text: message, cv, share, bare, ..Acceptance::default() });
+    let reply = update!(Acceptance {
+        name,
+        contact,
+        text: message,
+        cv,
+        share,
+        bare,
+        checked_name,
+        ..Acceptance::default()
+    });
     answered(&client, client.inquiry().reply(number, reply).await?).await
 }
 

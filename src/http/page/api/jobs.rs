@@ -61,6 +61,8 @@ pub(super) struct NewApplication {
     /// Send no credential.
     #[serde(default)]
     bare: bool,
+    /// Show each credential with the name that its issuer has checked. Default: if `name` is given, unless discreet.
+    checked_name: Option<bool>,
 }
 
 pub(super) async fn list(client: Client) -> Result<Vec<JobRow>, Error> {
@@ -97,9 +99,17 @@ pub(super) async fn applications(client: Client) -> Result<Vec<ApplicationRow>, 
 }
 
 pub(super) async fn apply(client: Client, Body(new): Body<NewApplication>) -> Result<ApplicationRow, Error> {
-    let NewApplication { posting, name, contact, message, cv, share, bare } = new;
-    let reply =
-        update!(Acceptance { name, contact, text: message, cv, share, bare, ..Acceptance::default() });
+    let NewApplication { posting, name, contact, message, cv, share, bare, checked_name } = new;
+    let reply = update!(Acceptance {
+        name,
+        contact,
+        text: message,
+        cv,
+        share,
+        bare,
+        checked_name,
+        ..Acceptance::default()
+    });
     client.jobs().send_application(posting, reply, None, &vocabulary(&client)?).await
 }
 

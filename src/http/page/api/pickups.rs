@@ -50,6 +50,13 @@ pub(super) struct NewCode {
 
 #[derive(Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
+pub(super) struct PickupCorrection {
+    /// The recipient's correct name.
+    name: String,
+}
+
+#[derive(Deserialize, JsonSchema)]
+#[serde(deny_unknown_fields)]
 pub(super) struct PickupRevocation {
     /// For your own records; it is not published.
     reason: Option<String>,
@@ -84,6 +91,14 @@ pub(super) async fn resend(
     Body(new): Body<NewCode>,
 ) -> Result<Pickup, Error> {
     client.issuer().resend_pickup(number, new.email, new.code_valid_for_ms).await
+}
+
+pub(super) async fn correct(
+    client: Client,
+    Path(Numbered { number }): Path<Numbered>,
+    Body(correction): Body<PickupCorrection>,
+) -> Result<PickupRow, Error> {
+    client.issuer().correct_name(number, &correction.name).await
 }
 
 pub(super) async fn revoke(

@@ -204,6 +204,9 @@ impl App {
                         form.sent.remove("invitation");
                         form.fault("invitation", form.language.say("app-visitor-refused"));
                     }
+                    false if !self.device.collection.is_empty() && code == self.device.invitation => {
+                        form.fault("invitation", form.language.say("app-link-used"));
+                    }
                     false => form.error("invitation", &error),
                 }
                 return Ok(Some(if is_new {

@@ -140,6 +140,7 @@ async fn reply_screen(site: &Site, mut report: InquiryReport, form: &Form) -> Ou
     let tracked = site.client().inquiry().track(vec![report.row.number]).await?;
     let is_unsealed = tracked.of(report.row.number).details.unsealed;
     let caution = site.client().privacy().caution(&report.row.with).await?;
+    let checked = site.client().wallet().checked_names().await?;
     let hosted = reply::hosted(site, form, [&other, &report.contact], &caution).await?;
     let title = language.with("reply-title", [("job", report.row.role.as_str().into())]);
     let body = html! {
@@ -150,7 +151,7 @@ async fn reply_screen(site: &Site, mut report: InquiryReport, form: &Form) -> Ou
             div.flow {
                 section.shown aria-labelledby="shown" {
                     h2 #shown { (language.with("reply-to", [("who", other.into())])) }
-                    (reply::fields(form, &report.showable, &names, &caution))
+                    (reply::fields(form, &report.showable, &checked, &names, &caution))
                 }
                 @if is_unsealed { p.note.care { (language.say("unsealed-why")) } (unsealed_tick(form)) }
                 (hosted)

@@ -276,6 +276,7 @@ pub(super) async fn answered(
                     @for fit in &profile.required { li { (Proof::of_fit(language, fit)) (labels.of(&fit.skill)) } }
                 }
             }
+            (checked_names(language, &tracking.details.checked_names, names, &issuers))
             @if tracking.details.awaits_applicant {
                 p.note { (language.say("answer-awaits-applicant")) }
                 (inbox::delivery(language, tracking.latest.as_ref()))
@@ -326,6 +327,27 @@ pub(super) async fn answered(
             p { a href={ "/candidate-data.zip?who=" (row.number) } { (language.say("data-candidate")) } " " span.soft { (language.say("data-candidate-why")) } }
         }
     })
+}
+
+/// Whom each presented certificate was issued to.
+fn checked_names(
+    language: Language,
+    checked: &[inquiry::CheckedName],
+    names: &Names,
+    issuers: &BTreeMap<String, String>,
+) -> Markup {
+    html! {
+        @if checked.iter().any(|one| one.differs) { p.note.care { (language.say("answer-name-differs")) } }
+        @for one in checked {
+            p.small {
+                @match &one.name {
+                    Some(name) => b { (language.with("answer-name-checked", [("name", name.as_str().into())])) },
+                    None => (tag("care", &language.say("answer-name-hidden"))),
+                }
+                " · " (one.credential) " · " (names.stated(language, &one.issuer, issuers.get(&one.issuer).map(String::as_str)))
+            }
+        }
+    }
 }
 
 /// Asks the issuers of what was presented for its status today.

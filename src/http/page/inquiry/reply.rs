@@ -1,5 +1,7 @@
 //! The fields of a reply to a request, and of an application.
 
+use std::collections::BTreeSet;
+
 use knackmesh_protocol::{host_notice, limits::ATTACHMENT_BYTES_MAX, vocabulary::licence};
 use maud::{Markup, html};
 
@@ -9,7 +11,7 @@ use super::{
     words::{Language, Translate},
 };
 use crate::{
-    api::{Error, ShowableRow},
+    api::{Error, ShowableRow, wallet::versions::OwnName},
     client::{
         inquiry::{Acceptance, Attachment},
         privacy::Caution,
@@ -30,6 +32,7 @@ pub(crate) async fn prefilled(
         form.sent.set("name", kept.name);
         form.sent.set("contact", kept.contact);
         form.sent.set("attach", "yes");
+        form.sent.set("checked-name", "yes");
     }
     showable
         .iter()
@@ -56,7 +59,13 @@ fn offered(showable: &[ShowableRow]) -> Vec<&ShowableRow> {
 }
 
 /// The fields, for a multipart form.
-pub(crate) fn fields(form: &Form, showable: &[ShowableRow], names: &Names, caution: &Caution) -> Markup {
+pub(crate) fn fields(
+    form: &Form,
+    showable: &[ShowableRow],
+    checked: &[OwnName],
+    names: &Names,
+    caution: &Caution,
+) -> Markup {
     let language = form.language;
     // A browser does not fill in a file again.
     let cv_hint = if form.has_faults() { "reply-cv-again" } else { "reply-cv-hint" };
@@ -96,6 +105,27 @@ pub(crate) fn fields(form: &Form, showable: &[ShowableRow], names: &Names, cauti
                         }
                     }
                 }
+                (checked_name(form, showable, checked))
+            }
+        }
+    }
+}
+
+/// The choice to show the names that the issuers of these certificates have checked.
+fn checked_name(form: &Form, showable: &[ShowableRow], checked: &[OwnName]) -> Markup {
+    let is_showable = |own: &&OwnName| {
+        showable.iter().any(|row| row.issuer == own.issuer && row.credential == own.credential)
+    };
+    let names: BTreeSet<&str> = checked.iter().filter(is_showable).map(|own| own.name.as_str()).collect();
+    let names = Vec::from_iter(names).join(" / ");
+    html! {
+        @if !names.is_empty() {
+            div {
+                label.pick {
+                    input type="checkbox" name="checked-name" value="yes" checked[!form.sent.get("checked-name").is_empty()];
+                    (form.language.with("reply-checked-name", [("name", names.as_str().into())]))
+                }
+                p.hint { (form.language.say("reply-checked-name-hint")) }
             }
         }
     }
@@ -145,6 +175,7 @@ pub(crate) async fn read(site: &Site, form: &mut Form) -> Result<Acceptance, Err
         text,
         cv,
         bare: share.is_empty(),
+        checked_name: Some(!form.sent.get("checked-name").is_empty()),
         share,
         ..Acceptance::default()
     });

@@ -150,6 +150,7 @@ async fn draw(site: &Site, form: &Form) -> Outcome {
                         (form.field("valid", "award-valid").options(validity))
                     }
                     (form.field("class", "certs-class").hint("certs-class-hint"))
+                    (form.field("hours", "certs-training-hours").hint("certs-training-hours-hint"))
                     @if has_wallet_server {
                         (form.field("pin", "wallet-issue-pins").options([
                             (String::new(), language.say("wallet-issue-link")),
@@ -245,8 +246,19 @@ fn read_class(site: &Site, form: &mut Form) -> Certificate {
             );
         }
     }
+    let hours = form
+        .sent
+        .get("hours")
+        .replace(',', ".")
+        .parse::<f64>()
+        .ok()
+        .filter(|hours| Certificate::HOURS.contains(hours));
+    if hours.is_none() && !form.sent.get("hours").is_empty() {
+        form.fault("hours", language.say("certs-training-hours-fault"));
+    }
     update!(Certificate {
         achievement,
+        hours,
         batch: Some(form.sent.get("class").to_owned()),
         level: if skills.is_empty() { Some(Level::MIN) } else { level },
         skills: skills.into_iter().map(|picked| picked.id.to_string()).collect(),

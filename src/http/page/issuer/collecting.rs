@@ -161,6 +161,7 @@ pub(super) async fn refresh(site: &Site, language: Language) -> Outcome {
         };
         failures.lock().unwrap_or_else(PoisonError::into_inner).push(failure);
     };
+    site.client().wallet().fetch_updates().await?;
     site.client().wallet().refresh(&note).await?;
     let failures = failures.into_inner().unwrap_or_else(PoisonError::into_inner);
     if failures.is_empty() {

@@ -292,8 +292,10 @@ pub(super) async fn person(site: &Site, mut form: Form, number: u64, asked: &Sen
         Err(error) if error.code == Code::PICKUP_NOT_FOUND => return Ok(Answer::Nothing),
         row => row?,
     };
-    if !form.is_faulty("email") {
-        form.sent.set("email", row.email.as_str());
+    for (field, value) in [("email", &row.email), ("name", &row.name)] {
+        if !form.is_faulty(field) {
+            form.sent.set(field, value.as_str());
+        }
     }
     let (is_waiting, is_revoked) = (row.state == PickupState::Waiting, row.state == PickupState::Revoked);
     let has_email = !row.email.is_empty();
@@ -315,6 +317,8 @@ pub(super) async fn person(site: &Site, mut form: Form, number: u64, asked: &Sen
         div.head { h1 { (row.name) } p { a href={ "/recipients?class=" (number) } { (row.achievement) } } }
         (form.summary())
         (undelivered)
+        @if !asked.get("corrected").is_empty() { p.done role="status" { (language.say("certs-corrected")) } }
+        @if asked.get("corrected") == "link" { p.note.care { (language.say("certs-corrected-link")) } }
         @if is_waiting && !asked.get("resent").is_empty() { p.done role="status" { (language.say(if has_email { "certs-resent" } else { "certs-resent-print" })) } }
         section.panel {
             dl.facts {
@@ -369,6 +373,7 @@ pub(super) async fn person(site: &Site, mut form: Form, number: u64, asked: &Sen
             }
         }
         @if !is_revoked {
+            (correction(&form, &here))
             details open[form.is_faulty("why")] {
                 summary { (language.say("award-revoke")) }
                 form.panel method="post" action=(here) {
@@ -395,7 +400,20 @@ pub(super) async fn person(site: &Site, mut form: Form, number: u64, asked: &Sen
     Screen::with_form(row.name.clone(), PLACE, &form, body)
 }
 
-/// Makes a new code, or revokes.
+fn correction(form: &Form, here: &str) -> Markup {
+    html! {
+        details open[form.is_faulty("name")] {
+            summary { (form.language.say("certs-correct")) }
+            form.panel method="post" action=(here) {
+                p { (form.language.say("certs-correct-what")) }
+                (form.field("name", "certs-name").required())
+                button name="do" value="correct" { (form.language.say("certs-correct-now")) }
+            }
+        }
+    }
+}
+
+/// Makes a new code, corrects the name, or revokes.
 pub(super) async fn change(site: &Site, language: Language, number: u64, sent: Sent) -> Outcome {
     let issuer = site.client().issuer();
     let (field, done) = match sent.get("do") {
@@ -404,6 +422,12 @@ pub(super) async fn change(site: &Site, language: Language, number: u64, sent: S
             issuer.resend_pickup(number, Some(sent.get("email").to_owned()), None).await.map(|_| "?resent=1"),
         ),
         "revoke" => ("why", issuer.revoke_pickup(number, sent.parsed("why")?).await.map(|_| "")),
+        "correct" => {
+            let link = |row: PickupRow| row.check.map(|link| link.url);
+            let before = link(issuer.pickup_row(number).await?);
+            let after = issuer.correct_name(number, sent.get("name")).await.map(link);
+            ("name", after.map(|after| if after == before { "?corrected=1" } else { "?corrected=link" }))
+        }
         "erase" => ("", issuer.erase_pickup(number).await.map(|_| "")),
         "link" => ("", issuer.renew_check_link(number).await.map(|_| "")),
         "send" => ("", mailing::send(site, language, &[number], true).await.map(|()| "")),

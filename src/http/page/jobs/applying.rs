@@ -110,6 +110,7 @@ async fn screen(site: &Site, language: Language, key: PublicKey, form: Option<Fo
     let titles = site.client().publication().titles_in(&[Some(&preview.content)]).await?;
     let (days, contact) = (preview.terms.retention_days, shown(host_notice::split(&preview.terms.contact).0));
     let name = names.stated(language, row.by.as_str(), row.organisation.as_deref());
+    let checked = site.client().wallet().checked_names().await?;
     let hosted = reply::hosted(site, &form, [&name, &preview.terms.contact], &caution).await?;
     let body = html! {
         (head)
@@ -119,7 +120,7 @@ async fn screen(site: &Site, language: Language, key: PublicKey, form: Option<Fo
             div.flow {
                 input type="hidden" name="key" value=(key);
                 input type="hidden" name="seen" value=(preview.seen);
-                (reply::fields(&form, &preview.showable, &names, &caution))
+                (reply::fields(&form, &preview.showable, &checked, &names, &caution))
                 @if has_profile {
                     h3 { (language.say("apply-profile")) }
                     (Card::of(site, language, String::new(), &preview.content).with_titles(&titles).render(language))

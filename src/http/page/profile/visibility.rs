@@ -91,6 +91,12 @@ pub(crate) async fn show(site: &Site, language: Language) -> Outcome {
         @for (name, credentials) in [("home-expiring", &publication.expiring), ("home-removed", &publication.removed)] {
             @if !credentials.is_empty() { p.note { (language.with(name, [("name", credentials.join(", ").into())])) } }
         }
+        @if publication.paused {
+            form.note method="post" action="/hide" {
+                p { (language.say("home-paused")) }
+                button { (language.say("home-paused-end")) }
+            }
+        }
         @for (name, end) in [("home-lease-ending", publication.lease_ending), ("home-lease-ended", publication.lease_ended)] {
             @if let Some(end) = end {
                 div.note.care {

@@ -107,6 +107,9 @@ pub struct Details {
     /// The name that the other party states; nobody has verified it.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub name: Option<String>,
+    /// In the employer's home: the checked name of each presented credential.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub checked_names: Vec<super::details::CheckedName>,
     /// The header lines of the request's text.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub job: Option<JobDetails>,
@@ -206,6 +209,7 @@ impl Tracked {
             erased: None,
             details: Details {
                 party: None,
+                checked_names: Vec::new(),
                 name: None,
                 job: None,
                 website_check: None,

@@ -168,9 +168,18 @@ pub struct Acceptance {
     pub share: Vec<String>,
     /// Present no credential.
     pub bare: bool,
+    /// Whether each credential is shown with the name that its issuer has checked. By default it is if `name` is given, unless
+    /// the profile is discreet.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub checked_name: Option<bool>,
 }
 
 impl Acceptance {
+    #[doc(hidden)]
+    pub fn shows_checked_name(&self, is_discreet: bool) -> bool {
+        self.checked_name.unwrap_or(!self.name.trim().is_empty() && !is_discreet)
+    }
+
     /// The name of each field that is out of bounds, with its limit in bytes.
     #[doc(hidden)]
     pub fn faults(&self) -> Vec<(&'static str, usize)> {
@@ -235,6 +244,20 @@ pub struct Standing {
     pub was_accepted: bool,
     /// Whether the candidate's data was deleted.
     pub erased: bool,
+}
+
+/// Whom a presented credential was issued to.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
+#[non_exhaustive]
+pub struct CheckedName {
+    /// The credential's title.
+    pub credential: String,
+    /// Its issuer.
+    pub issuer: String,
+    /// The name that the issuer has signed; null if the candidate did not show it.
+    pub name: Option<String>,
+    /// Whether the candidate states another name.
+    pub differs: bool,
 }
 
 /// Whether a website names a DID as its own.

@@ -110,9 +110,15 @@ pub struct Certificate {
     /// Makes it an employment reference, with the role as its `achievement`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub employment: Option<Employment>,
+    /// The hours of training, such as continuing education hours. They are rounded to two decimals.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub hours: Option<f64>,
 }
 
 impl Certificate {
+    #[doc(hidden)]
+    pub const HOURS: std::ops::RangeInclusive<f64> = 0.01..=100_000.0;
+
     /// A certificate that states an achievement and no skill.
     pub fn new(name: impl Into<String>, email: impl Into<String>, achievement: impl Into<String>) -> Self {
         Certificate {
@@ -232,6 +238,20 @@ pub struct PickupRow {
     /// The delivery of its e-mail, if Knack was asked to send that.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub mail: Option<MailDelivery>,
+    /// The hours of training.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub hours: Option<f64>,
+    /// Whether its holder has yet to fetch a newer version. Its code then works again, for that holder alone.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub has_update: bool,
+}
+
+impl PickupRow {
+    /// Whether there is something to collect.
+    #[doc(hidden)]
+    pub fn has_code(&self) -> bool {
+        self.state == PickupState::Waiting || self.has_update
+    }
 }
 
 /// A pickup with its code.
@@ -411,7 +431,7 @@ pub fn refusal_of(handover: &Handover) -> Error {
         Handover::Taken => (
             Code::COLLECTION_TAKEN,
             "this code was already used by another DID",
-            "if that was not you, tell the issuer",
+            "if that was not you, tell the issuer, who can revoke that certificate and send you a new one",
         ),
         Handover::Restored => {
             (Code::COLLECTION_RESTORED, "the issuer restored a backup, which stopped this code", ASK)
@@ -434,6 +454,8 @@ methods! {
         => |home, p| home.get_pickups(p);
     ResendPickup "resend_pickup" { number: u64, email: Option<String>, code_valid_for_ms: Option<u64>, addresses: Vec<String> }
         -> Pickup where Computer, Capacity => |home, p| home.resend_pickup(p);
+    CorrectName "correct_pickup_name" { number: u64, name: String } -> () where Computer
+        => |home, p| home.correct_name(p.number, &p.name);
     AddCheckLinks "add_check_links" { numbers: Vec<u64>, renew: bool } -> () where Computer
         => |home, p| home.add_check_links(&p.numbers, p.renew);
     RevokePickup "revoke_pickup" { number: u64, reason: Option<String> } -> PickupRow where Computer

@@ -36,6 +36,9 @@ pub struct PublicationState {
     /// The revoked or expired credentials whose claims were taken out since the owner last published.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub removed: Vec<String>,
+    /// Whether it was withdrawn because no claim was left. It returns if a credential does, unless the owner withdraws it.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub paused: bool,
     /// Why a search would not find it now.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub obstacle: Option<Obstacle>,

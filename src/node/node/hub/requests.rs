@@ -15,6 +15,7 @@ use knackmesh_protocol::{
     key::PublicKey,
     message::{Refusal, Request, Response},
     peer::{ChannelId, Contact, Group, Identity, Input, Output},
+    reissue::{Reissue, Reissued},
 };
 use tracing::warn;
 
@@ -181,7 +182,14 @@ impl Node {
             let body = Body::Response { request: Id::of(request), bytes };
             Sealed::new(&key, message.from, key.public(), Vec::new(), body).map_err(|_| Refusal::Malformed)
         };
-        let asked = Envelope::decode(request).ok().and_then(|envelope| envelope.open::<GetCopies>());
+        let envelope = Envelope::decode(request).ok();
+        if let Some(asked) = envelope.as_ref().and_then(Envelope::open::<Reissue>) {
+            return match self.answer_reissue(&asked, &message.from) {
+                Reissued::Unknown if is_to_did => Err(Refusal::NotKept),
+                answer => respond(extension::response::<Reissue>(Ok(answer))),
+            };
+        }
+        let asked = envelope.and_then(|envelope| envelope.open::<GetCopies>());
         match asked.map(|asked| self.answer_copies(&asked, &message.from)) {
             // Only the subject of one of its credentials learns that this node has the DID.
             None | Some(Copies::Unknown) if is_to_did => return Err(Refusal::NotKept),
@@ -206,6 +214,17 @@ impl Node {
             self.own.commit(noted).map_err(|_| Refusal::Busy)?;
         }
         respond(bytes)
+    }
+
+    fn answer_reissue(&mut self, asked: &Reissue, holder: &PublicKey) -> Reissued {
+        if crate::system::is_browser() {
+            return Reissued::Unknown;
+        }
+        let answer = self.own.reissue_for(asked, &holder.did());
+        self.own.commit(answer).unwrap_or_else(|error| {
+            warn!(%error, "a request for the current version of a credential was not answered");
+            Reissued::Unavailable
+        })
     }
 
     fn answer_copies(&mut self, asked: &GetCopies, holder: &PublicKey) -> Copies {

@@ -194,18 +194,8 @@ impl Node {
         now().minus_ms(self.own.clock_ahead_ms)
     }
 
-    /// The hubs of the current series that are in use and still have its audience.
-    pub(super) fn hubs_of_series(&self) -> Result<Vec<Membership>, Error> {
-        let (state, mut hubs) = (self.series_state()?, self.own.used_hubs()?);
-        let series = self.current_series(&state);
-        hubs.retain(|hub| {
-            series.is_some_and(|one| one.hubs.contains(&hub.hub.node) && one.members_only == hub.members_only)
-        });
-        Ok(hubs)
-    }
-
     /// The greatest sequence of the view that is known here.
-    fn known_ceiling(&self, state: &SeriesState) -> u64 {
+    pub(super) fn known_ceiling(&self, state: &SeriesState) -> u64 {
         let foreign = state.elsewhere.map_or(0, |foreign| foreign.first.saturating_add(SEQUENCE_SPAN));
         let withdrawn = state.withdrawal.as_ref().map_or(0, |withdrawal| withdrawal.ceiling);
         self.peer.last_sequence().max(foreign).max(withdrawn)
@@ -221,12 +211,12 @@ impl Node {
             .fold(state.until.max(self.peer.greatest_expiry()), Timestamp::max))
     }
 
-    fn series_state(&self) -> Result<SeriesState, StoreError> {
+    pub(super) fn series_state(&self) -> Result<SeriesState, StoreError> {
         self.unsaved_series.clone().map_or_else(|| self.own.stored_series(), Ok)
     }
 
     /// The series that is published now.
-    fn current_series<'s>(&self, state: &'s SeriesState) -> Option<&'s SignedSeries> {
+    pub(super) fn current_series<'s>(&self, state: &'s SeriesState) -> Option<&'s SignedSeries> {
         let summary = self.peer.publication()?.summary.body();
         state.series.as_ref().filter(|series| series.contains(summary.sequence()) && series.end > now())
     }
@@ -276,7 +266,8 @@ impl Node {
         let state = self.series_state()?;
         Ok(Duties {
             has_ended_claims,
-            has_backed_claims: self.live_publication().is_some_and(|one| !one.openings.is_empty()),
+            has_backed_claims: self.live_publication().is_some_and(|one| !one.openings.is_empty())
+                || matches!(self.paused_scope(), Ok(Some(_))),
             hubs: self.own.memberships()?,
             series: self.current_series(&state).cloned(),
             withdrawal: state.withdrawal.filter(|withdrawal| withdrawal.until > now()),

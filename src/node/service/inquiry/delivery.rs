@@ -37,11 +37,13 @@ pub(crate) const TIMED_OUT: &str = "their node could not be reached in time";
 const EXPIRED: &str = "it expired at the hub, and nothing shows that it was fetched";
 
 impl OpenHome {
-    pub(crate) fn track(&self, Track(numbers): Track) -> Result<Tracked, StoreError> {
+    pub(crate) fn track(&self, Track(numbers): Track) -> Result<Tracked, Error> {
         let (outgoing, mut tracked) = (self.outgoing()?, BTreeMap::new());
         for number in numbers {
             if let Some(thread) = self.store.inquiries.get(number)? {
-                tracked.insert(number, self.tracking(number, &thread, &outgoing)?);
+                let mut tracking = self.tracking(number, &thread, &outgoing)?;
+                tracking.details.checked_names = self.checked_names(number, &thread)?;
+                tracked.insert(number, tracking);
             }
         }
         Ok(Tracked(tracked))
@@ -126,6 +128,7 @@ impl OpenHome {
             erasure_requested,
             retention,
             status: None,
+            checked_names: Vec::new(),
             party: (!thread.sent).then(|| self.sender(thread)),
             name: thread.stated_name().filter(|_| is_retained),
             job: job.filter(|job| *job != JobDetails::default()),

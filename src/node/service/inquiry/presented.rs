@@ -8,6 +8,7 @@ use knackmesh_protocol::{
     key::PublicKey,
     peer::Objection,
     ranking::{Award, Standing},
+    reissue::{name_for, stated_name},
     skill::{Level, Tier},
     summary::{Month, Summary},
     text,
@@ -23,7 +24,7 @@ use crate::{
 };
 
 /// A presentation that cannot be read has none; its verification says why.
-fn credentials(disclosure: &Disclosure) -> Vec<Credential> {
+pub(super) fn credentials(disclosure: &Disclosure) -> Vec<Credential> {
     presentation::credentials(&disclosure.presentation).unwrap_or_default()
 }
 
@@ -53,7 +54,7 @@ impl OpenHome {
     }
 
     /// The cached status lists and keys of the credentials shown, which may be newer than those that the holder sent.
-    fn cached_for(&self, disclosure: &Disclosure) -> Result<Known, Error> {
+    pub(super) fn cached_for(&self, disclosure: &Disclosure) -> Result<Known, Error> {
         let (shown, verifier) = (credentials(disclosure), Verifier::new(now(), &self.trust.list));
         let (needs, mut known) = (needs_of(&shown), self.knowledge.own().clone());
         if !needs(&verifier).is_empty() {
@@ -135,7 +136,11 @@ impl OpenHome {
 
     fn standing_of(&self, (credential, checks): &(Credential, Checks)) -> Vec<Standing> {
         let is_verified = checks.verdict(Shown::Presentation).verified && credential.tier() > Tier::Claimed;
-        let Some(issuer) = credential.issuer_did().filter(|_| is_verified) else { return Vec::new() };
+        let Some(issuer) =
+            credential.issuer_did().filter(|_| is_verified && stated_name(credential).is_none())
+        else {
+            return Vec::new();
+        };
         let is_doubted =
             checks.reason(CheckName::TrustedIssuer).is_some_and(|why| why.code == Objection::DOUBT);
         let skills =
@@ -181,8 +186,14 @@ impl OpenHome {
                     let log = self.log_row(c, &disclosure.log_proofs)?;
                     Ok(ChecksRow { log, ..ChecksRow::new(c, checks, Shown::Presentation) })
                 };
-                let checks: Vec<ChecksRow> =
-                    proven.credentials.iter().map(row).collect::<Result<_, Error>>()?;
+                let is_name =
+                    |one| proven.credentials.iter().any(|(original, _)| name_for(one, original).is_some());
+                let checks: Vec<ChecksRow> = proven
+                    .credentials
+                    .iter()
+                    .filter(|(one, _)| !is_name(one))
+                    .map(row)
+                    .collect::<Result<_, Error>>()?;
                 let skills =
                     proven.claims.iter().filter(|claim| proven.verified_claim(&claim.skill).is_some());
                 let skill = |claim: &knackmesh_protocol::inquiry::ProvenClaim| SkillRow {

@@ -1,9 +1,10 @@
 //! The candidate's side: accepting a request with credentials, a name and a CV; and the CV that an employer received.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use knackmesh_protocol::{
     application::Complete,
+    credential::Credential,
     extension::{self, Envelope},
     follow_up::{File, Part, safe_name},
     id::Id,
@@ -12,12 +13,14 @@ use knackmesh_protocol::{
     limits::{ATTACHMENT_PART_BYTES, LOG_PROOFS_MAX},
     message::Request as PeerRequest,
     peer::{Answering, Wallet},
+    reissue::stated_name,
     signed::Signed,
     skill::SkillId,
     summary::Opening,
     text::shown,
 };
 
+use super::checked_name::names_in;
 use crate::{
     api::{
         Code, Error, Exit, InquiryReport, ShowableRow,
@@ -198,7 +201,12 @@ impl OpenHome {
         };
         self.store.inquiries.put(number, &thread)?;
         let openings = disclosure.iter().flat_map(|disclosure| &disclosure.openings);
-        self.record_acceptance(number, openings.map(|opening| opening.credential).collect(), cv)?;
+        let names = disclosure.as_deref().into_iter().flat_map(names_in).map(|name| name.id());
+        self.record_acceptance(
+            number,
+            openings.map(|opening| opening.credential).chain(names).collect(),
+            cv,
+        )?;
         // The employer takes it for a repeat. To her hub it says that she wants this conversation.
         self.queue(
             &thread,
@@ -233,8 +241,13 @@ impl OpenHome {
             asked.skills().contains(&opening.skill) && self.credential(&opening.credential).is_some()
         };
         let has_proof = openings.iter().any(proves);
-        let (disclosure, credentials) = if !reply.bare && (has_proof || !reply.share.is_empty()) {
-            let (disclosure, credentials) = self.disclose(thread, openings, &reply.share)?;
+        let (disclosure, mut credentials) = if !reply.bare && (has_proof || !reply.share.is_empty()) {
+            let names = if reply.shows_checked_name(self.is_discreet()?) {
+                self.name_credentials()?
+            } else {
+                BTreeMap::new()
+            };
+            let (disclosure, credentials) = self.disclose(thread, openings, &reply.share, &names)?;
             (Some(Box::new(disclosure)), credentials)
         } else {
             (None, Vec::new())
@@ -242,7 +255,10 @@ impl OpenHome {
         let mut data =
             if disclosure.is_some() { self.names_of(&credentials)? } else { vec![NO_CREDENTIAL.to_owned()] };
         let name = Some(shown(&reply.name)).filter(|name| !name.is_empty());
-        data.extend(name.map(|name| format!("{SHOWN_NAME}{name}")));
+        let checked = Vec::from_iter(disclosure.as_deref().into_iter().flat_map(names_in));
+        credentials.extend(checked.iter().map(Credential::id));
+        let names: BTreeSet<String> = checked.iter().filter_map(stated_name).map(shown).chain(name).collect();
+        data.extend(names.iter().map(|name| format!("{SHOWN_NAME}{name}")));
         data.extend(reply.cv.iter().map(|cv| format!("{SHOWN_CV}{}", safe_name(&cv.name))));
         let (seeker, undertaking) = (asked.seeker(), asked.undertaking());
         self.note(Given {
@@ -271,6 +287,7 @@ impl OpenHome {
         thread: &Thread,
         openings: &[Opening],
         share: &[String],
+        names: &BTreeMap<Id, Credential>,
     ) -> Result<(Disclosure, Vec<Id>), Error> {
         let asked = thread.inquiry.body();
         let is_backed = |id: &SkillId| openings.iter().any(|opening| opening.skill == *id);
@@ -285,8 +302,13 @@ impl OpenHome {
             known: self.knowledge.own(),
             vocabulary: &self.vocabulary,
         };
-        let answer =
-            answering.answer(now().minus_ms(self.clock_ahead_ms), &thread.inquiry, &skills, openings);
+        let answer = answering.answer_with_names(
+            now().minus_ms(self.clock_ahead_ms),
+            &thread.inquiry,
+            &skills,
+            openings,
+            names,
+        );
         let (mut disclosure, credentials) = answer.ok_or_else(|| {
             let message = "no credential that you published proves any of these skills, or it is revoked or has expired";
             let hint =

@@ -114,6 +114,8 @@ impl OpenHome {
         let mut openings = self.current_openings(thread)?;
         openings.retain(|opening| presented.contains(&opening.credential));
         let skills: Vec<String> = openings.iter().map(|opening| opening.skill.to_string()).collect();
-        Ok(self.disclose(thread, &openings, &skills).ok().map(|(disclosure, _)| Box::new(disclosure)))
+        let mut names = self.name_credentials()?;
+        names.retain(|_, name| presented.contains(&name.id()));
+        Ok(self.disclose(thread, &openings, &skills, &names).ok().map(|(disclosure, _)| Box::new(disclosure)))
     }
 }

@@ -10,11 +10,16 @@ use crate::{
     clock::now,
     service::{OpenHome, random_id, share::link_of},
     store::{
-        Mark,
+        Mark, Place,
         pickups::{PickupRecord, Stage},
-        shares::ShareRecord,
+        shares::{Replaced, ShareRecord},
     },
 };
+
+/// The setting with the suspension of a pickup that has no status index yet.
+fn suspension_setting(record: &PickupRecord) -> String {
+    format!("suspended_pickup {}", record.number)
+}
 
 impl OpenHome {
     /// Gives pickups a link that have none. With `renew`, it replaces one that was ended.
@@ -44,14 +49,68 @@ impl OpenHome {
             return Ok(false);
         };
         let control = ControlKey::new(random_id()?);
-        let extras = Extras { status_url: Some(site.status_url.clone()), employment: record.employment };
+        let extras = Extras::of(record, Some(site.status_url.clone()));
         let order = order(record, self.identity.root.did());
-        let (text, place) = self.issue_to_name(&order, &extras, &control.key().to_string())?;
+        let (text, place) = self.issue_to_name(&order, &extras, &control.key().to_string(), None)?;
         self.store.issued.set_mark(&Purpose::Suspension, place, suspension.as_ref())?;
         let share = self.add_share((control, text), Some(site), now().plus_ms(SHARE_TTL_MAX_MS), None)?;
         record.share = Some(share.id());
         record.places.push(place);
         Ok(true)
+    }
+
+    /// Puts the record's content behind its link. Earlier documents are revoked unless they `are_true`. The caller stores the record.
+    pub(super) fn replace_check_link(
+        &mut self,
+        record: &mut PickupRecord,
+        are_true: bool,
+    ) -> Result<(), Error> {
+        let Some(share) = self.check_share(record)?.filter(|share| share.text.is_some()) else {
+            return Ok(());
+        };
+        let suspension = self.pickup_mark(record, &Purpose::Suspension)?;
+        let extras = Extras::of(record, self.check_status_url(record)?);
+        let (order, number) = (order(record, self.identity.root.did()), share.control.key().to_string());
+        let kept = record.places.last().copied().filter(|_| are_true);
+        let (text, place) = self.issue_to_name(&order, &extras, &number, kept)?;
+        if !are_true {
+            self.mark_check_links(record, &Purpose::Revocation, Some(&Mark { at: now(), reason: None }))?;
+            record.places.clear();
+        }
+        if kept != Some(place) {
+            self.store.issued.set_mark(&Purpose::Suspension, place, suspension.as_ref())?;
+            record.places.push(place);
+        }
+        let times = share.replaced.map_or(1, |earlier| earlier.times.wrapping_add(1));
+        let (replaced, is_due) = (Some(Replaced { pickup: record.number, times }), share.hub.is_some());
+        Ok(self.store.shares().put(&ShareRecord { text: Some(text), replaced, is_due, ..share })?)
+    }
+
+    pub(crate) fn relink_pickups(&mut self, numbers: &[u64]) -> Result<(), Error> {
+        for number in numbers {
+            let mut record = self.pickup_record(*number)?;
+            self.new_check_link(&mut record)?;
+            self.store.pickups().put(&mut record)?;
+        }
+        Ok(())
+    }
+
+    /// Sets or clears the suspension of all that was signed for a pickup, and of what it gives later. The caller commits.
+    pub(super) fn suspend_pickup(&mut self, record: &PickupRecord, mark: Option<&Mark>) -> Result<(), Error> {
+        let places = self.pickup_places(record)?;
+        match mark.filter(|_| places.is_empty()) {
+            Some(mark) => self.store.set(&suspension_setting(record), mark)?,
+            None => self.store.remove(&suspension_setting(record))?,
+        }
+        Ok(places
+            .into_iter()
+            .try_for_each(|place| self.store.issued.set_mark(&Purpose::Suspension, place, mark))?)
+    }
+
+    fn pickup_places(&self, record: &PickupRecord) -> Result<Vec<Place>, Error> {
+        let collected = record.collected.as_ref().map(|one| self.store.issued.get(&one.credential));
+        let collected = collected.transpose()?.flatten().and_then(|issued| issued.place);
+        Ok(record.places.iter().copied().chain(collected).collect())
     }
 
     /// The mark of the pickup's credentials, the collected one included.
@@ -60,10 +119,11 @@ impl OpenHome {
         record: &PickupRecord,
         purpose: &Purpose,
     ) -> Result<Option<Mark>, Error> {
-        let collected = record.collected.as_ref().map(|one| self.store.issued.get(&one.credential));
-        let collected = collected.transpose()?.flatten().and_then(|issued| issued.place);
-        let marks =
-            record.places.iter().chain(&collected).map(|place| self.store.issued.mark(purpose, *place));
+        let places = self.pickup_places(record)?;
+        if places.is_empty() && *purpose == Purpose::Suspension {
+            return Ok(self.store.setting(&suspension_setting(record))?);
+        }
+        let marks = places.into_iter().map(|place| self.store.issued.mark(purpose, place));
         Ok(marks.filter_map(Result::transpose).next().transpose()?)
     }
 

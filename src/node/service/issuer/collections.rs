@@ -1,6 +1,8 @@
 //! Pickups at their holder: the codes that were pasted, and the signed request for each.
 
 use knackmesh_protocol::{
+    credential::Credential,
+    id::Id,
     limits::COLLECTIONS_MAX,
     pickup::{CodeError, CollectionCode},
     wire,
@@ -46,6 +48,16 @@ impl OpenHome {
         let mut all = self.collections(ListCollections {})?;
         for kept in all.iter_mut().filter(|kept| kept.collection.id == id && kept.code.is_some()) {
             kept.collection.at_hub = true;
+        }
+        Ok(self.store.set(SETTING, &serde_json::to_string(&all).map_err(not_understood)?)?)
+    }
+
+    /// Has the collection of the credential `old` name its new version.
+    pub(crate) fn move_collection(&self, old: Id, new: &Credential) -> Result<(), Error> {
+        let mut all = self.collections(ListCollections {})?;
+        for kept in all.iter_mut().filter(|kept| kept.collection.credential == Some(old.to_string())) {
+            (kept.collection.credential, kept.collection.achievement) =
+                (Some(new.id().to_string()), new.name());
         }
         Ok(self.store.set(SETTING, &serde_json::to_string(&all).map_err(not_understood)?)?)
     }

@@ -74,6 +74,13 @@ impl OpenHome {
         if original.issuer_did() != Some(signer.controller()) || checks.untampered != Check::Pass {
             return Ok(Copies::Unknown);
         }
+        // A version with another status index than the current one was revoked when it was replaced.
+        let current = record.text.as_deref().filter(|text| *text != original.text()).map(Credential::parse);
+        if record.place.is_some()
+            && current.and_then(Result::ok).is_some_and(|one| one.status() != original.status())
+        {
+            return Ok(Copies::Unprovable);
+        }
         if original.valid_from().is_some_and(|from| now() < from) {
             return Ok(Copies::Unavailable);
         }

@@ -32,7 +32,7 @@ use crate::{
     home::{HomeError, IssuerSettings},
     service::{Answer, OpenHome, random_id},
     settings,
-    store::{IssuedRecord, Page, Place, Registered},
+    store::{IssuedRecord, Page, Place, Registered, pickups::PickupRecord},
 };
 
 /// What a credential is issued with besides its content.
@@ -58,6 +58,20 @@ pub(super) struct Extras {
     pub status_url: Option<String>,
     /// The first and the last day, if it is an employment reference.
     pub employment: Option<(Timestamp, Option<Timestamp>)>,
+    pub hours: Option<f64>,
+    /// The exact end, which is in the past when an expired certificate is corrected.
+    pub valid_until: Option<Timestamp>,
+}
+
+impl Extras {
+    pub fn of(record: &PickupRecord, status_url: Option<String>) -> Extras {
+        Extras {
+            status_url,
+            employment: record.employment,
+            hours: record.hours(),
+            valid_until: record.valid_until,
+        }
+    }
 }
 
 /// The title in `credential:TITLE`.
@@ -122,7 +136,7 @@ impl OpenHome {
         wallet: Option<ToWallet>,
     ) -> Result<Issued, Error> {
         let mut settings = self.home.config()?.issuer;
-        let (status_url, kid) = wallet.map(|wallet| (wallet.status_url, wallet.kid)).unzip();
+        let status_url = wallet.as_ref().map(|wallet| wallet.status_url.clone());
         settings.status_url = status_url.or(extras.status_url.clone()).or(settings.status_url);
         let algorithm = order.algorithm.unwrap_or(Algorithm::EdDsa);
         let terms = self.terms(&settings, algorithm, order.format, order.status)?;
@@ -133,6 +147,28 @@ impl OpenHome {
                 return self.issued_before(record);
             }
         }
+        let credential = self.sign_issuance(order, &issuance, extras, &terms, wallet.as_ref())?;
+        let id = id_of(&credential);
+        if dry {
+            let mut unsigned = credential.document().clone();
+            unsigned.shift_remove("proof");
+            let unsigned = Some(unsigned);
+            return Ok(Issued { id, text: String::new(), before: false, revoked: false, unsigned });
+        }
+        self.keep(&credential, &terms, order.once.is_some(), &order.registered)?;
+        self.enter(credential.id(), order.file.as_deref())?;
+        let text = credential.text().to_owned();
+        Ok(Issued { id, text, before: false, revoked: false, unsigned: None })
+    }
+
+    fn sign_issuance(
+        &self,
+        order: &IssueOrder,
+        issuance: &Issuance,
+        extras: &Extras,
+        terms: &Terms,
+        wallet: Option<&ToWallet>,
+    ) -> Result<Credential, Error> {
         let log = self.named_log()?;
         let address = order.email.as_ref().filter(|_| order.to.is_none());
         let document = address.map(|address| issuance.document_to_address(address));
@@ -148,37 +184,64 @@ impl OpenHome {
                         place.index,
                     )
                 });
-                let (log, status, Terms { signer, format, at, .. }) = (log.as_ref(), status.as_ref(), &terms);
-                match kid {
-                    Some(kid) => issuance.sign_for_wallet(kid.as_deref(), log, status, signer, *format, *at),
+                let (log, status, Terms { signer, format, at, .. }) = (log.as_ref(), status.as_ref(), terms);
+                match wallet {
+                    Some(wallet) => {
+                        issuance.sign_for_wallet(wallet.kid.as_deref(), log, status, signer, *format, *at)
+                    }
                     None => issuance.sign_listed(log, status, signer, *format, *at),
                 }
             }
         };
-        let credential = credential.map_err(refusal)?;
-        let id = id_of(&credential);
-        if dry {
-            let mut unsigned = credential.document().clone();
-            unsigned.shift_remove("proof");
-            let unsigned = Some(unsigned);
-            return Ok(Issued { id, text: String::new(), before: false, revoked: false, unsigned });
-        }
-        self.keep(&credential, &terms, order.once.is_some(), &order.registered)?;
-        self.enter(credential.id(), order.file.as_deref())?;
-        let text = credential.text().to_owned();
-        Ok(Issued { id, text, before: false, revoked: false, unsigned: None })
+        credential.map_err(refusal)
+    }
+
+    /// Signs a new version of `old` under the same `id`, which takes its place in the register. With `keeps_status` both have
+    /// one status index.
+    pub(super) fn issue_version(
+        &mut self,
+        order: &IssueOrder,
+        extras: &Extras,
+        old: &IssuedRecord,
+        keeps_status: bool,
+    ) -> Result<(), Error> {
+        let (mut settings, status) = (self.home.config()?.issuer, self.with_page(old.place)?);
+        settings.did = old.issuer.parse().ok();
+        settings.status_url = status.as_ref().map(|(_, page)| page.base.clone());
+        let algorithm = order.algorithm.unwrap_or(Algorithm::EdDsa);
+        let mut terms = self.terms(&settings, algorithm, old.format, status.is_some() && !keeps_status)?;
+        let new_page = terms.place.as_ref().map(|(_, page)| page.clone());
+        terms.place = terms.place.or(status);
+        let mut issuance = self.issuance(order, &settings, &terms)?;
+        issuance.nonce = nonce_once(&self.identity.root, order.once.as_deref().unwrap_or_default());
+        issuance.valid_until = extras.valid_until;
+        let credential = self.sign_issuance(order, &issuance, extras, &terms, None)?;
+        self.keep_at(&credential, &terms, true, &order.registered, new_page.as_ref())?;
+        self.enter(credential.id(), None)?;
+        Ok(())
+    }
+
+    fn with_page(&self, place: Option<Place>) -> Result<Option<(Place, Page)>, Error> {
+        Ok(place.zip(place.map(|place| self.store.issued.page(place.page)).transpose()?.flatten()))
     }
 
     /// Signs the credential of a check link, which names a person instead of a DID. It has a status, and no record in the register.
+    /// It gets the status index `kept`, if that is in a list of the present signer and site.
     pub(super) fn issue_to_name(
         &mut self,
         order: &IssueOrder,
         extras: &Extras,
         number: &str,
+        kept: Option<Place>,
     ) -> Result<(String, Place), Error> {
         let settings = IssuerSettings { status_url: extras.status_url.clone(), ..self.home.config()?.issuer };
-        let terms = self.terms(&settings, Algorithm::EdDsa, Format::Rdfc, true)?;
-        let issuance = self.issuance(order, &settings, &terms)?;
+        let mut terms = self.terms(&settings, Algorithm::EdDsa, Format::Rdfc, true)?;
+        let is_present = |(_, page): &(Place, Page)| {
+            page.issuer == *terms.signer.controller() && Some(&page.base) == extras.status_url.as_ref()
+        };
+        terms.place = self.with_page(kept)?.filter(is_present).or(terms.place);
+        let issuance =
+            Issuance { valid_until: extras.valid_until, ..self.issuance(order, &settings, &terms)? };
         let mut document = self.completed(issuance.document(), extras)?;
         if let Some(Value::Object(subject)) = document.get_mut("credentialSubject") {
             let name = &order.registered.name;
@@ -190,12 +253,14 @@ impl OpenHome {
         let credential = issuing::sign(document, terms.format, &terms.signer, terms.at).map_err(refusal)?;
         let (place, page) =
             terms.place.ok_or_else(|| Error::new(Exit::Failed, "no status was chosen", "report this"))?;
-        self.store.issued.give(place, &page)?;
+        if kept != Some(place) {
+            self.store.issued.give(place, &page)?;
+        }
         self.enter(credential.id(), None)?;
         Ok((credential.text().to_owned(), place))
     }
 
-    /// Adds the issuer's log and website, and the period of a reference.
+    /// Adds the issuer's log and website, the period of a reference, and the hours.
     fn completed(
         &self,
         mut document: Map<String, Value>,
@@ -216,6 +281,10 @@ impl OpenHome {
             if let Some(until) = until {
                 subject["activityEndDate"] = json!(until.to_rfc3339_seconds());
             }
+        }
+        if let (Some(subject), Some(hours)) = (document.get_mut("credentialSubject"), extras.hours) {
+            // Whole hours are written without a fraction.
+            subject["creditsEarned"] = hours.to_string().parse().unwrap_or_default();
         }
         Ok(document)
     }
@@ -380,6 +449,18 @@ impl OpenHome {
         with_text: bool,
         registered: &Registered,
     ) -> Result<(), Error> {
+        self.keep_at(credential, terms, with_text, registered, terms.place.as_ref().map(|(_, page)| page))
+    }
+
+    /// `page` is that of a status index which is not given yet.
+    fn keep_at(
+        &mut self,
+        credential: &Credential,
+        terms: &Terms,
+        with_text: bool,
+        registered: &Registered,
+        page: Option<&Page>,
+    ) -> Result<(), Error> {
         let record = IssuedRecord {
             id: id_of(credential),
             name: credential.name(),
@@ -393,7 +474,7 @@ impl OpenHome {
             text: with_text.then(|| credential.text().to_owned()),
             registered: registered.clone(),
         };
-        self.store.issued.put(&record, terms.place.as_ref().map(|(_, page)| page))?;
+        self.store.issued.put(&record, page)?;
         match record.place {
             Some(place) if terms.format == Format::SdJwt => self.note_token_list(place.page),
             _ => Ok(()),

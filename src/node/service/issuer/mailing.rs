@@ -5,10 +5,7 @@ use knackmesh_protocol::time::Timestamp;
 use crate::{
     api::{
         Error,
-        issuer::{
-            mailing::{MailDelivery, MailState, QueueMails, SettlePickupMail},
-            pickup::PickupState,
-        },
+        issuer::mailing::{MailDelivery, MailState, QueueMails, SettlePickupMail},
     },
     clock::now,
     mail::MailSettings,
@@ -39,7 +36,7 @@ impl OpenHome {
             let row = self.pickup_row(self.pickup_record(number)?)?;
             let is_unsent =
                 row.mail.is_none_or(|mail| matches!(mail.state, MailState::Queued | MailState::Failed));
-            if row.state == PickupState::Waiting && !row.email.is_empty() && (is_unsent || again) {
+            if row.has_code() && !row.email.is_empty() && (is_unsent || again) {
                 mails.put(
                     number,
                     &MailRecord {
@@ -57,12 +54,44 @@ impl OpenHome {
     }
 
     pub(crate) fn next_mail(&self) -> Result<Option<(u64, MailLanguage)>, Error> {
+        self.queue_due_update()?;
         let Some(number) = self.store.mails().next(now())? else { return Ok(None) };
         Ok(self.store.mails().get(number)?.map(|mail| (number, mail.language)))
     }
 
     pub(crate) fn next_mail_at(&self) -> Result<Option<Timestamp>, Error> {
-        Ok(self.store.mails().next_at()?)
+        let update = self.store.pickups().next_update()?.map(|(_, due)| due);
+        Ok(self.store.mails().next_at()?.into_iter().chain(update).min())
+    }
+
+    /// Queues the next e-mail to a holder who has not fetched her new version, in the language of her first one.
+    /// A paused queue stays paused.
+    fn queue_due_update(&self) -> Result<(), Error> {
+        let (pickups, mails) = (self.store.pickups(), self.store.mails());
+        while mails.next(now())?.is_none()
+            && let Some((number, _)) = pickups.next_update()?.filter(|(_, due)| *due <= now())
+        {
+            pickups.note_update_mailed(number)?;
+            let row = self.pickup_row(self.pickup_record(number)?)?;
+            if row.has_update && !row.email.is_empty() {
+                let language =
+                    mails.get(number)?.map_or_else(|| MailLanguage::of_tag("en"), |mail| mail.language);
+                let at = mails.next_at()?.unwrap_or_else(now);
+                mails.put(number, &MailRecord { stage: MailStage::Queued, at, language, problem: None })?;
+            }
+        }
+        Ok(())
+    }
+
+    /// Records that the holder has the current version, and needs no e-mail about it.
+    pub(super) fn settle_update(&self, number: u64) -> Result<(), Error> {
+        if self.store.pickups().has_update(number)? {
+            self.store.pickups().remove_update(number)?;
+            if self.store.mails().get(number)?.is_some_and(|mail| mail.stage == MailStage::Queued) {
+                self.store.mails().remove(number)?;
+            }
+        }
+        Ok(())
     }
 
     pub(crate) fn settle_pickup_mail(

@@ -163,6 +163,7 @@ impl OpenHome {
             employment,
             share: None,
             places: Vec::new(),
+            centihours: certificate.hours.map(centihours).transpose()?,
         };
         self.issue_one(&order(&record, self.identity.root.did()), true)?;
         Ok(record)
@@ -305,6 +306,7 @@ impl OpenHome {
         match &record.collected {
             Some(collected) if collected.holder != holder => Ok(Handover::Taken),
             Some(collected) => {
+                self.settle_update(record.number)?;
                 let text = self.store.issued.get(&collected.credential)?.and_then(|issued| issued.text);
                 Ok(text.map_or(Handover::Unknown, Handover::Issued))
             }
@@ -334,12 +336,16 @@ impl OpenHome {
         let (channel, wallet) = wallet.unzip();
         let is_configured = record.status && self.home.config()?.issuer.status_url.is_some();
         let status_url = self.check_status_url(&record)?.filter(|_| !is_configured);
-        record.status |= status_url.is_some();
-        let extras = Extras { status_url, employment: record.employment };
+        let suspension = self.pickup_mark(&record, &Purpose::Suspension)?;
+        record.status |= status_url.is_some() || suspension.is_some();
+        let extras = Extras::of(&record, status_url);
         let issued = self.issue_listed_at(&order(&record, holder.clone()), false, &extras, wallet)?;
         record.stage = Stage::Collected;
         record.collected = Some(Collected { at: now(), holder, credential: issued.id, channel });
         self.store.pickups().put(&mut record)?;
+        if suspension.is_some() {
+            self.suspend_pickup(&record, suspension.as_ref())?;
+        }
         Ok(issued.text)
     }
 
@@ -370,7 +376,7 @@ impl OpenHome {
         let personal_link = self.check_links(&record)?.filter(|(link, _)| link.is_open()).map(|(_, own)| own);
         let row = self.pickup_row(record)?;
         let wallet = wallet.filter(|_| row.state == PickupState::Waiting);
-        if row.state != PickupState::Waiting || addresses.is_empty() || has_pin {
+        if !row.has_code() || addresses.is_empty() || has_pin {
             return Ok(Pickup { row, code: None, wallet, personal_link });
         }
         let code = CollectionCode::new(self.identity.node.public(), addresses, secret).ok_or_else(|| {
@@ -384,6 +390,13 @@ impl OpenHome {
         let is_revoked = self.pickup_mark(&record, &Purpose::Revocation)?.is_some();
         let (check, mail) =
             (self.check_links(&record)?.map(|(link, _)| link), self.mail_delivery(record.number)?);
+        let is_suspended = !is_revoked
+            && matches!(record.stage, Stage::Waiting | Stage::Restored)
+            && self.pickup_mark(&record, &Purpose::Suspension)?.is_some();
+        let has_update = !is_revoked
+            && record.stage == Stage::Collected
+            && self.store.pickups().has_update(record.number)?;
+        let hours = record.hours();
         let collected = record.collected;
         let issued =
             collected.as_ref().map(|one| self.store.issued.get(&one.credential)).transpose()?.flatten();
@@ -413,7 +426,9 @@ impl OpenHome {
             holder: collected.as_ref().map(|one| one.holder.to_string()),
             in_wallet: collected.as_ref().is_some_and(|one| one.channel.is_some()),
             credential: collected.map(|one| one.credential),
-            standing,
+            standing: standing.or(is_suspended.then_some(Standing::Suspended)),
+            has_update,
+            hours,
             employment: record.employment.map(|(from, until)| Employment::new(from, until)),
             check,
             mail,
@@ -446,6 +461,18 @@ pub(super) fn order(record: &PickupRecord, holder: Did) -> IssueOrder {
         },
         ..IssueOrder::new(holder, record.skills.clone(), record.level)
     }
+}
+
+fn centihours(hours: f64) -> Result<u32, Error> {
+    let hundredths = format!("{:.0}", hours * 100.0).parse().ok();
+    hundredths.filter(|_| Certificate::HOURS.contains(&hours)).ok_or_else(|| {
+        let message = format!(
+            "the hours are not between {} and {}",
+            Certificate::HOURS.start(),
+            Certificate::HOURS.end()
+        );
+        Error::new(Exit::Usage, message, "correct them, or leave them out")
+    })
 }
 
 /// A code does not outlast its credential.

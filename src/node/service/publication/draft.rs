@@ -117,6 +117,7 @@ impl OpenHome {
         self.store.set("present", &present)?;
         self.store.set("chosen_claims", &chosen)?;
         self.store.set(super::validity::REMOVED, &BTreeSet::<String>::new())?;
+        self.forget_approved()?;
         self.use_up(&draft.attached.copies)?;
         self.store.flush()?;
         Ok((draft, present))

@@ -59,6 +59,14 @@ impl OpenHome {
     /// A published content with the copies that have arrived for it.
     pub(crate) fn with_new_copies(&self, content: Content, openings: &[Opening]) -> Result<Content, Error> {
         self.store.set(ARRIVED, &false)?;
+        self.with_chosen_copies(content, openings)
+    }
+
+    pub(super) fn with_chosen_copies(
+        &self,
+        content: Content,
+        openings: &[Opening],
+    ) -> Result<Content, Error> {
         let named = self.published_issuers()?.iter().map(Did::to_string).collect();
         let backers = self.backers_with_copies(openings)?;
         Ok(self.attach_copies(content, &backers, &named).0)

@@ -61,6 +61,7 @@ impl OpenHome {
         Ok(PublicationState {
             published: published.map(|one| self.published_content(one)).transpose()?,
             obstacle,
+            paused: current.is_none() && self.publication_pause()?.is_some(),
             expiring: series.as_ref().map(|series| series.expiring.clone()).unwrap_or_default(),
             removed: self.store.setting(super::validity::REMOVED)?.unwrap_or_default(),
             shared: current.is_some() && shared,

@@ -1,14 +1,11 @@
 //! Published claims last only as long as the credentials behind them.
 
-use std::{
-    collections::{BTreeMap, BTreeSet},
-    time::SystemTime,
-};
+use std::collections::{BTreeMap, BTreeSet};
 
 use knackmesh_protocol::{
     credential::{Check, Credential},
+    hub::series::Leases,
     id::Id,
-    limits::WALLET_DIGEST_AGE_MAX_MS,
     peer::Publication,
     published::PublishedProof,
     skill::SkillId,
@@ -26,7 +23,7 @@ pub(super) const REMOVED: &str = "removed_claims";
 pub(crate) struct Backer {
     pub name: String,
     pub skills: BTreeSet<SkillId>,
-    credential: Credential,
+    pub(super) credential: Credential,
 }
 
 /// How a content changes as its credentials expire.
@@ -38,15 +35,6 @@ pub(crate) struct Expiries {
     pub names: Vec<String>,
     /// The expiry after which nothing is left, and its credential.
     pub last: Option<(Timestamp, String)>,
-}
-
-/// A review that found nothing, and what it depends on.
-#[derive(Clone, Copy)]
-pub(crate) struct Reviewed {
-    summary: Id,
-    /// When a document or a status list was last fetched.
-    fetched: Option<SystemTime>,
-    until: Timestamp,
 }
 
 impl OpenHome {
@@ -72,14 +60,18 @@ impl OpenHome {
 
     /// What a publication says now. Its own summary is the last lease of a series, which lacks the claims that expire earlier.
     pub(crate) fn published_content(&self, publication: &Publication) -> Result<Content, StoreError> {
-        let last = publication.summary.body();
-        let series = self.stored_series()?.series.filter(|series| series.contains(last.sequence()));
-        let leases = match series {
-            Some(series) if !series.expiring.is_empty() => self.store.leases()?,
-            _ => Vec::new(),
-        };
-        let current = leases.first().map(|all| all.current(now()).map_or(all.first(), |lease| lease.body()));
-        Ok(current.unwrap_or(last).content().clone())
+        let leases = self.staged_leases(publication)?;
+        let current = leases.as_ref().map(|all| all.current(now()).map_or(all.first(), |lease| lease.body()));
+        Ok(current.unwrap_or(publication.summary.body()).content().clone())
+    }
+
+    /// The leases of a publication whose content changes over time.
+    pub(super) fn staged_leases(&self, publication: &Publication) -> Result<Option<Leases>, StoreError> {
+        let sequence = publication.summary.body().sequence();
+        Ok(match self.stored_series()?.series.filter(|series| series.contains(sequence)) {
+            Some(series) if !series.expiring.is_empty() => self.store.leases()?.into_iter().next(),
+            _ => None,
+        })
     }
 
     /// The expiries of the credentials behind a content, before `end`.
@@ -108,34 +100,7 @@ impl OpenHome {
         Ok(expiries)
     }
 
-    /// The credentials behind a publication that have ended. Cheap while nothing has changed.
-    pub(crate) async fn ended_backers(&mut self, publication: &Publication) -> Result<Vec<Backer>, Error> {
-        let summary = publication.summary.id();
-        let fetched = std::fs::metadata(self.home.cache()).and_then(|folder| folder.modified()).ok();
-        if self
-            .reviewed
-            .is_some_and(|last| (last.summary, last.fetched) == (summary, fetched) && now() < last.until)
-        {
-            return Ok(Vec::new());
-        }
-        let mut backers = self.backers(&self.published_content(publication)?, &publication.openings)?;
-        let credentials: Vec<Credential> = backers.iter().map(|backer| backer.credential.clone()).collect();
-        self.recall(&credentials).await?;
-        backers.retain(|backer| self.has_ended(&backer.credential));
-        let expiries = credentials.iter().filter_map(Credential::valid_until);
-        let until = expiries.fold(now().plus_ms(WALLET_DIGEST_AGE_MAX_MS), Timestamp::min);
-        self.reviewed = backers.is_empty().then_some(Reviewed { summary, fetched, until });
-        Ok(backers)
-    }
-
-    /// Records that the claims of these credentials have left the profile.
-    pub(crate) fn note_removed(&self, backers: &[Backer]) -> Result<(), StoreError> {
-        let mut names: BTreeSet<String> = self.store.setting(REMOVED)?.unwrap_or_default();
-        names.extend(backers.iter().map(|backer| backer.name.clone()));
-        self.store.set(REMOVED, &names)
-    }
-
-    fn backers(&self, content: &Content, openings: &[Opening]) -> Result<Vec<Backer>, StoreError> {
+    pub(super) fn backers(&self, content: &Content, openings: &[Opening]) -> Result<Vec<Backer>, StoreError> {
         let mut backed: BTreeMap<Id, BTreeSet<SkillId>> = BTreeMap::new();
         for opening in openings.iter().filter(|opening| content.claim(&opening.skill).is_some()) {
             backed.entry(opening.credential).or_default().insert(opening.skill.clone());
@@ -160,7 +125,7 @@ impl OpenHome {
         Ok(backers)
     }
 
-    pub(super) fn parsed(&self, id: &Id) -> Result<Option<Credential>, StoreError> {
+    pub(crate) fn parsed(&self, id: &Id) -> Result<Option<Credential>, StoreError> {
         Ok(self.store.credential(id)?.and_then(|kept| Credential::parse(&kept.text).ok()))
     }
 }

@@ -12,6 +12,7 @@ use knackmesh_protocol::{
     id::Id,
     key::SecretKey,
     limits::{COPIED_CREDENTIALS_MAX, COPY_ORIGINAL_BYTES_MAX, COPY_SOURCES_MAX, SUMMARY_PROOF_BYTES_MAX},
+    time::Timestamp,
 };
 use serde::{Deserialize, Serialize};
 
@@ -28,14 +29,20 @@ use crate::{
 
 const SETTING: &str = "fetched_copies";
 
-/// What is kept about the copies of one credential.
+/// What was fetched from the issuer of one credential, and from where.
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
 pub(crate) struct Fetched {
     /// What their key derives from, if not from the credential's id.
-    topic: Option<Id>,
-    source: Option<Source>,
+    pub topic: Option<Id>,
+    pub source: Option<Source>,
     /// `None` until the issuer has answered.
     pub texts: Option<Vec<String>>,
+    /// The name credential. It is not in the wallet, so nothing can publish it.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub name: Option<String>,
+    /// When the issuer last said which version is current.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub checked: Option<Timestamp>,
 }
 
 impl OpenHome {
@@ -145,6 +152,6 @@ impl OpenHome {
         if let Some(issuer) = original.issuer_did().filter(|_| !texts.is_empty()) {
             self.note_new_copies(issuer)?;
         }
-        self.change_copies(id, |fetched| (fetched.texts, fetched.source) = (Some(texts), None))
+        self.change_copies(id, |fetched| fetched.texts = Some(texts))
     }
 }

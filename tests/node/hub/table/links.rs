@@ -23,7 +23,7 @@ const ROWS: [&str; 7] = [
 ];
 
 /// What a hub's site shows for a link.
-async fn visit(hub: &Party, url: &str) -> Result<Option<ShareReport>, Error> {
+pub(super) async fn visit(hub: &Party, url: &str) -> Result<Option<ShareReport>, Error> {
     let (client, (origin, key)) = (hub.client(), url.split_once("/c/").expect("a link"));
     let Some(text) = client.shares().open(&key.parse().expect("a key")).await? else { return Ok(None) };
     client.shares().check(&text, Some(origin)).await.map(Some)

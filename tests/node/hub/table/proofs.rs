@@ -18,7 +18,7 @@ const ROWS: [&str; 5] = [
 ];
 
 /// What the organisation's search makes of the proof of a skill.
-async fn proof_of(client: &Client, skill: &str) -> Result<Option<Verification>, Error> {
+pub(super) async fn proof_of(client: &Client, skill: &str) -> Result<Option<Verification>, Error> {
     let found = client.search().search(Query::new(skill)).await?.results;
     let mut proofs = found.iter().flat_map(|result| &result.proofs);
     Ok(proofs.find(|proof| proof.skill.as_str().ends_with(skill)).map(|proof| proof.state))

@@ -118,6 +118,7 @@ phone-collect-code-hint = You can paste the whole e-mail.
 app-trust-more = Details
 app-key-file = Save it as a file
 app-visitor-refused = This link does not admit you: the job may have closed, or the hub is only for its members. Sign in, or paste an invitation.
+app-link-used = This link was already used, or has expired. If you used it, sign in. If you passed the e-mail on, someone else may have your certificate: ask the sender to revoke it and to send you a new link.
 app-passkey-use = Use my passkey
 app-passkey-unknown = This passkey opens no profile here. Try another way.
 app-code-sent = If you chose recovery by e-mail for { $address }, a code is on its way. It works for 15 minutes.

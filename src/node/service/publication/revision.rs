@@ -1,0 +1,194 @@
+//! What a publication should say now: what its owner approved, as far as her credentials still back it.
+//!
+//! A revision never adds a claim that she did not publish, and keeps the publication's end and audience.
+
+use std::{collections::BTreeSet, time::SystemTime};
+
+use knackmesh_protocol::{
+    consent::Present,
+    credential::Credential,
+    id::{Id, NodeId},
+    key::PublicKey,
+    limits::{CLOCK_SKEW_MAX_MS, WALLET_DIGEST_AGE_MAX_MS},
+    peer::Publication,
+    skill::SkillId,
+    summary::{Content, Opening},
+    time::Timestamp,
+};
+use serde::{Deserialize, Serialize};
+
+use super::validity::REMOVED;
+use crate::{api::Error, clock::now, service::OpenHome, store::StoreError};
+
+const APPROVED: &str = "approved_publication";
+const DAY_MS: u64 = 24 * 3600 * 1000;
+
+/// What the owner last published. It is stored from the first revision until she publishes again.
+#[derive(Serialize, Deserialize)]
+struct Approved {
+    view: PublicKey,
+    is_discreet: bool,
+    content: Content,
+    openings: Vec<Opening>,
+    /// Claims that the current version of their credential does not state.
+    lost: BTreeSet<SkillId>,
+    /// Set while nothing is left to publish.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pause: Option<Pause>,
+}
+
+/// For whom, and until when, something is published.
+#[derive(Clone, Serialize, Deserialize)]
+pub(crate) struct Scope {
+    pub end: Timestamp,
+    pub present: Present,
+    /// Empty for a direct publication.
+    pub hubs: Vec<NodeId>,
+    pub members_only: bool,
+}
+
+/// A withdrawal that the owner did not ask for.
+#[derive(Serialize, Deserialize)]
+pub(crate) struct Pause {
+    pub scope: Scope,
+    pub since: Timestamp,
+    /// The view's greatest sequence after it. A greater one means that she has published or withdrawn elsewhere.
+    pub ceiling: u64,
+}
+
+pub(crate) struct Revision {
+    /// `None` if nothing is left.
+    pub content: Option<Content>,
+    pub openings: Vec<Opening>,
+    /// The titles of the credentials that have ended.
+    removed: BTreeSet<String>,
+    approved: Approved,
+}
+
+/// A review that found nothing, and what it depends on.
+#[derive(Clone, Copy)]
+pub(crate) struct Reviewed {
+    summary: Option<Id>,
+    /// When a document or a status list was last fetched.
+    fetched: Option<SystemTime>,
+    until: Timestamp,
+}
+
+impl OpenHome {
+    /// What to publish instead of `live`, or after a pause. Cheap while nothing has changed.
+    pub(crate) async fn revision(&mut self, live: Option<&Publication>) -> Result<Option<Revision>, Error> {
+        let summary = live.map(|one| one.summary.id());
+        let fetched = std::fs::metadata(self.home.cache()).and_then(|folder| folder.modified()).ok();
+        if self
+            .reviewed
+            .is_some_and(|last| (last.summary, last.fetched) == (summary, fetched) && now() < last.until)
+        {
+            return Ok(None);
+        }
+        let Some(approved) = self.approved(live)? else { return Ok(None) };
+        let all = self.with_chosen_copies(approved.content.clone(), &approved.openings)?;
+        let mut ended = self.backers(&all, &approved.openings)?;
+        let credentials: Vec<Credential> = ended.iter().map(|backer| backer.credential.clone()).collect();
+        self.recall(&credentials).await?;
+        ended.retain(|backer| self.has_ended(&backer.credential));
+
+        let published = live.map(|one| self.published_content(one)).transpose()?;
+        let is_published = |skill: &SkillId| published.as_ref().is_some_and(|one| one.claim(skill).is_some());
+        let before = live.map_or(&[][..], |one| &one.openings[..]);
+        // A claim that a series has dropped ahead of its expiry still has its opening.
+        let returns = |skill: &SkillId| {
+            let opening = approved.openings.iter().find(|one| one.skill == *skill && !before.contains(one));
+            credentials
+                .iter()
+                .any(|one| opening.is_some_and(|of| of.credential == one.id()) && self.is_in_force(one))
+        };
+        let skills = || all.claims().iter().map(|claim| claim.skill());
+        let mut out = approved.lost.clone();
+        out.extend(ended.iter().flat_map(|backer| backer.skills.iter().cloned()));
+        out.extend(skills().filter(|skill| !is_published(skill) && !returns(skill)).cloned());
+
+        let is_current = skills().all(|skill| is_published(skill) != out.contains(skill))
+            && before.iter().all(|opening| approved.openings.contains(opening));
+        if is_current {
+            let expiries = credentials.iter().filter_map(Credential::valid_until).filter(|at| now() <= *at);
+            let until = expiries.fold(now().plus_ms(WALLET_DIGEST_AGE_MAX_MS), Timestamp::min);
+            self.reviewed = Some(Reviewed { summary, fetched, until });
+            return Ok(None);
+        }
+        Ok(Some(Revision {
+            content: all.without(&out, &self.vocabulary).ok(),
+            openings: approved.openings.iter().filter(|one| !out.contains(&one.skill)).cloned().collect(),
+            removed: ended.into_iter().map(|backer| backer.name).collect(),
+            approved,
+        }))
+    }
+
+    /// An unknown status is not enough for a claim to return, and neither is a last day.
+    fn is_in_force(&self, credential: &Credential) -> bool {
+        credential.valid_until().is_none_or(|until| now().plus_ms(DAY_MS) < until)
+            && credential.clone().verified(&self.verifier()).is_ok()
+    }
+
+    /// Keeps what a later revision needs to bring claims back.
+    pub(crate) fn note_revision(&self, revision: &Revision) -> Result<(), Error> {
+        // It may have ended because it was replaced, so its issuer is asked now.
+        for opening in revision.approved.openings.iter().filter(|one| !revision.openings.contains(one)) {
+            self.change_copies(opening.credential, |one| {
+                one.checked = one.checked.map(|at| at.minus_ms(DAY_MS))
+            })?;
+        }
+        self.store.set(REMOVED, &revision.removed)?;
+        Ok(self.store.set(APPROVED, &revision.approved)?)
+    }
+
+    /// Has the published claims of `old` rest on its new version. The next revision signs that.
+    pub(crate) fn move_claims(&mut self, old: &Credential, new: &Credential) -> Result<(), Error> {
+        let Some(mut approved) = self.approved(self.store.published()?.publication.as_ref())? else {
+            return Ok(());
+        };
+        let stated = |credential: &Credential, skill: &SkillId| {
+            let achieved =
+                credential.skills().into_iter().find(|one| one.known_by(&self.vocabulary) == *skill);
+            let level =
+                achieved.map(|one| one.level).or(credential.name_ids().contains(skill).then_some(None));
+            level.map(|level| (level, credential.tier()))
+        };
+        for Opening { skill, .. } in approved.openings.iter().filter(|one| one.credential == old.id()) {
+            if stated(old, skill) != stated(new, skill) {
+                approved.lost.insert(skill.clone());
+            }
+        }
+        let moved = approved.content.with_version(&mut approved.openings, old.id(), new, &self.identity.view);
+        approved.content = moved.map_err(|_| StoreError::Entry("settings"))?;
+        self.reviewed = None;
+        Ok(self.store.set(APPROVED, &approved)?)
+    }
+
+    /// The pause that may still end. A restored home cannot know whether its owner has withdrawn since.
+    pub(crate) fn publication_pause(&self) -> Result<Option<Pause>, Error> {
+        let Some(pause) = self.approved(None)?.and_then(|approved| approved.pause) else { return Ok(None) };
+        let is_restored = self.store.restored()?.is_some_and(|restored| restored.at >= pause.since);
+        Ok((!is_restored && pause.scope.end.since_ms(now()) > CLOCK_SKEW_MAX_MS).then_some(pause))
+    }
+
+    pub(crate) fn set_publication_pause(&self, pause: Option<Pause>) -> Result<(), Error> {
+        let Some(approved) = self.approved(None)? else { return Ok(()) };
+        Ok(self.store.set(APPROVED, &Approved { pause, ..approved })?)
+    }
+
+    pub(crate) fn forget_approved(&self) -> Result<(), StoreError> {
+        self.store.remove(APPROVED)
+    }
+
+    /// What is stored, or else the publication as it began.
+    fn approved(&self, publication: Option<&Publication>) -> Result<Option<Approved>, Error> {
+        let (view, is_discreet) = (self.identity.view.public(), self.is_discreet()?);
+        let stored = self.store.setting::<Approved>(APPROVED)?;
+        let stored = stored.filter(|one| (one.view, one.is_discreet) == (view, is_discreet));
+        let Some(publication) = publication.filter(|_| stored.is_none()) else { return Ok(stored) };
+        let leases = self.staged_leases(publication)?;
+        let content = leases.as_ref().map_or(publication.summary.body(), |all| all.first()).content().clone();
+        let openings = publication.openings.clone();
+        Ok(Some(Approved { view, is_discreet, content, openings, lost: BTreeSet::new(), pause: None }))
+    }
+}

@@ -1,0 +1,68 @@
+//! Whose certificate it is, on the default path: hosted workspaces, and phones whose owners press the main button.
+
+use super::*;
+
+#[test]
+#[virtual_time]
+fn a_corrected_name_reaches_the_check_link_and_the_next_reply() {
+    let _app = phone::install_app();
+    let (guild, mut console) = Association::found();
+    let mut desk = guild.open_workspace(&mut console, "Sample Hospital", RECRUITER, false);
+    let mut school = guild.open_workspace(&mut console, "Sample College", TEACHER, true);
+    let class = format!("Name,Email,Date passed,CPE hours\nRay Smaple,{},2026-12-18,8\n", address(1));
+    school.fill("Title", "Safe Wiring").fill("Skills", "install electric switches");
+    school
+        .attach("Upload your class list", "class.csv", &class)
+        .press("Preview")
+        .press("Issue ")
+        .press("Send ");
+    let certificate = guild.mail.read(&address(1), "Safe Wiring");
+    let mut phone = guild.join(1);
+    phone.go(certificate.link("/app/")).press("Collect my certificate").sees("Safe Wiring");
+    phone.follow("Review and publish").proceed().sees("You can be found until");
+    drop(phone);
+
+    school
+        .follow("Ray Smaple")
+        .fill("Name", "Ray Sample")
+        .press("Save the name")
+        .sees("The name is corrected");
+    school.follow("Print").sees("Ray Sample").sees("Hours: 8");
+    Browser::open(certificate.link("/c/")).sees("Ray Sample").sees("Hours 8").sees("Not revoked");
+
+    let advert =
+        "Electrician\nLocation: Leeds, United Kingdom\n\nRequirements:\n- install electric switches\n";
+    desk.fill("Job advert", advert).press("Read the advert").press("Save and find matches");
+    desk.sees("Verified by Sample College").press("Contact").press("Send to 1 person");
+    world::sleep(world::DAY / 12);
+    let mut phone = guild.sign_in(guild.mail.read(&address(1), "waiting for you").link("/app/"), 1);
+    phone.follow("Electrician").follow("I'm interested").sees("were issued to Ray Sample");
+    phone.fill("Your name", "Ray Sample").press("Send my reply").sees("You replied");
+    desk.go(guild.mail.read(RECRUITER, "waits for you").link("/inbox")).follow("Ray Sample");
+    assert!(!desk.sees("Issued to Ray Sample").text().contains("differs"));
+}
+
+#[test]
+#[virtual_time]
+fn a_forwarded_link_shows_whose_licence_it_is_and_its_owner_learns_what_to_do() {
+    let _app = phone::install_app();
+    let (guild, mut console) = Association::found();
+    let mut desk = guild.open_workspace(&mut console, "Sample Hospital", RECRUITER, false);
+    let members = guild.hub.file("members.csv");
+    fs::write(&members, list(0..1)).expect("written");
+    guild.hub.json(&["hub", "licences", "--members", &members, "--licence", "RN", "--send"]);
+    let mut stranger = guild.join(0);
+
+    desk.fill("Job advert", WARD_NURSE).press("Read the advert").press("Save and find matches");
+    desk.follow("Post this job").proceed();
+    let job = Browser::open("https://localhost:8443/jobs").follow("Ward Nurse").target("Apply");
+    stranger.go(&job).fill("Your name", "Pat Other").proceed().sees("Your application is sent");
+    desk.go(guild.mail.read(RECRUITER, "waits for you").link("/inbox")).follow("Pat Other");
+    desk.sees("Issued to Sample A").sees("The name in this reply differs");
+
+    let mail = guild.mail.sent().into_iter().find(|mail| mail.to == address(0)).expect("her e-mail");
+    Browser::open(mail.link("~"))
+        .press("Collect my certificate")
+        .sees("This link was already used")
+        .sees("revoke it");
+}
