@@ -11,7 +11,7 @@ use knackmesh_protocol::{
     credential::{Format, TrustEntry},
     key::Did,
     skill::SkillId,
-    vocabulary::Vocabulary,
+    vocabulary::{Vocabulary, licence},
 };
 
 use super::{
@@ -211,7 +211,13 @@ pub(super) fn scope(skills: &[SkillId]) -> String {
     if skills.is_empty() {
         return "every skill".to_owned();
     }
-    let vocabulary = Vocabulary::standard();
+    let (vocabulary, ordinary) = (Vocabulary::standard(), TrustEntry::ordinary());
+    if skills.contains(&ordinary) {
+        return match Vec::from_iter(skills.iter().filter(|id| licence::is_statutory(id)).map(licence::label)).as_slice() {
+            [] => "everything but statutory licences".to_owned(),
+            named => format!("{}, and everything but other statutory licences", named.join(", ")),
+        };
+    }
     let labels: Vec<&str> = skills.iter().take(SKILLS_SHOWN).map(|skill| vocabulary.label(skill)).collect();
     match skills.len() - labels.len() {
         0 => format!("{} alone", labels.join(", ")),

@@ -11,14 +11,16 @@ use knackmesh_protocol::{
         HubAddress,
         cases::{Decision, Outcome},
         directory::Kind,
-        moderation::{Entry, Measure, MemberRecord, Named, Objection, OrganisationRecord, Ruling, Target},
+        moderation::{Entry, Measure, MemberRecord, Named, Objection, OrganisationRecord, Ruling, Status, Target},
         request::{Action, Response},
         rules::Hub,
     },
     id::Id,
     key::{Did, PublicKey},
     limits::HEADER_VALUE_BYTES_MAX,
+    skill::SkillId,
     text::shown,
+    vocabulary::licence,
 };
 use serde::Serialize;
 use serde_json::{Value, json};
@@ -262,7 +264,31 @@ impl Console<'_> {
         self.rule(measure, reason, subject, case, None).await
     }
 
-    /// The same for the commands of earlier releases, which need no reason.
+    /// Names a confirmed organisation for these statutory licences, and no others.
+    pub async fn authorise(&self, did: Did, licences: Vec<SkillId>, reason: &str) -> Result<Decided, Error> {
+        let invalid = |message: String, hint: &str| Error::new(Exit::Usage, message, hint).with_code(Code::MODERATION_INVALID);
+        if let Some(other) = licences.iter().find(|id| !licence::is_statutory(id)) {
+            let message = format!("{} is no statutory licence", licence::label(other));
+            return Err(invalid(message, "leave it out: it counts from every confirmed school"));
+        }
+        if self.organisation(did.as_str()).await?.is_none_or(|one| one.status != Status::Confirmed) {
+            let message = "that organisation is not confirmed".to_owned();
+            return Err(invalid(message, "confirm it first: `knack hub organisation NAME --confirm`"));
+        }
+        self.decide(Measure::Authorise(did, licences), reason, "", None).await
+    }
+
+    /// Answers "no licence" for those of these schools about which the operator has not decided.
+    pub async fn authorise_none(&self, schools: &[Did]) -> Result<(), Error> {
+        for one in self.desk().await?.organisations {
+            if one.awaits_licences() && schools.contains(&one.did) {
+                self.decide(Measure::Authorise(one.did, Vec::new()), "", "", None).await?;
+            }
+        }
+        Ok(())
+    }
+
+    /// As [`Console::decide`], for the commands of earlier releases, which need no reason.
     pub async fn decide_plainly(
         &self,
         measure: Measure,

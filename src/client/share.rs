@@ -180,7 +180,11 @@ impl Shares<'_> {
         };
         let (mut report, _) = examination.share(text, &served, &asker).await;
         for one in report.confirmed.iter_mut().chain(&mut report.unconfirmed) {
-            if one.domain.is_none() && [&own.issuer, &own.ed25519, &own.p256].contains(&&one.issuer) {
+            let is_own = [&own.issuer, &own.ed25519, &own.p256].contains(&&one.issuer);
+            // A site without a directory vouches for domains alone.
+            let has_say = !is_own && !names.vouching.is_empty();
+            one.unrecognised_licences.retain(|id| has_say && !names.vouching.authorises(&one.issuer, id));
+            if one.domain.is_none() && is_own {
                 one.domain = origin.and_then(|origin| Some(origin.split_once("://")?.1.to_owned()));
             }
             let party =

@@ -2,7 +2,7 @@
 //!
 //! Specification: `spec/hub-directory.md`.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use serde::{Deserialize, Serialize};
 
@@ -35,7 +35,7 @@ pub struct Directory {
     pub organisations: Vec<Organisation>,
     /// What followers hide.
     pub blocklist: Blocklist,
-    /// Issuers that the operator recognises besides the confirmed schools.
+    /// Issuers that the operator recognises besides the confirmed schools, or has named for licences.
     pub issuers: TrustList,
     /// The node keys of the hubs whose directories this one passes on.
     pub partners: Vec<PublicKey>,
@@ -83,7 +83,7 @@ pub enum Kind {
     Employer,
     /// It issues certificates, which followers recognise once it is confirmed.
     School,
-    /// It runs the hub, and is recognised like a school.
+    /// It runs the hub, and is recognised for licences too.
     Association,
 }
 
@@ -139,7 +139,7 @@ impl Directory {
         self.organisations.iter().any(|one| one.kind == Kind::Employer && one.confirmed)
     }
 
-    /// The issuers that its followers recognise.
+    /// The issuers that its followers recognise. An entry without a scope excludes statutory licences, except the association's.
     pub fn recognised(&self) -> TrustList {
         let mut list = self.issuers.clone();
         for one in self.organisations.iter().filter(|one| one.confirmed && one.kind != Kind::Employer) {
@@ -151,7 +151,16 @@ impl Directory {
                 );
             }
         }
-        list
+        let is_association = |did: &Did| {
+            self.organisations.iter().any(|one| one.kind == Kind::Association && one.confirmed && one.did == *did)
+        };
+        let mut entries = BTreeMap::<Did, TrustEntry>::from(list);
+        for (did, entry) in &mut entries {
+            if entry.skills.is_empty() && !entry.distrusted && !is_association(did) {
+                entry.skills.push(TrustEntry::ordinary());
+            }
+        }
+        TrustList::try_from(entries).unwrap_or_default()
     }
 }
 

@@ -12,6 +12,7 @@ use crate::{
     key::{Did, PublicKey},
     notice::Notice,
     signed::Signed,
+    skill::SkillId,
     time::Timestamp,
 };
 
@@ -56,9 +57,17 @@ pub struct OrganisationRecord {
     pub checked: Option<Timestamp>,
     /// The node keys and views by which it gives orders.
     pub keys: Vec<PublicKey>,
+    /// The statutory licences that count from it while it is confirmed; `None` until the operator has said.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub licences: Option<Vec<SkillId>>,
 }
 
 impl OrganisationRecord {
+    /// Whether it is a confirmed school of which the operator has not said which licences count.
+    pub fn awaits_licences(&self) -> bool {
+        self.status == Status::Confirmed && self.kind == Kind::School && self.licences.is_none()
+    }
+
     pub fn is_listed(&self) -> bool {
         matches!(self.status, Status::Invited | Status::Confirmed) && !self.name.is_empty()
     }
@@ -173,6 +182,8 @@ impl Case {
 #[serde(rename_all = "snake_case")]
 pub enum Measure {
     Confirm(Did, Named),
+    /// Names a confirmed organisation for these statutory licences, and no others.
+    Authorise(Did, Vec<SkillId>),
     Decline(Did),
     Bar(Did),
     Warn(Target),

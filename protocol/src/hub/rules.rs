@@ -14,6 +14,7 @@ mod escrows;
 mod folders;
 mod gateway;
 mod hosting;
+mod issuers;
 mod listing;
 mod mail;
 mod mailboxes;

@@ -10,7 +10,7 @@ use super::{
     statements::{Finish, Join, Roster},
 };
 use crate::{
-    credential::status::Purpose, id::Id, key::PublicKey, limits::CLOCK_SKEW_MAX_MS, signed::Signed,
+    credential::{TrustList, status::Purpose}, id::Id, key::PublicKey, limits::CLOCK_SKEW_MAX_MS, signed::Signed,
     time::Timestamp, vocabulary::licence,
 };
 
@@ -194,6 +194,13 @@ impl Held {
 
     /// Why a join does not do for a seat; `None` where it does.
     pub fn unfit(&self, join: &Join, seat: usize, now: Timestamp) -> Option<Why> {
+        self.unfit_under(join, seat, now, &TrustList::default())
+    }
+
+    /// The same for the sponsor who chooses. A contract lists its issuers without scopes, so `trust` says which of them are
+    /// not named for a statutory licence.
+    #[doc(hidden)]
+    pub fn unfit_under(&self, join: &Join, seat: usize, now: Timestamp, trust: &TrustList) -> Option<Why> {
         if join.seat() != seat {
             return Some(Why::JoinOtherSeat);
         }
@@ -210,7 +217,7 @@ impl Held {
         for need in contract.seats().get(seat).iter().flat_map(|seat| &seat.needs) {
             let proves = |proof: &&&Proof| {
                 let states = |(skill, level): &(_, _)| {
-                    licence::satisfies(skill, need.any_of()) && *level >= need.level()
+                    licence::satisfies(skill, need.any_of()) && *level >= need.level() && !trust.withholds(&proof.issuer, skill)
                 };
                 contract.issuers().contains(&proof.issuer)
                     && proof.from.is_none_or(|from| from <= now.plus_ms(CLOCK_SKEW_MAX_MS))

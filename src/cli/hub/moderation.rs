@@ -79,6 +79,7 @@ pub(super) fn conclude(decided: &Decided, screen: &Screen) -> Outcome {
 Examples:
   knack hub organisation
   knack hub organisation 'Sample Lakeside Hospital' --confirm
+  knack hub organisation 'Sample Driving School' --licence 'forklift licence'
   knack hub organisation did:key:z6Mk... --bar --reason 'You asked members for money.'")]
 pub struct Organisation {
     /// Its name or DID, or the number of its request
@@ -93,9 +94,17 @@ pub struct Organisation {
     #[arg(long, value_name = "NAME", requires = "confirm")]
     name: Option<String>,
 
-    /// As a school, whose certificates members and employers then recognise
+    /// As a school, whose certificates members and employers then recognise, except statutory licences
     #[arg(long, requires = "confirm")]
     school: bool,
+
+    /// Name it as an issuer of this statutory licence; repeat it for each, since this replaces the earlier ones
+    #[arg(long, value_name = "NAME", group = "action", value_parser = licence_named)]
+    licence: Vec<SkillId>,
+
+    /// Let no statutory licence count from it
+    #[arg(long, group = "action")]
+    no_licences: bool,
 
     /// Do not confirm it, or end its confirmation or its bar
     #[arg(long, group = "action")]
@@ -134,6 +143,9 @@ impl Organisation {
             return conclude(&decided?, screen);
         }
         let (did, known) = (console.did_of(which).await?, console.organisation(which).await?);
+        if self.no_licences || !self.licence.is_empty() {
+            return conclude(&console.authorise(did, self.licence.clone(), reason).await?, screen);
+        }
         let measure = match (self.confirm, self.decline, self.warn) {
             (true, ..) => {
                 let was_school = known.as_ref().is_some_and(|one| word(&one.kind) == "school");
@@ -160,7 +172,7 @@ async fn list_organisations(home: &Home, screen: &Screen) -> Outcome {
     let known = desk.organisations.iter().map(|one| {
         json!({
             "did": one.did, "name": one.name, "kind": one.kind, "status": one.status, "since": one.since.to_rfc3339_seconds(),
-            "website": one.website, "domain": one.domain, "contact": one.contact,
+            "website": one.website, "domain": one.domain, "contact": one.contact, "licences": one.licences,
         })
     });
     screen.show(&json!({ "organisations": known.collect::<Vec<_>>(), "requests": desk.cases }), || {
@@ -188,6 +200,14 @@ async fn list_organisations(home: &Home, screen: &Screen) -> Outcome {
             ]);
         }
         data!("{rows}");
+        for one in &desk.organisations {
+            for id in one.licences.iter().flatten() {
+                data!("{} is named for {}", one.name, knackmesh_protocol::vocabulary::licence::label(id));
+            }
+        }
+        if desk.organisations.iter().any(|one| one.awaits_licences()) {
+            screen.say("say of each school which licences count: `knack hub organisation NAME --licence NAME`, or --no-licences");
+        }
     });
     Ok(ExitCode::SUCCESS)
 }

@@ -4,7 +4,7 @@ use axum::{
     http::StatusCode,
     response::{Html, IntoResponse, Response},
 };
-use knackmesh_protocol::time::Timestamp;
+use knackmesh_protocol::{time::Timestamp, vocabulary::licence};
 use maud::{Markup, PreEscaped, html};
 
 use crate::{
@@ -124,21 +124,30 @@ fn is_known(one: &SharedCredential) -> bool {
     }
 }
 
+/// Says which of its licences the hub has not named its issuer for.
+fn licence_warning(language: Language, one: &SharedCredential) -> Option<String> {
+    let names = Vec::from_iter(one.unrecognised_licences.iter().map(licence::label)).join("; ");
+    (!names.is_empty()).then(|| language.with("link-licence-unverified-why", [("licences", names.into())]))
+}
+
 fn certificate(language: Language, one: &SharedCredential) -> Markup {
     let is_anonymous = one.validity == Validity::Valid && !is_known(one);
+    let warning = licence_warning(language, one);
     let title = match one.validity {
         _ if is_anonymous => language.say("check-unrecognised"),
+        _ if warning.is_some() => language.say("link-licence-unverified"),
         Validity::Valid if one.employment.is_some() => language.say("link-valid-reference"),
         other => verdict_title(language, other),
     };
     html! {
-        div class={ "verdict " (if is_anonymous { "care" } else { colour(one.validity) }) } {
+        div class={ "verdict " (if is_anonymous || warning.is_some() { "care" } else { colour(one.validity) }) } {
             h1 { (title) }
             p { (status(language, one)) }
         }
         @if is_anonymous {
             p { (language.say("link-anonymous-why")) }
         } @else if one.validity != Validity::Valid { p { (advice(language, one.validity)) } }
+        @if let Some(warning) = &warning { p { (warning) } }
         @match &one.recipient {
             Some(name) => {
                 h2.person { (name) }
@@ -162,8 +171,11 @@ fn portfolio(language: Language, report: &ShareReport, words: &OwnWords) -> Mark
             h2 #confirmed-title { (language.say("link-confirmed")) }
             @if report.confirmed.is_empty() { p { (language.say("link-nothing")) } }
             @for one in &report.confirmed {
-                article.credential.good[is_known(one)].care[!is_known(one)] {
+                @let warning = licence_warning(language, one);
+                @let is_good = is_known(one) && warning.is_none();
+                article.credential.good[is_good].care[!is_good] {
                     h3 { (one.title) }
+                    @if let Some(warning) = &warning { p { (warning) } }
                     (facts(language, one))
                     p.aside { (status(language, one)) }
                 }

@@ -5,7 +5,7 @@ use std::{
     fmt,
 };
 
-use knackmesh_protocol::{hub::directory::Directory, text::shown};
+use knackmesh_protocol::{credential::TrustEntry, hub::directory::Directory, skill::SkillId, text::shown};
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 use unicode_normalization::UnicodeNormalization;
@@ -51,6 +51,9 @@ pub enum PartyStanding {
 pub struct Vouching {
     /// By DID, each with its name's skeleton.
     known: BTreeMap<String, (Party, String)>,
+    /// By DID, the directories' entries that decide about statutory licences.
+    #[serde(default)]
+    licensers: Vec<(String, TrustEntry)>,
     /// The hub whose list of employers sets others apart, unless the owner hears from anybody.
     pub selecting: Option<String>,
 }
@@ -95,11 +98,22 @@ impl Vouching {
         }
         known.retain(|did, _| !overridden.contains(did));
         let selecting = own.iter().find(|directory| is_selective && directory.has_employers());
-        Vouching { known, selecting: selecting.map(|directory| shown(&directory.name)) }
+        let (mut licensers, ordinary) = (Vec::new(), [TrustEntry::ordinary()]);
+        for list in own.iter().chain(partners).map(|directory| directory.recognised()) {
+            let deciding = list.iter().filter(|(_, entry)| entry.skills != ordinary);
+            licensers.extend(deciding.map(|(did, entry)| (did.to_string(), entry.clone())));
+        }
+        Vouching { known, licensers, selecting: selecting.map(|directory| shown(&directory.name)) }
     }
 
     pub fn is_empty(&self) -> bool {
         self.known.is_empty()
+    }
+
+    /// Whether a directory names an issuer for a statutory licence.
+    pub fn authorises(&self, did: &str, licence: &SkillId) -> bool {
+        let entries = || self.licensers.iter().filter(|(known, _)| known == did).map(|(_, entry)| entry);
+        entries().any(|entry| entry.covers(licence)) && entries().all(|entry| !entry.distrusted)
     }
 
     pub fn names(&self, did: &str) -> bool {
@@ -226,7 +240,7 @@ mod tests {
             (name.to_owned(), (party, skeleton(name)))
         };
         let known = [confirmed("Sample Lakeside Hospital"), confirmed("Élan")].into();
-        let vouching = Vouching { known, selecting: Some("Sample Guild".to_owned()) };
+        let vouching = Vouching { known, selecting: Some("Sample Guild".to_owned()), ..Vouching::default() };
         let like = [
             "SAMPLE lakeside-hospital",
             "Sаmple Lakeside Hоspital",

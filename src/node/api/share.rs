@@ -201,6 +201,10 @@ pub struct SharedCredential {
     pub hours: Option<f64>,
     /// How it is secured.
     pub format: String,
+    /// The statutory licences that it states, and for which its issuer is not recognised.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    #[schemars(with = "Vec<String>")]
+    pub unrecognised_licences: Vec<knackmesh_protocol::skill::SkillId>,
     /// Its issuer, if a hub's directory or the trust list says something of that.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub party: Option<super::party::Party>,

@@ -138,6 +138,9 @@ impl OpenHome {
             backups: Default::default(),
         };
         open.open_log()?;
+        if let Err(error) = open.migrate_directories() {
+            tracing::warn!(%error, "the issuers of the hubs' directories were not updated");
+        }
         Ok(open)
     }
 

@@ -115,6 +115,12 @@ impl Examination<'_> {
         for (credential, checks) in &checked {
             let validity = validity(credential, checks, holder.as_ref());
             let mut row = read(credential, validity, &known);
+            if validity == Validity::Valid {
+                let entry = credential.issuer_did().and_then(|did| self.trust.get(did));
+                // The title of a reference is a position.
+                row.unrecognised_licences = credential.statutory_licences(row.employment.is_none(), None);
+                row.unrecognised_licences.retain(|id| entry.is_none_or(|entry| !entry.covers(id)));
+            }
             let is_new =
                 domains.get(&row.issuer).is_none_or(Option::is_none) && domains.len() < ISSUERS_ASKED_MAX;
             if validity != Validity::NotAuthentic && is_new {
@@ -184,6 +190,7 @@ fn read(credential: &Credential, validity: Validity, known: &Known) -> SharedCre
         skills: Vec::new(),
         format: format_of(credential),
         party: None,
+        unrecognised_licences: Vec::new(),
     };
     if validity == Validity::NotAuthentic {
         return blank;

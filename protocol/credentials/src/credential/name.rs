@@ -6,7 +6,7 @@ use super::{Credential, name_of};
 use crate::{
     limits::SHOWN_TEXT_BYTES_MAX,
     skill::{Level, SkillId, Tier},
-    vocabulary::licence,
+    vocabulary::{Vocabulary, licence},
 };
 
 impl Credential {
@@ -41,6 +41,19 @@ impl Credential {
             (achieved.skill, level)
         });
         skills.chain(self.name_ids().into_iter().map(|id| (id, Level::MAX))).collect()
+    }
+
+    /// The statutory licences among its skills, and `with_title` one that its title names.
+    #[doc(hidden)]
+    pub fn statutory_licences(&self, with_title: bool, vocabulary: Option<&Vocabulary>) -> Vec<SkillId> {
+        let mut stated = if with_title { self.name_ids() } else { Vec::new() };
+        for achieved in self.skills() {
+            stated.push(vocabulary.map(|known| achieved.known_by(known)).unwrap_or(achieved.skill));
+        }
+        let mut licences: Vec<SkillId> = stated.iter().filter_map(licence::statutory).cloned().collect();
+        licences.sort();
+        licences.dedup();
+        licences
     }
 
     /// The achievement's name, then its own. Endorsements and recorded work award no title.

@@ -8,8 +8,11 @@ use crate::{
     key::Did,
     limits::{TRUST_ENTRIES_MAX, TRUST_SCOPE_MAX},
     skill::SkillId,
+    vocabulary::licence,
     x509::TrustAnchor,
 };
+
+const ORDINARY: &str = "urn:knackmesh:scope:ordinary";
 
 /// The issuers that a verifier has an opinion of, at most [`TRUST_ENTRIES_MAX`].
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -33,6 +36,27 @@ pub struct TrustEntry {
     /// The skills that it is recognised for, at most [`TRUST_SCOPE_MAX`]; all when empty. Distrust has no scope.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub skills: Vec<SkillId>,
+}
+
+impl TrustEntry {
+    /// The reserved skill that, in a scope, stands for everything but statutory licences.
+    pub fn ordinary() -> SkillId {
+        SkillId::known(ORDINARY.to_owned())
+    }
+
+    /// Whether its scope has [`TrustEntry::ordinary`].
+    pub fn is_ordinary(&self) -> bool {
+        self.skills.iter().any(|skill| skill.as_str() == ORDINARY)
+    }
+
+    /// Whether the issuer is recognised for `skill`.
+    pub fn covers(&self, skill: &SkillId) -> bool {
+        let is_named = |id: &SkillId| self.skills.contains(id);
+        !self.distrusted
+            && (self.skills.is_empty()
+                || is_named(skill)
+                || self.is_ordinary() && licence::statutory(skill).is_none_or(is_named))
+    }
 }
 
 /// What a verifier thinks of an issuer's word on a skill.
@@ -82,9 +106,15 @@ impl TrustList {
     pub fn recognition(&self, issuer: &Did, skill: &SkillId) -> Recognition {
         match self.get(issuer) {
             Some(entry) if entry.distrusted => Recognition::Distrusted,
-            Some(entry) if entry.skills.is_empty() || entry.skills.contains(skill) => Recognition::Listed,
+            Some(entry) if entry.covers(skill) => Recognition::Listed,
             _ => Recognition::Unlisted,
         }
+    }
+
+    /// Whether `skill` is a statutory licence for which an otherwise recognised `issuer` is not named.
+    #[doc(hidden)]
+    pub fn withholds(&self, issuer: &Did, skill: &SkillId) -> bool {
+        self.get(issuer).is_some_and(|entry| entry.is_ordinary() && !entry.covers(skill))
     }
 
     /// The same list, which recognises issuers with certificates by these trust anchors.

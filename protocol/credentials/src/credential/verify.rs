@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use super::{
-    Check, CheckName, Checks, Credential, Kind, Need, Shown, TrustList, Verifier, aside, blockcerts,
+    Check, CheckName, Checks, Credential, Kind, Need, Shown, Verifier, aside, blockcerts,
     data_integrity::{Binding, ProofError, Proofs, VerifiedProof},
     securing::{Securing, SignatureError, token_method, verify_token},
     status,
@@ -15,6 +15,7 @@ use crate::{
     limits::{CLOCK_SKEW_MAX_MS, NEEDS_MAX},
     skill::{SkillId, Tier},
     time::Timestamp,
+    vocabulary::licence,
 };
 
 /// The type of a credential that rests on recorded work ([`crate::evidence`]).
@@ -71,7 +72,7 @@ impl Credential {
         if !certified
             .is_some_and(|certified| certified.check_issuer(verifier.trust, verifier.now, &mut checks))
         {
-            self.check_issuer(verifier.trust, &mut checks);
+            self.check_issuer(verifier, &mut checks);
         }
         let named = self.person().map(|name| format!("it names {name}; ")).unwrap_or_default();
         let bare = format!("{named}a bare file does not show who holds it");
@@ -257,20 +258,26 @@ impl Credential {
         }
     }
 
-    fn check_issuer(&self, trust: &TrustList, checks: &mut Checks) {
+    fn check_issuer(&self, verifier: &Verifier<'_>, checks: &mut Checks) {
         const NAME: CheckName = CheckName::TrustedIssuer;
-        match self.issuer_did().map(|did| trust.get(did)) {
+        match self.issuer_did().map(|did| verifier.trust.get(did)) {
             Some(Some(entry)) if entry.distrusted => {
                 let text = format!("you distrust the issuer {}", self.issuer());
                 checks.state(NAME, Check::Fail, "issuer-distrusted", text);
             }
             Some(Some(entry)) => {
                 // What is listed for some skills counts for a credential that states nothing else.
-                let listed = |skill: &SkillId| entry.skills.is_empty() || entry.skills.contains(skill);
-                match self.skills().into_iter().find(|achieved| !listed(&achieved.skill)) {
+                let is_outside = |skill: &SkillId| !entry.covers(skill);
+                let outside = if entry.is_ordinary() {
+                    let mut licences = self.statutory_licences(true, verifier.vocabulary).into_iter();
+                    licences.find(is_outside).map(|id| licence::label(&id).to_owned())
+                } else {
+                    self.skills().into_iter().find(|one| is_outside(&one.skill)).map(|one| one.name)
+                };
+                match outside {
                     None => checks.pass(NAME),
-                    Some(achieved) => {
-                        let text = format!("its issuer is on your trust list, but not for {}", achieved.name);
+                    Some(name) => {
+                        let text = format!("its issuer is on your trust list, but not for {name}");
                         checks.state(NAME, Check::NotChecked, "issuer-out-of-scope", text);
                     }
                 }

@@ -3,7 +3,7 @@
 use std::cmp::Reverse;
 
 use super::{
-    Failure, Hub, Result, admission,
+    Failure, Hub, Result, admission, issuers,
     marks::{DAY_MS, MARK_BYTES},
     node_key, require,
     restoration::kind,
@@ -21,7 +21,7 @@ use crate::{
     id::{Id, NodeId},
     key::{Did, PublicKey},
     limits::{
-        DIRECTORY_BARRED_MAX, DIRECTORY_DOMAIN_BYTES_MAX, DIRECTORY_ISSUERS_BYTES_MAX,
+        DIRECTORY_BARRED_MAX, DIRECTORY_DOMAIN_BYTES_MAX,
         DIRECTORY_ORGANISATIONS_MAX, DIRECTORY_PARTNERS_MAX, DIRECTORY_REMOVED_MAX, DIRECTORY_RENEWAL_MS,
         HEADER_VALUE_BYTES_MAX, INTRODUCTIONS_PER_DAY, MAILBOX_IDLE_MS, MAILBOX_MESSAGE_TTL_MS,
         ORGANISATION_KEYS_MAX,
@@ -29,7 +29,6 @@ use crate::{
     signed::Signed,
     text::shown,
     time::Timestamp,
-    wire,
 };
 
 fn record_key(did: &Did) -> Vec<u8> {
@@ -59,10 +58,6 @@ fn partnered_key(hub: &PublicKey, did: &Did) -> Vec<u8> {
 /// Its row has the directory's time and name, and whether it names an employer.
 fn heading_key() -> Vec<u8> {
     Table::State.key(&[b"directory"])
-}
-
-fn issuers_key() -> Vec<u8> {
-    Table::State.key(&[b"issuers"])
 }
 
 pub(super) fn load(storage: &dyn Storage, did: &Did) -> Result<Option<OrganisationRecord>> {
@@ -98,6 +93,7 @@ pub(super) fn blank(did: Did, now: Timestamp) -> OrganisationRecord {
         domain: None,
         checked: None,
         keys: Vec::new(),
+        licences: None,
     }
 }
 
@@ -309,9 +305,9 @@ impl Hub {
         now: Timestamp,
         issuers: &TrustList,
     ) -> Result<bool> {
-        let fits = wire::encode(issuers).len() <= DIRECTORY_ISSUERS_BYTES_MAX;
-        if fits && storage.read::<TrustList>(&issuers_key())?.unwrap_or_default() != *issuers {
-            storage.write(&issuers_key(), issuers, None)?;
+        let fits = issuers::with_licences(issuers, &self.organisations(storage)?).is_some();
+        if fits && issuers::own(storage)? != *issuers {
+            storage.write(&issuers::key(), issuers, None)?;
             self.publish(storage, now)?;
         }
         Ok(fits)
@@ -327,6 +323,8 @@ impl Hub {
         let listed = records.iter().filter(|record| record.is_listed()).take(DIRECTORY_ORGANISATIONS_MAX);
         let office = listed.clone().find(|record| record.kind == Kind::Association);
         let earlier = self.directory(storage, &hub)?;
+        let own = issuers::own(storage)?;
+        let confirmed = records.iter().filter(|record| record.status == Status::Confirmed);
         let mut directory = Directory {
             hub,
             name: self.settings.name.clone(),
@@ -337,7 +335,7 @@ impl Hub {
                 barred: barred.take(DIRECTORY_BARRED_MAX).map(|record| record.did.clone()).collect(),
                 removed: removed.into_iter().take(DIRECTORY_REMOVED_MAX).map(|(_, (_, id))| id).collect(),
             },
-            issuers: storage.read(&issuers_key())?.unwrap_or_default(),
+            issuers: issuers::with_licences(&own, confirmed).unwrap_or(own),
             partners: self
                 .partners(storage)?
                 .iter()
@@ -437,11 +435,14 @@ impl Hub {
                 save(storage, &record)?;
             }
         }
+        let own = issuers::own(storage)?;
         for one in &later.organisations {
             let mut record = load(storage, &one.did)?.unwrap_or_else(|| blank(one.did.clone(), now));
             record.status = if one.confirmed { Status::Confirmed } else { Status::Invited };
             (record.name, record.kind, record.since) = (one.name.clone(), one.kind, one.since);
             record.domain.clone_from(&one.domain);
+            let licences = issuers::added(&own, &later.issuers, &one.did);
+            record.licences = (record.licences.is_some() || !licences.is_empty()).then_some(licences);
             save(storage, &record)?;
         }
         for did in &blocklist.barred {

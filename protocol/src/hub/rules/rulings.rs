@@ -3,7 +3,7 @@
 use serde::{Deserialize, Serialize};
 
 use super::{
-    Effect, Hub, Result, admission, cases, hosting, mailboxes::Account, organisations, tables::Table,
+    Effect, Hub, Result, admission, cases, hosting, issuers, mailboxes::Account, organisations, tables::Table,
 };
 use crate::{
     hub::{
@@ -21,8 +21,10 @@ use crate::{
     notice::Notice,
     share::ShareKey,
     signed::Signed,
+    skill::SkillId,
     text::shown,
     time::Timestamp,
+    vocabulary::licence,
 };
 
 /// What undoes a measure.
@@ -35,6 +37,8 @@ enum Reversal {
     Words,
     /// As it was, and the status that it got.
     Organisation(Box<OrganisationRecord>, Status),
+    /// Those that it was named for, and those that it got.
+    Licences(Did, Option<Vec<SkillId>>, Vec<SkillId>),
     Approval(PublicKey),
     Posting(Box<Signed<Notice>>),
     Invitation(admission::Ended),
@@ -225,6 +229,7 @@ impl Hub {
     ) -> Result<Done, Failure> {
         Ok(match &ruling.measure {
             Measure::Confirm(did, named) => self.set_status(storage, now, (did, Status::Confirmed), named)?,
+            Measure::Authorise(did, licences) => self.authorise(storage, did, licences.clone())?,
             Measure::Decline(did) | Measure::Bar(did) => {
                 let status =
                     if matches!(ruling.measure, Measure::Bar(_)) { Status::Barred } else { Status::Declined };
@@ -341,6 +346,28 @@ impl Hub {
         Ok(Done { address: address_of(&record), ..done.telling(outcome, record.keys) })
     }
 
+    fn authorise(&self, storage: &mut dyn Storage, did: &Did, mut licences: Vec<SkillId>) -> Result<Done, Failure> {
+        let before = organisations::load(storage, did)?.ok_or(Objection::Unknown)?;
+        require(before.status == Status::Confirmed && before.kind != Kind::Association, Objection::Illegal)?;
+        require(licences.iter().all(|id| licence::statutory(id) == Some(id)), Objection::Illegal)?;
+        licences.sort();
+        licences.dedup();
+        self.save_licences(storage, &OrganisationRecord { licences: Some(licences.clone()), ..before.clone() })?;
+        let (action, subject) = match Vec::from_iter(licences.iter().map(licence::label)).as_slice() {
+            [] => ("no_licences", before.name),
+            labels => ("allow_licences", format!("{}: {}", before.name, labels.join("; "))),
+        };
+        Ok(Done::new(action, &subject, Reversal::Licences(did.clone(), before.licences, licences)))
+    }
+
+    /// Unconfirmed organisations count against the bound too, so that confirming one again cannot exceed it.
+    fn save_licences(&self, storage: &mut dyn Storage, record: &OrganisationRecord) -> Result<(), Failure> {
+        let all = self.organisations(storage)?;
+        let changed = all.iter().filter(|other| other.did != record.did).chain([record]);
+        require(issuers::with_licences(&issuers::own(storage)?, changed).is_some(), Objection::Full)?;
+        Ok(organisations::save(storage, record)?)
+    }
+
     fn take_down(
         &self,
         storage: &mut dyn Storage,
@@ -383,6 +410,10 @@ impl Hub {
                 let OrganisationRecord { name, kind, status, since, .. } = *before;
                 organisations::save(storage, &OrganisationRecord { name, kind, status, since, ..record })?;
                 self.relist(storage, now)?;
+            }
+            Reversal::Licences(did, licences, given) => {
+                let record = organisations::load(storage, &did)?.filter(|one| one.licences.as_ref() == Some(&given));
+                self.save_licences(storage, &OrganisationRecord { licences, ..record.ok_or(Objection::Settled)? })?;
             }
             Reversal::Approval(key) => hosting::disapprove(storage, &key)?,
             Reversal::Posting(lease) => {

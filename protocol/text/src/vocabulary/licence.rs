@@ -81,6 +81,12 @@ pub fn get(id: &SkillId) -> Option<&'static Licence> {
     position(id).map(|at| &LICENCES[at])
 }
 
+/// The preferred name of a licence, which unlike [`get`] does not load the taxonomy; of anything else, its URI.
+#[doc(hidden)]
+pub fn label(id: &SkillId) -> &str {
+    entry(id).map_or(id.as_str(), |entry| &entry.label)
+}
+
 /// The licence that the whole of `name` means, in any case: `rn`, `valid driver's license`, but not `PMP exam preparation`.
 pub fn named(name: &str) -> Option<&'static Licence> {
     mentions::whole(name).map(|at| &LICENCES[at])
@@ -100,6 +106,18 @@ pub fn is_exact(id: &SkillId) -> bool {
 /// Whether `id` is a credential outside the table, identified by its name.
 pub fn is_named_credential(id: &SkillId) -> bool {
     id.as_str().starts_with(CREDENTIAL)
+}
+
+/// The licence that `id` is, or names in full as a credential's title, if the law requires it or one that it includes.
+pub fn statutory(id: &SkillId) -> Option<&'static SkillId> {
+    let row = &ROWS[position(id).or_else(|| mentions::whole(&credential_name(id)?))?];
+    let includes_one = || row.entry.broader.iter().filter_map(position).any(|at| ROWS[at].is_statutory);
+    (row.is_statutory || includes_one()).then_some(&row.entry.id)
+}
+
+/// Whether `id` is a [`statutory`] licence, which counts only from an issuer that was named for it.
+pub fn is_statutory(id: &SkillId) -> bool {
+    statutory(id).is_some()
 }
 
 /// The claims that satisfy a requirement for `id`: itself, then the licences that include it. A Class A CDL is a CDL.

@@ -4,6 +4,7 @@ mod cases;
 mod invitations;
 mod jobs;
 mod licences;
+mod licensing;
 mod log;
 mod members;
 mod organisations;
@@ -49,6 +50,8 @@ screens! { v:
     get "/console/organisations" Owner => page!(v, organisations::list),
     get "/console/organisation" Owner => page!(v, organisations::show),
     post "/console/organisation" Owner [Ending] => page!(v, organisations::decide),
+    post "/console/licensing" Owner [Ending] => page!(v, licensing::save),
+    post "/console/licensing/none" Owner => page!(v, licensing::none),
     get "/console/requests/{case}" Owner => page!(v, organisations::show_request, v.number(2)),
     post "/console/requests/{case}" Owner => page!(v, organisations::decide_request, v.number(2)),
     get "/console/jobs" Owner => page!(v, jobs::list),

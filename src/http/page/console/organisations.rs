@@ -9,16 +9,16 @@ use knackmesh_protocol::{
 };
 use maud::{Markup, html};
 
-use super::{Answer, Form, Outcome, Page, Translate, concluded, invitations, matches, part, search};
+use super::{Answer, Form, Outcome, Page, Translate, concluded, invitations, licensing, matches, part, search};
 use crate::{
     api::{Error, party::resembles},
     client::console::{CaseKind, Desk, named},
     page::{dates, inquiry::names, parts},
 };
 
-const PLACE: &str = "/console/organisations";
+pub(super) const PLACE: &str = "/console/organisations";
 
-fn address(did: &Did) -> String {
+pub(super) fn address(did: &Did) -> String {
     format!(
         "/console/organisation?{}",
         form_urlencoded::Serializer::new(String::new()).append_pair("did", did.as_str()).finish()
@@ -96,6 +96,7 @@ pub(super) async fn list(page: Page, form: Form) -> Outcome {
     let waiting = waiting(&page, &desk).into_iter().take(super::AT_ONCE).collect();
     let body = html! {
         (page.list(("console-to-confirm", "console-none-to-confirm"), waiting))
+        (licensing::question(&page, &desk))
         (search(&page, &form, PLACE))
         (page.list(("console-directory", "console-no-organisations"), others.into_iter().map(|one| row(&page, &desk, one)).collect()))
         (more)
@@ -167,6 +168,7 @@ pub(super) async fn show(page: Page, mut form: Form) -> Outcome {
             section.box { h2 { (page.say("console-known")) } div.pad.flow { (about(&page, &did, None).await?) } }
             @if known.as_ref().is_none_or(|one| one.kind != Kind::Association) { (page.decision(&form, "/console/organisation", actions, fields)) }
         }
+        @if let Some(one) = &known { (licensing::panel(&page, &form, one)) }
     };
     let title = known.map_or_else(|| page.say("console-status-stranger"), |one| name(&page, &one));
     page.screen(title, PLACE, &form, body).await

@@ -52,6 +52,7 @@ pub(super) async fn show(page: Page, form: Form) -> Outcome {
                         ul.lines { @for row in rows.iter().take(SHOWN) { li { (row) } } }
                     }
                 }
+                (super::licensing::question(&page, &desk))
                 (first_week(&page, &desk).await?)
             }
             div.pile { (health(&page, &form).await?) }

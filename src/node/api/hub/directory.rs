@@ -15,6 +15,8 @@ use crate::api::{Code, method::methods};
 impl Code {
     /// The home has no hub that takes reports or licence checks.
     pub const ASSOCIATION_NONE: Code = Code::new("association_none");
+    /// A hosted workspace would issue a statutory licence for which its hub has not named it.
+    pub const LICENCE_NOT_AUTHORISED: Code = Code::new("licence_not_authorised");
     /// A report names nothing that the home holds, or is too long.
     pub const REPORT_INVALID: Code = Code::new("report_invalid");
     /// A licence check lacks a licence, a name, or a number or document.

@@ -37,6 +37,8 @@ const STATE: &str = "directory/state/";
 const CONTENT: &str = "directory/content/";
 /// The signers of the trust lists that came from directories, each with the hub that brought it.
 const KEEPERS: &str = "directory/keepers";
+/// Set once those lists exclude statutory licences. Earlier releases stored them without scopes.
+const SCOPED: &str = "directory/scoped";
 const HEARS_ANYBODY: &str = "directory/hears_anybody";
 const BLOCKLIST: &str = "directory/blocklist";
 const APPEARANCE: &str = "hub/appearance";
@@ -298,6 +300,15 @@ impl OpenHome {
         self.store.setting(BLOCKLIST).ok().flatten().unwrap_or_default()
     }
 
+    /// Derives the trust lists again that an earlier release took from directories.
+    pub(crate) fn migrate_directories(&mut self) -> Result<(), Error> {
+        if self.store.setting::<Vec<(NodeId, Did)>>(KEEPERS)?.is_some() && self.store.setting::<bool>(SCOPED)?.is_none() {
+            self.apply_directories()?;
+            self.store.set(SCOPED, &true)?;
+        }
+        Ok(())
+    }
+
     /// Follows the directories' issuers as trust lists, and returns the postings to hide.
     pub(crate) fn apply_directories(&mut self) -> Result<Blocklist, Error> {
         self.vouching = VouchingCache::default();
@@ -328,6 +339,7 @@ impl OpenHome {
         )?;
         if earlier != keepers {
             self.store.set(KEEPERS, &keepers)?;
+            self.store.set(SCOPED, &true)?;
         }
         let recognised: BTreeSet<Did> = self
             .trust

@@ -124,14 +124,24 @@ impl OpenHome {
 
     /// Signs an achievement credential and keeps its record, which the caller makes durable.
     pub(super) fn issue_one(&mut self, order: &IssueOrder, dry: bool) -> Result<Issued, Error> {
-        self.issue_listed_at(order, dry, &Extras::default(), None)
+        self.issue_checked(order, (dry, true), &Extras::default(), None)
     }
 
-    /// The same, for a wallet if one is given.
+    /// The same, for a wallet if one is given. A pickup that passed its trial can be collected, whoever may issue its licence now.
     pub(super) fn issue_listed_at(
         &mut self,
         order: &IssueOrder,
         dry: bool,
+        extras: &Extras,
+        wallet: Option<ToWallet>,
+    ) -> Result<Issued, Error> {
+        self.issue_checked(order, (dry, dry), extras, wallet)
+    }
+
+    fn issue_checked(
+        &mut self,
+        order: &IssueOrder,
+        (dry, is_new): (bool, bool),
         extras: &Extras,
         wallet: Option<ToWallet>,
     ) -> Result<Issued, Error> {
@@ -148,6 +158,9 @@ impl OpenHome {
             }
         }
         let credential = self.sign_issuance(order, &issuance, extras, &terms, wallet.as_ref())?;
+        if is_new {
+            self.require_authority(&credential, extras.employment.is_some())?;
+        }
         let id = id_of(&credential);
         if dry {
             let mut unsigned = credential.document().clone();
@@ -321,6 +334,7 @@ impl OpenHome {
         add_status(&mut document, &terms.entries());
         logged::name(&mut document, self.named_log()?.as_ref());
         let credential = issuing::sign(document, terms.format, &terms.signer, terms.at).map_err(refusal)?;
+        self.require_authority(&credential, false)?;
         self.keep(&credential, &terms, with_text, &registered)?;
         self.enter(credential.id(), None)?;
         self.store.flush()?;

@@ -165,7 +165,8 @@ impl OpenHome {
             places: Vec::new(),
             centihours: certificate.hours.map(centihours).transpose()?,
         };
-        self.issue_one(&order(&record, self.identity.root.did()), true)?;
+        let extras = Extras { employment: record.employment, ..Extras::default() };
+        self.issue_listed_at(&order(&record, self.identity.root.did()), true, &extras, None)?;
         Ok(record)
     }
 

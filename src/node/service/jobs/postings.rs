@@ -177,6 +177,9 @@ impl OpenHome {
                 .with_code(Code::ORGANISATION_NEEDED));
         };
         if takes_enrolments {
+            if let Announced::Offer(offer) = &content {
+                self.require_authority_for(offer)?;
+            }
             let mut with_node = details.clone();
             (with_node.node, with_node.takes_enrolments) = (Some(self.identity.node_id.clone()), true);
             if with_node.join(&page).len() <= NOTICE_URL_BYTES_MAX {

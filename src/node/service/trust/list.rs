@@ -214,7 +214,7 @@ impl OpenHome {
         }
         for list in lists {
             let is_known =
-                |known: &FollowedList| (&known.keeper, known.signed) == (&list.keeper, list.signed);
+                |known: &FollowedList| (&known.keeper, known.signed, &known.list) == (&list.keeper, list.signed, &list.list);
             if !trusted.followed().iter().any(is_known)
                 && let Err(error) = trusted.follow(list)
             {

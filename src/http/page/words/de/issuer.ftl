@@ -140,6 +140,7 @@ error-pickup-not-found = Diesen Empfänger gibt es nicht.
 error-pickup-name = Geben Sie einen Namen ein. Er darf nicht zu lang sein und keine verstümmelten Zeichen enthalten.
 error-pickup-email = Geben Sie eine E-Mail-Adresse ein, etwa ada@example.org, oder lassen Sie das Feld leer.
 error-pickup-date = Das Datum liegt in der Zukunft, oder das Zertifikat wäre schon abgelaufen.
+error-licence-not-authorised = Der Titel oder eine Kenntnis ist eine gesetzlich geforderte Zulassung. Bitten Sie den Verband um die Erlaubnis, sie auszustellen, oder ändern Sie die Angabe.
 error-pickup-duplicate = Eine frühere Zeile hat dieselbe Adresse, oder denselben Namen ohne eine Adresse zur Unterscheidung. Ändern Sie diese Zeile, oder lassen Sie sie aus.
 error-pickup-no-issuer = Geben Sie zuerst unter Organisation den Namen Ihrer Schule ein.
 error-pickup-no-address = Knack hat keine Adresse, unter der es erreichbar ist. Prüfen Sie Ihre Verbindung.

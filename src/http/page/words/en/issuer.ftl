@@ -140,6 +140,7 @@ error-pickup-not-found = There is no such recipient.
 error-pickup-name = Enter a name. It must not be very long or contain garbled characters.
 error-pickup-email = Enter one e-mail address, such as ada@example.org, or leave it empty.
 error-pickup-date = The date is in the future, or the certificate would already have expired.
+error-licence-not-authorised = The title or a skill is a licence that the law requires. Ask the association to allow you to issue it, or change them.
 error-pickup-duplicate = An earlier row has the same address, or the same name and no address to tell them apart. Change this row, or leave it out.
 error-pickup-no-issuer = Enter your school's name under Organisation first.
 error-pickup-no-address = Knack has no address at which people can reach it. Check your connection.

@@ -225,7 +225,7 @@ impl OpenHome {
     }
 
     fn applicant(&self, held: &Held, join: &Signed<Join>, seat: usize) -> Applicant {
-        let why = held.unfit(join.body(), seat, now());
+        let why = held.unfit_under(join.body(), seat, now(), &self.trust.list);
         let shown = join.body().credentials().iter().filter_map(|id| held.credentials().get(id));
         Applicant {
             who: self.person(join.body().member().did()),
