@@ -213,7 +213,9 @@ pub(super) fn scope(skills: &[SkillId]) -> String {
     }
     let (vocabulary, ordinary) = (Vocabulary::standard(), TrustEntry::ordinary());
     if skills.contains(&ordinary) {
-        return match Vec::from_iter(skills.iter().filter(|id| licence::is_statutory(id)).map(licence::label)).as_slice() {
+        return match Vec::from_iter(skills.iter().filter(|id| licence::is_statutory(id)).map(licence::label))
+            .as_slice()
+        {
             [] => "everything but statutory licences".to_owned(),
             named => format!("{}, and everything but other statutory licences", named.join(", ")),
         };

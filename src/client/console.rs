@@ -11,7 +11,9 @@ use knackmesh_protocol::{
         HubAddress,
         cases::{Decision, Outcome},
         directory::Kind,
-        moderation::{Entry, Measure, MemberRecord, Named, Objection, OrganisationRecord, Ruling, Status, Target},
+        moderation::{
+            Entry, Measure, MemberRecord, Named, Objection, OrganisationRecord, Ruling, Status, Target,
+        },
         request::{Action, Response},
         rules::Hub,
     },
@@ -266,7 +268,9 @@ impl Console<'_> {
 
     /// Names a confirmed organisation for these statutory licences, and no others.
     pub async fn authorise(&self, did: Did, licences: Vec<SkillId>, reason: &str) -> Result<Decided, Error> {
-        let invalid = |message: String, hint: &str| Error::new(Exit::Usage, message, hint).with_code(Code::MODERATION_INVALID);
+        let invalid = |message: String, hint: &str| {
+            Error::new(Exit::Usage, message, hint).with_code(Code::MODERATION_INVALID)
+        };
         if let Some(other) = licences.iter().find(|id| !licence::is_statutory(id)) {
             let message = format!("{} is no statutory licence", licence::label(other));
             return Err(invalid(message, "leave it out: it counts from every confirmed school"));

@@ -29,7 +29,7 @@ use crate::{
     api::{
         Error, Exit, InquiryOrder, InquiryReply, InquiryReport, InquiryRow, Reply, Request, RulesReport,
         inquiry::details::{CloseInquiries, GetCv, GetStandings, SendReply, SendRequests},
-        trust::witnesses::GetPresented,
+        trust::witnesses::{GetPresented, GetPublishedBeside},
     },
     fetch::{FetchConfig, Fetcher},
     verify::{Asker, Question, recheck},
@@ -283,7 +283,8 @@ impl Inquiries<'_> {
         number: u64,
         on_fetch: &(dyn Fn(&Question<'_>) + Sync),
     ) -> Result<Vec<String>, Error> {
-        let texts = self.client.call(&GetPresented { inquiry: number }).await?;
+        let mut texts = self.client.call(&GetPresented { inquiry: number }).await?;
+        texts.extend(self.client.call_if_known(&GetPublishedBeside { inquiry: number }).await?);
         // Slow servers must not keep the home locked.
         self.client.release().await;
         let home = self.client.home()?;

@@ -152,7 +152,9 @@ impl Directory {
             }
         }
         let is_association = |did: &Did| {
-            self.organisations.iter().any(|one| one.kind == Kind::Association && one.confirmed && one.did == *did)
+            self.organisations
+                .iter()
+                .any(|one| one.kind == Kind::Association && one.confirmed && one.did == *did)
         };
         let mut entries = BTreeMap::<Did, TrustEntry>::from(list);
         for (did, entry) in &mut entries {

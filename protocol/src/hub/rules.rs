@@ -91,6 +91,9 @@ pub struct Outcome {
     pub errand: Option<Errand>,
     /// The key for which a reply or a request was stored, so that a workspace of this hub need not poll.
     pub recipient: Option<NodeId>,
+    /// For the hub's workspaces, likewise.
+    #[doc(hidden)]
+    pub lists: Vec<folders::StoredList>,
 }
 
 /// What a browser cannot do itself. The node applies its own rules for addresses.
@@ -114,7 +117,7 @@ pub enum Errand {
 
 impl Outcome {
     fn new(response: Response, effects: Vec<Effect>) -> Self {
-        Outcome { next: Next::Respond(response), effects, search: None, errand: None, recipient: None }
+        Outcome { effects, ..Next::Respond(response).into() }
     }
 }
 
@@ -126,7 +129,7 @@ impl From<Response> for Outcome {
 
 impl From<Next> for Outcome {
     fn from(next: Next) -> Self {
-        Outcome { next, effects: Vec::new(), search: None, errand: None, recipient: None }
+        Outcome { next, effects: Vec::new(), search: None, errand: None, recipient: None, lists: Vec::new() }
     }
 }
 
@@ -584,8 +587,7 @@ impl Hub {
             Action::Postings { region, after } => listing::page(storage, region.as_ref(), after)?.into(),
             Action::Advert(digest) => Response::Advert(self.advert(storage, digest)?).into(),
             Action::Upload { folder, uploads } => {
-                self.upload(storage, now, (&signer, &folder), uploads)?;
-                done(Vec::new())
+                Outcome { lists: self.upload(storage, now, (&signer, &folder), uploads)?, ..done(Vec::new()) }
             }
             Action::Folder { folder, after } => folders::list(storage, &folder, after)?.into(),
             Action::StatusList { folder, name } => {

@@ -10,8 +10,13 @@ use super::{
     statements::{Finish, Join, Roster},
 };
 use crate::{
-    credential::{TrustList, status::Purpose}, id::Id, key::PublicKey, limits::CLOCK_SKEW_MAX_MS, signed::Signed,
-    time::Timestamp, vocabulary::licence,
+    credential::{TrustList, status::Purpose},
+    id::Id,
+    key::PublicKey,
+    limits::CLOCK_SKEW_MAX_MS,
+    signed::Signed,
+    time::Timestamp,
+    vocabulary::licence,
 };
 
 /// How a contract stands.
@@ -217,7 +222,9 @@ impl Held {
         for need in contract.seats().get(seat).iter().flat_map(|seat| &seat.needs) {
             let proves = |proof: &&&Proof| {
                 let states = |(skill, level): &(_, _)| {
-                    licence::satisfies(skill, need.any_of()) && *level >= need.level() && !trust.withholds(&proof.issuer, skill)
+                    licence::satisfies(skill, need.any_of())
+                        && *level >= need.level()
+                        && !trust.withholds(&proof.issuer, skill)
                 };
                 contract.issuers().contains(&proof.issuer)
                     && proof.from.is_none_or(|from| from <= now.plus_ms(CLOCK_SKEW_MAX_MS))

@@ -174,7 +174,9 @@ async fn watch_host(tenancy: &Tenancy, events: &watch::Sender<Events>) {
         let asks_peers = new.is_some_and(|new| new.has_peers) && !tenancy.holds_everybody().await;
         let has_news = std::mem::replace(&mut asked_peers, asks_peers)
             || new.is_none_or(|new| {
-                asks_peers || (new.summaries, new.has_peers) != (seen.summaries, seen.has_peers)
+                asks_peers
+                    || (new.summaries, new.statuses, new.has_peers)
+                        != (seen.summaries, seen.statuses, seen.has_peers)
             });
         seen = new.unwrap_or(seen);
         if has_news {

@@ -203,6 +203,8 @@ pub struct Fetcher {
     /// Fetches over the network that are left; `None` for no bound.
     left: Option<Arc<AtomicUsize>>,
     ledgers: Arc<LedgerSettings>,
+    /// In a hosted workspace, what [`share_status_list`] has stored.
+    served: Option<Arc<Cache>>,
 }
 
 #[derive(Debug)]
@@ -239,13 +241,19 @@ impl Fetcher {
             offline: config.offline,
         };
         let at_once = Arc::new(Semaphore::new(FETCHES_AT_ONCE_MAX));
-        Fetcher { shared: Arc::new(shared), at_once, left: None, ledgers: Arc::default() }
+        Fetcher { shared: Arc::new(shared), at_once, left: None, ledgers: Arc::default(), served: None }
     }
 
     /// The same fetcher, with the servers that are asked about ledgers.
     #[doc(hidden)]
     pub fn with_ledgers(self, ledgers: LedgerSettings) -> Self {
         Fetcher { ledgers: Arc::new(ledgers), ..self }
+    }
+
+    /// The same fetcher, which prefers a status list in `dir` to an older copy of its own.
+    #[doc(hidden)]
+    pub fn with_served_lists(self, dir: Option<PathBuf>) -> Self {
+        Fetcher { served: dir.map(|dir| Arc::new(Cache::new(dir))), ..self }
     }
 
     #[doc(hidden)]
@@ -294,12 +302,13 @@ impl Fetcher {
         let uri = url::parse(url, self.shared.allow_loopback)
             .map_err(|reason| FetchError::Url { url: error::shown(url), reason })?;
         let (shared, at) = (self.shared.clone(), uri.clone());
-        // Offline, the future is ready at once and needs no runtime.
-        let kept = if shared.offline {
-            shared.kept(&at, kind)
-        } else {
-            blocking(move || Ok(shared.kept(&at, kind))).await?
+        let served = self.served.clone().filter(|_| kind == Kind::StatusList);
+        let newest = move || {
+            let served = served.and_then(|cache| cache.get(&at.to_string(), kind, now()));
+            shared.kept(&at, kind).into_iter().chain(served).max_by_key(|entry| entry.fetched)
         };
+        // Offline, the future is ready at once and needs no runtime.
+        let kept = if self.shared.offline { newest() } else { blocking(move || Ok(newest())).await? };
         match kept {
             Some(entry) if freshness.admits(&entry) => Ok(Fetched::kept(entry, None)),
             kept => or_kept(self.ask(uri, naming, kind, asking).await, kept),
@@ -363,6 +372,15 @@ impl Shared {
         }
         let Entry { fetched, content_type, bytes } = entry;
         Ok(Fetched { bytes, fetched, from_cache: false, content_type, outage: None })
+    }
+}
+
+/// Stores a status list that a hub serves at `url` from now on, as if each of its workspaces had just fetched it.
+#[doc(hidden)]
+pub fn share_status_list(dir: PathBuf, url: &str, text: String) {
+    let entry = Entry { fetched: now(), content_type: None, bytes: text.into_bytes() };
+    if let Err(error) = Cache::new(dir).put(url, Kind::StatusList, &entry) {
+        tracing::warn!(%error, "workspaces see a new status list only when they next fetch it");
     }
 }
 

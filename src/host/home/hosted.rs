@@ -12,6 +12,11 @@ impl Home {
         dir.join("hub.toml").exists().then(|| Home { dir: dir.to_owned() })
     }
 
+    /// The cache in which this hub shares the status lists that it serves with its workspaces.
+    pub fn served_lists(&self) -> std::path::PathBuf {
+        self.cache().join("served")
+    }
+
     /// The homes of this hub's workspaces.
     pub fn workspaces(&self) -> Result<Vec<Home>, HomeError> {
         let dir = self.dir.join(WORKSPACES);

@@ -153,7 +153,8 @@ impl Node {
         let fetcher = Fetcher::for_chosen_servers(&config, Some(home.cache()));
         Ok(fetcher
             .map_err(|e| Error::new(Exit::Failed, e.to_string(), e.hint()))?
-            .with_ledgers(home.ledgers()?))
+            .with_ledgers(home.ledgers()?)
+            .with_served_lists(home.host().map(|hub| hub.served_lists())))
     }
 
     pub(super) async fn refresh_proofs(&mut self, job: Option<u64>, sender: Sender) -> Result<(), NodeError> {

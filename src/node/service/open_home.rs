@@ -258,7 +258,11 @@ impl OpenHome {
         let config = config(&self.home.config()?.fetch);
         let ledgers = self.home.ledgers()?;
         Fetcher::new(&config, Some(self.home.cache()))
-            .map(|fetcher| fetcher.with_ledgers(ledgers))
+            .map(|fetcher| {
+                fetcher
+                    .with_ledgers(ledgers)
+                    .with_served_lists(self.home.host().map(|hub| hub.served_lists()))
+            })
             .map_err(|e| Error::new(Exit::Failed, e.to_string(), e.hint()))
     }
 }

@@ -179,6 +179,18 @@ pub(super) fn list(storage: &dyn Storage, key: &FolderKey, after: Option<Id>) ->
     Ok(Response::Folder(rows.into_iter().map(|(_, entry)| entry).collect()))
 }
 
+/// A status list that an upload has stored.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct StoredList {
+    /// Where the hub's site serves it.
+    pub path: String,
+    /// As its issuer signed it.
+    pub text: String,
+    /// Whether it replaces one with other entries.
+    pub is_changed: bool,
+}
+
 impl Hub {
     /// The encrypted document of a share, unless it was ended or has expired.
     pub fn share(&self, storage: &dyn Storage, now: Timestamp, id: Id) -> Result<Option<Vec<u8>>> {
@@ -244,12 +256,18 @@ impl Hub {
         now: Timestamp,
         (signer, key): (&PublicKey, &FolderKey),
         uploads: Vec<Upload>,
-    ) -> Result<(), Failure> {
+    ) -> Result<Vec<StoredList>, Failure> {
         require(uploads.len() <= UPLOADS_AT_ONCE_MAX, Denial::Illegal)?;
         let (folder, latest) = (key.name(), now.plus_ms(SHARE_TTL_MAX_MS));
         let (mut changes, mut added, mut has_new) = (Vec::new(), 0, false);
+        let mut lists = Vec::new();
         for upload in uploads {
             let replaces = matches!(upload, Upload::Replace { .. });
+            let list = if let Upload::StatusList { name, text } = &upload {
+                Some((name.clone(), text.clone()))
+            } else {
+                None
+            };
             let (kind, id, mut bytes, until) = match upload {
                 Upload::Share { id, sealed, until } | Upload::Replace { id, sealed, until } => {
                     require((1..=SHARE_BYTES_MAX).contains(&sealed.len()), Denial::TooLarge)?;
@@ -278,6 +296,11 @@ impl Hub {
             if matches!(kind, Kind::Share) && self.recalled(storage, kind::SHARE, &id.0)?.is_some() {
                 bytes.clear();
             }
+            lists.extend(list.map(|(name, text)| StoredList {
+                path: format!("{}/{name}", key.status_url("")),
+                text,
+                is_changed,
+            }));
             let growth = earlier.map_or(0, |earlier| bytes.len().saturating_sub(earlier.bytes.len()));
             changes.push((
                 kind,
@@ -312,6 +335,6 @@ impl Hub {
             }
             put(storage, *kind, file)?;
         }
-        Ok(())
+        Ok(lists)
     }
 }

@@ -346,13 +346,21 @@ impl Hub {
         Ok(Done { address: address_of(&record), ..done.telling(outcome, record.keys) })
     }
 
-    fn authorise(&self, storage: &mut dyn Storage, did: &Did, mut licences: Vec<SkillId>) -> Result<Done, Failure> {
+    fn authorise(
+        &self,
+        storage: &mut dyn Storage,
+        did: &Did,
+        mut licences: Vec<SkillId>,
+    ) -> Result<Done, Failure> {
         let before = organisations::load(storage, did)?.ok_or(Objection::Unknown)?;
         require(before.status == Status::Confirmed && before.kind != Kind::Association, Objection::Illegal)?;
         require(licences.iter().all(|id| licence::statutory(id) == Some(id)), Objection::Illegal)?;
         licences.sort();
         licences.dedup();
-        self.save_licences(storage, &OrganisationRecord { licences: Some(licences.clone()), ..before.clone() })?;
+        self.save_licences(
+            storage,
+            &OrganisationRecord { licences: Some(licences.clone()), ..before.clone() },
+        )?;
         let (action, subject) = match Vec::from_iter(licences.iter().map(licence::label)).as_slice() {
             [] => ("no_licences", before.name),
             labels => ("allow_licences", format!("{}: {}", before.name, labels.join("; "))),
@@ -412,8 +420,12 @@ impl Hub {
                 self.relist(storage, now)?;
             }
             Reversal::Licences(did, licences, given) => {
-                let record = organisations::load(storage, &did)?.filter(|one| one.licences.as_ref() == Some(&given));
-                self.save_licences(storage, &OrganisationRecord { licences, ..record.ok_or(Objection::Settled)? })?;
+                let record =
+                    organisations::load(storage, &did)?.filter(|one| one.licences.as_ref() == Some(&given));
+                self.save_licences(
+                    storage,
+                    &OrganisationRecord { licences, ..record.ok_or(Objection::Settled)? },
+                )?;
             }
             Reversal::Approval(key) => hosting::disapprove(storage, &key)?,
             Reversal::Posting(lease) => {

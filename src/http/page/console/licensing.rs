@@ -37,8 +37,12 @@ pub(super) fn panel(page: &Page, form: &Form, one: &OrganisationRecord) -> Marku
     if one.status != Status::Confirmed || one.kind == Kind::Association {
         return Markup::default();
     }
-    let (labels, named) = (Labels::new(&page.site, page.language), one.licences.as_deref().unwrap_or_default());
-    let others = licence::all().iter().map(|known| &known.id).filter(|id| licence::is_statutory(id) && !named.contains(id));
+    let (labels, named) =
+        (Labels::new(&page.site, page.language), one.licences.as_deref().unwrap_or_default());
+    let others = licence::all()
+        .iter()
+        .map(|known| &known.id)
+        .filter(|id| licence::is_statutory(id) && !named.contains(id));
     let mut options = Vec::from_iter(others.map(|id| (id.to_string(), labels.of(id))));
     options.sort_by_cached_key(|(_, label)| label.to_lowercase());
     options.insert(0, (String::new(), page.say("console-licensing-nothing")));

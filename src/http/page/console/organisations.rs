@@ -9,7 +9,9 @@ use knackmesh_protocol::{
 };
 use maud::{Markup, html};
 
-use super::{Answer, Form, Outcome, Page, Translate, concluded, invitations, licensing, matches, part, search};
+use super::{
+    Answer, Form, Outcome, Page, Translate, concluded, invitations, licensing, matches, part, search,
+};
 use crate::{
     api::{Error, party::resembles},
     client::console::{CaseKind, Desk, named},

@@ -59,6 +59,8 @@ pub struct Signals {
     pub summaries: u64,
     /// A request or the operator changed what this node's hub holds.
     pub served: u64,
+    /// An issuer changed a status list at this node's hub.
+    pub statuses: u64,
     /// The hub queued an e-mail with a code.
     pub codes: u64,
     /// When the hub's next notification is due.

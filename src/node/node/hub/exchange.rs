@@ -153,6 +153,7 @@ impl Node {
         (signals.stored, signals.has_peers) = (store.revision(), reached.0 > 0);
         if let Some(server) = self.hub_server.as_ref().filter(|_| !is_browser()) {
             (signals.served, signals.codes) = (server.served, server.mails.codes);
+            signals.statuses = server.statuses;
             if exchange.rows.replace(rows) != Some(rows) {
                 // What cannot be read counts as due, so that the duty tries.
                 signals.mail_at =

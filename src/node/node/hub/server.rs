@@ -77,6 +77,8 @@ pub(in crate::node) struct Server {
     pub(super) applied_directories: Vec<(PublicKey, Timestamp)>,
     /// How many requests and rulings have changed something.
     pub(super) served: u64,
+    /// How many uploads have changed the entries of a status list.
+    pub(super) statuses: u64,
     /// Why the last transaction failed.
     disk_error: Option<String>,
     /// Requests that the node denied as busy, such as for that reason. The state machine counts its own denials.
@@ -114,6 +116,7 @@ impl Server {
             has_moved: false,
             applied_directories: Vec::new(),
             served: 0,
+            statuses: 0,
             disk_error: None,
             unsaved: 0,
         };
@@ -294,13 +297,22 @@ impl Node {
     pub(in crate::node) async fn answer_hub(&mut self, from: &Contact, bytes: &[u8], requester: Requester) {
         let Some(server) = &mut self.hub_server else { return };
         let rows = self.own.store.changes();
-        let Outcome { next, effects, search, errand, recipient, .. } =
+        let Outcome { next, effects, search, errand, recipient, lists, .. } =
             server.handle(&self.own.store, from, bytes);
         if self.own.store.changes() != rows {
             server.served += 1;
             self.doorbell.note_report(bytes);
         }
         self.doorbell.note(recipient);
+        for list in lists {
+            if let Some(origin) =
+                server.settings.url.as_ref().filter(|_| server.settings.workspaces.is_some())
+            {
+                let url = format!("{origin}{}", list.path);
+                crate::fetch::share_status_list(self.own.home.served_lists(), &url, list.text);
+                server.statuses += u64::from(list.is_changed);
+            }
+        }
         if let Some(search) = search {
             return self.begin_client_search(search, requester).await;
         }

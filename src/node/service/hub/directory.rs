@@ -302,7 +302,9 @@ impl OpenHome {
 
     /// Derives the trust lists again that an earlier release took from directories.
     pub(crate) fn migrate_directories(&mut self) -> Result<(), Error> {
-        if self.store.setting::<Vec<(NodeId, Did)>>(KEEPERS)?.is_some() && self.store.setting::<bool>(SCOPED)?.is_none() {
+        if self.store.setting::<Vec<(NodeId, Did)>>(KEEPERS)?.is_some()
+            && self.store.setting::<bool>(SCOPED)?.is_none()
+        {
             self.apply_directories()?;
             self.store.set(SCOPED, &true)?;
         }

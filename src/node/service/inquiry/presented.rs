@@ -7,6 +7,7 @@ use knackmesh_protocol::{
     inquiry::{Disclosure, Proven},
     key::PublicKey,
     peer::Objection,
+    published::Proofs,
     ranking::{Award, Standing},
     reissue::{name_for, stated_name},
     skill::{Level, Tier},
@@ -36,6 +37,17 @@ impl OpenHome {
             .presented(number)?
             .map(|(disclosure, _)| credentials(&disclosure))
             .unwrap_or_default())
+    }
+
+    /// The proofs that the same person has published from the same issuers. They have status lists of their own, which
+    /// are refreshed together with those of the presentation, so that a search agrees with the conversation.
+    pub(crate) fn published_beside(&self, number: u64) -> Result<Vec<Credential>, Error> {
+        let Some(summary) = self.store.inquiries.get(number)?.and_then(|thread| thread.summary) else {
+            return Ok(Vec::new());
+        };
+        let (shown, proofs) = (self.presented_credentials(number)?, Proofs::of(summary.body()));
+        let is_beside = |proof: &&Credential| shown.iter().any(|one| one.issuer() == proof.issuer());
+        Ok(proofs.credentials().filter(is_beside).cloned().collect())
     }
 
     pub(crate) fn presented_texts(&self, number: u64) -> Result<Vec<String>, Error> {

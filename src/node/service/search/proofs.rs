@@ -142,6 +142,7 @@ impl OpenHome {
                 for number in self.store.inquiries.presented_numbers()? {
                     self.presented_credentials(number)?
                         .iter()
+                        .chain(&self.published_beside(number)?)
                         .for_each(|one| consider(one, &reader.verifier()));
                 }
             }

@@ -320,7 +320,8 @@ impl OpenHome {
             let fitting = verified.iter().filter(|credential| proves(credential, need).is_some());
             let best = fitting.max_by_key(|credential| {
                 let proven = credential.issuer_did().zip(proves(credential, need));
-                let is_named = proven.is_some_and(|(issuer, skill)| !self.trust.list.withholds(issuer, &skill));
+                let is_named =
+                    proven.is_some_and(|(issuer, skill)| !self.trust.list.withholds(issuer, &skill));
                 (is_named, count(credential), credential.valid_until().is_none(), credential.valid_until())
             });
             best.and_then(|credential| Some((credential.clone(), proves(credential, need)?)))
@@ -354,7 +355,9 @@ impl OpenHome {
         if wanted.is_empty() {
             for seat in 0..joins.len() {
                 let current = joins[seat].as_ref().and_then(join);
-                if current.is_some_and(|join| held.unfit_under(join.body(), seat, now(), &self.trust.list).is_none()) {
+                if current.is_some_and(|join| {
+                    held.unfit_under(join.body(), seat, now(), &self.trust.list).is_none()
+                }) {
                     continue;
                 }
                 let seated: BTreeSet<_> =
@@ -363,7 +366,8 @@ impl OpenHome {
                 // Who has a seat keeps it, and may show something better for it.
                 let is_free = |member| own.map_or(!seated.contains(&member), |own| own == member);
                 let mut fitting = held.joins().filter(|join| {
-                    is_free(join.body().member()) && held.unfit_under(join.body(), seat, now(), &self.trust.list).is_none()
+                    is_free(join.body().member())
+                        && held.unfit_under(join.body(), seat, now(), &self.trust.list).is_none()
                 });
                 if let Some(found) = fitting.next() {
                     joins[seat] = Some(found.id());
@@ -378,14 +382,20 @@ impl OpenHome {
                     let asks = |join: &&Signed<Join>| {
                         join.body().member().did() == did && join.body().seat() == seat
                     };
-                    let fits = |join: &&Signed<Join>| held.unfit_under(join.body(), seat, now(), &self.trust.list).is_none();
+                    let fits = |join: &&Signed<Join>| {
+                        held.unfit_under(join.body(), seat, now(), &self.trust.list).is_none()
+                    };
                     let chosen = held.joins().filter(asks).max_by_key(fits).ok_or_else(|| {
                         let message = format!("{did} has not applied for the seat {}", shown(&terms.seats()[seat].name));
                         let hint = "people apply for a seat with `knack team join`; `knack team status ID` lists them";
                         Error::new(Exit::Refused, message, hint).with_code(Code::CONTRACT_STEP_REFUSED)
                     })?;
-                    if held.unfit_under(chosen.body(), seat, now(), &self.trust.list) != held.unfit(chosen.body(), seat, now()) {
-                        let message = format!("the licence of {did} is from an issuer that your hub has not named for it");
+                    if held.unfit_under(chosen.body(), seat, now(), &self.trust.list)
+                        != held.unfit(chosen.body(), seat, now())
+                    {
+                        let message = format!(
+                            "the licence of {did} is from an issuer that your hub has not named for it"
+                        );
                         let hint = "to accept it, recognise that issuer yourself: `knack trust add DID`";
                         return Err(Error::new(Exit::Refused, message, hint).with_code(Code::SEAT_UNPROVEN));
                     }

@@ -213,8 +213,9 @@ impl OpenHome {
             trusted.unfollow(keeper);
         }
         for list in lists {
-            let is_known =
-                |known: &FollowedList| (&known.keeper, known.signed, &known.list) == (&list.keeper, list.signed, &list.list);
+            let is_known = |known: &FollowedList| {
+                (&known.keeper, known.signed, &known.list) == (&list.keeper, list.signed, &list.list)
+            };
             if !trusted.followed().iter().any(is_known)
                 && let Err(error) = trusted.follow(list)
             {
