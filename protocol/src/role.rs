@@ -13,6 +13,7 @@ use serde::{Deserialize, Serialize};
 
 pub use self::drafting::{Draft, Drafted, Omissions, excluding};
 use crate::{
+    extraction::certificates,
     growth::{Gain, Need, requirements},
     key::Did,
     limits::{
@@ -270,6 +271,11 @@ impl TryFrom<RoleDraft> for Role {
 }
 
 impl Offer {
+    /// The certificate that passing it gives by its title, besides its gains. That is never a statutory licence.
+    pub fn certificate(&self) -> Option<Gain> {
+        Gain::of_title(&self.title)
+    }
+
     /// What it is called.
     pub fn title(&self) -> &str {
         &self.title
@@ -314,6 +320,14 @@ impl Offer {
     pub(crate) fn with_register(self, url: String) -> Result<Offer, NoticeError> {
         check_url("`register`", Some(&url))?;
         Ok(Offer { register: Some(url), ..self })
+    }
+}
+
+impl Gain {
+    /// The certificate of a course with this title.
+    #[doc(hidden)]
+    pub fn of_title(title: &str) -> Option<Gain> {
+        Some(Gain { skill: certificates::of_course(title)?, level: crate::skill::Level::MIN })
     }
 }
 

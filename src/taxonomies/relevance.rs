@@ -236,6 +236,9 @@ impl<'v> Goal<'v> {
         if vocabulary.occupations().is_empty() {
             return Ok(Fit::Subject);
         }
+        if offer.certificate().is_some_and(|own| licence::satisfies(&own.skill, need.any_of())) {
+            return Ok(Fit::Subject);
+        }
         let gains = offer.gains();
         let counts = |gain: &Gain, need: &Need| {
             let stands_in =

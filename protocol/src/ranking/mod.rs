@@ -364,7 +364,10 @@ impl<'q> Ranker<'q> {
     pub fn closeness(&self, summary: &Summary) -> Option<Closeness> {
         let job = self.jobs.first()?;
         let relevance = |skill: &SkillId| job.relevance(skill, self.vocabulary);
-        Some(job.scorer.closeness(summary.content(), relevance, self.vocabulary))
+        let closeness = job.scorer.closeness(summary.content(), relevance, self.vocabulary);
+        let has_title =
+            self.shares.titles_for(job.term).iter().any(|id| summary.content().claim(id).is_some());
+        Some(if has_title { Closeness { band: Band::Close, ..closeness } } else { closeness })
     }
 
     fn scored(&self, summary: &Summary, standing: &[Standing], is_explained: bool) -> Scored {

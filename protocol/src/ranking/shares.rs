@@ -26,6 +26,19 @@ impl<'q> Shares<'q> {
     pub fn of(query: &'q Query, vocabulary: &Vocabulary) -> Self {
         share_out(query.expr(), SCALE, vocabulary)
     }
+
+    /// The named credentials that the query accepts in place of a job: `"Senior Project Lead"` may be either.
+    pub(super) fn titles_for(&self, job: &SkillTerm) -> Vec<&crate::skill::SkillId> {
+        let (Shares::Sum(parts) | Shares::Best(parts)) = self else { return Vec::new() };
+        let terms = parts
+            .iter()
+            .filter_map(|part| if let Shares::Skill(term, _) = part { Some(&**term) } else { None });
+        if matches!(self, Shares::Best(_)) && terms.clone().any(|term| term == job) {
+            let others = terms.filter(|term| *term != job).filter_map(|term| term.any_of.first());
+            return others.filter(|id| crate::vocabulary::licence::is_named_credential(id)).collect();
+        }
+        parts.iter().flat_map(|part| part.titles_for(job)).collect()
+    }
 }
 
 fn share_out<'q>(expr: &'q Expr, share: u64, vocabulary: &Vocabulary) -> Shares<'q> {

@@ -297,8 +297,10 @@ impl LearningPath {
 
 /// What a course gives, without the skills that would close a gap for which it does not count.
 fn counting(offer: &Offer, kept: &[Gain], needs: &[Need], vocabulary: &Vocabulary) -> Vec<Holding> {
-    let (own, kept): (Vec<Holding>, Vec<Holding>) =
-        (offer.gains().iter().map(Gain::holding).collect(), kept.iter().map(Gain::holding).collect());
+    let (own, kept): (Vec<Holding>, Vec<Holding>) = (
+        offer.gains().iter().chain(&offer.certificate()).map(Gain::holding).collect(),
+        kept.iter().map(Gain::holding).collect(),
+    );
     let counts = |holding: &&Holding| {
         let coverage = Coverage::new(std::slice::from_ref(*holding), vocabulary);
         let mut met = needs.iter().filter(|need| coverage.meeting(need).is_some()).peekable();

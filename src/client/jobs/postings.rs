@@ -8,7 +8,7 @@ use std::{
 };
 
 use knackmesh_protocol::{
-    credential::Format,
+    credential::{Format, TrustEntry},
     growth::{Basis, Coverage, Credit, Holding, Need, requirements},
     id::Id,
     key::{Did, PublicKey},
@@ -46,7 +46,7 @@ pub struct Board {
     /// Who is on the home's trust list and not distrusted.
     pub(super) listed: BTreeSet<Did>,
     /// The skills that those of them are recognised for whose entry has a scope.
-    scopes: BTreeMap<Did, Vec<SkillId>>,
+    scopes: BTreeMap<Did, TrustEntry>,
     distrusted: BTreeSet<Did>,
     /// By the ids of the notices. A node of an earlier release gives none.
     particulars: BTreeMap<Id, Particulars>,
@@ -131,7 +131,8 @@ impl Board {
                 continue;
             }
             board.listed.insert(entry.issuer.clone());
-            board.scopes.extend((!entry.skills.is_empty()).then_some((entry.issuer, entry.skills)));
+            let scope = TrustEntry { skills: entry.skills, ..TrustEntry::default() };
+            board.scopes.extend((!scope.skills.is_empty()).then_some((entry.issuer, scope)));
         }
         board
     }
@@ -251,7 +252,7 @@ impl Board {
             let offer = match self.scopes.get(&notice.by) {
                 _ if is_accepted => offer.clone(),
                 _ if !self.recognises(notice) => return None,
-                Some(scope) => within(offer, scope)?,
+                Some(scope) => within(offer, scope, role)?,
                 None => offer.clone(),
             };
             Some(Offered { provider: Some(called(notice.by.as_str())), offer })
@@ -262,11 +263,17 @@ impl Board {
     }
 }
 
-/// An offer with only the gains in a scope of trust; `None` if it has none.
-fn within(offer: &Offer, scope: &[SkillId]) -> Option<Offer> {
+/// An offer with only the gains in a scope of trust; `None` if it has none, or if the role needs its title and that is outside.
+fn within(offer: &Offer, scope: &TrustEntry, role: &Role) -> Option<Offer> {
+    let mut gains = Vec::from_iter(offer.gains().iter().filter(|gain| scope.covers(&gain.skill)).cloned());
+    match offer.certificate() {
+        Some(own) if scope.covers(&own.skill) => gains.extend(gains.is_empty().then_some(own)),
+        Some(own) if role.must().iter().any(|need| need.any_of().contains(&own.skill)) => return None,
+        _ => {}
+    }
     let draft = OfferDraft {
         title: offer.title().to_owned(),
-        gains: offer.gains().iter().filter(|gain| scope.contains(&gain.skill)).cloned().collect(),
+        gains,
         needs: offer.needs().to_vec(),
         cost: offer.cost().clone(),
         days: offer.days(),

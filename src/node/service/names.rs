@@ -3,7 +3,7 @@
 //! An issuer's names must be exact. A holder's own claims may be approximate, and the reading is reported.
 
 use knackmesh_protocol::{
-    extraction::phrased,
+    extraction::{certificates, phrased},
     linking::{Confidence, Linker},
     skill::{Level, SkillId},
     text::shown,
@@ -164,12 +164,6 @@ pub fn without_level(name: &str, id: SkillId) -> Option<(SkillId, Level)> {
 /// it is written like one and resembles no skill.
 pub fn requirement(name: &str, vocabulary: &Vocabulary) -> Result<Vec<SkillId>, Refusal> {
     let certificate = licence::named(name).map(|licence| licence.id.clone());
-    let is_credential = || {
-        vocabulary.meaning(name).is_none()
-            && !is_misspelled_skill(name, vocabulary)
-            && (licence::is_credential_name(name)
-                || licence::is_proper_name(name) && vocabulary.about(name).is_empty())
-    };
     // Whoever claims the same words must meet the need.
     let (exact, claimed) = (concept(name, vocabulary), everyday(name, vocabulary));
     let other = claimed.clone().filter(|id| exact.as_ref().is_ok_and(|exact| exact != id));
@@ -178,8 +172,10 @@ pub fn requirement(name: &str, vocabulary: &Vocabulary) -> Result<Vec<SkillId>, 
         (_, Some(certificate)) => vec![certificate],
         (Ok(id), None) if id.is_occupation() && licence::is_proper_name(name) => vec![id, credential(name)?],
         (Ok(id), None) => std::iter::once(id).chain(other).collect(),
-        (Err(_), None) if is_credential() => vec![credential(name)?],
         (Err(refusal), None) => {
+            if let Some(title) = certificates::read(name, vocabulary) {
+                return Ok(vec![title.id]);
+            }
             let hint = format!("{}; for a credential with this name, write `credential:NAME`", refusal.hint);
             return Err(Refusal::new(Exit::Usage, refusal.message, hint));
         }

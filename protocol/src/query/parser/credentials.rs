@@ -2,6 +2,7 @@
 
 use super::{Parser, error, filter::shown, lexer::Span};
 use crate::{
+    extraction::certificates::{self, Sign},
     query::{Expr, QueryError, QueryErrorKind, SkillTerm, lexer::TokenKind},
     skill::{Level, SkillId},
     vocabulary::{Meaning, licence},
@@ -43,10 +44,9 @@ impl Parser<'_> {
     /// Unquoted words that are plainly one credential's name: `Cloud Security Certification`.
     pub(super) fn credential_words(&mut self, first: &str, span: Span) -> Option<Result<Expr, QueryError>> {
         let (name, end, more) = self.runs(first).into_iter().next()?;
-        let is_name = licence::is_credential_name(&name)
-            && licence::is_proper_name(&name)
+        let is_name = licence::is_proper_name(&name)
             && !self.vocabulary.occupations().is_empty()
-            && self.vocabulary.meaning(&name).is_none()
+            && certificates::read(&name, self.vocabulary).is_some_and(|title| title.sign < Sign::Capitals)
             && licence::find_in(&name).is_empty();
         is_name.then(|| {
             self.next += more;

@@ -12,7 +12,7 @@ use crate::{
     ranking::{SCALE, signals::BARE_WORD},
     skill::{SkillId, Tier},
     summary::Content,
-    vocabulary::Vocabulary,
+    vocabulary::{Vocabulary, licence},
 };
 
 /// The percentages of what words can earn from which a match is close, and partial.
@@ -86,6 +86,15 @@ impl JobScorer {
         let requirements = if is_namesake { 0 } else { self.requirements.len() };
         let meetings = || relevances.iter().flat_map(|one| &one.meetings);
         let is_met = |at: &usize| meetings().any(|one| one.requirement == *at && one.factor >= MET);
+        // A title says nothing of the kind of work, so its holders are judged by the requirements alone.
+        let titles = self.meeting.iter().filter(|(id, _)| licence::is_named_credential(id));
+        let titled =
+            Vec::from_iter(titles.flat_map(|(id, all)| all.iter().map(move |one| (id, one.requirement))));
+        let is_certified = titled.iter().any(|(id, _)| content.claim(id).is_some())
+            && titled.iter().all(|(_, at)| is_met(at))
+            && 100 * (0..requirements).filter(is_met).map(|at| self.requirements[at]).sum::<u64>()
+                >= CLOSE * required;
+        let band = if is_certified { Band::Close } else { band };
         Closeness { band, met: (0..requirements).filter(is_met).count(), requirements }
     }
 }

@@ -6,6 +6,8 @@
 //!
 //! Specification: `spec/extraction.md`.
 
+#[doc(hidden)]
+pub mod certificates;
 mod clauses;
 mod context;
 mod holding;
@@ -295,13 +297,18 @@ fn read_in(
     let has_keywords = topic.has_model && matches!(genre, Genre::Cv | Genre::Advert);
     for sentence in &outline.sentences {
         for clause in clauses::split(sentence, genre, topic.is_english) {
-            let mentions = mentions::find(&clause, &topic, linker.as_deref_mut());
-            tally.add(&mentions, &clause, sentence, &topic);
+            let mut mentions = mentions::find(&clause, &topic, linker.as_deref_mut());
             // An advert's opening prose is about the employer, even where it mentions the job.
             let is_opening = sentence.section == Section::Opening && sentence.text.ends_with(['.', '!']);
             if has_keywords && !(genre == Genre::Advert && has_sections && is_opening) {
                 keywords.add(&clause, &mentions, &topic);
             }
+            let titles = match genre {
+                Genre::Advert if topic.has_model => certificates::mention(&clause, &mut mentions, vocabulary),
+                _ => Vec::new(),
+            };
+            tally.add(&mentions, &clause, sentence, &topic);
+            titles.into_iter().for_each(|(title, others)| tally.accept(&title, others));
             let is_expected = clause.is_listed || clause.importance == Importance::Required;
             let is_denial = clause.denied.iter().take(3).any(|is_denied| *is_denied);
             // The `b.` that numbers an item is none.

@@ -122,6 +122,17 @@ impl Tally {
         }
     }
 
+    /// Adds alternatives wherever `skill` is accepted.
+    pub fn accept(&mut self, skill: &SkillId, others: Vec<SkillId>) {
+        let accepts = |one: &&mut Proposal| one.skill == *skill || one.alternatives.contains(skill);
+        let Some(proposal) = self.entries.iter_mut().map(|(one, _)| one).rfind(accepts) else { return };
+        for other in others {
+            if other != proposal.skill && !proposal.alternatives.contains(&other) {
+                proposal.alternatives.push(other);
+            }
+        }
+    }
+
     /// The strictest mention of a skill supplies its sentence; the highest stated level at that importance counts.
     fn merge(&mut self, new: Proposal, source: Source) {
         let Some(at) = self.positions.get(&new.skill) else {

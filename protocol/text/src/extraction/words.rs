@@ -8,7 +8,7 @@ use crate::stems::normalised;
 const SKIPPED: &str = "a an the our their s";
 
 /// Words that join the items of a list.
-const CONJUNCTIONS: &str = "and or und oder et ou y e";
+pub(super) const CONJUNCTIONS: &str = "and or und oder et ou y e";
 
 /// Inflections, each with what replaces it in the base form.
 const INFLECTIONS: [(&str, &str); 8] =

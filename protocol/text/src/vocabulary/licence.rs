@@ -110,7 +110,12 @@ pub fn is_named_credential(id: &SkillId) -> bool {
 
 /// The licence that `id` is, or names in full as a credential's title, if the law requires it or one that it includes.
 pub fn statutory(id: &SkillId) -> Option<&'static SkillId> {
-    let row = &ROWS[position(id).or_else(|| mentions::whole(&credential_name(id)?))?];
+    // A slug has lost the punctuation by which a label such as `A&P` is recognised.
+    static SLUGS: LazyLock<BTreeMap<SkillId, usize>> = LazyLock::new(|| {
+        entries().enumerate().filter_map(|(at, entry)| Some((slug_id(&entry.label)?, at))).collect()
+    });
+    let titled = |name: String| SLUGS.get(id).copied().or_else(|| mentions::whole(&name));
+    let row = &ROWS[position(id).or_else(|| titled(credential_name(id)?))?];
     let includes_one = || row.entry.broader.iter().filter_map(position).any(|at| ROWS[at].is_statutory);
     (row.is_statutory || includes_one()).then_some(&row.entry.id)
 }

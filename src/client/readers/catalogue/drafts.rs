@@ -3,7 +3,11 @@
 use std::{collections::BTreeMap, path::Path, sync::Arc};
 
 use knackmesh_protocol::{
-    extraction::{Genre, Proposal, extract},
+    extraction::{
+        Genre, Proposal,
+        certificates::{self, Sign},
+        extract,
+    },
     limits::{CSV_FAULTS_MAX, OFFER_GAINS_MAX},
     linking::{Embedding, Linker},
     role::{Cost, Currency},
@@ -262,6 +266,16 @@ impl Reader<'_> {
     }
 
     fn add(&mut self, mut draft: Draft, mark: Option<char>) {
+        if draft.gains.is_empty()
+            && let Some(own) = certificates::of_course(&draft.title)
+        {
+            self.note(
+                &draft.title,
+                "it names no skill that is known, so it gives only a certificate with its title",
+            );
+            let label = Some(draft.title.clone());
+            draft.gains.push(GainLine { skill: own.to_string(), label, level: Level::MIN, guessed: false });
+        }
         match (self.cost(&draft, mark), self.days(&draft)) {
             (Ok(cost), Ok(days)) if !draft.gains.is_empty() => {
                 let Draft { title, provider, gains, needs, register, language, .. } = draft;
@@ -373,7 +387,11 @@ impl Reader<'_> {
             let (title, rest) = (shown(&course.title), rest.join("; "));
             self.found.left_out.push(format!("{title}: past the limit of {OFFER_GAINS_MAX} skills: {rest}"));
         }
-        if gains.is_empty() && course.teaches.is_empty() && self.found.reading.is_none() {
+        if gains.is_empty()
+            && course.teaches.is_empty()
+            && self.found.reading.is_none()
+            && course.price.is_none()
+        {
             Err("it names no skill that it teaches".to_owned())
         } else {
             Ok(gains)
@@ -385,10 +403,20 @@ impl Reader<'_> {
         let (vocabulary, linker) = (self.vocabulary, self.linker.get_or_insert_with(Linker::new));
         let (mut gains, side) = guessed(title, text, linker, vocabulary);
         let mut notes = Vec::new();
+        if licence::find_in(title)
+            .iter()
+            .any(|(named, _)| Some(&named.id) != certificates::of_course(title).as_ref())
+        {
+            notes.push(
+                "a licence is never guessed; if the course awards it, list it among its skills".to_owned(),
+            );
+        }
         if let Some(model) = self.defaults.model.as_deref().filter(|_| gains.is_empty()) {
             let document = (text, drafting::Genre::Course);
             for Drafted { skill, passage } in
                 drafting::skills(model, document, linker, vocabulary, &mut notes)
+                    .into_iter()
+                    .filter(|one| !licence::is_exact(&one.skill))
             {
                 let label = vocabulary.label(&skill);
                 notes.push(format!("{model} drafted {label} from: {}", shown(&passage)));
@@ -441,12 +469,18 @@ impl Reader<'_> {
             let is_named = name.starts_with("credential:") || vocabulary.meaning(name).is_some();
             let named = is_named.then(|| skill_named(name, vocabulary).ok()).flatten();
             let skill = name.parse().ok().or(named).or_else(|| sure_skill(name, vocabulary));
-            skill.map(|skill| known_as(skill, vocabulary))
+            let title = || {
+                let may_be = (licence::is_credential_name(name) || certificates::unquoted(name) != name)
+                    && certificates::split(name).len() == 1;
+                let title = may_be.then(|| certificates::read(name, vocabulary))??;
+                (title.sign == Sign::Explicit).then_some(title.id)
+            };
+            skill.or_else(title).map(|skill| known_as(skill, vocabulary))
         };
         let skill = self.names.entry(name.to_owned()).or_insert_with(look_up).as_ref()?;
         Some(GainLine {
             skill: skill.to_string(),
-            label: Some(vocabulary.label(skill).to_owned()),
+            label: Some(vocabulary.display_name(skill).into_owned()),
             level,
             guessed: false,
         })
@@ -468,6 +502,9 @@ fn guessed(
     let end = text.match_indices(' ').nth(OPENING_WORDS).map_or(text.len(), |(at, _)| at);
     let mut found = extract(&text[..end], Genre::Course, linker, vocabulary).skills;
     found.retain(|one| !subject::is_delivery(&one.words, title));
+    // A course that mentions a licence may only prepare for it.
+    let own = certificates::of_course(title);
+    found.retain(|one| !licence::is_exact(&one.skill) || Some(&one.skill) == own.as_ref());
     // `Evening class B` names no subject, so its description alone tells.
     let is_untitled = !names_subject(title);
     let is_main = |Proposal { skill, words, .. }: &Proposal| {
@@ -484,7 +521,6 @@ fn guessed(
             || Embedding::of_text(title).cosine(&Embedding::of_concept(skill, vocabulary)) >= NEAR_TITLE;
         is_about(title, skill, vocabulary)
             || is_brief
-                && !licence::is_exact(skill)
                 && (is_untitled || is_abbreviated || title.split(' ').any(qualifies) || is_tool || is_near())
     };
     let (main, side): (Vec<Proposal>, Vec<Proposal>) = found.into_iter().partition(is_main);

@@ -156,9 +156,13 @@ impl OfferLine {
             let skill = skill_named(&line.skill, vocabulary).map_err(|e| e.message)?;
             Ok(Gain { skill: known_as(skill, vocabulary), level: line.level })
         };
+        let mut gains: Vec<Gain> = self.gains.iter().map(gain).collect::<Result<_, String>>()?;
+        if gains.is_empty() {
+            gains.extend(Gain::of_title(&self.title));
+        }
         let draft = OfferDraft {
             title: self.title.clone(),
-            gains: self.gains.iter().map(gain).collect::<Result<_, String>>()?,
+            gains,
             needs: self
                 .needs
                 .iter()
@@ -188,7 +192,12 @@ impl Offered {
     }
 }
 
-/// The offers as input to a path: each also gains what its skills stand in for.
+/// The offers as input to a path: each also gains its title, and what its skills stand in for.
 pub(crate) fn courses_of(offers: &[Offered], vocabulary: &Vocabulary) -> Vec<Course> {
-    offers.iter().enumerate().map(|(at, offer)| offer.course(at).with_substitutes(vocabulary)).collect()
+    let course = |(at, offered): (usize, &Offered)| {
+        let mut course = offered.course(at);
+        course.gains.extend(offered.offer.certificate());
+        course.with_substitutes(vocabulary)
+    };
+    offers.iter().enumerate().map(course).collect()
 }

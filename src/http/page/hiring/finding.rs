@@ -12,7 +12,7 @@ use knackmesh_protocol::{
     growth::Need,
     limits::{PAGE_SEARCHES_MAX, TITLE_BYTES_MAX},
     place::Within,
-    skill::{Level, SkillId, Tier},
+    skill::{Level, Tier},
     titles,
     vocabulary::licence,
 };
@@ -214,31 +214,22 @@ fn read_names(
 ) -> Result<Vec<String>, String> {
     let mut names = Vec::new();
     for (text, level) in typed {
-        // The name of a skill may hold a comma.
-        match text.contains(',') && labels.resolve(text, Wanted::Either).is_ok() {
-            true => names.push((text.as_str(), *level)),
-            false => names.extend(
-                text.split([',', ';'])
-                    .map(str::trim)
-                    .filter(|name| !name.is_empty())
-                    .map(|name| (name, *level)),
-            ),
-        }
+        let parts = match text.contains(',') && labels.resolve(text, Wanted::Either).is_ok() {
+            true => vec![text.clone()],
+            false => labels.requirement_names(text, Wanted::Either),
+        };
+        names.extend(parts.into_iter().map(|name| (name, *level)));
     }
     if names.len() > NAMES_MAX || (names.is_empty() && !typed.is_empty()) {
         return Err(language.with("find-names-count", [("most", NAMES_MAX.into())]));
     }
     let (mut unknown, mut occupations) = (Vec::new(), Vec::new());
     for (name, level) in &names {
-        if let Some(id) = certificate(labels, name) {
-            find.advert.required.retain(|known| *known.skill() != id);
-            find.advert.required.push(Advert::need(id));
-            continue;
-        }
-        match labels.resolve(name, Wanted::Either) {
+        match labels.requirement(name, Wanted::Either) {
             Ok(Picked { id, is_occupation: true, .. }) => occupations.push(id),
             Ok(Picked { id, .. }) => {
-                let need = Need::new(id.clone(), Vec::new(), *level, Tier::Claimed)
+                let level = if licence::is_exact(&id) { Level::MIN } else { *level };
+                let need = Need::new(id.clone(), Vec::new(), level, Tier::Claimed)
                     .unwrap_or_else(|_| Advert::need(id));
                 find.advert.required.retain(|known| known.skill() != need.skill());
                 find.advert.preferred.retain(|known| known.skill() != need.skill());
@@ -249,7 +240,7 @@ fn read_names(
             {
                 Some(Some((id, _))) => occupations.push(id),
                 _ => {
-                    find.words.push((*name).to_owned());
+                    find.words.push(name.clone());
                     unknown.push(sentence);
                 }
             },
@@ -264,16 +255,6 @@ fn read_names(
         find.advert.title = sentence(first);
     }
     Ok(unknown)
-}
-
-/// The certificate that a name means: one with a word such as "certificate", or one with a capital letter in quotation marks.
-fn certificate(labels: Labels<'_>, name: &str) -> Option<SkillId> {
-    let title = name.trim_matches(['"', '“', '”', '„']);
-    let is_title = match title == name {
-        true => licence::is_credential_name(title) && labels.resolve(title, Wanted::Either).is_err(),
-        false => title.contains(char::is_uppercase) && labels.resolve(title, Wanted::Skill).is_err(),
-    };
-    licence::credential_id(title).filter(|_| is_title)
 }
 
 /// Saves a search as a job.

@@ -45,11 +45,17 @@ pub(super) fn read(form: &mut Form, field: &str, labels: Labels<'_>, former: &[N
                 Err(sentence) => form.fault(field, sentence),
             }
         } else {
-            form.sent.set(field, line);
-            needs.extend(labels.read_all(form, field, Wanted::Skill).into_iter().map(|one| Need::of(one.id)));
+            for name in labels.requirement_names(line, Wanted::Skill) {
+                match labels.requirement(&name, Wanted::Skill) {
+                    Ok(one) => needs.push(Need::of(one.id)),
+                    Err(sentence) => {
+                        form.fault(field, sentence);
+                        break;
+                    }
+                }
+            }
         }
     }
-    form.sent.set(field, typed);
     let mut distinct: Vec<Need> = Vec::new();
     for need in needs {
         if distinct.iter().all(|known| known.any_of() != need.any_of()) {
@@ -61,7 +67,7 @@ pub(super) fn read(form: &mut Form, field: &str, labels: Labels<'_>, former: &[N
 
 fn alternatives(language: Language, labels: Labels<'_>, names: &[&str]) -> Result<Need, String> {
     let too_many = || language.with("hire-alternatives-count", [("most", NEED_SKILLS_MAX.into())]);
-    let picked = names.iter().map(|name| labels.resolve(name, Wanted::Skill).map(|one| one.id));
+    let picked = names.iter().map(|name| labels.requirement(name, Wanted::Skill).map(|one| one.id));
     let mut skills = picked.collect::<Result<Vec<_>, _>>()?;
     Need::new(skills.remove(0), skills, Level::MIN, Tier::Claimed).map_err(|_| too_many())
 }

@@ -1,7 +1,10 @@
 //! A field for the name of a skill or an occupation: what a typed name means, and what is offered for a part of one.
 
 use knackmesh_protocol::{
-    extraction,
+    extraction::{
+        self,
+        certificates::{self, Sign},
+    },
     skill::SkillId,
     text::shown,
     titles,
@@ -144,6 +147,31 @@ impl Labels<'_> {
             false => language.with("pick-close", [("names", close.join("; ").into())]),
         };
         Err(format!("{} {advice}", language.with(message, [("name", name.into())])))
+    }
+
+    /// The same for a requirement, which may also be a certificate's title.
+    pub(crate) fn requirement(&self, typed: &str, wanted: Wanted) -> Result<Picked, String> {
+        let name = certificates::unquoted(typed);
+        let usual = self.resolve(name, wanted);
+        if usual.as_ref().is_ok_and(|one| !one.is_occupation || name == typed.trim()) {
+            return usual;
+        }
+        let title = certificates::read(typed, self.vocabulary);
+        let title = title.filter(|title| wanted == Wanted::Skill || title.sign < Sign::Capitals);
+        title.map_or(usual, |title| Ok(self.picked(title.id)))
+    }
+
+    /// The names in a typed list of requirements. The name of a skill may hold commas.
+    pub(crate) fn requirement_names(&self, typed: &str, wanted: Wanted) -> Vec<String> {
+        let (parts, mut names) = (certificates::split(typed), Vec::new());
+        let mut rest = parts.as_slice();
+        while !rest.is_empty() {
+            let is_name = |count: &usize| self.exact(&rest[..*count].join(", "), wanted).is_some();
+            let count = (2..=rest.len().min(COMMAS_MAX + 1)).rfind(is_name).unwrap_or(1);
+            names.push(rest[..count].join(", "));
+            rest = &rest[count..];
+        }
+        names
     }
 
     /// Names for what has been typed so far, each with what else it is called.

@@ -38,5 +38,5 @@ methods! {
     GetPresented "inquiry.presented" { inquiry: u64 } -> Vec<String> => |home, p| home.presented_texts(p.inquiry);
     /// Asks for the texts of the published proofs of those credentials.
     GetPublishedBeside "inquiry.published_beside" { inquiry: u64 } -> Vec<String> where Computer
-        => |home, p| home.published_beside(p.inquiry).map(|all| all.iter().map(|one| one.text().to_owned()).collect());
+        => |home, p| home.published_beside(p.inquiry).map(|all| all.iter().map(|one| one.text().to_owned()).collect::<Vec<_>>());
 }

@@ -56,7 +56,9 @@ impl CourseCertificate {
     /// A certificate states one level, so it is the lowest that the course promises.
     fn of(offer: &Offer) -> CourseCertificate {
         let name = |id: &SkillId| {
-            licence::credential_name(id).map_or_else(|| id.to_string(), |name| format!("credential:{name}"))
+            let is_own = licence::slug_id(offer.title()).as_ref() == Some(id);
+            let title = if is_own { Some(shown(offer.title())) } else { licence::credential_name(id) };
+            title.map_or_else(|| id.to_string(), |name| format!("credential:{name}"))
         };
         let levels = offer.gains().iter().filter(|gain| has_levels(&gain.skill)).map(|gain| gain.level);
         CourseCertificate {

@@ -3,6 +3,7 @@
 use std::cmp::Reverse;
 
 use knackmesh_protocol::{
+    extraction::certificates,
     growth::Need,
     key::Did,
     limits::{NOTICE_TEXT_BYTES_MAX, TEAM_GAINS_MAX, TEAM_ISSUERS_MAX, TEAM_NEEDS_MAX, TEAM_SEATS_MAX},
@@ -222,7 +223,7 @@ fn read(site: &Site, form: &mut Form) -> Option<Proposal> {
     }
     let mut seats: Vec<SeatDraft> = Vec::new();
     for fields in &filled {
-        let seat = read_position(Labels::new(site, language), form, fields);
+        let seat = read_position(site, form, fields);
         if !seat.name.is_empty() && seats.iter().any(|other| other.is_called(&seat.name)) {
             form.fault(&fields.name, language.say("project-fault-name"));
         }
@@ -237,12 +238,16 @@ fn read(site: &Site, form: &mut Form) -> Option<Proposal> {
     proposal.map_err(|refusal| form.error("", &refusal.into())).ok()
 }
 
-fn read_position(labels: Labels<'_>, form: &mut Form, fields: &Fields) -> SeatDraft {
+fn read_position(site: &Site, form: &mut Form, fields: &Fields) -> SeatDraft {
+    let (labels, vocabulary) = (Labels::new(site, form.language), site.vocabulary());
     let (language, name) = (form.language, short_text(form, &fields.name));
     let titles = form.sent.get(&fields.certificates).to_owned();
     let mut needs: Vec<Need> = Vec::new();
     for title in titles.split(';').filter(|title| !title.trim().is_empty()) {
-        match licence::credential_id(title.trim()) {
+        match certificates::read(title, vocabulary)
+            .map(|read| read.id)
+            .or_else(|| licence::credential_id(title))
+        {
             Some(id) => needs.extend(proposal::need_of(id, Level::MIN)),
             None => form.fault(&fields.certificates, language.say("project-fault-certificate")),
         }
