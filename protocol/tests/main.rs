@@ -2,6 +2,7 @@
 
 #![allow(clippy::unwrap_used)]
 
+mod certificate_titles;
 mod copies;
 mod drafts;
 mod extraction;

@@ -5,10 +5,12 @@
 
 mod browser;
 mod hiring;
+mod licensing;
 mod mail;
 mod names;
 mod phone;
 mod roll;
+mod titles;
 
 use std::{fs, time::Duration};
 

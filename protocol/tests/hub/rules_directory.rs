@@ -1,6 +1,7 @@
 //! A hub's directory, its queues, and the operator's rulings.
 
 use knackmesh_protocol::{
+    credential::{TrustEntry, TrustList},
     hub::{
         HubAddress,
         cases::{Decisions, Ground, LicenceCheck, Outcome, Report, Reported, Submission},
@@ -15,6 +16,7 @@ use knackmesh_protocol::{
     limits::{CASES_OPEN_MAX, CASES_PER_DAY, LICENCE_CHECK_TTL_MS, MESSAGE_BYTES_MAX, REASON_BYTES_MAX},
     notice::NoticeItem,
     signed::Signed,
+    vocabulary::licence,
     wire,
 };
 use proptest::{prelude::*, test_runner::RngSeed};
@@ -233,6 +235,40 @@ fn a_licence_check_is_a_members_and_leaves_with_its_withdrawal_or_its_time() {
     assert_eq!(kept(&bench), [None, Some(message(2))]);
     bench.wait(LICENCE_CHECK_TTL_MS + 1);
     assert_eq!((kept(&bench), bench.decided(&key(NURSE)).open), ([None, None], vec![]));
+}
+
+#[test]
+fn a_statutory_licence_counts_only_while_its_issuer_is_confirmed_and_named() {
+    let (mut bench, school) = (Bench::new(), key(ROOT).did());
+    let counts = |bench: &mut Bench| {
+        let list = bench.signed_directory(&hub_key()).body().recognised();
+        ["first-aid", "forklift", "rn"]
+            .map(|id| list.get(&school).is_some_and(|one| one.covers(&licence::uri(id))))
+    };
+    let authorise = |id| Measure::Authorise(school.clone(), vec![licence::uri(id)]);
+    bench.rule(Measure::Confirm(school.clone(), Named { kind: Kind::School, ..hospital() })).unwrap();
+    assert_eq!(counts(&mut bench), [true, false, false]);
+    assert_eq!(bench.rule(authorise("first-aid")), Err(Objection::Illegal));
+    bench.hub.keep_endings(&mut bench.storage, bench.now).unwrap();
+    let (backup, made) = (bench.storage.clone(), bench.now);
+    bench.wait(DAY_MS);
+    let named = bench.rule(authorise("forklift")).unwrap();
+    assert_eq!(counts(&mut bench), [true, true, false]);
+
+    let log = EndingLog::parse(&bench.hub.unlogged(&bench.storage, bench.now, 1000).unwrap().unwrap().text);
+    let mut restored = Bench::new();
+    (restored.storage, restored.now) = (backup, bench.now);
+    assert!(restored.hub.restore(&mut restored.storage, restored.now, made, Some(&log)).unwrap());
+    assert_eq!(counts(&mut restored), [true, true, false]);
+
+    let barred = bench.rule(Measure::Bar(school.clone())).unwrap();
+    assert_eq!(counts(&mut bench), [false; 3]);
+    bench.undo(&barred).unwrap();
+    bench.undo(&named).unwrap();
+    let mut own = TrustList::default();
+    own.add(school.clone(), TrustEntry::default()).unwrap();
+    assert!(bench.hub.set_issuers(&mut bench.storage, bench.now, &own).unwrap());
+    assert_eq!(counts(&mut bench), [true, false, false], "the operator's unscoped entry names no licence");
 }
 
 #[test]

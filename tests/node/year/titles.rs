@@ -1,0 +1,91 @@
+//! A certificate's title means the same in an advert, the job form, a search, a course and a path.
+
+use std::fs;
+
+use serde_json::{Value, json};
+
+use super::{Association, RECRUITER, TEACHER, WORK, browser::Browser};
+use crate::harness::Knack;
+
+const SECURITY: &str = "Cloud Security Certification";
+const LEAD: &str = "Senior Project Lead";
+const ADVERT: &str = "Cloud migration lead\nLocation: Leeds, United Kingdom\n\nRequirements:\n\
+    - Cloud Security Certification\n- \"Senior Project Lead\" credential\n";
+const COURSES: &str = "Course title,Price,Duration\n\
+    Preparing for your Registered Nurse licence (NCLEX-RN review),90 USD,2 days\n\
+    CDL Permit Test Prep,30 USD,1 day\nPMP exam preparation,50 USD,1 day\nForklift Licence,80 USD,1 day\n\
+    Cloud Security Certification,400 USD,5 days\n";
+
+#[track_caller]
+fn sees_times(page: &Browser, words: &str, times: usize) {
+    assert_eq!(page.text().matches(words).count(), times, "`{words}` in {}", page.text());
+}
+
+#[test]
+#[virtual_time]
+fn the_holders_of_two_advertised_titles_are_verified_close_matches() {
+    let (guild, mut console) = Association::found();
+    let mut desk = guild.open_workspace(&mut console, "Sample Works", RECRUITER, false);
+    guild.open_workspace(&mut console, "Sample College", TEACHER, true);
+    let [ada, ben, cook] = ["ada", "ben", "cook"].map(|name| guild.computer(name, &[]));
+    ada.json(&["profile", "--town", "Leeds, GB"]);
+    ben.json(&["profile", "--town", "Leeds, GB", "--claim", "accountant"]);
+    cook.json(&["profile", "--town", "Leeds, GB", "--claim", "cook"]);
+    cook.json(&["publish"]);
+    guild.certify("Sample College", &ada, &["--achievement", SECURITY, "--skill", "rust", "--level", "2"]);
+    guild.certify("Sample College", &ben, &["--achievement", SECURITY]);
+    for holder in [&ada, &ben] {
+        guild.certify("Sample College", holder, &["--achievement", LEAD]);
+    }
+    let both_match = || {
+        let page = guild.run_at("Sample Works", &["job", "candidates", "1"]).ok().json();
+        let row = |one: &Value| {
+            let required = one["profile"]["required"].as_array().expect("requirements").iter();
+            json!([
+                one["profile"]["band"],
+                Vec::from_iter(required.map(|fit| &fit["met_by"]["proof"]["state"]))
+            ])
+        };
+        let rows = Vec::from_iter(page["candidates"].as_array().expect("candidates").iter().map(row));
+        assert_eq!(rows, vec![json!(["close", ["verified", "verified"]]); 2], "{page:#}");
+    };
+
+    desk.go(&format!("{WORK}/hire/new")).fill("Job advert", ADVERT).press("Read the advert");
+    sees_times(desk.press("Save and find matches"), "Close match", 2);
+    both_match();
+
+    for form in ["{}", "\"{}\"", "credential:{}"] {
+        desk.follow("Edit").fill("Required skills", "rust").press("Save");
+        let typed = [SECURITY, LEAD].map(|title| form.replace("{}", title)).join("\n");
+        desk.follow("Edit").fill("Required skills", &typed).press("Save");
+        both_match();
+    }
+
+    desk.follow("Search").fill("Job title or skills", &format!("{SECURITY:?} and {LEAD:?}"));
+    desk.press("Search").sees("2 people");
+    let report = guild.run_at("Sample Works", &["query", &format!("{SECURITY:?} AND {LEAD:?}")]).ok().json();
+    let bands = report["results"].as_array().expect("results").iter().map(|row| &row["closeness"]["band"]);
+    assert_eq!(Vec::from_iter(bands), ["close"; 2]);
+}
+
+#[test]
+#[virtual_time]
+fn a_course_gives_its_title_and_no_guessed_licence() {
+    let home = Knack::new("cook");
+    let (courses, job) = (home.file("courses.csv"), home.file("job.json"));
+    fs::write(&courses, COURSES).expect("written");
+    let drafts = home.json(&["course", "new", "--from", &courses]).to_string();
+    assert!(!drafts.contains("urn:knackmesh:licence:"), "{drafts}");
+    for (need, course) in [
+        ("RN", None),
+        ("forklift licence", None),
+        (SECURITY, Some(SECURITY)),
+        ("credential:CDL Permit Test Prep", Some("CDL Permit Test Prep")),
+    ] {
+        fs::write(&job, json!({"title": "Core team", "must": [{"skill": need}]}).to_string())
+            .expect("written");
+        let path = home.json(&["job", "path", &job, "--as", "cook", "--offers", &courses, "--confirm"]);
+        assert_eq!(path["steps"][0]["title"].as_str(), course, "{path:#}");
+        assert_eq!(path["requirements_after"]["met"], usize::from(course.is_some()), "{path:#}");
+    }
+}
