@@ -58,7 +58,7 @@ pub(super) fn parse(text: String, sealed: &Map<String, Value>) -> Result<Credent
     })
 }
 
-fn is_one(document: &Map<String, Value>) -> bool {
+pub(super) fn is_one(document: &Map<String, Value>) -> bool {
     has_type(document, "EuropeanDigitalCredential")
 }
 
@@ -181,6 +181,18 @@ mod tests {
             (late.untampered, late.unexpired, late.trusted_issuer),
             (Check::Pass, Check::Fail, Check::NotChecked)
         );
+    }
+
+    #[test]
+    fn it_is_reissued_with_its_title_and_skills() {
+        let sealed = Credential::parse(&sealed("2024-06-01T00:00:00Z")).unwrap();
+        let original = super::super::reissue::Original::of_credential(&sealed).unwrap();
+        let did = crate::key::SecretKey::from_seed([2; 32]).did();
+        let mut document = original.document(&did, &[7; 16], "2026-01-01T00:00:00Z".parse().unwrap());
+        document.insert("issuer".into(), json!(did));
+        super::super::meaning::check(&document).unwrap();
+        let again = Credential::from_value(document.into()).unwrap();
+        assert_eq!((again.title(), &again.skills()[0].skill), (sealed.title(), &sealed.skills()[0].skill));
     }
 
     proptest! {

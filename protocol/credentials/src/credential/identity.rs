@@ -27,15 +27,23 @@ pub enum Recipience {
 /// The addresses that a credential names as its subject's, at most [`ALIGNMENTS_MAX`].
 pub fn recipients(credential: &Credential) -> Vec<Recipient> {
     let subject = items(credential.statements().get("credentialSubject")).first();
-    let mail = subject.and_then(|subject| subject.get("id")?.as_str()?.strip_prefix("mailto:"));
-    let mail = mail.map(|address| Recipient {
-        kind: RecipientKind::Email,
-        identity: address.to_owned(),
-        hashed: false,
-        salt: String::new(),
-    });
+    let mail = subject.and_then(mailto);
     let stated = items(subject.and_then(|subject| subject.get("identifier")));
     mail.into_iter().chain(stated.iter().filter_map(read)).take(ALIGNMENTS_MAX).collect()
+}
+
+/// The e-mail addresses of a European Digital Credential's subject, at most [`ALIGNMENTS_MAX`].
+#[doc(hidden)]
+pub fn contact_points(credential: &Credential) -> Vec<Recipient> {
+    let subject = items(credential.statements().get("credentialSubject")).first();
+    let points = items(subject.and_then(|subject| subject.get("contactPoint")));
+    let mailboxes = points.iter().flat_map(|point| items(point.get("emailAddress")));
+    mailboxes.filter_map(mailto).take(ALIGNMENTS_MAX).collect()
+}
+
+fn mailto(node: &Value) -> Option<Recipient> {
+    let identity = node.get("id")?.as_str()?.strip_prefix("mailto:")?.to_owned();
+    Some(Recipient { kind: RecipientKind::Email, identity, hashed: false, salt: String::new() })
 }
 
 /// Whether one of `recipients` is who is known by `address`, an e-mail address.
@@ -93,6 +101,13 @@ mod tests {
 
     fn hash(text: &str) -> String {
         crate::wire::hex(&Sha256::digest(text))
+    }
+
+    #[test]
+    fn a_european_credential_names_its_subjects_mailbox() {
+        let one = credential(json!({"contactPoint": [7, {"emailAddress": {"id": "mailto:Ada@a.example"}}]}));
+        assert_eq!(compare(&contact_points(&one), "ada@a.example"), Ok(Recipience::Matches));
+        assert_eq!(compare(&contact_points(&one), "bob@a.example"), Ok(Recipience::Differs));
     }
 
     #[test]

@@ -56,7 +56,8 @@ impl Original {
         let subject = items(document.get("credentialSubject")).first().and_then(Value::as_object);
         // An SD-JWT VC has its subject's claims at the top.
         let subject = subject.unwrap_or(document);
-        let stated = items(subject.get("achievement")).first()?.as_object()?;
+        let european = super::european::is_one(document).then(|| european_achievement(credential));
+        let stated = items(subject.get("achievement")).first().or(european.as_ref())?.as_object()?;
         let member = |name: &&str| Some(((*name).to_owned(), stated.get(*name)?.clone()));
         let mut achievement: Map<String, Value> = ACHIEVEMENT.iter().filter_map(member).collect();
         let name = credential.name().unwrap_or_default();
@@ -138,6 +139,11 @@ impl Original {
         document
     }
 
+    /// When it expires.
+    pub fn valid_until(&self) -> Option<Timestamp> {
+        self.valid_until
+    }
+
     /// Who awarded it, fit to be shown.
     pub fn issuer(&self) -> &str {
         &self.issuer
@@ -147,6 +153,21 @@ impl Original {
     pub fn name(&self) -> &str {
         &self.name
     }
+}
+
+/// The achievement of a European Digital Credential, aligned with the ESCO skills of its learning outcomes.
+fn european_achievement(credential: &Credential) -> Value {
+    // The model's own ids are local to one document.
+    let digest = Sha256::digest(format!("{}\n{}", credential.issuer(), credential.title()));
+    let mut achievement = json!({"id": urn(&std::array::from_fn(|at| digest[at]), "achievement")});
+    let skills = credential.skills();
+    if !skills.is_empty() {
+        achievement["alignment"] = skills
+            .iter()
+            .map(|one| json!({"type": ["Alignment"], "targetUrl": one.skill, "targetName": one.name}))
+            .collect();
+    }
+    achievement
 }
 
 /// Adds what an achievement must have.
