@@ -24,11 +24,12 @@ use crate::{
 /// Authentic credentials about your DID are stored, each credential of a bundle separately. Importing publishes
 /// nothing, and contacts no server without --fetch or a configured language model.
 /// A badge that is bound to an e-mail address (give it with
-/// --email) or to nobody is stored with a label, and backs no claim. From a CV only occupations, licences and skills
+/// --email) or to nobody adds its title as self-declared, until `knack hub confirm-licence` has it confirmed.
+/// From a CV only occupations, licences and skills
 /// are taken, and only after you confirm them; its job titles and keywords are offered. A photo or a scan of a certificate on paper becomes the draft of a
 /// self-declared claim; that needs the program `tesseract`.
 ///
-/// In place of files, give a collection code, the link that an issuer sent for a wallet (OpenID4VCI), or the saved
+/// In place of files, give a badge's https address, a collection code, the link that an issuer sent for a wallet (OpenID4VCI), or the saved
 /// e-mail (.eml) that has one. Each contacts the issuer.
 #[derive(Debug, clap::Args)]
 #[command(after_help = "\
@@ -146,6 +147,16 @@ fn print_imported(imported: &Imported, screen: &Screen) {
     print_checks(&credential.checks, screen);
     if !dropped.is_empty() {
         data!("  {WEAK}not stored: {}{WEAK:#}", dropped.join(", "));
+    }
+    if imported.is_foreign() {
+        let title = credential.checks.credential.replace('\'', r"'\''");
+        data!("  your association can confirm its title: knack hub confirm-licence '{title}' --name NAME");
+        if !credential.skills.is_empty() {
+            data!("  it states skills; claim those that you have, with your level:");
+            credential.skills.iter().for_each(|one| {
+                data!("    {}", command(one.skill.as_str(), &one.skill, None) + "  # " + &shown(&one.label))
+            });
+        }
     }
     if !suggestions.is_empty() {
         data!("  its text mentions skills; claim those that you have, with your level:");

@@ -487,10 +487,19 @@ pub fn proof_lines<'a>(proofs: impl Iterator<Item = (&'a ClaimProof, &'a str)>) 
     // `knack trust add` needs the whole DID.
     let who = |proof: &ClaimProof| match proof.state {
         Verification::UnknownIssuer => shown(proof.issuer.as_str()),
-        _ => proof.issuer_label(),
+        _ => match &proof.awarded_by {
+            Some(issuer) => format!("{} (issued by {issuer})", proof.issuer_label()),
+            None => proof.issuer_label(),
+        },
     };
     let mut groups = std::collections::BTreeMap::<_, Vec<&str>>::new();
-    proofs.for_each(|(proof, label)| groups.entry((proof.state, who(proof))).or_default().push(label));
+    let proofs = Vec::from_iter(proofs);
+    let badges = || proofs.iter().filter(|(one, _)| one.awarded_by.is_some()).map(|(one, _)| &one.skill);
+    for (proof, label) in &proofs {
+        if !crate::api::hub::confirmations::origin::is_of_any(&proof.skill, badges()) {
+            groups.entry((proof.state, who(proof))).or_default().push(label);
+        }
+    }
     let line = |((state, who), labels): ((Verification, String), Vec<&str>)| {
         let verdict = match state {
             Verification::Verified => format!("{GOOD}verified by {who}{GOOD:#}"),

@@ -1,6 +1,7 @@
 //! `knack trust`.
 
 mod anchors;
+mod badges;
 mod witnesses;
 
 use std::{path::PathBuf, process::ExitCode};
@@ -14,6 +15,7 @@ use knackmesh_protocol::{
     vocabulary::{Vocabulary, licence},
 };
 
+use self::badges::Named;
 use super::{
     Outcome, Screen, client,
     issue::{Token, formats, is_token, printed},
@@ -70,9 +72,9 @@ Examples:
   knack trust add did:web:diploma-mill.example --distrust
   knack trust remove did:key:z6Mk... && knack trust add did:key:z6Mk...")]
     Add {
-        /// The issuer
-        #[arg(value_name = "DID", value_parser = sound_did)]
-        issuer: Did,
+        /// The issuer: its DID, the URL of a badge issuer's profile, or https://HOST for all badge issuers there
+        #[arg(value_name = "DID|URL", value_parser = |text: &str| Named::read(text, sound_did))]
+        issuer: Named,
         /// Your name for the issuer
         #[arg(long, value_name = "NAME")]
         name: Option<String>,
@@ -90,8 +92,9 @@ Examples:
   knack trust remove --from did:web:chamber.example")]
     Remove {
         /// The issuer
-        #[arg(value_name = "DID", required_unless_present = "from", conflicts_with = "from")]
-        issuer: Option<Did>,
+        #[arg(value_name = "DID|URL", required_unless_present = "from", conflicts_with = "from")]
+        #[arg(value_parser = |text: &str| Named::read(text, str::parse::<Did>))]
+        issuer: Option<Named>,
         /// Stop following this signer's list, and remove its entries
         #[arg(long, value_name = "DID")]
         from: Option<Did>,
@@ -148,11 +151,14 @@ Examples:
 impl Args {
     pub async fn run(self, home: &Home, screen: &Screen) -> Outcome {
         let added = match &self.action {
-            Action::Add { issuer, distrust: true, .. } => Some(issuer.clone()),
+            Action::Add { issuer: Named::Did(issuer), distrust: true, .. } => Some(issuer.clone()),
             _ => None,
         };
         let report = match self.action {
-            Action::Add { issuer, name, skill, distrust } => {
+            Action::Add { issuer: Named::Url(url), name, skill, distrust } => {
+                return badges::add(&url, name, distrust || !skill.is_empty(), home, screen).await;
+            }
+            Action::Add { issuer: Named::Did(issuer), name, skill, distrust } => {
                 client(home)
                     .trust()
                     .add(
@@ -161,7 +167,7 @@ impl Args {
                     )
                     .await?
             }
-            Action::Remove { issuer: Some(issuer), .. } => client(home).trust().remove(issuer).await?,
+            Action::Remove { issuer: Some(issuer), .. } => badges::remove(issuer, home).await?,
             Action::Remove { from: Some(keeper), .. } => client(home).trust().unfollow(keeper).await?,
             Action::Remove { .. } => {
                 return Err(Error::new(
@@ -187,7 +193,13 @@ impl Args {
                 .await;
             }
         };
-        screen.show(&report.entries, || print(&report, screen));
+        let accepted = client(home).trust().badge_issuers().await?;
+        screen.show(&report.entries, || {
+            if accepted.is_empty() || !report.entries.is_empty() {
+                print(&report, screen);
+            }
+            accepted.iter().for_each(badges::print);
+        });
         for list in &report.followed {
             let keeper = &list.keeper;
             if let Some(until) = list.until.filter(|_| !list.current) {

@@ -12,7 +12,7 @@ use knackmesh_protocol::{
     },
     id::{Id, NodeId},
     key::{PublicKey, SecretKey},
-    limits::DIRECTORY_PARTNERS_MAX,
+    limits::{CONFIRMATION_WARNING_MS, DIRECTORY_PARTNERS_MAX},
     skill::SkillId,
     time::Timestamp,
     vocabulary::licence,
@@ -333,6 +333,8 @@ impl Associations<'_> {
     }
 
     /// Seals a licence's name, number and photo or badge to the association's workspace. Returns the association's name.
+    ///
+    /// Without a number or a file, it sends the wallet's badge of that title.
     pub async fn ask_for_check(
         &self,
         licence: SkillId,
@@ -345,6 +347,17 @@ impl Associations<'_> {
         let (document, is_read) = match badge {
             Some(badge) => (badge.text.into_bytes(), true),
             None if picture::is_picture(file) => (picture::photo(file).map_err(unreadable_picture)?, true),
+            None if file.is_empty() && number.trim().is_empty() => {
+                let held =
+                    self.client.wallet().held_badges().await?.into_iter().filter(|one| one.claim == licence);
+                let longest = held.max_by_key(|one| (one.until.is_none(), one.until));
+                match longest {
+                    Some(badge) => {
+                        (self.client.wallet().export(&badge.id.to_string()).await?.into_bytes(), true)
+                    }
+                    None => (Vec::new(), false),
+                }
+            }
             None => (Vec::new(), file.is_empty()),
         };
         let check = LicenceCheck::new(
@@ -396,6 +409,20 @@ impl Associations<'_> {
             all.extend(known.checks.iter().map(|check| (check.clone(), state(check))));
         }
         Ok(all)
+    }
+
+    /// The confirmed licences that end within a month, or have ended within one, and that nothing in the wallet outlasts.
+    pub async fn expiring(&self) -> Result<Vec<(SkillId, Timestamp)>, Error> {
+        let mut checks = self.checks().await?;
+        checks.retain(|(_, state)| *state != CheckState::Waiting);
+        let rows = if checks.is_empty() { Vec::new() } else { self.client.wallet().credentials().await? };
+        let end = |(check, _): (OwnCheck, CheckState)| {
+            let proofs = rows.iter().filter(|row| row.skills.iter().any(|one| one.skill == check.licence));
+            let until = proofs.map(|row| row.valid_until).max_by_key(|until| (until.is_none(), *until))??;
+            (until.unix_ms().abs_diff(now().unix_ms()) <= CONFIRMATION_WARNING_MS)
+                .then_some((check.licence, until))
+        };
+        Ok(checks.into_iter().filter_map(end).collect())
     }
 
     /// Has the hub delete a check with its document.

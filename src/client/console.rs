@@ -1,5 +1,7 @@
 //! What a hub's operator does, in the console or by command: rulings, invitations, members, partners and the site.
 
+mod badges;
+mod confirmations;
 mod licences;
 pub mod roll;
 mod site;
@@ -29,6 +31,7 @@ use serde_json::{Value, json};
 use tracing::{debug, warn};
 
 pub use self::{
+    badges::{BadgeCheck, Obstacle},
     licences::{LicenceFile, Method},
     site::check_colour,
 };
@@ -302,7 +305,7 @@ impl Console<'_> {
         self.rule(measure, reason, subject, None, None).await
     }
 
-    async fn record(&self, action: &str, subject: &str) -> Result<(), Error> {
+    pub(crate) async fn record(&self, action: &str, subject: &str) -> Result<(), Error> {
         self.rule(Measure::Record(action.to_owned()), "", subject, None, None).await.map(drop)
     }
 

@@ -66,10 +66,15 @@ impl Team<'_> {
     ) -> Result<ContractReport, Error> {
         let trusted = self.client.trust().list().await?;
         let text = input.source(on_note)?;
-        self.propose(crate::readers::contract::parse(
+        let badges = crate::readers::contract::BadgeIssuers {
+            accepted: self.client.trust().badge_issuers().await?,
+            checkers: self.client.call_if_known(&crate::api::hub::confirmations::ListCheckers {}).await?,
+        };
+        self.propose(crate::readers::contract::parse_with(
             &text,
             &input.name,
             &trusted.entries,
+            &badges,
             now(),
             vocabulary,
         )?)

@@ -1,6 +1,7 @@
 //! The trust list, and verifying credentials against it.
 
 mod anchors;
+mod badge_issuers;
 pub(crate) mod own;
 mod verification;
 

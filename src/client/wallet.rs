@@ -1,5 +1,6 @@
 //! The holder's credentials and profile.
 
+mod badges;
 mod circumstances;
 pub mod claims;
 mod copies;

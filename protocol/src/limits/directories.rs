@@ -35,6 +35,14 @@ limits! {
     LICENCE_CHECKS_OWN_MAX: usize = 5;
     /// How long a licence check waits for a decision before its document is deleted.
     LICENCE_CHECK_TTL_MS: u64 = 1_209_600_000;
+    /// For how long before a licence check lapses the operator is reminded daily.
+    LICENCE_CHECK_REMINDER_MS: u64 = 259_200_000;
+    /// How long before a confirmation ends its holder is warned.
+    CONFIRMATION_WARNING_MS: u64 = 2_592_000_000;
+    /// For how long a confirmed badge may be unverifiable before its confirmation is revoked.
+    BADGE_OUTAGE_MAX_MS: u64 = 2_592_000_000;
+    /// Issuers of other systems' badges that a home accepts.
+    BADGE_ISSUERS_MAX: usize = 1000;
     /// The photo or badge in a licence check.
     LICENCE_DOCUMENT_BYTES_MAX: usize = 960 * 1024;
     /// How long a hub keeps a closed case, and a decision for the party that it concerns.

@@ -89,6 +89,7 @@ impl Directory {
                 }
             }
         });
+        warn_of_expiry(&knack, screen).await;
         if let Some(last) =
             all.iter().flat_map(|(_, known)| known.unread()).map(|one| one.at).max().filter(|_| !screen.json)
         {
@@ -99,11 +100,25 @@ impl Directory {
 }
 
 fn label(id: &SkillId) -> String {
-    licence::get(id).map_or_else(|| id.to_string(), |known| known.label.clone())
+    licence::get(id).map_or_else(
+        || licence::credential_name(id).unwrap_or_else(|| id.to_string()),
+        |known| known.label.clone(),
+    )
+}
+
+async fn warn_of_expiry(knack: &crate::client::Client, screen: &Screen) {
+    for (licence, until) in knack.associations().expiring().await.unwrap_or_default() {
+        screen.say(&format!(
+            "{}: confirmed until {}; renew it with `knack hub confirm-licence`",
+            label(&licence),
+            instant(until)
+        ));
+    }
 }
 
 /// Points to unread decisions, and to a directory that the owner has not decided about.
 pub(crate) async fn remind(home: &Home, screen: &Screen) {
+    warn_of_expiry(&client(home), screen).await;
     for (_, known) in client(home).associations().list().await.map(|(all, _)| all).unwrap_or_default() {
         if let Some(last) = known.unread().last() {
             screen.say(&format!(
@@ -191,28 +206,29 @@ impl Report {
     }
 }
 
-/// Ask your association to confirm a licence that you have on paper
+/// Ask your association to confirm a licence on paper, or a badge from another system
 ///
 /// It then knows which profile is yours. What you send is deleted with its decision, or after 14 days. The confirmation
-/// arrives by itself, as a certificate.
+/// arrives by itself, as a certificate. A confirmed badge is kept, to be checked daily for revocation.
+/// Without --number or --file, the imported badge of that title is sent.
 #[derive(Debug, clap::Args)]
 #[command(
     after_help = "Examples:\n  knack hub confirm-licence 'Registered Nurse' --name 'Dana Sample' --number 'RN 000000'"
 )]
 pub struct ConfirmLicence {
-    /// The licence, by name or URI
-    #[arg(value_name = "LICENCE", value_parser = licence_named)]
-    licence: SkillId,
+    /// The licence, by name or URI, or the badge's title
+    #[arg(value_name = "LICENCE")]
+    licence: String,
 
     /// The name on it
     #[arg(long, value_name = "NAME")]
     name: String,
 
     /// Its number
-    #[arg(long, value_name = "NUMBER", required_unless_present = "file")]
+    #[arg(long, value_name = "NUMBER")]
     number: Option<String>,
 
-    /// A JPEG or PNG photo of it, or another issuer's badge
+    /// A JPEG or PNG photo of it, or another issuer's badge or its https address
     #[arg(long, value_name = "FILE")]
     file: Option<PathBuf>,
 }
@@ -234,10 +250,24 @@ pub(super) fn licence_named(name: &str) -> Result<SkillId, String> {
 
 impl ConfirmLicence {
     pub async fn run(self, home: &Home, screen: &Screen) -> Outcome {
-        let file = self.file.map(File::read).transpose()?.map(|file| file.bytes).unwrap_or_default();
-        let hub = client(home)
+        let knack = client(home);
+        let file = match self.file.as_deref().map(|path| (path, path.to_string_lossy())) {
+            Some((_, link)) if link.starts_with("https://") => knack.wallet().download(&link).await?.bytes,
+            Some((path, _)) => File::read(path)?.bytes,
+            None => Vec::new(),
+        };
+        let held = knack.wallet().held_badges().await?;
+        // Without a document, an unknown name is more likely a misspelt licence than a title.
+        let title = licence::credential_id(&self.licence)
+            .filter(|id| !file.is_empty() || held.iter().any(|one| one.claim == *id));
+        let title = held.iter().find(|one| one.title == self.licence).map(|one| one.claim.clone()).or(title);
+        let licence = licence_named(&self.licence).or_else(|message| {
+            title
+                .ok_or_else(|| Error::new(Exit::Usage, message, "for a badge, import it first or add --file"))
+        })?;
+        let hub = knack
             .associations()
-            .ask_for_check(self.licence, (&self.name, &self.number.unwrap_or_default()), &file)
+            .ask_for_check(licence, (&self.name, &self.number.unwrap_or_default()), &file)
             .await?;
         screen.show(&json!({ "sent_to": hub }), || {
             data!("sent to {hub}, which now knows which profile is yours");

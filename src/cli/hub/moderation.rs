@@ -365,6 +365,10 @@ pub struct Licences {
     #[arg(long, value_name = "FILE", requires = "number")]
     save: Option<PathBuf>,
 
+    /// Accept the issuer of its badge, whose badges the hub then confirms by itself; `knack trust remove` undoes that
+    #[arg(long, requires = "number", conflicts_with_all = ["confirm", "decline"])]
+    accept_issuer: bool,
+
     /// Confirm it, and say what you checked
     #[arg(long, value_name = "METHOD", requires = "number", value_parser = ["register", "photo", "badge", "person"])]
     confirm: Option<String>,
@@ -420,6 +424,11 @@ impl Licences {
         if let Some(method) = self.confirm.as_deref().and_then(Method::named) {
             return conclude(&console.confirm_licence(number, method, until, language).await?, screen);
         }
+        if self.accept_issuer {
+            let issuer = console.accept_issuer_of(number).await?;
+            screen.show(&issuer, || data!("badges accepted from {}: {}", issuer.name, issuer.id));
+            return Ok(ExitCode::SUCCESS);
+        }
         let file = console.licence(number).await?;
         if let Some(path) = &self.save {
             let bytes = if file.has_photo() { file.photo()? } else { file.check.document.clone() };
@@ -432,11 +441,28 @@ impl Licences {
             .find(|(has, _)| *has)
             .map(|(_, kind)| kind);
         let (name, own) = (shown(&file.check.name), shown(&file.check.number));
+        let is_visitor = file.requester.as_ref().is_some_and(|one| one.is_visitor);
+        let badge = if file.has_badge() { console.examine_badge(&file).await.ok() } else { None };
+        let before = console.confirmed_before(&file).await?;
+        let earlier = before.iter().map(|(row, is_same)| json!({ "pickup": row, "same_number": is_same }));
+        let examined = badge.as_ref().map(
+            |one| json!({ "title": one.checks.credential, "issuer": one.issuer, "obstacles": one.obstacles }),
+        );
         screen.show(
-            &json!({ "licence": file.label, "name": name, "number": own, "document": document }),
+            &json!({ "licence": file.label, "name": name, "number": own, "document": document, "visitor": is_visitor,
+                "confirmed_before": Vec::from_iter(earlier), "badge": examined }),
             || {
                 data!("licence   {}\nname      {name}\nnumber    {own}", file.label);
                 document.iter().for_each(|kind| data!("document  a {kind}: save it with --save FILE"));
+                data!("sent by   {}", if is_visitor { "a visitor without an invitation" } else { "a member" });
+                if let Some(badge) = &badge {
+                    data!("badge     {}, by {} ({})", badge.checks.credential, badge.issuer.name, badge.issuer.id);
+                    badge.obstacles.iter().for_each(|one| data!("          {}", one.sentence(Language::English)));
+                }
+                for (row, is_same) in &before {
+                    let (what, at) = (if *is_same { "number" } else { "name" }, instant(row.awarded));
+                    data!("before    same {what}: {}, {}, {at} ({})", row.name, row.achievement, row.state.name());
+                }
             },
         );
         Ok(ExitCode::SUCCESS)

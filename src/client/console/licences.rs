@@ -6,6 +6,7 @@ use knackmesh_protocol::{
         moderation::{Measure, Objection},
         sealed::{Body, Sealed},
     },
+    id::Id,
     limits::{MESSAGE_BYTES_MAX, REASON_BYTES_MAX},
     skill::SkillId,
     text::shown,
@@ -14,10 +15,14 @@ use knackmesh_protocol::{
     wire,
 };
 
-use super::{CaseKind, Console, Decided};
+use super::{
+    BadgeCheck, CaseKind, Console, Decided, Obstacle,
+    badges::{is_void, unverified},
+};
 use crate::{
     Client,
     api::issuer::pickup::{PickupFilter, PickupRow},
+    api::hub::confirmations::{Confirmation, ListConfirmations, Requester, SetConfirmation, origin},
     api::{Code, Error, Exit},
     clock::now,
     files::picture,
@@ -27,6 +32,18 @@ use crate::{
     trust::{Verify, VerifyReport},
     wallet::File,
 };
+
+/// The words of a name that are looked up among earlier confirmations.
+const NAME_WORDS_MAX: usize = 4;
+
+/// The words of a name, whatever their order and case, without initials.
+fn words(name: &str) -> std::collections::BTreeSet<String> {
+    shown(name)
+        .split(|c: char| !c.is_alphanumeric())
+        .filter(|word| word.len() > 1)
+        .map(str::to_lowercase)
+        .collect()
+}
 
 /// What the association has looked at.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -65,6 +82,8 @@ pub struct LicenceFile {
     pub label: String,
     /// The DID that asked.
     pub holder: String,
+    /// `None` once she has left the hub.
+    pub requester: Option<Requester>,
 }
 
 impl LicenceFile {
@@ -82,7 +101,7 @@ impl LicenceFile {
     }
 }
 
-fn label_of(licence: &SkillId) -> String {
+pub(super) fn label_of(licence: &SkillId) -> String {
     let known = licence::get(licence).map(|known| known.label.clone());
     shown(&known.or_else(|| licence::credential_name(licence)).unwrap_or_else(|| licence.to_string()))
 }
@@ -101,7 +120,8 @@ impl Console<'_> {
 
     /// Opens the sealed check of a case.
     pub async fn licence(&self, number: u64) -> Result<LicenceFile, Error> {
-        let sealed: Sealed = self.case(number).await?.sealed.ok_or(Objection::Unknown)?.decode()?;
+        let case = self.case(number).await?;
+        let sealed: Sealed = case.sealed.ok_or(Objection::Unknown)?.decode()?;
         let message = sealed.open(&self.office().await?.home()?.keys()?.node).ok();
         let opened = message.and_then(|message| match message.body {
             Body::Request(bytes) => {
@@ -119,7 +139,12 @@ impl Console<'_> {
                 )
                 .with_code(Code::LICENCE_CHECK_INVALID)
             })?;
-        Ok(LicenceFile { label: label_of(&check.licence), holder: holder.did().to_string(), check })
+        Ok(LicenceFile {
+            label: label_of(&check.licence),
+            holder: holder.did().to_string(),
+            check,
+            requester: case.requester,
+        })
     }
 
     /// The verdict on another issuer's badge, by the hub's trust list.
@@ -128,6 +153,42 @@ impl Console<'_> {
             .trust()
             .verify(vec![File::new("badge", file.check.document.clone())], Verify::default())
             .await
+    }
+
+    /// What the association has issued under a request's name or licence number. The flag says that the number is the same.
+    pub async fn confirmed_before(&self, file: &LicenceFile) -> Result<Vec<(PickupRow, bool)>, Error> {
+        let (office, mut found) = (self.office().await?, Vec::new());
+        if let number @ Some(_) = self.number_digest(&file.check.number)? {
+            for one in self.client.call(&ListConfirmations { number }).await? {
+                let row = office.issuer().pickup_row(one.pickup).await.ok();
+                found.extend(row.filter(|row| row.batch == one.batch).map(|row| (row, true)));
+            }
+        }
+        let name = words(&file.check.name);
+        for word in name.iter().take(NAME_WORDS_MAX) {
+            let filter = update!(PickupFilter { text: Some(word.clone()), ..PickupFilter::default() });
+            for row in office.issuer().all_pickups(&filter).await? {
+                let other = words(&row.name);
+                let shared = name.intersection(&other).count();
+                let is_same = other == name || shared >= name.len().min(other.len()).max(2);
+                if is_same && found.iter().all(|(known, _)| known.number != row.number) {
+                    found.push((row, false));
+                }
+            }
+        }
+        office.release().await;
+        Ok(found)
+    }
+
+    /// Of its digits without leading zeros, since people write a number with and without its prefix.
+    fn number_digest(&self, number: &str) -> Result<Option<Id>, Error> {
+        let has_digits = number.contains(|c: char| c.is_ascii_digit());
+        let plain = number
+            .to_lowercase()
+            .replace(|c: char| if has_digits { !c.is_ascii_digit() } else { !c.is_alphanumeric() }, "");
+        let key = blake3::derive_key("knackmesh/1 licence number", &self.client.home()?.keys()?.root.seed());
+        Ok((!plain.is_empty())
+            .then(|| Id(blake3::keyed_hash(&key, plain.trim_start_matches('0').as_bytes()).into())))
     }
 
     /// What a confirmation says, without its recipient.
@@ -166,17 +227,74 @@ impl Console<'_> {
         until: Timestamp,
         language: Language,
     ) -> Result<Decided, Error> {
-        let LicenceFile { check, label, .. } = self.licence(number).await?;
+        let file = self.licence(number).await?;
+        let badge = if method == Method::Badge && file.has_badge() {
+            self.examine_badge(&file).await.ok()
+        } else {
+            None
+        };
+        if badge.as_ref().is_some_and(|badge| is_void(&badge.checks)) {
+            return Err(unverified("the badge is revoked, expired or forged"));
+        }
+        let badge = badge.as_ref().filter(|badge| badge.checks.verified);
+        self.issue_confirmation(number, &file, (method, badge), Some(until), language).await
+    }
+
+    /// It ends at `until` or with the verified badge, whichever is first.
+    pub(super) async fn issue_confirmation(
+        &self,
+        number: u64,
+        file: &LicenceFile,
+        (method, badge): (Method, Option<&BadgeCheck>),
+        until: Option<Timestamp>,
+        language: Language,
+    ) -> Result<Decided, Error> {
+        let LicenceFile { check, label, requester, .. } = file;
+        let (mut certificate, mut label) = (Certificate::new(shown(&check.name), "", ""), label.clone());
+        if let Some(badge) = badge {
+            if licence::is_named_credential(&check.licence) && !badge.obstacles.contains(&Obstacle::Title) {
+                label.clone_from(&badge.checks.credential);
+            }
+            let address = requester.as_ref().and_then(|one| one.address.as_deref());
+            let criteria = match address.filter(|_| !badge.obstacles.contains(&Obstacle::Address)) {
+                // Her address was checked, and the name that she typed was not.
+                Some(address) => {
+                    (certificate.name, certificate.email) = (address.to_lowercase(), address.to_lowercase());
+                    language.say("badge-by-address")
+                }
+                None => method.sentence(language),
+            };
+            let values = [
+                ("issuer", format!("{} ({})", badge.issuer.name, badge.issuer.id).into()),
+                ("hub", self.settings()?.name.into()),
+                ("day", language.day(now()).into()),
+                ("method", criteria.as_str().into()),
+            ];
+            certificate.description = Some(language.with("badge-statement", values));
+            certificate.achievement =
+                origin::title(&label, &badge.issuer.name).unwrap_or_else(|| label.clone());
+            certificate.valid_until = until.into_iter().chain(badge.until).min();
+            (certificate.criteria, certificate.skills, certificate.status) =
+                (Some(criteria), vec![check.licence.to_string()], true);
+        } else {
+            let class = self.confirmation(&check.licence, method, until.ok_or_else(mismatch)?, language)?;
+            certificate = update!(Certificate { name: certificate.name, ..class });
+        }
         // A class of its own, so that a namesake never gets this one's code.
-        let certificate = update!(Certificate {
-            name: shown(&check.name),
-            batch: Some(format!("#{number} {}", check.at.unix_ms())),
-            code_valid_for_ms: Some(knackmesh_protocol::limits::PICKUP_CODE_TTL_MAX_MS),
-            ..self.confirmation(&check.licence, method, until, language)?
-        });
+        certificate.batch = Some(format!("#{number} {}", check.at.unix_ms()));
+        certificate.code_valid_for_ms = Some(knackmesh_protocol::limits::PICKUP_CODE_TTL_MAX_MS);
         let office = self.office().await?;
-        let code = office.issuer().create_pickup(certificate).await?.code.ok_or_else(mismatch)?;
+        let pickup = office.issuer().create_pickup(certificate).await?;
         office.release().await;
+        let (digest, badge) =
+            (self.number_digest(&check.number)?, badge.and_then(|badge| badge.source.clone()));
+        let kept = requester.as_ref().map(|her| Confirmation {
+            number: digest,
+            badge,
+            ..Confirmation::new(&pickup.row, her.view, file.label.clone())
+        });
+        self.client.call(&SetConfirmation { pickup: pickup.row.number, kept }).await?;
+        let code = pickup.code.ok_or_else(mismatch)?;
         self.decide(Measure::Close(Outcome::LicenceConfirmed, Some(code)), "", &label, Some(number)).await
     }
 

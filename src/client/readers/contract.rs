@@ -13,6 +13,7 @@ use knackmesh_protocol::{
 };
 use serde::Deserialize;
 
+use crate::api::hub::confirmations::{BadgeIssuer, origin};
 use crate::{
     api::{Exit, Proposal, Refusal, TrustRow},
     jobs::inputs::need,
@@ -122,6 +123,75 @@ pub fn parse(
     now: Timestamp,
     vocabulary: &Vocabulary,
 ) -> Result<Proposal, Refusal> {
+    parse_with(text, file, trusted, &BadgeIssuers::default(), now, vocabulary)
+}
+
+/// The badge issuers that a sponsor accepts, and the associations whose confirmations prove their badges.
+#[derive(Default)]
+pub(crate) struct BadgeIssuers {
+    pub accepted: Vec<BadgeIssuer>,
+    pub checkers: Vec<Did>,
+}
+
+impl BadgeIssuers {
+    /// The DIDs that `named` means. If it names only badge issuers, the seats then need their badges and no others.
+    fn resolve(
+        &self,
+        named: &[String],
+        trusted: &[TrustRow],
+        seats: &mut [SeatDraft],
+        written: &Written<'_>,
+    ) -> Result<Vec<Did>, Refusal> {
+        let find = |name: &String| {
+            self.accepted.iter().find(|one| one.covers(name) || one.name.eq_ignore_ascii_case(name))
+        };
+        let foreign: Vec<&BadgeIssuer> = named.iter().filter_map(find).collect();
+        let others: Vec<String> = named.iter().filter(|name| find(name).is_none()).cloned().collect();
+        let refuse = |message, hint| written.refuse("issuers", message, hint);
+        if foreign.is_empty() {
+            return issuers(named, trusted, written);
+        }
+        if self.checkers.is_empty() {
+            return Err(refuse(
+                "a badge counts once an association has confirmed its holder, and you follow none",
+                "join your members' hub: `knack join INVITATION`",
+            ));
+        }
+        if !others.is_empty() {
+            let dids = issuers(&others, trusted, written)?;
+            return dids.iter().any(|did| self.checkers.contains(did)).then_some(dids).ok_or_else(|| {
+                refuse(
+                    "beside other issuers, a badge issuer counts only through your association",
+                    "name the association too; all that it has confirmed then counts",
+                )
+            });
+        }
+        for need in seats.iter_mut().flat_map(|seat| &mut seat.needs) {
+            let pairs = need.any_of().iter().flat_map(|title| foreign.iter().map(move |one| (title, one)));
+            let mut claims = pairs.filter_map(|(title, one)| origin::claim(title, &one.name));
+            let narrowed = claims
+                .next()
+                .and_then(|first| Need::new(first, claims.collect(), need.level(), need.tier()).ok());
+            *need = narrowed.ok_or_else(|| {
+                refuse(
+                    "these badge issuers cannot prove all that the seats need",
+                    "name badges by their titles, or add your association to `issuers`",
+                )
+            })?;
+        }
+        Ok(self.checkers.clone())
+    }
+}
+
+/// The same, where `issuers` may also name badge issuers.
+pub(crate) fn parse_with(
+    text: &str,
+    file: &Path,
+    trusted: &[TrustRow],
+    badges: &BadgeIssuers,
+    now: Timestamp,
+    vocabulary: &Vocabulary,
+) -> Result<Proposal, Refusal> {
     const HINT: &str = "`knack team new --help` shows a contract";
     let written = Written { file, text };
     let parsed: Result<ContractFile, String> = match text.trim_start().starts_with('{') {
@@ -145,7 +215,7 @@ pub fn parse(
         }
         seats.push(SeatDraft { name: seat.name.clone(), needs, gains });
     }
-    let issuers = issuers(&contract.issuers, trusted, &written)?;
+    let issuers = badges.resolve(&contract.issuers, trusted, &mut seats, &written)?;
     let ends = match &contract.ends {
         Ends::Text(text) => end_of(text.trim(), now),
         Ends::Date(date) => end_of(&date.to_string(), now),

@@ -84,7 +84,7 @@ impl Wallet<'_> {
         Ok(importer.report)
     }
 
-    /// The same of files on disk, which are read one at a time, with the proofs that lie beside them.
+    /// The same of links and files on disk, which are read one at a time, with the proofs that lie beside them.
     #[doc(hidden)]
     pub async fn import_paths(
         &self,
@@ -101,7 +101,18 @@ impl Wallet<'_> {
         let mut importer = Importer::new(*self, options, &proofs, on_progress)?;
         for (done, path) in paths.iter().enumerate() {
             on_progress(Progress::Files { done, of: paths.len() });
-            match File::read(path) {
+            let link =
+                path.to_str().filter(|text| text.starts_with("https://") || text.starts_with("http://"));
+            // Whoever names a link has agreed that its server is asked.
+            importer.fetcher = match (importer.fetcher.take(), link.is_some() || importer.options.fetch) {
+                (None, true) => Some(source::fetcher(Some(self.client.home()?), false)?),
+                (fetcher, may_fetch) => fetcher.filter(|_| may_fetch),
+            };
+            let file = match link {
+                Some(link) => self.download(link).await,
+                None => File::read(path),
+            };
+            match file {
                 Ok(file) => importer.add(file).await,
                 Err(reason) => {
                     importer

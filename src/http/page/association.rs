@@ -215,10 +215,15 @@ async fn report(site: &Site, mut form: Form) -> Outcome {
 
 /// A choice among the known licences.
 pub(super) fn licence_field(form: &Form) -> Markup {
+    choice_of_licences(form, Vec::new())
+}
+
+/// The same after the owner's `own` titles.
+fn choice_of_licences(form: &Form, own: Vec<(String, String)>) -> Markup {
     let mut all: Vec<(String, String)> =
         licence::all().iter().map(|one| (one.id.to_string(), one.label.clone())).collect();
     all.sort_by(|a, b| a.1.cmp(&b.1));
-    html! { (form.field("licence", "licence-which").options([(String::new(), form.language.say("licence-choose"))].into_iter().chain(all))) }
+    html! { (form.field("licence", "licence-which").options([(String::new(), form.language.say("licence-choose"))].into_iter().chain(own).chain(all))) }
 }
 
 pub(super) fn read_licence(form: &mut Form) -> Option<SkillId> {
@@ -231,6 +236,23 @@ pub(super) async fn licence_link(site: &Site, language: Language) -> Result<Mark
     Ok(
         html! { @if let Some(hub) = office { a href="/licence" { (language.with("licence-ask", [("hub", hub.into())])) } } },
     )
+}
+
+fn licence_name(site: &Site, language: Language, id: &SkillId) -> String {
+    card::name(site, language, id, licence::credential_name(id).unwrap_or_else(|| id.to_string()))
+}
+
+/// The owner's confirmations that end soon, each with the way to renew it.
+pub(super) async fn expiring(site: &Site, language: Language) -> Result<Markup, Error> {
+    let all = site.client().associations().expiring().await?;
+    Ok(html! {
+        @for (id, until) in all {
+            form.note.care action="/licence" {
+                p { (language.with("licence-ends", [("licence", licence_name(site, language, &id).into()), ("day", dates::day(language, until).into())])) }
+                button.slim name="licence" value=(id) { (language.say("licence-renew")) }
+            }
+        }
+    })
 }
 
 async fn licence(site: &Site, mut form: Form) -> Outcome {
@@ -247,12 +269,22 @@ async fn licence(site: &Site, mut form: Form) -> Outcome {
                 .unwrap_or_default(),
         );
     }
+    let badges = site.client().wallet().held_badges().await?;
     let (checks, hub) = (associations.checks().await?, || [("hub", name.as_str().into())]);
     let (is_waiting, title) =
         (checks.iter().any(|(_, state)| *state == CheckState::Waiting), language.say("licence-confirm"));
+    let asked = checks
+        .iter()
+        .filter_map(|(check, _)| Some((check.licence.clone(), licence::credential_name(&check.licence)?)));
+    let held = badges
+        .into_iter()
+        .map(|one| (one.claim, one.title))
+        .filter(|(id, _)| licence::is_named_credential(id));
+    let own: std::collections::BTreeMap<_, _> =
+        asked.chain(held).map(|(id, title)| (id.to_string(), title)).collect();
     let asking = html! {
         form.flow.narrow method="post" action="/licence" enctype="multipart/form-data" {
-            (licence_field(&form))
+            (choice_of_licences(&form, own.into_iter().collect()))
             section.shown {
                 h2 { (language.with("report-sees", hub())) }
                 div.flow {
@@ -270,7 +302,7 @@ async fn licence(site: &Site, mut form: Form) -> Outcome {
         (form.summary())
         @for (check, state) in &checks {
             section.panel.narrow {
-                h2 { (card::name(site, language, &check.licence, check.licence.to_string())) }
+                h2 { (licence_name(site, language, &check.licence)) }
                 @match state {
                     CheckState::Waiting => {
                         p { (language.with("licence-waiting", hub())) }

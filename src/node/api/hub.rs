@@ -1,6 +1,7 @@
 //! Requests and reports about hubs.
 
 pub mod backups;
+pub mod confirmations;
 pub mod console;
 pub mod directory;
 pub mod employer;

@@ -36,7 +36,7 @@ impl Label {
         match self {
             Label::Weaker => "a badge of Open Badges 2.0, which is not verifiable to the same standard",
             Label::HolderNotProven => {
-                "bound to no DID: its holder cannot prove ownership, and it backs no claim"
+                "bound to no DID: its holder cannot prove ownership, so it is self-declared until an association confirms it"
             }
             Label::ClaimedOnly => "the holder's own word",
             Label::BindingNotChecked => "for whom and when it was presented was not checked",

@@ -1,6 +1,7 @@
 //! What an open home does about hubs.
 
 pub(crate) mod backups;
+mod confirmations;
 pub(crate) mod directory;
 mod employer;
 pub mod membership;

@@ -179,6 +179,16 @@ impl Hub {
         restoration::record(storage, &mark, value, MAILBOX_IDLE_MS)
     }
 
+    /// A mailbox's confirmed e-mail address, and whether it is a visitor's.
+    #[doc(hidden)]
+    pub fn owner_of_mailbox(
+        &self,
+        storage: &dyn Storage,
+        view: &PublicKey,
+    ) -> Result<Option<(Option<String>, bool)>> {
+        Ok(Account::load(storage, view)?.map(|one| (one.recipient.map(|to| to.address), one.is_visitor)))
+    }
+
     /// The members for whose view and confirmed address `is_meant` holds.
     #[doc(hidden)]
     pub fn members(

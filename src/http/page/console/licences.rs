@@ -6,16 +6,18 @@ use maud::{Markup, html};
 
 use super::{Answer, Form, Outcome, Page, Translate, concluded, part};
 use crate::{
-    api::{Error, VerificationReport},
+    api::{Code, Error, VerificationReport},
     client::{
-        console::{CaseKind, Desk, LicenceFile, Method},
+        console::{CaseKind, Desk, LicenceFile, Method, Obstacle},
+        issuer::PickupState,
         trust::Examined,
     },
     clock::now,
-    page::{dates, frame, parts},
+    page::{access::Access, dates, frame, parts},
 };
 
 const PLACE: &str = "/console/licences";
+const ISSUERS: &str = "/console/badge-issuers";
 const YEARS: [u64; 4] = [1, 2, 3, 5];
 
 pub(super) fn rows(page: &Page, desk: &Desk) -> Vec<Markup> {
@@ -36,8 +38,57 @@ pub(super) fn rows(page: &Page, desk: &Desk) -> Vec<Markup> {
 
 pub(super) async fn list(page: Page, form: Form) -> Outcome {
     let (rows, more) = part(&page, rows(&page, &page.console().desk().await?), &form.sent, PLACE);
-    let body = html! { (page.list(("console-to-check", "console-no-checks"), rows)) (more) };
+    let issuers = issuers(&page, &form).await?;
+    let body = html! { (page.list(("console-to-check", "console-no-checks"), rows)) (more) (issuers) };
     page.screen(page.say("console-licences"), PLACE, &form, body).await
+}
+
+async fn issuers(page: &Page, form: &Form) -> Result<Markup, Error> {
+    let (all, may_change) = (page.hub.trust().badge_issuers().await?, page.site.allows(Access::Owner));
+    Ok(html! {
+        section.box {
+            h2 { (page.say("console-badge-issuers")) }
+            p.soft.pad { (page.say("console-badge-issuers-what")) }
+            @if !all.is_empty() {
+                ul.lines { @for one in &all { li {
+                    p.grow { b { bdi { (one.name) } } small { (one.id) } }
+                    @if may_change {
+                        form method="post" action=(ISSUERS) { button.slim name="remove" value=(one.id) { (page.say("profile-remove")) span.quiet { ": " (one.name) } } }
+                    }
+                } } }
+            }
+            @if may_change {
+                form.pad.flow method="post" action=(ISSUERS) {
+                    (form.field("url", "console-badge-url").hint("console-badge-url-hint").kind("url").required())
+                    button { (page.say("console-badge-accept")) }
+                }
+            }
+        }
+    })
+}
+
+pub(super) async fn change_issuers(page: Page, mut form: Form) -> Outcome {
+    let (trust, sent) = (page.hub.trust(), &form.sent);
+    let change = async {
+        if let Some(number) = sent.parsed("case")? {
+            return page.console().accept_issuer_of(number).await.map(drop);
+        }
+        match trust.badge_issuers().await?.into_iter().find(|one| one.id == sent.get("remove")) {
+            Some(issuer) => trust.set_badge_issuer(&issuer, false, &page.by).await,
+            None if sent.get("url").is_empty() => Ok(()),
+            None => {
+                trust.set_badge_issuer(&trust.find_badge_issuer(sent.get("url")).await?, true, &page.by).await
+            }
+        }
+    };
+    match change.await {
+        Ok(()) => return Ok(Answer::Go(PLACE.to_owned())),
+        Err(error) if error.code == Code::BADGE_LINK => {
+            form.fault("url", page.say("console-badge-url-wrong"))
+        }
+        Err(error) => form.error("url", &error),
+    }
+    list(page, form).await
 }
 
 /// For how long a confirmation holds.
@@ -52,16 +103,55 @@ pub(super) fn until(form: &Form) -> Timestamp {
     now().plus_ms(years.unwrap_or(1) * 365 * 86_400_000)
 }
 
+fn is_visitor(file: &LicenceFile) -> bool {
+    file.requester.as_ref().is_some_and(|one| one.is_visitor)
+}
+
 async fn evidence(page: &Page, number: u64, file: &LicenceFile) -> Result<Markup, Error> {
     let (language, register) = (page.language, page.console().appearance().await?.register);
-    let badge = if file.has_badge() { Some(page.console().verify_badge(file).await) } else { None };
+    let before = page.console().confirmed_before(file).await?;
+    let examined = if file.has_badge() { page.console().examine_badge(file).await.ok() } else { None };
+    // A bundle, or a credential without an achievement.
+    let badge = if file.has_badge() && examined.is_none() {
+        Some(page.console().verify_badge(file).await)
+    } else {
+        None
+    };
     Ok(html! {
+        @if is_visitor(file) { p.note.care { (page.say("console-visitor-why")) } }
         dl.known {
             dt { (page.say("licence-name")) } dd { bdi { (shown(&file.check.name)) } }
             @if !file.check.number.is_empty() { dt { (page.say("licence-number")) } dd { bdi { (shown(&file.check.number)) } } }
         }
+        @if !before.is_empty() {
+            div.note.care {
+                strong { (page.say("console-before")) }
+                ul { @for (row, is_same) in before.iter().take(super::AT_ONCE) { li {
+                    (page.say(if *is_same { "console-same-number" } else { "console-same-name" })) ": "
+                    bdi { (row.name) } ", " (row.achievement) ", " (dates::day(language, row.awarded)) ". "
+                    (page.say(match &row.holder {
+                        _ if row.state == PickupState::Revoked => "console-before-revoked",
+                        Some(holder) if *holder == file.holder => "console-before-own",
+                        Some(_) => "console-before-other",
+                        None => "console-before-waiting",
+                    }))
+                } } }
+            }
+        }
         @if !register.is_empty() { p { a href=(register) target="_blank" rel="noreferrer" { (page.say("console-open-register")) } } }
         @if file.has_photo() { img.document src={ (PLACE) "/" (number) "/photo" } alt=(page.say("licence-file")); }
+        @if let Some(badge) = &examined {
+            p { b { (badge.checks.credential) } ", " bdi { (badge.issuer.name) } " " code { (badge.issuer.id) } }
+            (parts::checks(language, &badge.checks, false, badge.until))
+            @if !badge.obstacles.contains(&Obstacle::Address) { p { (parts::tag("good", &page.say("console-badge-hers"))) } }
+            @for obstacle in &badge.obstacles { p.note.care { (obstacle.sentence(language)) } }
+            @if badge.can_accept_issuer() && page.site.allows(Access::Owner) {
+                form.flow method="post" action=(ISSUERS) {
+                    p.small { (page.say("console-badge-issuers-what")) }
+                    button name="case" value=(number) { (page.say("console-badge-accept")) }
+                }
+            }
+        }
         @match badge {
             Some(Ok(report)) => {
                 @for one in &report.documents {
@@ -99,9 +189,10 @@ pub(super) async fn show(page: Page, number: u64, form: Form) -> Outcome {
             (page.say("console-licences"), frame::fault(language, error), &["refuse"], Markup::default())
         }
     };
+    let heading = if opened.as_ref().is_ok_and(is_visitor) { "console-sent-visitor" } else { "console-sent" };
     let body = html! {
         div.cols {
-            section.box { h2 { (page.say("console-sent")) } div.pad.flow { (shown) p.soft { (page.say("console-sent-deleted")) } } }
+            section.box { h2 { (page.say(heading)) } div.pad.flow { (shown) p.soft { (page.say("console-sent-deleted")) } } }
             (page.decision(&form, &format!("{PLACE}/{number}"), actions, fields))
         }
     };

@@ -66,6 +66,7 @@ screens! { v:
     get "/console/licences/{case}" Issuer => page!(v, licences::show, v.number(2)),
     post "/console/licences/{case}" Issuer => page!(v, licences::decide, v.number(2)),
     get "/console/licences/{case}/photo" Issuer => page!(v, licences::photo, v.number(2)),
+    post "/console/badge-issuers" Owner [Fetches, NotInSample] => page!(v, licences::change_issuers),
     get "/console/invitations" Owner => page!(v, invitations::list),
     post "/console/invitations" Owner [Ending] => page!(v, invitations::change),
     get "/console/site" Owner => page!(v, site::show),

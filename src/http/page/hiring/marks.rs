@@ -10,6 +10,7 @@ use super::{
     site::Site,
     words::{Language, Translate},
 };
+use crate::api::hub::confirmations::origin;
 use crate::client::hiring::{
     CandidateClaim, CandidateProfile, CandidateState, Milestone, RequirementFit, Stage, Verification,
 };
@@ -37,7 +38,7 @@ impl Proof {
 
     pub fn of(claim: &CandidateClaim) -> Proof {
         match Backing::of(claim) {
-            Backing::Verified(_) => Proof::Verified,
+            Backing::Verified(_) | Backing::Checked { .. } => Proof::Verified,
             Backing::Unverified(Verification::Invalid) | Backing::SelfDeclared => Proof::Declared,
             Backing::Certificate | Backing::Unverified(_) => Proof::Unverified,
             Backing::OnRequest => Proof::OnRequest,
@@ -94,7 +95,8 @@ impl Proof {
 /// "Verified by NAME", with the skills: alone under a job title, it would seem to confirm the title.
 pub(crate) fn verifiers(site: &Site, language: Language, profile: &CandidateProfile) -> Option<String> {
     let mut verified = BTreeMap::<Backing, Vec<String>>::new();
-    for claim in profile.claims.iter().filter(|claim| Proof::of(claim) == Proof::Verified) {
+    let claims = || profile.claims.iter().filter(|claim| Proof::of(claim) == Proof::Verified);
+    for claim in claims().filter(|claim| !origin::is_of_any(&claim.skill, claims().map(|one| &one.skill))) {
         verified.entry(Backing::of(claim)).or_default().push(card::name(
             site,
             language,

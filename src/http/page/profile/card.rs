@@ -22,7 +22,7 @@ use super::{
 };
 use crate::client::hiring::{CandidateClaim, Support, Verification};
 use crate::{
-    api::{place::AreaAndHours, search::confirmation},
+    api::{hub::confirmations::origin, place::AreaAndHours, search::confirmation},
     page::jobs::facts::day_text,
 };
 
@@ -56,6 +56,11 @@ pub(crate) struct CardSkill {
 pub(crate) enum Backing {
     /// By this issuer, whom the reader recognises.
     Verified(String),
+    /// A badge that somebody whom the reader recognises has checked.
+    Checked {
+        issuer: String,
+        by: String,
+    },
     Certificate,
     /// A certificate that was seen, and why it does not count.
     Unverified(Verification),
@@ -66,9 +71,10 @@ pub(crate) enum Backing {
 impl Backing {
     pub(crate) fn of(claim: &CandidateClaim) -> Backing {
         match (&claim.proof, claim.support) {
-            (Some(proof), _) if proof.state == Verification::Verified => {
-                Backing::Verified(proof.issuer_label())
-            }
+            (Some(proof), _) if proof.state == Verification::Verified => match proof.awarded_by.clone() {
+                Some(issuer) => Backing::Checked { issuer, by: proof.issuer_label() },
+                None => Backing::Verified(proof.issuer_label()),
+            },
             (Some(proof), _) => Backing::Unverified(proof.state),
             (None, Support::Certificate) => Backing::Certificate,
             (None, Support::OnRequest) => Backing::OnRequest,
@@ -79,6 +85,8 @@ impl Backing {
     pub(crate) fn say(&self, language: Language) -> String {
         match self {
             Backing::Verified(issuer) => language.with("card-verified", [("who", issuer.as_str().into())]),
+            Backing::Checked { issuer, by } => language
+                .with("card-checked", [("issuer", issuer.as_str().into()), ("who", by.as_str().into())]),
             Backing::Unverified(Verification::StatusUnknown) => language.say("card-status-unknown"),
             Backing::Unverified(Verification::Invalid) => language.say("card-invalid"),
             Backing::Unverified(_) => language.say("card-unknown-issuer"),
@@ -109,7 +117,12 @@ impl Card {
         terms: Terms,
         claims: impl IntoIterator<Item = (SkillId, String, Option<Level>, Backing)>,
     ) -> Card {
-        let claims = claims.into_iter().filter(|(skill, ..)| skill.as_str() != NO_PROFILE);
+        let claims = Vec::from_iter(claims);
+        let checked = claims.iter().filter(|(.., backing)| matches!(backing, Backing::Checked { .. }));
+        let badges = Vec::from_iter(checked.map(|(skill, ..)| skill.clone()));
+        let claims = claims
+            .into_iter()
+            .filter(|(skill, ..)| skill.as_str() != NO_PROFILE && !origin::is_of_any(skill, badges.iter()));
         let named = claims.map(|(skill, fallback, level, backing)| CardSkill {
             name: name(site, language, &skill, fallback),
             level: level.filter(|_| !licence::is_exact(&skill)),

@@ -1,5 +1,6 @@
 //! Find work: the profile, its publication, and who has seen it.
 
+mod badges;
 pub(super) mod card;
 pub(super) mod changes;
 mod editor;
@@ -42,6 +43,7 @@ screens! { v:
     get "/portfolio/{id}/signed.json" Local => portfolio::file(&v.site, v.segment(1)).await,
     get "/profile" Local => overview::show(&v.site, v.language, &v.sent).await,
     post "/profile" Local => overview::save(&v.site, form::Form::of(v.language, v.sent)).await,
+    post "/profile/badges" Local => badges::save(&v.site, form::Form::of(v.language, v.sent)).await,
     post "/profile/kept" Local => overview::forget_reply(&v.site).await,
     get "/profile/paper" Local => paper::show(&v.site, &form::Form::new(v.language)),
     post "/profile/paper" Local => paper::save(&v.site, form::Form::of(v.language, v.sent)).await,

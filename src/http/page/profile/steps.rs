@@ -139,7 +139,7 @@ pub(super) async fn read_cv(site: &Site, language: Language, sent: Sent) -> Outc
     };
     let Some(received) = upload::receive(site, &mut form, sent).await? else { return cv(site, &form).await };
     let is_refused = |row: &ImportOutcome| matches!(row, ImportOutcome::Refused { .. });
-    if received.needs_email() || !received.report.rows.iter().all(is_refused) {
+    if received.needs_answer() || !received.report.rows.iter().all(is_refused) {
         keep(files.into_iter().find(|file| received.is_cv_document(&file.name))).await?;
         return upload::answer(site, &form, &received).await;
     }

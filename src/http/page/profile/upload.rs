@@ -39,8 +39,14 @@ impl Received {
             && self.report.rows.iter().any(is_read)
     }
 
-    pub(super) fn needs_email(&self) -> bool {
-        self.email_error().is_some()
+    /// Whether only its issuer's website can verify a certificate.
+    fn needs_fetch(&self) -> bool {
+        self.report.errors().any(|error| error.code == Code::FETCH_NEEDED)
+    }
+
+    /// Whether the files wait for an e-mail address, or for consent to ask their issuers.
+    pub(super) fn needs_answer(&self) -> bool {
+        self.email_error().is_some() || self.needs_fetch()
     }
 }
 
@@ -82,6 +88,11 @@ fn draw(site: &Site, form: &Form, results: &Markup, is_main: bool) -> Outcome {
                 a href="/profile" { (language.say("upload-back")) }
             }
         }
+        form.flow.narrow method="post" action="/profile/upload" {
+            input type="hidden" name="fetch" value="yes";
+            (form.field("link", "upload-link").hint("upload-link-hint").kind("url").required())
+            p.actions { button { (language.say("upload-link-add")) } }
+        }
     };
     Screen::with_form(title, "/profile", form, body)
 }
@@ -90,29 +101,52 @@ fn draw(site: &Site, form: &Form, results: &Markup, is_main: bool) -> Outcome {
 pub(super) async fn receive(site: &Site, form: &mut Form, mut sent: Sent) -> Result<Option<Received>, Error> {
     let waiting = std::mem::take(&mut site.profile().upload);
     let is_retry = sent.files.is_empty() && !sent.get("retry").is_empty();
-    let uploads = if is_retry { waiting } else { std::mem::take(&mut sent.files) };
+    let mut uploads = if is_retry { waiting } else { std::mem::take(&mut sent.files) };
+    if !sent.get("link").is_empty() {
+        match site.client().wallet().download(sent.get("link")).await {
+            Ok(file) => uploads.push(super::sent::Upload {
+                field: "files".to_owned(),
+                name: file.name,
+                bytes: file.bytes.into(),
+            }),
+            Err(error) => {
+                form.sent = sent;
+                form.error("link", &error);
+                return Ok(None);
+            }
+        }
+        sent.set("link", "");
+    }
     if uploads.is_empty() {
         form.fault("files", form.language.say("upload-none"));
         return Ok(None);
     }
+    if sent.get("email").is_empty() {
+        sent.set("email", super::notifying::confirmed_address(site).await?);
+    }
     let email = Some(sent.get("email")).filter(|email| !email.is_empty()).map(str::to_owned);
+    let fetch = !sent.get("fetch").is_empty();
     form.sent = sent;
     let files = uploads.iter().map(|file| File::new(file.name.clone(), file.bytes.to_vec())).collect();
-    let report =
-        match site.client().wallet().import(files, update!(Import { email, ..Import::default() })).await {
-            Ok(report) => report,
-            Err(error) => {
-                form.error("files", &error);
-                return Ok(None);
-            }
-        };
+    let report = match site
+        .client()
+        .wallet()
+        .import(files, update!(Import { email, fetch, ..Import::default() }))
+        .await
+    {
+        Ok(report) => report,
+        Err(error) => {
+            form.error("files", &error);
+            return Ok(None);
+        }
+    };
     let read =
         move |site: &Site| Received { draft: ProfileDraft::of_import(&report, site.vocabulary()), report };
     let received = site.work(read).await?;
     let mut memory = site.profile();
     memory.draft.clone_from(&received.draft);
     memory.changes = None;
-    if received.needs_email() {
+    if received.needs_answer() {
         memory.upload = uploads;
     }
     Ok(Some(received))
@@ -170,6 +204,7 @@ pub(super) async fn answer(site: &Site, form: &Form, received: &Received) -> Out
         }
     }
     let has_new = rows.iter().any(|row| matches!(row, ImportOutcome::Imported(_)));
+    let badges = super::badges::offer(site, language, rows).await?;
     let results = html! {
         section.narrow aria-labelledby="results" {
             h2 #results { (language.say("upload-results")) }
@@ -185,14 +220,20 @@ pub(super) async fn answer(site: &Site, form: &Form, received: &Received) -> Out
                     }
                 }
             }
-            @if received.needs_email() {
+            @if received.needs_answer() {
                 form.flow method="post" action="/profile/upload" {
                     input type="hidden" name="retry" value="yes";
-                    (asking.field("email", "upload-email").hint("upload-email-hint").kind("email").required())
+                    @if received.needs_fetch() || !form.sent.get("fetch").is_empty() { input type="hidden" name="fetch" value="yes"; }
+                    @if received.needs_fetch() { p { (language.say("upload-fetch")) } }
+                    @if received.email_error().is_some() {
+                        (asking.field("email", "upload-email").hint("upload-email-hint").kind("email").required())
+                    }
                     button.main-action { (language.say("upload-email-add")) }
                 }
             } @else if !papers.is_empty() {
                 (paper::drafts(site, language, &papers))
+            } @else if let Some(badges) = &badges {
+                (badges)
             } @else if draft.is_some() {
                 p { a.button.main-action href="/start/check" { (language.say("upload-check")) } }
             } @else if has_new {
@@ -201,7 +242,7 @@ pub(super) async fn answer(site: &Site, form: &Form, received: &Received) -> Out
         }
     };
     let results = html! { (crate::page::parts::notes(&language.say("model-notes"), &notes)) (results) };
-    draw(site, form, &results, !received.needs_email() && draft.is_none() && !has_new && papers.is_empty())
+    draw(site, form, &results, !received.needs_answer() && draft.is_none() && !has_new && papers.is_empty())
 }
 
 pub(crate) fn row(site: &Site, language: Language, outcome: &ImportOutcome, names: &Names) -> Markup {
@@ -234,6 +275,7 @@ pub(crate) fn row(site: &Site, language: Language, outcome: &ImportOutcome, name
                 reason.message.trim_start_matches(file.as_str()).trim_start_matches(": ").to_owned();
             let (sentence, detail) = match is_about_email(reason) {
                 true => (language.say("upload-email-needed"), None),
+                false if reason.code == Code::FETCH_NEEDED => (language.say("upload-fetch-needed"), None),
                 false => frame::explained(language, &update!(Error { message, ..reason.clone() })),
             };
             html! {

@@ -215,6 +215,9 @@ pub struct CaseFile {
     pub sealed: Option<Encoded>,
     /// The signed item, encoded, for authorities.
     pub item: Option<Encoded>,
+    /// Who sent a licence check, while she has a mailbox.
+    #[serde(default)]
+    pub requester: Option<super::confirmations::Requester>,
 }
 
 /// A posting that the hub hosts or passes on.

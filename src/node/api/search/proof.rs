@@ -20,6 +20,9 @@ pub struct ClaimProof {
     pub issuer: Did,
     /// The issuer's name on the trust list.
     pub issuer_name: Option<String>,
+    /// Who issued the badge, if `issuer` only checked it.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub awarded_by: Option<String>,
 }
 
 /// What a credential is worth to this home.

@@ -5,7 +5,7 @@ use knackmesh_protocol::{
     place::{self, Hours, Town},
     skill::{Level, SkillId},
     terms::Language,
-    vocabulary::{Kind, Vocabulary},
+    vocabulary::{Kind, Vocabulary, licence},
 };
 use schemars::JsonSchema;
 use serde::{Serialize, Serializer};
@@ -62,6 +62,23 @@ pub struct Imported {
     pub row: ImportedRow,
     /// What the file held and is not kept.
     pub dropped: Vec<String>,
+}
+
+impl Imported {
+    /// Whether it is an authentic badge that is bound to no DID.
+    #[doc(hidden)]
+    pub fn is_foreign(&self) -> bool {
+        let checks = &self.row.credential.checks;
+        checks.verified && checks.labels.contains(&Label::HolderNotProven)
+    }
+
+    /// The skills that such a badge states or mentions. A licence beside its title would outlive it.
+    #[doc(hidden)]
+    pub fn offered_skills(&self) -> Vec<SkillId> {
+        let stated = self.row.credential.skills.iter().map(|one| &one.skill);
+        let all = stated.chain(self.row.suggestions.iter().map(|one| &one.skill));
+        all.filter(|id| self.is_foreign() && !id.is_occupation() && !licence::is_exact(id)).cloned().collect()
+    }
 }
 
 /// Parts of a file that are no credentials: other files in an archive, attachments, scanned pages.

@@ -25,6 +25,7 @@ use crate::{
     api::{
         Error,
         hub::{
+            confirmations::Requester,
             console::{
                 CaseFile, CaseRow, Desk, OpenVisitorCase, PassedPosting, RuledReport, SetPartner, Visit,
             },
@@ -113,10 +114,24 @@ impl Node {
                 None
             };
             let sealed = hub.licence_check(table, &case)?.as_ref().map(Encoded::of);
-            Ok(Some(CaseFile { row, summary, sealed, item: case.item().map(Encoded::of) }))
+            let requester = requester(hub, table, case.sender.filter(|_| case.matter == Matter::Licence))?;
+            Ok(Some(CaseFile { row, summary, sealed, item: case.item().map(Encoded::of), requester }))
         })?;
         file.iter_mut().for_each(|file| self.name_signer(&mut file.row));
         Ok(file)
+    }
+
+    pub(in crate::node) fn licence_cases(
+        &mut self,
+    ) -> Result<Vec<(u64, Timestamp, Option<Requester>)>, Error> {
+        self.moderate(|hub, table| {
+            let checks = hub.open_cases(table)?.into_iter().filter(|case| case.matter == Matter::Licence);
+            checks.map(|case| Ok((case.number, case.at, requester(hub, table, case.sender)?))).collect()
+        })
+    }
+
+    pub(in crate::node) fn requester(&mut self, view: PublicKey) -> Result<Option<Requester>, Error> {
+        self.moderate(|hub, table| requester(hub, table, Some(view)))
     }
 
     pub(super) fn passed(
@@ -233,6 +248,19 @@ impl Node {
         let renewals = issued.iter().map(|(_, at)| at.plus_ms(DIRECTORY_RENEWAL_MS)).filter(|at| now() < *at);
         Ok(organisations.iter().filter_map(next_check).chain(renewals).min())
     }
+}
+
+fn requester(
+    hub: &Hub,
+    table: &Mailboxes,
+    view: Option<PublicKey>,
+) -> Result<Option<Requester>, StorageError> {
+    let Some(view) = view else { return Ok(None) };
+    Ok(hub.owner_of_mailbox(table, &view)?.map(|(address, is_visitor)| Requester {
+        view,
+        address,
+        is_visitor,
+    }))
 }
 
 /// When an organisation's website is checked next.

@@ -209,6 +209,14 @@ impl OpenHome {
         Ok(all)
     }
 
+    pub(crate) fn association_dids(&self) -> Result<Vec<knackmesh_protocol::key::Did>, Error> {
+        let all = self.all_directories()?.into_iter().flatten().flat_map(|directory| directory.organisations);
+        Ok(all
+            .filter(|one| one.kind == knackmesh_protocol::hub::directory::Kind::Association)
+            .map(|one| one.did)
+            .collect())
+    }
+
     fn served_times(&self) -> Result<Vec<(PublicKey, Timestamp)>, Error> {
         Ok(if is_browser() {
             Vec::new()

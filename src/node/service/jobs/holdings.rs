@@ -14,8 +14,9 @@ impl OpenHome {
     /// Every claim of the home. A skill may stand there twice: at the level that an issuer proved, and at a higher one that is
     /// the holder's word.
     pub(crate) async fn holdings(&mut self) -> Answer {
-        let own = self.claimed()?;
-        let (mut found, mut left_out) = (Vec::new(), self.unproven()?);
+        let (mut own, badges) = (self.claimed()?, self.held_badges().await?);
+        own.extend(badges.iter().map(|badge| (badge.claim.clone(), Level::MIN)));
+        let (mut found, mut left_out) = (Vec::new(), self.unproven(&badges)?);
         for digest in self.digests().await? {
             let tier = match &digest.tier {
                 Ok(tier) => *tier,

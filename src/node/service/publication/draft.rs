@@ -216,8 +216,11 @@ impl OpenHome {
         if is_discreet && proofs.attach {
             return Err(not_discreet("attaches no proofs, which name their issuers"));
         }
-        let (mut verified, mut unusable): (Vec<VerifiedCredential>, _) = (Vec::new(), self.unproven()?);
+        let badges = self.held_badges().await?;
+        let (mut verified, mut unusable): (Vec<VerifiedCredential>, _) =
+            (Vec::new(), self.unproven(&badges)?);
         unusable.extend(self.remove_expired(&mut profile.claims)?);
+        profile.claims.extend(badges.into_iter().map(|badge| (badge.claim, Level::MIN)));
         let mut left_out = unusable.clone();
         let (mut candidates, mut copies) = (Vec::new(), Vec::new());
         let Contenders { entries, unusable: others, outranked } = match proofs.attach {

@@ -155,6 +155,10 @@ impl OpenHome {
         let proof = |skill: &SkillId, issuer: &Did, state| ClaimProof {
             skill: skill.clone(),
             state,
+            awarded_by: standing
+                .iter()
+                .filter(|other| other.award.as_ref().is_some_and(|award| award.issuer == *issuer))
+                .find_map(|other| crate::api::hub::confirmations::origin::issuer(&other.skill, skill)),
             issuer: issuer.clone(),
             issuer_name: self.recognised_name(issuer).filter(|_| state != Verification::UnknownIssuer),
         };

@@ -244,7 +244,8 @@ impl OpenHome {
         for (need, proof) in terms.seats()[seat].needs.iter().zip(proofs) {
             let (credential, skill) = proof.ok_or_else(|| {
                 let message = format!("no credential of yours proves {}", self.need_in_words(need));
-                let hint = "the contract lists the accepted issuers: `knack team status ID`; import one with `knack import FILE`";
+                let hint = "the contract lists the accepted issuers: `knack team status ID`; import one with `knack import FILE`, \
+                            and have a badge confirmed with `knack hub confirm-licence`";
                 Error::new(Exit::Refused, message, hint).with_code(Code::SEAT_UNPROVEN)
             })?;
             match chosen.iter_mut().find(|(known, _)| *known == credential) {

@@ -15,6 +15,7 @@ use knackmesh_protocol::{
     id::Id,
     limits::CREDENTIALS_MAX,
     text::shown,
+    vocabulary::licence,
 };
 
 use serde_json::Value;
@@ -22,7 +23,7 @@ use serde_json::Value;
 use crate::{
     api::{
         ChecksRow, Code, CredentialRow, DisclosedCredential, Error, Exit, ImportOrder, ImportedRow, Reply,
-        SkillRow, SuggestionRow,
+        SkillRow, SuggestionRow, hub::confirmations::HeldBadge,
     },
     clock::now,
     fetch::{FetchConfig, Fetcher},
@@ -238,8 +239,40 @@ impl OpenHome {
         Ok(entries)
     }
 
+    /// The badges whose titles the holder claims. A status that is merely out of date ends none.
+    pub(crate) async fn held_badges(&mut self) -> Result<Vec<HeldBadge>, Error> {
+        let mut held = Vec::new();
+        for (id, kept) in self.store.unbound(UNPROVEN_NAMED_MAX)?.0 {
+            let mut claim = None;
+            let (title, checks, until) = match (import::form(&kept.text), kept.badge) {
+                (Ok(Form::Credential(credential)), _)
+                    if credential.name_claim().is_some() || credential.is_sealed() =>
+                {
+                    self.recall(std::slice::from_ref(&*credential)).await?;
+                    claim = credential.name_claim();
+                    (credential.name(), Some(credential.verify(&self.verifier())), credential.valid_until())
+                }
+                (Ok(form), Some(about)) => {
+                    let badge = self.read_badge(&form, &kept.text).await.ok();
+                    let until = badge.as_ref().and_then(|badge| badge.dossier.assertion().expires);
+                    (Some(about.name), badge.map(|badge| badge.verify(&self.verifier())), until)
+                }
+                _ => continue,
+            };
+            let is_void = checks.is_some_and(|checks| {
+                [checks.untampered, checks.unrevoked, checks.unexpired].contains(&Check::Fail)
+                    || UNBOUND.iter().any(|code| is_for(&checks, CheckName::Untampered, code))
+            });
+            let badge = |title: String| {
+                Some(HeldBadge { id, claim: claim.or_else(|| licence::credential_id(&title))?, title, until })
+            };
+            held.extend(title.filter(|_| !is_void).and_then(badge));
+        }
+        Ok(held)
+    }
+
     /// What is kept and backs no claim, whatever its checks: why, by its name.
-    pub(crate) fn unproven(&self) -> Result<Vec<String>, Error> {
+    pub(crate) fn unproven(&self, held: &[HeldBadge]) -> Result<Vec<String>, Error> {
         let (unbound, all) = self.store.unbound(UNPROVEN_NAMED_MAX)?;
         let others = all - unbound.len();
         let name = |(id, kept): (Id, KeptCredential)| match kept.badge {
@@ -248,7 +281,13 @@ impl OpenHome {
         };
         let why = |name| format!("{name}: it is bound to no DID, so holding it cannot be proven");
         let more = (others > 0).then(|| format!("{others} more bound to no DID"));
-        Ok(unbound.into_iter().map(name).map(why).chain(more).collect())
+        Ok(unbound
+            .into_iter()
+            .filter(|(id, _)| held.iter().all(|one| one.id != *id))
+            .map(name)
+            .map(why)
+            .chain(more)
+            .collect())
     }
 
     /// Makes known what was fetched about `credentials`, now or by an earlier command. What is known already is read again: a

@@ -1,5 +1,6 @@
 card-certificate = Nachweis
 card-verified = Bestätigt von { $who }
+card-checked = Ausgestellt von { $issuer }, bestätigt von { $who }
 card-unknown-issuer = Nachweis eines Ausstellers, den Sie nicht bestätigt haben
 card-status-unknown = Nachweis, dessen Status veraltet ist
 card-invalid = Nachweis nicht mehr gültig

@@ -1,5 +1,6 @@
 card-certificate = Certificate
 card-verified = Verified by { $who }
+card-checked = Issued by { $issuer }, verified by { $who }
 card-unknown-issuer = Certificate from an issuer that you have not verified
 card-status-unknown = Certificate whose status is out of date
 card-invalid = Certificate no longer valid

@@ -1,0 +1,220 @@
+//! The daily review of licence checks and their confirmations: reminders, warnings, and badges that have ended.
+
+use std::{collections::BTreeMap, time::Duration};
+
+use futures::{StreamExt, stream};
+use knackmesh_protocol::{
+    credential::Check,
+    limits::{
+        BADGE_OUTAGE_MAX_MS, CONFIRMATION_WARNING_MS, FETCHES_AT_ONCE_MAX, LICENCE_CHECK_REMINDER_MS,
+        LICENCE_CHECK_TTL_MS,
+    },
+    time::Timestamp,
+    vault::APP_PATH,
+};
+use tokio::time::Instant;
+use tracing::warn;
+
+use super::Console;
+use crate::{
+    api::{
+        Code, Error,
+        hub::{
+            confirmations::{
+                Confirmation, GetRequester, ListConfirmations, ListLicenceCases, SetConfirmation,
+            },
+            console::GetCase,
+        },
+        issuer::pickup::{PickupFilter, PickupState},
+    },
+    clock::now,
+    duties::Pass,
+    hub_settings::HubSettings,
+    language::{Language, Translate},
+    mail::{Mail, Sessions},
+    mismatch,
+};
+
+/// The first review waits until the hub and its workspaces have started.
+const FIRST_AFTER: Duration = Duration::from_secs(3600);
+const EVERY: Duration = Duration::from_secs(24 * 3600);
+
+#[derive(Default)]
+pub(crate) struct Review {
+    due: Option<Instant>,
+    has_adopted: bool,
+}
+
+#[knackmesh_macros::boxed]
+impl Console<'_> {
+    pub(crate) async fn confirmations_pass(
+        self,
+        pass: &mut Pass<'_>,
+        review: &mut Review,
+    ) -> Result<(), Error> {
+        if !HubSettings::path(self.client.home()?).exists() {
+            return Ok(());
+        }
+        if *review.due.get_or_insert_with(|| Instant::now() + FIRST_AFTER) <= Instant::now() {
+            if self.client.hosting().association().await?.is_some() {
+                if !review.has_adopted {
+                    self.adopt_earlier().await?;
+                    review.has_adopted = true;
+                }
+                self.review_all().await?;
+                self.remind_operator().await.unwrap_or_else(
+                    |error| warn!(%error, "the operator was not reminded of licence requests"),
+                );
+            }
+            review.due = Some(Instant::now() + EVERY);
+        }
+        pass.again_by(review.due);
+        Ok(())
+    }
+
+    async fn remind_operator(&self) -> Result<(), Error> {
+        let cases = self.client.call(&ListLicenceCases {}).await?;
+        let first = cases.iter().map(|(_, at, _)| at.plus_ms(LICENCE_CHECK_TTL_MS)).min();
+        let Some(lapses) = first.filter(|at| *at <= now().plus_ms(LICENCE_CHECK_REMINDER_MS)) else {
+            return Ok(());
+        };
+        let link = self.settings()?.workspaces_url().map(|url| format!("{url}/console/licences"));
+        self.send_notice(self.settings()?.contact, "licence-reminder", ("", lapses), link).await
+    }
+
+    /// Earlier releases kept no record. The class of their pickups names the case, which knows the member.
+    async fn adopt_earlier(&self) -> Result<(), Error> {
+        let (known, office) =
+            (self.client.call(&ListConfirmations { number: None }).await?, self.office().await?);
+        let rows = office
+            .issuer()
+            .all_pickups(&update!(PickupFilter { without_email: true, ..PickupFilter::default() }))
+            .await?;
+        office.release().await;
+        for row in rows {
+            let is_new = row.state != PickupState::Revoked
+                && row.valid_until > Some(now())
+                && known.iter().all(|one| one.pickup != row.number);
+            let number = row.batch.strip_prefix('#').and_then(|rest| rest.split_once(' ')?.0.parse().ok());
+            if let Some(number) = number.filter(|_| is_new)
+                && let Some(case) = self.client.call(&GetCase { number }).await?
+                && let Some((requester, (_, decision))) = case.requester.zip(case.row.closed)
+            {
+                let kept = Some(Confirmation::new(&row, requester.view, decision.subject));
+                self.client.call(&SetConfirmation { pickup: row.number, kept }).await?;
+            }
+        }
+        Ok(())
+    }
+
+    async fn review_all(&self) -> Result<(), Error> {
+        let mut all = self.still_valid(self.client.call(&ListConfirmations { number: None }).await?).await?;
+        // Of a member's confirmations of one licence, only the one that lasts longest needs a warning.
+        all.sort_by_key(|one| (one.until.is_none(), one.until));
+        let longest: BTreeMap<_, _> =
+            all.iter().map(|one| ((one.view, one.label.clone()), one.pickup)).collect();
+        let review = |one: Confirmation| {
+            let is_renewed = longest.get(&(one.view, one.label.clone())) != Some(&one.pickup);
+            async move {
+                if let Err(error) = self.review_one(&one, is_renewed).await {
+                    warn!(code = ?error.code, pickup = one.pickup, "the review of a confirmation failed");
+                }
+            }
+        };
+        stream::iter(all).for_each_concurrent(FETCHES_AT_ONCE_MAX, review).await;
+        Ok(())
+    }
+
+    /// Deletes the records of confirmations that have expired, or were revoked or erased.
+    async fn still_valid(&self, all: Vec<Confirmation>) -> Result<Vec<Confirmation>, Error> {
+        let (office, mut valid) = (self.office().await?, Vec::new());
+        for one in all {
+            let stands = match office.issuer().pickup_row(one.pickup).await {
+                Err(error) if error.code == Code::PICKUP_NOT_FOUND => false,
+                row => row.map(|row| row.batch == one.batch && row.state != PickupState::Revoked)?,
+            };
+            if stands && one.until.is_none_or(|until| now() < until) {
+                valid.push(one);
+            } else {
+                self.client.call(&SetConfirmation { pickup: one.pickup, kept: None }).await?;
+            }
+        }
+        office.release().await;
+        Ok(valid)
+    }
+
+    async fn review_one(&self, before: &Confirmation, is_renewed: bool) -> Result<(), Error> {
+        let (mut one, pickup) = (before.clone(), before.pickup);
+        if let Some(badge) = &before.badge {
+            let checks = self.verify_award(badge).await.ok().map(|(checks, _)| checks);
+            let is_verified = checks.as_ref().is_some_and(|checks| checks.verified);
+            one.unverified_since = (!is_verified).then(|| before.unverified_since.unwrap_or_else(now));
+            // A maintenance page fails `untampered`, so that counts as an outage.
+            if checks.is_some_and(|checks| [checks.unrevoked, checks.unexpired].contains(&Check::Fail))
+                || one.unverified_since.is_some_and(|since| now().since_ms(since) >= BADGE_OUTAGE_MAX_MS)
+            {
+                let office = self.office().await?;
+                office
+                    .issuer()
+                    .revoke_pickup(pickup, Some("The badge is no longer valid.".to_owned()))
+                    .await?;
+                office.release().await;
+                self.client.call(&SetConfirmation { pickup, kept: None }).await?;
+                self.record("end_badge", &one.label).await?;
+                return if is_renewed { Ok(()) } else { self.tell_holder(&one, "badge-ended", now()).await };
+            }
+        }
+        let mut told = Ok(());
+        if let Some(until) = one.until.filter(|until| *until <= now().plus_ms(CONFIRMATION_WARNING_MS))
+            && !one.is_warned
+            && !is_renewed
+        {
+            told = self.tell_holder(&one, "licence-expiry", until).await;
+            one.is_warned = told.is_ok();
+        }
+        if one != *before {
+            self.client.call(&SetConfirmation { pickup, kept: Some(one) }).await?;
+        }
+        told
+    }
+
+    async fn tell_holder(&self, one: &Confirmation, message: &str, day: Timestamp) -> Result<(), Error> {
+        let address = self.client.call(&GetRequester { view: one.view }).await?.and_then(|her| her.address);
+        let app = self.settings()?.url.filter(|_| crate::app_files::AppFiles::find().is_ok());
+        let link = app.map(|url| format!("{url}{APP_PATH}/home"));
+        self.send_notice(address.unwrap_or_default(), message, (&one.label, day), link).await
+    }
+
+    /// Sends an e-mail in both languages, if there are a relay and an address.
+    async fn send_notice(
+        &self,
+        to: String,
+        message: &str,
+        (licence, day): (&str, Timestamp),
+        link: Option<String>,
+    ) -> Result<(), Error> {
+        let hub = self.settings()?;
+        let Some(relay) = hub.mail.clone().filter(|_| to.contains('@')) else { return Ok(()) };
+        let say = |language: Language, id: &str| {
+            language.with(
+                id,
+                [
+                    ("hub", hub.name.as_str().into()),
+                    ("licence", licence.into()),
+                    ("day", language.day(day).into()),
+                ],
+            )
+        };
+        let parts = [say(Language::English, message), say(Language::German, message)].into_iter().chain(link);
+        let text = Vec::from_iter(parts).join("\n\n") + "\n";
+        let mail = Mail {
+            to,
+            subject: say(Language::English, &format!("{message}-subject")),
+            text,
+            unsubscribe: None,
+        };
+        let sent =
+            crate::system::spawn_blocking(move || relay.send(&Sessions::default(), hub.domain(), &mail));
+        Ok(sent.await.map_err(|_| mismatch())??)
+    }
+}
