@@ -39,8 +39,17 @@ pub fn badge(subject: Value) -> Credential {
     signed(document, 1)
 }
 
+/// The one claim of a preview, which no credential backs.
+fn only_claim(home: &Knack) -> String {
+    let content: knackmesh_protocol::summary::Content =
+        serde_json::from_value(home.json(&["preview"])["content"].clone()).expect("a content");
+    let [claim] = content.claims() else { panic!("{content:?}") };
+    assert!(claim.backing().is_none());
+    claim.skill().to_string()
+}
+
 #[test]
-fn a_badge_that_is_bound_to_an_address_is_kept_and_backs_no_claim() {
+fn a_badge_that_is_bound_to_an_address_is_kept_and_its_title_is_self_declared() {
     let home = Knack::new("home");
     let achievement = json!({
         "id": "urn:uuid:1", "type": ["Achievement"], "name": "Containers",
@@ -68,10 +77,7 @@ fn a_badge_that_is_bound_to_an_address_is_kept_and_backs_no_claim() {
     assert!(said.contains("knack profile --claim 'Kubernetes=LEVEL'"), "{said}");
     assert_eq!(home.json(&["profile"])["claims"], json!([]));
     assert_eq!(home.json(&["credentials"])[0]["labels"], json!(["holder-not-proven"]));
-    assert_eq!(home.run(&["preview"]).code, Some(4), "it backs no claim");
-    home.json(&["profile", "--claim", "haskell=3"]);
-    let left_out = home.json(&["preview"])["left_out"].to_string();
-    assert!(left_out.contains("bound to no DID"), "{left_out}");
+    assert_eq!(only_claim(&home), "urn:knackmesh:credential:containers");
     // The address is nowhere in the home.
     let leaked = std::process::Command::new("grep")
         .args(["-ril", "ada@example"])
@@ -139,7 +145,7 @@ fn an_open_badge_2_is_kept_as_the_weaker_thing_that_it_is() {
     assert_eq!(credential["skills"][0]["skill"], "urn:knackmesh:onet:43232402:rust", "{row:#}");
     let said = home.run(&["verify", &file]).ok().stdout;
     assert!(said.contains("not verifiable to the same standard"), "{said}");
-    assert_eq!(home.run(&["preview"]).code, Some(4), "it backs no claim");
+    assert!(only_claim(&home).starts_with("urn:knackmesh:credential:"), "its skills are only offered");
     // It is read again, by a node that runs as well, without asking anybody.
     let kept = home.json(&["credentials"]);
     assert_eq!(

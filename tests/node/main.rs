@@ -10,6 +10,7 @@ mod shelf;
 
 mod applicants;
 mod applications;
+mod badge_site;
 mod consent;
 mod copies;
 mod crash;

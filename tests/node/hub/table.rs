@@ -118,6 +118,7 @@ macro_rules! arrives {
 }
 
 mod associations;
+mod badges;
 mod enrolments;
 mod hosted_costs;
 mod index_hubs;

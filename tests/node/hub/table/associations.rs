@@ -1,5 +1,5 @@
 //! The rows of the delivery table between an operator and those who use the hub. A licence check needs the association's
-//! workspace, and is in `tests/page/association.test.mjs`.
+//! workspace, and is in `badges.rs`.
 
 use knackmesh_client::{association::Complaint, console::named};
 use knackmesh_protocol::hub::{

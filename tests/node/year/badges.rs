@@ -1,0 +1,219 @@
+//! Other systems' badges and singly checked licences, from the request to their end.
+
+use serde_json::{Value, json};
+
+use super::*;
+use crate::badge_site::{BadgeSite, SITE};
+
+const CLOUD: &str = "Cloud Security Certification";
+const LEAD: &str = "Senior Project Lead";
+const NURSE: &str = "Registered Nurse licence (RN)";
+const VENDOR: &str = "Sample Cloud Vendor";
+const MARK: &str = "Issued by Sample Cloud Vendor, verified by Sample Guild";
+const MINUTE: Duration = Duration::from_secs(60);
+
+impl Association {
+    /// She pastes a badge's link, and presses the main button until her profile is published.
+    pub(super) fn add_badge(&self, phone: &mut Browser, member: usize, link: &str) {
+        phone
+            .go("https://localhost:8443/app/profile/upload")
+            .fill("Link to a badge", link)
+            .press("Add the badge");
+        phone.sees("Also add the skill Kubernetes").fill("Your name", &name(member)).proceed();
+        phone.proceed().sees("You can be found until");
+    }
+
+    /// She follows the e-mail about the decision.
+    pub(super) fn publish_confirmation(&self, member: usize) {
+        let mut phone =
+            self.sign_in(self.mail.read(&address(member), "waiting for you").link("/app/"), member);
+        phone.sees("has confirmed your licence or badge").follow("Review and publish").proceed();
+        phone.sees("You can be found until");
+    }
+
+    /// The matches of a new job in the employer's workspace.
+    fn found_for(&self, words: &str) -> String {
+        let mut desk = self.sign_in_at_work(&format!("{WORK}/hire/new"), RECRUITER);
+        let advert = format!("Electrician\nLocation: Leeds, United Kingdom\n\nRequirements:\n- {words}\n");
+        desk.fill("Job advert", &advert).press("Read the advert").press("Save and find matches").text()
+    }
+
+    fn computer(&self, code: &str) -> Knack {
+        let home = Knack::new("member");
+        home.json(&["node", "config", "set", "network.upnp", "false"]);
+        home.json(&["node", "config", "set", "fetch.allow_loopback", "true"]);
+        let link = if code.is_empty() {
+            text(&self.hub.json(&["hub", "invite"])["link"])
+        } else {
+            format!("https://localhost:8443/join#{code}")
+        };
+        home.json(&["hub", "use", &link]);
+        home
+    }
+
+    fn confirm_address(&self, home: &Knack, member: usize) {
+        home.json(&["hub", "use", "https://localhost:8443", "--mail", &address(member)]);
+        home.json(&["hub", "confirm", self.mail.read(&address(member), "code").code()]);
+    }
+
+    /// Why each waiting request waits.
+    fn obstacles(&self) -> Value {
+        world::sleep(MINUTE);
+        let cases = self.hub.json(&["hub", "licences"]);
+        let why = |case: &Value| {
+            self.hub.json(&["hub", "licences", &case["number"].to_string()])["badge"]["obstacles"].clone()
+        };
+        cases.as_array().expect("cases").iter().map(why).collect()
+    }
+}
+
+#[test]
+#[virtual_time]
+fn a_badge_on_a_phone_is_verified_on_day_400_and_until_it_is_revoked() {
+    let (_app, site) = (phone::install_app(), BadgeSite::start());
+    let (guild, mut console) = Association::found();
+    guild.open_workspace(&mut console, "Sample Works", RECRUITER, false);
+    let link = site.award(CLOUD, VENDOR, &address(1), None);
+    guild.add_badge(&mut guild.join(1), 1, &link);
+    assert_eq!(guild.obstacles(), json!([["issuer"]]));
+    assert!(!guild.found_for(CLOUD).contains(MARK));
+
+    console.follow("Licences").follow("Review").sees("It names the sender’s confirmed e-mail address");
+    console.press("Accept this issuer").sees(VENDOR);
+    guild.publish_confirmation(1);
+    for day in [1, 400] {
+        guild.advance_to(day);
+        let found = guild.found_for(CLOUD);
+        assert!(found.contains(MARK) && !found.contains("Issued By"), "day {day}: {found}");
+    }
+
+    site.serve(&link, 410, "");
+    world::advance(2);
+    guild.mail.read(&address(1), "no longer confirmed");
+    assert!(!guild.found_for(CLOUD).contains(MARK));
+}
+
+#[test]
+#[virtual_time]
+fn only_her_own_badge_of_an_accepted_issuer_needs_no_person() {
+    let (site, (guild, mut console)) = (BadgeSite::start(), Association::found());
+    console.follow("Licences").fill("Issuer’s address", &site.issuer(VENDOR)).press("Accept this issuer");
+    let home = guild.computer("");
+    let ask = |title: &str, file: &str| {
+        home.json(&["hub", "confirm-licence", title, "--name", "Sample A", "--file", file])
+    };
+    let own = site.award(CLOUD, VENDOR, &address(0), None);
+    ask(CLOUD, &own);
+    assert_eq!(guild.obstacles(), json!([["address"]]));
+    guild.confirm_address(&home, 0);
+    assert_eq!(guild.obstacles(), json!([]));
+
+    ask(NURSE, &site.award(NURSE, VENDOR, &address(0), None));
+    ask("Master Baker", &own);
+    ask("Pastry Basics", &site.award("Pastry Basics", "Sample College", &address(0), None));
+    // The file says that it is hers, and its issuer's site does not.
+    let mut edited: Value =
+        serde_json::from_str(&site.text(&site.award(LEAD, VENDOR, &address(1), None))).expect("JSON");
+    edited["recipient"] = json!({"type": "email", "hashed": false, "identity": address(0)});
+    fs::write(home.file("edited.json"), edited.to_string()).expect("written");
+    ask(LEAD, &home.file("edited.json"));
+    ask("Knife Skills", &site.award("Knife Skills", VENDOR, &address(0), Some(0)));
+    assert_eq!(guild.obstacles(), json!([["statutory"], ["title"], ["issuer"], ["address"], ["unverified"]]));
+    assert_eq!(
+        guild.hub.run(&["hub", "licences", "6", "--confirm", "badge"]).code,
+        Some(3),
+        "it has expired"
+    );
+
+    guild.hub.json(&["trust", "add", SITE]);
+    assert_eq!(guild.obstacles(), json!([["statutory"], ["title"], ["address"], ["unverified"]]));
+    for url in [SITE, &site.issuer(VENDOR)] {
+        guild.hub.json(&["trust", "remove", url]);
+    }
+    assert_eq!(guild.obstacles()[0], json!(["issuer", "statutory"]));
+
+    world::advance(15);
+    assert_eq!(guild.days_of(OFFICE, "lapse soon"), [11, 12, 13]);
+    assert_eq!(guild.obstacles(), json!([]));
+}
+
+#[test]
+#[virtual_time]
+fn a_confirmation_ends_with_its_badge_and_survives_an_outage() {
+    let (site, (guild, _console)) = (BadgeSite::start(), Association::found());
+    guild.hub.json(&["trust", "add", &site.issuer(VENDOR)]);
+    let home = guild.computer("");
+    guild.confirm_address(&home, 2);
+    let [_, deleted, down] =
+        [(CLOUD, Some(35)), (LEAD, None), ("Pastry Basics", None)].map(|(title, days)| {
+            let link = site.award(title, VENDOR, &address(2), days);
+            home.json(&["import", &link, "--email", &address(2)]);
+            home.json(&["hub", "confirm-licence", title, "--name", "Sample C"]);
+            link
+        });
+    assert_eq!(guild.obstacles(), json!([]));
+    let verified = || {
+        (0..3).for_each(|_| {
+            home.json(&["inquiry", "inbox"]);
+            world::sleep(MINUTE)
+        });
+        let rows: Value =
+            serde_json::from_str(&home.run(&["credential", "list", "--fetch", "--json"]).stdout)
+                .expect("JSON");
+        let valid = rows.as_array().expect("rows").iter().filter(|row| row["verified"] == true);
+        Vec::from_iter(valid.map(|row| text(&row["credential"])).filter(|title| title.contains("issued by")))
+    };
+    assert_eq!(verified().len(), 3);
+
+    let assertion = site.text(&down);
+    site.serve(&deleted, 404, "");
+    site.serve(&down, 200, "<html><body>Back soon</body></html>");
+    assert!(home.run(&["import", &down]).stderr.contains("download the badge"));
+    world::advance(20);
+    site.serve(&down, 200, &assertion);
+    assert_eq!(verified().len(), 3);
+    world::advance(20);
+    assert_eq!(verified(), ["Pastry Basics, issued by Sample Cloud Vendor"]);
+    assert_eq!(guild.days_of(&address(2), "renew your confirmation"), [5]);
+    assert_eq!(guild.days_of(&address(2), "no longer confirmed"), [30]);
+}
+
+#[test]
+#[virtual_time]
+fn a_member_is_warned_and_renews_and_a_visitor_with_her_name_stands_out() {
+    let _app = phone::install_app();
+    let (guild, mut console) = Association::found();
+    hiring::post(&mut guild.open_workspace(&mut console, "Sample Works", RECRUITER, false));
+    let send = |phone: &mut Browser| {
+        phone.fill("Name on the licence", "Dana Sample").fill("Licence number", "RN 004711").proceed();
+    };
+    send(guild.join(1).go("https://localhost:8443/app/licence").fill("Licence", NURSE));
+    guild.hub.json(&["hub", "licences", "1", "--confirm", "register", "--for", "40d"]);
+    guild.publish_confirmation(1);
+
+    let hub = knackmesh::Client::open(guild.hub.home()).expect("a home");
+    let key = world::block_on(hub.console("").postings()).expect("postings")[0].listing.key;
+    let visitor = guild.computer(&format!("visitor-{key}"));
+    let roll = guild.hub.file("members.csv");
+    fs::write(&roll, "Name,Email\nJörg Muster,joerg@example.org\nJörg Other,other@example.org\n")
+        .expect("written");
+    guild.hub.json(&["hub", "licences", "--members", &roll, "--licence", NURSE, "--send"]);
+    visitor.json(&["hub", "confirm-licence", "RN", "--name", "MUSTER, Jörg P.", "--number", "4711"]);
+    console.follow("Licences").follow("Review").sees("What the visitor sent");
+    console.sees("Same number: Dana Sample").sees("Another account holds it").sees("Same name: Jörg Muster");
+    assert!(!console.text().contains("Jörg Other"));
+
+    guild.advance_to(11);
+    let warning = guild.mail.read(&address(1), "renew your confirmation");
+    send(guild.sign_in(warning.link("/app/"), 1).press("Renew the confirmation"));
+    console
+        .go(&format!("{WORK}/console/licences/3"))
+        .sees("What the member sent")
+        .sees("This sender holds it");
+    console.tick("Confirm the licence").proceed();
+    guild.publish_confirmation(1);
+    guild.advance_to(45);
+    let found = guild.found_for(NURSE);
+    assert!(found.contains("Verified by Sample Guild"), "{found}");
+    assert_eq!(guild.days_of(&address(1), "renew your confirmation"), [10]);
+}
