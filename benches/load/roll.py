@@ -28,7 +28,7 @@ def sign_up(console: Browser, link: str) -> None:
     until("the console opens", lambda: console.send(link)[0] == 200, 0.5)
     page = console.post(link, name="Sample Owner", password=PASSWORD, again=PASSWORD)
     secret = re.findall(r'id="secret"[^>]*>([^<]+)', page)[0].replace(" ", "")
-    console.post("/account/authenticator", code=totp(secret), secret=secret)
+    console.post("/account", do="authenticator", code=totp(secret), secret=secret)
 
 
 def upload(console: Browser, size: int) -> str:

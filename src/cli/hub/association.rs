@@ -233,21 +233,6 @@ pub struct ConfirmLicence {
     file: Option<PathBuf>,
 }
 
-pub(super) fn licence_named(name: &str) -> Result<SkillId, String> {
-    let known = licence::named(name).map(|known| known.id.clone());
-    known.or_else(|| name.parse().ok().filter(licence::is_exact)).ok_or_else(|| {
-        let words: Vec<String> = name.to_lowercase().split_whitespace().map(str::to_owned).collect();
-        let is_like =
-            |label: &&str| words.iter().any(|word| word.len() > 3 && label.to_lowercase().contains(word));
-        let like: Vec<&str> =
-            licence::all().iter().map(|one| one.label.as_str()).filter(is_like).take(8).collect();
-        match like.is_empty() {
-            true => "no known licence has that name".to_owned(),
-            false => format!("no known licence has that name; these are similar: {}", like.join("; ")),
-        }
-    })
-}
-
 impl ConfirmLicence {
     pub async fn run(self, home: &Home, screen: &Screen) -> Outcome {
         let knack = client(home);
@@ -261,9 +246,14 @@ impl ConfirmLicence {
         let title = licence::credential_id(&self.licence)
             .filter(|id| !file.is_empty() || held.iter().any(|one| one.claim == *id));
         let title = held.iter().find(|one| one.title == self.licence).map(|one| one.claim.clone()).or(title);
-        let licence = licence_named(&self.licence).or_else(|message| {
-            title
-                .ok_or_else(|| Error::new(Exit::Usage, message, "for a badge, import it first or add --file"))
+        let licence = crate::client::console::roll::licence_named(&self.licence).or_else(|error| {
+            title.ok_or_else(|| {
+                Error::new(
+                    Exit::Usage,
+                    error.message,
+                    format!("{}; for a badge, import it first or add --file", error.hint),
+                )
+            })
         })?;
         let hub = knack
             .associations()

@@ -5,6 +5,7 @@ use std::{path::PathBuf, process::ExitCode};
 use knackmesh_protocol::{
     hub::moderation::{Entry, Measure, Objection, Target},
     letter::lines,
+    skill::SkillId,
     text::shown,
 };
 use serde::Serialize;
@@ -99,7 +100,7 @@ pub struct Organisation {
     school: bool,
 
     /// Name it as an issuer of this statutory licence; repeat it for each, since this replaces the earlier ones
-    #[arg(long, value_name = "NAME", group = "action", value_parser = licence_named)]
+    #[arg(long, value_name = "NAME", group = "action", value_parser = super::roll::parse_licence)]
     licence: Vec<SkillId>,
 
     /// Let no statutory licence count from it

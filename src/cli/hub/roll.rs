@@ -25,7 +25,7 @@ pub struct MemberList {
     pub members: Option<PathBuf>,
 
     /// The licence that the list confirms
-    #[arg(long, value_name = "LICENCE", requires = "members", group = "subject", value_parser = |name: &str| licence_named(name).map_err(|e| format!("{}; {}", e.message, e.hint)))]
+    #[arg(long, value_name = "LICENCE", requires = "members", group = "subject", value_parser = parse_licence)]
     licence: Option<SkillId>,
 
     /// Confirm membership and its grade, and no licence
@@ -56,6 +56,10 @@ pub struct MemberList {
     choices: columns::Choices,
 }
 
+pub(super) fn parse_licence(name: &str) -> Result<SkillId, String> {
+    licence_named(name).map_err(|error| format!("{}; {}", error.message, error.hint))
+}
+
 impl MemberList {
     pub async fn run(
         self,
@@ -73,7 +77,7 @@ impl MemberList {
             anew: self.anew.into_iter().collect(),
             choices: self.choices.read(&roll.office).await?,
         };
-        let plan = roll.preview(crate::client::wallet::File::read(&path)?.bytes.into(), options).await?;
+        let plan = roll.preview(columns::read_table(&path)?.into(), options).await?;
         if plan.question.is_some() || !self.send {
             columns::print(&path.display().to_string(), &plan.reading, screen);
         }

@@ -201,14 +201,7 @@ impl Args {
         let (lines, rows): (Vec<u64>, Vec<Certificate>) = rows.into_iter().unzip();
         let rows = rows
             .into_iter()
-            .map(|one| {
-                update!(Certificate {
-                    code_valid_for_ms: self.by,
-                    pin: self.pin,
-                    hours: one.hours.or(self.hours),
-                    ..one
-                })
-            })
+            .map(|one| update!(Certificate { code_valid_for_ms: self.by, pin: self.pin, ..one }))
             .collect();
         let plan = client.issuer().check_pickups(rows, self.award_revoked).await?;
         let fault = |(line, one): (&u64, &Result<Prepared, Error>)| {

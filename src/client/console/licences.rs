@@ -21,8 +21,8 @@ use super::{
 };
 use crate::{
     Client,
-    api::issuer::pickup::{PickupFilter, PickupRow},
     api::hub::confirmations::{Confirmation, ListConfirmations, Requester, SetConfirmation, origin},
+    api::issuer::pickup::{PickupFilter, PickupRow},
     api::{Code, Error, Exit},
     clock::now,
     files::picture,

@@ -269,7 +269,7 @@ impl Roll {
         }
         let subject = options.subject().to_owned();
         options.choices = self.office.table_choices(options.choices).await?;
-        (options.choices.is_member_list, options.choices.subject) = (true, subject.clone());
+        options.choices.subject.clone_from(&subject);
         self.office.call(&AdoptConfirmations { recheck: false }).await?;
         let RollSummary { revision, grace_days, .. } = self.summary().await?;
         let (mut entries, mut next) = (Vec::new(), Some(0));

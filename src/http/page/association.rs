@@ -213,12 +213,7 @@ async fn report(site: &Site, mut form: Form) -> Outcome {
     Screen::of(title, place, body)
 }
 
-/// A choice among the known licences.
-pub(super) fn licence_field(form: &Form) -> Markup {
-    choice_of_licences(form, Vec::new())
-}
-
-/// The same after the owner's `own` titles.
+/// A choice among the owner's `own` titles and the known licences.
 fn choice_of_licences(form: &Form, own: Vec<(String, String)>) -> Markup {
     let mut all: Vec<(String, String)> =
         licence::all().iter().map(|one| (one.id.to_string(), one.label.clone())).collect();

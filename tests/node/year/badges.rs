@@ -38,7 +38,7 @@ impl Association {
         desk.fill("Job advert", &advert).press("Read the advert").press("Save and find matches").text()
     }
 
-    fn computer(&self, code: &str) -> Knack {
+    fn member_at_home(&self, code: &str) -> Knack {
         let home = Knack::new("member");
         home.json(&["node", "config", "set", "network.upnp", "false"]);
         home.json(&["node", "config", "set", "fetch.allow_loopback", "true"]);
@@ -98,7 +98,7 @@ fn a_badge_on_a_phone_is_verified_on_day_400_and_until_it_is_revoked() {
 fn only_her_own_badge_of_an_accepted_issuer_needs_no_person() {
     let (site, (guild, mut console)) = (BadgeSite::start(), Association::found());
     console.follow("Licences").fill("Issuer’s address", &site.issuer(VENDOR)).press("Accept this issuer");
-    let home = guild.computer("");
+    let home = guild.member_at_home("");
     let ask = |title: &str, file: &str| {
         home.json(&["hub", "confirm-licence", title, "--name", "Sample A", "--file", file])
     };
@@ -142,7 +142,7 @@ fn only_her_own_badge_of_an_accepted_issuer_needs_no_person() {
 fn a_confirmation_ends_with_its_badge_and_survives_an_outage() {
     let (site, (guild, _console)) = (BadgeSite::start(), Association::found());
     guild.hub.json(&["trust", "add", &site.issuer(VENDOR)]);
-    let home = guild.computer("");
+    let home = guild.member_at_home("");
     guild.confirm_address(&home, 2);
     let [_, deleted, down] =
         [(CLOUD, Some(35)), (LEAD, None), ("Pastry Basics", None)].map(|(title, days)| {
@@ -193,7 +193,7 @@ fn a_member_is_warned_and_renews_and_a_visitor_with_her_name_stands_out() {
 
     let hub = knackmesh::Client::open(guild.hub.home()).expect("a home");
     let key = world::block_on(hub.console("").postings()).expect("postings")[0].listing.key;
-    let visitor = guild.computer(&format!("visitor-{key}"));
+    let visitor = guild.member_at_home(&format!("visitor-{key}"));
     let roll = guild.hub.file("members.csv");
     fs::write(&roll, "Name,Email\nJörg Muster,joerg@example.org\nJörg Other,other@example.org\n")
         .expect("written");

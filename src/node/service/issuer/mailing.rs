@@ -34,8 +34,10 @@ impl OpenHome {
         let (mails, mut queued) = (self.store.mails(), 0);
         for number in numbers {
             let row = self.pickup_row(self.pickup_record(number)?)?;
-            let is_unsent =
-                row.mail.is_none_or(|mail| matches!(mail.state, MailState::Queued | MailState::Failed));
+            let is_unsent = row
+                .mail
+                .as_ref()
+                .is_none_or(|mail| matches!(mail.state, MailState::Queued | MailState::Failed));
             if row.has_code() && !row.email.is_empty() && (is_unsent || again) {
                 mails.put(
                     number,

@@ -143,7 +143,7 @@ impl OpenHome {
 
     /// Has the published claims of `old` rest on its new version. The next revision signs that.
     pub(crate) fn move_claims(&mut self, old: &Credential, new: &Credential) -> Result<(), Error> {
-        let Some(mut approved) = self.approved(self.store.published()?.publication.as_ref())? else {
+        let Some(mut approved) = self.approved(self.store.published()?.publication.as_deref())? else {
             return Ok(());
         };
         let stated = |credential: &Credential, skill: &SkillId| {
