@@ -73,6 +73,7 @@ fn reply(member: &Knack) {
     settle();
     member.json(&["inquiry", "inbox"]);
     member.json(&["inquiry", "accept", "1", "--name", "dana"]);
+    member.json(&["inquiry", "inbox"]);
     settle();
 }
 

@@ -51,7 +51,7 @@ fn the_holders_of_two_advertised_titles_are_verified_close_matches() {
     };
 
     desk.go(&format!("{WORK}/hire/new")).fill("Job advert", ADVERT).press("Read the advert");
-    sees_times(desk.press("Save and find matches"), "Close match", 2);
+    sees_times(desk.press("Save and find matches"), "New Close match", 2);
     both_match();
 
     for form in ["{}", "\"{}\"", "credential:{}"] {
