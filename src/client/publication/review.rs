@@ -155,10 +155,18 @@ impl Publication<'_> {
         let lacks_proof = |id: &SkillId| {
             published.claim(id).is_some_and(|claim| claim.backing().is_some() && claim.proof().is_none())
         };
+        // Unpublished, the successor of an expiring credential would not keep its claim in the profile.
+        let is_renewed = |id: &SkillId| {
+            let new = draft.as_ref().and_then(|draft| draft.preview.content.claim(id)?.backing());
+            !state.expiring.is_empty()
+                && published.claim(id).and_then(|claim| claim.backing()).is_some_and(|old| Some(old) != new)
+        };
         let mut offers = draft.iter().flat_map(|draft| &draft.proof_offers);
         changes.extend(
             offers
-                .any(|offer| !offer.decided && offer.proven.iter().any(lacks_proof))
+                .any(|offer| {
+                    offer.proven.iter().any(|id| (!offer.decided && lacks_proof(id)) || is_renewed(id))
+                })
                 .then_some(Change::Proofs),
         );
         // A preview without proofs lacks the claims of single-use copies.

@@ -14,7 +14,7 @@ const MINUTE: Duration = Duration::from_secs(60);
 
 impl Association {
     /// She pastes a badge's link, and presses the main button until her profile is published.
-    pub(super) fn add_badge(&self, phone: &mut Browser, member: usize, link: &str) {
+    fn add_badge(&self, phone: &mut Browser, member: usize, link: &str) {
         phone
             .go("https://localhost:8443/app/profile/upload")
             .fill("Link to a badge", link)
@@ -24,7 +24,7 @@ impl Association {
     }
 
     /// She follows the e-mail about the decision.
-    pub(super) fn publish_confirmation(&self, member: usize) {
+    fn publish_confirmation(&self, member: usize) {
         let mut phone =
             self.sign_in(self.mail.read(&address(member), "waiting for you").link("/app/"), member);
         phone.sees("has confirmed your licence or badge").follow("Review and publish").proceed();
@@ -51,9 +51,31 @@ impl Association {
         home
     }
 
-    fn confirm_address(&self, home: &Knack, member: usize) {
+    pub(super) fn confirm_address(&self, home: &Knack, member: usize) {
         home.json(&["hub", "use", "https://localhost:8443", "--mail", &address(member)]);
         home.json(&["hub", "confirm", self.mail.read(&address(member), "code").code()]);
+    }
+
+    /// Replaces the hub, with its workspaces, by tomorrow's backup.
+    fn restore_hub(&mut self) {
+        world::advance(1);
+        let files =
+            fs::read_dir(self.hub.file("backups")).expect("a folder").flatten().map(|file| file.path());
+        let backup =
+            files.filter(|path| path.extension().is_some_and(|kind| kind == "age")).max().expect("a backup");
+        self.hub.stop();
+        fs::remove_dir_all(self.hub.home()).expect("removed");
+        let empty =
+            knackmesh::Client::lazy(&Home::find(Some(self.hub.home().into())).expect("a path"), |_| {});
+        world::block_on(empty.admin().restore_with_log(
+            &backup,
+            "insecure passphrase for tests",
+            None,
+            Box::new(|_| true),
+        ))
+        .expect("restored");
+        drop(empty);
+        self.hub.up(&[]);
     }
 
     /// Why each waiting request waits.
@@ -86,6 +108,22 @@ fn a_badge_on_a_phone_is_verified_on_day_400_and_until_it_is_revoked() {
         let found = guild.found_for(CLOUD);
         assert!(found.contains(MARK) && !found.contains("Issued By"), "day {day}: {found}");
     }
+
+    // A file names its issuer's site, which is asked only after she has agreed.
+    let file = site.text(&site.award(LEAD, VENDOR, "earlier@example.org", None));
+    let mut phone = guild.sign_in("https://localhost:8443/app/sign-in", 1);
+    phone
+        .go("https://localhost:8443/app/profile/upload")
+        .attach("Upload your CV or certificates", "badge.json", &file)
+        .proceed();
+    phone
+        .sees("Knack will contact the issuer")
+        .proceed()
+        .fill("Your e-mail address", "earlier@example.org")
+        .proceed();
+    phone.press("Add as self-declared").sees("Added: Senior Project Lead");
+    drop(phone);
+    assert_eq!(guild.obstacles(), json!([]));
 
     site.serve(&link, 410, "");
     world::advance(2);
@@ -139,8 +177,8 @@ fn only_her_own_badge_of_an_accepted_issuer_needs_no_person() {
 
 #[test]
 #[virtual_time]
-fn a_confirmation_ends_with_its_badge_and_survives_an_outage() {
-    let (site, (guild, _console)) = (BadgeSite::start(), Association::found());
+fn a_confirmation_ends_with_its_badge_and_survives_an_outage_and_a_restore() {
+    let (site, (mut guild, _console)) = (BadgeSite::start(), Association::found());
     guild.hub.json(&["trust", "add", &site.issuer(VENDOR)]);
     let home = guild.member_at_home("");
     guild.confirm_address(&home, 2);
@@ -165,6 +203,7 @@ fn a_confirmation_ends_with_its_badge_and_survives_an_outage() {
     };
     assert_eq!(verified().len(), 3);
 
+    guild.restore_hub();
     let assertion = site.text(&down);
     site.serve(&deleted, 404, "");
     site.serve(&down, 200, "<html><body>Back soon</body></html>");
@@ -175,7 +214,7 @@ fn a_confirmation_ends_with_its_badge_and_survives_an_outage() {
     world::advance(20);
     assert_eq!(verified(), ["Pastry Basics, issued by Sample Cloud Vendor"]);
     assert_eq!(guild.days_of(&address(2), "renew your confirmation"), [5]);
-    assert_eq!(guild.days_of(&address(2), "no longer confirmed"), [30]);
+    assert_eq!(guild.days_of(&address(2), "no longer confirmed"), [31]);
 }
 
 #[test]
@@ -188,7 +227,7 @@ fn a_member_is_warned_and_renews_and_a_visitor_with_her_name_stands_out() {
         phone.fill("Name on the licence", "Dana Sample").fill("Licence number", "RN 004711").proceed();
     };
     send(guild.join(1).go("https://localhost:8443/app/licence").fill("Licence", NURSE));
-    guild.hub.json(&["hub", "licences", "1", "--confirm", "register", "--for", "40d"]);
+    guild.hub.json(&["hub", "licences", "1", "--confirm", "register", "--for", "28d"]);
     guild.publish_confirmation(1);
 
     let hub = knackmesh::Client::open(guild.hub.home()).expect("a home");
@@ -203,7 +242,7 @@ fn a_member_is_warned_and_renews_and_a_visitor_with_her_name_stands_out() {
     console.sees("Same number: Dana Sample").sees("Another account holds it").sees("Same name: Jörg Muster");
     assert!(!console.text().contains("Jörg Other"));
 
-    guild.advance_to(11);
+    guild.advance_to(1);
     let warning = guild.mail.read(&address(1), "renew your confirmation");
     send(guild.sign_in(warning.link("/app/"), 1).press("Renew the confirmation"));
     console
@@ -212,8 +251,8 @@ fn a_member_is_warned_and_renews_and_a_visitor_with_her_name_stands_out() {
         .sees("This sender holds it");
     console.tick("Confirm the licence").proceed();
     guild.publish_confirmation(1);
-    guild.advance_to(45);
+    guild.advance_to(30);
     let found = guild.found_for(NURSE);
     assert!(found.contains("Verified by Sample Guild"), "{found}");
-    assert_eq!(guild.days_of(&address(1), "renew your confirmation"), [10]);
+    assert_eq!(guild.days_of(&address(1), "renew your confirmation"), [0]);
 }

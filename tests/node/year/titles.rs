@@ -33,7 +33,15 @@ fn the_holders_of_two_advertised_titles_are_verified_close_matches() {
     cook.json(&["profile", "--town", "Leeds, GB", "--claim", "cook"]);
     cook.json(&["publish"]);
     guild.certify("Sample College", &ada, &["--achievement", SECURITY, "--skill", "rust", "--level", "2"]);
-    guild.certify("Sample College", &ben, &["--achievement", SECURITY]);
+    // Ben has his from another system.
+    let site = crate::badge_site::BadgeSite::start();
+    guild.hub.json(&["trust", "add", &site.issuer("Sample Cloud Vendor")]);
+    guild.confirm_address(&ben, 0);
+    let address = super::address(0);
+    ben.json(&["import", &site.award(SECURITY, "Sample Cloud Vendor", &address, None), "--email", &address]);
+    ben.json(&["hub", "confirm-licence", SECURITY, "--name", "Ben Sample"]);
+    super::licensing::settle();
+    ben.json(&["inquiry", "inbox"]);
     for holder in [&ada, &ben] {
         guild.certify("Sample College", holder, &["--achievement", LEAD]);
     }
@@ -52,6 +60,7 @@ fn the_holders_of_two_advertised_titles_are_verified_close_matches() {
 
     desk.go(&format!("{WORK}/hire/new")).fill("Job advert", ADVERT).press("Read the advert");
     sees_times(desk.press("Save and find matches"), "New Close match", 2);
+    desk.sees("Issued by Sample Cloud Vendor, verified by Sample Guild");
     both_match();
 
     for form in ["{}", "\"{}\"", "credential:{}"] {

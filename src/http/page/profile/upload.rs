@@ -50,6 +50,13 @@ impl Received {
     }
 }
 
+/// Other systems' badges offer their skills in a form of their own.
+fn draft_of(report: &ImportReport, site: &Site) -> Option<ProfileDraft> {
+    let mut rest = report.clone();
+    rest.rows.retain(|row| !matches!(row, ImportOutcome::Imported(one) if one.is_foreign()));
+    ProfileDraft::of_import(&rest, site.vocabulary())
+}
+
 fn is_about_email(error: &Error) -> bool {
     error.code == Code::EMAIL_NEEDED || error.code == Code::EMAIL_MISMATCH
 }
@@ -140,8 +147,7 @@ pub(super) async fn receive(site: &Site, form: &mut Form, mut sent: Sent) -> Res
             return Ok(None);
         }
     };
-    let read =
-        move |site: &Site| Received { draft: ProfileDraft::of_import(&report, site.vocabulary()), report };
+    let read = move |site: &Site| Received { draft: draft_of(&report, site), report };
     let received = site.work(read).await?;
     let mut memory = site.profile();
     memory.draft.clone_from(&received.draft);

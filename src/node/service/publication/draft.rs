@@ -258,6 +258,8 @@ impl OpenHome {
                 }
             }
         }
+        // The first of equals backs a claim, so a renewed credential goes before the one that it replaces.
+        verified.sort_by_key(|one| one.credential().valid_until().map(std::cmp::Reverse));
         // Of equals, what can be presented stands behind a claim. A copy cannot: nothing opens its commitment.
         let copied: BTreeSet<Id> = copies.iter().map(|copy| copy.credential().id()).collect();
         verified.extend(copies);

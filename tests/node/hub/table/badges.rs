@@ -26,7 +26,7 @@ async fn badges_arrive(column: Column) -> Result<(), Error> {
     let hub = story.hubs[0].client();
     hub.console("").change_settings(|settings| settings.name = "Sample Guild".to_owned()).await?;
     hub.hosting().invite_operator(Some("office@example.org")).await?;
-    let (running, _office) =
+    let (running, office) =
         workspaces::start(&story.hubs[0], &hub.hosting().association().await?.expect("its id")).await?;
     let link = site.award(TITLE, "Sample College", "person@example.org", None);
 
@@ -89,8 +89,10 @@ async fn badges_arrive(column: Column) -> Result<(), Error> {
 
     site.serve(&link, 410, "");
     tokio::time::sleep(2 * world::DAY).await;
+    assert_eq!(office.issuer().pickup_row(1).await?.state, PickupState::Revoked);
     let organisation = story.begin(ORGANISATION).await;
-    arrives!(story, ROWS[4], mark(&organisation).await? == Some((Verification::Invalid, None)));
+    assert_eq!(mark(&organisation).await?, Some((Verification::Invalid, None)));
+    story.seen.insert(ROWS[4]);
     story.end(ORGANISATION, organisation).await;
     running.stop().await.expect("stopped");
     assert_eq!(story.seen, BTreeSet::from(ROWS));
