@@ -116,6 +116,10 @@ impl Browser {
             .into()
     }
 
+    pub fn rows_with(&self, words: &str) -> usize {
+        self.page.iter().filter(|one| one.tag == "tr" && one.words().contains(words)).count()
+    }
+
     pub fn text(&self) -> String {
         self.page[0].words()
     }

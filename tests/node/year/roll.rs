@@ -61,7 +61,7 @@ impl Association {
     /// How many people a recruiter's search shows as verified by the association.
     fn verified(&self, query: &str) -> usize {
         let mut desk = self.sign_in_at_work(&format!("{WORK}/find"), RECRUITER);
-        desk.fill("skill", query).proceed().text().matches("Verified by Sample Guild").count()
+        desk.fill("skill", query).proceed().rows_with("Verified by Sample Guild")
     }
 
     /// Day 0. The nurses get what 0.5.0 made of a list: a confirmation that expires, and no entry in a roll.
@@ -191,13 +191,14 @@ fn a_restore_confirms_nobody_who_has_left_and_the_last_list_repairs_the_rest() {
     world::sleep(Duration::from_secs(60));
     guild.hub.stop();
 
-    let files = fs::read_dir(guild.hub.file("backups")).expect("a folder").flatten();
-    let backup =
-        files.map(|file| file.path().display().to_string()).filter(|name| name.ends_with(".age")).max();
-    let mut hub = Knack::new("restored");
+    let latest = |ending: &str| {
+        let files = fs::read_dir(guild.hub.file("backups")).expect("a folder").flatten();
+        files.map(|file| file.path().display().to_string()).filter(|name| name.ends_with(ending)).max().expect(ending)
+    };
+    let (mut hub, phrase) = (Knack::new("restored"), guild.hub.file("phrase"));
     fs::remove_dir_all(hub.home()).expect("emptied");
-    let mut restore = hub.command(&["node", "restore", &backup.expect("a backup")]);
-    crate::harness::finish(restore.env("KNACK_PASSPHRASE", "insecure passphrase for tests")).ok();
+    fs::write(&phrase, "insecure passphrase for tests").expect("written");
+    hub.json(&["node", "restore", &latest(".age"), "--log", &latest(".log"), "--passphrase-file", &phrase]);
     hub.up(&[]);
     let _lost = std::mem::replace(&mut guild.hub, hub);
     for member in [1, 2] {
