@@ -156,7 +156,7 @@ fn what_is_wrong_in_every_row_is_told_once() {
         (TEMPLATE.replace("{skill}", "ruzt").replace("status = true", ""), "`ruzt`"),
     ] {
         fs::write(&template, content).expect("written");
-        let outcome = finish(school.command(&args(&table, &template, &out, &[])).arg("--json"));
+        let outcome = finish(school.command(&args(&table, &template, &out, &["--everybody"])).arg("--json"));
         let report = outcome.json();
         let of_none =
             report["faults"].as_array().expect("faults").iter().filter(|fault| fault["line"].is_null());

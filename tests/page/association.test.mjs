@@ -343,6 +343,27 @@ test("a list with other licences or an expired one confirms nobody until the ope
   assert.ok(valid_until.startsWith(soon));
 });
 
+test("the main button alone confirms nobody who has died, left or was revoked", async () => {
+  const { olga } = pages;
+  for (const [columns, ida, jon, tick, result] of [
+    ["eintritt,sterbetag", "01.01.2015,", "01.07.2000,17.02.2025", "Everybody on this list", "1 left out as expired"],
+    ["Deceased", "0", "1", "Deceased: 0", "1 left out as not counting"],
+    ["Membership status", "Revoked", "Revoked", "Leave out: Revoked", "2 left out as not counting"],
+  ]) {
+    const buffer = Buffer.from(`Name,Email,${columns}\nIda Voigt,ida.voigt@example.org,${ida}\nJon Patel,jon.patel@example.org,${jon}\n`);
+    await visit(olga, "/console/members");
+    await olga.getByLabel("Licence", { exact: true }).selectOption({ label: "Registered Nurse licence (RN)" });
+    await olga.getByLabel("Member list").setInputFiles({ name: "members.csv", mimeType: "text/csv", buffer });
+    await press(olga, "Preview");
+    await press(olga, "Show the changes");
+    await olga.getByText("Knack does not guess this").waitFor();
+    assert.equal(await olga.getByRole("button", { name: "Apply the list" }).count(), 0);
+    await olga.getByRole("checkbox", { name: tick }).check();
+    await press(olga, "Show the changes");
+    await olga.getByRole("link", { name: result }).waitFor();
+  }
+});
+
 test("a member of a partner hub sees who confirmed an employer", async () => {
   const partner = await (await setting.hub("--name", "Sample Union")).up(...guild.listen.filter((address) => address.includes("127.0.0.1")));
   await partner.ask("hub", "partner", guild.origin);

@@ -18,7 +18,7 @@ use crate::{
             TableReading,
         },
     },
-    batch::number::score,
+    batch::{import::folded, number::score},
     client::Client,
 };
 
@@ -78,7 +78,7 @@ fn part(headings_row: Option<u64>, sheet: Option<&str>) -> String {
 
 /// Whether a form came back as it was drawn from a reading and the choices `before`, so that the list need not be read again.
 pub(super) fn is_unchanged(reading: &TableReading, before: &TableChoices, sent: &TableChoices) -> bool {
-    let set = |only: &[String]| BTreeSet::from_iter(only.iter().map(|one| one.to_lowercase()));
+    let set = |only: &[String]| BTreeSet::from_iter(only.iter().map(|one| folded(one)));
     let has_role = |choice: &String| {
         reading.columns.iter().any(|column| *choice == format!("{}={}", column.heading, column.role))
     };
@@ -232,14 +232,21 @@ fn values(language: Language, reading: &TableReading, column: &ColumnReading, ha
     let mut ticks: Vec<(String, Markup)> = Vec::new();
     if has_ticks {
         ticks.extend(column.values.iter().map(|one| (format!("={}", one.value), text(&one.value, one.rows))));
-    } else if is_asked {
+        // A list of revoked members alone has no value that counts.
+        if let ([one], TableKind::MemberList) = (&column.values[..], reading.kind) {
+            ticks.push((
+                format!("!={}", one.value),
+                html! { (language.say("columns-except")) " " (one.value) },
+            ));
+        }
+    } else if is_asked && (column.more_values > 0 || column.values.iter().any(|one| one.value.is_empty())) {
         ticks.extend(
             [("=*", "columns-filled"), ("=", "columns-unfilled")]
                 .map(|(rest, label)| (rest.to_owned(), html! { (language.say(label)) })),
         );
     }
     for rest in given.iter().copied().filter(|rest| !is_bound(rest)) {
-        if ticks.iter().all(|(offered, _)| offered.to_lowercase() != rest) {
+        if ticks.iter().all(|(offered, _)| folded(offered) != rest) {
             let value = rest.split_once('=').unwrap_or_default().1;
             ticks.push((
                 rest.to_owned(),
@@ -260,7 +267,7 @@ fn values(language: Language, reading: &TableReading, column: &ColumnReading, ha
                 }
             }
             @for (rest, label) in ticks {
-                @let is_ticked = given.iter().any(|one| *one == rest.to_lowercase());
+                @let is_ticked = given.iter().any(|one| *one == folded(&rest));
                 label.pick { input type="checkbox" name="only" value={ (heading) (rest) } checked[is_ticked]; span { span.quiet { (heading) ": " } (label) } }
             }
         }

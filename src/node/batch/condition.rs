@@ -4,7 +4,10 @@ use std::collections::BTreeSet;
 
 use knackmesh_protocol::{limits::TABLE_VALUES_MAX, text::shown};
 
-use super::{import::Import, number};
+use super::{
+    import::{Import, folded},
+    number,
+};
 use crate::api::{
     Error,
     table::{RowKind, TableChoices, invalid_choice},
@@ -115,7 +118,7 @@ impl Condition {
                 "write HEADING>=50".to_owned(),
             ));
         }
-        let whole = value.to_lowercase();
+        let whole = folded(value);
         let is_list = operator.len() == 1 || operator == "!=";
         let is_whole = !is_list
             || is_one_value
@@ -145,6 +148,6 @@ impl Condition {
 }
 
 /// A cell as it is shown for choosing.
-pub(super) fn comparable(cell: &str) -> String {
-    shown(cell).to_lowercase()
+fn comparable(cell: &str) -> String {
+    folded(&shown(cell))
 }

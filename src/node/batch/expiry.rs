@@ -3,8 +3,7 @@
 use knackmesh_protocol::{limits::CSV_FAULTS_MAX, text::shown, time::Timestamp};
 
 use super::{
-    condition::comparable,
-    import::{Import, option},
+    import::{Import, folded, option},
     outcome, people, questions,
     wording::Wording,
 };
@@ -143,8 +142,8 @@ pub(super) fn question(list: &Import) -> ListQuestion {
         };
         let unread: Vec<usize> = list.rows().filter(|row| !is_read(list.date(*row, at))).collect();
         let is_endless = |cell: &str| {
-            let answer = format!("{key}={}", comparable(cell)).to_lowercase();
-            list.answers.no_end_if.iter().any(|given| given.to_lowercase() == answer)
+            let answer = folded(&format!("{key}={}", shown(cell)));
+            list.answers.no_end_if.iter().any(|given| folded(given) == answer)
         };
         let cells = list.values(at, &unread).into_iter().filter(|(cell, _)| !is_endless(cell));
         let cells: Vec<String> = cells.take(CSV_FAULTS_MAX).map(|(cell, _)| shown(cell)).collect();

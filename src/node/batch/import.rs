@@ -14,6 +14,7 @@ use knackmesh_protocol::{
     limits::{CSV_FAULTS_MAX, TABLE_VALUES_MAX},
     text::shown,
 };
+use unicode_normalization::UnicodeNormalization;
 
 use super::{
     Fault, Table, number, structure,
@@ -426,13 +427,18 @@ impl Import {
     pub fn values(&self, at: usize, rows: &[usize]) -> Vec<(&str, usize)> {
         let mut counts = BTreeMap::<String, (usize, usize)>::new();
         for row in rows {
-            let (count, first) = counts.entry(self.cell(*row, at).to_lowercase()).or_insert((0, *row));
+            let (count, first) = counts.entry(folded(self.cell(*row, at))).or_insert((0, *row));
             (*count, *first) = (*count + 1, *row.min(first));
         }
         let mut values: Vec<_> = counts.into_values().collect();
         values.sort_unstable_by_key(|(count, first)| (Reverse(*count), *first));
         values.into_iter().map(|(count, first)| (self.cell(first, at), count)).collect()
     }
+}
+
+/// A value as conditions compare it: in lower case, and however its letters are composed.
+pub fn folded(value: &str) -> String {
+    if value.is_ascii() { value.to_ascii_lowercase() } else { String::from_iter(value.nfkc()).to_lowercase() }
 }
 
 fn digest(kind: TableKind, headings: &[impl AsRef<str>]) -> String {

@@ -141,7 +141,8 @@ fn classify(list: &mut Import, purpose: Purpose<'_>, choices: &TableChoices) -> 
         let is_own = |at: usize| !Wording::of(&list.columns()[at]).has(OTHERS);
         let mut addresses =
             list.unread(|at| list.sample(at).any(is_email) && list.is_mostly(at, |cell| cell.contains('@')));
-        addresses.sort_by_key(|at| (!is_own(*at), std::cmp::Reverse(list.variety(*at))));
+        let variety = |at: usize| BTreeSet::from_iter(list.sample(at).filter(|cell| is_email(cell))).len();
+        addresses.sort_by_key(|at| (!is_own(*at), std::cmp::Reverse(variety(*at))));
         list.suggest(ColumnRole::Email, addresses);
         suggest_names(list);
         suggest_first_name(list);
@@ -383,6 +384,7 @@ fn skip_labels(list: &mut Import) {
         let is_known = Wording::of(if name.is_empty() { list.cell(row, 0) } else { &name }).is(LABELS);
         // Canvas has a row without a name above the people.
         let is_known = is_known
+            || !list.cells(row).concat().contains(char::is_alphanumeric)
             || list.first(ColumnRole::Did).is_none()
                 && !is_log
                 && first_named.is_some_and(|first| row < first);

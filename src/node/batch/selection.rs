@@ -194,6 +194,7 @@ fn rank(list: &Import, at: usize, rows: &[usize]) -> impl Ord + use<> {
     let is_telling = outcome::is_telling(&list.columns()[at])
         || values.iter().take(TABLE_VALUES_MAX).any(|(cell, _)| outcome::is_telling(cell));
     (
+        expiry::ROLES.contains(&list.role(at)),
         !is_telling,
         list.is_mostly(at, cell::is_date),
         values.len() == rows.len(),
@@ -221,11 +222,14 @@ fn options(
         }
         true => "=VALUE,VALUE".to_owned(),
     };
+    let is_likely = !passes.is_empty() || conditioned.contains(&at) || outcome::is_telling(list.key(at));
+    let example =
+        if is_likely { format!("{}{choice}", list.key(at)) } else { "HEADING=VALUE,VALUE".to_owned() };
     let kept = list.only.iter().filter(|_| is_recalled).map(|only| option("only", only) + " ");
     let otherwise = match has_condition {
         true if conditioned.contains(&at) => "",
         true => ", or --ignore-others if none of these columns decides",
-        false => ", or --everybody if none of these columns decides",
+        false => ", or --everybody if all count until their end date, if any",
     };
-    format!("{}{}{otherwise}", String::from_iter(kept), option("only", &format!("{}{choice}", list.key(at))))
+    format!("{}{}{otherwise}", String::from_iter(kept), option("only", &example))
 }

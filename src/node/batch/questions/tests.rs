@@ -292,6 +292,12 @@ fn names_stay_as_written_unless_the_owner_says_otherwise() {
 }
 
 #[test]
+fn the_guessed_address_is_the_one_that_most_members_have() {
+    let text = "Name;Login;Kontakt\nAda;a@x.org;a@x.org\nBen;ben;b@x.org\nCleo;c@x.org;c@x.org\n";
+    assert!(members(text, "").question.unwrap().hint.contains("--column 'Kontakt=email'"));
+}
+
+#[test]
 fn a_class_list_stops_for_every_column_that_is_not_understood() {
     for (cases, stops) in [(UNREAD, true), (UNDERSTOOD, false)] {
         for (heading, cells) in cases {
@@ -324,6 +330,7 @@ fn conditions_choose_rows() {
         ("Pass, just|Pass|Fail", &["Result=Pass, just"], "Pass, just"),
         ("Pass|Fail|", &["Result!=Fail", "Result=*"], "Pass"),
         ("49|50|8/10|-|87,5 %", &["Result>=50"], "50|87,5 %"),
+        ("Ｐａｓｓ|re\u{301}ussi|Fail", &["Result!=pass,réussi"], "Fail"),
         ("1,3|5,0", &["Result<=4"], "1,3"),
     ] {
         assert_eq!(kept(cells, only).unwrap(), expected);
