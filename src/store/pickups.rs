@@ -87,9 +87,17 @@ pub struct PickupRecord {
     /// The hours of training, in hundredths.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub centihours: Option<u32>,
+    /// The secret of the code for its newest version. To the first code, a hub would repeat its stored answer.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub update_secret: Option<Secret>,
 }
 
 impl PickupRecord {
+    /// The secrets of its valid codes.
+    pub fn secrets(&self) -> impl Iterator<Item = Secret> + use<> {
+        std::iter::once(self.secret).chain(self.update_secret)
+    }
+
     pub fn hours(&self) -> Option<f64> {
         self.centihours.map(|hundredths| f64::from(hundredths) / 100.0)
     }
@@ -169,8 +177,10 @@ impl Pickups<'_> {
                 record.name.to_lowercase()
             ])?;
             let number = c.last_insert_rowid();
+for secret in record.secrets() {
             c.prepare_cached("insert or ignore into pickup_codes values (?1, ?2)")?
-                .execute(params![record.secret.id().0, number])?;
+                .execute(params![secret.id().0, number])?;
+}
             Ok(number)
         })?;
         record.number = natural(number);

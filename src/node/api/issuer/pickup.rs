@@ -241,7 +241,7 @@ pub struct PickupRow {
     /// The hours of training.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub hours: Option<f64>,
-    /// Whether its holder has yet to fetch a newer version. Its code then works again, for that holder alone.
+    /// Whether its holder has yet to fetch a newer version. It then has a code, for that holder alone.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub has_update: bool,
 }

@@ -163,6 +163,7 @@ impl OpenHome {
             employment,
             share: None,
             places: Vec::new(),
+update_secret: None,
             centihours: certificate.hours.map(centihours).transpose()?,
         };
         let extras = Extras { employment: record.employment, ..Extras::default() };
@@ -320,7 +321,7 @@ impl OpenHome {
         let Some(record) = self.store.pickups().of_secret(secret)? else { return Ok(Err(Handover::Unknown)) };
         Ok(match self.pickup_row(record.clone())?.state {
             PickupState::Revoked => Err(Handover::Revoked),
-            _ if record.secret.id() != secret.id() => Err(Handover::Replaced),
+            _ if record.secrets().all(|valid| valid.id() != secret.id()) => Err(Handover::Replaced),
             PickupState::Expired => Err(Handover::Expired),
             PickupState::Restored => Err(Handover::Restored),
             PickupState::Collected | PickupState::Waiting => Ok(record),
@@ -373,7 +374,7 @@ impl OpenHome {
     }
 
     fn pickup_of(&self, record: PickupRecord, addresses: &[String]) -> Result<Pickup, Error> {
-        let (secret, has_pin, wallet) = (record.secret, record.pin.is_some(), self.wallet_links(&record)?);
+        let (secret, has_pin, wallet) = (record.update_secret.unwrap_or(record.secret), record.pin.is_some(), self.wallet_links(&record)?);
         let personal_link = self.check_links(&record)?.filter(|(link, _)| link.is_open()).map(|(_, own)| own);
         let row = self.pickup_row(record)?;
         let wallet = wallet.filter(|_| row.state == PickupState::Waiting);

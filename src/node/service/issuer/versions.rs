@@ -11,19 +11,21 @@ use knackmesh_protocol::{
     credential::{Credential, Format, issuing, status::Purpose},
     key::{Algorithm, Did},
     limits::{PICKUP_CODE_TTL_MS, REISSUE_CREDENTIALS_MAX},
+    pickup::Secret,
     reissue::{Held, Reissue, Reissued, Update, name_document},
     time::Timestamp,
     vocabulary::licence,
 };
 
 use super::{
+    copies::slots_setting,
     issuance::{Extras, refusal},
     pickups::{order, recipient},
 };
 use crate::{
     api::{Code, Error, Exit},
     clock::now,
-    service::OpenHome,
+    service::{OpenHome, random_id},
     store::{
         IssuedRecord, Mark,
         pickups::{PickupRecord, Stage},
@@ -51,7 +53,10 @@ impl OpenHome {
         }
         let issued = record.collected.as_ref().map(|one| self.store.issued.get(&one.credential));
         match issued.transpose()?.flatten() {
-            Some(issued) if !is_same => self.replace_collected(record, &issued, is_true)?,
+            Some(issued) if !is_same => {
+self.replace_collected(record, &issued, is_true)?;
+record.update_secret = Some(Secret::new(random_id()?));
+}
             Some(issued) => {
                 let registered = order(record, self.identity.root.did()).registered;
                 if registered != issued.registered {
@@ -85,6 +90,7 @@ impl OpenHome {
                 place,
                 Some(&Mark { at: now(), reason: None }),
             )?;
+            self.store.remove(&slots_setting(&old.id))?;
             self.suspend_pickup(record, suspension.as_ref())?;
         }
         let due =

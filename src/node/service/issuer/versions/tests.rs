@@ -92,7 +92,7 @@ fn a_holder_who_never_asks_is_mailed_a_code_that_works_for_her_alone() {
     collect(&mut own);
     revise(&mut own, |record| record.valid_until = None);
     assert_eq!(own.next_mail().unwrap().map(|(number, _)| number), Some(1));
-    let secret = own.pickup_record(1).unwrap().secret;
+    let secret = own.pickup_record(1).unwrap().update_secret.unwrap();
     assert_eq!(own.hand_over(&secret, key(2).did()).unwrap(), Handover::Taken);
     assert_eq!(collect(&mut own).valid_until(), None);
     assert_eq!(own.next_mail_at().unwrap(), None);
