@@ -177,10 +177,10 @@ impl Pickups<'_> {
                 record.name.to_lowercase()
             ])?;
             let number = c.last_insert_rowid();
-for secret in record.secrets() {
-            c.prepare_cached("insert or ignore into pickup_codes values (?1, ?2)")?
-                .execute(params![secret.id().0, number])?;
-}
+            for secret in record.secrets() {
+                c.prepare_cached("insert or ignore into pickup_codes values (?1, ?2)")?
+                    .execute(params![secret.id().0, number])?;
+            }
             Ok(number)
         })?;
         record.number = natural(number);

@@ -126,6 +126,7 @@ mod links;
 mod party;
 mod profiles;
 mod proofs;
+mod renewals;
 mod unlinkability;
 mod vaults;
 mod versions;
@@ -611,6 +612,14 @@ columns! {
     corrections_over_https_only: HttpsOnly,
     corrections_at_a_hub_that_is_restored_after_every_turn: Restored,
     corrections_at_a_hub_that_replays_its_log_after_every_turn: Replayed,
+}
+
+columns! {
+    renewals::renewals_arrive,
+    renewals_at_one_hub: BothMembers,
+    renewals_for_a_person_without_a_hub: PersonWithoutHub,
+    renewals_at_two_hubs: TwoHubs,
+    renewals_at_a_hub_that_is_restored_after_every_turn: Restored,
 }
 
 columns! {

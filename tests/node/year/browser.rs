@@ -71,6 +71,7 @@ pub struct Browser {
     cookies: BTreeMap<String, String>,
     app: Option<Phone>,
     sync_at: Timestamp,
+    expects_refusal: bool,
 }
 
 impl Browser {
@@ -78,8 +79,14 @@ impl Browser {
     #[track_caller]
     pub fn open(link: &str) -> Browser {
         let url: Url = link.parse().expect("a link");
-        let mut browser =
-            Browser { url, page: Vec::new(), cookies: BTreeMap::new(), app: None, sync_at: now() };
+        let mut browser = Browser {
+            url,
+            page: Vec::new(),
+            cookies: BTreeMap::new(),
+            app: None,
+            sync_at: now(),
+            expects_refusal: false,
+        };
         browser.go(link);
         browser
     }
@@ -180,6 +187,12 @@ impl Browser {
     #[track_caller]
     pub fn press(&mut self, words: &str) -> &mut Self {
         self.submit(self.named("button", words))
+    }
+
+    /// The next form must come back with a fault.
+    pub fn expect_refusal(&mut self) -> &mut Self {
+        self.expects_refusal = true;
+        self
     }
 
     /// Presses the main button.
@@ -292,7 +305,10 @@ impl Browser {
             url = url.join(to.to_str().expect("ASCII")).expect("a location");
         };
         (self.url, self.page) = (url, parse(response.body()));
-        assert!(response.status().is_success(), "{} at {}: {}", response.status(), self.url, self.text());
+        let status = response.status();
+        let is_expected =
+            if std::mem::take(&mut self.expects_refusal) { status == 422 } else { status.is_success() };
+        assert!(is_expected, "{status} at {}: {}", self.url, self.text());
         let has_news = self.app.is_some() && self.page.iter().any(|one| one.get("data-news").is_some());
         if has_news && self.sync_at <= now() {
             self.sync_at = now().plus_ms(SYNC_EVERY_MS);

@@ -62,7 +62,26 @@ fn a_forwarded_link_shows_whose_licence_it_is_and_its_owner_learns_what_to_do() 
 
     let mail = guild.mail.sent().into_iter().find(|mail| mail.to == address(0)).expect("her e-mail");
     Browser::open(mail.link("~"))
+        .expect_refusal()
         .press("Collect my certificate")
         .sees("This link was already used")
         .sees("revoke it");
+}
+
+#[test]
+#[virtual_time]
+fn a_phone_that_saw_a_suspension_brings_the_claim_back_once_it_is_lifted() {
+    let _app = phone::install_app();
+    let (guild, mut console) = Association::found();
+    guild.open_workspace(&mut console, "Sample Hospital", RECRUITER, false);
+    let options = ["--licence", "RN", "--complete"];
+    guild.apply(&list(0..2), &options);
+    guild.join(0);
+    for (members, is_listed) in [(1..2, false), (0..2, true)] {
+        guild.apply(&list(members), &options);
+        world::advance(1);
+        let home = guild.sign_in("https://localhost:8443/app/sign-in", 0).follow("Home").text();
+        assert_eq!(home.contains("No longer in your profile"), !is_listed, "{home}");
+        assert_eq!(guild.verified("RN"), usize::from(is_listed));
+    }
 }

@@ -59,7 +59,7 @@ impl Association {
     }
 
     /// How many people a recruiter's search shows as verified by the association.
-    fn verified(&self, query: &str) -> usize {
+    pub fn verified(&self, query: &str) -> usize {
         let mut desk = self.sign_in_at_work(&format!("{WORK}/find"), RECRUITER);
         desk.fill("skill", query).proceed().rows_with("Verified by Sample Guild")
     }
@@ -193,7 +193,11 @@ fn a_restore_confirms_nobody_who_has_left_and_the_last_list_repairs_the_rest() {
 
     let latest = |ending: &str| {
         let files = fs::read_dir(guild.hub.file("backups")).expect("a folder").flatten();
-        files.map(|file| file.path().display().to_string()).filter(|name| name.ends_with(ending)).max().expect(ending)
+        files
+            .map(|file| file.path().display().to_string())
+            .filter(|name| name.ends_with(ending))
+            .max()
+            .expect(ending)
     };
     let (mut hub, phrase) = (Knack::new("restored"), guild.hub.file("phrase"));
     fs::remove_dir_all(hub.home()).expect("emptied");

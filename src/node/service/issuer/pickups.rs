@@ -163,7 +163,7 @@ impl OpenHome {
             employment,
             share: None,
             places: Vec::new(),
-update_secret: None,
+            update_secret: None,
             centihours: certificate.hours.map(centihours).transpose()?,
         };
         let extras = Extras { employment: record.employment, ..Extras::default() };
@@ -374,7 +374,11 @@ update_secret: None,
     }
 
     fn pickup_of(&self, record: PickupRecord, addresses: &[String]) -> Result<Pickup, Error> {
-        let (secret, has_pin, wallet) = (record.update_secret.unwrap_or(record.secret), record.pin.is_some(), self.wallet_links(&record)?);
+        let (secret, has_pin, wallet) = (
+            record.update_secret.unwrap_or(record.secret),
+            record.pin.is_some(),
+            self.wallet_links(&record)?,
+        );
         let personal_link = self.check_links(&record)?.filter(|(link, _)| link.is_open()).map(|(_, own)| own);
         let row = self.pickup_row(record)?;
         let wallet = wallet.filter(|_| row.state == PickupState::Waiting);

@@ -54,9 +54,9 @@ impl OpenHome {
         let issued = record.collected.as_ref().map(|one| self.store.issued.get(&one.credential));
         match issued.transpose()?.flatten() {
             Some(issued) if !is_same => {
-self.replace_collected(record, &issued, is_true)?;
-record.update_secret = Some(Secret::new(random_id()?));
-}
+                self.replace_collected(record, &issued, is_true)?;
+                record.update_secret = Some(Secret::new(random_id()?));
+            }
             Some(issued) => {
                 let registered = order(record, self.identity.root.did()).registered;
                 if registered != issued.registered {
