@@ -61,6 +61,9 @@ fn an_advert_requires_titles_and_no_other_capitals() {
             "You hold the Cloud Security Certification and the Senior Project Lead credential",
             &[SECURITY, LEAD],
         ),
+        ("Senior Project Lead\n- Cloud Security Certification\n- Team Player", &[SECURITY, LEAD]),
+        ("Cloud Security Certification and Senior Project Lead", &[SECURITY, LEAD]),
+        (LEAD, &[]),
         ("A Certificate in Site Logistics", &["Certificate In Site Logistics"]),
         ("Certified Scaffold Planner", &["Certified Scaffold Planner"]),
         ("No Cloud Security Certification is needed", &[]),
@@ -72,6 +75,18 @@ fn an_advert_requires_titles_and_no_other_capitals() {
         ("Basic Life Support Certification", &[]),
     ] {
         assert_eq!(advertised(line), titles, "{line}");
+    }
+}
+
+#[test]
+fn a_title_stands_in_for_a_certificate_of_the_table_and_never_for_a_statutory_licence() {
+    for (title, is_accepted) in
+        [("Advanced Welding Certificate", true), ("Sample Registered Nurse Certificate", false)]
+    {
+        let text = format!("Site manager\n\nRequirements:\n- {title}\n");
+        let found = extract_alone(&text, Genre::Advert, None, &Vocabulary::standard());
+        let known = found.skills.iter().find(|one| licence::get(&one.skill).is_some()).unwrap();
+        assert_eq!(known.alternatives.contains(&licence::slug_id(title).unwrap()), is_accepted, "{title}");
     }
 }
 

@@ -9,10 +9,12 @@ use super::{
     clauses::Clause,
     mentions::{Mention, Source},
     names::phrased,
+    sections::Sentence,
     words::{self, Word},
 };
 use crate::{
     skill::SkillId,
+    titles,
     vocabulary::{Meaning, Vocabulary, licence},
 };
 
@@ -119,6 +121,7 @@ pub fn of_course(title: &str) -> Option<SkillId> {
 /// Adds the titles that a clause of an advert asks for to its mentions. Returns each with what else its words may mean.
 pub(super) fn mention(
     clause: &Clause<'_>,
+    neighbours: &[Sentence],
     mentions: &mut Vec<Mention>,
     vocabulary: &Vocabulary,
 ) -> Vec<(SkillId, Vec<SkillId>)> {
@@ -130,14 +133,20 @@ pub(super) fn mention(
     }
     let awards = (0..clause.words.len()).filter(|at| clause.words[*at].is_in(AWARDS));
     let plain = awards.filter_map(|at| capitalised(clause, at)).map(|span| (clause.text_of(&span), span));
-    for (text, span) in quoted(clause).into_iter().chain(plain) {
+    let is_beside_award =
+        || neighbours.iter().any(|one| words::split(&one.text).iter().any(|word| word.is_in(AWARDS)));
+    let bare = bare(clause, vocabulary).filter(|_| is_beside_award());
+    for (text, span) in quoted(clause).into_iter().chain(plain).chain(bare) {
         let overlaps = |mention: &Mention| mention.words.iter().any(|at| span.contains(at));
-        if clause.denied[span.clone()].contains(&true)
-            || mentions.iter().any(|one| one.source == Source::Licence && overlaps(one))
-        {
+        let is_denied = clause.denied[span.clone()].contains(&true);
+        let Some(Title { id, sign }) = read(text, vocabulary).filter(|_| !is_denied) else { continue };
+        if let Some(known) = mentions.iter().find(|one| one.source == Source::Licence && overlaps(one)) {
+            // `Advanced Welding Certificate` holds a name of the table, and may be a title too.
+            if !licence::is_statutory(&known.skill) && !licence::is_named_credential(&known.skill) {
+                found.push((known.skill.clone(), vec![id]));
+            }
             continue;
         }
-        let Some(Title { id, sign }) = read(text, vocabulary) else { continue };
         let mut others = Vec::from_iter(mentions.extract_if(.., |one| overlaps(one)).map(|one| one.skill));
         if text.starts_with(QUOTES) {
             others.clear();
@@ -178,6 +187,19 @@ fn quoted<'t>(clause: &Clause<'t>) -> Vec<(&'t str, Range<usize>)> {
         }
     }
     found
+}
+
+/// A capitalised job title as the last item of a clause. Beside a certificate it is taken for one too.
+fn bare<'c>(clause: &'c Clause<'_>, vocabulary: &Vocabulary) -> Option<(&'c str, Range<usize>)> {
+    let name = split(clause.text).pop()?.trim_end_matches('.');
+    let span = clause.words.len().checked_sub(words::split(name).len())?..clause.words.len();
+    let is_title = !span.is_empty()
+        && clause.words[span.clone()].iter().all(Word::is_capitalised)
+        && licence::is_proper_name(name)
+        && !licence::is_credential_name(name)
+        && titles::ends_in_person(name)
+        && phrased(name, vocabulary).is_none_or(|skill| !super::is_trait(&skill.label));
+    is_title.then_some((name, span))
 }
 
 /// The title around a word of [`AWARDS`]: `Cloud Security Certification`, `Certificate in Site Logistics`.

@@ -295,7 +295,8 @@ fn read_in(
     let topic = Topic::of(&outline, genre, vocabulary);
     let (mut tally, mut keywords, mut unread) = (Tally::default(), Keywords::default(), Vec::new());
     let has_keywords = topic.has_model && matches!(genre, Genre::Cv | Genre::Advert);
-    for sentence in &outline.sentences {
+    for (at, sentence) in outline.sentences.iter().enumerate() {
+        let neighbours = &outline.sentences[at.saturating_sub(1)..outline.sentences.len().min(at + 2)];
         for clause in clauses::split(sentence, genre, topic.is_english) {
             let mut mentions = mentions::find(&clause, &topic, linker.as_deref_mut());
             // An advert's opening prose is about the employer, even where it mentions the job.
@@ -304,7 +305,9 @@ fn read_in(
                 keywords.add(&clause, &mentions, &topic);
             }
             let titles = match genre {
-                Genre::Advert if topic.has_model => certificates::mention(&clause, &mut mentions, vocabulary),
+                Genre::Advert if topic.has_model => {
+                    certificates::mention(&clause, neighbours, &mut mentions, vocabulary)
+                }
                 _ => Vec::new(),
             };
             tally.add(&mentions, &clause, sentence, &topic);
