@@ -125,13 +125,17 @@ impl Console<'_> {
         Ok(())
     }
 
-    /// Deletes the records of confirmations that have expired, or were revoked or erased.
+    /// Deletes the records of confirmations that have expired, were revoked or erased, or that the member roll continues.
     async fn still_valid(&self, all: Vec<Confirmation>) -> Result<Vec<Confirmation>, Error> {
         let (office, mut valid) = (self.office().await?, Vec::new());
         for one in all {
             let stands = match office.issuer().pickup_row(one.pickup).await {
                 Err(error) if error.code == Code::PICKUP_NOT_FOUND => false,
-                row => row.map(|row| row.batch == one.batch && row.state != PickupState::Revoked)?,
+                row => row.map(|row| {
+                    row.batch == one.batch
+                        && row.valid_until == one.until
+                        && row.state != PickupState::Revoked
+                })?,
             };
             if stands && one.until.is_none_or(|until| now() < until) {
                 valid.push(one);

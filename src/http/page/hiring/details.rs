@@ -171,8 +171,11 @@ impl Details<'_> {
     fn skills(&self, profile: &CandidateProfile) -> Markup {
         let (language, site) = (self.cards.language, self.cards.site);
         let fits = || profile.required.iter().chain(&profile.preferred);
+        let proofs = || profile.claims.iter().flat_map(|claim| &claim.proof);
+        let badges = || proofs().filter(|proof| proof.awarded_by.is_some()).map(|proof| &proof.skill);
         let is_said = |claim: &&CandidateClaim| {
             fits().any(|fit| fit.met_by.as_ref().is_some_and(|one| one.skill == claim.skill))
+                || crate::api::hub::confirmations::origin::is_of_any(&claim.skill, badges())
         };
         let mut others: Vec<_> = profile.claims.iter().filter(|claim| !is_said(claim)).collect();
         others.sort_by_key(|claim| Proof::ALL.iter().position(|proof| *proof == Proof::of(claim)));

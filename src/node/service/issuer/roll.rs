@@ -261,6 +261,9 @@ impl OpenHome {
 
 /// The entry that an expiring confirmation of one licence stands for.
 fn record_of(pickup: &PickupRecord) -> Option<RollRecord> {
+    // The confirmation of a badge ends with that badge, so no list continues it.
+    knackmesh_protocol::vocabulary::licence::slug_id(&pickup.achievement)
+        .filter(|title| !crate::api::hub::confirmations::origin::is_origin(title))?;
     let ([subject], Some(until)) = (pickup.skills.as_slice(), pickup.valid_until) else { return None };
     let (name, email) = (pickup.name.clone(), pickup.email.clone());
     let member = Member { number: String::new(), name, email, grade: String::new(), until, lapses: until };
