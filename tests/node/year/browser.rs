@@ -123,8 +123,11 @@ impl Browser {
             .into()
     }
 
-    pub fn rows_with(&self, words: &str) -> usize {
-        self.page.iter().filter(|one| one.tag == "tr" && one.words().contains(words)).count()
+    pub fn results_with(&self, words: &str) -> usize {
+        self.page
+            .iter()
+            .filter(|one| one.get("class") == Some("panel match") && one.words().contains(words))
+            .count()
     }
 
     pub fn text(&self) -> String {

@@ -61,7 +61,7 @@ impl Association {
     /// How many people a recruiter's search shows as verified by the association.
     pub fn verified(&self, query: &str) -> usize {
         let mut desk = self.sign_in_at_work(&format!("{WORK}/find"), RECRUITER);
-        desk.fill("skill", query).proceed().rows_with("Verified by Sample Guild")
+        desk.fill("skill", query).proceed().results_with("Verified by Sample Guild")
     }
 
     /// Day 0. The nurses get what 0.5.0 made of a list: a confirmation that expires, and no entry in a roll.
