@@ -107,6 +107,7 @@ pub struct RollReport {
     /// E-mails that were queued.
     pub queued: usize,
     /// How many people each change concerns.
+    #[schemars(with = "BTreeMap<String, usize>")]
     pub counts: BTreeMap<RollChange, usize>,
     /// Everybody in the list, and everybody confirmed who is missing from it.
     pub changes: Vec<ReportedMember>,

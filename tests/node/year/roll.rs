@@ -211,3 +211,27 @@ fn a_restore_confirms_nobody_who_has_left_and_the_last_list_repairs_the_rest() {
     assert_eq!(guild.apply(&paid_until(&[2], 100), &options), json!({ "ended": 1, "renewed": 1 }));
     guild.check_page(&address(2)).sees("Valid certificate");
 }
+
+#[test]
+#[virtual_time]
+fn a_first_grade_keeps_an_offline_member_verified_and_another_grade_is_fetched() {
+    let _app = phone::install_app();
+    let (guild, mut console) = Association::found();
+    guild.open_workspace(&mut console, "Sample Hospital", RECRUITER, false);
+    let apply = |grade: &str| {
+        let list = format!("Name,Email,Member type\n{},{},{grade}\n", name(1), address(1));
+        guild.apply(&list, &["--membership", "--everybody"])
+    };
+    apply("");
+    drop(guild.join(1));
+    apply("Student");
+    assert_eq!(guild.verified(MEMBER), 1);
+
+    world::advance(1);
+    assert_eq!(apply("Fellow"), json!({ "changed": 1 }));
+    guild.mail.read(&address(1), "(Fellow)");
+    guild.sign_in("https://localhost:8443/app/sign-in", 1).follow("Home");
+    world::advance(1);
+    assert_eq!(guild.verified(MEMBER), 1);
+    guild.check_page(&address(1)).sees("Member of Sample Guild (Fellow)");
+}

@@ -187,8 +187,11 @@ pub(super) fn compare(
             None => (RollChange::New, Some(RollTarget::New)),
             Some(entry) => continued(entry, &mut member, is_anew, now),
         };
-        let needs_link =
-            |entry: &RollEntry| !entry.is_collected && (!was_confirmed || entry.member.email != member.email);
+        let needs_link = |RollEntry { is_collected, member: old, .. }: &RollEntry| match is_collected {
+            // A certificate with her former grade is revoked, so she is asked to fetch the new one.
+            true => options.licence.is_none() && !old.grade.is_empty() && old.grade != member.grade,
+            false => !was_confirmed || old.email != member.email,
+        };
         let gets_mail = target.is_some()
             && !member.email.is_empty()
             && (change == RollChange::New || entry.is_some_and(needs_link));

@@ -161,7 +161,9 @@ fn stays_true(old: &PickupRecord, new: &PickupRecord) -> bool {
     // Such a title says who confirmed the licence, and is no qualification itself.
     let is_of_licence =
         matches!(&old.skills[..], [only] if only.parse().is_ok_and(|id| licence::get(&id).is_some()));
-    (old.achievement == new.achievement || is_of_licence)
+    let keeps_title =
+        new.skills.iter().any(|skill| skill.strip_prefix("credential:") == Some(&old.achievement));
+    (old.achievement == new.achievement || is_of_licence || keeps_title)
         && old.skills.iter().all(|skill| new.skills.contains(skill))
         && new.valid_until.is_none_or(|end| old.valid_until.is_some_and(|earlier| earlier <= end))
 }
