@@ -197,8 +197,7 @@ fn hidden_people_get_no_badge_and_what_is_skipped_is_named() {
         (b"Class of 2026\nWork Email,name\na@x.example,Ada\n".to_vec(), 1, "above the headings: row 1"),
         (b"did,name\rdid:web:a.example,Ada\rTotal,1\r".to_vec(), 1, "as totals: row 3"),
     ] {
-        let mut options = vec!["--dry-run", "--by-email"];
-        options.extend(read(&table).texts("result").map_or(&[][..], |_| &["--column", "result=ignore"]));
+        let options = ["--dry-run", "--by-email", "--everybody"];
         let report = batch(&school, &table, "achievement = 'Passed'", &options);
         assert_eq!(report["would_issue"], badges, "{report}");
         assert!(report["notes"].to_string().contains(note), "{report}");

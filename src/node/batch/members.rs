@@ -80,7 +80,7 @@ pub(super) fn suggest(list: &mut Import) {
             // Under a bare `Member`, 0 and 1 are no numbers of members.
             && (!Wording::of(&list.columns()[at]).is("member membership")
                 || list.sample(at).all(|cell| cell.len() > 2 && expiry::any_day(cell).is_none())
-                    && 2 * list.variety(at) > list.sample(at).count())
+                    && 2 * list.variety(at) >= list.sample(at).count())
     });
     let grades = list.unread(|at| {
         is_members(at, "type category class level grade art kategorie")

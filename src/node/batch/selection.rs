@@ -20,8 +20,10 @@ use crate::api::table::{ColumnRole, ListQuestion, RoleSource, Selection, Topic};
 
 /// Words of headings that describe a person, and of those that describe a learner. Model-labelled.
 const PERSONAL: &str = "gender sex salutation country city phone mobile birth language geschlecht sexo sexe";
-const SCHOOLING: &str = "class department section cohort team room course subject title id did level company organisation \
-    organization school klasse abteilung kurs clase departamento curso classe reparto klas afdeling klasa dzial turma clasa";
+const SCHOOLING: &str = "class department section cohort team room id did level company organisation organization school \
+    klasse abteilung clase departamento classe reparto klas afdeling klasa dzial turma clasa";
+/// Where such a column differs between rows, it may say how somebody did, or that she took another course.
+const COURSES: &str = "course subject title kurs curso corso";
 
 /// Asks who counts, after the conditions on the `conditioned` columns were applied. `former` is the remembered answer, and
 /// `is_recalled` says that it is in use. Returns the answer to remember, once there is one.
@@ -140,6 +142,9 @@ fn is_understood(list: &Import, at: usize, cells: &[&str]) -> bool {
         ColumnRole::Template => !filled.any(|cell| outcome::is_failure(&heading, cell)),
         _ if !list.is_member_list() && cells.iter().all(|cell| outcome::is_pass(&heading, cell)) => true,
         ColumnRole::Outcome | ColumnRole::Grade => false,
+        _ if !list.is_member_list() && heading.is_made_of(&[COURSES]) => {
+            cells.len() == 1 && !outcome::is_failure(&heading, cells[0])
+        }
         _ => {
             heading.is_made_of(&lists)
                 && !heading.is_made_of(&lists[2..])
