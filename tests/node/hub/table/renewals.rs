@@ -88,6 +88,11 @@ pub(super) async fn renewals_arrive(column: Column) -> Result<(), Error> {
     let second = person.publication().state().await?.published.expect("published");
     assert_ne!(second.claims()[0].backing(), first.claims()[0].backing());
     story.end(PERSON, person).await;
+    if column == Column::Restored {
+        // The hub has lost her acknowledgement, which her next visit repeats.
+        tokio::time::sleep(world::DAY / 24).await;
+        story.catch_up(PERSON).await;
+    }
 
     let organisation = story.begin(ORGANISATION).await;
     arrives!(story, ROWS[2], proof_of(&organisation, "cpa").await? == verified);
