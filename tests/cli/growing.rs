@@ -416,7 +416,8 @@ fn a_title_gives_a_marked_guess_and_delivery_is_no_skill() {
         let is_guessed = |gain: &Value| gain["guessed"] == true && text(&gain["label"]).contains(subject);
         assert!(matches!(&gains[..], [only] if is_guessed(only)), "{title}: {gains:?}");
     }
-    assert_eq!(read["incomplete"][0]["title"], "Evening class B (online)");
+    let own = json!({"skill": "urn:knackmesh:credential:evening-class-b-online", "label": "Evening class B (online)", "level": 1});
+    assert_eq!(read["offers"][cases.len()]["gains"], json!([own]));
 }
 
 #[test]

@@ -235,13 +235,16 @@ fn a_revocation_has_only_those_with_proofs_scored_again() {
         let mut verified = Selection::of(Stage::Matches);
         verified.filter.proof = Some(Support::Certificate);
         assert_eq!(workspace.hiring().candidates(1, &verified).await?.candidates.len(), 1);
-        workspace.issuer().revoke_pickup(pickup.row.number, None).await?;
-        sleep(120 * MINUTE).await;
+        sleep(MINUTE).await;
         work.take("scored");
+        workspace.issuer().revoke_pickup(pickup.row.number, None).await?;
+        sleep(16 * MINUTE).await;
+        assert!(workspace.hiring().candidates(1, &verified).await?.candidates.is_empty());
+        assert_eq!(work.take("scored"), 1, "she alone");
         hosted.publish(1, 3).await?;
         sleep(16 * MINUTE).await;
         assert!(workspace.hiring().candidates(1, &verified).await?.candidates.is_empty());
-        assert_eq!(work.take("scored"), 2, "she and the newcomer");
+        assert_eq!(work.take("scored"), 1, "the newcomer");
         Ok(())
     });
 }
