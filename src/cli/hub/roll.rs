@@ -101,7 +101,7 @@ fn print(report: &RollReport, screen: &Screen) {
     for people in report.changes.chunk_by(|a, b| a.change == b.change) {
         let change = people[0].change;
         let advice = match change {
-            RollChange::Unsure => "; nothing changes for them until you add --same ROWS or --anew ROWS",
+            RollChange::Unsure => "; these rows are skipped until you add --same ROWS or --anew ROWS",
             RollChange::Missing => "; they stay confirmed, unless you add --complete",
             RollChange::Revoked => "; --anew ROWS confirms them again",
             _ => "",

@@ -186,7 +186,7 @@ impl Render for Field<'_> {
                             aria-describedby=[described] { (value) }
                     }
                     Control::Select(options) => {
-                        select id=(name) name=(name) aria-invalid=[invalid] aria-describedby=[described] {
+                        select id=(name) name=(name) required[is_required] aria-invalid=[invalid] aria-describedby=[described] {
                             @for (option, text) in options { option value=(option) selected[option == value] { (text) } }
                         }
                     }

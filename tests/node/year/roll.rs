@@ -86,7 +86,11 @@ impl Association {
         self.advance_to(11);
         assert_eq!(self.verified(MEMBER), 11);
         preview(console, &later_list(333)).sees("8 renewed, 1 changed, 1 ended, 1 no longer listed");
-        console.sees("Nobody gets an e-mail").proceed().sees("Say whether the list is complete");
+        console
+            .sees("Nobody gets an e-mail")
+            .expect_refusal()
+            .proceed()
+            .sees("Say whether the list is complete");
         console.tick("Yes: end").proceed().sees("Confirmed: 9 · Of those collected: 9 · Ended: 2");
         assert_eq!(self.verified(MEMBER), 9);
         assert_eq!(self.confirmation("moved@example.org")["state"], "collected");
@@ -170,7 +174,12 @@ fn a_doubt_waits_for_its_answer_and_an_outdated_preview_applies_nothing() {
     let corrected = "Name,Email\nAda Sample,ada@example.org\n";
     assert_eq!(guild.apply(corrected, &["--membership", "--complete"]), json!({ "unsure": 1 }));
     preview(&mut console, corrected).sees("Before: Ada Sample <typo@example.org>");
-    console.tick("The same person").proceed().sees("1 changed").sees("1 person gets an e-mail").proceed();
+    console
+        .tick("The same person")
+        .press("Apply")
+        .sees("1 changed")
+        .sees("1 person gets an e-mail")
+        .proceed();
     guild.mail.read("ada@example.org", "Member of Sample Guild");
 
     let married = "Name,Email\nAda Other,ada@example.org\n";

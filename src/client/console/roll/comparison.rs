@@ -166,12 +166,15 @@ pub(super) fn compare(
         let is_anew = options.anew.contains(&listed.row);
         let pair = pair.map(|(at, is_sure)| (at, is_sure || options.same.contains(&listed.row)));
         let pair = pair.filter(|(_, is_sure)| *is_sure || !is_anew);
-        pair.inspect(|(at, _)| is_listed[*at] = true);
         let (entry, is_unsure) =
             (pair.map(|(at, _)| &entries[at]), pair.is_some_and(|(_, is_sure)| !is_sure));
         let (was_confirmed, is_repeated) = (entry.is_some_and(is_confirmed), !seen.insert(key));
         // A grace period continues a confirmation, and begins none.
         let counts = listed.counts && now < if was_confirmed { member.lapses } else { member.until };
+        // If a doubtful row does not count, a complete list ends the entry whatever the answer is.
+        if let Some((at, _)) = pair.filter(|_| counts || !is_unsure) {
+            is_listed[at] = true;
+        }
         let (change, target) = match entry {
             _ if !counts && !was_confirmed => {
                 (if listed.counts { RollChange::Expired } else { RollChange::Excluded }, None)
@@ -295,6 +298,8 @@ mod tests {
             );
         }
         let moved = [listed("|Ada Sample|new@example.org", 730)];
+        let suspended = [Listed { counts: false, ..moved[0].clone() }];
+        assert_eq!(changes(&suspended, &[entry(ADA)], &RollOptions::default(), 300), [Unsure, Missing]);
         let same = RollOptions { same: [2].into(), ..RollOptions::default() };
         assert_eq!(changes(&moved, &[entry(ADA)], &same, 300), [Changed]);
         let anew = RollOptions { anew: [2].into(), ..RollOptions::default() };

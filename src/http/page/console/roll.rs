@@ -80,7 +80,7 @@ pub(super) async fn section(page: &Page, form: &Form) -> Result<Markup, Error> {
             h2 { (page.say("console-import")) }
             form.pad.flow method="post" action={ (PLACE) "/list" } enctype="multipart/form-data" {
                 p { (page.say("console-import-how")) }
-                (form.field("licence", "licence-which").options(subjects))
+                (form.field("licence", "licence-which").options(subjects).required())
                 (form.field("list", "console-import-file").kind("file").hint("console-import-hint").required())
                 (form.field("years", "roll-valid").options([(String::new(), page.say("roll-as-listed"))].into_iter().chain(years)))
                 (form.field("grace", "roll-grace").hint("roll-grace-hint").options(graces))
@@ -168,14 +168,16 @@ pub(super) async fn show(page: Page, number: u64, form: Form) -> Outcome {
         Vec::from_iter(main.into_iter().filter(|change| plan.count(*change) > 0).map(counted)).join(", ");
     let body = html! {
         (intro)
-        (decision(&page, &plan, &here))
         details { summary { (page.say("roll-answers")) } (questions) (parts::notes(&page.say("award-notes"), &plan.notes)) }
-        p.actions {
-            @for change in plan.counts.keys() {
-                a href={ (here) "?from=" (plan.rows.partition_point(|row| row.change < *change)) "#people" } { (counted(*change)) }
+        form.class-list method="post" action=(here) {
+            (decision(&page, &plan, &here))
+            p.actions {
+                @for change in plan.counts.keys() {
+                    a href={ (here) "?from=" (plan.rows.partition_point(|row| row.change < *change)) "#people" } { (counted(*change)) }
+                }
             }
+            (people(&page, &plan, &here, form.sent.parsed("from")?.unwrap_or(0)))
         }
-        (people(&page, &plan, &here, form.sent.parsed("from")?.unwrap_or(0)))
     };
     page.screen(if title.is_empty() { page.say("roll-no-change") } else { title }, PLACE, &form, body).await
 }
@@ -185,7 +187,7 @@ fn decision(page: &Page, plan: &RollPlan, here: &str) -> Markup {
     let (missing, unsure) = (plan.count(RollChange::Missing), plan.count(RollChange::Unsure));
     let counted = |id: &str, count: usize| page.language.with(id, [("n", count.into())]);
     html! {
-        form.box method="post" action=(here) {
+        div.box {
             div.pad.flow {
                 @if unsure > 0 { p.note.care { a href={ (here) "#people" } { (counted("roll-unsure-first", unsure)) } } }
                 @if missing > 0 {
@@ -211,7 +213,7 @@ fn people(page: &Page, plan: &RollPlan, here: &str, from: usize) -> Markup {
     let (from, end) = (from.min(all), from.saturating_add(ROWS_A_PAGE).min(all));
     let rows = &plan.rows[from..end];
     html! {
-        form.panel #people method="post" action=(here) {
+        div.panel #people {
             table.table role="table" {
                 caption { (page.language.with("certs-range", [("from", (from + 1).into()), ("to", end.into()), ("all", all.into())])) }
                 thead role="rowgroup" {
@@ -221,7 +223,7 @@ fn people(page: &Page, plan: &RollPlan, here: &str, from: usize) -> Markup {
             }
             p.actions {
                 @if rows.iter().any(|one| matches!(one.change, RollChange::Unsure | RollChange::Revoked)) {
-                    button.main-action[plan.count(RollChange::Unsure) > 0] name="do" value="answer" { (page.say("roll-save-answers")) }
+                    button.main-action[plan.count(RollChange::Unsure) > 0] name="do" value="answer" formnovalidate { (page.say("roll-save-answers")) }
                 }
                 @if from > 0 { a href={ (here) "?from=" (from.saturating_sub(ROWS_A_PAGE)) "#people" } { (page.say("certs-previous")) } }
                 @if end < all { a href={ (here) "?from=" (end) "#people" } { (page.say("certs-next")) } }
@@ -274,7 +276,8 @@ fn person(page: &Page, one: &RollRow) -> Markup {
 pub(super) async fn save(page: Page, number: u64, mut form: Form) -> Outcome {
     let Some(plan) = find(&page, number) else { return lost() };
     let (mut options, mut query) = (plan.options.clone(), "");
-    match form.sent.get("do") {
+    // Answers change the preview, which is then shown before it is applied.
+    match if form.sent.prefixed("row-").next().is_some() { "answer" } else { form.sent.get("do") } {
         "apply" if plan.count(RollChange::Missing) > 0 && form.sent.get("complete").is_empty() => {
             form.fault("complete", page.say("roll-complete-open"));
             return show(page, number, form).await;

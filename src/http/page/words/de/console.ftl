@@ -150,8 +150,8 @@ console-job-passed = Aus dem Netz weitergegeben
 console-no-jobs = Keine Ausschreibung passt.
 console-no-advert = Der Hub hat den Text der Anzeige nicht.
 console-member-count = { $n ->
-    [one] { $n } Mitglied
-   *[other] { $n } Mitglieder
+    [one] { $n } Mitglied ist beigetreten
+   *[other] { $n } Mitglieder sind beigetreten
 }
 console-member-search = Profilnummer oder E-Mail-Adresse
 console-member-search-hint = Die Nummer, die Personalverantwortliche sehen, etwa C1F-KE. Eine Liste der Profile gibt es nicht.
@@ -231,7 +231,7 @@ roll-is-new = Neu
 roll-is-renewed = Verlängert
 roll-is-unchanged = Unverändert
 roll-is-expired = Ausgelassen: abgelaufen
-roll-is-excluded = Ausgelassen: zählt nicht
+roll-is-excluded = Nach Ihrer Auswahl ausgelassen
 error-roll-changed = Inzwischen wurde eine Liste übernommen. Dies ändert Ihre Liste jetzt.
 error-roll-lapsed = Ihre Mitgliederliste bestätigt diese Person derzeit nicht. Laden Sie eine Liste hoch, die sie enthält.
 console-member-confirmations = Bestätigungen für diese Adresse

@@ -150,8 +150,8 @@ console-job-passed = Passed on from the network
 console-no-jobs = No posting matches.
 console-no-advert = The hub does not have the advert’s text.
 console-member-count = { $n ->
-    [one] { $n } member
-   *[other] { $n } members
+    [one] { $n } member has joined
+   *[other] { $n } members have joined
 }
 console-member-search = Candidate number or e-mail address
 console-member-search-hint = The number that recruiters see, such as C1F-KE. There is no list of profiles.
@@ -231,7 +231,7 @@ roll-is-new = New
 roll-is-renewed = Renewed
 roll-is-unchanged = Unchanged
 roll-is-expired = Left out: expired
-roll-is-excluded = Left out: does not count
+roll-is-excluded = Left out by your answer on who counts
 error-roll-changed = A list was applied in the meantime. This is what yours changes now.
 error-roll-lapsed = Your member list does not confirm this person now. Upload a list that does.
 console-member-confirmations = Confirmations sent to this address
