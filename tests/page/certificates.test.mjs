@@ -163,6 +163,7 @@ test("the school sets up revocation, and a student without e-mail collects from 
   const list = join(school.folder, "paper.csv");
   writeFileSync(list, "Name;E-Mail\nOle Berg;\nPia Lund;pia@example.org\n");
   await office.getByLabel("Title", { exact: true }).fill("Hygiene course");
+  assert.equal(await office.getByRole("combobox", { name: "Skills" }).inputValue(), "");
   await office.getByLabel("Upload your class list").setInputFiles(list);
   await office.getByRole("button", { name: "Preview" }).click();
   await office.getByText("1 person has no e-mail address").waitFor();

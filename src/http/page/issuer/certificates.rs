@@ -87,7 +87,11 @@ pub(super) async fn begin(site: &Site, language: Language, asked: &Sent) -> Outc
             form.sent.set("date", iso_day(row.awarded));
             form.sent.set("class", row.batch);
         }
-        None => issuer.classes(0, 1).await?.iter().for_each(|last| fill(site, &mut form, &last.newest)),
+        None => {
+            issuer.classes(0, 1).await?.iter().for_each(|last| fill(site, &mut form, &last.newest));
+            // Under another title, the last class's skills would be certified by accident.
+            form.sent.remove("skills");
+        }
     }
     if !asked.get("lost").is_empty() {
         form.fault("list", language.say("certs-list-lost"));
