@@ -125,6 +125,7 @@ pub fn print(file: &str, reading: &TableReading, screen: &Screen) {
             _ if column.needs_choice && matches!(column.role, ColumnRole::Unread | ColumnRole::Outcome) => {
                 "may say who counts".to_owned()
             }
+            _ if column.needs_choice && column.role == ColumnRole::Id => "id; may say who counts".to_owned(),
             RoleSource::Remembered => format!("{} (remembered)", column.role),
             _ if column.role == ColumnRole::Unread => "not read".to_owned(),
             _ => column.role.to_string(),

@@ -346,7 +346,7 @@ test("a list with other licences or an expired one confirms nobody until the ope
 test("the main button alone confirms nobody who has died, left or was revoked", async () => {
   const { olga } = pages;
   for (const [columns, ida, jon, tick, result] of [
-    ["eintritt,sterbetag", "01.01.2015,", "01.07.2000,17.02.2025", "Everybody on this list", "1 left out as expired"],
+    ["eintritt,sterbetag", "01.01.2015,", "01.07.2000,17.02.2025", "sterbetag: empty", "1 left out as not counting"],
     ["Deceased", "0", "1", "Deceased: 0", "1 left out as not counting"],
     ["Membership status", "Revoked", "Revoked", "Leave out: Revoked", "2 left out as not counting"],
   ]) {
@@ -359,6 +359,7 @@ test("the main button alone confirms nobody who has died, left or was revoked", 
     await olga.getByText("Knack does not guess this").waitFor();
     assert.equal(await olga.getByRole("button", { name: "Apply the list" }).count(), 0);
     await olga.getByRole("checkbox", { name: tick }).check();
+    if (columns.includes("eintritt")) await olga.getByRole("checkbox", { name: "The list gives no end date" }).check();
     await press(olga, "Show the changes");
     await olga.getByRole("link", { name: result }).waitFor();
   }

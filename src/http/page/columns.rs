@@ -228,7 +228,8 @@ fn values(language: Language, reading: &TableReading, column: &ColumnReading, ha
         && !has_bounds
         && column.more_values == 0
         && (column.values.len() > 1 || is_asked)
-        && !matches!(column.role, ColumnRole::Date | ColumnRole::Id);
+        && column.role != ColumnRole::Date
+        && (column.role != ColumnRole::Id || is_asked);
     let mut ticks: Vec<(String, Markup)> = Vec::new();
     if has_ticks {
         ticks.extend(column.values.iter().map(|one| (format!("={}", one.value), text(&one.value, one.rows))));

@@ -122,13 +122,9 @@ impl Condition {
         let is_list = operator.len() == 1 || operator == "!=";
         let is_whole = !is_list
             || is_one_value
-            || !whole.contains(',')
+            || !whole.contains([',', '"'])
             || import.rows().any(|row| comparable(import.cell(row, column)) == whole);
-        let values = if is_whole {
-            vec![whole]
-        } else {
-            whole.split(',').map(|part| part.trim().to_owned()).collect()
-        };
+        let values = if is_whole { vec![whole] } else { split(&whole) };
         Ok(Condition { column, operator, values })
     }
 
@@ -144,6 +140,19 @@ impl Condition {
             "!=" => !is_among(),
             _ => is_among(),
         }
+    }
+}
+
+/// The values of a list. One in double quotation marks may have commas.
+fn split(mut list: &str) -> Vec<String> {
+    let mut values = Vec::new();
+    loop {
+        let quoted = list.trim_start().strip_prefix('"').and_then(|rest| rest.split_once('"'));
+        let (start, rest) = quoted.unwrap_or(("", list));
+        let end = rest.split(',').next().unwrap_or_default();
+        values.push(format!("{start}{end}").trim().to_owned());
+        let Some((_, more)) = rest.split_once(',') else { return values };
+        list = more;
     }
 }
 

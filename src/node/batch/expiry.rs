@@ -78,14 +78,30 @@ pub(super) fn is_understood(list: &Import, at: usize) -> bool {
     heading.has(EXPIRIES) && heading.is_made_of(&[EXPIRIES, people::DATES, owners[0], owners[1]])
 }
 
-/// Guesses the columns. A date that few members have may be a leaving, and one that is ahead may be an expiry.
-pub(super) fn suggest(list: &mut Import, subject: &str, conditioned: &[usize]) {
+/// The day of a cell that is no bare number, which may be a postcode.
+fn day(cell: &str) -> Option<Date> {
+    any_day(cell).filter(|_| !cell.bytes().all(|b| b.is_ascii_digit()))
+}
+
+fn is_rare(list: &Import, at: usize) -> bool {
     let rows = list.rows_before_choice();
-    // A bare number may be a postcode.
-    let day = |cell: &str| any_day(cell).filter(|_| !cell.bytes().all(|b| b.is_ascii_digit()));
-    let dated = list.unread(|at| list.sample(at).any(|cell| day(cell).is_some()));
+    2 * rows.iter().filter(|row| !list.cell(**row, at).is_empty()).count() <= rows.len()
+}
+
+/// Whether few members have a date under an unknown heading. It may end a ban as well as a membership.
+pub(super) fn may_exclude(list: &Import, at: usize) -> bool {
+    list.is_member_list()
+        && list.role(at) == ColumnRole::Unread
+        && !is_understood(list, at)
+        && is_rare(list, at)
+        && list.sample(at).any(|cell| day(cell).is_some())
+}
+
+/// Guesses the columns. A date that is ahead may be an expiry, unless few people have one.
+pub(super) fn suggest(list: &mut Import, subject: &str) {
+    let dated = list.unread(|at| !is_rare(list, at));
     let latest = dated.iter().filter_map(|at| Some((list.sample(*at).filter_map(day).max()?, *at))).max();
-    for at in list.all(ColumnRole::Unread) {
+    for at in list.unread(|at| !may_exclude(list, at)) {
         let heading = Wording::of(&list.columns()[at]);
         let is_named = match is_understood(list, at) {
             true => list.sample(at).any(|cell| outcome::verdict(cell).is_none()),
@@ -95,14 +111,10 @@ pub(super) fn suggest(list: &mut Import, subject: &str, conditioned: &[usize]) {
                     && list.sample(at).any(|cell| any_day(cell).is_some())
             }
         };
-        let is_rare = 2 * rows.iter().filter(|row| !list.cell(**row, at).is_empty()).count() <= rows.len();
         let is_membership = heading.has(MEMBERSHIPS) || subject == "membership";
-        if !is_named && is_rare {
-            let is_leaving = list.is_member_list() && dated.contains(&at) && !people::is_other_date(&heading);
-            list.suggest(ColumnRole::Left, (is_leaving && !conditioned.contains(&at)).then_some(at));
-        } else if is_named
+        if is_named
             || latest.is_some_and(|(day, column)| column == at && is_ahead(day))
-            || list.is_mostly(at, |cell| day(cell).is_some_and(is_ahead))
+            || dated.contains(&at) && list.is_mostly(at, |cell| day(cell).is_some_and(is_ahead))
         {
             let has_grace = list.is_member_list() && is_membership && !heading.has(LICENCES);
             list.suggest(if has_grace { ColumnRole::PaidUntil } else { ColumnRole::Expires }, [at]);

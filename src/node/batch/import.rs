@@ -352,13 +352,18 @@ impl Import {
             _ => shown(cell),
         };
         let mut counts = BTreeMap::<RowKind, usize>::new();
-        let mut skipped = Vec::new();
+        let (mut skipped, names) = (Vec::new(), super::people::Columns::of(self).names);
         for (row, reason) in self.skipped() {
             let count = counts.entry(reason).or_default();
             *count += 1;
             if *count <= CSV_FAULTS_MAX {
                 let cells = self.cells(row).into_iter().enumerate().filter(|(_, cell)| !cell.is_empty());
-                let cells: Vec<String> = cells.take(SAMPLES).map(|(at, cell)| text(at, cell)).collect();
+                let mut cells: Vec<_> = cells.collect();
+                if reason == RowKind::NotChosen && !self.questions.is_empty() {
+                    cells.sort_by_key(|(at, _)| !names.contains(at));
+                }
+                let cells: Vec<String> =
+                    cells.into_iter().take(SAMPLES).map(|(at, cell)| text(at, cell)).collect();
                 skipped.push(SkippedRow { row: self.number(row), reason, text: cells.join(", ") });
             }
         }
@@ -379,10 +384,10 @@ impl Import {
                         | ColumnRole::Grade
                 );
             let is_numeric = self.is_mostly(at, |cell| number::score(cell).is_some());
-            let is_offered =
-                matches!(role, ColumnRole::Outcome | ColumnRole::Grade) || is_open && all * all <= rows.len();
+            let is_offered = matches!(role, ColumnRole::Outcome | ColumnRole::Grade)
+                || is_open && all < rows.len() && !self.is_mostly(at, super::is_date);
             let most = if is_offered && !is_numeric { CSV_FAULTS_MAX } else { TABLE_VALUES_MAX };
-            if !is_category || all > most {
+            if !(is_category || is_open && role == ColumnRole::Id) || all > most {
                 values.retain(|(value, _)| !value.is_empty());
                 values.truncate(SAMPLES);
             }

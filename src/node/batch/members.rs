@@ -91,6 +91,33 @@ pub(super) fn suggest(list: &mut Import) {
     list.suggest(ColumnRole::Grade, grades);
 }
 
+/// Guesses the member number from the cells: each person has her own. The first column is preferred, and then the longest.
+pub(super) fn guess_number(list: &mut Import) {
+    let (columns, mut rows) = (Columns::of(list), list.rows_before_choice());
+    rows.sort_unstable();
+    let person = |row: &usize| (columns.full_name(list, *row), columns.email.map(|at| list.cell(*row, at)));
+    let people: Vec<_> = rows.iter().map(person).collect();
+    let count = BTreeSet::from_iter(&people).len();
+    let is_code = |cell: &str| {
+        cell.contains(char::is_numeric) && cell.chars().all(|c| c.is_alphanumeric() || "-/_".contains(c))
+    };
+    let is_phone = |cell: &str| {
+        !cell.contains(char::is_alphabetic) && (9..=12).contains(&cell.matches(char::is_numeric).count())
+    };
+    let numbers = list.unread(|at| {
+        let cells = || rows.iter().map(|row| list.cell(*row, at));
+        count > 2
+            && cells().all(is_code)
+            && cells().any(|cell| cell.len() > 1 && !is_phone(cell) && expiry::any_day(cell).is_none())
+            && !(0..=2_usize)
+                .any(|first| cells().zip(first..).all(|(cell, n)| cell.parse::<usize>() == Ok(n)))
+            && BTreeSet::from_iter(cells()).len() == count
+            && BTreeSet::from_iter(cells().zip(&people)).len() == count
+    });
+    let best = numbers.into_iter().min_by_key(|at| (*at > 0, Reverse(list.cell(rows[0], *at).len())));
+    list.suggest(ColumnRole::Id, best);
+}
+
 /// Rows with the same name, and the same number or address, are one person. Her latest period decides, and of equal
 /// periods the one that confirms less.
 fn members(list: &Import, rows: &[usize]) -> Vec<Listed> {

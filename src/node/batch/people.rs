@@ -253,6 +253,12 @@ fn suggest_names(list: &mut Import) {
         2 * list.rows().filter(|row| list.cell(*row, whole).contains(list.cell(*row, part))).count()
             > list.rows().len()
     };
+    let is_other_part = |at: usize| {
+        headings[at].is(NAMES)
+            || headings[at].has(NAMES)
+                && !headings[at].is(FULL_NAMES)
+                && !list.is_mostly(at, |cell| cell.contains(' '))
+    };
     let (first, surnames, whole) = match (first, surnames.first(), whole) {
         (Some(_), Some(_), _) => (first, surnames, None),
         // A login that is made of both parts is neither. Without the surname that it begins with, nobody is named.
@@ -266,10 +272,10 @@ fn suggest_names(list: &mut Import) {
             (surname.and(first), Vec::from_iter(surname), None)
         }
         // Beside one part of a name, `Name` is the other.
-        (Some(part), None, Some(other)) if !includes(other, part) && headings[other].is(NAMES) => {
+        (Some(part), None, Some(other)) if !includes(other, part) && is_other_part(other) => {
             (first, vec![other], None)
         }
-        (None, Some(part), Some(other)) if !includes(other, *part) && headings[other].is(NAMES) => {
+        (None, Some(part), Some(other)) if !includes(other, *part) && is_other_part(other) => {
             (whole, surnames, None)
         }
         (_, _, Some(_)) => (None, Vec::new(), whole),
@@ -402,8 +408,8 @@ fn skip_labels(list: &mut Import) {
     });
 }
 
-/// Whether a heading names a date that is neither an award nor a leaving.
-pub(super) fn is_other_date(heading: &Wording) -> bool {
+/// Whether a heading names a date that is not the award's.
+fn is_other_date(heading: &Wording) -> bool {
     heading.has(expiry::EXPIRIES)
         || entries(OTHER_DATES).any(|part| heading.as_str().replace(' ', "").contains(part))
 }

@@ -11,6 +11,7 @@ use knackmesh_protocol::text::shown;
 use super::{
     expiry,
     import::{Import, option},
+    members,
     people::{self, Columns, Purpose},
     selection,
     template::EMAIL,
@@ -54,7 +55,7 @@ pub(super) fn ask(list: &mut Import, purpose: Purpose<'_>, choices: &TableChoice
         _ => list.filter(choices, |_, _| false)?,
     };
     if purpose.takes_expiry && !list.answers.no_end {
-        expiry::suggest(list, &choices.subject, &conditioned);
+        expiry::suggest(list, &choices.subject);
     }
     let mut questions = Vec::new();
     if purpose.is_by_name {
@@ -69,12 +70,18 @@ pub(super) fn ask(list: &mut Import, purpose: Purpose<'_>, choices: &TableChoice
     }
     questions.extend([who, until].into_iter().chain(date_order(list)));
     list.questions = questions;
+    // After the questions, so that the guess answers none.
+    if list.is_member_list() {
+        members::guess_number(list);
+    }
     Ok(())
 }
 
 fn name(list: &Import) -> ListQuestion {
-    let names = Columns::of(list).names;
-    let question = list.question(Topic::Name, &names);
+    let columns = Columns::of(list);
+    let example = list.rows().map(|row| shown(&columns.full_name(list, row))).find(|name| !name.is_empty());
+    let (names, example) = (columns.names, example.unwrap_or_default());
+    let mut question = list.question(Topic::Name, &names);
     let has = |role| list.first(role).is_some();
     if !(has(ColumnRole::Name) || has(ColumnRole::FirstName) && has(ColumnRole::Surname)) {
         let options = format!("{} (or =first-name and =surname)", option("column", "HEADING=name"));
@@ -82,7 +89,15 @@ fn name(list: &Import) -> ListQuestion {
     } else if names.iter().all(|at| list.is_chosen(*at) || people::is_name_understood(list, *at)) {
         question
     } else {
-        question.open(format!("is the name in {}?", list.named(&names)), confirmation(list, &names))
+        let mut options = confirmation(list, &names);
+        if names.len() == 1 && !list.is_mostly(names[0], |cell| cell.contains(' ')) {
+            options = format!(
+                "--column 'HEADING=first-name' --column 'HEADING=surname', or {options} if one word is the whole name"
+            );
+        }
+        let message = format!("is the name in {}? A certificate would say `{example}`", list.named(&names));
+        question.cells.push((list.key(names[0]).to_owned(), example));
+        question.open(message, options)
     }
 }
 

@@ -92,9 +92,15 @@ pub(super) fn question(
         let (first, others) = open.split_at(open.len().min(3));
         let columns: Vec<String> =
             first.iter().map(column).chain((!others.is_empty()).then(|| list.named(others))).collect();
+        let flags = options(list, open[0], conditioned, is_recalled, has_condition);
+        let sparse = open.iter().filter(|at| expiry::may_exclude(list, **at)).map(|at| {
+            let [only, left] = [("only", ""), ("column", "left")]
+                .map(|(flag, value)| option(flag, &format!("{}={value}", list.key(*at))));
+            format!("{only} for only the rows where it is empty ({left} if it is a date of leaving); ")
+        });
         question = question.open(
             format!("who counts? These columns {message}: {}", columns.join("; ")),
-            options(list, open[0], conditioned, is_recalled, has_condition),
+            String::from_iter(sparse) + &flags,
         );
     }
     for at in &open {
@@ -193,6 +199,13 @@ fn marks(list: &Import, at: usize, cells: &[&str], is_conditioned: bool) -> BTre
     }
 }
 
+/// Whether a member list has numbers under a longer heading, one word of which says little: `expired_txn_count`.
+fn is_count(list: &Import, at: usize) -> bool {
+    list.is_member_list()
+        && Wording::of(list.key(at)).words().count() > 1
+        && list.is_mostly(at, |cell| number::score(cell).is_some())
+}
+
 /// The columns that most likely decide are shown first.
 fn rank(list: &Import, at: usize, rows: &[usize]) -> impl Ord + use<> {
     let values = list.values(at, rows);
@@ -200,7 +213,8 @@ fn rank(list: &Import, at: usize, rows: &[usize]) -> impl Ord + use<> {
         || values.iter().take(TABLE_VALUES_MAX).any(|(cell, _)| outcome::is_telling(cell));
     (
         expiry::ROLES.contains(&list.role(at)),
-        !is_telling,
+        !expiry::may_exclude(list, at),
+        !is_telling || is_count(list, at),
         list.is_mostly(at, cell::is_date),
         values.len() == rows.len(),
         values.len() == 1,
@@ -227,7 +241,9 @@ fn options(
         }
         true => "=VALUE,VALUE".to_owned(),
     };
-    let is_likely = !passes.is_empty() || conditioned.contains(&at) || outcome::is_telling(list.key(at));
+    let is_likely = !passes.is_empty()
+        || conditioned.contains(&at)
+        || outcome::is_telling(list.key(at)) && !is_count(list, at);
     let example =
         if is_likely { format!("{}{choice}", list.key(at)) } else { "HEADING=VALUE,VALUE".to_owned() };
     let kept = list.only.iter().filter(|_| is_recalled).map(|only| option("only", only) + " ");

@@ -21,6 +21,25 @@ pub(super) fn all(language: Language, reading: &TableReading) -> Markup {
                 (table(language, reading, &others, false))
             }
         }
+        @if reading.kind == TableKind::MemberList { (member_number(language, reading)) }
+    }
+}
+
+/// An optional choice. A guess is sent as nothing, and so stays a guess.
+fn member_number(language: Language, reading: &TableReading) -> Markup {
+    let with = |role: ColumnRole| reading.columns.iter().filter(move |column| column.role == role);
+    let current = with(ColumnRole::Id)
+        .next()
+        .map_or_else(|| language.say("columns-none"), |column| column.heading.clone());
+    html! {
+        label.bound {
+            (language.say("columns-member-id"))
+            select name="column" {
+                option value="" { (current) }
+                @for column in with(ColumnRole::Unread) { option value={ (column.heading) "=id" } { (column.heading) } }
+            }
+        }
+        p.hint { (language.say("columns-number-hint")) }
     }
 }
 
@@ -75,11 +94,22 @@ fn one(language: Language, reading: &TableReading, question: &ListQuestion) -> M
             }
         }
     };
+    let has_condition =
+        columns.iter().any(|column| reading.only.iter().any(|only| only.starts_with(&column.heading)));
+    let request = match question.topic {
+        Topic::WhoCounts if has_condition => "columns-choose-last",
+        Topic::WhoCounts => "columns-choose",
+        _ => "columns-check",
+    };
     let body = match question.topic {
         Topic::Name if columns.is_empty() => html! {
             @for role in [ColumnRole::Name, ColumnRole::FirstName, ColumnRole::Surname] { (chooser(role, &unread)) }
         },
         Topic::Email if columns.is_empty() => chooser(ColumnRole::Email, &unread),
+        Topic::Name if !example.is_empty() => html! {
+            p { (language.with("columns-name-example", [("name", example.into())])) }
+            (guesses)
+        },
         Topic::Name | Topic::Email => guesses,
         Topic::NameOrder => {
             let is_turned = answers.name_order == Some(NameOrder::SurnameFirst);
@@ -90,9 +120,6 @@ fn one(language: Language, reading: &TableReading, question: &ListQuestion) -> M
             }
         }
         Topic::WhoCounts => {
-            let has_condition = columns
-                .iter()
-                .any(|column| reading.only.iter().any(|only| only.starts_with(&column.heading)));
             html! {
                 @if !columns.is_empty() { p { (language.say(if is_open && has_condition { "columns-choose-more" } else { "columns-tick" })) } }
                 (table(language, reading, &columns, false))
@@ -128,7 +155,7 @@ fn one(language: Language, reading: &TableReading, question: &ListQuestion) -> M
     html! {
         fieldset.list-question {
             legend { (language.with(title, [("example", example.into())])) }
-            @if is_open { span.wrong { (language.say(if question.topic == Topic::WhoCounts { "columns-choose" } else { "columns-check" })) } }
+            @if is_open { span.wrong { (language.say(request)) } }
             (body)
         }
     }

@@ -9,7 +9,7 @@ use proptest::prelude::*;
 use crate::{
     api::{
         Code,
-        table::{TableChoices, TableReading, Topic},
+        table::{ColumnRole, TableChoices, TableReading, Topic},
     },
     batch::{
         expiry::last_day,
@@ -328,6 +328,7 @@ fn conditions_choose_rows() {
         ("Pass|Merit|Fail|", &["result=pass, MERIT"][..], "Pass|Merit"),
         ("Pass|Merit|Fail", &["Result=Pass", "#3=Merit"], "Pass|Merit"),
         ("Pass, just|Pass|Fail", &["Result=Pass, just"], "Pass, just"),
+        ("Pass, just|Pass|Merit", &["Result=Merit, \"Pass, just\""], "Pass, just|Merit"),
         ("Pass|Fail|", &["Result!=Fail", "Result=*"], "Pass"),
         ("49|50|8/10|-|87,5 %", &["Result>=50"], "50|87,5 %"),
         ("Ｐａｓｓ|re\u{301}ussi|Fail", &["Result!=pass,réussi"], "Fail"),
@@ -340,6 +341,63 @@ fn conditions_choose_rows() {
     {
         assert!(kept("Pass|Fail", &[only]).unwrap_err().contains(cause), "{only}");
     }
+}
+
+#[test]
+fn a_date_that_few_members_have_is_not_taken_for_an_end() {
+    for heading in ["debarred", "Barred until"] {
+        let text = list(&format!("Expires;{heading}"), "2090-01-20;|2090-01-20;9999-12-31");
+        let asked = members(&text, "");
+        assert_eq!(asked.reading.columns[3].role, ColumnRole::Unread);
+        assert!(asked.question.unwrap().hint.contains(&format!("- --only '{heading}='")));
+        assert_eq!(counted(&members(&text, &format!("only {heading}="))), "a 2090-01-20");
+    }
+}
+
+#[test]
+fn a_member_number_is_guessed_from_the_cells_and_answers_nothing() {
+    for (cells, number) in [
+        ("901|902|903", "901"),
+        ("RN9001|RN17|RN350", "RN9001"),
+        ("901|901|903", ""),
+        ("901||903", ""),
+        ("1|2|3|4|5|6|7|8|9|10", ""),
+        ("2015-01-01|2016-01-01|2017-01-01", ""),
+        ("937-555-0101|937-555-0102|937-555-0103", ""),
+    ] {
+        let read = members(&list("Kortti", cells), "");
+        assert_eq!(read.members[0].number, number, "{cells}");
+        assert!(open(&read.reading).contains(&Topic::WhoCounts), "{cells}");
+    }
+}
+
+#[test]
+fn every_value_of_a_column_that_may_decide_is_offered() {
+    let rows = String::from_iter(
+        (b'a'..=b'x')
+            .cycle()
+            .take(60)
+            .enumerate()
+            .map(|(n, town)| format!("Ada Voigt;a{n}@example.org;Mitglied {}\n", char::from(town))),
+    );
+    let reading = members(&format!("Name;Email;Rollen\n{rows}"), "").reading;
+    assert_eq!((reading.columns[2].values.len(), reading.columns[2].more_values), (24, 0));
+}
+
+#[test]
+fn hints_show_the_resulting_name_and_propose_no_count() {
+    let asked = |text: &str| members(text, "").question.unwrap();
+    let parts = asked("nom_adh;prenom_adh;Email\nDURAND;Amélie;a@example.org\n");
+    assert!(parts.message.contains("`Amélie DURAND`") && parts.hint.contains("nom_adh=surname"), "{parts:?}");
+    let word = asked("nom_adh;Email\nDURAND;a@example.org\n");
+    assert!(word.message.contains("`DURAND`") && word.hint.contains("=first-name"), "{word:?}");
+    assert!(!asked(&list("expired_txn_count", "1|0")).hint.contains("expired_txn_count"));
+}
+
+#[test]
+fn a_row_that_is_left_out_names_its_person() {
+    let text = "Code;Rank;Status;Name;Email\n17;RN;Clear;Ada Voigt;a@example.org\n17;RN;Void;Ben Okoro;b@example.org\n";
+    assert_eq!(members(text, "only Status=Clear").reading.skipped[0].text, "Ben Okoro, 17, RN");
 }
 
 proptest! {
