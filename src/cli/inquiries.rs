@@ -251,7 +251,12 @@ fn print_one(
     print_cv(row, tracking);
     tracking.details.interview.iter().for_each(|one| data!("interview  {}", interview::line(one)));
     if let Some(presented) = &report.presented {
-        let skills = presented.skills.iter().map(ToString::to_string).collect::<Vec<_>>().join(", ");
+        let ids = || presented.skills.iter().map(|row| &row.skill);
+        let rows = presented
+            .skills
+            .iter()
+            .filter(|row| !crate::api::hub::confirmations::origin::is_of_any(&row.skill, ids()));
+        let skills = rows.map(ToString::to_string).collect::<Vec<_>>().join(", ");
         detail!(screen, "presented  by {}", presented.holder);
         match presented.unrevoked_as_of() {
             Some(at) => data!(
@@ -274,7 +279,11 @@ fn print_one(
             let warning = if one.differs { "; WARNING: the reply gives another name" } else { "" };
             data!(
                 "issued to  {} ({}){warning}",
-                one.name.as_deref().unwrap_or("Name not shown"),
+                one.name.as_deref().unwrap_or(if one.by_address {
+                    "a confirmed e-mail address; no name was checked"
+                } else {
+                    "Name not shown"
+                }),
                 one.credential
             );
         }

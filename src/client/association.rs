@@ -3,6 +3,7 @@
 use std::{collections::BTreeMap, time::Duration};
 
 use knackmesh_protocol::{
+    credential::Credential,
     hub::{
         HubAddress,
         cases::{Decision, Decisions, Ground, LicenceCheck, Outcome, Report, Submission},
@@ -34,12 +35,14 @@ use crate::{
             exchange::Encoded,
             membership::UseHub,
         },
+        publication::proofs::Issuers,
     },
     clock::now,
     duties::{Pass, Place, Visit},
     files::picture,
     hub::{gateway::Gateway, transport::unexpected},
     mismatch,
+    service::issuer::collections::find_code,
 };
 
 /// Between two questions to a hub, unless the owner or the hub gives a reason.
@@ -392,8 +395,51 @@ impl Associations<'_> {
         for earlier in known.checks.iter().filter(|earlier| earlier.licence == licence) {
             self.withdraw_check(earlier.id).await?;
         }
-        self.change(&own.hub.node, AssociationChange::AddCheck(OwnCheck { id, licence, at: now() })).await?;
+        self.change(
+            &own.hub.node,
+            AssociationChange::AddCheck(OwnCheck { id, licence, at: now(), publishes: false }),
+        )
+        .await?;
         Ok(known.name)
+    }
+
+    /// Notes the owner's consent to publish the confirmation that she has asked for.
+    pub async fn publish_when_confirmed(&self, licence: SkillId) -> Result<(), Error> {
+        let (own, _) = self.first().await?;
+        self.change(&own.hub.node, AssociationChange::PublishCheck(licence, true)).await
+    }
+
+    /// Publishes those confirmations once they are collected.
+    pub(crate) async fn publish_confirmed(self) -> Result<(), Error> {
+        for (hub, known) in self.list().await?.0 {
+            for check in &known.checks {
+                let decision = known.decision_on(check.id).filter(|_| check.publishes);
+                let Some(code) = decision.and_then(|one| one.code.as_deref()) else { continue };
+                let id = find_code(code)?.secret().id().short();
+                let collection =
+                    self.client.wallet().collections().await?.into_iter().find(|one| one.id == id);
+                let Some(credential) = collection.and_then(|one| one.credential) else { continue };
+                self.add_confirmation(&check.licence, &credential).await?;
+                self.change(&hub, AssociationChange::PublishCheck(check.licence.clone(), false)).await?;
+            }
+        }
+        Ok(())
+    }
+
+    /// Only for a title that is published, and unless the owner has turned off the association's proofs.
+    async fn add_confirmation(&self, title: &SkillId, id: &str) -> Result<(), Error> {
+        let (publication, text) = (self.client.publication(), self.client.wallet().export(id).await.ok());
+        let Some(credential) = text.and_then(|text| Credential::parse(&text).ok()) else { return Ok(()) };
+        let draft = publication.review_with(None, Vec::new(), Issuers::Proposed).await?;
+        let is_refused = draft
+            .iter()
+            .flat_map(|draft| &draft.proof_offers)
+            .any(|offer| offer.issuer.as_str() == credential.issuer() && offer.decided && !offer.chosen);
+        let is_published = publication.state().await?.published.is_some_and(|all| all.claim(title).is_some());
+        if is_published && !is_refused {
+            publication.add_certificate(&credential).await?;
+        }
+        Ok(())
     }
 
     /// The licence checks that the owner has asked for.

@@ -68,6 +68,7 @@ const DUTIES: &[Duty] = &[
     duty!("applications" [Node, Command, Phone(Poll)] seconds(3), [Store] => |pass, state| pass.client.jobs().applications_pass(pass, state)),
     duty!("collections" [Node, Command, Phone(Poll)] seconds(10), [Store] => |pass, state| pass.client.wallet().collections_pass(pass, state)),
     duty!("enrolments" [Node, Command, Phone(Poll)] seconds(3), [Store] => |pass, state| pass.client.jobs().enrolments_pass(pass, state)),
+    duty!("confirmed badges" [Node, Phone(Poll)] seconds(10), [Store] => |pass| pass.client.associations().publish_confirmed()),
     duty!("requests" [Node, Workspace, Command, Phone(Poll)] seconds(60), [Exchange, Store, Peers] => |pass, state| pass.client.hub().requests_pass(pass, state)),
     duty!("links" [Node, Workspace, Command, Phone(Change)] seconds(3), [Store] => |pass, state| pass.client.shares().links_pass(pass, state)),
     duty!("award status" [Node, Command] seconds(10 * 60), [Exchange, Store] => |pass, state| pass.client.team().awards_pass(pass, state)),
@@ -110,7 +111,16 @@ mod tests {
     fn a_visit_of_the_phone_includes_the_lighter_ones_and_no_duty_of_a_server() {
         assert_eq!(
             names(Phone(Poll)),
-            ["directories", "applications", "collections", "enrolments", "requests", "messages", "mailbox"]
+            [
+                "directories",
+                "applications",
+                "collections",
+                "enrolments",
+                "confirmed badges",
+                "requests",
+                "messages",
+                "mailbox"
+            ]
         );
         let (change, opening) = (names(Phone(Change)), names(Phone(Opening)));
         assert_eq!(
@@ -121,6 +131,7 @@ mod tests {
                 "applications",
                 "collections",
                 "enrolments",
+                "confirmed badges",
                 "requests",
                 "links",
                 "messages",

@@ -200,7 +200,9 @@ impl Report {
             .await?;
         screen.show(&json!({ "reported_to": hub }), || {
             data!("reported to {hub}");
-            screen.say("`knack hub directory` will show its decision");
+            screen.say(
+                "`knack hub directory` will show its decision; once confirmed, run `knack publish --proofs`",
+            );
         });
         Ok(ExitCode::SUCCESS)
     }

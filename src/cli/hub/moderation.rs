@@ -444,6 +444,8 @@ impl Licences {
         let (name, own) = (shown(&file.check.name), shown(&file.check.number));
         let is_visitor = file.requester.as_ref().is_some_and(|one| one.is_visitor);
         let badge = if file.has_badge() { console.examine_badge(&file).await.ok() } else { None };
+        let addresses = badge.iter().flat_map(|one| one.addresses.clone());
+        let issued_to = Vec::from_iter(file.recipient().into_iter().chain(addresses));
         let before = console.confirmed_before(&file).await?;
         let earlier = before.iter().map(|(row, is_same)| json!({ "pickup": row, "same_number": is_same }));
         let examined = badge.as_ref().map(
@@ -451,11 +453,16 @@ impl Licences {
         );
         screen.show(
             &json!({ "licence": file.label, "name": name, "number": own, "document": document, "visitor": is_visitor,
-                "confirmed_before": Vec::from_iter(earlier), "badge": examined }),
+                "confirmed_before": Vec::from_iter(earlier), "badge": examined,
+                "issued_to": issued_to, "name_differs": file.name_differs() }),
             || {
                 data!("licence   {}\nname      {name}\nnumber    {own}", file.label);
                 document.iter().for_each(|kind| data!("document  a {kind}: save it with --save FILE"));
                 data!("sent by   {}", if is_visitor { "a visitor without an invitation" } else { "a member" });
+                issued_to.iter().for_each(|whom| data!("issued to {whom}"));
+                if file.name_differs() {
+                    data!("          WARNING: the badge has another name than the sender typed");
+                }
                 if let Some(badge) = &badge {
                     data!("badge     {}, by {} ({})", badge.checks.credential, badge.issuer.name, badge.issuer.id);
                     badge.obstacles.iter().for_each(|one| data!("          {}", one.sentence(Language::English)));

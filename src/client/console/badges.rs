@@ -17,6 +17,7 @@ use knackmesh_protocol::{
     time::Timestamp,
     vocabulary::licence,
 };
+use serde_json::Value;
 use tokio::time::Instant;
 use tracing::debug;
 
@@ -46,6 +47,8 @@ pub struct BadgeCheck {
     /// With the name that it states for itself.
     pub issuer: BadgeIssuer,
     pub until: Option<Timestamp>,
+    /// The e-mail addresses that it states unhashed.
+    pub addresses: Vec<String>,
     /// Empty if it needs no person.
     pub obstacles: Vec<Obstacle>,
     /// What to verify again later, if its issuer can revoke it.
@@ -101,6 +104,32 @@ fn names_statutory(title: &str, claim: &SkillId) -> bool {
         licence::all().iter().filter(|one| one.is_statutory).map(|one| one.id.clone()).collect();
     let mentioned = licence::find_in(title).into_iter().map(|(one, _)| &one.id);
     mentioned.chain([claim]).any(|id| licence::satisfies(id, &statutory))
+}
+
+/// The name of the person that a badge was issued to, if it states one.
+pub(super) fn recipient_name(badge: &str) -> Option<String> {
+    let Form::Credential(credential) = import::form(badge).ok()? else { return None };
+    let subject = credential.statements().get("credentialSubject")?;
+    name_in(subject.get(0).unwrap_or(subject))
+}
+
+/// By the terms of the European Learning Model or of Open Badges 3.
+fn name_in(subject: &Value) -> Option<String> {
+    fn text(value: &Value) -> Option<&str> {
+        match value {
+            Value::Array(all) => text(all.first()?),
+            Value::Object(all) => text(all.get("en").or(all.get("@value")).or(all.values().next())?),
+            _ => value.as_str(),
+        }
+    }
+    let identities = subject["identifier"].as_array().into_iter().flatten().chain([&subject["identifier"]]);
+    let named = identities.filter(|one| one["identityType"] == "name" && one["hashed"] != true);
+    let mut whole =
+        [&subject["fullName"], &subject["name"]].into_iter().chain(named.map(|one| &one["identityHash"]));
+    let parts = Vec::from_iter([&subject["givenName"], &subject["familyName"]].into_iter().filter_map(text))
+        .join(" ");
+    let name = shown(whole.find_map(text).unwrap_or(&parts));
+    (!name.is_empty()).then_some(name)
 }
 
 pub(super) fn unverified(message: impl Into<String>) -> Error {
@@ -178,8 +207,11 @@ impl Console<'_> {
             ),
             (Obstacle::Statutory, names_statutory(title, asked)),
         ];
+        let plain = award.iter().flat_map(|award| &award.recipients).filter(|one| !one.hashed);
+        let addresses = plain.map(|one| shown(&one.identity)).collect();
         let original = award.map(|award| award.original);
         Ok(BadgeCheck {
+            addresses,
             issuer: BadgeIssuer {
                 id: checks.issuer.clone(),
                 name: original.as_ref().map(|one| shown(one.issuer())).unwrap_or_default(),
@@ -191,13 +223,19 @@ impl Console<'_> {
         })
     }
 
-    /// Accepts the issuer of a request's badge. The queue's duty then confirms what needs no person.
+    /// Accepts the issuer of a request's badge, and confirms the request if it waited only for that.
     pub async fn accept_issuer_of(&self, number: u64) -> Result<BadgeIssuer, Error> {
-        let badge = self.examine_badge(&self.licence(number).await?).await?;
+        let file = self.licence(number).await?;
+        let badge = self.examine_badge(&file).await?;
         if !badge.checks.verified || badge.obstacles.contains(&Obstacle::Seal) {
             return Err(unverified("this badge does not establish who issued it"));
         }
         badge.can_accept_issuer().then_some(()).ok_or(Objection::Settled)?;
+        // First, or the queue's duty could confirm it a second time.
+        if badge.obstacles == [Obstacle::Issuer] {
+            self.issue_confirmation(number, &file, (Method::Badge, Some(&badge)), None, Language::English)
+                .await?;
+        }
         self.client.trust().set_badge_issuer(&badge.issuer, true, self.by).await.map(|()| badge.issuer)
     }
 
@@ -249,6 +287,20 @@ impl Console<'_> {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn a_recipient_is_read_from_a_europass_and_an_open_badge() {
+        use serde_json::json;
+        let identity = |hashed: bool| json!({"identifier": [{"identityType": "name", "hashed": hashed, "identityHash": "Ana Sample"}]});
+        for subject in [
+            json!({"fullName": {"en": "Ana Sample"}}),
+            json!({"givenName": {"es": ["Ana"]}, "familyName": "Sample"}),
+            identity(false),
+        ] {
+            assert_eq!(name_in(&subject).as_deref(), Some("Ana Sample"));
+        }
+        assert_eq!(name_in(&identity(true)), None);
+    }
 
     #[test]
     fn a_title_that_is_or_mentions_a_statutory_licence_needs_a_person() {

@@ -17,7 +17,7 @@ use knackmesh_protocol::{
 
 use super::{
     BadgeCheck, CaseKind, Console, Decided, Obstacle,
-    badges::{is_void, unverified},
+    badges::{is_void, recipient_name, unverified},
 };
 use crate::{
     Client,
@@ -93,6 +93,16 @@ impl LicenceFile {
 
     pub fn has_badge(&self) -> bool {
         !self.check.document.is_empty() && !self.has_photo()
+    }
+
+    /// The name of the person in its badge.
+    pub fn recipient(&self) -> Option<String> {
+        recipient_name(std::str::from_utf8(&self.check.document).ok()?)
+    }
+
+    /// Whether its badge has another name than the sender typed.
+    pub fn name_differs(&self) -> bool {
+        self.recipient().is_some_and(|name| words(&name) != words(&self.check.name))
     }
 
     /// The photo, encoded anew: the sender's program is not trusted to have done that.
@@ -250,20 +260,20 @@ impl Console<'_> {
         language: Language,
     ) -> Result<Decided, Error> {
         let LicenceFile { check, label, requester, .. } = file;
-        let (mut certificate, mut label) = (Certificate::new(shown(&check.name), "", ""), label.clone());
+        let recipient = file.recipient();
+        let name = recipient.clone().unwrap_or_else(|| shown(&check.name));
+        let (mut certificate, mut label) = (Certificate::new(name, "", ""), label.clone());
         if let Some(badge) = badge {
             if licence::is_named_credential(&check.licence) && !badge.obstacles.contains(&Obstacle::Title) {
                 label.clone_from(&badge.checks.credential);
             }
             let address = requester.as_ref().and_then(|one| one.address.as_deref());
-            let criteria = match address.filter(|_| !badge.obstacles.contains(&Obstacle::Address)) {
-                // Her address was checked, and the name that she typed was not.
-                Some(address) => {
-                    (certificate.name, certificate.email) = (address.to_lowercase(), address.to_lowercase());
-                    language.say("badge-by-address")
-                }
-                None => method.sentence(language),
-            };
+            let is_hers = !badge.obstacles.contains(&Obstacle::Address);
+            // A badge does not back the name that she typed.
+            if let Some(address) = address.filter(|_| is_hers || recipient.is_none()) {
+                (certificate.name, certificate.email) = (address.to_lowercase(), address.to_lowercase());
+            }
+            let criteria = if is_hers { language.say("badge-by-address") } else { method.sentence(language) };
             let values = [
                 ("issuer", format!("{} ({})", badge.issuer.name, badge.issuer.id).into()),
                 ("hub", self.settings()?.name.into()),

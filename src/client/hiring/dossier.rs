@@ -15,6 +15,7 @@ use serde_json::{Value, json};
 use super::Support;
 use super::{CandidateClaim, Verification};
 use crate::{
+    api::hub::confirmations::origin,
     api::{
         ChecksRow, ListedRow, hiring::export::Background, inquiry::details::Attachment,
         search::number::person,
@@ -93,6 +94,7 @@ impl Dossier {
         let Background { view, name: stated, content, claims, issuers, .. } = background;
         let proven =
             listed.found.skills.iter().filter(|row| claims.iter().all(|claim| claim.skill != row.skill));
+        let proven = proven.filter(|row| !origin::is_of_any(&row.skill, claims.iter().map(|one| &one.skill)));
         let all = claims.iter().map(|claim| (&claim.skill, &claim.label, Some(claim.level), claim.support));
         let all = all.chain(proven.map(|row| (&row.skill, &row.label, row.level, Support::Certificate)));
         let occupation = all

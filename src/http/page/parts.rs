@@ -78,8 +78,10 @@ fn said(row: &ChecksRow, is_own: bool, until: Option<Timestamp>) -> [Said; 6] {
     // Import compares no address of a sealed or anchored credential.
     let is_anybodys = row.labels.contains(&crate::api::Label::HolderNotProven)
         && (row.format == "jades" || row.format.to_lowercase().contains("merkle"));
+    let is_hosted = row.format == "open-badges-2-hosted";
     [
         match row.untampered {
+            Check::Pass if is_hosted => ("good", "check-hosted"),
             Check::Pass => ("good", "check-unchanged"),
             Check::Fail => ("bad", "check-changed"),
             _ => ("none", "check-unsigned"),
@@ -117,6 +119,7 @@ fn said(row: &ChecksRow, is_own: bool, until: Option<Timestamp>) -> [Said; 6] {
             _ => ("none", "check-no-period"),
         },
         match row.fresh {
+            Check::Pass if is_hosted => ("none", ""),
             Check::Pass => ("good", "check-fresh"),
             Check::Fail if because("fresh", Objection::REJECTION) => ("bad", "check-log-rejection"),
             Check::Stale | Check::Fail => ("care", "check-old-news"),

@@ -30,6 +30,16 @@ pub struct Sent {
 }
 
 impl Sent {
+    /// The ticked claims, and the hidden ones that name the issuers of the badges among them.
+    pub(crate) fn claims(&self, field: &str) -> Vec<String> {
+        let ticked: Vec<knackmesh_protocol::skill::SkillId> =
+            self.all(field).filter_map(|id| id.parse().ok()).collect();
+        let origins = self.all("origin").filter(|id| {
+            id.parse().is_ok_and(|id| crate::api::hub::confirmations::origin::is_of_any(&id, ticked.iter()))
+        });
+        self.all(field).chain(origins).map(str::to_owned).collect()
+    }
+
     /// Reads fields as they stand in an address or in the body of a form.
     pub fn of(text: &[u8]) -> Result<Self, Error> {
         let fields: Vec<_> = form_urlencoded::parse(text).into_owned().take(PAGE_FIELDS_MAX + 1).collect();

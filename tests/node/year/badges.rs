@@ -19,6 +19,7 @@ impl Association {
             .go("https://localhost:8443/app/profile/upload")
             .fill("Link to a badge", link)
             .press("Add the badge");
+        assert!(!phone.sees(VENDOR).text().contains("Unnamed organisation"));
         phone.sees("Also add the skill Kubernetes").fill("Your name", &name(member)).proceed();
         phone.proceed().sees("You can be found until");
     }
@@ -94,15 +95,32 @@ impl Association {
 fn a_badge_on_a_phone_is_verified_on_day_400_and_until_it_is_revoked() {
     let (_app, site) = (phone::install_app(), BadgeSite::start());
     let (guild, mut console) = Association::found();
-    guild.open_workspace(&mut console, "Sample Works", RECRUITER, false);
+    let job = hiring::post(&mut guild.open_workspace(&mut console, "Sample Works", RECRUITER, false));
     let link = site.award(CLOUD, VENDOR, &address(1), None);
     guild.add_badge(&mut guild.join(1), 1, &link);
     assert_eq!(guild.obstacles(), json!([["issuer"]]));
     assert!(!guild.found_for(CLOUD).contains(MARK));
 
     console.follow("Licences").follow("Review").sees("It names the sender’s confirmed e-mail address");
-    console.press("Accept this issuer").sees(VENDOR);
-    guild.publish_confirmation(1);
+    let checks = console.sees("Found on the issuer’s website").text();
+    assert!(!checks.contains("Signature valid") && !checks.contains("list is recent"), "{checks}");
+    console.press("Accept this issuer").sees("Issuer accepted").sees(VENDOR);
+    assert_eq!(guild.hub.json(&["hub", "licences"]), json!([]));
+
+    // She opens the app, and does not publish again.
+    let mut phone = guild.sign_in(guild.mail.read(&address(1), "waiting for you").link("/app/"), 1);
+    phone.sees("has confirmed your licence or badge");
+    for screen in ["https://localhost:8443/app/others-see", job.as_str()] {
+        let shown = phone.go(screen).text().to_lowercase();
+        assert_eq!(shown.matches("issued by sample cloud vendor").count(), 1, "{shown}");
+    }
+    phone.tick(CLOUD).fill("Your name", &name(1)).proceed().sees("Your application is sent");
+    drop(phone);
+    world::sleep(MINUTE);
+    guild
+        .sign_in_at_work(&format!("{WORK}/inbox"), RECRUITER)
+        .follow(&name(1))
+        .sees("Confirmed by e-mail address; no name was checked");
     for day in [1, 400] {
         guild.advance_to(day);
         let found = guild.found_for(CLOUD);
@@ -173,6 +191,30 @@ fn only_her_own_badge_of_an_accepted_issuer_needs_no_person() {
     world::advance(15);
     assert_eq!(guild.days_of(OFFICE, "lapse soon"), [11, 12, 13]);
     assert_eq!(guild.obstacles(), json!([]));
+
+    let review = |options: &[&str]| {
+        let number = guild.hub.json(&["hub", "licences"])[0]["number"].to_string();
+        guild.hub.json(&[&["hub", "licences", number.as_str()], options].concat())
+    };
+    ask(NURSE, &site.award(NURSE, VENDOR, &address(0), None));
+    assert_eq!(review(&["--accept-issuer"])["name"], VENDOR);
+    assert_eq!(guild.obstacles(), json!([["statutory"]]));
+    review(&["--confirm", "badge"]);
+    let roll = guild.hub.file("members.csv");
+    fs::write(&roll, format!("Name,Email\nSample A,{}\n", address(0))).expect("written");
+    let report = guild.hub.json(&["hub", "licences", "--members", &roll, "--licence", NURSE, "--send"]);
+    assert_eq!(report["counts"]["new"], 1, "no list continues a badge's confirmation: {report}");
+
+    let mut borrowed: Value =
+        serde_json::from_str(include_str!("../../cli/samples/badge-holder-name.json")).expect("JSON");
+    borrowed["credentialSubject"]["name"] = json!("Ada Lender");
+    fs::write(home.file("borrowed.json"), borrowed.to_string()).expect("written");
+    ask(LEAD, &home.file("borrowed.json"));
+    let case = review(&[]);
+    assert_eq!((&case["issued_to"], &case["name_differs"]), (&json!(["Ada Lender"]), &json!(true)));
+    review(&["--confirm", "person"]);
+    home.json(&["hub", "confirm-licence", "RN", "--name", "Ada Lender", "--number", "1"]);
+    assert_eq!(review(&[])["confirmed_before"][0]["pickup"]["name"], "Ada Lender");
 }
 
 #[test]

@@ -39,7 +39,10 @@ pub(super) fn rows(page: &Page, desk: &Desk) -> Vec<Markup> {
 pub(super) async fn list(page: Page, form: Form) -> Outcome {
     let (rows, more) = part(&page, rows(&page, &page.console().desk().await?), &form.sent, PLACE);
     let issuers = issuers(&page, &form).await?;
-    let body = html! { (page.list(("console-to-check", "console-no-checks"), rows)) (more) (issuers) };
+    let body = html! {
+        @if !form.sent.get("accepted").is_empty() { p.note role="status" { (page.say("console-badge-accepted")) } }
+        (page.list(("console-to-check", "console-no-checks"), rows)) (more) (issuers)
+    };
     page.screen(page.say("console-licences"), PLACE, &form, body).await
 }
 
@@ -81,7 +84,9 @@ pub(super) async fn change_issuers(page: Page, mut form: Form) -> Outcome {
             }
         }
     };
+    let is_removal = !sent.get("remove").is_empty();
     match change.await {
+        Ok(()) if !is_removal => return Ok(Answer::Go(format!("{PLACE}?accepted=yes"))),
         Ok(()) => return Ok(Answer::Go(PLACE.to_owned())),
         Err(error) if error.code == Code::BADGE_LINK => {
             form.fault("url", page.say("console-badge-url-wrong"))
@@ -119,8 +124,12 @@ async fn evidence(page: &Page, number: u64, file: &LicenceFile) -> Result<Markup
     };
     Ok(html! {
         @if is_visitor(file) { p.note.care { (page.say("console-visitor-why")) } }
+        @if file.name_differs() { p.note.care { (page.say("badge-other-name")) } }
         dl.known {
-            dt { (page.say("licence-name")) } dd { bdi { (shown(&file.check.name)) } }
+            @for whom in file.recipient().iter().chain(examined.iter().flat_map(|badge| &badge.addresses)) {
+                dt { (page.say("console-badge-recipient")) } dd { bdi { (whom) } }
+            }
+            dt { (page.say(if file.has_badge() { "console-badge-typed" } else { "licence-name" })) } dd { bdi { (shown(&file.check.name)) } }
             @if !file.check.number.is_empty() { dt { (page.say("licence-number")) } dd { bdi { (shown(&file.check.number)) } } }
         }
         @if !before.is_empty() {

@@ -342,7 +342,7 @@ fn checked_names(
             p.small {
                 @match &one.name {
                     Some(name) => b { (language.with("answer-name-checked", [("name", name.as_str().into())])) },
-                    None => (tag("care", &language.say("answer-name-hidden"))),
+                    None => (tag("care", &language.say(if one.by_address { "answer-name-unchecked" } else { "answer-name-hidden" }))),
                 }
                 " · " (one.credential) " · " (names.stated(language, &one.issuer, issuers.get(&one.issuer).map(String::as_str)))
             }

@@ -59,6 +59,15 @@ impl Names {
         Ok(names)
     }
 
+    /// The same, with the names that the issuers of the owner's badges state.
+    pub(crate) async fn read_with_badges(site: &Site) -> Result<Self, Error> {
+        let mut names = Names::read(site).await?;
+        for issuer in site.client().wallet().held_badges().await?.into_iter().filter_map(|one| one.issuer) {
+            names.directory.names.entry(issuer.id).or_insert(issuer.name);
+        }
+        Ok(names)
+    }
+
     pub(crate) fn is_own(&self, did: &str) -> bool {
         self.own.as_deref() == Some(did)
     }

@@ -11,6 +11,7 @@ use super::{
     words::{Language, Translate},
 };
 use crate::{
+    api::hub::confirmations::origin,
     api::{Error, ShowableRow, wallet::versions::OwnName},
     client::{
         inquiry::{Acceptance, Attachment},
@@ -45,6 +46,13 @@ fn is_same_certificate(a: &ShowableRow, b: &ShowableRow) -> bool {
     a.skill != b.skill && a.credential == b.credential && a.issuer == b.issuer
 }
 
+/// Whether a row only names the issuer of a badge, and goes with that badge's box.
+fn is_origin(row: &ShowableRow, showable: &[ShowableRow]) -> bool {
+    let others =
+        showable.iter().filter(|other| is_same_certificate(row, other) && (other.asked || !row.asked));
+    origin::is_of_any(&row.skill, others.map(|other| &other.skill))
+}
+
 /// The rows to choose from. A certificate's title goes with any of its skills, so it rarely needs a row.
 fn offered(showable: &[ShowableRow]) -> Vec<&ShowableRow> {
     let is_implied = |row: &ShowableRow| {
@@ -55,7 +63,7 @@ fn offered(showable: &[ShowableRow]) -> Vec<&ShowableRow> {
                     && (other.asked || !row.asked)
             })
     };
-    showable.iter().filter(|row| !is_implied(row)).collect()
+    showable.iter().filter(|row| !is_implied(row) && !is_origin(row, showable)).collect()
 }
 
 /// The fields, for a multipart form.
@@ -93,6 +101,7 @@ pub(crate) fn fields(
                     p.hint { (language.say("reply-certificates-hint")) }
                     @if has_several { p.hint { (language.say("reply-certificates-whole")) } }
                     (form.at("share"))
+                    @for row in showable.iter().filter(|row| is_origin(row, showable)) { input type="hidden" name="origin" value=(row.skill); }
                     ul.keep {
                         @for row in &rows {
                             @let skill = row.skill.to_string();
@@ -158,7 +167,7 @@ pub(crate) async fn hosted(
 /// What was entered. A field that is out of bounds is marked.
 pub(crate) async fn read(site: &Site, form: &mut Form) -> Result<Acceptance, Error> {
     let [name, contact, text] = ["name", "contact", "text"].map(|field| form.sent.get(field).to_owned());
-    let share: Vec<String> = form.sent.all("share").map(str::to_owned).collect();
+    let share: Vec<String> = form.sent.claims("share");
     let cv = form.sent.files.iter().find(|file| file.field == "cv");
     let mut cv = cv.map(|file| Attachment::new(file.name.as_str(), file.bytes.to_vec()));
     let kept = form.sent.get("kept-cv");

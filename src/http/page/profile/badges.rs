@@ -61,6 +61,7 @@ async fn fields(site: &Site, form: &Form) -> Result<Markup, Error> {
             @if let Some(name) = &office {
                 @let hub = || [("hub", name.as_str().into())];
                 (form.field("name", "badges-name").complete("name"))
+                p.small { (language.with("badges-publishes", hub())) }
                 p.small { (language.with("licence-terms", hub())) @if !has_address { " " (language.say("badges-address")) } }
                 p.actions {
                     button.main-action name="confirm" value="yes" { (language.with("badges-confirm", hub())) }
@@ -97,7 +98,9 @@ async fn add(site: &Site, form: &Form, confirms: bool) -> Result<(), Error> {
     site.profile().changes = None;
     for badge in wallet.held_badges().await? {
         if confirms && sent.all("badge").any(|id| id.parse().ok() == Some(badge.id)) {
-            site.client().associations().ask_for_check(badge.claim, (sent.get("name"), ""), &[]).await?;
+            let associations = site.client().associations();
+            associations.ask_for_check(badge.claim.clone(), (sent.get("name"), ""), &[]).await?;
+            associations.publish_when_confirmed(badge.claim).await?;
         }
     }
     Ok(())

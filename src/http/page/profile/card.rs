@@ -118,8 +118,7 @@ impl Card {
         claims: impl IntoIterator<Item = (SkillId, String, Option<Level>, Backing)>,
     ) -> Card {
         let claims = Vec::from_iter(claims);
-        let checked = claims.iter().filter(|(.., backing)| matches!(backing, Backing::Checked { .. }));
-        let badges = Vec::from_iter(checked.map(|(skill, ..)| skill.clone()));
+        let badges = Vec::from_iter(claims.iter().map(|(skill, ..)| skill.clone()));
         let claims = claims
             .into_iter()
             .filter(|(skill, ..)| skill.as_str() != NO_PROFILE && !origin::is_of_any(skill, badges.iter()));

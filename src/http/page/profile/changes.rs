@@ -8,6 +8,7 @@ use super::{
     words::{Language, Translate},
 };
 use crate::{
+    api::hub::confirmations::origin,
     api::{
         Error, ProfileOrder, StatusReport,
         publication::state::{Change, PublicationState},
@@ -77,6 +78,8 @@ pub(super) async fn list(
         _ => None,
     });
     let claims: Vec<_> = claims.collect();
+    let is_origin = |change: &Change| matches!(change, Change::Added(id) | Change::Removed(id) if origin::is_of_any(id, claims.iter()));
+    let changes = &Vec::from_iter(changes.iter().filter(|change| !is_origin(change)).cloned());
     let titles = site.client().publication().titles(claims).await?;
     let line = |change: &Change| {
         let (message, skill) = match change {

@@ -86,7 +86,7 @@ async fn confirmed(site: &Site, language: Language, total: usize) -> Result<Mark
     }
     let (rows, names) = (
         site.client().wallet().credentials_page(Vec::new(), 0, Some(LEADING)).await?,
-        Names::read(site).await?,
+        Names::read_with_badges(site).await?,
     );
     let rows: Vec<_> = rows.iter().filter(|row| !verdict(language, row).1).collect();
     Ok(html! {
@@ -119,7 +119,8 @@ pub(super) async fn forget_reply(site: &Site) -> Outcome {
 
 async fn certificates(site: &Site, language: Language, skip: usize, total: usize) -> Result<Markup, Error> {
     let rows = site.client().wallet().credentials_page(Vec::new(), skip, Some(AT_ONCE)).await?;
-    let (names, papers) = (Names::read(site).await?, site.client().wallet().declare(Vec::new()).await?);
+    let (names, papers) =
+        (Names::read_with_badges(site).await?, site.client().wallet().declare(Vec::new()).await?);
     let mut judged: Vec<_> = rows.iter().map(|row| (row, verdict(language, row))).collect();
     // Those that need their owner go first.
     judged.sort_by_key(|(_, (_, is_due))| !*is_due);

@@ -21,6 +21,7 @@ use super::{
     words::{Language, Translate},
 };
 use crate::{
+    api::hub::confirmations::origin,
     api::{
         PreviewReport, ProfileOrder, StatusReport,
         hub::membership::Membership,
@@ -61,8 +62,7 @@ async fn draw(site: &Site, form: &Form) -> Outcome {
         "" => Issuers::Proposed,
         _ => Issuers::Named(sent.all("proof").map(str::to_owned).collect()),
     };
-    let offered =
-        publication.review_with(present, sent.all("show").map(str::to_owned).collect(), proving).await?;
+    let offered = publication.review_with(present, sent.claims("show"), proving).await?;
     let (preview, offers) = offered.map(|offered| (offered.preview, offered.proof_offers)).unzip();
     let (names, status, state) = (Names::read(site).await?, site.status().await?, publication.state().await?);
     let label = language.with("person", [("code", parts::person(&status.view).into())]);
@@ -177,8 +177,12 @@ fn claim_name(site: &Site, language: Language, content: &Content, claim: &Claim,
 
 /// The issuer and the month of each certificate, which are published too.
 fn issuers(site: &Site, language: Language, content: &Content, names: &Names, titles: &Titles) -> Markup {
+    // A badge has one line, under the title that names its issuer.
+    let is_said = |badge: &Claim| {
+        content.claims().iter().any(|one| origin::issuer(one.skill(), badge.skill()).is_some())
+    };
     html! {
-        @for (claim, backing) in content.claims().iter().filter_map(|claim| Some((claim, claim.backing()?))) {
+        @for (claim, backing) in content.claims().iter().filter(|claim| !is_said(claim)).filter_map(|claim| Some((claim, claim.backing()?))) {
             p.hint {
                 (language.with("review-issuer", [
                     ("name", claim_name(site, language, content, claim, titles).into()),
@@ -248,11 +252,20 @@ fn duration(form: &Form, status: &StatusReport, offered: [u64; 3]) -> Markup {
 /// Everything that could be published, with ticks at what is on the card.
 fn selection(site: &Site, language: Language, preview: &PreviewReport, titles: &Titles) -> Markup {
     let all = preview.all.as_ref().unwrap_or(&preview.content);
+    let follows = |claim: &Claim, content: &Content| {
+        origin::is_of_any(claim.skill(), content.claims().iter().map(Claim::skill))
+    };
+    // A badge's issuer goes with its badge, unless it alone was left out.
+    let (origins, listed): (Vec<&Claim>, Vec<&Claim>) = all.claims().iter().partition(|claim| {
+        follows(claim, all)
+            && follows(claim, &preview.content) == preview.content.claim(claim.skill()).is_some()
+    });
     html! {
         details open[preview.all.is_some()] {
+            @for claim in origins { input type="hidden" name="origin" value=(claim.skill()); }
             summary { (language.say("review-leave-out")) }
             ul.keep.narrow {
-                @for claim in all.claims() {
+                @for claim in listed {
                     @let is_shown = preview.content.claim(claim.skill()).is_some();
                     li {
                         @if !is_shown { input type="hidden" name="unseen" value=(claim.skill()); }
@@ -350,8 +363,8 @@ pub(super) async fn publish(site: &Site, language: Language, sent: Sent) -> Outc
     let ids = |name: &str| form.sent.all(name).filter_map(|id| id.parse().ok()).collect::<Vec<SkillId>>();
     let seen = form.sent.get("seen").to_owned();
     let proofs_from = form.sent.all("proof").map(str::to_owned).collect();
-    let approval =
-        Approval { seen, unseen: ids("unseen"), claims: ids("show"), proofs_from, lease_ms, present };
+    let claims = form.sent.claims("show").iter().filter_map(|id| id.parse().ok()).collect();
+    let approval = Approval { seen, unseen: ids("unseen"), claims, proofs_from, lease_ms, present };
     if !form.sent.get("invitation").is_empty() {
         admin::hubs::accept_as_visitor(site, &mut form).await?;
     }

@@ -194,7 +194,7 @@ pub(super) async fn answer(site: &Site, form: &Form, received: &Received) -> Out
     if draft.is_some() && passed_over.is_empty() && notes.is_empty() && rows.iter().all(is_cv) {
         return Ok(Answer::Go("/start/check".to_owned()));
     }
-    let (language, names) = (form.language, Names::read(site).await?);
+    let (language, names) = (form.language, Names::read_with_badges(site).await?);
     let mut asking = Form::new(language);
     if let Some(error) = received.email_error() {
         asking.sent.set("email", form.sent.get("email"));

@@ -89,6 +89,8 @@ pub struct HeldBadge {
     pub id: Id,
     pub title: String,
     pub claim: SkillId,
+    /// With the name that it states for itself.
+    pub issuer: Option<BadgeIssuer>,
     pub until: Option<Timestamp>,
 }
 
@@ -104,6 +106,11 @@ pub mod origin {
     pub fn title(label: &str, issuer: &str) -> Option<String> {
         let title = format!("{label}, issued by {issuer}");
         (title.len() <= SHOWN_TEXT_BYTES_MAX && is_origin(&licence::slug_id(&title)?)).then_some(title)
+    }
+
+    /// The badge and its issuer, as such a title spells them.
+    pub fn parts(title: &str) -> Option<(&str, &str)> {
+        title.split_once(", issued by ")
     }
 
     /// The claim that `issuer` awarded `badge`.

@@ -67,6 +67,9 @@ pub struct OwnCheck {
     pub id: Id,
     pub licence: SkillId,
     pub at: Timestamp,
+    /// Whether the owner has agreed to publish its confirmation, and that is still to do.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub publishes: bool,
 }
 
 impl Association {
@@ -93,6 +96,7 @@ pub enum AssociationChange {
     Read(Timestamp),
     AddCheck(OwnCheck),
     RemoveCheck(Id),
+    PublishCheck(SkillId, bool),
     AddReport(Id, Encoded),
 }
 

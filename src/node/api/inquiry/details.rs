@@ -258,6 +258,9 @@ pub struct CheckedName {
     pub name: Option<String>,
     /// Whether the candidate states another name.
     pub differs: bool,
+    /// Whether its issuer confirmed it by e-mail address, and checked no name.
+    #[serde(default)]
+    pub by_address: bool,
 }
 
 /// Whether a website names a DID as its own.

@@ -49,7 +49,11 @@ pub struct LevelChoice {
 /// The one of `titles` that a claim to hold a credential names. The claim's id has lost capitals and accents.
 pub(crate) fn title_among<'t>(claim: &SkillId, titles: impl IntoIterator<Item = &'t str>) -> Option<&'t str> {
     let is_named = licence::is_named_credential(claim);
-    titles.into_iter().find(|title| is_named && licence::credential_id(title).as_ref() == Some(claim))
+    let badge = |title: &'t str| crate::api::hub::confirmations::origin::parts(title).map(|(badge, _)| badge);
+    titles
+        .into_iter()
+        .flat_map(|title| std::iter::once(title).chain(badge(title)))
+        .find(|title| is_named && licence::credential_id(title).as_ref() == Some(claim))
 }
 
 methods! {

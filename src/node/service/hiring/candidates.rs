@@ -19,6 +19,7 @@ use super::{
     pipeline::{Entry, Pipeline},
 };
 use crate::{
+    api::hub::confirmations::origin,
     api::{
         Error, SkillRow,
         hiring::{
@@ -328,8 +329,18 @@ impl OpenHome {
         summary: &Summary,
         presented: &[SkillRow],
     ) -> Vec<CandidateClaim> {
-        let (mut standing, proofs) = reader.judge(summary);
-        standing.retain(|standing| standing.skill.as_str() != NO_PROFILE);
+        let (mut standing, mut proofs) = reader.judge(summary);
+        let skills = Vec::from_iter(standing.iter().map(|one| one.skill.clone()));
+        standing
+            .retain(|one| one.skill.as_str() != NO_PROFILE && !origin::is_of_any(&one.skill, skills.iter()));
+        // Only a presented credential has the issuer's own spelling.
+        for proof in proofs.iter_mut().filter(|proof| proof.awarded_by.is_some()) {
+            let row =
+                presented.iter().find(|row| origin::issuer(&row.skill, &proof.skill) == proof.awarded_by);
+            if let Some((_, issuer)) = row.and_then(|row| origin::parts(&row.label)) {
+                proof.awarded_by = Some(issuer.to_owned());
+            }
+        }
         // A proof comes before the holder's word for a higher level.
         standing.dedup_by(|word, proof| word.skill == proof.skill);
         let claim = |standing: knackmesh_protocol::ranking::Standing| {

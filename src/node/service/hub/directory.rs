@@ -121,6 +121,11 @@ impl OpenHome {
                 state.open.push(check.id);
                 state.checks.push(check);
             }
+            AssociationChange::PublishCheck(licence, publishes) => {
+                for check in state.checks.iter_mut().filter(|check| check.licence == licence) {
+                    check.publishes = publishes;
+                }
+            }
             AssociationChange::RemoveCheck(id) => state.checks.retain(|check| check.id != id),
             AssociationChange::AddReport(id, report) => {
                 state.reports.retain(|(earlier, _)| *earlier != id);

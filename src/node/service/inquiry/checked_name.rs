@@ -12,6 +12,7 @@ use super::presented::credentials;
 use crate::{
     api::{Error, inquiry::details::CheckedName},
     clock::now,
+    language::{Language, Translate},
     service::OpenHome,
     store::Thread,
 };
@@ -19,6 +20,15 @@ use crate::{
 /// The name credentials in a disclosure.
 pub(super) fn names_in(disclosure: &Disclosure) -> impl Iterator<Item = Credential> + use<> {
     credentials(disclosure).into_iter().filter(|one| stated_name(one).is_some())
+}
+
+/// Whether its criteria are those of a badge that a hub confirmed by e-mail address.
+fn is_by_address(credential: &Credential) -> bool {
+    let subject = credential.statements().get("credentialSubject");
+    let criteria = subject.and_then(|one| one["achievement"]["criteria"]["narrative"].as_str());
+    criteria.is_some_and(|text| {
+        [Language::English, Language::German].into_iter().any(|one| one.say("badge-by-address") == text)
+    })
 }
 
 impl OpenHome {
@@ -45,6 +55,7 @@ impl OpenHome {
                 issuer: shown(original.issuer()),
                 name,
                 differs,
+                by_address: is_by_address(original),
             }
         };
         Ok(originals.iter().map(row).collect())

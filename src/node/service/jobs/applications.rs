@@ -16,6 +16,7 @@ use knackmesh_protocol::{
 use serde::{Deserialize, Serialize};
 
 use crate::{
+    api::publication::certified::title_among,
     api::{
         ClaimsOrder, Code, Error, Exit, ProofsOrder, ShowableRow,
         inquiry::{delivery::Track, details::Acceptance},
@@ -55,7 +56,8 @@ impl OpenHome {
                 self.read_credentials([opening.credential])?.pop().map(|(_, credential)| credential);
             Ok(credential.map(|credential| ShowableRow {
                 skill: opening.skill.clone(),
-                label: content.label(&opening.skill, &self.vocabulary),
+                label: title_among(&opening.skill, [credential.title().as_str()])
+                    .map_or_else(|| content.label(&opening.skill, &self.vocabulary), shown),
                 credential: shown(&credential.title()),
                 issuer: credential.issuer().to_string(),
                 asked: false,

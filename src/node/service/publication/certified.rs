@@ -28,7 +28,13 @@ impl OpenHome {
         let named = digests.iter().filter(|one| one.name.as_ref().is_some_and(|name| names.remove(name)));
         let credentials = self.read_credentials(named.map(|one| one.id).collect::<Vec<_>>())?;
         let titles = credentials.iter().map(|(_, credential)| shown(&credential.title()));
-        Ok(titles.filter_map(|title| Some((licence::credential_id(&title)?, title))).collect())
+        let mut titles: BTreeMap<SkillId, String> =
+            titles.filter_map(|title| Some((licence::credential_id(&title)?, title))).collect();
+        if !names.is_empty() {
+            let badges = self.held_badges().await?.into_iter().filter(|one| names.contains(&one.claim));
+            titles.extend(badges.map(|one| (one.claim, shown(&one.title))));
+        }
+        Ok(titles)
     }
 
     pub(crate) fn own_levels(&self) -> Result<BTreeSet<SkillId>, Error> {

@@ -21,6 +21,7 @@ use knackmesh_protocol::{
 use serde_json::Value;
 
 use crate::{
+    api::hub::confirmations::BadgeIssuer,
     api::{
         ChecksRow, Code, CredentialRow, DisclosedCredential, Error, Exit, ImportOrder, ImportedRow, Reply,
         SkillRow, SuggestionRow, hub::confirmations::HeldBadge,
@@ -244,17 +245,23 @@ impl OpenHome {
         let mut held = Vec::new();
         for (id, kept) in self.store.unbound(UNPROVEN_NAMED_MAX)?.0 {
             let mut claim = None;
+            let issuer;
             let (title, checks, until) = match (import::form(&kept.text), kept.badge) {
                 (Ok(Form::Credential(credential)), _)
                     if credential.name_claim().is_some() || credential.is_sealed() =>
                 {
                     self.recall(std::slice::from_ref(&*credential)).await?;
                     claim = credential.name_claim();
+                    issuer = credential
+                        .issuer_name()
+                        .map(|name| BadgeIssuer { id: credential.issuer().to_owned(), name });
                     (credential.name(), Some(credential.verify(&self.verifier())), credential.valid_until())
                 }
                 (Ok(form), Some(about)) => {
                     let badge = self.read_badge(&form, &kept.text).await.ok();
                     let until = badge.as_ref().and_then(|badge| badge.dossier.assertion().expires);
+                    let name = badge.as_ref().and_then(|badge| Some(badge.dossier.issuer()?.name.clone()));
+                    issuer = name.map(|name| BadgeIssuer { id: about.issuer.clone(), name });
                     (Some(about.name), badge.map(|badge| badge.verify(&self.verifier())), until)
                 }
                 _ => continue,
@@ -264,7 +271,13 @@ impl OpenHome {
                     || UNBOUND.iter().any(|code| is_for(&checks, CheckName::Untampered, code))
             });
             let badge = |title: String| {
-                Some(HeldBadge { id, claim: claim.or_else(|| licence::credential_id(&title))?, title, until })
+                Some(HeldBadge {
+                    id,
+                    claim: claim.or_else(|| licence::credential_id(&title))?,
+                    issuer,
+                    title,
+                    until,
+                })
             };
             held.extend(title.filter(|_| !is_void).and_then(badge));
         }

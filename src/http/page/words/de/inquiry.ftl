@@ -140,6 +140,7 @@ answer-invalid = Die gesendeten Nachweise waren nicht lesbar.
 answer-bare = Es wurden keine Nachweise gesendet. Die Kenntnisse sind eigene Angaben.
 answer-name-checked = Ausgestellt auf { $name }
 answer-name-hidden = Name nicht gezeigt
+answer-name-unchecked = Per E-Mail-Adresse bestätigt; kein Name geprüft
 answer-name-differs = Der Name in dieser Antwort weicht vom Namen auf einem Nachweis ab. Lassen Sie sich einen Ausweis zeigen, bevor Sie sich darauf verlassen.
 answer-until = Knack löscht die Daten dieser Person am { $day }.
 answer-recalled = Die Person hat die Löschung verlangt. Name, Lebenslauf, Nachweise und Nachrichten sind gelöscht. Löschen Sie auch Ihre Kopien.

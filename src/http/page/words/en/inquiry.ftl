@@ -140,6 +140,7 @@ answer-invalid = The certificates that were sent could not be read.
 answer-bare = No certificates were sent. Their skills are self-declared.
 answer-name-checked = Issued to { $name }
 answer-name-hidden = Name not shown
+answer-name-unchecked = Confirmed by e-mail address; no name was checked
 answer-name-differs = The name in this reply differs from the name on a certificate. Ask for an ID before you rely on it.
 answer-until = Knack deletes this candidate's data on { $day }.
 answer-recalled = The candidate asked for deletion. Their name, CV, certificates and messages were deleted. Delete any copies that you made.
