@@ -197,23 +197,7 @@ fn a_restore_confirms_nobody_who_has_left_and_the_last_list_repairs_the_rest() {
     guild.apply(&paid_until(&[1], 100), &options);
     world::sleep(world::DAY * 3 / 2);
     assert_eq!(guild.apply(&paid_until(&[2], 100), &options), json!({ "ended": 1, "renewed": 1 }));
-    world::sleep(Duration::from_secs(60));
-    guild.hub.stop();
-
-    let latest = |ending: &str| {
-        let files = fs::read_dir(guild.hub.file("backups")).expect("a folder").flatten();
-        files
-            .map(|file| file.path().display().to_string())
-            .filter(|name| name.ends_with(ending))
-            .max()
-            .expect(ending)
-    };
-    let (mut hub, phrase) = (Knack::new("restored"), guild.hub.file("phrase"));
-    fs::remove_dir_all(hub.home()).expect("emptied");
-    fs::write(&phrase, "insecure passphrase for tests").expect("written");
-    hub.json(&["node", "restore", &latest(".age"), "--log", &latest(".log"), "--passphrase-file", &phrase]);
-    hub.up(&[]);
-    let _lost = std::mem::replace(&mut guild.hub, hub);
+    let _lost = restore(&mut guild);
     for member in [1, 2] {
         guild.check_page(&address(member)).sees("Not currently confirmed");
     }
@@ -243,4 +227,45 @@ fn a_first_grade_keeps_an_offline_member_verified_and_another_grade_is_fetched()
     world::advance(1);
     assert_eq!(guild.verified(MEMBER), 1);
     guild.check_page(&address(1)).sees("Member of Sample Guild (Fellow)");
+}
+
+/// Replaces the hub by its last backup and log. Returns the lost one.
+fn restore(guild: &mut Association) -> Knack {
+    world::sleep(Duration::from_secs(60));
+    guild.hub.stop();
+
+    let latest = |ending: &str| {
+        let files = fs::read_dir(guild.hub.file("backups")).expect("a folder").flatten();
+        files
+            .map(|file| file.path().display().to_string())
+            .filter(|name| name.ends_with(ending))
+            .max()
+            .expect(ending)
+    };
+    let (mut hub, phrase) = (Knack::new("restored"), guild.hub.file("phrase"));
+    fs::remove_dir_all(hub.home()).expect("emptied");
+    fs::write(&phrase, "insecure passphrase for tests").expect("written");
+    hub.json(&["node", "restore", &latest(".age"), "--log", &latest(".log"), "--passphrase-file", &phrase]);
+    hub.up(&[]);
+    std::mem::replace(&mut guild.hub, hub)
+}
+
+#[test]
+#[virtual_time]
+fn a_restore_from_before_a_corrected_name_keeps_the_certificate_and_a_later_ending() {
+    let (mut guild, _) = Association::found();
+    let (ada, ben) = ("ada@example.org", "ben@example.org");
+    let apply = |rows: String, more: &[&str]| {
+        guild.apply(&format!("Name,Email\n{rows}\n"), &[&["--membership", "--complete"], more].concat())
+    };
+    apply(format!("Ada Sample,{ada}\nBen Sample,{ben}"), &[]);
+    world::sleep(world::DAY * 3 / 2);
+    assert_eq!(
+        apply(format!("Ada Other,{ada}\nBen Other,{ben}"), &["--same", "2", "--same", "3"])["changed"],
+        2
+    );
+    assert_eq!(apply(format!("Ada Other,{ada}"), &[])["ended"], 1);
+    let _lost = restore(&mut guild);
+    guild.check_page(ada).sees("Valid certificate").sees("Ada Sample");
+    guild.check_page(ben).sees("Not currently confirmed");
 }

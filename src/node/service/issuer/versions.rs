@@ -49,7 +49,7 @@ impl OpenHome {
         }
         let (is_same, is_true) = (content(&old) == content(record), stays_true(&old, record));
         if !is_same || old.name != record.name {
-            self.replace_check_link(record, is_true && old.name == record.name)?;
+            self.replace_check_link(record, is_true, old.name != record.name)?;
         }
         let issued = record.collected.as_ref().map(|one| self.store.issued.get(&one.credential));
         match issued.transpose()?.flatten() {
