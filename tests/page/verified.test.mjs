@@ -106,6 +106,8 @@ test("once it is revoked, the row says so", async () => {
   await clinic.up();
   desk = await enter(chromium, clinic);
   await eventually(async () => (await (await rows()).locator("title", { hasText: "Certificate no longer valid" }).count()) === 1);
+  assert.equal(await desk.locator("tbody .mark.invalid").count(), 1);
+  assert.match(await desk.locator("tbody .caveat").innerText(), /no longer valid/);
   assert.equal(await desk.locator("tbody .verifiers").count(), 0);
   assert.equal(await (await rows("?proof=verified")).count(), 0);
 });

@@ -127,7 +127,11 @@ fn is_known(one: &SharedCredential) -> bool {
 /// Says which of its licences the hub has not named its issuer for.
 fn licence_warning(language: Language, one: &SharedCredential) -> Option<String> {
     let names = Vec::from_iter(one.unrecognised_licences.iter().map(licence::label)).join("; ");
-    (!names.is_empty()).then(|| language.with("link-licence-unverified-why", [("licences", names.into())]))
+    [("link-licence-unverified-why", names), ("link-no-licence-why", one.mentioned_licences.join("; "))]
+        .into_iter()
+        .filter(|(_, names)| !names.is_empty())
+        .map(|(id, names)| language.with(id, [("licences", names.into())]))
+        .reduce(|first, second| format!("{first} {second}"))
 }
 
 fn certificate(language: Language, one: &SharedCredential) -> Markup {
@@ -135,7 +139,8 @@ fn certificate(language: Language, one: &SharedCredential) -> Markup {
     let warning = licence_warning(language, one);
     let title = match one.validity {
         _ if is_anonymous => language.say("check-unrecognised"),
-        _ if warning.is_some() => language.say("link-licence-unverified"),
+        _ if !one.unrecognised_licences.is_empty() => language.say("link-licence-unverified"),
+        _ if warning.is_some() => language.say("link-no-licence"),
         Validity::Valid if one.employment.is_some() => language.say("link-valid-reference"),
         other => verdict_title(language, other),
     };

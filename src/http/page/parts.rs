@@ -110,6 +110,7 @@ fn said(row: &ChecksRow, is_own: bool, until: Option<Timestamp>) -> [Said; 6] {
             Check::NotApplicable => ("none", "check-no-list"),
         },
         match row.unexpired {
+            Check::Pass if row.unrevoked == Check::Fail => ("none", ""),
             Check::Pass if until.is_some_and(|until| until.since_ms(now()) < SOON_MS) => {
                 ("care", "check-ends-soon")
             }
@@ -152,6 +153,10 @@ pub(super) fn caveats(language: Language, rows: &[ChecksRow]) -> Markup {
                 b { (row.credential) ": " }
                 @match row.unrevoked_as_of().filter(|_| row.log_objection().is_none()) {
                     Some(at) => { (as_of(language, at)) }
+                    None if row.unrevoked == Check::Fail && row.untampered == Check::Pass && row.log_objection().is_none() => {
+                        @let [_, _, _, (_, status), ..] = said(row, false, None);
+                        (language.say(status)) ". " (language.say(&format!("{status}-why")))
+                    }
                     None => { span lang="en" { (caveat) } }
                 }
             }

@@ -321,6 +321,9 @@ pub struct Candidate {
     pub view: String,
     /// Their name, once they gave it.
     pub name: Option<String>,
+    /// Whether a credential that they presented was issued to another name.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub name_differs: bool,
     /// Where they stand.
     pub state: CandidateState,
     /// Whether they were found since the last visit.

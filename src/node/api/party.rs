@@ -192,6 +192,7 @@ impl Party {
     pub fn wording(&self) -> &'static str {
         match (self.standing, &self.resembles, &self.domain) {
             (PartyStanding::Listed, ..) => "party-listed",
+            (PartyStanding::Confirmed, ..) if self.name == self.by => "party-listed",
             (PartyStanding::Confirmed, ..) => "party-confirmed",
             (PartyStanding::Barred, ..) => "party-barred",
             (_, Some(_), _) => "party-lookalike",

@@ -205,6 +205,9 @@ pub struct SharedCredential {
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     #[schemars(with = "Vec<String>")]
     pub unrecognised_licences: Vec<knackmesh_protocol::skill::SkillId>,
+    /// The statutory licences that its title only mentions, and for which its issuer is not recognised.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub mentioned_licences: Vec<String>,
     /// Its issuer, if a hub's directory or the trust list says something of that.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub party: Option<super::party::Party>,

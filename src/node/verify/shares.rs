@@ -23,6 +23,7 @@ use serde_json::Value;
 use super::{Asker, Examination, gather, needs_of, organisation, signers};
 use crate::api::{
     format_of,
+    search::proof::mentioned_licences,
     share::{
         Employment, NARRATIVE_TYPE, OWN_CLAIMS, OwnWords, PORTFOLIO_DOMAIN, REFERENCE_TYPE, ShareReport,
         SharedCredential, Validity,
@@ -119,6 +120,10 @@ impl Examination<'_> {
                 let entry = credential.issuer_did().and_then(|did| self.trust.get(did));
                 // The title of a reference is a position.
                 row.unrecognised_licences = credential.statutory_licences(row.employment.is_none(), None);
+                if row.employment.is_none() {
+                    row.mentioned_licences =
+                        mentioned_licences(&row.title, &row.unrecognised_licences, entry);
+                }
                 row.unrecognised_licences.retain(|id| entry.is_none_or(|entry| !entry.covers(id)));
             }
             let is_new =
@@ -191,6 +196,7 @@ fn read(credential: &Credential, validity: Validity, known: &Known) -> SharedCre
         format: format_of(credential),
         party: None,
         unrecognised_licences: Vec::new(),
+        mentioned_licences: Vec::new(),
     };
     if validity == Validity::NotAuthentic {
         return blank;

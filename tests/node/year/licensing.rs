@@ -118,6 +118,35 @@ fn a_schools_licence_counts_only_while_the_operator_names_it() {
     let school = text(&guild.run_at(SCHOOL, &["status"]).ok().json()["did"]);
     guild.run_at("Sample Depot", &["trust", "add", &school]).ok();
     assert_eq!(search(), "verified", "an own entry keeps its meaning");
+
+    guild.run_at(SCHOOL, &["issuer", "suspend", "dana@example.org"]).ok();
+    settle();
+    desk.go(&format!("{WORK}/inbox/1"))
+        .press("Check again")
+        .sees("Not currently confirmed. It does not count");
+    assert!(!desk.text().contains("It has not expired"));
+}
+
+#[test]
+#[virtual_time]
+fn a_title_that_mentions_a_licence_says_that_it_is_none() {
+    let (guild, mut console) = Association::found();
+    let mut desk = guild.open_workspace(&mut console, "Sample Depot", RECRUITER, false);
+    let mut school = guild.open_workspace(&mut console, SCHOOL, TEACHER, true);
+    let member = driver(&guild);
+    let pickup = guild.certify(SCHOOL, &member, &["--achievement", "Forklift Licence 2027"]);
+    Browser::open(&text(&pickup["check"]["url"]))
+        .sees("not a licence")
+        .sees("This is not the Forklift licence");
+    desk.go(&format!("{WORK}/hire/new")).fill("Job advert", DRIVER).press("Read the advert");
+    desk.press("Save and find matches")
+        .sees("Not the Forklift licence, but a certificate from Sample College");
+    for title in ["NCLEX-RN review", "Forklift licence preparation"] {
+        guild.offer_pickup(SCHOOL, &member, &["--achievement", title]).ok();
+    }
+    school.fill("Title", "Registered Nurse").fill("Skills", "carry out wound care");
+    school.attach("Upload your class list", "class.csv", "Name,Email\nRay Sample,ray@example.org\n");
+    school.expect_refusal().press("Preview").sees("Registered Nurse licence (RN): The title");
 }
 
 #[test]
@@ -165,9 +194,9 @@ fn searches_follow_the_status_of_an_offline_members_licence() {
     reply(&member);
 
     for (change, expected, words) in [
-        ("suspend", "invalid", "no longer valid"),
+        ("suspend", "invalid", "Certificate no longer valid: "),
         ("reinstate", "verified", "Verified by Sample Guild"),
-        ("revoke", "invalid", "no longer valid"),
+        ("revoke", "invalid", "Certificate no longer valid: "),
     ] {
         guild.run_at("Sample Guild", &["issuer", change, "dana@example.org"]).ok();
         settle();

@@ -22,11 +22,16 @@ fn a_corrected_name_reaches_the_check_link_and_the_next_reply() {
     phone.follow("Review and publish").proceed().sees("You can be found until");
     drop(phone);
 
+    let (email, out) = (address(1), guild.hub.file("certificates"));
+    let second = ["issue", "--pickup", "--name", "Ray Smaple", "--email", &email, "--out", &out];
+    guild.run_at("Sample College", &[&second[..], &["--achievement", "Safe Ladders"]].concat()).ok();
     school
         .follow("Ray Smaple")
         .fill("Name", "Ray Sample")
         .press("Save the name")
-        .sees("The name is corrected");
+        .sees("The name is corrected")
+        .sees("still says Ray Smaple")
+        .sees("Safe Ladders");
     school.follow("Print").sees("Ray Sample").sees("Hours: 8");
     Browser::open(certificate.link("/c/")).sees("Ray Sample").sees("Hours 8").sees("Not revoked");
 
@@ -59,6 +64,9 @@ fn a_forwarded_link_shows_whose_licence_it_is_and_its_owner_learns_what_to_do() 
     stranger.go(&job).fill("Your name", "Pat Other").proceed().sees("Your application is sent");
     desk.go(guild.mail.read(RECRUITER, "waits for you").link("/inbox")).follow("Pat Other");
     desk.sees("Issued to Sample A").sees("The name in this reply differs");
+    assert!(!desk.text().contains("Sample Guild (confirmed by"));
+    let job = desk.go(&format!("{WORK}/hire/1?tab=interested")).text();
+    assert_eq!(job.matches("A certificate has another name").count(), 2, "in the row and the panel: {job}");
 
     let mail = guild.mail.sent().into_iter().find(|mail| mail.to == address(0)).expect("her e-mail");
     Browser::open(mail.link("~"))
@@ -82,6 +90,7 @@ fn a_phone_that_saw_a_suspension_brings_the_claim_back_once_it_is_lifted() {
         world::advance(1);
         let home = guild.sign_in("https://localhost:8443/app/sign-in", 0).follow("Home").text();
         assert_eq!(home.contains("No longer in your profile"), !is_listed, "{home}");
+        assert_eq!(home.contains("ask the school or association"), !is_listed, "{home}");
         assert_eq!(guild.verified("RN"), usize::from(is_listed));
     }
 }

@@ -79,6 +79,27 @@ fn the_holders_of_two_advertised_titles_are_verified_close_matches() {
 
 #[test]
 #[virtual_time]
+fn the_review_advises_quotation_marks_which_work_in_the_form_and_the_advert() {
+    let (guild, mut console) = Association::found();
+    let mut desk = guild.open_workspace(&mut console, "Sample Works", RECRUITER, false);
+    let titles = ["Micro-Credential: Digital micro-credential creation", "Member of Sample Guild"];
+    let quoted = titles.map(|title| format!("{title:?}"));
+    for (is_quoted, lines) in [(false, titles.join("\n- ")), (true, quoted.join("\n- "))] {
+        let advert = format!("Nurse Educator\nLocation: Leeds, United Kingdom\n\nRequirements:\n- {lines}\n");
+        desk.go(&format!("{WORK}/hire/new")).fill("Job advert", &advert).press("Read the advert");
+        if !is_quoted {
+            desk.sees("in quotation marks").fill("Required skills", &quoted.join("\n"));
+        }
+        desk.press("Save and find matches");
+        let required = desk.follow("Edit").text_of("required").to_lowercase().replace('-', " ");
+        for title in ["digital micro credential creation", "member of sample guild"] {
+            assert!(required.contains(title), "{required}");
+        }
+    }
+}
+
+#[test]
+#[virtual_time]
 fn a_course_gives_its_title_and_no_guessed_licence() {
     let home = Knack::new("cook");
     let (courses, job) = (home.file("courses.csv"), home.file("job.json"));

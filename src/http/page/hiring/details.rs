@@ -91,6 +91,7 @@ impl Details<'_> {
                         div { h2 #person { (heading) } p { (facts.collect::<Vec<_>>().join(" · ")) } }
                     }
                     @if let Some(profile) = one.profile.as_ref().filter(|profile| profile.band.is_some()) { p { b { (self.cards.summary(profile)) } } }
+                    @for warning in marks::warnings(self.cards.site, language, one) { p { (parts::tag("bad", &warning)) } }
                     @if one.inquiry.is_some() { p { (marks::stage(language, one.state, one.milestone)) } }
                     div.actions { (self.actions()) }
                     @if let Some(Some(who)) = self.authors.get(1).filter(|_| one.fit.is_some()) {

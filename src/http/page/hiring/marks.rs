@@ -12,7 +12,8 @@ use super::{
 };
 use crate::api::hub::confirmations::origin;
 use crate::client::hiring::{
-    CandidateClaim, CandidateProfile, CandidateState, Milestone, RequirementFit, Stage, Verification,
+    Candidate, CandidateClaim, CandidateProfile, CandidateState, Milestone, RequirementFit, Stage,
+    Verification,
 };
 
 /// Told by shape and not by colour: the more ink, the more proof.
@@ -24,22 +25,25 @@ pub(crate) enum Proof {
     Declared,
     Similar,
     Missing,
+    Invalid,
 }
 
 impl Proof {
-    pub const ALL: [Proof; 6] = [
+    pub const ALL: [Proof; 7] = [
         Proof::Verified,
         Proof::Unverified,
         Proof::OnRequest,
         Proof::Declared,
         Proof::Similar,
         Proof::Missing,
+        Proof::Invalid,
     ];
 
     pub fn of(claim: &CandidateClaim) -> Proof {
         match Backing::of(claim) {
-            Backing::Verified(_) | Backing::Checked { .. } => Proof::Verified,
-            Backing::Unverified(Verification::Invalid) | Backing::SelfDeclared => Proof::Declared,
+            Backing::Verified(_) | Backing::Checked { .. } | Backing::NoLicence { .. } => Proof::Verified,
+            Backing::Unverified(Verification::Invalid) => Proof::Invalid,
+            Backing::SelfDeclared => Proof::Declared,
             Backing::Certificate | Backing::Unverified(_) => Proof::Unverified,
             Backing::OnRequest => Proof::OnRequest,
         }
@@ -73,6 +77,7 @@ impl Proof {
             Proof::Declared => "declared",
             Proof::Similar => "similar",
             Proof::Missing => "missing",
+            Proof::Invalid => "invalid",
         }
     }
 
@@ -82,7 +87,11 @@ impl Proof {
 
     /// Without a title it is a decoration beside its own name.
     pub fn drawn(self, title: Option<String>) -> Markup {
-        let symbol = if self == Proof::Verified { "good" } else { self.name() };
+        let symbol = match self {
+            Proof::Verified => "good",
+            Proof::Invalid => "bad",
+            _ => self.name(),
+        };
         html! {
             svg class={ "mark " (self.name()) } role=[title.as_ref().map(|_| "img")] aria-hidden=[title.is_none().then_some("true")] {
                 @if let Some(title) = &title { title { (title) } }
@@ -108,6 +117,22 @@ pub(crate) fn verifiers(site: &Site, language: Language, profile: &CandidateProf
         .into_iter()
         .map(|(backing, skills)| format!("{}: {}", backing.say(language), skills.join(", ")));
     said.reduce(|all, one| format!("{all} · {one}"))
+}
+
+/// The name given for this job, which is the one that [`warnings`] speaks of.
+pub(super) fn label(language: Language, names: &super::parts::Names, one: &Candidate) -> String {
+    one.name.as_deref().map_or_else(|| names.person(language, &one.view), knackmesh_protocol::text::shown)
+}
+
+/// What a recruiter must not overlook: another name on a certificate, and certificates that have ended.
+pub(super) fn warnings(site: &Site, language: Language, one: &Candidate) -> Vec<String> {
+    let claims = one.profile.iter().flat_map(|profile| &profile.claims);
+    let ended = claims
+        .filter(|claim| Proof::of(claim) == Proof::Invalid)
+        .map(|claim| card::name(site, language, &claim.skill, claim.label.clone()))
+        .reduce(|all, name| format!("{all}, {name}"))
+        .map(|names| format!("{}: {names}", language.say("card-invalid")));
+    one.name_differs.then(|| language.say("desk-name-differs")).into_iter().chain(ended).collect()
 }
 
 /// A line drawing from the sheet.

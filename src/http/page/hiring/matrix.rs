@@ -165,7 +165,7 @@ impl Matrix<'_> {
     fn row(&self, one: &Candidate, columns: usize, is_selected: bool) -> Markup {
         let (language, advert) = (self.cards.language, &self.draft.advert);
         let profile = one.profile.as_ref().filter(|profile| !profile.is_blank());
-        let label = self.names.person(language, &one.view);
+        let label = marks::label(language, self.names, one);
         let title = profile.and_then(|profile| self.cards.title(profile));
         let career = profile
             .and_then(|profile| profile.introduction.career())
@@ -210,6 +210,7 @@ impl Matrix<'_> {
                                 @if one.unread { em { (language.say("desk-unread")) } " " }
                                 (profile.and_then(|profile| self.cards.band(profile)).into_iter().chain(second.into_iter().flatten()).collect::<Vec<_>>().join(" · "))
                             }
+                            @for warning in marks::warnings(self.cards.site, language, one) { " " small.caveat { (warning) } }
                             @if let Some(verifiers) = profile.and_then(|profile| marks::verifiers(self.cards.site, language, profile)) { " " small.verifiers { (verifiers) } }
                         }
                     }

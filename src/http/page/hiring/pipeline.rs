@@ -105,7 +105,7 @@ pub(super) async fn show(site: &Site, number: u64, mut form: Form) -> Outcome {
         let ticks = sent.all("person").map(|view| ("person", view));
         Details {
             back: view.address(&[], &ticks.chain([("focus", row.as_str())]).collect::<Vec<_>>()),
-            label: names.person(language, &one.view),
+            label: super::marks::label(language, &names, one),
             typed: opened.filter(|_| form.has_faults()).map(|_| sent.verbatim("note")),
             is_filled: job.filled.is_some(),
             authors: &authors,

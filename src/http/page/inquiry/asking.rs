@@ -345,6 +345,9 @@ fn checked_names(
                     None => (tag("care", &language.say(if one.by_address { "answer-name-unchecked" } else { "answer-name-hidden" }))),
                 }
                 " · " (one.credential) " · " (names.stated(language, &one.issuer, issuers.get(&one.issuer).map(String::as_str)))
+                @if !one.mentioned_licences.is_empty() {
+                    " " (tag("care", &language.with("link-no-licence-why", [("licences", one.mentioned_licences.join("; ").into())])))
+                }
             }
         }
     }

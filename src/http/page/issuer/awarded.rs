@@ -125,7 +125,7 @@ fn table(language: Language, rows: &[IssuedRow]) -> Markup {
 fn standing(language: Language, standing: Standing) -> Markup {
     let (kind, name) = match standing {
         Standing::Good => ("good", "standing-good"),
-        Standing::Suspended => ("care", "standing-hold"),
+        Standing::Suspended => ("care", "check-on-hold"),
         Standing::Revoked => ("bad", "standing-cancelled"),
         Standing::NoStatus => ("none", "standing-fixed"),
     };

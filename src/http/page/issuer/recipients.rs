@@ -277,7 +277,7 @@ fn state(language: Language, row: &PickupRow) -> Markup {
     let dated = |name: &str, at| language.with(name, [("day", dates::day(language, at).into())]);
     match (row.state, row.collected) {
         (PickupState::Revoked, _) => tag("bad", &language.say("standing-cancelled")),
-        _ if row.standing == Some(Standing::Suspended) => tag("care", &language.say("standing-hold")),
+        _ if row.standing == Some(Standing::Suspended) => tag("care", &language.say("check-on-hold")),
         (_, Some(at)) => tag("good", &dated("certs-collected-on", at)),
         (PickupState::Expired, _) => tag("care", &language.say("certs-state-expired")),
         (PickupState::Restored, _) => tag("care", &language.say("certs-state-restored")),
@@ -303,6 +303,11 @@ pub(super) async fn person(site: &Site, mut form: Form, number: u64, asked: &Sen
     let is_served = site.client().issuer().is_status_served(&row).await?;
     let (undelivered, has_relay) =
         (undelivered(site, language).await?, site.client().issuer().relay().await?.is_some());
+    let misnamed = if asked.get("corrected").is_empty() {
+        Markup::default()
+    } else {
+        other_names(site, language, &row).await?
+    };
     let consequence = match (is_revoked, row.standing) {
         _ if row.in_wallet => "wallet-revoke",
         _ if is_served => "certs-revoke-served",
@@ -319,6 +324,7 @@ pub(super) async fn person(site: &Site, mut form: Form, number: u64, asked: &Sen
         (undelivered)
         @if !asked.get("corrected").is_empty() { p.done role="status" { (language.say("certs-corrected")) } }
         @if asked.get("corrected") == "link" { p.note.care { (language.say("certs-corrected-link")) } }
+        (misnamed)
         @if is_waiting && !asked.get("resent").is_empty() { p.done role="status" { (language.say(if has_email { "certs-resent" } else { "certs-resent-print" })) } }
         section.panel {
             dl.facts {
@@ -398,6 +404,24 @@ pub(super) async fn person(site: &Site, mut form: Form, number: u64, asked: &Sen
         }
     };
     Screen::with_form(row.name.clone(), PLACE, &form, body)
+}
+
+/// Links to the certificates for the same address under another name. People may share an address, so none is changed.
+async fn other_names(site: &Site, language: Language, row: &PickupRow) -> Result<Markup, Error> {
+    if row.email.is_empty() {
+        return Ok(html! { p.note { (language.say("certs-corrected-only")) } });
+    }
+    let filter = update!(PickupFilter { text: Some(row.email.clone()), ..PickupFilter::default() });
+    let mut others = site.client().issuer().pickups(&filter).await?.rows;
+    others.retain(|one| one.email == row.email && one.name != row.name && one.state != PickupState::Revoked);
+    Ok(html! {
+        @for one in &others {
+            p.note.care {
+                (language.with("certs-other-name", [("name", one.name.as_str().into())])) " "
+                a href={ (PLACE) "/" (one.number) } { (one.achievement) }
+            }
+        }
+    })
 }
 
 fn correction(form: &Form, here: &str) -> Markup {

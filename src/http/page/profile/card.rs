@@ -61,6 +61,11 @@ pub(crate) enum Backing {
         issuer: String,
         by: String,
     },
+    /// Verified, but its title mentions licences that its issuer cannot give.
+    NoLicence {
+        issuer: String,
+        licences: String,
+    },
     Certificate,
     /// A certificate that was seen, and why it does not count.
     Unverified(Verification),
@@ -71,6 +76,10 @@ pub(crate) enum Backing {
 impl Backing {
     pub(crate) fn of(claim: &CandidateClaim) -> Backing {
         match (&claim.proof, claim.support) {
+            (Some(proof), _) if !proof.mentioned_licences.is_empty() => Backing::NoLicence {
+                issuer: proof.issuer_label(),
+                licences: proof.mentioned_licences.join("; "),
+            },
             (Some(proof), _) if proof.state == Verification::Verified => match proof.awarded_by.clone() {
                 Some(issuer) => Backing::Checked { issuer, by: proof.issuer_label() },
                 None => Backing::Verified(proof.issuer_label()),
@@ -87,6 +96,10 @@ impl Backing {
             Backing::Verified(issuer) => language.with("card-verified", [("who", issuer.as_str().into())]),
             Backing::Checked { issuer, by } => language
                 .with("card-checked", [("issuer", issuer.as_str().into()), ("who", by.as_str().into())]),
+            Backing::NoLicence { issuer, licences } => language.with(
+                "card-no-licence",
+                [("who", issuer.as_str().into()), ("licences", licences.as_str().into())],
+            ),
             Backing::Unverified(Verification::StatusUnknown) => language.say("card-status-unknown"),
             Backing::Unverified(Verification::Invalid) => language.say("card-invalid"),
             Backing::Unverified(_) => language.say("card-unknown-issuer"),

@@ -261,6 +261,9 @@ pub struct CheckedName {
     /// Whether its issuer confirmed it by e-mail address, and checked no name.
     #[serde(default)]
     pub by_address: bool,
+    /// The statutory licences that its title only mentions, and for which its issuer is not recognised.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub mentioned_licences: Vec<String>,
 }
 
 /// Whether a website names a DID as its own.

@@ -1,6 +1,8 @@
 //! What proves a candidate's claim, as lists show it.
 
-use knackmesh_protocol::{key::Did, skill::SkillId, text::shown};
+use knackmesh_protocol::{
+    credential::TrustEntry, key::Did, skill::SkillId, text::shown, vocabulary::licence,
+};
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
@@ -23,6 +25,30 @@ pub struct ClaimProof {
     /// Who issued the badge, if `issuer` only checked it.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub awarded_by: Option<String>,
+    /// The statutory licences that its title only mentions, and for which its issuer is not recognised.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub mentioned_licences: Vec<String>,
+}
+
+/// The names of the statutory licences in a title, without those that are `stated` or that the issuer is recognised for.
+pub(crate) fn mentioned_licences(
+    title: &str,
+    stated: &[SkillId],
+    issuer: Option<&TrustEntry>,
+) -> Vec<String> {
+    // Finding a licence loads the taxonomy, which an issuer of everything does not need.
+    if issuer.is_some_and(|entry| entry.skills.is_empty() && !entry.distrusted) {
+        return Vec::new();
+    }
+    // A claim's id has lost the capitals by which `RN` is recognised.
+    let found = [title, title.to_uppercase().as_str()].map(licence::find_in).concat();
+    let ids = std::collections::BTreeSet::from_iter(
+        found.iter().filter_map(|(one, _)| licence::statutory(&one.id)),
+    );
+    ids.into_iter()
+        .filter(|id| !stated.contains(id) && issuer.is_none_or(|entry| !entry.covers(id)))
+        .map(|id| licence::label(id).to_owned())
+        .collect()
 }
 
 /// What a credential is worth to this home.

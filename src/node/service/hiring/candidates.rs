@@ -304,7 +304,9 @@ impl OpenHome {
         for entry in page {
             let (profile, other_jobs) =
                 (comparison.profile(&mut reader, entry)?, comparison.other_jobs(&entry.candidate)?);
-            candidates.push(Candidate { profile, other_jobs, ..entry.candidate.clone() });
+            let named = entry.candidate.inquiry.filter(|_| entry.candidate.name.is_some());
+            let name_differs = named.map_or(Ok(false), |inquiry| self.name_differs(inquiry))?;
+            candidates.push(Candidate { name_differs, profile, other_jobs, ..entry.candidate.clone() });
         }
         Ok(CandidatePage { job: self.job_row(number, &record, counts), total: entries.len(), candidates })
     }

@@ -95,6 +95,7 @@ impl Entry {
         let candidate = Candidate {
             view,
             name: None,
+            name_differs: false,
             state: CandidateState::Matched,
             is_new: false,
             can_be_contacted: false,

@@ -10,7 +10,7 @@ use knackmesh_protocol::{
 
 use super::presented::credentials;
 use crate::{
-    api::{Error, inquiry::details::CheckedName},
+    api::{Error, inquiry::details::CheckedName, search::proof::mentioned_licences},
     clock::now,
     language::{Language, Translate},
     service::OpenHome,
@@ -32,6 +32,11 @@ fn is_by_address(credential: &Credential) -> bool {
 }
 
 impl OpenHome {
+    pub(crate) fn name_differs(&self, number: u64) -> Result<bool, Error> {
+        let Some(thread) = self.store.inquiries.get(number)? else { return Ok(false) };
+        Ok(self.checked_names(number, &thread)?.iter().any(|one| one.differs))
+    }
+
     /// A name counts only for the credential that it was signed for, so an own membership does not cover a borrowed licence.
     pub(super) fn checked_names(&self, number: u64, thread: &Thread) -> Result<Vec<CheckedName>, Error> {
         let disclosure = match self.store.inquiries.presented(number)? {
@@ -50,12 +55,15 @@ impl OpenHome {
             let name = names.iter().find_map(|one| name_for(one, original)).map(shown);
             let differs =
                 name.as_ref().zip(given.as_ref()).is_some_and(|(name, given)| words(name) != words(given));
+            let entry = original.issuer_did().and_then(|did| self.trust.for_candidates.get(did));
+            let stated = original.statutory_licences(true, None);
             CheckedName {
                 credential: shown(&original.title()),
                 issuer: shown(original.issuer()),
                 name,
                 differs,
                 by_address: is_by_address(original),
+                mentioned_licences: mentioned_licences(&original.title(), &stated, entry),
             }
         };
         Ok(originals.iter().map(row).collect())

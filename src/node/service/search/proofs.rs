@@ -159,6 +159,16 @@ impl OpenHome {
                 .iter()
                 .filter(|other| other.award.as_ref().is_some_and(|award| award.issuer == *issuer))
                 .find_map(|other| crate::api::hub::confirmations::origin::issuer(&other.skill, skill)),
+            mentioned_licences: knackmesh_protocol::vocabulary::licence::credential_name(skill)
+                .filter(|_| state == Verification::Verified)
+                .map(|title| {
+                    crate::api::search::proof::mentioned_licences(
+                        &title,
+                        &[],
+                        self.trust.for_candidates.get(issuer),
+                    )
+                })
+                .unwrap_or_default(),
             issuer: issuer.clone(),
             issuer_name: self.recognised_name(issuer).filter(|_| state != Verification::UnknownIssuer),
         };

@@ -1,5 +1,6 @@
 card-certificate = Nachweis
 card-verified = Bestätigt von { $who }
+card-no-licence = Nicht die Zulassung „{ $licences }“, sondern ein Nachweis von { $who }
 card-checked = Ausgestellt von { $issuer }, bestätigt von { $who }
 card-unknown-issuer = Nachweis eines Ausstellers, den Sie nicht bestätigt haben
 card-status-unknown = Nachweis, dessen Status veraltet ist
@@ -189,7 +190,7 @@ home-visible-hub = Über { $hub } bleibt es sichtbar, auch wenn dieser Computer 
 home-pane-weeks = { $n } Wo.
 home-ends-with = Ihr Profil endet früher als gewählt, weil ein Nachweis darin abläuft: { $name }
 home-expiring = Ein Nachweis läuft ab. Seine Angaben verlassen Ihr Profil bis zu drei Tage vorher, der Rest bleibt: { $name }
-home-removed = Nicht mehr in Ihrem Profil, weil widerrufen, ausgesetzt oder abgelaufen: { $name }
+home-removed = Nicht mehr in Ihrem Profil: { $name }. Der Aussteller bestätigt dies derzeit nicht. Wenden Sie sich an die Schule oder den Verband, von dem der Nachweis stammt.
 home-paused = Gilt Ihr Nachweis wieder, veröffentlicht Knack Ihr Profil erneut, bis zu dem Tag, den Sie gewählt haben.
 home-paused-end = Verborgen bleiben
 home-not-visible = Sie sind zurzeit nicht sichtbar

@@ -1,5 +1,6 @@
 card-certificate = Certificate
 card-verified = Verified by { $who }
+card-no-licence = Not the { $licences }, but a certificate from { $who }
 card-checked = Issued by { $issuer }, verified by { $who }
 card-unknown-issuer = Certificate from an issuer that you have not verified
 card-status-unknown = Certificate whose status is out of date
@@ -189,7 +190,7 @@ home-visible-hub = It stays visible through { $hub } while this computer is off.
 home-pane-weeks = { $n } wk
 home-ends-with = Your profile ends earlier than you chose, because a certificate in it expires: { $name }
 home-expiring = A certificate expires. What it states leaves your profile up to three days before, and the rest stays: { $name }
-home-removed = No longer in your profile, because revoked, suspended or expired: { $name }
+home-removed = No longer in your profile: { $name }. Its issuer does not currently confirm it. To get it back, ask the school or association that issued it.
 home-paused = If your certificate becomes valid again, Knack publishes your profile again, until the day that you chose.
 home-paused-end = Stay hidden
 home-not-visible = You are not visible at the moment
