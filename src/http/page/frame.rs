@@ -276,10 +276,6 @@ pub(super) fn fault(language: Language, error: &Error) -> Markup {
 pub(super) fn explained(language: Language, error: &Error) -> (String, Option<String>) {
     let general = Code::from(error.exit);
     let own = language.of_code("error", &error.code).filter(|_| error.code != general);
-    let own = own.map(|said| match error.refused_licence() {
-        Some(licence) => format!("{licence}: {said}"),
-        None => said,
-    });
     let message = error.message.lines().next().unwrap_or_default();
     let is_plain =
         language == Language::English && !["`", " --", "knack "].iter().any(|mark| message.contains(mark));

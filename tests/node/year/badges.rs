@@ -112,6 +112,7 @@ fn a_badge_on_a_phone_is_verified_on_day_400_and_until_it_is_revoked() {
     phone.sees("has confirmed your licence or badge");
     for screen in ["https://localhost:8443/app/others-see", job.as_str()] {
         let shown = phone.go(screen).text().to_lowercase();
+        let shown = shown.split("technical details").next().expect("text");
         assert_eq!(shown.matches("issued by sample cloud vendor").count(), 1, "{shown}");
     }
     phone.tick(CLOUD).fill("Your name", &name(1)).proceed().sees("Your application is sent");

@@ -144,9 +144,13 @@ fn a_title_that_mentions_a_licence_says_that_it_is_none() {
     for title in ["NCLEX-RN review", "Forklift licence preparation"] {
         guild.offer_pickup(SCHOOL, &member, &["--achievement", title]).ok();
     }
-    school.fill("Title", "Registered Nurse").fill("Skills", "carry out wound care");
+    school.fill("Title", "Registered Nurse licence").fill("Skills", "carry out wound care");
     school.attach("Upload your class list", "class.csv", "Name,Email\nRay Sample,ray@example.org\n");
-    school.expect_refusal().press("Preview").sees("Registered Nurse licence (RN): The title");
+    school
+        .expect_refusal()
+        .press("Preview")
+        .sees("Ask the association")
+        .sees("an issuer of Registered Nurse licence (RN)");
 }
 
 #[test]

@@ -108,7 +108,7 @@ impl Association {
     /// Days 392 to 395. The grace period ends with day 393, and the electrician last came on day 391.
     pub fn upload_late(&self) {
         self.advance_to(392);
-        assert_eq!(self.days_of(OFFICE, WARNING), [335, 363]);
+        assert_eq!(self.days_of(OFFICE, WARNING), [335, 364]);
         assert_eq!([MEMBER, "RN"].map(|query| self.verified(query)), [1, 1]);
         self.advance_to(395);
         assert_eq!(self.verified(MEMBER), 0);

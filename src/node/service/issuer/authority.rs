@@ -10,21 +10,6 @@ use crate::{
     service::OpenHome,
 };
 
-const REFUSAL: &str = "your hub has not named you as an issuer of ";
-
-impl Error {
-    /// The licence that a [`Code::LICENCE_NOT_AUTHORISED`] is about.
-    #[doc(hidden)]
-    pub fn refused_licence(&self) -> Option<&str> {
-        self.message
-            .split_once(REFUSAL)
-            .filter(|_| self.code == Code::LICENCE_NOT_AUTHORISED)?
-            .1
-            .lines()
-            .next()
-    }
-}
-
 impl OpenHome {
     /// The title of an employment reference is a position. It passes for a licence only from a recognised issuer.
     pub(super) fn require_authority(&self, credential: &Credential, is_reference: bool) -> Result<(), Error> {
@@ -53,7 +38,7 @@ impl OpenHome {
         {
             return Ok(());
         }
-        let message = format!("{REFUSAL}{}", licence::label(lacking));
+        let message = format!("your hub has not named you as an issuer of {}", licence::label(lacking));
         let hint = "ask the hub's operator to allow it, or take the licence out of the title and the skills";
         Err(Error::new(Exit::Refused, message, hint).with_code(Code::LICENCE_NOT_AUTHORISED))
     }
