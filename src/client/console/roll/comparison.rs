@@ -164,7 +164,14 @@ pub(super) fn compare(
     let (mut is_listed, mut seen, mut rows) = (vec![false; entries.len()], BTreeSet::new(), Vec::new());
     for (((listed, mut member), pair), key) in list.iter().zip(members).zip(pair(&keys, entries)).zip(&keys) {
         let is_anew = options.anew.contains(&listed.row);
-        let pair = pair.map(|(at, is_sure)| (at, is_sure || options.same.contains(&listed.row)));
+        // A family may share number and address, so another first name is a question.
+        let is_relative = |at: usize| {
+            let first = |one: &Member| one.name.split_whitespace().next().map(str::to_lowercase);
+            let old = &entries[at].member;
+            first(&member).is_some() && first(&member) != first(old) && key[NAME] != self::key(old)[NAME]
+        };
+        let pair =
+            pair.map(|(at, is_sure)| (at, is_sure && !is_relative(at) || options.same.contains(&listed.row)));
         let pair = pair.filter(|(_, is_sure)| *is_sure || !is_anew);
         let (entry, is_unsure) =
             (pair.map(|(at, _)| &entries[at]), pair.is_some_and(|(_, is_sure)| !is_sure));
@@ -285,6 +292,7 @@ mod tests {
             ("7|Ada Sample|new@example.org", &[Changed]),
             ("7|Ada Other|ada@example.org", &[Changed]),
             ("7|Ben Sample|ben@example.org", &[Unsure]),
+            ("7|Ben Sample|ada@example.org", &[Unsure]),
             ("|Ben Sample|ada@example.org", &[Unsure]),
             ("|Ada Sample|new@example.org", &[Unsure]),
             ("8|Ada Sample|new@example.org", &[Missing, New]),
