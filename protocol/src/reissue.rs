@@ -105,7 +105,7 @@ pub fn name_document(original: &Credential, name: &str) -> Option<Map<String, Va
         "issuer": original.issuer(),
         "credentialSubject": {"id": original.subject()?, "name": name},
     });
-    if let Some(status) = original.document().get("credentialStatus") {
+    if let Some(status) = original.statements().get("credentialStatus") {
         document["credentialStatus"] = status.clone();
     }
     document.as_object().cloned()
@@ -120,7 +120,7 @@ pub fn stated_name(credential: &Credential) -> Option<&str> {
 
 /// The same, if it goes with `original` and states nothing else. No signature is verified.
 pub fn name_for<'c>(credential: &'c Credential, original: &Credential) -> Option<&'c str> {
-    let (name, mut stated) = (stated_name(credential)?, credential.document().clone());
+    let (name, mut stated) = (stated_name(credential)?, credential.statements().clone());
     stated.shift_remove("proof");
     (stated == name_document(original, name)?).then_some(name)
 }

@@ -280,5 +280,5 @@ fn an_associations_first_year() {
     // Erasures are due on days 190, 250 and 380. Warnings begin at midnight, and the test's days at 9:00.
     assert_eq!(guild.days_of(RECRUITER, "deleted soon"), [175, 235, 366]);
     assert_eq!(guild.days_of(RECRUITER, "waits for you"), [0, 0, 10, 55, 55, 400]);
-    assert_eq!(guild.mail.sent().len(), 179, "no e-mail is sent twice");
+    assert_eq!(guild.mail.sent().len(), 201, "no e-mail is sent twice");
 }

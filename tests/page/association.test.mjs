@@ -334,7 +334,7 @@ test("a list with other licences or an expired one confirms nobody until the ope
   await look(olga, "member-questions");
   await olga.getByRole("checkbox", { name: /Credentials: RN/ }).check();
   await press(olga, "Show the changes");
-  await olga.getByRole("heading", { name: "1 new, 49 no longer listed" }).waitFor();
+  await olga.getByRole("heading", { name: "1 new, 49 not in this list" }).waitFor();
   await olga.getByRole("link", { name: "1 left out as expired" }).waitFor();
   await look(olga, "member-changes");
   await olga.getByLabel("No: they stay confirmed").check();

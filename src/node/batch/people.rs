@@ -579,7 +579,9 @@ mod tests {
     #[test]
     fn a_log_names_each_person_once_and_namesakes_stay() {
         let names = |text: &str| {
-            let list = read_list(text.as_bytes(), &TableChoices::default()).unwrap();
+            let mut choices = TableChoices::default();
+            (choices.answers.everybody, choices.answers.no_end) = (true, true);
+            let list = read_list(text.as_bytes(), &choices).unwrap();
             let names = Columns::of(&list).people(&list).into_iter().map(|person| person.name);
             (names.collect::<Vec<_>>().join("|"), list.notes().join("|"))
         };

@@ -85,7 +85,7 @@ impl Association {
     pub fn upload_the_second_list(&self, console: &mut Browser) {
         self.advance_to(11);
         assert_eq!(self.verified(MEMBER), 11);
-        preview(console, &later_list(333)).sees("8 renewed, 1 changed, 1 ended, 1 no longer listed");
+        preview(console, &later_list(333)).sees("8 renewed, 1 changed, 1 ended, 1 not in this list");
         console
             .sees("Nobody gets an e-mail")
             .expect_refusal()

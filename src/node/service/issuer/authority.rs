@@ -17,7 +17,12 @@ impl OpenHome {
             return Ok(());
         }
         let with_title = !is_reference || self.trust.list.get(&self.identity.root.did()).is_some();
-        self.require_named(&credential.statutory_licences(with_title, Some(&self.vocabulary)))
+        let mut stated = credential.statutory_licences(with_title, Some(&self.vocabulary));
+        // A pickup's trial is issued to the workspace itself, and a self-issued credential awards no title.
+        if with_title && credential.subject() == Some(&self.identity.root.did()) {
+            stated.extend(credential.name().and_then(|title| licence::credential_id(&title)));
+        }
+        self.require_named(&stated)
     }
 
     /// The same for the certificate of a course, before anybody enrols.
