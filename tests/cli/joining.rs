@@ -55,9 +55,7 @@ fn two_homes_that_joined_by_an_invitation_meet_again_after_both_restarted() {
 fn joining_where_nobody_answers_says_so_and_exits_with_6() {
     let home = Knack::new("home");
     on_loopback(&home);
-    let vacant =
-        std::net::TcpListener::bind("127.0.0.1:0").expect("a port").local_addr().expect("an address").port();
-    let outcome = home.run(&["join", &format!("/ip4/127.0.0.1/tcp/{vacant}")]);
+    let outcome = home.run(&["join", &crate::harness::machine::reserved_address()]);
     assert_eq!(outcome.code, Some(6), "{outcome:?}");
     assert!(outcome.stderr.contains("nobody answers"), "{outcome:?}");
     let outcome = home.run(&["join", "a friend"]);

@@ -152,10 +152,10 @@ fn somebody_without_an_address_collects_with_the_printed_code() {
 #[test]
 fn a_student_waits_for_an_offline_school_and_a_restore_stops_the_used_code() {
     let (mut school, [mut maren, mut restored]) = (school(), Knack::cast(["maren", "restored"]));
+    let listen = ["--listen", &crate::harness::machine::reserved_address()];
+    school.stop();
+    school.up_with(&listen);
     let code = pickup(&school, "maren", &[]);
-    let listen: Vec<String> =
-        school.listen().iter().filter_map(|own| Some(own.split_once("/p2p/")?.0.to_owned())).collect();
-    let listen: Vec<&str> = listen.iter().flat_map(|address| ["--listen", address]).collect();
     school.stop();
     let (backup, phrase) = (school.file("school.age"), ("KNACK_PASSPHRASE", "insecure passphrase for tests"));
     finish(school.command(&["backup", &backup]).envs([phrase])).ok();

@@ -4,6 +4,7 @@ use std::{
     collections::BTreeSet,
     env, fs,
     io::{self, Write},
+    net::TcpListener,
     process::Command,
     sync::Mutex,
     thread,
@@ -83,4 +84,18 @@ pub fn rerun_with_own_mounts(variable: &str) {
         let report = finish(&mut test).stdout;
         assert!(report.contains("1 passed"), "{report}");
     }
+}
+
+/// A loopback multiaddress that stays free while its node is down.
+///
+/// Any other socket may be given a released ephemeral port, so this one is below their range. A listener on a second port
+/// reserves it against other tests, until this process ends.
+pub fn reserved_address() -> String {
+    static RESERVATIONS: Mutex<Vec<TcpListener>> = Mutex::new(Vec::new());
+    let bind = |port: u16| TcpListener::bind(("127.0.0.1", port)).ok();
+    let reserve =
+        |port: &u16| bind(port + 2000).map(|one| RESERVATIONS.lock().expect("a lock").push(one)).is_some();
+    let port =
+        if super::world::is_virtual() { 0 } else { (12_000..14_000).find(reserve).expect("a free port") };
+    format!("/ip4/127.0.0.1/tcp/{port}")
 }

@@ -2,7 +2,7 @@
 
 use std::fs;
 
-use crate::harness::{Knack, until};
+use crate::harness::{Knack, machine::reserved_address, until};
 
 /// A new home that runs as a hub.
 pub fn hub(name: &str) -> Knack {
@@ -18,8 +18,7 @@ pub fn start_hub(hub: &mut Knack) {
 
 /// Starts a hub with further arguments of `up`.
 pub fn start_hub_with(hub: &mut Knack, args: &[&str]) {
-    let before =
-        fs::read_to_string(hub.file("address")).unwrap_or_else(|_| "/ip4/127.0.0.1/tcp/0".to_owned());
+    let before = fs::read_to_string(hub.file("address")).unwrap_or_else(|_| reserved_address());
     let listen = before.split("/p2p/").next().expect("an address");
     hub.up_with(&[&["--hub", "--listen", listen], args].concat());
     let address = hub.listen().iter().find(|line| line.contains("/p2p/")).expect("the hub listens");

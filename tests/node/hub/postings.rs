@@ -44,7 +44,7 @@ impl Party {
     async fn hub() -> (Self, String) {
         let mut hub = Party::new();
         hub.client.hub().serve(&HubSettings::default()).await.expect("a hub");
-        hub.start(ANY_PORT, None).await;
+        hub.start(&crate::harness::machine::reserved_address(), None).await;
         let status = hub.client.hub().status().await.expect("a status");
         let listen = &hub.node.as_ref().expect("running").listen[0];
         let address = format!("{}/p2p/{}", listen.split("/p2p/").next().expect("an address"), status.peer_id);
