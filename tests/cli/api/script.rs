@@ -128,7 +128,10 @@ fn differences(api: &Value, schema: &Value, value: &Value, at: &str) -> Vec<Stri
         items.flat_map(|(n, item)| differences(api, &schema["items"], item, &format!("{at}[{n}]"))).collect();
     if let Some(members) = value.as_object() {
         for (name, member) in members {
-            match schema["properties"].get(name) {
+            match schema["properties"]
+                .get(name)
+                .or(schema.get("additionalProperties").filter(|map| map.is_object()))
+            {
                 Some(schema) => found.extend(differences(api, schema, member, &format!("{at}.{name}"))),
                 None => found.push(format!("{at}.{name} is not described")),
             }
