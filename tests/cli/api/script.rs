@@ -30,7 +30,7 @@ pub const PERMISSIONS: [&str; 15] = [
 ];
 
 /// The keywords that [`differences`] checks, or that constrain nothing.
-const KEYWORDS: [&str; 16] = [
+const KEYWORDS: [&str; 17] = [
     "$ref",
     "additionalProperties",
     "anyOf",
@@ -47,6 +47,7 @@ const KEYWORDS: [&str; 16] = [
     "properties",
     "required",
     "type",
+    "uniqueItems",
 ];
 
 /// What the API answers: the status and the value.
@@ -116,7 +117,9 @@ fn differences(api: &Value, schema: &Value, value: &Value, at: &str) -> Vec<Stri
     }
     let exceeds = |a: &Value, b: &Value| a.as_f64().zip(b.as_f64()).is_some_and(|(a, b)| a > b);
     let is_no_time = |text: &str| text.parse::<jiff::Timestamp>().is_err();
+    let repeats = |items: &Vec<Value>| items.iter().enumerate().any(|(n, item)| items[..n].contains(item));
     if schema.get("const").is_some_and(|only| only != value)
+        || (schema["uniqueItems"] == true && value.as_array().is_some_and(repeats))
         || exceeds(&schema["minimum"], value)
         || exceeds(value, &schema["maximum"])
         || (schema["format"] == "date-time" && value.as_str().is_some_and(is_no_time))
