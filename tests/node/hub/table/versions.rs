@@ -31,11 +31,11 @@ async fn suspend(story: &mut Story, set: bool) -> Result<(), Error> {
     let id = organisation.issuer().pickup_row(1).await?.credential.expect("collected");
     let order = StatusOrder { id, purpose: Purpose::Suspension, set, reason: None };
     organisation.request(HomeRequest::SetStatus(order)).await?;
-    // A list is used for an hour.
+    story.end(ORGANISATION, organisation).await;
+    // A list is used for an hour. A running node could fetch the old one again before the hub has the new one.
     for party in &story.parties {
         fs::remove_dir_all(party.dir.path().join("home/cache")).ok();
     }
-    story.end(ORGANISATION, organisation).await;
     Ok(())
 }
 
