@@ -334,8 +334,10 @@ impl Roll {
                 .await?;
         }
         self.office.remember_columns(&plan.reading).await?;
-        self.office.reconcile_roll(3).await?;
-        self.office.shares().deliver().await;
+        // While the duty still signs, a delivery would go on for as long as links are added.
+        if self.office.reconcile_roll(3).await?.is_none_or(|at| now() < at) {
+            self.office.shares().deliver().await;
+        }
         Ok(())
     }
 
