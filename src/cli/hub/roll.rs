@@ -50,7 +50,7 @@ pub struct MemberList {
 
     /// Rows that get a new confirmation, although they resemble somebody or theirs was revoked
     #[arg(long, value_name = "ROWS", value_delimiter = ',', requires = "members")]
-    anew: Vec<u64>,
+    as_new: Vec<u64>,
 
     #[command(flatten)]
     choices: columns::Choices,
@@ -74,7 +74,7 @@ impl MemberList {
             valid_for_ms,
             grace_days: self.grace,
             same: self.same.into_iter().collect(),
-            anew: self.anew.into_iter().collect(),
+            as_new: self.as_new.into_iter().collect(),
             choices: self.choices.read(&roll.office).await?,
         };
         let plan = roll.preview(columns::read_table(&path)?.into(), options).await?;
@@ -101,9 +101,9 @@ fn print(report: &RollReport, screen: &Screen) {
     for people in report.changes.chunk_by(|a, b| a.change == b.change) {
         let change = people[0].change;
         let advice = match change {
-            RollChange::Unsure => "; these rows are skipped until you add --same ROWS or --anew ROWS",
+            RollChange::Unsure => "; these rows are skipped until you add --same ROWS or --as-new ROWS",
             RollChange::Missing => "; they stay confirmed, unless you add --complete",
-            RollChange::Revoked => "; --anew ROWS confirms them again",
+            RollChange::Revoked => "; --as-new ROWS confirms them again",
             _ => "",
         };
         screen.say(

@@ -68,7 +68,7 @@ pub struct RollOptions {
     /// Rows that are the person whom they resemble.
     pub same: BTreeSet<u64>,
     /// Rows that get a new confirmation, although they resemble somebody or theirs was revoked.
-    pub anew: BTreeSet<u64>,
+    pub as_new: BTreeSet<u64>,
     pub choices: TableChoices,
 }
 

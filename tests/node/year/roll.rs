@@ -153,7 +153,7 @@ fn no_list_lifts_what_a_person_decided_and_no_person_lifts_what_the_list_ended()
     guild.check_page(&address(2)).sees("Revoked");
 
     world::block_on(office.issuer().reinstate(&id)).expect("reinstated");
-    let again = guild.apply(&paid_until(&[1, 2], 200), &["--membership", "--anew", "3"]);
+    let again = guild.apply(&paid_until(&[1, 2], 200), &["--membership", "--as-new", "3"]);
     assert_eq!(again, json!({ "new": 1, "unchanged": 1 }));
     for member in [1, 2] {
         guild.check_page(&address(member)).sees("Valid certificate");

@@ -163,7 +163,7 @@ pub(super) fn compare(
     let is_confirmed = |entry: &RollEntry| now < entry.member.lapses && entry.hold != Some(Hold::Revoked);
     let (mut is_listed, mut seen, mut rows) = (vec![false; entries.len()], BTreeSet::new(), Vec::new());
     for (((listed, mut member), pair), key) in list.iter().zip(members).zip(pair(&keys, entries)).zip(&keys) {
-        let is_anew = options.anew.contains(&listed.row);
+        let as_new = options.as_new.contains(&listed.row);
         // A family may share number and address, so another first name is a question.
         let is_relative = |at: usize| {
             let first = |one: &Member| one.name.split_whitespace().next().map(str::to_lowercase);
@@ -172,7 +172,7 @@ pub(super) fn compare(
         };
         let pair =
             pair.map(|(at, is_sure)| (at, is_sure && !is_relative(at) || options.same.contains(&listed.row)));
-        let pair = pair.filter(|(_, is_sure)| *is_sure || !is_anew);
+        let pair = pair.filter(|(_, is_sure)| *is_sure || !as_new);
         let (entry, is_unsure) =
             (pair.map(|(at, _)| &entries[at]), pair.is_some_and(|(_, is_sure)| !is_sure));
         let (was_confirmed, is_repeated) = (entry.is_some_and(is_confirmed), !seen.insert(key));
@@ -195,7 +195,7 @@ pub(super) fn compare(
             _ if !member.email.is_empty() && !is_email(&member.email) => (RollChange::BadAddress, None),
             None if is_repeated => (RollChange::Excluded, None),
             None => (RollChange::New, Some(RollTarget::New)),
-            Some(entry) => continued(entry, &mut member, is_anew, now),
+            Some(entry) => continued(entry, &mut member, as_new, now),
         };
         let needs_link = |RollEntry { is_collected, member: old, .. }: &RollEntry| match is_collected {
             // A certificate with her former grade is revoked, so she is asked to fetch the new one.
@@ -221,7 +221,7 @@ pub(super) fn compare(
 fn continued(
     entry: &RollEntry,
     new: &mut Member,
-    is_anew: bool,
+    as_new: bool,
     now: Timestamp,
 ) -> (RollChange, Option<RollTarget>) {
     let old = &entry.member;
@@ -236,7 +236,7 @@ fn continued(
     let differs =
         old.name != new.name || old.email != new.email || !old.grade.is_empty() && old.grade != new.grade;
     let change = match (entry.hold, entry.target) {
-        (Some(Hold::Revoked), RollTarget::Entry(id)) if is_anew => {
+        (Some(Hold::Revoked), RollTarget::Entry(id)) if as_new => {
             return (RollChange::New, Some(RollTarget::Replacement(id)));
         }
         (Some(Hold::Revoked), _) => return (RollChange::Revoked, None),
@@ -310,8 +310,8 @@ mod tests {
         assert_eq!(changes(&suspended, &[entry(ADA)], &RollOptions::default(), 300), [Unsure, Missing]);
         let same = RollOptions { same: [2].into(), ..RollOptions::default() };
         assert_eq!(changes(&moved, &[entry(ADA)], &same, 300), [Changed]);
-        let anew = RollOptions { anew: [2].into(), ..RollOptions::default() };
-        assert_eq!(changes(&moved, &[entry(ADA)], &anew, 300), [Missing, New]);
+        let as_new = RollOptions { as_new: [2].into(), ..RollOptions::default() };
+        assert_eq!(changes(&moved, &[entry(ADA)], &as_new, 300), [Missing, New]);
     }
 
     #[test]
@@ -339,7 +339,7 @@ mod tests {
         let (list, known) = ([listed(ADA, 730)], [RollEntry { hold: Some(Hold::Revoked), ..entry(ADA) }]);
         assert_eq!(changes(&list, &known, &RollOptions::default(), 300), [Revoked]);
         assert_eq!(
-            changes(&list, &known, &RollOptions { anew: [2].into(), ..RollOptions::default() }, 300),
+            changes(&list, &known, &RollOptions { as_new: [2].into(), ..RollOptions::default() }, 300),
             [New]
         );
     }

@@ -40,7 +40,7 @@ pub(super) struct NewMemberList {
     same: BTreeSet<u64>,
     /// Rows that get a new confirmation, although they resemble somebody or theirs was revoked.
     #[serde(default)]
-    anew: BTreeSet<u64>,
+    as_new: BTreeSet<u64>,
     /// The language of confirmations and e-mails: `en` or `de`.
     language: Option<String>,
 }
@@ -54,7 +54,7 @@ pub(super) async fn upload(client: Client, Body(new): Body<NewMemberList>) -> Re
         valid_for_ms: new.valid_for_ms.map(u64::from),
         grace_days: new.grace_days,
         same: new.same,
-        anew: new.anew,
+        as_new: new.as_new,
         choices: table.choices,
     };
     let plan = roll.preview(table.bytes.into(), options).await?;

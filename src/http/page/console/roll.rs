@@ -258,8 +258,8 @@ fn person(page: &Page, one: &RollRow) -> Markup {
                 (parts::tag(tone, &page.say(&format!("roll-is-{}", one.change.name())))) " "
                 @if let Some(earlier) = one.earlier() { (before(earlier)) }
                 @if let Some(old) = one.before.as_ref().filter(|old| one.is_confirmed() && !old.grade.is_empty() && old.grade != member.grade) { (before(old.grade.clone())) }
-                @if one.change == RollChange::Unsure { (answer("radio", "same", "roll-same")) (answer("radio", "anew", "roll-other")) }
-                @if one.change == RollChange::Revoked { (answer("checkbox", "anew", "roll-anew")) }
+                @if one.change == RollChange::Unsure { (answer("radio", "same", "roll-same")) (answer("radio", "as_new", "roll-other")) }
+                @if one.change == RollChange::Revoked { (answer("checkbox", "as_new", "roll-as-new")) }
             }
             td role="cell" data-name=(page.say("roll-until")) {
                 @if let Some(day) = one.until().map(|until| language.day(until)) {
@@ -291,14 +291,14 @@ pub(super) async fn save(page: Page, number: u64, mut form: Form) -> Outcome {
         }
         "answer" => {
             for (row, answer) in form.sent.prefixed("row-") {
-                let rows = if answer == "same" { &mut options.same } else { &mut options.anew };
+                let rows = if answer == "same" { &mut options.same } else { &mut options.as_new };
                 rows.extend(row.parse::<u64>());
             }
         }
         _ => {
             options.choices = columns::choices(page.site.client(), &form.sent).await?;
             // Other columns may pair other people.
-            (options.same, options.anew) = Default::default();
+            (options.same, options.as_new) = Default::default();
         }
     }
     match preview(&page, plan.file.clone(), options).await {
