@@ -123,6 +123,16 @@ test("the result of a check appears in the session that began it, and in no othe
   await page.getByText(new URL(link).host).first().waitFor();
 });
 
+test("a check that is waiting keeps its QR code and its Copy button while the page polls", async () => {
+  const recruiter = await beginCheck();
+  const code = await recruiter.getByRole("img", { name: "QR code" }).elementHandle();
+  // The second poll begins when the first has been applied.
+  await recruiter.waitForRequest(recruiter.url());
+  await recruiter.waitForRequest(recruiter.url());
+  assert.ok(await code?.isVisible());
+  assert.ok(await recruiter.locator("[data-copy]").isVisible());
+});
+
 test("a holder returns from the wallet to a result that needs both their browser and the response code", async () => {
   const link = await (await beginCheck()).locator("#wallet-link").innerText();
   const [holder, stranger] = [await (await chromium.newContext()).newPage(), await (await chromium.newContext()).newPage()];
