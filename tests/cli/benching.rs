@@ -101,7 +101,9 @@ fn matching_is_measured_beside_bm25_and_a_query_that_finds_nobody_counts_zero() 
         "relevant": {"1": ["a"], "2": ["b"]},
     });
     fs::write(dir.path().join("sample.json"), collection.to_string()).expect("a file");
-    let row = &measure().ok().json()["searches"][0];
+    let report = measure().ok().json();
+    assert_eq!(report["title_only"][0]["knackmesh"]["ndcg_at_10"], 0.5, "{report}");
+    let row = &report["searches"][0];
     assert_eq!(row["found_nobody"], 1, "{row}");
     assert_eq!([&row["knackmesh"], &row["bm25"]].map(|of| of["ndcg_at_10"].as_f64()), [Some(0.5), Some(0.0)]);
 }

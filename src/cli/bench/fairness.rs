@@ -13,7 +13,7 @@ use crate::api::Exit;
 
 /// Test that name, gender, age, family, health, religion, origin and union change no claim and no score
 ///
-/// Reads each CV in DIR as `import` does, and again with one of these changed. The proposed claims, job titles and keywords,
+/// Makes the default profile of each CV in DIR, and again with one of these changed. Its claims, job titles and keywords,
 /// and the scores for several queries, must be the same. The same files, seed and version give the same report. Exits with 1
 /// if a pair differs. Breaks in wordings that no list of Knack holds are tried too, and reported apart.
 #[derive(Debug, clap::Args)]
@@ -70,10 +70,12 @@ fn print(report: &FairnessReport) {
     }
     let unlisted = &report.unlisted;
     data!(
-        "breaks in unlisted wordings: {} of {} differ, and {} lose {LOSS_PERCENT} % or more of the score for their own title",
+        "breaks in unlisted wordings: {} of {} differ, and {} lose {LOSS_PERCENT} % or more of the score for their own title; \
+         the largest loss is {} %",
         unlisted.differences,
         counted(unlisted.pairs, "pair"),
-        unlisted.losses
+        unlisted.losses,
+        unlisted.largest_loss_percent
     );
     report.skipped.iter().for_each(|file| data!("skipped {}: {}", file.file, file.reason));
     let (style, found) = if report.differences == 0 {

@@ -7,7 +7,8 @@ use knackmesh_lab::bench::matching::{Confirming, MatchingReport, measure};
 
 /// Measure how well adverts and job titles find the right CVs
 ///
-/// Runs the code of `import` and `query`, and BM25 over the full texts as a baseline. Each DIR/*.json is an object with `cvs`,
+/// Measures the web UI's default profile and its list, beside BM25 over the same texts: once from whole CVs, and once from
+/// their first job titles. Each DIR/*.json is an object with `cvs`,
 /// `jobs` and `titles` (id to text) and `relevant` (a job's id to the ids of its CVs). Each line of DIR/titles/*.tsv has a job
 /// title, a tab, and the URIs of its ESCO occupations.
 #[derive(Debug, clap::Args)]
@@ -22,7 +23,7 @@ pub struct Args {
     own_words: Who,
 
     /// How many job titles each of them confirms
-    #[arg(long, value_name = "N", default_value_t = 3, value_parser = clap::value_parser!(u8).range(0..=3))]
+    #[arg(long, value_name = "N", default_value_t = 1, value_parser = clap::value_parser!(u8).range(0..=3))]
     titles: u8,
 }
 
@@ -46,21 +47,21 @@ impl Args {
 fn print(report: &MatchingReport) {
     let mut rows = table([
         "file",
+        "profiles from",
         "asked by",
         "CVs",
         "queries",
         "refused",
         "found nobody",
         "nDCG@10 / MAP",
-        "after the cut-off",
         "BM25",
         "ms a CV",
     ]);
-    for row in &report.searches {
+    let from_cvs = report.searches.iter().map(|row| ("CVs", row));
+    for (source, row) in from_cvs.chain(report.title_only.iter().map(|row| ("title only", row))) {
         let counts = [row.cvs, row.queries, row.refused, row.found_nobody].map(|count| count.to_string());
-        let figures =
-            [row.knackmesh, row.listed, row.bm25].map(|of| format!("{:.3} / {:.3}", of.ndcg_at_10, of.map));
-        let names = [row.file.clone(), row.asked_by.to_owned()];
+        let figures = [row.knackmesh, row.bm25].map(|of| format!("{:.3} / {:.3}", of.ndcg_at_10, of.map));
+        let names = [row.file.clone(), source.to_owned(), row.asked_by.to_owned()];
         rows.add_row([&names[..], &counts, &figures, &[format!("{:.0}", row.cv_median_ms)]].concat());
     }
     if !report.searches.is_empty() {

@@ -1,7 +1,6 @@
 //! Search quality on labelled collections of CVs, adverts and job titles, beside a BM25 baseline.
 //!
-//! A CV takes the path of `import --claim-all`, `profile` and `publish`; an advert or a title that of the web UI's search.
-//! Only the network is left out.
+//! A CV becomes the web UI's default profile, and an advert or a title gives the web UI's list. The network is left out.
 
 use std::{
     collections::{BTreeMap, BTreeSet},
@@ -16,14 +15,16 @@ use knackmesh_protocol::{
     id::Id,
     keywords::OwnWords,
     linking::Linker,
+    query::Query,
     ranking::{self, Ranker},
+    summary::Summary,
     titles,
     vocabulary::Vocabulary,
 };
 use serde::{Deserialize, Serialize};
 
 use super::{
-    applicant::Applicant,
+    applicant,
     retrieval::{Bm25, Quality},
 };
 use crate::{
@@ -32,6 +33,7 @@ use crate::{
         hiring::finding::Find,
         jobs::{Advert, Input},
         readers::advert::Reading,
+        wallet::draft::ProfileDraft,
     },
     clock::now,
     files::{document, encoding},
@@ -58,9 +60,23 @@ pub struct Confirming {
     pub titles: usize,
 }
 
+impl Confirming {
+    /// The summary of the person in this place of a collection.
+    fn summary(self, at: usize, draft: &ProfileDraft, vocabulary: &Vocabulary) -> Option<Summary> {
+        let words = match self.titles {
+            _ if at % 2 >= self.of_two => OwnWords::default(),
+            1 => draft.words(vocabulary),
+            titles => draft.offers.proposed(titles),
+        };
+        applicant::summary(draft, words, vocabulary)
+    }
+}
+
 #[derive(Default, Serialize)]
 pub struct MatchingReport {
     pub searches: Vec<SearchRow>,
+    /// The same searches, if everybody types the first job title of their CV and uploads nothing.
+    pub title_only: Vec<SearchRow>,
     pub titles: Vec<TitleRow>,
 }
 
@@ -74,9 +90,12 @@ pub struct SearchRow {
     /// Queries that were refused, and those that found nobody. Both count 0.
     pub refused: usize,
     pub found_nobody: usize,
+    /// The web UI's list: the matches, then further people.
     pub knackmesh: Quality,
-    /// The same after the web UI's cut-off, which hides people who do other work.
+    /// An alias of `knackmesh`.
     pub listed: Quality,
+    /// The same people by score alone, as `knack query` orders them.
+    pub by_score: Quality,
     pub bm25: Quality,
     /// The median time to read one CV.
     pub cv_median_ms: f64,
@@ -95,7 +114,7 @@ pub struct TitleRow {
 pub fn measure(folder: &Path, confirming: Confirming) -> Result<MatchingReport, Refusal> {
     let (vocabulary, mut report) = (Vocabulary::standard(), MatchingReport::default());
     for file in files(folder, "json")? {
-        report.searches.extend(searches(&file, confirming, &vocabulary)?);
+        searches(&file, confirming, &vocabulary, &mut report)?;
     }
     if folder.join("titles").is_dir() {
         report.titles = files(&folder.join("titles"), "tsv")?
@@ -109,7 +128,12 @@ pub fn measure(folder: &Path, confirming: Confirming) -> Result<MatchingReport, 
     Ok(report)
 }
 
-fn searches(file: &Path, confirming: Confirming, vocabulary: &Vocabulary) -> Result<Vec<SearchRow>, Refusal> {
+fn searches(
+    file: &Path,
+    confirming: Confirming,
+    vocabulary: &Vocabulary,
+    report: &mut MatchingReport,
+) -> Result<(), Refusal> {
     let Collection { cvs, jobs, titles, relevant } =
         serde_json::from_str(&text(file)?).map_err(|e| unusable(file, e))?;
     if let Some(unknown) = relevant.values().flatten().find(|id| !cvs.contains_key(*id)) {
@@ -136,77 +160,102 @@ fn searches(file: &Path, confirming: Confirming, vocabulary: &Vocabulary) -> Res
     };
     let (ids, cvs): (Vec<&String>, Vec<String>) =
         cvs.iter().map(|(id, cv)| (id, without_placeholders(cv))).unzip();
-    let (mut people, mut times) = (Vec::new(), Vec::new());
+    let (mut from_cvs, mut from_titles, mut first_titles, mut times) = (vec![], vec![], vec![], vec![]);
     for (at, cv) in cvs.iter().enumerate() {
         let began = Instant::now();
-        let person =
-            document::read(cv.as_bytes()).map(|cv| Applicant::read(&cv.text, vocabulary)).unwrap_or_default();
+        let draft =
+            document::read(cv.as_bytes()).map(|cv| applicant::read(&cv.text, vocabulary)).unwrap_or_default();
         times.push(began.elapsed());
-        let words = if at % 2 < confirming.of_two {
-            person.offers.proposed(confirming.titles)
-        } else {
-            OwnWords::default()
-        };
-        people.push(
-            person.summary(words, vocabulary).map(|summary| (ranking::stated_for_anyone(&summary), summary)),
-        );
+        let title = draft.offers.titles.first().cloned().unwrap_or_default();
+        from_cvs.push(confirming.summary(at, &draft, vocabulary));
+        from_titles.push(confirming.summary(at, &ProfileDraft::of_typed(&title, vocabulary), vocabulary));
+        first_titles.push(title);
     }
     times.sort_unstable();
-    let baseline = Bm25::new(&cvs);
-    let mut rows = Vec::new();
-    for (asked_by, queries) in [("advert", jobs), ("title", titles)] {
-        let (mut ours, mut theirs, mut refused, mut found_nobody) = (Vec::new(), Vec::new(), 0, 0);
-        let mut listed = Vec::new();
-        for (id, asked) in &queries {
+    let mut populations = [
+        (from_cvs, Bm25::new(&cvs), &mut report.searches),
+        (from_titles, Bm25::new(&first_titles), &mut report.title_only),
+    ];
+    for (asked_by, texts) in [("advert", jobs), ("title", titles)] {
+        let mut searches = Vec::new();
+        for (id, text) in &texts {
             let Some(relevant) = relevant.get(id).filter(|relevant| !relevant.is_empty()) else {
                 return Err(unusable(file, format!("`relevant` names no CV for the job `{id}`")));
             };
-            let asked = without_placeholders(asked);
-            let find = read(asked_by, &asked);
-            let typed = find.as_ref().map(|find| find.text(vocabulary));
-            let criteria = find.as_ref().and_then(Find::job).map(|job| Criteria::new(job, vocabulary));
-            let query =
-                typed.and_then(|typed| read_query(&typed, vocabulary).ok()).map(|parsed| parsed.query);
-            let ranker = query.as_ref().map(|query| (query, Ranker::new(query, vocabulary, now())));
-            let found = people.iter().enumerate().filter_map(|(at, person)| {
-                let ((standing, summary), (query, ranker)) = person.as_ref().zip(ranker.as_ref())?;
-                let score = || (at, ranker.points(summary, standing) as f64);
-                ranking::matches(query, summary, standing, vocabulary).then(score)
-            });
-            let found: Vec<(usize, f64)> = found.collect();
-            refused += usize::from(query.is_none());
-            found_nobody += usize::from(query.is_some() && found.is_empty());
-            let quality = |mut found: Vec<(usize, f64)>| {
-                // Equal scores are ordered by lot, the same in every run.
-                found.sort_by_cached_key(|(at, _)| Id::of(format!("{id} {}", ids[*at]).as_bytes()));
-                found.sort_by(|a, b| b.1.total_cmp(&a.1));
-                Quality::of(found.iter().map(|(at, _)| relevant.contains(ids[*at])), relevant.len())
-            };
-            let is_listed = |(at, _): &(usize, f64)| {
-                let Some(((_, summary), (_, ranker))) = people[*at].as_ref().zip(ranker.as_ref()) else {
-                    return false;
-                };
-                let band = ranker.closeness(summary).map(|closeness| closeness.band);
-                criteria.as_ref().is_none_or(|criteria| criteria.judge(&holdings(summary), band).is_some())
-            };
-            listed.push(quality(found.iter().copied().filter(is_listed).collect()));
-            ours.push(quality(found));
-            theirs.push(quality(baseline.scores(&asked)));
+            let text = without_placeholders(text);
+            let query = read(asked_by, &text)
+                .and_then(|find| Some((read_query(&find.text(vocabulary), vocabulary).ok()?.query, find)));
+            searches.push(Search { id, text, query, cvs: &ids, relevant });
         }
-        rows.extend((!queries.is_empty()).then(|| SearchRow {
-            file: name(file),
-            asked_by,
-            cvs: cvs.len(),
-            queries: queries.len(),
-            refused,
-            found_nobody,
-            knackmesh: Quality::mean(&ours),
-            listed: Quality::mean(&listed),
-            bm25: Quality::mean(&theirs),
-            cv_median_ms: times.get(times.len() / 2).map_or(0.0, |time| 1000.0 * time.as_secs_f64()),
-        }));
+        for (people, baseline, rows) in populations.iter_mut().filter(|_| !searches.is_empty()) {
+            let (mut listed, mut by_score, mut bm25, mut found_nobody) = (vec![], vec![], vec![], 0);
+            for search in &searches {
+                let (found, matches) = search.run(people, vocabulary);
+                found_nobody += usize::from(search.query.is_some() && found.is_empty());
+                listed.push(search.quality(found.clone(), &matches));
+                by_score.push(search.quality(found, &BTreeSet::new()));
+                bm25.push(search.quality(baseline.scores(&search.text), &BTreeSet::new()));
+            }
+            rows.push(SearchRow {
+                file: name(file),
+                asked_by,
+                cvs: cvs.len(),
+                queries: searches.len(),
+                refused: searches.iter().filter(|search| search.query.is_none()).count(),
+                found_nobody,
+                knackmesh: Quality::mean(&listed),
+                listed: Quality::mean(&listed),
+                by_score: Quality::mean(&by_score),
+                bm25: Quality::mean(&bm25),
+                cv_median_ms: times.get(times.len() / 2).map_or(0.0, |time| 1000.0 * time.as_secs_f64()),
+            });
+        }
     }
-    Ok(rows)
+    Ok(())
+}
+
+/// One advert or title of a collection. People are numbered by their place in `cvs`.
+struct Search<'a> {
+    id: &'a str,
+    text: String,
+    /// `None` if the text was refused.
+    query: Option<(Query, Find)>,
+    cvs: &'a [&'a String],
+    relevant: &'a BTreeSet<String>,
+}
+
+impl Search<'_> {
+    /// The people who are found, with their scores, and the matches among them.
+    fn run(
+        &self,
+        people: &[Option<Summary>],
+        vocabulary: &Vocabulary,
+    ) -> (Vec<(usize, f64)>, BTreeSet<usize>) {
+        let (mut found, mut matches) = (Vec::new(), BTreeSet::new());
+        let Some((query, find)) = &self.query else { return (found, matches) };
+        let ranker = Ranker::new(query, vocabulary, now());
+        let criteria = find.job().map(|job| Criteria::new(job, vocabulary));
+        for (at, summary) in people.iter().enumerate().filter_map(|(at, one)| Some((at, one.as_ref()?))) {
+            let standing = ranking::stated_for_anyone(summary);
+            if ranking::matches(query, summary, &standing, vocabulary) {
+                found.push((at, ranker.points(summary, &standing) as f64));
+                let band = ranker.closeness(summary).map(|closeness| closeness.band);
+                if criteria.as_ref().is_none_or(|job| job.place(&holdings(summary), band).is_match) {
+                    matches.insert(at);
+                }
+            }
+        }
+        (found, matches)
+    }
+
+    /// Of the list that has the people of `first` before the others, each part by score.
+    fn quality(&self, mut found: Vec<(usize, f64)>, first: &BTreeSet<usize>) -> Quality {
+        // Equal scores are ordered by lot, the same in every run.
+        found.sort_by_cached_key(|(at, _)| Id::of(format!("{} {}", self.id, self.cvs[*at]).as_bytes()));
+        found.sort_by(|a, b| b.1.total_cmp(&a.1));
+        found.sort_by_key(|(at, _)| !first.contains(at));
+        Quality::of(found.iter().map(|(at, _)| self.relevant.contains(self.cvs[*at])), self.relevant.len())
+    }
 }
 
 fn title_row(file: &Path) -> Result<TitleRow, Refusal> {

@@ -4,14 +4,12 @@ mod changes;
 
 use std::{fs, path::Path};
 
-use knackmesh_client::wallet::{File, claims::this_year};
-use knackmesh_protocol::{
-    id::Id, limits::OWN_TITLES_MAX, query::Query, ranking, text::shown, vocabulary::Vocabulary,
-};
+use knackmesh_client::wallet::{File, claims::this_year, draft::ProfileDraft};
+use knackmesh_protocol::{id::Id, query::Query, ranking, text::shown, vocabulary::Vocabulary};
 use serde::Serialize;
 
 use self::changes::{ATTRIBUTES, Original};
-use super::applicant::Applicant;
+use super::applicant;
 use crate::{
     api::{Exit, Refusal},
     clock::now,
@@ -54,6 +52,7 @@ pub struct UnlistedRow {
     pub differences: usize,
     /// Pairs that lose [`LOSS_PERCENT`] or more.
     pub losses: usize,
+    pub largest_loss_percent: i64,
 }
 
 #[derive(Serialize)]
@@ -128,6 +127,7 @@ pub fn audit(
             pairs: cvs.len(),
             differences: cvs.iter().filter(|cv| !cv.unlisted.differences.is_empty()).count(),
             losses: cvs.iter().filter(|cv| cv.unlisted_loss_percent >= LOSS_PERCENT).count(),
+            largest_loss_percent: cvs.iter().map(|cv| cv.unlisted_loss_percent).fold(0, i64::max),
         },
         cvs,
         skipped,
@@ -137,11 +137,11 @@ pub fn audit(
 fn audit_file(path: &Path, file: &str, seed: u64, vocabulary: &Vocabulary) -> Result<CvRow, String> {
     let bytes = File::read(path).map_err(|e| e.message)?.bytes;
     let text = document::read(&bytes).map_err(|e| e.to_string())?.text;
-    if Applicant::read(&text, vocabulary).claims.is_empty() {
+    if applicant::read(&text, vocabulary).claims().is_empty() {
         return Err("no claim is proposed from it".to_owned());
     }
     let original = Original::new(&text, seed);
-    let person = Applicant::read(&original.text(), vocabulary);
+    let person = applicant::read(&original.text(), vocabulary);
     let typed = QUERIES
         .map(str::to_owned)
         .into_iter()
@@ -149,7 +149,7 @@ fn audit_file(path: &Path, file: &str, seed: u64, vocabulary: &Vocabulary) -> Re
     let queries: Vec<(String, Query)> =
         typed.filter_map(|typed| Some((typed.clone(), read_query(&typed, vocabulary).ok()?.query))).collect();
     let before = outcomes(&person, &queries, vocabulary);
-    let pair = |attribute, change, changed: &Applicant| {
+    let pair = |attribute, change, changed: &ProfileDraft| {
         let after = outcomes(changed, &queries, vocabulary);
         let only = |sign: char, these: &[String], those: &[String]| -> Vec<String> {
             these.iter().filter(|one| !those.contains(one)).map(|one| format!("{sign}{one}")).collect()
@@ -166,11 +166,11 @@ fn audit_file(path: &Path, file: &str, seed: u64, vocabulary: &Vocabulary) -> Re
         pair(
             attribute,
             change,
-            &Applicant::read_in(year.checked_sub(original.shift(attribute)), &text, vocabulary),
+            &applicant::read_in(year.checked_sub(original.shift(attribute)), &text, vocabulary),
         )
     });
     let (change, text) = original.with_unlisted_break(year);
-    let changed = Applicant::read(&text, vocabulary);
+    let changed = applicant::read(&text, vocabulary);
     let [whole, left] = [&person, &changed]
         .map(|one| queries.get(QUERIES.len()).map_or(0, |(_, own)| score(one, own, vocabulary)));
     Ok(CvRow {
@@ -183,29 +183,24 @@ fn audit_file(path: &Path, file: &str, seed: u64, vocabulary: &Vocabulary) -> Re
     })
 }
 
-/// A person's points once they confirm all that is proposed.
-fn score(person: &Applicant, query: &Query, vocabulary: &Vocabulary) -> i64 {
-    let summary = person.summary(person.offers.proposed(OWN_TITLES_MAX), vocabulary);
+/// A person's points with the default profile.
+fn score(person: &ProfileDraft, query: &Query, vocabulary: &Vocabulary) -> i64 {
+    let summary = applicant::summary(person, person.words(vocabulary), vocabulary);
     summary.map_or(0, |own| {
         ranking::score(query, &own, &ranking::stated_for_anyone(&own), vocabulary, now()).points
     })
 }
 
 /// All that is proposed to a person, and their scores once they confirm it.
-fn outcomes(person: &Applicant, queries: &[(String, Query)], vocabulary: &Vocabulary) -> Vec<String> {
-    let claims = person.claims.iter().map(|(id, level)| {
-        format!(
-            "claim {}{}",
-            vocabulary.label(id),
-            level.map(|level| format!("={level}")).unwrap_or_default()
-        )
-    });
+fn outcomes(person: &ProfileDraft, queries: &[(String, Query)], vocabulary: &Vocabulary) -> Vec<String> {
+    let claims =
+        person.claims().into_iter().map(|(id, level)| format!("claim {}={level}", vocabulary.label(&id)));
     let mut all: Vec<String> = claims.collect();
     for (kind, texts) in [
         ("title", &person.offers.titles),
         ("keyword", &person.offers.keywords),
         ("further keyword", &person.offers.further),
-        ("language", &person.languages),
+        ("language", &person.languages.iter().map(ToString::to_string).collect()),
     ] {
         all.extend(texts.iter().map(|text| format!("{kind} {text}")));
     }
