@@ -145,6 +145,7 @@ impl History {
             }
         }
         let other = put_main_work_first(&mut entries, year);
+        set_aside_later_jobs(&mut entries);
         entries.sort_by_key(|entry| entry.is_guess);
         let mut titles: Vec<String> = Vec::new();
         for entry in entries.iter().filter(|entry| entry.is_job || !has_jobs && entry.title.overlaps.is_known)
@@ -202,6 +203,20 @@ fn put_main_work_first(entries: &mut [Entry], year: Option<u16>) -> Option<usize
     }
     entries.swap(latest_at, earlier_at);
     Some(latest_work)
+}
+
+/// Other work since the last job in the main work may be years of caring, so it is a guess, and offers no title.
+fn set_aside_later_jobs(entries: &mut [Entry]) {
+    let work = |entry: &Entry| entry.readings.first().filter(|_| !entry.is_guess).map(|(work, _)| *work);
+    let Some(main) = entries.iter().find_map(work) else { return };
+    let job = |entry: &Entry| {
+        let period = entry.period.filter(|period| *period != Period::HEADLINE)?;
+        Some((cosine(work(entry)?, main) >= OTHER_WORK, period))
+    };
+    let Some((true, last)) = entries.iter().filter_map(job).max() else { return };
+    for entry in entries.iter_mut().filter(|entry| job(entry).is_some_and(|(_, period)| period > last)) {
+        (entry.is_guess, entry.is_job) = (true, false);
+    }
 }
 
 /// The lines that follow a date without a job title on or beside it, up to the next date.
