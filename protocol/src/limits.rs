@@ -230,6 +230,8 @@ limits! {
     PAGE_BODY_BYTES_MAX: usize = 64 * 1024 * 1024;
     /// Fields and files in one form of the page.
     PAGE_FIELDS_MAX: usize = 1_000;
+    /// Jobs, skills and words that a home remembers as removed from its profile.
+    PROFILE_DECLINED_MAX: usize = 256;
     /// How long a link that opens the page waits for its one use.
     PAGE_LINK_TTL_MS: u64 = 24 * 60 * 60 * 1000;
     /// How long a browser that used one may come back.

@@ -10,6 +10,7 @@ pub mod openid;
 pub mod profile;
 mod scans;
 pub mod source;
+pub mod title;
 mod versions;
 
 use knackmesh_protocol::{

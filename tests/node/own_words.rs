@@ -109,16 +109,17 @@ fn own_words_are_left_out_by_name_and_with_the_claim_that_they_reveal() {
 
 #[test]
 #[virtual_time]
-fn the_web_ui_offers_a_cv_s_words_unticked_and_saves_those_that_are_ticked() {
+fn the_web_ui_offers_a_cv_s_words_and_saves_those_that_are_ticked() {
     let mut home = Knack::new("home");
     home.up(&[]);
     let browser = Visitor::of(&home);
     let cv = "Experience\nFull-time mother, 2022 - 2026\nCommercial Electrician, 2014 - 2022\nSkills\nEPLAN, Loxone";
     browser.upload("/start/cv", &[], ("files", cv));
     let page = browser.get("/start/check");
-    assert!(page.contains(r#"name="own-title" value="Commercial Electrician">"#), "{page}");
+    assert!(page.contains(r#"name="title" type="text" value="Commercial Electrician""#), "{page}");
     assert!(
-        page.contains(r#"name="keyword" value="Loxone">"#) && page.contains("not read: Full-time mother")
+        page.contains(r#"name="keyword" value="Loxone" checked>"#)
+            && page.contains("not read: Full-time mother")
     );
 
     let words = "offer-keyword=EPLAN&offer-keyword=Loxone&keyword=Loxone&new-titles=Foreman";

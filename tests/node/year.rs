@@ -5,6 +5,7 @@
 
 mod badges;
 mod browser;
+mod first_steps;
 mod hiring;
 mod licensing;
 mod mail;

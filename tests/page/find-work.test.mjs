@@ -56,7 +56,7 @@ const ENGLISH = {
   check: "Is this right?",
   fields: { "Job title": /nurse/i, Town: /^Delmenhorst/, Languages: /^German, English$/, Hours: /^part-time$/ },
   skills: [/wound care/, /medication/, /blood samples/],
-  save: "Save and continue",
+  save: "Continue with these words",
   card: "Your profile",
   week: "7 days",
   publish: "Publish my profile",
@@ -73,7 +73,7 @@ const GERMAN = {
   check: "Stimmt das so?",
   fields: { Beruf: /pflege/i, Ort: /^Delmenhorst/, Sprachen: /^Deutsch, Englisch$/ },
   skills: [/Wundversorgung/, /Medikament/, /Blut/],
-  save: "Speichern und weiter",
+  save: "Weiter mit diesen Worten",
   card: "Ihr Profil",
   week: "7 Tage",
   publish: "Profil veröffentlichen",
@@ -104,8 +104,8 @@ async function publish(page, words) {
   for (const fold of (await page.locator("#word details:not([open]) > summary").all()).reverse()) await fold.click();
   for (const name of words.skills) assert.ok(await page.getByRole("checkbox", { name }).first().isChecked(), `${name}`);
   assert.equal(await page.getByRole("checkbox", { name: /swim|photo|choir|schwimm|foto|chor\b/i }).count(), 0);
-  assert.equal(await page.getByRole("radio", { checked: true }).count(), 0, "no level is invented");
-  await actions.do(page.getByRole("radio").nth(3).check());
+  assert.equal(await page.locator("#level :checked").inputValue(), "3");
+  assert.equal(await page.locator("#licences :checked").count(), 0, "only she ticks a licence");
   await actions.do(page.getByRole("button", { name: words.save }).click());
 
   const card = await page.getByRole("region", { name: words.card }).innerText();
@@ -155,6 +155,24 @@ test("a nurse is findable in at most 12 actions, and is told about edits that ar
 
 test("the same in German on a phone", async () => {
   await find(await publish(await enter(chromium, await start(), { locale: "de-DE", viewport: { width: 360, height: 740 } }), GERMAN));
+});
+
+test("on a phone any title is taken, and she taps where it is filed", async () => {
+  const home = await start();
+  const page = await enter(chromium, home, { viewport: { width: 360, height: 740 } });
+  await page.getByRole("button", { name: "Find work" }).click();
+  await page.getByRole("link", { name: "Skip for now" }).click();
+  await page.getByLabel("Job title").fill("teaching assistant");
+  await page.getByLabel("Town", { exact: true }).fill("Delmenhorst");
+  await page.keyboard.press("Escape");
+  await page.getByRole("button", { name: "Continue" }).click();
+  await page.getByRole("radio", { name: "primary school teaching assistant", exact: true }).check();
+  await look(page, "filing");
+  const [yes, no] = await Promise.all((await page.locator("#words button").all()).map((button) => button.boundingBox()));
+  assert.deepEqual([yes?.width, yes?.height], [no?.width, no?.height]);
+  await page.getByRole("button", { name: ENGLISH.save }).click();
+  assert.match(await page.getByRole("region", { name: "Your profile" }).innerText(), /primary school teaching assistant/i);
+  assert.deepEqual(home.run("profile").own_words.titles, ["teaching assistant"]);
 });
 
 test("without a script, an invitation or a CV she gets a profile, and an error keeps what she entered", async () => {

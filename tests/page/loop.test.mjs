@@ -144,8 +144,8 @@ test("a nurse sees what she lacks for a posted job, and the course that teaches 
   await press(nurse, "Find work");
   await follow(nurse, "Continue");
   await nurse.getByLabel("Upload your CV").setInputFiles(join(CASES, "cv-nurse.txt"));
-  await nurse.getByRole("radio").nth(3).check();
-  await press(nurse, "Save and continue");
+  await nurse.getByRole("radio", { name: "advanced" }).check();
+  await press(nurse, "Continue with these words");
   await publish("nurse");
   await menu(nurse, "Jobs");
   await until(nurse, nurse.getByRole("link", { name: "Charge Nurse" }));

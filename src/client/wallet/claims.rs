@@ -1,8 +1,8 @@
-//! The skills that a CV claims, and taking them into the profile.
+//! The skills that a CV claims.
 
 use knackmesh_protocol::{
     credential::cv::{self, ClaimedSkill, Curriculum, CvFormat, Review},
-    extraction::{Merged, cv_sentences},
+    extraction::cv_sentences,
     keywords::Offers,
     limits::{CV_SKILLS_MAX, LANGUAGES_MAX},
     linking::Linker,
@@ -11,9 +11,13 @@ use knackmesh_protocol::{
     vocabulary::{Vocabulary, licence},
 };
 
-use super::{Claim, ClaimOutcome, Claims, circumstances::Circumstances};
+use super::{
+    Claim, Claims,
+    circumstances::Circumstances,
+    title::{self, Filing},
+};
 use crate::{
-    api::{Code, Error, Exit, Label, ProfileOrder, ProfileReport, skills::language_note},
+    api::{Code, Error, Exit, Label, skills::language_note},
     drafting::{self, Drafted, Genre, Model},
     readers::certificate::Reading,
     service::names,
@@ -59,6 +63,7 @@ pub(super) fn complete(
         let hint = "claim skills with `knack profile --claim NAME=LEVEL`; a credential is JSON, a token, or in an image";
         return Err(Error::new(Exit::NotVerified, message, hint).with_code(Code::NO_SKILL_FOUND));
     }
+    doubt_professions(&mut review, vocabulary);
     let Circumstances { town, travel_km, hours } = Circumstances::read(review.curriculum.format, text);
     let mut claims = update!(Claims { town, travel_km, hours, ..of_review(file, review, vocabulary) });
     for language in claims.skills.iter().filter_map(|claim| claim.working_language(vocabulary)) {
@@ -67,6 +72,30 @@ pub(super) fn complete(
         }
     }
     Ok(claims)
+}
+
+/// A title's readings are guesses if the first is a regulated profession, and only that uncertain title speaks for it.
+fn doubt_professions(review: &mut Review, vocabulary: &Vocabulary) {
+    let claimed = || review.curriculum.skills.iter().filter_map(|claim| claim.skill.as_ref());
+    for occupation in claimed().filter_map(|id| vocabulary.occupation(id)).filter(|_| review.language == "en")
+    {
+        let Some(written) = review.sentences.get(&occupation.id).filter(|title| !title.is_empty()) else {
+            continue;
+        };
+        let readings =
+            || claimed().filter(|id| id.is_occupation() && review.sentences.get(*id) == Some(written));
+        let supports = |id: &SkillId| {
+            vocabulary.essential(occupation).any(|skill| skill.id == *id)
+                || licence::get(id).is_some_and(|one| one.occupations.contains(&occupation.id))
+        };
+        if readings().next() == Some(&occupation.id)
+            && !claimed().any(supports)
+            && title::needs_answer(written, &occupation.id, vocabulary)
+            && !Filing::of(written, Some("en"), vocabulary).is_certain
+        {
+            review.guesses.extend(readings().cloned());
+        }
+    }
 }
 
 /// The draft of a certificate on paper, with the skills that its subject names.
@@ -178,26 +207,6 @@ pub(super) fn add_drafts(claims: &mut Claims, model: &Model, text: &str, vocabul
 /// The claims of a text in which the rules found nothing.
 pub(super) fn none(file: &str, text: &str, vocabulary: &Vocabulary) -> Option<Claims> {
     Some(of_review(file, cv::review(CvFormat::Text, text, vocabulary).ok()?, vocabulary))
-}
-
-/// The order that takes them into a profile, without guesses and a model's drafts. Notes the outcome of each.
-pub(super) fn order(claims: &mut Claims, profile: &ProfileReport) -> ProfileOrder {
-    let known = claims
-        .skills
-        .iter()
-        .filter(|claim| claim.is_stated())
-        .filter_map(|claim| Some((claim.skill.clone()?, claim.level)));
-    let (order, outcomes) = profile.import(&known.collect::<Vec<_>>());
-    for (claim, merged) in
-        claims.skills.iter_mut().filter(|claim| claim.skill.is_some() && claim.is_stated()).zip(outcomes)
-    {
-        claim.outcome = Some(match merged {
-            Merged::Claimed(level) => ClaimOutcome::Claimed(level),
-            Merged::Kept(level) => ClaimOutcome::Kept(level),
-            _ => ClaimOutcome::NoRoom,
-        });
-    }
-    order
 }
 
 /// Adds the skills that a German CV names outside its private sections and personal details. The extractor knows only English names.

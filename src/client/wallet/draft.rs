@@ -1,39 +1,50 @@
 //! A profile that is proposed from a CV or a job title, and saving what its owner confirmed.
-
-use std::cmp::Reverse;
+//!
+//! The web UI, the phone app, `import --claim-all` and the benchmarks all take their claims from here.
 
 use knackmesh_protocol::{
-    keywords::Offers,
+    extraction::{Merged, merge},
+    keywords::{Offers, OwnWords},
     limits::{CLAIMS_MAX, OCCUPATIONS_MAX},
-    linking::Embedding,
     place::{Hours, Town},
     skill::{Level, SkillId},
     summary::Terms,
     terms::Language,
-    vocabulary::{Kind, Vocabulary},
+    text::shown,
+    vocabulary::{Vocabulary, licence},
 };
 use serde::{Deserialize, Serialize};
 
-use super::{Claims, ImportOutcome, ImportReport, Wallet, profile::WordsEdit};
-use crate::{
-    api::{Code, Error, Exit, ProfileOrder, place::Place},
-    taxonomies::german,
+use super::{
+    Claims, ImportOutcome, ImportReport, Wallet,
+    profile::WordsEdit,
+    title::{self, Filing},
+};
+use crate::api::{
+    Code, Error, Exit, ProfileOrder,
+    place::Place,
+    wallet::words::{Declined, GetDeclined, SetDeclined},
 };
 
-/// An occupation's everyday skills are offered if a CV yields fewer than this, and so many of them.
-const EVERYDAY: usize = 15;
-/// The cosine with an occupation, in thousandths, from which a common skill is offered although ESCO does not list it.
-const NEAR: i32 = 250;
-/// What a common skill gains on that cosine.
-const COMMON_BONUS: i32 = 400;
-/// Skills that merely repeat the job title, such as "nursing principles", of which so many are offered.
-const NAMESAKES: usize = 2;
+/// Licences of an occupation that are offered.
+const LICENCES_OFFERED: usize = 4;
 
 /// What the owner is asked to confirm. It quotes the CV, so it is never stored in a home.
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
+#[serde(default)]
 pub struct ProfileDraft {
     /// The main occupation.
     pub title: Option<SkillId>,
+    /// The main job's title in its owner's words; it may be empty.
+    pub own_title: String,
+    /// Whether the owner typed it.
+    pub is_typed: bool,
+    /// The occupations nearest to it.
+    pub choices: Vec<SkillId>,
+    /// Whether the owner is asked which of them is meant.
+    pub is_uncertain: bool,
+    /// The main one first.
+    pub jobs: Vec<DraftJob>,
     /// Where the two latest jobs are different work: the occupation that the owner may choose instead.
     pub other_work: Option<SkillId>,
     pub skills: Vec<DraftSkill>,
@@ -51,13 +62,22 @@ pub struct ProfileDraft {
     pub is_cut: bool,
 }
 
-/// A skill, licence or further occupation.
+/// A job title, and the occupations that it was read as.
+#[derive(Clone, Debug, Serialize, Deserialize)]
+pub struct DraftJob {
+    pub title: String,
+    pub occupations: Vec<(SkillId, Level)>,
+    /// Not so for a guess, or for other work after the main one.
+    pub is_stated: bool,
+}
+
+/// A skill or a licence.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub struct DraftSkill {
     pub skill: SkillId,
     /// Only a level that the CV states.
     pub level: Option<Level>,
-    /// The words that it came from; empty for an everyday skill of the occupation.
+    /// The words that it came from.
     pub words: String,
     /// Whether the CV says that its owner has it.
     pub is_stated: bool,
@@ -71,6 +91,8 @@ pub struct ConfirmedProfile {
     pub claims: Vec<(SkillId, Level)>,
     /// What was shown to the owner. These are removed unless they are in `claims`; all other claims stay.
     pub shown: Vec<SkillId>,
+    /// The URIs and words that the owner decided on, each with whether it was left out.
+    pub decided: Vec<(String, bool)>,
     pub terms: Terms,
     pub place: Place,
     pub words: WordsEdit,
@@ -85,7 +107,12 @@ impl ProfileDraft {
         for row in &report.rows {
             match row {
                 ImportOutcome::Claims(Claims { certificate: Some(_), .. }) => {}
-                ImportOutcome::Claims(claims) => draft.add_cv(claims, vocabulary),
+                ImportOutcome::Claims(claims) => {
+                    draft.add_cv(claims);
+                    if draft.title.is_none() && draft.own_title.is_empty() {
+                        draft.file(claims, vocabulary);
+                    }
+                }
                 ImportOutcome::Imported(imported) => {
                     for suggestion in &imported.row.suggestions {
                         draft.offer(&suggestion.skill, None, &suggestion.words, false);
@@ -94,22 +121,96 @@ impl ProfileDraft {
                 _ => {}
             }
         }
-        if draft.stated() < EVERYDAY {
-            draft.add_everyday(vocabulary, true);
-        }
-        (draft.title.is_some()
+        (!draft.jobs.is_empty()
             || !draft.skills.is_empty()
             || !draft.languages.is_empty()
             || !draft.offers.is_empty())
         .then_some(draft)
     }
 
-    /// An occupation with its everyday skills, for somebody without a CV.
-    pub fn of_title(occupation: SkillId, vocabulary: &Vocabulary) -> ProfileDraft {
-        let mut draft = ProfileDraft { title: Some(occupation), ..ProfileDraft::default() };
-        // Without a CV, a browser downloads no embeddings.
-        draft.add_everyday(vocabulary, !crate::system::is_browser());
+    /// What one CV proposes.
+    pub fn of_cv(cv: &Claims, vocabulary: &Vocabulary) -> ProfileDraft {
+        let mut draft = ProfileDraft::unfiled(cv);
+        draft.file(cv, vocabulary);
         draft
+    }
+
+    /// The same claims without the question about the title, which needs the tables of titles.
+    pub(super) fn unfiled(cv: &Claims) -> ProfileDraft {
+        let mut draft = ProfileDraft::default();
+        draft.add_cv(cv);
+        draft
+    }
+
+    /// What any job title proposes, for somebody without a CV.
+    pub fn of_typed(title: &str, vocabulary: &Vocabulary) -> ProfileDraft {
+        ProfileDraft::of_typed_in(None, title, vocabulary)
+    }
+
+    /// The same for a title that is probably in this language.
+    pub fn of_typed_in(language: Option<&str>, title: &str, vocabulary: &Vocabulary) -> ProfileDraft {
+        let named = title.parse::<SkillId>().ok().and_then(|id| vocabulary.occupation(&id));
+        let own_title = shown(named.map_or(title.trim(), |one| &one.label));
+        let Filing { occupation, choices, is_certain } = Filing::of(&own_title, language, vocabulary);
+        let job = |id| DraftJob {
+            title: own_title.clone(),
+            occupations: vec![(id, Level::UNSTATED)],
+            is_stated: true,
+        };
+        ProfileDraft {
+            jobs: Vec::from_iter(occupation.clone().map(job)),
+            title: occupation,
+            own_title,
+            is_typed: true,
+            choices,
+            is_uncertain: !is_certain,
+            ..ProfileDraft::default()
+        }
+    }
+
+    /// All that is stated, with any stated level: the jobs' occupations, licences, then skills.
+    pub fn statements(&self) -> Vec<(SkillId, Option<Level>)> {
+        let jobs = self.jobs.iter().filter(|job| job.is_stated).flat_map(|job| &job.occupations);
+        let mut skills: Vec<&DraftSkill> = self.skills.iter().filter(|one| one.is_stated).collect();
+        skills.sort_by_key(|one| !licence::is_exact(&one.skill));
+        let skills = skills.into_iter().map(|one| (one.skill.clone(), one.level));
+        jobs.map(|(id, level)| (id.clone(), Some(*level))).chain(skills).collect()
+    }
+
+    /// What an empty profile gets if its owner changes nothing. Room is left for the licences, which only the owner ticks.
+    pub fn claims(&self) -> Vec<(SkillId, Level)> {
+        self.claims_beside([])
+    }
+
+    /// What is added to a profile that has these claims.
+    pub fn claims_beside(&self, held: impl IntoIterator<Item = (SkillId, Level)>) -> Vec<(SkillId, Level)> {
+        let stated = self.statements();
+        let outcomes = merge(held.into_iter().collect(), &stated);
+        let claim = |((id, _), outcome)| match outcome {
+            Merged::Claimed(level) if !licence::is_exact(&id) => Some((id, level)),
+            _ => None,
+        };
+        stated.into_iter().zip(outcomes).filter_map(claim).collect()
+    }
+
+    /// The own words that are proposed: the main title and the best keywords. Earlier titles stay private.
+    pub fn words(&self, _: &Vocabulary) -> OwnWords {
+        let mut offers = self.offers.clone();
+        offers.titles = Vec::from_iter(title::publishable(&self.own_title));
+        offers.proposed(1)
+    }
+
+    /// The licences of the main occupation in the owner's country, those that the law requires first.
+    pub fn usual_licences(&self) -> Vec<&'static SkillId> {
+        let Some(occupation) = &self.title else { return Vec::new() };
+        let region = self.town.map(|town| town.region().to_string());
+        let is_here = |country: &str| region.as_ref().is_none_or(|region| region.starts_with(country));
+        let mut usual: Vec<_> = licence::all()
+            .iter()
+            .filter(|one| one.occupations.contains(occupation) && one.country.is_none_or(is_here))
+            .collect();
+        usual.sort_by_key(|one| (!one.is_statutory, one.country.is_some() != region.is_some()));
+        usual.into_iter().take(LICENCES_OFFERED).map(|one| &one.id).collect()
     }
 
     /// The number of skills that the CV states.
@@ -117,11 +218,14 @@ impl ProfileDraft {
         self.skills.iter().filter(|skill| skill.is_stated).count()
     }
 
-    fn add_cv(&mut self, cv: &Claims, vocabulary: &Vocabulary) {
+    fn add_cv(&mut self, cv: &Claims) {
         for claim in &cv.skills {
             let words = claim.sentence.as_deref().unwrap_or(&claim.name);
             match &claim.skill {
                 None => self.unread.push(claim.name.clone()),
+                Some(id) if id.is_occupation() => {
+                    self.add_job(words, id, claim.level.unwrap_or(Level::UNSTATED), claim.is_stated());
+                }
                 Some(id) if claim.is_guess => {
                     if self.skills.iter().all(|known| known.skill != *id) {
                         let (skill, words) = (id.clone(), words.to_owned());
@@ -134,18 +238,11 @@ impl ProfileDraft {
                         });
                     }
                 }
-                Some(id) if id.is_occupation() && self.title.is_none() => {
-                    (self.title, self.other_work) = (Some(id.clone()), cv.other_work.clone());
-                }
-                Some(id) if self.other_work.as_ref() == Some(id) => {
-                    self.offer(id, Some(Level::MIN), words, false)
-                }
-                // The level of an occupation is only a guess from its place in the work history.
-                Some(id) if id.is_occupation() => self.offer(id, None, words, false),
-                Some(_)
-                    if claim.working_language(vocabulary).is_some_and(|one| cv.languages.contains(&one)) => {}
                 Some(id) => self.offer(id, claim.level, words, !claim.is_drafted),
             }
+        }
+        if let Some(other) = &cv.other_work {
+            self.add_job("", other, Level::MIN, false);
         }
         self.town = self.town.or(cv.town);
         self.travel_km = self.travel_km.or(cv.travel_km);
@@ -161,6 +258,40 @@ impl ProfileDraft {
         self.is_cut |= cv.cut;
     }
 
+    fn add_job(&mut self, title: &str, id: &SkillId, level: Level, is_stated: bool) {
+        if self.jobs.iter().flat_map(|job| &job.occupations).any(|(known, _)| known == id) {
+            return;
+        }
+        let occupation = (id.clone(), level);
+        match self.jobs.iter_mut().find(|job| job.title == title && !title.is_empty()) {
+            Some(job) if job.is_stated == is_stated => job.occupations.push(occupation),
+            // Guessed readings of a stated title get a line under their own name.
+            known => {
+                let title = if known.is_some() { String::new() } else { title.to_owned() };
+                self.jobs.push(DraftJob { title, occupations: vec![occupation], is_stated });
+            }
+        }
+    }
+
+    /// Takes the CV's first job as the main one.
+    fn file(&mut self, cv: &Claims, vocabulary: &Vocabulary) {
+        self.own_title = cv.offers.titles.first().cloned().unwrap_or_default();
+        let main = self.jobs.first();
+        self.title = main.filter(|job| job.is_stated).map(|job| job.occupations[0].0.clone());
+        self.other_work.clone_from(&cv.other_work);
+        if !self.own_title.is_empty() {
+            let filing = Filing::of(&self.own_title, Some(cv.language), vocabulary);
+            self.is_uncertain = self.title.is_none() || !filing.is_certain;
+            self.choices = filing.choices;
+        }
+        // An unstated reading of the title is one more answer to the question where it is filed.
+        if self.title.is_none() && !self.jobs.is_empty() && !self.own_title.is_empty() {
+            let read = self.jobs.remove(0).occupations.into_iter().map(|(id, _)| id);
+            let new: Vec<SkillId> = read.filter(|id| !self.choices.contains(id)).collect();
+            self.choices.extend(new);
+        }
+    }
+
     fn offer(&mut self, skill: &SkillId, level: Option<Level>, words: &str, is_stated: bool) {
         if self.title.as_ref() != Some(skill) && self.skills.iter().all(|known| known.skill != *skill) {
             self.skills.push(DraftSkill {
@@ -172,63 +303,20 @@ impl ProfileDraft {
             });
         }
     }
-
-    /// Offers the skills nearest to the occupation. ESCO's lists are long and abstract, so common skills go first:
-    /// those that ship with a German name.
-    fn add_everyday(&mut self, vocabulary: &Vocabulary, has_embeddings: bool) {
-        let Some(occupation) = self.title.as_ref().and_then(|id| vocabulary.occupation(id)) else { return };
-        let work = has_embeddings.then(|| Embedding::of_concept(&occupation.id, vocabulary));
-        let essential = vocabulary.essential(occupation).count();
-        let listed: Vec<&SkillId> = vocabulary
-            .essential(occupation)
-            .chain(vocabulary.optional(occupation))
-            .map(|skill| &skill.id)
-            .collect();
-        let mut ranked = Vec::new();
-        for skill in
-            vocabulary.skills().iter().filter(|skill| !matches!(skill.kind, Kind::Group | Kind::Language))
-        {
-            let (is_listed, is_common) = (
-                listed.contains(&&skill.id),
-                skill.kind != Kind::Knowledge && german::label(&skill.id).is_some(),
-            );
-            if (is_listed || is_common) && self.skills.iter().all(|known| known.skill != skill.id) {
-                let cosine = match &work {
-                    Some(work) => work.cosine(&Embedding::of_concept(&skill.id, vocabulary)),
-                    // Essential ones first, and of these the plainest.
-                    None => {
-                        i32::from(listed[..essential].contains(&&skill.id)) * NEAR - skill.label.len() as i32
-                    }
-                };
-                if is_listed || cosine >= NEAR {
-                    ranked.push((
-                        Reverse(cosine + i32::from(is_common) * COMMON_BONUS),
-                        &skill.id,
-                        &skill.label,
-                    ));
-                }
-            }
-        }
-        ranked.sort_unstable();
-        let stem: String = occupation.label.chars().take(4).collect();
-        let mut namesakes = 0;
-        ranked.retain(|(.., label)| {
-            let is_namesake = label.split(' ').any(|word| word.starts_with(&stem));
-            namesakes += usize::from(is_namesake);
-            !is_namesake || namesakes <= NAMESAKES
-        });
-        for (_, skill, _) in ranked.into_iter().take(EVERYDAY) {
-            self.offer(skill, None, "", false);
-        }
-    }
 }
 
 #[knackmesh_macros::boxed]
 impl Wallet<'_> {
+    /// What the owner has left out of the profile.
+    #[doc(hidden)]
+    pub async fn declined(&self) -> Result<Declined, Error> {
+        self.client.call_if_known(&GetDeclined {}).await
+    }
+
     /// Saves a profile. Nothing is saved if it adds to more claims than can be published.
     #[doc(hidden)]
     pub async fn save_profile(&self, profile: ConfirmedProfile) -> Result<(), Error> {
-        let ConfirmedProfile { claims, shown, terms, place, words, introduction } = profile;
+        let ConfirmedProfile { claims, shown, decided, terms, place, words, introduction } = profile;
         let words = self.edited_words(&words).await?;
         let held = self.profile(ProfileOrder::default()).await?.claims;
         let is_dropped = |id: &SkillId| shown.contains(id) && claims.iter().all(|(kept, _)| kept != id);
@@ -250,6 +338,12 @@ impl Wallet<'_> {
             drop: dropped.iter().map(ToString::to_string).collect(),
         };
         self.profile(order).await?;
+        let before = self.declined().await?;
+        let mut declined = before.clone();
+        decided.iter().for_each(|(text, is_declined)| declined.note(text, *is_declined));
+        if declined != before {
+            self.client.call_if_known(&SetDeclined { declined }).await?;
+        }
         self.store_words(words).await?;
         self.store_introduction(introduction).await?;
         self.set_place(place).await.map(drop)

@@ -12,6 +12,7 @@ use knackmesh_protocol::{
         cv::{CvFormat, Review},
         import::Form,
     },
+    extraction::Merged,
     limits::STATUS_AGE_DEFAULT_MS,
     pickup::has_code,
     titles,
@@ -19,7 +20,8 @@ use knackmesh_protocol::{
 };
 
 use super::{
-    Claims, File, ImportOutcome, ImportReport, Imported, PassedOver, Wallet,
+    ClaimOutcome, Claims, File, ImportOutcome, ImportReport, Imported, PassedOver, Wallet,
+    draft::ProfileDraft,
     scans::{self, Scans},
     source::{self, Fetching},
 };
@@ -237,7 +239,17 @@ impl<'a> Importer<'a> {
             })?;
         }
         let profile = self.wallet.profile(ProfileOrder::default()).await?;
-        self.wallet.profile(super::claims::order(claims, &profile)).await?;
+        let stated = ProfileDraft::unfiled(claims).statements();
+        let (order, outcomes) = profile.import(&stated);
+        self.wallet.profile(order).await?;
+        for claim in &mut claims.skills {
+            let at = stated.iter().position(|(id, _)| claim.skill.as_ref() == Some(id));
+            claim.outcome = at.map(|at| match outcomes[at] {
+                Merged::Claimed(level) => ClaimOutcome::Claimed(level),
+                Merged::Kept(level) => ClaimOutcome::Kept(level),
+                _ => ClaimOutcome::NoRoom,
+            });
+        }
         claims.claimed = true;
         Ok(())
     }

@@ -14,8 +14,16 @@ use crate::{
 const RULES: [&str; 6] =
     ["inquiry_rules", "trust", "trust_followed", "trust_anchors", "witness_policy", DISCREET];
 /// Those that a fresh pseudonym takes over too.
-const CLAIMS: [&str; 7] =
-    ["profile", "place", "own_words", "introduction", "own_levels", "chosen_claims", "paper_certificates"];
+const CLAIMS: [&str; 8] = [
+    "profile",
+    "place",
+    "own_words",
+    "profile_declined",
+    "introduction",
+    "own_levels",
+    "chosen_claims",
+    "paper_certificates",
+];
 
 impl OpenHome {
     pub(crate) fn seed_profile(&self, name: &str, with_claims: bool) -> Result<(), Error> {

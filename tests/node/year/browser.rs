@@ -188,6 +188,13 @@ impl Browser {
     }
 
     #[track_caller]
+    pub fn untick(&mut self, label: &str) -> &mut Self {
+        let field = self.field(label);
+        assert!(self.page[field].attributes.remove("checked").is_some(), "`{label}` is not ticked");
+        self
+    }
+
+    #[track_caller]
     pub fn press(&mut self, words: &str) -> &mut Self {
         self.submit(self.named("button", words))
     }

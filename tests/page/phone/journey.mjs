@@ -294,13 +294,13 @@ test("the same CV gives the same claims as on the desktop", async () => {
   await desktop.up();
   const page = await enter(chromium, desktop);
   /** @type {(page: import("playwright-core").Page) => Promise<string[]>} */
-  const fields = (page) => page.evaluate(`[...new FormData(document.querySelector("main form:has(.main-action)"))].map(String)`);
+  const fields = (page) => page.evaluate(`[...new FormData(document.querySelector("main form:has(#card)"))].map(String)`);
   await visit(async (phone) => {
     await phone.follow("Create my profile");
     for (const name of ["icu-nurse.pdf", "ward-nurse.docx", "electrician.pdf", "carer.docx"]) {
       await Promise.all([page.goto(new URL("/start/cv", page.url()).href), phone.go("/start/cv")]);
       await Promise.all([page.locator("#files").setInputFiles(join(CVS, name)), phone.upload(join(CVS, name))]);
-      await page.getByRole("button", { name: "Save and continue" }).waitFor();
+      await page.getByRole("button", { name: /^(Save and continue|Continue with these words)$/ }).waitFor();
       const [wanted, got] = [await fields(page), await fields(phone.page)];
       assert.ok(wanted.filter((field) => field.includes("esco")).length >= 3, `${wanted}`);
       assert.deepEqual(got, wanted, name);

@@ -143,10 +143,10 @@ export class Phone {
     return link;
   }
 
-  /** Gives the level that the check step asks for, and goes on. */
+  /** Chooses a level, and goes on. */
   async confirm() {
     await this.actions.do(this.page.getByRole("radio", { name: "advanced" }).first().check());
-    await this.press("Save and continue");
+    await this.press(/^(Save and continue|Continue with these words)$/);
   }
 
   /**
@@ -158,7 +158,7 @@ export class Phone {
     await this.fill(/^Town/, town);
     await this.page.keyboard.press("Escape");
     await this.press("Continue");
-    await this.press("Save and continue");
+    await this.press(/^(Save and continue|Continue with these words)$/);
   }
 
   /**

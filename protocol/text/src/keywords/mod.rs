@@ -84,6 +84,12 @@ impl OwnWords {
         Lists { titles, keywords: keywords.iter().map(|keyword| shown(keyword)).collect() }.try_into()
     }
 
+    /// Whether a title or keyword may have this character.
+    #[doc(hidden)]
+    pub fn allows(c: char) -> bool {
+        c.is_alphanumeric() || PUNCTUATION.contains(c) || is_mark(c)
+    }
+
     /// The job titles.
     pub fn titles(&self) -> &[String] {
         &self.titles
@@ -185,9 +191,8 @@ pub fn is_same(a: &str, b: &str) -> bool {
 
 /// Whether a text may be stated as a title, or as a keyword.
 pub(crate) fn check(text: &str, is_title: bool) -> Result<(), OwnWordsError> {
-    let is_allowed = |c: char| c.is_alphanumeric() || PUNCTUATION.contains(c) || !c.is_ascii() && is_mark(c);
     let begins_well = text.strip_prefix('.').unwrap_or(text).starts_with(char::is_alphanumeric);
-    if !begins_well || !text.chars().all(is_allowed) || shown(text) != text {
+    if !begins_well || !text.chars().all(OwnWords::allows) || shown(text) != text {
         return Err(OwnWordsError::Characters(shown(text)));
     }
     let fits = match is_title {

@@ -8,7 +8,7 @@ use std::sync::LazyLock;
 use knackmesh_occupations::{GENDERS, LANGUAGES};
 
 use super::{ENGLISH, Title, is_among, language};
-use crate::{asset, stems::normalised};
+use crate::{asset, stems::normalised, vocabulary::Vocabulary};
 
 /// English words: the masculine form, the neutral one, and further forms. Others in -woman and -man follow a rule.
 const ENGLISH_FORMS: [(&str, &str, &str); 33] = [
@@ -74,7 +74,14 @@ static FORMS: LazyLock<Vec<((&str, &str), &str)>> = LazyLock::new(|| {
 /// A job title without a gender: `Headmistress` is `Head Teacher`, and `Köchin` is `Koch (m/w/d)`.
 pub fn neutral(title: &str) -> String {
     let title = without_gender_marks(title);
-    neutral_in(&title, Title::new(&title, None).language)
+    // The name of an occupation needs no table of titles, which a phone would have to download.
+    let is_title = |name: &str| name.eq_ignore_ascii_case(&title);
+    let vocabulary = Vocabulary::standard();
+    let is_name = vocabulary
+        .occupations()
+        .iter()
+        .any(|one| is_title(&one.label) || one.alternatives.iter().any(is_title));
+    neutral_in(&title, if is_name { ENGLISH } else { Title::new(&title, None).language })
 }
 
 /// The same of a title without marks, in a known language.

@@ -3,8 +3,6 @@
 //! The form carries its own list of skills: `offer` for each line, with `from:ID`, `level:ID` and the tick `skill`. So an
 //! error returns it as it was sent, and a stale tab removes only what it listed.
 
-use std::cmp::Reverse;
-
 use knackmesh_protocol::{
     limits::{CLAIMS_MAX, LANGUAGES_MAX, OCCUPATIONS_MAX, PAGE_FIELDS_MAX},
     place::Within,
@@ -18,6 +16,7 @@ use maud::{Markup, html};
 use super::{
     form::Form,
     introduction,
+    jobs::{self, Saved},
     labels::{self, Labels, Wanted},
     own_words, parts, places,
     site::Site,
@@ -37,15 +36,18 @@ const LINES_MAX: usize = PAGE_FIELDS_MAX / 5;
 /// The distances that the form offers.
 const DISTANCES: [u32; 6] = [10, 20, 30, 50, 100, 200];
 
+/// Certificates that are searched for a licence before it is offered.
+const CERTIFICATES_READ: usize = 20;
 /// Skills that a narrow screen shows unfolded.
 const SKILLS_SHOWN: usize = 4;
 /// The fields behind the form's fold that can have a fault.
 const FOLDED: [&str; 7] =
     ["hours", "languages", "region", "available", "own-words", "introduction", "career"];
 /// The fields that are merged when another device has saved meanwhile.
-pub(super) const MERGED: [&str; 13] = [
+pub(super) const MERGED: [&str; 14] = [
     "title",
     "was-title",
+    "read-title",
     "level",
     "town",
     "travel",
@@ -69,8 +71,20 @@ pub(super) async fn filled(
     let (profile, place) = (wallet.profile(ProfileOrder::default()).await?, wallet.place().await?);
     let (mut form, empty) = (Form::new(language), ProfileDraft::default());
     let draft = draft.unwrap_or(&empty);
-    fill_skills(site, &mut form, &profile.claims, draft);
-    own_words::fill(&mut form, &wallet.own_words().await?, &draft.offers);
+    let (words, declined) = (wallet.own_words().await?, wallet.declined().await?);
+    let saved = Saved {
+        claims: &profile.claims,
+        title: words.titles().first().map(String::as_str),
+        declined: &declined,
+    };
+    let labels = Labels::new(site, language);
+    jobs::fill(&mut form, labels, &saved, draft);
+    fill_skills(&mut form, labels, &saved, draft);
+    offer_licences(site, &mut form, draft).await?;
+    if site.client().privacy().is_discreet().await? {
+        form.sent.set("discreet", "yes");
+    }
+    own_words::fill(&mut form, labels, &words, &declined, draft);
     introduction::fill(&mut form, &wallet.introduction().await?);
 
     let (terms, sent) = (&profile.terms, &mut form.sent);
@@ -98,44 +112,41 @@ pub(super) async fn filled(
     Ok(form)
 }
 
-fn fill_skills(site: &Site, form: &mut Form, held: &[SkillRow], draft: &ProfileDraft) {
-    let (labels, sent) = (Labels::new(site, form.language), &mut form.sent);
-    let main = held.iter().filter(|row| row.skill.is_occupation()).min_by_key(|row| Reverse(row.level));
-    let title = draft.title.as_ref().or(main.map(|row| &row.skill));
+fn fill_skills(form: &mut Form, labels: Labels<'_>, saved: &Saved<'_>, draft: &ProfileDraft) {
+    let (main, held, declined) = (ids(form, "was-title").pop(), saved.claims, saved.declined);
+    let (title, sent) = (main.as_ref(), &mut form.sent);
+    let claims = draft.claims_beside(held.iter().filter_map(|row| Some((row.skill.clone(), row.level?))));
+    let claimed = |id: &SkillId| claims.iter().find(|(known, _)| known == id).map(|(_, level)| *level);
     let levels = || held.iter().filter_map(SkillRow::shown_level);
     let usual = || levels().max_by_key(|level| levels().filter(|other| other == level).count());
-    let general = held.iter().find(|row| Some(&row.skill) == title).and_then(|row| row.level).or_else(usual);
-    if let Some(title) = title {
-        sent.set("title", labels.everyday(title));
-        sent.set("was-title", title.as_str());
-    }
-    if let Some((main, other)) = draft.title.as_ref().zip(draft.other_work.as_ref()) {
-        sent.set("work", main.as_str());
-        sent.set("other-work", other.as_str());
-    }
+    let chosen = held.iter().find(|row| Some(&row.skill) == title).and_then(|row| row.level).or_else(usual);
+    let general = chosen.or_else(|| claimed(title?)).or(Some(Level::UNSTATED));
+    // An apprentice's lower level is that of the occupation alone.
+    let unstated = Some(Level::UNSTATED).filter(|level| chosen.is_none() && general != Some(*level));
     draft.skills.iter().filter(|one| one.is_guess).for_each(|one| sent.push("guess", one.skill.as_str()));
     if let Some(level) = general {
         sent.set("level", level.get().to_string());
     }
     let mut saved: Vec<&SkillRow> = held.iter().filter(|row| Some(&row.skill) != title).collect();
     saved.sort_by_cached_key(|row| labels.of(&row.skill).to_lowercase());
-    let saved =
-        saved.into_iter().map(|row| (&row.skill, row.level.filter(|_| row.level != general), "", true));
+    // A new main occupation must outrank the saved ones.
+    let is_new = title.is_some_and(|id| held.iter().all(|row| row.skill != *id));
+    let saved = saved.into_iter().map(|row| match is_new && row.skill.is_occupation() {
+        true => (&row.skill, row.level.min(Some(jobs::below(general))), "", true),
+        false => (&row.skill, row.level.filter(|_| row.level != general), "", true),
+    });
     let proposed = draft.skills.iter().filter(|new| held.iter().all(|row| row.skill != new.skill));
-    let proposed = proposed.map(|new| (&new.skill, new.level, new.words.as_str(), new.is_stated));
-    let mut room = CLAIMS_MAX.saturating_sub(usize::from(title.is_some()));
-    for (at, (skill, level, words, is_stated)) in saved.chain(proposed).enumerate() {
+    let proposed = proposed.map(|new| {
+        let is_ticked = claimed(&new.skill).is_some() && !declined.has(new.skill.as_str());
+        (&new.skill, new.level.or(unstated), new.words.as_str(), is_ticked)
+    });
+    for (at, (skill, level, words, is_ticked)) in saved.chain(proposed).enumerate() {
         if at == LINES_MAX {
             sent.set("cut", "yes");
             break;
         }
         sent.push("offer", skill.as_str());
-        if is_stated && (room > 0 || held.iter().any(|row| row.skill == *skill)) {
-            room = room.saturating_sub(1);
-            sent.push("skill", skill.as_str());
-        } else {
-            sent.push("optional", skill.as_str());
-        }
+        sent.push(if is_ticked { "skill" } else { "optional" }, skill.as_str());
         if let Some(level) = level {
             sent.push(&format!("level:{skill}"), level.get().to_string());
         }
@@ -143,24 +154,47 @@ fn fill_skills(site: &Site, form: &mut Form, held: &[SkillRow], draft: &ProfileD
     }
 }
 
+/// Where the form has no licence, offers those of the occupation, unless a certificate states them.
+async fn offer_licences(site: &Site, form: &mut Form, draft: &ProfileDraft) -> Result<(), Error> {
+    let usual = draft.usual_licences();
+    if usual.is_empty() || ids(form, "offer").iter().any(licence::is_exact) {
+        return Ok(());
+    }
+    let certificates =
+        site.client().wallet().credentials_page(Vec::new(), 0, Some(CERTIFICATES_READ)).await?;
+    for id in usual {
+        if !certificates.iter().flat_map(|row| &row.skills).any(|row| row.skill == *id) {
+            form.sent.push("offer", id.as_str());
+            form.sent.push("optional", id.as_str());
+        }
+    }
+    Ok(())
+}
+
+/// Sends a field's values back as they are.
+pub(super) fn hidden(form: &Form, name: &str) -> Markup {
+    html! { @for value in form.sent.all(name) { input type="hidden" name=(name) value=(value); } }
+}
+
 /// The fields, without the form's element and its button.
 pub(super) fn fields(site: &Site, form: &Form) -> Markup {
     let (language, sent) = (form.language, &form.sent);
     let offered = ids(form, "offer");
     let optional = ids(form, "optional");
-    let (more, own): (Vec<&SkillId>, Vec<&SkillId>) = offered.iter().partition(|id| optional.contains(id));
+    let (licences, others): (Vec<&SkillId>, Vec<&SkillId>) =
+        offered.iter().partition(|id| licence::is_exact(id));
+    let (more, own): (Vec<&SkillId>, Vec<&SkillId>) =
+        others.into_iter().partition(|id| optional.contains(id));
     let labels = Labels::new(site, language);
     let is_open = FOLDED.iter().any(|name| form.is_faulty(name));
     let asks_town = !sent.get("asks-town").is_empty() && sent.get("town").is_empty();
     html! {
         (form.summary())
-        input type="hidden" name="was-title" value=(sent.get("was-title"));
         (revision::hidden(form))
         section.shown aria-labelledby="card" {
             h2 #card { (language.say("profile-card")) }
             div.flow {
-                (work(form, labels))
-                (labels::picker(form, "title", "profile-title", Wanted::Occupation))
+                (jobs::title(form, labels))
                 fieldset #level {
                     legend.label { (language.say("profile-level")) }
                     (form.at("level"))
@@ -177,6 +211,14 @@ pub(super) fn fields(site: &Site, form: &Form) -> Markup {
                 @if asks_town {
                     label.pick { input type="checkbox" name="no-town" value="yes" checked[!sent.get("no-town").is_empty()]; (language.say("start-no-town")) }
                 }
+                @if !licences.is_empty() {
+                    fieldset #licences {
+                        legend.label { (language.say("profile-licences")) }
+                        p.hint { (language.say("profile-licences-hint")) }
+                        ul.ticks { @for id in licences { (line(form, labels, id, optional.contains(id))) } }
+                    }
+                }
+                (jobs::lines(form, labels))
                 div.flow #word {
                     (form.at("word"))
                     (skills(form, labels, ("profile-skills", &own), SKILLS_SHOWN))
@@ -243,27 +285,6 @@ fn details(form: &Form) -> Markup {
     }
 }
 
-/// Where the two latest jobs are different work, the choice between them.
-fn work(form: &Form, labels: Labels<'_>) -> Markup {
-    let both = [ids(form, "was-title"), ids(form, "other-work")].concat();
-    html! {
-        @if let [_, other] = &both[..] {
-            fieldset {
-                legend.label { (form.language.say("profile-work")) }
-                input type="hidden" name="other-work" value=(other);
-                @for id in &both {
-                    label.pick { input type="radio" name="work" value=(id) checked[form.sent.get("work") == id.as_str()]; (labels.of(id)) }
-                }
-            }
-        }
-    }
-}
-
-/// The other work, if the owner chose that.
-fn switched_work(form: &Form) -> Option<SkillId> {
-    ids(form, "other-work").pop().filter(|other| form.sent.get("work") == other.as_str())
-}
-
 fn line(form: &Form, labels: Labels<'_>, skill: &SkillId, is_optional: bool) -> Markup {
     let (language, name) = (form.language, labels.of(skill));
     let (words, level) = (form.sent.get(&format!("from:{skill}")), format!("level:{skill}"));
@@ -276,7 +297,7 @@ fn line(form: &Form, labels: Labels<'_>, skill: &SkillId, is_optional: bool) -> 
                     input type="checkbox" name="skill" value=(skill) checked[form.sent.all("skill").any(|one| one == skill.as_str())];
                     b { (name) }
                 }
-                @if form.sent.all("guess").any(|one| one == skill.as_str()) {
+                @if !licence::is_exact(skill) && form.sent.all("guess").any(|one| one == skill.as_str()) {
                     input type="hidden" name="guess" value=(skill);
                     p.hint { (language.say("profile-guess")) }
                 }
@@ -295,7 +316,7 @@ fn line(form: &Form, labels: Labels<'_>, skill: &SkillId, is_optional: bool) -> 
     }
 }
 
-fn ids(form: &Form, name: &str) -> Vec<SkillId> {
+pub(super) fn ids(form: &Form, name: &str) -> Vec<SkillId> {
     form.sent.all(name).filter_map(|id| id.parse().ok()).collect()
 }
 
@@ -307,17 +328,27 @@ pub(super) fn level(text: &str) -> Option<Level> {
 pub(super) async fn save(site: &Site, form: &mut Form, needs_claim: bool) {
     let language = form.language;
     let mut keywords = Vec::new();
-    let claims = claims(site, form, needs_claim, &mut keywords);
-    let mut words = own_words::read(form, keywords);
-    // The title of the main work goes first.
-    if switched_work(form).is_some()
-        && form.sent.all("offer-own-title").take(2).eq(words.titles.iter().take(2))
-        && words.titles.len() > 1
-    {
-        words.titles.swap(0, 1);
+    let jobs = jobs::read(form, Labels::new(site, language));
+    let claims = claims(site, form, jobs.occupations, &mut keywords);
+    if claims.is_empty() && !form.has_faults() && (needs_claim || jobs.title.is_some()) {
+        let (field, message) = if jobs.title.is_some() {
+            ("filed-other", "profile-filed-needed")
+        } else {
+            ("title", "profile-empty")
+        };
+        form.fault(field, language.say(message));
     }
+    let held = match site.client().wallet().own_words().await {
+        Ok(held) => held,
+        Err(error) => return form.error("", &error),
+    };
+    let words = own_words::read(form, &held, jobs.title.as_deref(), keywords);
     let mut shown = ids(form, "offer");
     shown.extend(ids(form, "was-title"));
+    let (optional, mut decided) = (ids(form, "optional"), own_words::decided(form, &words));
+    for id in shown.iter().chain(&jobs::proposed(form)).filter(|id| !optional.contains(id)) {
+        decided.push((id.to_string(), claims.iter().all(|(kept, _)| kept != id)));
+    }
     let place = update!(Place {
         town: places::read_town(form, "town"),
         travel_km: places::read_distance(form, "travel"),
@@ -333,7 +364,7 @@ pub(super) async fn save(site: &Site, form: &mut Form, needs_claim: bool) {
     match site
         .client()
         .wallet()
-        .save_profile(ConfirmedProfile { claims, shown, terms, place, words, introduction })
+        .save_profile(ConfirmedProfile { claims, shown, decided, terms, place, words, introduction })
         .await
     {
         Err(error) if error.code == Code::PROFILE_FULL => {
@@ -353,16 +384,10 @@ pub(super) async fn save(site: &Site, form: &mut Form, needs_claim: bool) {
 fn claims(
     site: &Site,
     form: &mut Form,
-    needs_claim: bool,
+    occupations: Vec<(SkillId, Option<Level>)>,
     keywords: &mut Vec<String>,
 ) -> Vec<(SkillId, Level)> {
     let (language, labels) = (form.language, Labels::new(site, form.language));
-    // A name may stand for several occupations, so one that was not edited keeps its own.
-    let unedited = ids(form, "was-title").pop().filter(|was| {
-        [labels.of(was), labels.everyday(was)].iter().any(|name| name == form.sent.get("title"))
-    });
-    let unedited = unedited.map(|was| switched_work(form).unwrap_or(was));
-    let title = unedited.or_else(|| Some(labels.read(form, "title", Wanted::Occupation)?.id));
     let as_keyword = |name: &str| {
         let is_one = is_keyword(name, site.vocabulary());
         keywords.extend(is_one.then(|| name.to_owned()));
@@ -371,7 +396,12 @@ fn claims(
     let added =
         labels.read_all_but(form, "add", Wanted::Either, as_keyword).into_iter().map(|picked| picked.id);
     let general = level(form.sent.get("level"));
-    let mut wanted: Vec<(SkillId, Option<Level>)> = title.into_iter().map(|id| (id, general)).collect();
+    let mut wanted: Vec<(SkillId, Option<Level>)> = Vec::new();
+    for (id, level) in occupations {
+        if wanted.iter().all(|(known, _)| *known != id) {
+            wanted.push((id, level.or(general)));
+        }
+    }
     for id in ids(form, "skill").into_iter().chain(added) {
         if wanted.iter().all(|(known, _)| *known != id) {
             let own = if licence::is_exact(&id) {
@@ -384,9 +414,6 @@ fn claims(
     }
     if wanted.iter().any(|(_, level)| level.is_none()) {
         form.fault("level", language.say("profile-level-needed"));
-    }
-    if needs_claim && wanted.is_empty() && !form.has_faults() {
-        form.fault("title", language.say("profile-empty"));
     }
     wanted.into_iter().filter_map(|(id, level)| Some((id, level?))).collect()
 }

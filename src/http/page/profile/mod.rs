@@ -6,6 +6,7 @@ pub(super) mod changes;
 mod editor;
 mod exposure;
 mod introduction;
+mod jobs;
 mod levels;
 pub(super) mod memory;
 pub(super) mod notifying;

@@ -1,55 +1,122 @@
 //! The profile form's job titles and keywords in the owner's own words.
 //!
-//! They are free text that anybody can read, so none is ticked until the owner ticks it. `offer-own-title` and
-//! `offer-keyword` list those that the form shows, and `own-title` and `keyword` are the ticks.
+//! They are free text that anybody can read, so new ones are a choice between two equal buttons, `words`. `proposed` lists the
+//! keywords beside these, `offer-own-title` and `offer-keyword` the other words that the form shows. `own-title` and `keyword`
+//! are the ticks. The first title is the form's job title.
 
 use knackmesh_protocol::{
-    keywords::{Offers, OwnWords, is_same},
+    keywords::{OwnWords, is_same},
     limits::{KEYWORDS_MAX, OWN_TITLES_MAX},
 };
 use maud::{Markup, html};
 
-use super::form::Form;
-use crate::{client::wallet::profile::WordsEdit, words::Translate};
+use super::{editor, form::Form, jobs, labels::Labels};
+use crate::{
+    api::wallet::words::Declined,
+    client::wallet::{draft::ProfileDraft, profile::WordsEdit, title},
+    words::Translate,
+};
 
-/// Keywords of a CV that the form offers.
-const OFFERED: usize = 18;
+/// Keywords of a CV that are offered apart from the proposed ones.
+const OFFERED: usize = 6;
 /// The name of the ticks, and that of the field for further ones.
 const KINDS: [(&str, &str); 2] = [("own-title", "new-titles"), ("keyword", "new-keywords")];
 
-pub(super) fn fill(form: &mut Form, held: &OwnWords, offers: &Offers) {
-    let keywords = [&offers.keywords[..], &offers.further].concat();
-    let lists = [(held.titles(), &offers.titles), (held.keywords(), &keywords)];
-    for ((name, _), (held, offered)) in KINDS.into_iter().zip(lists) {
-        let new = offered.iter().filter(|new| !held.iter().any(|old| is_same(old, new))).take(OFFERED);
-        // A new CV has the latest title, and the latest comes first.
-        let all: Vec<&String> =
-            if name == "own-title" { new.chain(held).collect() } else { held.iter().chain(new).collect() };
-        all.into_iter().for_each(|text| form.sent.push(&format!("offer-{name}"), text.as_str()));
-        held.iter().for_each(|text| form.sent.push(name, text.as_str()));
+/// The form's title must be filled in.
+pub(super) fn fill(
+    form: &mut Form,
+    labels: Labels<'_>,
+    held: &OwnWords,
+    declined: &Declined,
+    draft: &ProfileDraft,
+) {
+    for (name, texts) in
+        [("own-title", held.titles().get(1..).unwrap_or_default()), ("keyword", held.keywords())]
+    {
+        for text in texts {
+            form.sent.push(&format!("offer-{name}"), text.as_str());
+            form.sent.push(name, text.as_str());
+        }
+    }
+    if is_discreet(form) {
+        return;
+    }
+    let is_new = |text: &&String| !held.keywords().iter().any(|old| is_same(old, text));
+    let mut proposed = Vec::new();
+    // Reading the title needs tables that a phone has only after a CV.
+    if !draft.offers.keywords.is_empty() {
+        let words = draft.words(labels.vocabulary);
+        let new = words.keywords().iter().filter(is_new).filter(|text| !declined.has(text));
+        proposed.extend(new.take(KEYWORDS_MAX - held.keywords().len()).cloned());
+    }
+    let others = draft.offers.keywords.iter().chain(&draft.offers.further).filter(is_new);
+    for text in others.filter(|text| !proposed.contains(text)).take(OFFERED) {
+        form.sent.push("offer-keyword", text.as_str());
+    }
+    let title = form.sent.get("read-title");
+    let is_title_new = !title.is_empty() && !held.titles().iter().any(|old| old == title);
+    if is_title_new && !jobs::is_plain(form, labels) || !proposed.is_empty() {
+        form.sent.set("asks-words", if is_title_new { "title" } else { "keywords" });
+    }
+    for text in proposed {
+        form.sent.push("proposed", text.as_str());
+        form.sent.push("keyword", text);
+    }
+}
+
+fn is_discreet(form: &Form) -> bool {
+    !form.sent.get("discreet").is_empty()
+}
+
+/// The buttons that end the first steps' form.
+pub(super) fn choice(form: &Form) -> Markup {
+    let (language, asked) = (form.language, form.sent.get("asks-words"));
+    html! {
+        @if asked.is_empty() {
+            @if is_discreet(form) { p.hint { (language.say("profile-words-discreet")) } }
+            p.actions { button.main-action { (language.say("start-save")) } }
+        } @else {
+            fieldset.flow #words {
+                legend.label { (language.say("start-words")) }
+                (editor::hidden(form, "asks-words"))
+                @if asked == "title" { p { (language.say("start-words-title")) } }
+                (ticks(form, "proposed", "keyword"))
+                p.hint #words-hint { (language.say("start-words-hint")) }
+                p.actions.equal {
+                    button name="words" value="with" aria-describedby="words-hint" { (language.say("start-words-with")) }
+                    button name="words" value="without" { (language.say("start-words-without")) }
+                }
+            }
+        }
+    }
+}
+
+fn ticks(form: &Form, offer: &str, name: &str) -> Markup {
+    html! {
+        @if !form.sent.get(offer).is_empty() {
+            div.actions role="group" aria-label=(form.language.say(&format!("profile-{name}s"))) {
+                (editor::hidden(form, offer))
+                @for text in form.sent.all(offer) {
+                    label.pick {
+                        input type="checkbox" name=(name) value=(text) checked[form.sent.all(name).any(|one| one == text)];
+                        (text)
+                    }
+                }
+            }
+        }
     }
 }
 
 pub(super) fn fields(form: &Form) -> Markup {
-    let (language, sent) = (form.language, &form.sent);
+    let language = form.language;
     html! {
         fieldset.flow #own-words {
             legend { (language.say("profile-words")) }
             p.hint { (language.with("profile-words-hint", [("titles", OWN_TITLES_MAX.into()), ("keywords", KEYWORDS_MAX.into())])) }
+            (editor::hidden(form, "discreet"))
             (form.at("own-words"))
             @for (name, field) in KINDS {
-                @let offer = format!("offer-{name}");
-                @if !sent.get(&offer).is_empty() {
-                    div.actions role="group" aria-label=(language.say(&format!("profile-{name}s"))) {
-                        @for text in sent.all(&offer) {
-                            input type="hidden" name=(offer) value=(text);
-                            label.pick {
-                                input type="checkbox" name=(name) value=(text) checked[sent.all(name).any(|one| one == text)];
-                                (text)
-                            }
-                        }
-                    }
-                }
+                (ticks(form, &format!("offer-{name}"), name))
                 (form.field(field, &format!("profile-{field}")))
             }
         }
@@ -57,13 +124,37 @@ pub(super) fn fields(form: &Form) -> Markup {
 }
 
 /// What the owner ticked and typed, with `more` keywords. Whatever the form showed and is not ticked is dropped.
-pub(super) fn read(form: &Form, more: Vec<String>) -> WordsEdit {
+pub(super) fn read(form: &Form, held: &OwnWords, title: Option<&str>, more: Vec<String>) -> WordsEdit {
     let sent = &form.sent;
-    let [titles, mut keywords] = KINDS.map(|(name, field)| {
+    let [mut titles, mut keywords] = KINDS.map(|(name, field)| {
         let typed = sent.get(field).split([',', ';', '\n']).map(str::trim).filter(|text| !text.is_empty());
         sent.all(name).chain(typed).map(str::to_owned).collect::<Vec<_>>()
     });
     keywords.extend(more);
-    let drop = sent.all("offer-own-title").chain(sent.all("offer-keyword")).map(str::to_owned).collect();
+    let mut drop: Vec<String> =
+        sent.all("offer-own-title").chain(sent.all("offer-keyword")).map(str::to_owned).collect();
+    let is_without = sent.get("words") == "without";
+    // The form of earlier releases takes only an occupation as its title.
+    if sent.all("read-title").next().is_some() {
+        let first = held.titles().first();
+        let is_private = is_without && sent.get("asks-words") == "title"
+            || first.is_none() && (is_without || is_discreet(form));
+        titles.splice(..0, title.filter(|_| !is_private).and_then(title::publishable));
+        drop.extend(first.cloned());
+    }
+    // Proposed keywords make room for what the owner typed.
+    while let Some(at) = keywords.iter().rposition(|text| sent.all("proposed").any(|one| one == text))
+        && (is_without || OwnWords::new(&titles, &keywords).is_err())
+    {
+        keywords.remove(at);
+    }
     update!(WordsEdit { titles, keywords, drop, ..WordsEdit::default() })
+}
+
+/// The words that the form showed, each with whether it is left out.
+pub(super) fn decided(form: &Form, edit: &WordsEdit) -> Vec<(String, bool)> {
+    let keywords = form.sent.all("proposed").chain(form.sent.all("offer-keyword"));
+    let keywords = keywords.map(|text| (text.to_owned(), !edit.keywords.iter().any(|kept| kept == text)));
+    let title = form.sent.all("read-title").filter(|text| !text.is_empty() && !is_discreet(form));
+    keywords.chain(title.map(|text| (text.to_owned(), edit.titles.is_empty()))).collect()
 }

@@ -4,9 +4,10 @@ use knackmesh_protocol::limits::KEPT_CV_BYTES_MAX;
 use maud::{Markup, html};
 
 use super::{
-    editor,
+    checklist, editor,
     form::Form,
-    labels::{self, Labels, Wanted},
+    labels::{self, Wanted},
+    own_words,
     parts::tag,
     places,
     sent::Sent,
@@ -32,9 +33,6 @@ pub(super) fn head(language: Language, step: u8, title: &str, what: &str) -> Mar
     let [step, all] = [step, 4].map(|number| number - u8::from(is_browser()));
     html! { div.head { span.step { (language.with("start-step", [("n", step.into()), ("all", all.into())])) } h1 { (title) } p { (what) } } }
 }
-
-/// The level that a card from a job title alone shows at first.
-const USUAL_LEVEL: &str = "3";
 
 /// The phone app's first steps have no menu.
 pub(super) fn place() -> &'static str {
@@ -158,29 +156,27 @@ pub(super) async fn read_cv(site: &Site, language: Language, sent: Sent) -> Outc
 }
 
 pub(super) async fn read_title(site: &Site, mut form: Form) -> Outcome {
-    form.required("title");
-    let picked = Labels::new(site, form.language).read(&mut form, "title", Wanted::Occupation);
+    let (title, language) = (form.required("title"), form.language.tag());
     let town = places::read_town(&mut form, "town");
-    let Some(picked) = picked.filter(|_| !form.has_faults()) else { return cv(site, &form).await };
-    let draft = site.work(move |site| ProfileDraft::of_title(picked.id, site.vocabulary())).await?;
+    if form.has_faults() {
+        return cv(site, &form).await;
+    }
+    let draft =
+        site.work(move |site| ProfileDraft::of_typed_in(Some(language), &title, site.vocabulary())).await?;
     site.profile().draft = Some(ProfileDraft { town, ..draft });
     go("/start/check")
 }
 
 pub(super) async fn check(site: &Site, language: Language) -> Outcome {
     let draft = site.profile().draft.clone();
-    let mut form = editor::filled(site, language, draft.as_ref()).await?;
-    if form.sent.get("level").is_empty()
-        && draft.is_some_and(|one| one.stated() == 0 && one.offers.is_empty())
-    {
-        form.sent.set("level", USUAL_LEVEL);
-    }
-    draw_check(site, &form)
+    draw_check(site, &editor::filled(site, language, draft.as_ref()).await?).await
 }
 
-fn draw_check(site: &Site, form: &Form) -> Outcome {
+async fn draw_check(site: &Site, form: &Form) -> Outcome {
     let (language, draft) = (form.language, site.profile().draft.clone().unwrap_or_default());
     let title = language.say("start-check-title");
+    let occupation = editor::ids(form, "was-title").pop();
+    let asked = checklist::section(site, form, occupation.as_ref(), &editor::ids(form, "offer")).await?;
     let found = match draft.stated() {
         0 => String::new(),
         count => language.with("upload-found", [("n", count.into())]) + " ",
@@ -193,7 +189,8 @@ fn draw_check(site: &Site, form: &Form) -> Outcome {
             @if !draft.unread.is_empty() { p.hint { (language.with("upload-unread", [("names", draft.unread.join("; ").into())])) } }
             @if !draft.ignored.is_empty() { p.hint { (language.with("upload-ignored", [("details", draft.ignored.join("; ").into())])) } }
             @if draft.is_cut { p.hint { (language.say("upload-cut")) } }
-            p.actions { button.main-action { (language.say("start-save")) } }
+            (asked)
+            (own_words::choice(form))
         }
     };
     Screen::with_form(title, place(), form, body)
@@ -207,8 +204,11 @@ pub(super) async fn save(site: &Site, mut form: Form) -> Outcome {
         form.fault("town", form.language.say("start-town-needed"));
     }
     editor::save(site, &mut form, needs_claim).await;
+    if !form.has_faults() {
+        checklist::save(site, &mut form).await;
+    }
     if form.has_faults() {
-        return draw_check(site, &form);
+        return draw_check(site, &form).await;
     }
     site.profile().draft = None;
     go("/others-see?step=4")

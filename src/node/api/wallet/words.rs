@@ -4,8 +4,10 @@ use knackmesh_protocol::{
     credential::cv::Review,
     id::Id,
     keywords::{OwnWords, OwnWordsError},
+    limits::PROFILE_DECLINED_MAX,
     summary::{Introduction, IntroductionError},
 };
+use serde::{Deserialize, Serialize};
 
 use crate::api::{Code, Error, Exit, method::methods};
 
@@ -18,6 +20,32 @@ impl Code {
     pub const INTRODUCTION_INVALID: Code = Code::new("introduction_invalid");
 }
 
+/// What the owner has left out of the profile, so that another CV does not bring it back. It holds digests, and quotes no CV.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Declined(Vec<u32>);
+
+impl Declined {
+    /// Whether a claim's URI, a title or a keyword was left out.
+    pub fn has(&self, text: &str) -> bool {
+        self.0.contains(&digest(text))
+    }
+
+    /// Records a choice. The oldest are forgotten.
+    pub fn note(&mut self, text: &str, is_declined: bool) {
+        let digest = digest(text);
+        self.0.retain(|known| *known != digest);
+        if is_declined {
+            self.0.insert(0, digest);
+            self.0.truncate(PROFILE_DECLINED_MAX);
+        }
+    }
+}
+
+fn digest(text: &str) -> u32 {
+    let [a, b, c, d, ..] = *blake3::hash(text.to_lowercase().as_bytes()).as_bytes();
+    u32::from_le_bytes([a, b, c, d])
+}
+
 methods! {
     /// Reads a CV's text with the tables that a running node has loaded. `None` if its vocabulary has another digest.
     ReviewCv "profile.review_cv" { text: String, year: Option<u16>, vocabulary: Id } -> Option<Review> where Computer, WithoutIndex
@@ -26,6 +54,8 @@ methods! {
     GetOwnWords "profile.words.get" {} -> OwnWords => |home, _| home.own_words();
     /// Replaces them.
     SetOwnWords "profile.words.set" { words: OwnWords } -> OwnWords => |home, p| home.set_own_words(p.words);
+    GetDeclined "profile.declined.get" {} -> Declined => |home, _| home.declined_entries();
+    SetDeclined "profile.declined.set" { declined: Declined } -> () => |home, p| home.set_declined_entries(&p.declined);
     GetIntroduction "profile.introduction.get" {} -> Introduction => |home, _| home.introduction();
     SetIntroduction "profile.introduction.set" { introduction: Introduction } -> ()
         => |home, p| home.set_introduction(&p.introduction);

@@ -9,14 +9,24 @@ use knackmesh_protocol::{
 };
 
 use crate::{
+    api::wallet::words::Declined,
     service::{OpenHome, names},
     store::StoreError,
 };
 
 const SETTING: &str = "own_words";
 const INTRODUCTION: &str = "introduction";
+const DECLINED: &str = "profile_declined";
 
 impl OpenHome {
+    pub(crate) fn declined_entries(&self) -> Result<Declined, StoreError> {
+        Ok(self.store.setting(DECLINED)?.unwrap_or_default())
+    }
+
+    pub(crate) fn set_declined_entries(&self, declined: &Declined) -> Result<(), StoreError> {
+        self.store.set(DECLINED, declined)
+    }
+
     pub(crate) fn set_introduction(&self, introduction: &Introduction) -> Result<(), StoreError> {
         self.store.set(INTRODUCTION, introduction)
     }
