@@ -3,7 +3,7 @@
 use std::{path::PathBuf, process::ExitCode};
 
 use clap::Subcommand;
-use knackmesh_protocol::{summary::CareerStage, text::shown};
+use knackmesh_protocol::{place::Town, summary::CareerStage, text::shown};
 use serde_json::json;
 
 use super::{
@@ -14,17 +14,20 @@ use super::{
     screen::{counted, instant, short, table},
 };
 use crate::{
-    api::Error,
+    api::{Error, place},
     client::{
         Client,
         hiring::{
-            self, Candidate, Filter, JobDraft, Milestone, Order, SavedJob, Selection, Stage, Step, Support,
+            self, Candidate, CandidatePage, Filter, JobDraft, Milestone, Order, SavedJob, Selection, Stage,
+            Step, Support,
         },
         jobs::Doubt,
         search::Thumb,
     },
     home::Home,
 };
+
+pub(super) const FURTHER: &str = "further people, who do not count as matches:";
 
 /// Save a job from its advert, and keep searching for matches
 ///
@@ -49,7 +52,7 @@ pub struct Save {
     town: Option<String>,
 
     /// How far from there people may live [default: 30]
-    #[arg(long, value_name = "KM")]
+    #[arg(long, value_name = "KM", value_parser = distance)]
     distance: Option<u32>,
 
     /// Match people wherever they live
@@ -132,8 +135,8 @@ pub struct Candidates {
     #[arg(long, value_name = "PROOF")]
     proof: Option<Support>,
 
-    /// Only people who live within this distance
-    #[arg(long, value_name = "KM")]
+    /// Only people who live within this distance, such as 50 or 30mi
+    #[arg(long, value_name = "KM", value_parser = distance)]
     within: Option<u32>,
 
     /// Only people at this career stage: training, entry, experienced or senior
@@ -384,10 +387,18 @@ impl Candidates {
         if self.stage == Stage::Matches && page.job.counts.new > 0 {
             client.hiring().mark_seen(number).await?;
         }
-        screen.show(&page, || print_candidates(&page.candidates));
+        screen.show(&page, || print_page(&page));
         if screen.verbose || page.total == 0 || page.candidates.len() < page.total {
             screen.say(&format!("{} of {}", page.candidates.len(), counted(page.total, "candidate")));
         }
+        if page.further.len() < page.further_total {
+            screen.say(&format!(
+                "further people, after the matches: {} of {}",
+                page.further.len(),
+                page.further_total
+            ));
+        }
+        say_uncompared(&client.hiring().draft(number).await?.advert, screen);
         if page.job.partial {
             screen.say("people may be missing: the last search did not reach all of the network");
         }
@@ -415,7 +426,7 @@ impl Rate {
             client.hiring().set_note(number, person, note).await?;
         }
         let page = client.hiring().candidates(number, &Selection::people(people)).await?;
-        screen.show(&page, || print_candidates(&page.candidates));
+        screen.show(&page, || print_page(&page));
         Ok(ExitCode::SUCCESS)
     }
 }
@@ -465,7 +476,7 @@ impl Move {
         let people = pseudonyms(&client, number, &Stage::ALL[1..], self.people).await?;
         client.hiring().move_to(number, people.clone(), self.to).await?;
         let page = client.hiring().candidates(number, &Selection::people(people)).await?;
-        screen.show(&page, || print_candidates(&page.candidates));
+        screen.show(&page, || print_page(&page));
         Ok(ExitCode::SUCCESS)
     }
 }
@@ -508,7 +519,8 @@ async fn pseudonyms(
             break;
         }
         let all = update!(Selection { most: usize::from(u16::MAX), ..Selection::of(*stage) });
-        for candidate in client.hiring().candidates(job, &all).await?.candidates {
+        let page = client.hiring().candidates(job, &all).await?;
+        for candidate in page.candidates.iter().chain(&page.further) {
             let printed = short(&candidate.view);
             people
                 .iter_mut()
@@ -530,7 +542,7 @@ fn print_jobs(jobs: &[SavedJob]) {
     for job in jobs {
         let title = if job.filled.is_some() { format!("{} (filled)", job.title) } else { job.title.clone() };
         let place = match (&job.town, job.distance_km) {
-            (Some(town), Some(km)) => format!("{town} + {km} km"),
+            (Some(town), Some(km)) => format!("{town} + {}", place::length(km, town_of(job))),
             _ => "anywhere".to_owned(),
         };
         let c = job.counts;
@@ -541,7 +553,44 @@ fn print_jobs(jobs: &[SavedJob]) {
     data!("{lines}");
 }
 
-fn print_candidates(candidates: &[Candidate]) {
+fn distance(text: &str) -> Result<u32, &'static str> {
+    knackmesh_protocol::place::distance_km(text).ok_or("a distance is a number such as 30, 30km or 20mi")
+}
+
+pub(super) fn say_uncompared(advert: &crate::client::jobs::Advert, screen: &Screen) {
+    advert.uncompared().iter().for_each(|line| screen.say(&format!("not compared: {}", shown(line))));
+}
+
+fn town_of(job: &SavedJob) -> Option<Town> {
+    place::town(job.town.as_deref()?).ok()
+}
+
+fn print_page(page: &CandidatePage) {
+    let town = town_of(&page.job);
+    print_candidates(&page.candidates, town);
+    if !page.further.is_empty() {
+        data!("{FURTHER}");
+        print_candidates(&page.further, town);
+    }
+}
+
+/// The required skills that somebody meets, or the others, in the advert's words.
+fn required_names(profile: &hiring::CandidateProfile, is_met: bool) -> Vec<String> {
+    let fits = profile.required_named(is_met);
+    fits.map(|fit| shown(fit.wording.as_ref().unwrap_or(&fit.label))).collect()
+}
+
+/// `3 of 5`, or else what they state.
+pub(super) fn stated(profile: &hiring::CandidateProfile) -> String {
+    if let Some((met, all)) = profile.fraction() {
+        return format!("{met} of {all}");
+    }
+    let mut names = required_names(profile, true);
+    names.extend(profile.lists_no_skills().then(|| "no skills listed".to_owned()));
+    names.join(", ")
+}
+
+fn print_candidates(candidates: &[Candidate], town: Option<Town>) {
     if candidates.is_empty() {
         return;
     }
@@ -549,28 +598,24 @@ fn print_candidates(candidates: &[Candidate]) {
         table(["candidate", "name", "state", "inquiry", "distance", "match", "required", "not listed"]);
     for one in candidates {
         let profile = one.profile.as_ref().filter(|profile| !profile.is_blank());
-        let required = profile.iter().flat_map(|profile| &profile.required);
-        let missing: Vec<_> =
-            required.filter(|fit| fit.met_by.is_none()).map(|fit| fit.label.as_str()).collect();
+        let missing = profile.map(|profile| required_names(profile, false)).unwrap_or_default();
         lines.add_row([
             short(&one.view),
             one.name.clone().unwrap_or_default(),
             match (one.state.stage(), one.fit) {
                 (Stage::NotAFit, _) => "not a fit".to_owned(),
                 (Stage::Matches, Some(Thumb::Up)) => "good fit".to_owned(),
+                (Stage::Matches, _) if one.is_further => "found".to_owned(),
                 _ if one.is_new => "new".to_owned(),
                 _ => one.milestone.map_or_else(|| one.state.to_string(), |reached| reached.to_string()),
             },
             one.inquiry.map(|number| number.to_string()).unwrap_or_default(),
             profile
                 .and_then(|profile| profile.distance_km)
-                .map(|km| format!("about {km} km"))
+                .map(|km| format!("about {}", place::length(km, town)))
                 .unwrap_or_default(),
             profile.and_then(|profile| profile.band).map(|band| band.to_string()).unwrap_or_default(),
-            profile
-                .filter(|profile| !profile.required.is_empty())
-                .map(|profile| format!("{} of {}", profile.met(), profile.required.len()))
-                .unwrap_or_default(),
+            profile.map(stated).unwrap_or_default(),
             missing.join(", "),
         ]);
     }

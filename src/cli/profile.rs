@@ -261,7 +261,7 @@ impl Args {
                 };
                 data!("town       {town}; others see: {area}");
             }
-            place.travel_km.iter().for_each(|km| data!("travel     {km} km"));
+            place.travel_km.iter().for_each(|km| data!("travel     {}", place::length(*km, place.town)));
             place.hours.iter().for_each(|hours| data!("hours      {hours}"));
             data!("region     {}", list(terms.region.iter().map(ToString::to_string).collect()));
             data!("languages  {}", list(terms.languages.iter().map(ToString::to_string).collect()));

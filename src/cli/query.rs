@@ -11,6 +11,7 @@ use super::{Outcome, Screen, announced::input, client, duration_ms, screen};
 use crate::{
     api::{Error, Exit, place},
     client::{
+        hiring::finding,
         hub::HubOutcome,
         readers::advert::query::JobQuery,
         search::{Query, SearchReport},
@@ -111,7 +112,7 @@ pub(super) fn km(text: &str) -> Result<u32, String> {
 
 impl Args {
     pub async fn run(self, home: &Home, screen: &Screen) -> Outcome {
-        let JobQuery { query: role, notes } = self.read_role(home)?;
+        let JobQuery { advert, query: role, notes } = self.read_role(home)?;
         let unread = notes.first().cloned();
         let town = self.near.as_deref().map(place::town).transpose()?;
         let query = update!(Query {
@@ -137,7 +138,10 @@ impl Args {
         let bar = screen.progress("asking the network");
         let found = client(home).search().search(query).await;
         bar.finish_and_clear();
-        let report = found?;
+        let mut report = found?;
+        let profiles = advert
+            .as_ref()
+            .map(|job| finding::judge(&mut report.results, job, &taxonomies::vocabulary(home)));
         let is_reached = report.coverage.answered > 0;
         let is_poor = is_reached && (report.results.is_empty() || report.has_only_weak_matches());
         // How the query was read explains a poor answer. An advert's reading fills a screen.
@@ -148,7 +152,10 @@ impl Args {
         } else if is_poor {
             screen.say("--explain shows how the advert was read");
         }
-        screen.show(&report, || screen::print_query(&report, screen));
+        screen.show(&report, || {
+            screen::print_compared(&report, profiles.as_deref().unwrap_or_default(), screen)
+        });
+        advert.iter().for_each(|job| super::hiring::say_uncompared(job, screen));
         let is_connected =
             !is_reached && client(home).admin().status().await.is_ok_and(|status| status.peers > 0);
         if let Some(why) = limit(&report, home, is_connected)? {
@@ -159,7 +166,9 @@ impl Args {
 
     /// The query for the file of `--role`, and notes on how it was read.
     fn read_role(&self, home: &Home) -> Result<JobQuery, Error> {
-        let Some(file) = &self.role else { return Ok(JobQuery { query: String::new(), notes: Vec::new() }) };
+        let Some(file) = &self.role else {
+            return Ok(JobQuery { advert: None, query: String::new(), notes: Vec::new() });
+        };
         let (input, vocabulary) = (input(file)?, taxonomies::vocabulary(home));
         Ok(match self.exact {
             true => JobQuery::exact(&input, &vocabulary)?,

@@ -272,6 +272,15 @@ pub fn print_checks(row: &ChecksRow, screen: &Screen) {
 
 /// A query's table and withheld candidates; with `--verbose`, its coverage too.
 pub fn print_query(report: &SearchReport, screen: &Screen) {
+    print_compared(report, &[], screen);
+}
+
+/// The same for a search by advert, with the profile of each result.
+pub fn print_compared(
+    report: &SearchReport,
+    profiles: &[crate::client::hiring::CandidateProfile],
+    screen: &Screen,
+) {
     if report.results.is_empty() {
         let can_ask = report.withheld.iter().any(|row| row.rank.is_some());
         data!("nobody found{}", if can_ask { " with proof yet; ask these people for it" } else { "" });
@@ -291,13 +300,23 @@ pub fn print_query(report: &SearchReport, screen: &Screen) {
         if let Some(holder) = rows.column_mut(1).filter(|_| !screen.verbose) {
             holder.set_constraint(ColumnConstraint::Hidden);
         }
-        for r in &report.results {
+        let mut further = rows.clone();
+        for (at, r) in report.results.iter().enumerate() {
+            let rows = if r.is_further { &mut further } else { &mut rows };
+            let compared = profiles.get(at).map(|profile| {
+                let parts = profile
+                    .band
+                    .map(|band| band.to_string())
+                    .into_iter()
+                    .chain([super::hiring::stated(profile)]);
+                Vec::from_iter(parts.filter(|part| !part.is_empty())).join(", ")
+            });
             let is_partly_proven = r.claims.iter().any(|claim| claim.proven);
             let extent = |all: bool, some: bool| if some && !all { "partly" } else { yes(all) };
             rows.add_row([
                 r.rank.to_string(),
                 short(&r.holder),
-                closeness(r),
+                compared.unwrap_or_else(|| closeness(r)),
                 if r.can_be_asked && !is_partly_proven {
                     "can be asked"
                 } else {
@@ -310,7 +329,12 @@ pub fn print_query(report: &SearchReport, screen: &Screen) {
                 place(r),
             ]);
         }
-        data!("{rows}");
+        if !rows.is_empty() {
+            data!("{rows}");
+        }
+        if !further.is_empty() {
+            data!("{}\n{further}", super::hiring::FURTHER);
+        }
         let weak: Vec<String> =
             report.results.iter().filter(|r| r.weak_match).map(|r| format!("#{}", r.rank)).collect();
         if !weak.is_empty() && !report.has_only_weak_matches() {
@@ -572,7 +596,8 @@ fn place(result: &Candidate) -> String {
         let town = result.near.clone().or_else(|| area.town().map(|town| town.name(false).to_string()));
         town.map_or(format!("grid cell {area}"), |town| format!("near {town}"))
     };
-    let location = result.distance.as_ref().map(ToString::to_string).or_else(|| result.area.map(near));
+    let location =
+        result.distance.as_ref().map(|distance| distance.in_local_unit()).or_else(|| result.area.map(near));
     let hours = result.hours.map(|hours| hours.as_str());
     let parts = [location.as_deref(), Some(terms.as_str()).filter(|terms| !terms.is_empty()), hours];
     parts.into_iter().flatten().collect::<Vec<_>>().join(", ")

@@ -146,6 +146,7 @@ const FORM: Form = Form {
         // Format 10 also keeps out releases that would ignore records, such as a hub's bars.
         &[
             saved_jobs::scores::TABLES,
+            saved_jobs::FURTHER,
             hub::routes::INDEXES,
             roll::TABLES,
             pickups::UPDATES,

@@ -47,6 +47,12 @@ pub(super) const TABLES: &str = "
     ) strict;
     create index job_inquiries_job on job_inquiries (job);";
 
+/// People whom the search found, and who are no matches, are kept after them. They are neither new nor announced.
+pub(super) const FURTHER: &str = "
+    alter table job_matches add column is_further integer not null default 0;
+    drop index job_matches_order;
+    create index job_matches_order on job_matches (job, is_further, rank, view, is_nearby, expires, seen);";
+
 pub struct SavedJobs<'a>(&'a Database);
 
 /// A summary that matches a job, with its score.
@@ -76,8 +82,14 @@ pub struct MatchFacts {
     pub has_verified: bool,
     pub career: Option<CareerStage>,
     pub updated: Timestamp,
+    /// The band of the score, before licences are considered.
     #[serde(default)]
     pub band: Option<knackmesh_protocol::ranking::Band>,
+    #[serde(default)]
+    pub is_further: bool,
+    /// Whether it has a required licence of the job's trade.
+    #[serde(default)]
+    pub is_licensed: bool,
 }
 
 /// What counting and sorting need of a match.
@@ -85,6 +97,7 @@ pub struct MatchFacts {
 pub struct MatchHead {
     pub view: String,
     pub is_nearby: bool,
+    pub is_further: bool,
     /// When the owner first looked at the job after it was found.
     pub seen: Option<Timestamp>,
 }
@@ -140,39 +153,53 @@ impl SavedJobs<'_> {
         now: Timestamp,
         has_webhook: bool,
     ) -> Result<bool, StoreError> {
-        let sql = "select view, rank from job_matches where job = ?1";
-        let known = self.0.rows(sql, [integer(job)], |row| row.try_into())?;
-        let (mut former, mut has_new): (BTreeMap<String, i64>, _) = (known.into_iter().collect(), false);
+        let sql = "select view, rank, is_further from job_matches where job = ?1";
+        let known = self.0.rows(sql, [integer(job)], |row| Ok((row.get(0)?, (row.get(1)?, row.get(2)?))))?;
+        let (mut former, mut has_new): (BTreeMap<String, (i64, bool)>, _) =
+            (known.into_iter().collect(), false);
         let sql =
-            "insert into job_matches (job, view, rank, is_nearby, expires, found, is_announced, value, seen)
-            values (?1, ?2, ?3, ?4, ?5, ?6, ?7, ?8, ?9)
+            "insert into job_matches (job, view, rank, is_nearby, expires, found, is_announced, value, seen, is_further)
+            values (?1, ?2, ?3, ?4, ?5, ?6, ?7, ?8, ?9, ?10)
             on conflict (job, view) do update set rank = ?3, is_nearby = ?4, expires = ?5, value = ?8";
+        let delete = |view: &str| {
+            self.0
+                .execute("delete from job_matches where job = ?1 and view = ?2", params![integer(job), view])
+        };
         for RankedMatch { view, rank, scored } in matches {
             let view = view.to_string();
-            let former_rank = former.remove(&view);
+            let (former_rank, was_further) = former.remove(&view).unzip();
             let Some(one) = scored else {
                 if former_rank != Some(*rank) {
                     self.set_rank(job, &view, *rank)?;
                 }
                 continue;
             };
-            let (is_listed, expires) = (former_rank.is_some(), one.summary.body().expires());
-            let history = self.remember_member(job, one.summary.body(), now)?;
-            has_new |= !is_listed && history.is_none();
+            let (is_further, expires) = (one.facts.is_further, one.summary.body().expires());
+            if was_further == Some(!is_further) {
+                delete(&view)?;
+            }
+            let history = if is_further { None } else { self.remember_member(job, one.summary.body(), now)? };
+            has_new |= !is_further && was_further != Some(false) && history.is_none();
             let (found, seen) = history.unwrap_or((integer(now.unix_ms()), None));
             let (expires, value) = (integer(expires.unix_ms()), wire::encode(one));
-            let is_announced = !has_webhook || history.is_some();
+            let is_announced = is_further || !has_webhook || history.is_some();
             self.0.execute(
                 sql,
-                params![integer(job), view, rank, one.is_nearby, expires, found, is_announced, value, seen],
+                params![
+                    integer(job),
+                    view,
+                    rank,
+                    one.is_nearby,
+                    expires,
+                    found,
+                    is_announced,
+                    value,
+                    seen,
+                    is_further
+                ],
             )?;
         }
-        for view in former.into_keys() {
-            self.0.execute(
-                "delete from job_matches where job = ?1 and view = ?2",
-                params![integer(job), view],
-            )?;
-        }
+        former.keys().try_for_each(|view| delete(view))?;
         Ok(has_new)
     }
 
@@ -240,13 +267,13 @@ impl SavedJobs<'_> {
         view: Option<&str>,
         now: Timestamp,
     ) -> Result<Vec<MatchHead>, StoreError> {
-        let rows = if view.is_some() { "view = ?3" } else { "?3 is null order by rank, view" };
+        let rows = if view.is_some() { "view = ?3" } else { "?3 is null order by is_further, rank, view" };
         let sql = format!(
-            "select view, is_nearby, seen from job_matches where job = ?1 and expires > ?2 and {rows}"
+            "select view, is_nearby, seen, is_further from job_matches where job = ?1 and expires > ?2 and {rows}"
         );
         self.0.rows(&sql, params![integer(job), integer(now.unix_ms()), view], |row| {
             let seen = row.get::<_, Option<i64>>(2)?.map(|at| Timestamp::from_unix_ms(natural(at)));
-            Ok(MatchHead { view: row.get(0)?, is_nearby: row.get(1)?, seen })
+            Ok(MatchHead { view: row.get(0)?, is_nearby: row.get(1)?, is_further: row.get(3)?, seen })
         })
     }
 

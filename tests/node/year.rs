@@ -8,6 +8,7 @@ mod browser;
 mod first_steps;
 mod hiring;
 mod licensing;
+mod lists;
 mod mail;
 mod names;
 mod phone;

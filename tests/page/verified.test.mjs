@@ -86,7 +86,7 @@ test("a certificate reads verified in the list, unlike a claim or the certificat
     ["Certificate from an issuer that you have not verified", "Self-declared"],
     ["Self-declared", "Self-declared"],
   ]);
-  assert.deepEqual(await desk.locator("tbody .verifiers").allInnerTexts(), [`Verified by ${SCHOOL}: carry out wound care, Wound Course`]);
+  assert.deepEqual(await desk.locator("tbody .verifiers").allInnerTexts(), [`carry out wound care, Wound Course: Verified by ${SCHOOL}`]);
   await accessible(desk);
   await shot(desk, "verified");
   assert.equal(await (await rows("?proof=verified")).count(), 1);

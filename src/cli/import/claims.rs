@@ -166,7 +166,7 @@ fn print_circumstances(claims: &Claims) {
         claims.languages.iter().map(|one| place::language_name(one, false)).collect();
     let found = [
         claims.town.map(|town| format!("town {town}")),
-        claims.travel_km.map(|km| format!("travel {km} km")),
+        claims.travel_km.map(|km| format!("travel {}", crate::api::place::length(km, claims.town))),
         claims.hours.map(|hours| format!("hours {hours}")),
         (!languages.is_empty()).then(|| format!("languages {}", languages.join(", "))),
     ];

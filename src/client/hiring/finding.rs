@@ -19,7 +19,7 @@ use crate::{
     },
     compat,
     search::{Candidate, Query, SearchReport},
-    service::hiring::fit::Criteria,
+    service::hiring::fit::{Criteria, Placement, in_force},
 };
 
 /// The most results of one search.
@@ -50,7 +50,7 @@ pub enum Filter {
 pub struct Findings {
     pub listing: Listing,
     pub has_more: bool,
-    /// If nobody was found: how many people the local index has without each filter that matters.
+    /// If nobody matches: how many people the local index has without each filter that matters.
     pub without: Vec<(Filter, usize)>,
 }
 
@@ -120,7 +120,7 @@ impl Hiring<'_> {
             }
             listing => listing?,
         };
-        let is_empty = listing.entries.is_empty();
+        let is_empty = listing.matches() == 0;
         let mut without = Vec::new();
         for filter in [Filter::Distance, Filter::Country, Filter::Languages, Filter::Level] {
             let Some(wider) = find.without(filter).filter(|_| is_empty) else { continue };
@@ -147,42 +147,73 @@ impl Hiring<'_> {
             Some(scoring) => self.client.call(&ExplainResults { scoring, entries }).await?,
             None => entries.into_iter().filter_map(explained).collect(),
         };
-        let criteria = Criteria::new(&find.advert, vocabulary);
-        let profile = |row: &Candidate| {
-            let claims: Vec<_> = row.claims.iter().map(|one| claim(one, row)).collect();
-            let [required, preferred] = criteria.fits(&holdings(row), &claims);
-            build!(CandidateProfile {
-                claims,
-                terms: row.terms.clone(),
-                area: row.area,
-                distance_km: row.area.zip(find.advert.town).map(|(area, town)| area.km_from(town)),
-                hours: row.hours,
-                confirmed: row.confirmed,
-                required,
-                preferred,
-                band: row.closeness.map(|closeness| closeness.band),
-                explanation: row.explanation.clone(),
-                score_lines: row.score_lines.clone(),
-                own_words: row.own_words.clone(),
-                introduction: row.introduction.clone(),
-                read_from_cv: Vec::new(),
-            })
-        };
-        let profiles: Vec<_> = rows.iter().map(profile).collect();
+        let profiles = compare(&rows, &find.advert, vocabulary);
         Ok(rows.into_iter().zip(profiles).collect())
     }
 }
 
+/// Marks the further people among a query's results, and gives each result the band that the job's list shows.
+pub fn judge(rows: &mut [Candidate], advert: &Advert, vocabulary: &Vocabulary) -> Vec<CandidateProfile> {
+    let profiles = compare(rows, advert, vocabulary);
+    for (row, profile) in rows.iter_mut().zip(&profiles) {
+        row.is_further = !place(row, advert, vocabulary).is_match;
+        if let Some((closeness, band)) = row.closeness.as_mut().zip(profile.band) {
+            closeness.band = band;
+        }
+    }
+    profiles
+}
+
+/// Compares the results of a search with a job.
+fn compare(rows: &[Candidate], advert: &Advert, vocabulary: &Vocabulary) -> Vec<CandidateProfile> {
+    let criteria = Criteria::new(advert, vocabulary);
+    let is_partly_compared = !advert.uncompared().is_empty();
+    let profile = |row: &Candidate| {
+        let claims: Vec<_> = row.claims.iter().map(|one| claim(one, row)).collect();
+        let [required, preferred] = criteria.fits(&holdings(row), &claims);
+        build!(CandidateProfile {
+            claims,
+            terms: row.terms.clone(),
+            area: row.area,
+            distance_km: row.area.zip(advert.town).map(|(area, town)| area.km_from(town)),
+            hours: row.hours,
+            confirmed: row.confirmed,
+            required,
+            preferred,
+            is_partly_compared,
+            band: criteria.band(
+                &in_force(holdings(row), &row.proofs),
+                &row.own_words,
+                row.closeness.map(|one| one.band)
+            ),
+            explanation: row.explanation.clone(),
+            score_lines: row.score_lines.clone(),
+            own_words: row.own_words.clone(),
+            introduction: row.introduction.clone(),
+            read_from_cv: Vec::new(),
+        })
+    };
+    rows.iter().map(profile).collect()
+}
+
+/// Where a result stands in a job's list.
+fn place(row: &Candidate, advert: &Advert, vocabulary: &Vocabulary) -> Placement {
+    Criteria::new(advert, vocabulary)
+        .place(&in_force(holdings(row), &row.proofs), row.closeness.map(|one| one.band))
+}
+
 /// From the report of a node of an earlier release, which explains every result.
 fn listing_of(mut report: SearchReport, find: &Find, vocabulary: &Vocabulary) -> Listing {
-    let (criteria, mut results) =
-        (Criteria::new(&find.advert, vocabulary), std::mem::take(&mut report.results));
+    let mut results = std::mem::take(&mut report.results);
     let ranked = results.len();
-    results.retain(|row| {
-        find.job().is_none() || criteria.judge(&holdings(row), row.closeness.map(|one| one.band)).is_some()
-    });
-    let entry =
-        |row: Candidate| Entry { view: row.view.clone(), content: EntryContent::Explained(Box::new(row)) };
+    let group =
+        |row: &Candidate| find.job().map(|job| place(row, job, vocabulary).group()).unwrap_or_default();
+    results.sort_by_cached_key(group);
+    let entry = |row: Candidate| Entry {
+        view: row.view.clone(),
+        is_further: group(&row).0,
+        content: EntryContent::Explained(Box::new(row)),
+    };
     Listing { report, entries: results.into_iter().map(entry).collect(), ranked, scoring: None }
 }
 

@@ -40,6 +40,13 @@ pub(super) fn routes() -> Router<State> {
 
 fn search_form(language: Language, asked: &Sent) -> Markup {
     let within = asked.get("within").parse().unwrap_or(DISTANCES[1].0);
+    let town =
+        Some(asked.get("town")).filter(|town| !town.is_empty()).and_then(|town| place::find(town).found());
+    let distance = |km: u32, miles: u32| match town {
+        None => language.with("site-distance", [("km", km.into()), ("miles", miles.into())]),
+        _ if crate::api::place::uses_miles(town) => language.with("site-miles", [("miles", miles.into())]),
+        _ => format!("{km} km"),
+    };
     html! {
         form.seek role="search" action=(JOBS_PATH) {
             label.ask { (language.say("site-words")) input name="q" type="search" value=(asked.get("q")); }
@@ -47,7 +54,7 @@ fn search_form(language: Language, asked: &Sent) -> Markup {
             label.ask.radius {
                 (language.say("site-within"))
                 select name="within" {
-                    @for (km, miles) in DISTANCES { option value=(km) selected[km == within] { (language.with("site-distance", [("km", km.into()), ("miles", miles.into())])) } }
+                    @for (km, miles) in DISTANCES { option value=(km) selected[km == within] { (distance(km, miles)) } }
                 }
             }
             button.main-action { (language.say("site-search")) }

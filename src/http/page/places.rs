@@ -14,15 +14,13 @@ use super::{
     site::{Answer, Outcome, Site},
     words::{Language, Translate},
 };
+use crate::api::place::{miles, round_miles, uses_miles};
 
 /// Towns in a list of suggestions or choices.
 const OFFERS: usize = 8;
 const DISTANCES: [u32; 6] = [10, 20, 30, 50, 100, Within::KM_MAX];
 /// The value of the distance field for no limit.
 const ANY: &str = "any";
-/// The countries whose road signs are in miles.
-const USING_MILES: [&str; 4] = ["GB", "LR", "MM", "US"];
-const KM_PER_MILE: f64 = 1.609_344;
 
 screens! { v:
     get "/places" Staff => suggest(&v.site, v.language, &v.sent).await,
@@ -98,7 +96,7 @@ pub(crate) fn distance_field(form: &Form, name: &str, label: &str) -> Markup {
     let (language, typed) = (form.language, Some(form.sent.get("town")).filter(|typed| !typed.is_empty()));
     let town = typed.and_then(|typed| place::find(typed).found());
     let text = |km| match town {
-        None if !language.is_german() => format!("{km} km, {}", miles(language, km, step_of(km))),
+        None if !language.is_german() => format!("{km} km, {}", in_miles(language, round_miles(km))),
         _ => length(language, km, town),
     };
     html! {
@@ -208,20 +206,10 @@ pub(crate) fn town(language: Language, town: Town) -> String {
 
 /// A radius or an area's distance, in the unit of the town's country: "30 km", "20 miles".
 pub(crate) fn length(language: Language, km: u32, near: Option<Town>) -> String {
-    if uses_miles(near) { miles(language, km, step_of(km)) } else { format!("{km} km") }
+    if uses_miles(near) { in_miles(language, round_miles(km)) } else { format!("{km} km") }
 }
 
-fn uses_miles(town: Option<Town>) -> bool {
-    town.is_some_and(|town| USING_MILES.contains(&town.region().country()))
-}
-
-/// Round kilometres become round miles. The difference is far below the width of an area.
-fn step_of(km: u32) -> u32 {
-    if km.is_multiple_of(10) { 5 } else { 1 }
-}
-
-fn miles(language: Language, km: u32, step: u32) -> String {
-    let miles = (f64::from(km) / KM_PER_MILE / f64::from(step)).round() as u32 * step;
+fn in_miles(language: Language, miles: u32) -> String {
     language.with("places-miles", [("miles", miles.into())])
 }
 
@@ -250,7 +238,7 @@ pub(crate) fn about(language: Language, km: u32, near: Option<Town>) -> String {
 
 /// "12 km away", between two towns.
 pub(crate) fn away(language: Language, km: u32, near: Option<Town>) -> String {
-    let distance = if uses_miles(near) { miles(language, km, 1) } else { length(language, km, near) };
+    let distance = if uses_miles(near) { in_miles(language, miles(km)) } else { length(language, km, near) };
     language.with("places-away", [("distance", distance.into())])
 }
 

@@ -14,6 +14,7 @@ use knackmesh_protocol::{
     summary::{CareerStage, Introduction, Terms},
     terms::WorkMode,
     time::Timestamp,
+    vocabulary::licence,
 };
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
@@ -311,6 +312,12 @@ pub struct CandidatePage {
     pub total: usize,
     /// In the order that was asked for.
     pub candidates: Vec<Candidate>,
+    /// At the stage `matches`: the other people whom the search found. They fill the pages after the last match.
+    #[serde(default)]
+    pub further: Vec<Candidate>,
+    /// How many of those there are on all pages. `total` does not include them.
+    #[serde(default)]
+    pub further_total: usize,
 }
 
 /// A person in a job's pipeline.
@@ -328,6 +335,9 @@ pub struct Candidate {
     pub state: CandidateState,
     /// Whether they were found since the last visit.
     pub is_new: bool,
+    /// Whether the search found them, but not as a match.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub is_further: bool,
     /// Whether a request can be sent to them for this job.
     pub can_be_contacted: bool,
     /// The number of the conversation.
@@ -441,11 +451,14 @@ pub struct CandidateProfile {
     pub required: Vec<RequirementFit>,
     /// The job's preferred skills.
     pub preferred: Vec<RequirementFit>,
-    /// How near their work is to the job: `close`, `partial` or `distant`. Null unless they are among the matches.
+    /// Whether the advert requires more than was compared, such as a degree.
+    #[serde(default)]
+    pub is_partly_compared: bool,
+    /// How near their work is to the job: `close`, `partial` or `distant`. Null unless the search found them.
     #[serde(default)]
     #[schemars(with = "Option<String>")]
     pub band: Option<Band>,
-    /// The terms of their score; empty unless they are among the matches.
+    /// The terms of their score; empty unless the search found them.
     #[schemars(with = "Vec<schemas::Points>")]
     pub explanation: Vec<Term>,
     /// The same terms as data.
@@ -473,13 +486,38 @@ impl CandidateProfile {
 
     /// How many of the required skills they list.
     pub fn met(&self) -> usize {
-        self.required.iter().filter(|fit| fit.met_by.is_some()).count()
+        self.required.iter().filter(|fit| fit.is_met()).count()
+    }
+
+    /// Whether the job requires skills, and they list none at all: only occupations and licences.
+    pub fn lists_no_skills(&self) -> bool {
+        self.required.iter().any(|fit| is_skill(&fit.skill) && !fit.is_met())
+            && !self.claims.iter().chain(&self.read_from_cv).any(|claim| is_skill(&claim.skill))
+    }
+
+    /// The requirements that are named as met, or as missing. Without skills, only a licence is missing.
+    #[doc(hidden)]
+    pub fn required_named(&self, is_met: bool) -> impl Iterator<Item = &RequirementFit> {
+        let names_skills = is_met || !self.lists_no_skills();
+        self.required
+            .iter()
+            .filter(move |fit| fit.is_met() == is_met && (names_skills || !is_skill(&fit.skill)))
+    }
+
+    /// How many requirements they meet, and of how many; `None` where that would mislead.
+    pub fn fraction(&self) -> Option<(usize, usize)> {
+        let misleads = self.is_partly_compared || self.is_blank() || self.lists_no_skills();
+        (!misleads && !self.required.is_empty()).then(|| (self.met(), self.required.len()))
     }
 
     /// Whether they list at least half of the required skills, and so may be selected without a closer look.
     pub fn meets_half(&self) -> bool {
         2 * self.met() >= self.required.len()
     }
+}
+
+pub(crate) fn is_skill(id: &SkillId) -> bool {
+    !id.is_occupation() && !licence::is_exact(id)
 }
 
 /// An occupation or skill of a candidate.
@@ -526,6 +564,9 @@ pub struct RequirementFit {
     pub skill: SkillId,
     /// Its name.
     pub label: String,
+    /// What the advert calls it.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub wording: Option<String>,
     /// The URIs of skills that do as well.
     #[schemars(with = "Vec<String>")]
     pub alternatives: Vec<SkillId>,
@@ -533,6 +574,15 @@ pub struct RequirementFit {
     pub met_by: Option<CandidateClaim>,
     /// If it is not listed: the most similar skill that is. It does not count as meeting the requirement.
     pub similar: Option<CandidateClaim>,
+}
+
+impl RequirementFit {
+    /// Whether a claim meets it. A licence that is suspended, revoked or expired does not.
+    pub fn is_met(&self) -> bool {
+        self.met_by
+            .as_ref()
+            .is_some_and(|claim| !claim.proof.as_ref().is_some_and(|proof| proof.voids_claim()))
+    }
 }
 
 /// A request to matches of a saved job.

@@ -14,6 +14,9 @@ use super::{Code, Error, Exit, method::methods, search::candidate::Distance};
 
 /// Towns, countries or languages that an error offers.
 const CHOICES: usize = 8;
+/// The countries whose road signs are in miles.
+const USING_MILES: [&str; 4] = ["GB", "LR", "MM", "US"];
+const KM_PER_MILE: f64 = 1.609_344;
 
 impl Code {
     /// No town, country or language has this name.
@@ -22,6 +25,30 @@ impl Code {
     pub const PLACE_AMBIGUOUS: Code = Code::new("place_ambiguous");
     /// A postcode was given where a town is needed.
     pub const PLACE_POSTCODE: Code = Code::new("place_postcode");
+}
+
+/// Whether distances are given in miles around this town.
+pub fn uses_miles(town: Option<Town>) -> bool {
+    town.is_some_and(|town| USING_MILES.contains(&town.region().country()))
+}
+
+/// To the nearest mile.
+pub fn miles(km: u32) -> u32 {
+    (f64::from(km) / KM_PER_MILE).round() as u32
+}
+
+/// Round kilometres become round miles. The difference is far below the width of an area.
+pub fn round_miles(km: u32) -> u32 {
+    if km.is_multiple_of(10) { (miles(km) + 2) / 5 * 5 } else { miles(km) }
+}
+
+/// A radius or an area's distance in English, in the unit of the town's country.
+pub fn length(km: u32, near: Option<Town>) -> String {
+    match uses_miles(near).then(|| round_miles(km)) {
+        None => format!("{km} km"),
+        Some(1) => "1 mile".to_owned(),
+        Some(miles) => format!("{miles} miles"),
+    }
 }
 
 /// The owner's town, travel distance and hours. Of these, only the town's area and the hours are published.

@@ -30,7 +30,7 @@ fn candidate(row: ResultRow) -> Candidate {
     let AreaAndHours { area, hours } = row.area_and_hours();
     let distance = fact(&row.explanation, "distance: about ").and_then(|text| {
         let (km, from) = text.split_once(" km from ")?;
-        Some(Distance { km: km.parse().ok()?, from: from.to_owned() })
+        Some(Distance { km: km.parse().ok()?, miles: None, from: from.to_owned() })
     });
     let mut score_lines = score_lines(&row.explanation);
     for line in &mut score_lines {
@@ -43,6 +43,7 @@ fn candidate(row: ResultRow) -> Candidate {
         own_words: Default::default(),
         introduction: Default::default(),
         weak_match: false,
+        is_further: false,
         closeness: None,
         area,
         distance,

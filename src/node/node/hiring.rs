@@ -4,8 +4,7 @@ use knackmesh_protocol::{
     id::Id,
     message::Item,
     peer::{Change, Index, KnownLeads, Outcome, ReplicaOutcome, Reply, SearchTrace, Specification},
-    query::Query,
-    ranking::{self, Ranker},
+    ranking,
     retrieval::Tag,
     signed::Signed,
     summary::Summary,
@@ -26,7 +25,7 @@ use crate::{
     clock::now,
     service::hiring::{
         fit::{Criteria, holdings},
-        matching::{LEADS, Recorded},
+        matching::{JobQueries, LEADS, Recorded},
     },
     shared_index::SharedIndex,
     store::StoreError,
@@ -65,7 +64,7 @@ impl Node {
     }
 
     pub(super) fn job_specification(&self, number: u64) -> Result<Specification, Error> {
-        let (anywhere, nearby) = self.job_queries(number)?;
+        let JobQueries { anywhere, nearby, .. } = self.job_queries(number)?;
         Ok(Specification::leads_only(nearby.unwrap_or(anywhere), LEADS, DEADLINE_MS))
     }
 
@@ -101,14 +100,10 @@ impl Node {
         let Some(arrivals) = self.job_news.arrivals(number, self.draft_digest(number)?) else {
             return Ok(true);
         };
-        let (vocabulary, (query, _)) = (&self.own.vocabulary, self.job_queries(number)?);
-        let draft = self.own.open_job(number)?;
-        let criteria = Criteria::new(&draft.advert, vocabulary);
-        let ranker = Ranker::new(&query, vocabulary, now());
+        let (vocabulary, queries) = (&self.own.vocabulary, self.job_queries(number)?);
         let fits = |summary: Signed<Summary>| {
-            let summary = summary.body();
-            ranking::matches(&query, summary, &ranking::stated_for_anyone(summary), vocabulary)
-                && criteria.judge(&holdings(summary), ranker.closeness(summary).map(|one| one.band)).is_some()
+            let stated = ranking::stated_for_anyone(summary.body());
+            queries.all().any(|query| ranking::matches(query, summary.body(), &stated, vocabulary))
         };
         for view in arrivals {
             let was_match = self.own.store.saved_jobs().matched(number, &view.to_string())?.is_some();
@@ -119,13 +114,17 @@ impl Node {
         Ok(false)
     }
 
-    /// A job's query without its place and, if it has one, with it.
-    fn job_queries(&self, number: u64) -> Result<(Query, Option<Query>), Error> {
+    fn job_queries(&self, number: u64) -> Result<JobQueries, Error> {
         let draft = self.own.open_job(number)?;
         let text = draft.advert.query(&self.own.vocabulary).map(|job| job.to_string()).unwrap_or_default();
         let read = |text: &str| read_query(text, &self.own.vocabulary).map(|parsed| parsed.query);
-        let nearby = draft.within().map(|within| read(&format!("{text} {}", within.term())));
-        Ok((read(&text)?, nearby.transpose()?))
+        let near = |text: &str| draft.within().map(|within| read(&format!("{text} {}", within.term())));
+        let holders = Criteria::new(&draft.advert, &self.own.vocabulary).holders_query();
+        Ok(JobQueries {
+            anywhere: read(&text)?,
+            nearby: near(&text).transpose()?,
+            holders: holders.map(|text| near(&text).unwrap_or_else(|| read(&text))).transpose()?,
+        })
     }
 
     fn update_matches(
@@ -162,9 +161,9 @@ impl Node {
         }
         let (outcome, trace) = searched.unzip();
         let SearchTrace { replicas, named, ranked, .. } = trace.unwrap_or_default();
-        let queries @ (anywhere, nearby) = &self.job_queries(number)?;
+        let queries @ JobQueries { anywhere, .. } = &self.job_queries(number)?;
         let mut leads = Vec::new();
-        for query in nearby.iter().chain([anywhere]) {
+        for query in queries.all() {
             leads.extend(self.shelf.nominate(query, LEADS, now()).summaries);
         }
         // A node that indexes only a part of the network keeps the other matches until the network stops naming them.
@@ -195,7 +194,7 @@ impl Node {
         let criteria = advert.as_ref().map(|advert| Criteria::new(advert, &self.own.vocabulary));
         let mut leads = self.shelf.nominate(&query, LEADS, now()).summaries;
         leads.retain(|lead| {
-            criteria.as_ref().is_none_or(|criteria| criteria.judge(&holdings(lead.body()), None).is_some())
+            criteria.as_ref().is_none_or(|criteria| criteria.place(&holdings(lead.body()), None).is_match)
         });
         Ok(leads.len())
     }

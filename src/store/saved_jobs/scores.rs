@@ -35,6 +35,8 @@ pub enum Verdict {
     TooFar,
     /// With its rank and, if it has proofs, a digest of the names of the documents that verify them.
     Fit(i64, Option<Tag>),
+    /// The same for somebody who is listed after the matches.
+    Further(i64, Option<Tag>),
 }
 
 /// A match in its place.

@@ -190,7 +190,7 @@ test("she collects a certificate from the school's link, and an employer verifie
     const desk = await enter(chromium, clinic);
     await eventually(async () => {
       await desk.goto(new URL("/hire/1", desk.url()).href);
-      return (await desk.locator("tbody .verifiers").allInnerTexts()).some((/** @type {string} */ text) => text.startsWith("Verified by Sample College: "));
+      return (await desk.locator("tbody .verifiers").allInnerTexts()).some((/** @type {string} */ text) => text.endsWith(": Verified by Sample College"));
     });
     await found(clinic, "intensive care nurse", 1);
     await clinic.ask("inquiry", "send", "1", "--role", "Wound nurse", "--contact", "jobs@clinic.example");

@@ -13,6 +13,8 @@ use crate::{
 
 /// The query for the people who fit a job best, and what the searcher must know of how it was read.
 pub struct JobQuery {
+    /// The job with which results are compared; `None` for an exact query.
+    pub advert: Option<Advert>,
     pub query: String,
     pub notes: Vec<String>,
 }
@@ -35,7 +37,7 @@ impl JobQuery {
             (!left.is_empty())
                 .then(|| format!("too many for one query, so not searched for: {}", left.join(", "))),
         );
-        Ok(JobQuery { query: job.to_string(), notes })
+        Ok(JobQuery { advert: Some(advert), query: job.to_string(), notes })
     }
 
     /// The query for people who meet all that a role or an advert requires, and fit its terms.
@@ -48,6 +50,6 @@ impl JobQuery {
         let query = reviewed(input, vocabulary, &anywhere)?.0.role.role(vocabulary)?.query();
         let query = query
             .map_err(|e| Refusal::new(Exit::Usage, e.to_string(), "remove some requirements from the job"))?;
-        Ok(JobQuery { query: query.to_string(), notes: Vec::new() })
+        Ok(JobQuery { advert: None, query: query.to_string(), notes: Vec::new() })
     }
 }

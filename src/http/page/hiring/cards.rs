@@ -78,21 +78,23 @@ impl Cards<'_> {
                 None => fit_name(language, labels, fit),
             }
         };
-        let names = |fits: &[RequirementFit], is_met: bool| {
-            fits.iter().filter(|fit| fit.met_by.is_some() == is_met).map(name).collect::<Vec<_>>().join(", ")
-        };
         if profile.claims.is_empty() {
             return html! { p.soft { (self.summary(profile)) } };
         }
-        let (met, missing) = (names(&profile.required, true), names(&profile.required, false));
-        let preferred = names(&profile.preferred, true);
+        let [met, missing] =
+            [true, false].map(|is_met| Vec::from_iter(profile.required_named(is_met).map(name)).join(", "));
+        let preferred =
+            Vec::from_iter(profile.preferred.iter().filter(|fit| fit.is_met()).map(name)).join(", ");
         html! {
             (self.card(label, profile).render(language))
             @let summary = self.summary(profile);
-            @if !summary.is_empty() || !preferred.is_empty() {
+            @if [&summary, &met, &missing, &preferred].iter().any(|text| !text.is_empty()) {
                 div.fit {
-                    @if !summary.is_empty() {
+                    @if profile.fraction().is_some() {
                         p { b { (summary) @if !met.is_empty() { ":" } } " " (met) }
+                    } @else {
+                        @if !summary.is_empty() { p { b { (summary) } } }
+                        @if !met.is_empty() { p { (language.say("hire-listed")) ": " (met) } }
                     }
                     @if !missing.is_empty() { p.soft { (language.say("hire-not-listed")) ": " (missing) } }
                     @if !preferred.is_empty() { p { (language.say("hire-also-preferred")) ": " (preferred) } }
@@ -113,14 +115,16 @@ impl Cards<'_> {
 
     /// "Close match · 3 of 5 required".
     pub fn summary(&self, profile: &CandidateProfile) -> String {
-        let met = (!profile.required.is_empty() && !profile.is_blank()).then(|| self.met(profile));
+        let fraction = |(met, all): (usize, usize)| {
+            self.language.with("hire-met", [("met", met.into()), ("all", all.into())])
+        };
+        let met = profile.fraction().map(fraction).or_else(|| self.no_skills(profile));
         let bare = profile.claims.is_empty().then(|| self.language.say("hire-no-profile"));
         bare.or_else(|| self.band(profile)).into_iter().chain(met).collect::<Vec<_>>().join(" · ")
     }
 
-    fn met(&self, profile: &CandidateProfile) -> String {
-        self.language
-            .with("hire-met", [("met", profile.met().into()), ("all", profile.required.len().into())])
+    pub fn no_skills(&self, profile: &CandidateProfile) -> Option<String> {
+        (!profile.claims.is_empty() && profile.lists_no_skills()).then(|| self.language.say("hire-no-skills"))
     }
 
     /// People by requirements. The ticks belong to the form of [`bar`].
@@ -167,7 +171,7 @@ impl Cards<'_> {
                                     }
                                 }
                                 @if has_preferred {
-                                    @let met = profile.preferred.iter().filter(|fit| fit.met_by.is_some());
+                                    @let met = profile.preferred.iter().filter(|fit| fit.is_met());
                                     @let names: Vec<String> = met.map(|fit| fit_name(language, labels, fit)).collect();
                                     td data-name=(language.say("hire-preferred")) {
                                         @if names.is_empty() { span.soft { (language.say("hire-not-listed")) } } @else { (names.join(", ")) }

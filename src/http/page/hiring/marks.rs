@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use knackmesh_protocol::summary::CareerStage;
+use knackmesh_protocol::{summary::CareerStage, vocabulary::licence};
 use maud::{Markup, html};
 
 use super::{
@@ -15,6 +15,9 @@ use crate::client::hiring::{
     Candidate, CandidateClaim, CandidateProfile, CandidateState, Milestone, RequirementFit, Stage,
     Verification,
 };
+
+/// Claims of one issuer that a row names. The others are in the details.
+const VERIFIED_MAX: usize = 3;
 
 /// Told by shape and not by colour: the more ink, the more proof.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -101,11 +104,18 @@ impl Proof {
     }
 }
 
-/// "Verified by NAME", with the skills: alone under a job title, it would seem to confirm the title.
+/// What is verified, licences and requirements first, and then by whom.
 pub(crate) fn verifiers(site: &Site, language: Language, profile: &CandidateProfile) -> Option<String> {
     let mut verified = BTreeMap::<Backing, Vec<String>>::new();
     let claims = || profile.claims.iter().filter(|claim| Proof::of(claim) == Proof::Verified);
-    for claim in claims().filter(|claim| !origin::is_of_any(&claim.skill, claims().map(|one| &one.skill))) {
+    let mut shown = Vec::from_iter(
+        claims().filter(|claim| !origin::is_of_any(&claim.skill, claims().map(|one| &one.skill))),
+    );
+    let asked = || profile.required.iter().chain(&profile.preferred).flat_map(|fit| &fit.met_by);
+    shown.sort_by_key(|claim| {
+        (licence::get(&claim.skill).is_none(), !asked().any(|one| one.skill == claim.skill))
+    });
+    for claim in shown {
         verified.entry(Backing::of(claim)).or_default().push(card::name(
             site,
             language,
@@ -113,9 +123,11 @@ pub(crate) fn verifiers(site: &Site, language: Language, profile: &CandidateProf
             claim.label.clone(),
         ));
     }
-    let said = verified
-        .into_iter()
-        .map(|(backing, skills)| format!("{}: {}", backing.say(language), skills.join(", ")));
+    let said = verified.into_iter().map(|(backing, mut skills)| {
+        let more = skills.split_off(skills.len().min(VERIFIED_MAX)).len();
+        skills.extend((more > 0).then(|| language.with("desk-more-verified", [("n", more.into())])));
+        format!("{}: {}", skills.join(", "), backing.say(language))
+    });
     said.reduce(|all, one| format!("{all} · {one}"))
 }
 

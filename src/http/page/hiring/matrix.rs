@@ -36,14 +36,19 @@ pub(super) struct Matrix<'m> {
 impl Matrix<'_> {
     pub fn filters(&self) -> Markup {
         let (language, sent, advert) = (self.cards.language, self.view.sent, &self.draft.advert);
-        if self.page.job.counts.of(self.view.stage()) == 0 {
+        if self.page.job.counts.of(self.view.stage()) + self.page.further_total == 0
+            && !self.view.is_filtered()
+        {
             return Markup::default();
         }
-        let all = advert.required.len();
+        let (all, is_whole) = (advert.required.len(), advert.uncompared().is_empty());
         let meets = (1..=all).rev().map(|n| {
             (
                 n.to_string(),
-                language.with(if n == all { "desk-meets-all" } else { "desk-meets" }, [("n", n.into())]),
+                language.with(
+                    if n == all && is_whole { "desk-meets-all" } else { "desk-meets" },
+                    [("n", n.into())],
+                ),
             )
         });
         let proofs = ["certificate", "verified"]
@@ -89,6 +94,14 @@ impl Matrix<'_> {
         }
     }
 
+    fn rows(&self) -> impl Iterator<Item = &Candidate> {
+        self.page.candidates.iter().chain(&self.page.further)
+    }
+
+    fn has_fractions(&self) -> bool {
+        self.rows().flat_map(|one| &one.profile).any(|profile| profile.fraction().is_some())
+    }
+
     fn can_select(&self, one: &Candidate) -> bool {
         match self.view.stage() {
             Stage::Matches => one.can_be_contacted,
@@ -123,9 +136,7 @@ impl Matrix<'_> {
             "good" => one.fit == Some(Thumb::Up),
             count => strong.iter().take(count.parse().unwrap_or(0)).any(|view| *view == one.view),
         };
-        self.page
-            .candidates
-            .iter()
+        self.rows()
             .filter(|one| self.can_select(one))
             .filter(is_selected)
             .map(|one| one.view.as_str())
@@ -136,16 +147,23 @@ impl Matrix<'_> {
         let (language, advert, selected) = (self.cards.language, &self.draft.advert, self.selected());
         let labels = Labels::new(self.cards.site, language);
         let needs = [&advert.required[..], &advert.preferred[..]].concat();
-        let columns = requirements::names(language, labels, &needs[..needs.len().min(COLUMNS_MAX)]);
+        let names = requirements::names(language, labels, &needs);
+        let mut columns = Vec::from_iter(0..needs.len());
+        columns.sort_by_key(|at| !needs[*at].is_licence());
+        columns.truncate(COLUMNS_MAX);
+        let width =
+            4 + usize::from(advert.town.is_some()) + usize::from(self.has_fractions()) + columns.len();
+        let row = |one: &Candidate| self.row(one, &columns, selected.contains(&one.view.as_str()));
         html! {
             table.matrix role="table" aria-label=(language.say("desk-table")) {
                 thead role="rowgroup" { tr role="row" {
                     th.tick role="columnheader" scope="col" { span.quiet { (language.say("hire-select")) } }
                     th.who role="columnheader" scope="col" { (language.with("found", [("people", self.page.total.into())])) }
                     @if advert.town.is_some() { th.far role="columnheader" scope="col" { (language.say("desk-distance")) } }
-                    @if !advert.required.is_empty() { th.has role="columnheader" scope="col" { (language.say("desk-has")) } }
-                    @for (at, name) in columns.iter().enumerate() {
-                        @let name = if at < advert.required.len() { name.clone() } else { language.with("desk-preferred", [("name", name.as_str().into())]) };
+                    @if self.has_fractions() { th.has role="columnheader" scope="col" { (language.say("desk-has")) } }
+                    @for at in columns.iter().copied() {
+                        @let name = advert.wording(&needs[at]).unwrap_or(&names[at]);
+                        @let name = if at < advert.required.len() { name.to_owned() } else { language.with("desk-preferred", [("name", name.into())]) };
                         th.need.extra[at >= advert.required.len()] role="columnheader" scope="col" title=(name) { span { (name) } }
                     }
                     @if self.view.is_of_matches() {
@@ -155,14 +173,22 @@ impl Matrix<'_> {
                         th.at role="columnheader" scope="col" { (language.say("desk-stage")) }
                     }
                 } }
-                tbody role="rowgroup" {
-                    @for one in &self.page.candidates { (self.row(one, columns.len(), selected.contains(&one.view.as_str()))) }
+                @if !self.page.candidates.is_empty() {
+                    tbody role="rowgroup" { @for one in &self.page.candidates { (row(one)) } }
+                }
+                @if !self.page.further.is_empty() {
+                    tbody.further role="rowgroup" {
+                        tr.group role="row" { td role="cell" colspan=(width) {
+                            h3 { (language.say("hire-further")) } " " (language.say("hire-further-why"))
+                        } }
+                        @for one in &self.page.further { (row(one)) }
+                    }
                 }
             }
         }
     }
 
-    fn row(&self, one: &Candidate, columns: usize, is_selected: bool) -> Markup {
+    fn row(&self, one: &Candidate, columns: &[usize], is_selected: bool) -> Markup {
         let (language, advert) = (self.cards.language, &self.draft.advert);
         let profile = one.profile.as_ref().filter(|profile| !profile.is_blank());
         let label = marks::label(language, self.names, one);
@@ -187,6 +213,7 @@ impl Matrix<'_> {
         };
         let fits: Vec<_> =
             profile.iter().flat_map(|profile| profile.required.iter().chain(&profile.preferred)).collect();
+        let verdict = profile.map(|profile| [self.cards.band(profile), self.cards.no_skills(profile)]);
         let has_focus = |name: &str| {
             self.focus.strip_suffix(one.view.as_str()).and_then(|rest| rest.strip_suffix(':')) == Some(name)
         };
@@ -208,7 +235,7 @@ impl Matrix<'_> {
                                     em { (language.say(&format!("milestone-before-{reached}"))) } " "
                                 }
                                 @if one.unread { em { (language.say("desk-unread")) } " " }
-                                (profile.and_then(|profile| self.cards.band(profile)).into_iter().chain(second.into_iter().flatten()).collect::<Vec<_>>().join(" · "))
+                                (verdict.into_iter().flatten().chain(second).flatten().collect::<Vec<_>>().join(" · "))
                             }
                             @for warning in marks::warnings(self.cards.site, language, one) { " " small.caveat { (warning) } }
                             @if let Some(verifiers) = profile.and_then(|profile| marks::verifiers(self.cards.site, language, profile)) { " " small.verifiers { (verifiers) } }
@@ -218,10 +245,10 @@ impl Matrix<'_> {
                 @if advert.town.is_some() {
                     td.far role="cell" { @if let Some(km) = profile.and_then(|profile| profile.distance_km) { "~" (places::length(language, km, advert.town)) } }
                 }
-                @if !advert.required.is_empty() {
-                    td.has role="cell" { @if let Some(profile) = profile { b.all[profile.met() == profile.required.len()] { (profile.met()) "/" (profile.required.len()) } } }
+                @if self.has_fractions() {
+                    td.has role="cell" { @if let Some((met, all)) = profile.and_then(|profile| profile.fraction()) { b.all[met == all] { (met) "/" (all) } } }
                 }
-                @for at in 0..columns { td.need role="cell" { @if let Some(fit) = fits.get(at) { (Proof::of_fit(language, fit)) } } }
+                @for at in columns { td.need role="cell" { @if let Some(fit) = fits.get(*at) { (Proof::of_fit(language, fit)) } } }
                 @if self.view.is_of_matches() {
                     @for (class, name, thumb, symbol) in [("yes", "good", Thumb::Up, "up"), ("no", "bad", Thumb::Down, "down")] {
                         @let text = language.say(&format!("desk-{name}"));
@@ -245,10 +272,9 @@ impl Matrix<'_> {
         let (language, advert, is_matches) =
             (self.cards.language, &self.draft.advert, self.view.stage() == Stage::Matches);
         let hidden = (advert.required.len() + advert.preferred.len()).saturating_sub(COLUMNS_MAX);
-        let (strong, can_select) =
-            (self.strong().len(), self.page.candidates.iter().any(|one| self.can_select(one)));
+        let (strong, can_select) = (self.strong().len(), self.rows().any(|one| self.can_select(one)));
         let decides = self.view.is_of_applicants() && self.cards.site.allows(super::Access::Recruiter);
-        let has = |fit| self.page.candidates.iter().any(|one| one.fit == Some(fit));
+        let has = |fit| self.rows().any(|one| one.fit == Some(fit));
         html! {
             div.below {
                 (key(language, hidden))

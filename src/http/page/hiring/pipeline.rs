@@ -58,12 +58,14 @@ pub(super) async fn show(site: &Site, number: u64, mut form: Form) -> Outcome {
     site.client().hub().start_fetching().await;
     let mut page = hiring.candidates(number, &selection).await?;
     let recruits = site.allows(Access::Recruiter);
-    for one in page.candidates.iter_mut().filter(|_| !recruits) {
+    for one in page.candidates.iter_mut().chain(&mut page.further).filter(|_| !recruits) {
         (one.can_be_contacted, one.can_be_shortlisted) = (false, false);
         one.other_jobs.retain(|other| site.sees(Some(other.job)));
     }
     crate::page::navigation::assume_recruiter(site).await?;
-    let CandidatePage { job, total, candidates, .. } = &page;
+    let CandidatePage { job, total, .. } = &page;
+    let (candidates, rows) =
+        (Vec::from_iter(page.candidates.iter().chain(&page.further)), total + page.further_total);
     if stage == Stage::Matches && job.counts.new > 0 && !form.has_faults() && recruits {
         if selection.since.is_none()
             && ["page", "select", "open", "focus"].iter().all(|name| sent.get(name).is_empty())
@@ -72,15 +74,17 @@ pub(super) async fn show(site: &Site, number: u64, mut form: Form) -> Outcome {
         }
         hiring.mark_seen(number).await?;
     }
-    if candidates.is_empty() && *total > 0 && !form.has_faults() {
-        return Ok(Answer::Go(view.address(&["page"], &[("page", &total.div_ceil(ROWS).to_string())])));
+    if candidates.is_empty() && rows > 0 && !form.has_faults() {
+        return Ok(Answer::Go(view.address(&["page"], &[("page", &rows.div_ceil(ROWS).to_string())])));
     }
     let (draft, posting) = (hiring.draft(number).await?, hiring.posting(job).await?);
     let (names, is_connected) = (Names::read(site).await?, site.status().await?.peers > 0);
-    let opened =
-        candidates.iter().find(|one| one.view == sent.get(if form.has_faults() { "noted" } else { "open" }));
+    let opened = candidates
+        .iter()
+        .copied()
+        .find(|one| one.view == sent.get(if form.has_faults() { "noted" } else { "open" }));
     let (shown, focus) =
-        (opened.or(candidates.first()), if form.has_faults() { "" } else { sent.get("focus") });
+        (opened.or(candidates.first().copied()), if form.has_faults() { "" } else { sent.get("focus") });
     let cards = Cards { site, language, town: draft.advert.town };
     let matrix = Matrix {
         cards,
@@ -151,6 +155,11 @@ pub(super) async fn show(site: &Site, number: u64, mut form: Form) -> Outcome {
             section aria-labelledby="stage" {
                 h2.quiet #stage { (stage_name(language, stage)) }
                 (matrix.filters())
+                @if *total == 0 && view.is_filtered() {
+                    div.empty { p { (language.say("desk-filtered")) } a href=(view.address(&FILTERS, &[])) { (language.say("desk-unfilter")) } }
+                } @else if *total == 0 {
+                    div.empty { (nobody(site, language, job, stage, is_connected)) }
+                }
                 form #people method="post" action={ "/hire/" (number) "/act" } {
                     // Enter on a tick would press the first button.
                     button hidden disabled {}
@@ -158,16 +167,11 @@ pub(super) async fn show(site: &Site, number: u64, mut form: Form) -> Outcome {
                     @if let Some(one) = opened { input type="hidden" name="opened" value=(one.view); }
                     @for one in candidates { input type="hidden" name="row" value=(one.view); }
                     (undo(language, sent, &names))
-                    @if *total > 0 {
+                    @if rows > 0 {
                         (matrix.table())
-                        (cards::pager(language, &format!("{}&", view.address(&["tab", "page"], &[("tab", stage.as_str())])), (selection.skip, ROWS), *total))
+                        (cards::pager(language, &format!("{}&", view.address(&["tab", "page"], &[("tab", stage.as_str())])), (selection.skip, ROWS), rows))
                         (matrix.bar())
                     }
-                }
-                @if *total == 0 && view.is_filtered() && job.counts.of(stage) > 0 {
-                    div.empty { p { (language.say("desk-filtered")) } a href=(view.address(&FILTERS, &[])) { (language.say("desk-unfilter")) } }
-                } @else if *total == 0 {
-                    div.empty { (nobody(site, language, job, stage, is_connected)) }
                 }
             }
             @if let Some(details) = details { (details.render()) }

@@ -25,7 +25,8 @@ pub(super) fn names(language: Language, labels: Labels<'_>, needs: &[Need]) -> V
 }
 
 pub(super) fn fit_name(language: Language, labels: Labels<'_>, fit: &RequirementFit) -> String {
-    joined(language, labels, std::iter::once(&fit.skill).chain(&fit.alternatives))
+    let named = || joined(language, labels, std::iter::once(&fit.skill).chain(&fit.alternatives));
+    fit.wording.clone().unwrap_or_else(named)
 }
 
 /// Reads a field with a requirement a line. One that was there before keeps its level.

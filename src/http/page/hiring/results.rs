@@ -49,6 +49,7 @@ pub(super) async fn show(site: &Site, language: Language, number: u64, sent: &Se
     };
     let Findings { listing, has_more, .. } = &*findings;
     let (report, skip, total) = (&listing.report, cards::skipped(sent), listing.entries.len());
+    let matches = listing.matches();
     let entries = listing.entries.iter().skip(skip).take(cards::PAGE).cloned().collect();
     let rows =
         site.client().hiring().explain_found(&search.find, listing, entries, site.vocabulary()).await?;
@@ -58,7 +59,8 @@ pub(super) async fn show(site: &Site, language: Language, number: u64, sent: &Se
     let unproven: Vec<&str> = unproven.map(|row| row.view.as_str()).collect();
     let selectable: Vec<&str> =
         rows.iter().map(|(row, _)| row.view.as_str()).chain(unproven.iter().copied()).collect();
-    let strong = rows.iter().filter(|(_, profile)| profile.meets_half());
+    let (matching, further) = rows.split_at(matches.saturating_sub(skip).min(rows.len()));
+    let strong = matching.iter().filter(|(_, profile)| profile.meets_half());
     let strong: Vec<&str> = strong.map(|(row, _)| row.view.as_str()).collect();
     let selected = cards::selected(sent, &selectable, &strong);
     if total == 0 {
@@ -80,7 +82,7 @@ pub(super) async fn show(site: &Site, language: Language, number: u64, sent: &Se
     let body = html! {
         section #results aria-labelledby="found" {
             div.row-head {
-                h2 #found { (language.with("found", [("people", total.into())])) }
+                h2 #found { (language.with("found", [("people", matches.into())])) }
                 @if advert.occupation.is_some() || !advert.required.is_empty() {
                     form method="post" action={ "/find/" (number) "/save" } { button { (language.say("find-save")) } }
                 }
@@ -92,11 +94,16 @@ pub(super) async fn show(site: &Site, language: Language, number: u64, sent: &Se
                 p.note { (language.with("find-as-text", [("words", search.find.words.join(", ").into())])) }
             }
             @if report.partial { p.note { (language.say("found-partial")) " " a href="#complete" { (language.say("complete")) } } }
-            @if skip == 0 && total > 0 && rows.iter().all(|(row, _)| row.weak_match) { p.note { (language.say("found-weak")) } }
+            @if skip == 0 && matches > 0 && matching.iter().all(|(row, _)| row.weak_match) { p.note { (language.say("found-weak")) } }
             @if *has_more { p.note { (language.with("find-has-more", [("most", TOP.into())])) } }
-            @if total == 0 { div.empty { (nobody(site, language, &search, &findings)) } } @else {
-                ol.list {
-                    @for (row, profile) in &rows {
+            @if matches == 0 { div.empty { (nobody(site, language, &search, &findings)) } }
+            @for (is_further, rows) in [(false, matching), (true, further)].into_iter().filter(|(_, rows)| !rows.is_empty()) {
+                @if is_further {
+                    h2 { (language.say("hire-further")) }
+                    p.soft { (language.say("hire-further-why")) }
+                }
+                ol.list.further[is_further] {
+                    @for (row, profile) in rows {
                         li.panel.match { (result(shown, row, profile, &names, selected.contains(&row.view.as_str()))) }
                     }
                 }

@@ -273,7 +273,7 @@ pub(super) async fn answered(
             }
             @if let Some(profile) = profile.filter(|profile| !profile.required.is_empty() && !profile.is_blank()) {
                 ul.chips aria-label=(language.say("hire-required")) {
-                    @for fit in &profile.required { li { (Proof::of_fit(language, fit)) (labels.of(&fit.skill)) } }
+                    @for fit in &profile.required { li { (Proof::of_fit(language, fit)) (fit.wording.clone().unwrap_or_else(|| labels.of(&fit.skill))) } }
                 }
             }
             (checked_names(language, &tracking.details.checked_names, names, &issuers))

@@ -19,7 +19,7 @@ use crate::api::{
     ClockRow, CoverageRow, FetchedRow, QueryReport, ResultRow, WithheldRow,
     hub::search::{HubAnswers, HubSearch},
     method::methods,
-    rfc3339, schemas,
+    place, rfc3339, schemas,
 };
 
 /// How like the job an occupation, a title, or the skills of somebody without an occupation must be, in per cent.
@@ -104,6 +104,9 @@ pub struct Candidate {
     /// Whether the query names an occupation, and neither theirs nor their title, skills or proof is like it.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub weak_match: bool,
+    /// In a search by advert: whether they do not count as a match.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub is_further: bool,
     /// The credentials that this home has seen for their claims.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub proofs: Vec<super::proof::ClaimProof>,
@@ -115,6 +118,9 @@ pub struct Candidate {
 pub struct Distance {
     /// In kilometres, rounded.
     pub km: u32,
+    /// In miles, if the town's country uses them.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub miles: Option<u32>,
     /// The town's name.
     pub from: String,
 }
@@ -169,6 +175,7 @@ impl SearchReport {
                 introduction: summary.content().introduction(),
                 weak_match: names_occupation && !score_lines.iter().any(shows_fit),
                 closeness: ranker.as_ref().and_then(|ranker| ranker.closeness(summary)),
+                is_further: false,
                 proofs: Vec::new(),
                 row,
                 area,
@@ -255,7 +262,14 @@ impl From<SearchReport> for QueryReport {
 
 impl Distance {
     pub(crate) fn between(area: Area, town: Town) -> Distance {
-        Distance { km: area.km_from(town), from: town.name(false).to_string() }
+        let km = area.km_from(town);
+        let miles = place::uses_miles(Some(town)).then(|| place::round_miles(km));
+        Distance { km, miles, from: town.name(false).to_string() }
+    }
+
+    /// As it is displayed, but in miles where these are used.
+    pub fn in_local_unit(&self) -> String {
+        self.miles.map_or_else(|| self.to_string(), |miles| format!("about {miles} miles from {}", self.from))
     }
 }
 

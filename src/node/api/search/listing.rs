@@ -16,7 +16,7 @@ use crate::api::{
 pub struct Listing {
     /// Without results.
     pub report: SearchReport,
-    /// The matches, best first.
+    /// The matches, best first, and then the further people.
     pub entries: Vec<Entry>,
     /// How many results the search had, matches or not.
     pub ranked: usize,
@@ -28,7 +28,16 @@ pub struct Listing {
 pub struct Entry {
     /// The pseudonym.
     pub view: String,
+    #[serde(default)]
+    pub is_further: bool,
     pub content: EntryContent,
+}
+
+impl Listing {
+    /// How many entries are matches.
+    pub fn matches(&self) -> usize {
+        self.entries.partition_point(|entry| !entry.is_further)
+    }
 }
 
 #[derive(Clone, Debug, Serialize, Deserialize)]
@@ -39,7 +48,7 @@ pub enum EntryContent {
 }
 
 methods! {
-    /// Runs a query, which becomes the last query. With an advert, it lists only those who match it.
+    /// Runs a query, which becomes the last query. With an advert, those who match it come first.
     ListResults "search.list" { order: QueryOrder, hubs: Option<HubAnswers>, advert: Option<Advert> } -> Listing where Computer
         => |node, p, sender| node.list_results(p, sender);
     /// Explains entries of a listing, without their score statements.

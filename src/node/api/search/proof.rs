@@ -68,6 +68,11 @@ pub enum Verification {
 }
 
 impl ClaimProof {
+    /// A licence ends with its certificate. A skill remains the holder's own word.
+    pub(crate) fn voids_claim(&self) -> bool {
+        self.state == Verification::Invalid && knackmesh_protocol::vocabulary::licence::is_exact(&self.skill)
+    }
+
     /// The issuer's name, or else the end of its DID.
     pub fn issuer_label(&self) -> String {
         let did = self.issuer.as_str();

@@ -15,7 +15,7 @@ use knackmesh_protocol::{
 };
 
 use super::{
-    fit::{Criteria, holdings},
+    fit::{Criteria, holdings, in_force},
     pipeline::{Entry, Pipeline},
 };
 use crate::{
@@ -42,6 +42,7 @@ struct Comparison<'a> {
     job: u64,
     advert: &'a Advert,
     criteria: Criteria<'a>,
+    is_partly_compared: bool,
     has_withdrawn: &'a dyn Fn(&PublicKey) -> bool,
 }
 
@@ -103,7 +104,7 @@ impl<'a> Comparison<'a> {
                     usize::MAX - facts.filter(|_| *order != Order::New).map_or(0, |facts| facts.met),
                 )
             };
-            keyed.push(((key, Reverse(one.inquiry)), entry));
+            keyed.push(((entry.follows_matches(), key, Reverse(one.inquiry)), entry));
         }
         keyed.sort_by_key(|(key, _)| *key);
         Ok(keyed.into_iter().map(|(_, entry)| entry).collect())
@@ -242,6 +243,7 @@ impl<'a> Comparison<'a> {
         let (explanation, score_lines, band) =
             kept.map(|kept| (kept.terms, kept.lines, kept.facts.band)).unwrap_or_default();
         let content = summary.content();
+        let held = in_force(holdings(&summary), claims.iter().flat_map(|claim| &claim.proof));
         Ok(Some(CandidateProfile {
             claims,
             terms: content.terms().clone(),
@@ -251,7 +253,8 @@ impl<'a> Comparison<'a> {
             confirmed: confirmation::of(&summary),
             required,
             preferred,
-            band,
+            is_partly_compared: self.is_partly_compared,
+            band: self.criteria.band(&held, &content.own_words(), band),
             explanation,
             score_lines,
             own_words: content.own_words(),
@@ -293,8 +296,14 @@ impl OpenHome {
         let counts = if only.is_some() { self.stage_counts(number)? } else { self.count(number, &pipeline)? };
         let advert = &record.draft.advert;
         let criteria = Criteria::new(advert, &self.vocabulary);
-        let comparison =
-            Comparison { home: self, job: number, advert, criteria, has_withdrawn: &has_withdrawn };
+        let comparison = Comparison {
+            home: self,
+            job: number,
+            advert,
+            criteria,
+            is_partly_compared: !advert.uncompared().is_empty(),
+            has_withdrawn: &has_withdrawn,
+        };
         let entries = match selection.people.as_slice() {
             [] => comparison.select(&pipeline, &selection)?,
             people => people.iter().map(|view| pipeline.entry(view)).collect::<Result<_, _>>()?,
@@ -308,7 +317,17 @@ impl OpenHome {
             let name_differs = named.map_or(Ok(false), |inquiry| self.name_differs(inquiry))?;
             candidates.push(Candidate { name_differs, profile, other_jobs, ..entry.candidate.clone() });
         }
-        Ok(CandidatePage { job: self.job_row(number, &record, counts), total: entries.len(), candidates })
+        let further_total =
+            entries.iter().filter(|entry| selection.people.is_empty() && entry.follows_matches()).count();
+        let total = entries.len() - further_total;
+        let further = candidates.split_off(total.saturating_sub(selection.skip).min(candidates.len()));
+        Ok(CandidatePage {
+            job: self.job_row(number, &record, counts),
+            total,
+            candidates,
+            further,
+            further_total,
+        })
     }
 
     pub(crate) fn unread_cvs(&self, job: u64, stage: Stage) -> Result<Vec<u64>, Error> {

@@ -1,28 +1,48 @@
 //! Whether a person is a match for a job, and which of its requirements they meet.
 //!
-//! A job query returns anybody with one typical skill, such as a cook who works shifts. The cut-off here is explained in
+//! A job query returns anybody with one typical skill, such as a cook who works shifts. She is listed after the matches: see
 //! `docs/dev/decisions/hiring.md`.
+
+use std::collections::BTreeSet;
 
 use knackmesh_protocol::{
     growth::{Coverage, Holding, Need, RequirementCount},
+    keywords::OwnWords,
+    limits::QUERY_EXPANSION_MAX,
     linking::Embedding,
     ranking::Band,
     skill::SkillId,
+    stems::stems,
     summary::Summary,
     vocabulary::{Vocabulary, licence},
 };
 
 use crate::api::{
-    hiring::{CandidateClaim, RequirementFit},
+    hiring::{CandidateClaim, RequirementFit, is_skill},
     jobs::Advert,
+    search::proof::ClaimProof,
 };
 
 /// The cosine, in thousandths, from which an occupation is the same kind of work.
 const SIMILAR_OCCUPATION: i32 = 700;
+/// The cosine from which an occupation is in the job's field.
+const SAME_FIELD: i32 = 500;
 /// The cosine from which a skill is typical of an occupation.
 const TYPICAL_SKILL: i32 = 250;
 /// The cosine from which a skill is shown beside a requirement that it does not meet.
 const SIMILAR_SKILL: i32 = 750;
+
+/// Where somebody stands in a job's list.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Placement {
+    /// Everybody else is listed under "Further people".
+    pub is_match: bool,
+    /// Whether they hold a required licence of the job's trade, which puts them first.
+    pub is_licensed: bool,
+    /// The band that is shown.
+    pub band: Option<Band>,
+}
 
 /// Judges people for one job.
 pub struct Criteria<'a> {
@@ -37,16 +57,69 @@ impl<'a> Criteria<'a> {
         Criteria { advert, vocabulary, work: advert.occupation_need().zip(work) }
     }
 
-    /// How many required skills a match meets; `None` for somebody who is no match. A `band` above distant makes one too.
-    pub fn judge(&self, holdings: &[Holding], band: Option<Band>) -> Option<usize> {
+    /// Places somebody by their claims and the band of their score.
+    pub fn place(&self, holdings: &[Holding], band: Option<Band>) -> Placement {
         let coverage = Coverage::new(holdings, self.vocabulary);
-        let RequirementCount { met, required, .. } = coverage.count(&self.advert.required);
-        if band > Some(Band::Distant) && self.work.is_some() {
-            return Some(met);
+        let held = Vec::from_iter(self.licences().filter(|need| coverage.meeting(need).is_some()));
+        let is_in_field = |id: &SkillId| self.likeness(id) >= Some(SAME_FIELD);
+        let is_licensed =
+            held.iter().flat_map(|need| trades(need)).any(|id| self.work.is_none() || is_in_field(id));
+        // A licence that names no trade may be one that anybody has.
+        let is_qualified = held.iter().any(|need| trades(need).next().is_some())
+            || (!held.is_empty() && main_occupations(holdings).any(is_in_field));
+        let least = if is_qualified { Band::Partial } else { Band::Distant };
+        let most = if held.len() < self.licences().count() { Band::Partial } else { Band::Close };
+        Placement {
+            is_match: is_qualified || self.does_the_work(&coverage, holdings, band),
+            is_licensed,
+            band: band.map(|band| band.clamp(least, most)),
         }
-        let meets_any = met + coverage.count(&self.advert.preferred).met > 0;
+    }
+
+    /// The band that is shown. It also takes account of the person's own title, which makes nobody a match.
+    pub fn band(&self, holdings: &[Holding], words: &OwnWords, band: Option<Band>) -> Option<Band> {
+        let is_close = band == Some(Band::Partial) && self.has_the_title(holdings, words);
+        self.place(holdings, if is_close { Some(Band::Close) } else { band }).band
+    }
+
+    /// An accountant has the title of a staff accountant, unless the skills that she lists are others.
+    fn has_the_title(&self, holdings: &[Holding], words: &OwnWords) -> bool {
+        let Some(occupation) =
+            main_occupations(holdings).find(|id| Some(*id) == self.advert.occupation.as_ref())
+        else {
+            return false;
+        };
+        let own = stems(words.titles().first().map_or(self.vocabulary.label(occupation), String::as_str));
+        let asked = stems(&self.advert.title);
+        let lists_skills = holdings.iter().any(|held| is_skill(&held.skill));
+        own.iter().all(|word| asked.contains(word))
+            && (!lists_skills || 2 * self.met(holdings) >= self.advert.required.len())
+    }
+
+    fn licences(&self) -> impl Iterator<Item = &'a Need> + use<'a> {
+        self.advert.required.iter().filter(|need| need.is_licence())
+    }
+
+    /// A query for the holders of the required licences that alone make a match.
+    pub fn holders_query(&self) -> Option<String> {
+        let needs = self.licences().filter(|need| trades(need).next().is_some());
+        let ids = BTreeSet::from_iter(needs.flat_map(Need::any_of).flat_map(licence::accepted_for));
+        let ids = Vec::from_iter(ids.iter().take(QUERY_EXPANSION_MAX).map(SkillId::as_str));
+        (!ids.is_empty()).then(|| format!("<{}>", ids.join("|")))
+    }
+
+    fn does_the_work(&self, coverage: &Coverage<'_>, holdings: &[Holding], band: Option<Band>) -> bool {
+        if band > Some(Band::Distant) && self.work.is_some() {
+            return true;
+        }
+        let telling = |needs: &[Need]| {
+            let needs = needs.iter().filter(|need| self.work.is_none() || !is_general_licence(need));
+            coverage.count(&Vec::from_iter(needs.cloned()))
+        };
+        let RequirementCount { met, required, .. } = telling(&self.advert.required);
+        let meets_any = met + telling(&self.advert.preferred).met > 0;
         let Some((occupation, work)) = &self.work else {
-            return (meets_any && 2 * met >= required).then_some(met);
+            return meets_any && 2 * met >= required;
         };
         let cosine = |held: &&Holding| work.cosine(&Embedding::of_concept(&held.skill, self.vocabulary));
         let (occupations, skills): (Vec<_>, Vec<_>) =
@@ -57,10 +130,10 @@ impl<'a> Criteria<'a> {
             let is_borne_out = meets_any || (required + self.advert.preferred.len() == 0 && typical >= 2);
             is_borne_out && 2 * typical >= skills.len()
         } else {
-            occupations.iter().any(|held| self.is_the_work(&held.skill))
+            occupations.iter().any(|held| self.likeness(&held.skill) >= Some(SIMILAR_OCCUPATION))
         };
         let has_the_skills = met >= 2 && 3 * met >= 2 * required;
-        (does_the_work || has_the_skills || coverage.meeting(occupation).is_some()).then_some(met)
+        does_the_work || has_the_skills || coverage.meeting(occupation).is_some()
     }
 
     /// How many required skills somebody meets, match or not.
@@ -68,12 +141,9 @@ impl<'a> Criteria<'a> {
         Coverage::new(holdings, self.vocabulary).count(&self.advert.required).met
     }
 
-    /// Whether a claim is the job's occupation or a similar one, which alone makes a match.
-    pub fn is_the_work(&self, claim: &SkillId) -> bool {
-        let work = self.work.as_ref().filter(|_| claim.is_occupation());
-        work.is_some_and(|(_, work)| {
-            work.cosine(&Embedding::of_concept(claim, self.vocabulary)) >= SIMILAR_OCCUPATION
-        })
+    /// The cosine of an occupation and the job's.
+    fn likeness(&self, occupation: &SkillId) -> Option<i32> {
+        Some(self.work.as_ref()?.1.cosine(&Embedding::of_concept(occupation, self.vocabulary)))
     }
 
     /// The claims that meet something which the job asks for; all of them if it asks for no skill.
@@ -101,6 +171,7 @@ impl<'a> Criteria<'a> {
             RequirementFit {
                 skill: need.skill().clone(),
                 label: self.vocabulary.need_name(need.skill()),
+                wording: self.advert.wording(need).map(str::to_owned),
                 alternatives: need.any_of()[1..].to_vec(),
                 met_by: credit
                     .and_then(|credit| claims.iter().find(|claim| claim.skill == credit.held.skill))
@@ -110,6 +181,40 @@ impl<'a> Criteria<'a> {
         };
         [&self.advert.required, &self.advert.preferred].map(|needs| needs.iter().map(fit).collect())
     }
+}
+
+impl Placement {
+    /// The part of the list, lowest first. Within a part the score decides.
+    pub fn group(&self) -> (bool, bool) {
+        (!self.is_match, !self.is_licensed)
+    }
+}
+
+/// The occupations for which a licence qualifies.
+fn trades(need: &Need) -> impl Iterator<Item = &SkillId> {
+    need.any_of().iter().filter_map(licence::get).flat_map(|licence| &licence.occupations)
+}
+
+/// Such as a car licence or first aid, which say nothing of somebody's work.
+fn is_general_licence(need: &Need) -> bool {
+    need.any_of().iter().all(|id| licence::get(id).is_some_and(|licence| licence.occupations.is_empty()))
+}
+
+fn main_occupations(holdings: &[Holding]) -> impl Iterator<Item = &SkillId> {
+    let occupations = holdings.iter().filter(|held| held.skill.is_occupation());
+    let level = occupations.clone().map(|held| held.level).max();
+    occupations.filter(move |held| Some(held.level) == level).map(|held| &held.skill)
+}
+
+/// The claims without the licences that are suspended, revoked or expired.
+pub fn in_force<'p>(
+    mut holdings: Vec<Holding>,
+    proofs: impl IntoIterator<Item = &'p ClaimProof>,
+) -> Vec<Holding> {
+    for proof in proofs.into_iter().filter(|proof| proof.voids_claim()) {
+        holdings.retain(|held| held.skill != proof.skill);
+    }
+    holdings
 }
 
 /// A summary's claims as they are stated.
@@ -142,7 +247,8 @@ mod tests {
             let ids = occupation.map(title).into_iter().chain(skills.iter().map(|name| skill(name)));
             let held: Vec<_> =
                 ids.map(|skill| Holding { skill, level: Level::MAX, tier: Tier::Claimed }).collect();
-            Criteria::new(&advert, &vocabulary).judge(&held, None)
+            let criteria = Criteria::new(&advert, &vocabulary);
+            criteria.place(&held, None).is_match.then(|| criteria.met(&held))
         };
         assert_eq!(judge(Some("specialist nurse"), &[]), Some(0));
         assert_eq!(judge(None, &["carry out wound care", "nursing science"]), Some(1));

@@ -20,7 +20,7 @@ use knackmesh_protocol::{
 };
 
 use super::{
-    fit::{Criteria, holdings},
+    fit::{Criteria, holdings, in_force},
     order::{MatchOrder, rating},
 };
 use crate::{
@@ -36,6 +36,21 @@ use crate::{
 
 /// Some leads are no matches, so more are asked for than a job keeps.
 pub(crate) const LEADS: usize = 2 * SAVED_JOB_MATCHES_MAX;
+
+/// What an index is asked for a job.
+pub(crate) struct JobQueries {
+    /// The job without its place, by which everybody is scored.
+    pub anywhere: Query,
+    pub nearby: Option<Query>,
+    /// The holders of a required licence, whose score may be too low for the other two.
+    pub holders: Option<Query>,
+}
+
+impl JobQueries {
+    pub fn all(&self) -> impl Iterator<Item = &Query> {
+        self.nearby.iter().chain(&self.holders).chain([&self.anywhere])
+    }
+}
 
 /// Somebody whom a search found.
 pub(super) enum Lead {
@@ -111,14 +126,15 @@ impl OpenHome {
         let mut scorer = Scorer::new(self, &record.draft, query);
         let mut verdicts = scorer.judge(number, leads, &pipeline.applications)?;
         verdicts.sort_unstable_by_key(|(view, _, verdict)| match verdict {
-            Verdict::Fit(rank, _) => Ok((*rank, *view)),
+            Verdict::Fit(rank, _) => Ok((false, *rank, *view)),
+            Verdict::Further(rank, _) => Ok((true, *rank, *view)),
             _ => Err(()),
         });
-        let mut fitting = verdicts.iter().filter_map(|(view, tag, verdict)| match verdict {
-            Verdict::Fit(rank, needs) => Some((*view, *tag, *rank, *needs)),
+        let listed = verdicts.iter().filter_map(|(view, tag, verdict)| match verdict {
+            Verdict::Fit(rank, needs) | Verdict::Further(rank, needs) => Some((*view, *tag, *rank, *needs)),
             _ => None,
         });
-        let best: Vec<_> = fitting.by_ref().take(SAVED_JOB_MATCHES_MAX).collect();
+        let best: Vec<_> = listed.take(SAVED_JOB_MATCHES_MAX).collect();
         let is_missing =
             |view: &&PublicKey| !scorer.matches.contains_key(view) && !stored.contains(&view.to_string());
         let promoted = best.iter().map(|(view, ..)| view).filter(is_missing).filter_map(read).collect();
@@ -132,7 +148,8 @@ impl OpenHome {
         }
         tracing::debug!(job = number, scored = scorer.scored, "a job was searched");
         drop(scorer);
-        (record.searched, record.has_more) = (Some(at), fitting.next().is_some());
+        record.searched = Some(at);
+        record.has_more = matches!(verdicts.get(SAVED_JOB_MATCHES_MAX), Some((.., Verdict::Fit(..))));
         record.farther_away = verdicts.iter().filter(|(.., verdict)| *verdict == Verdict::TooFar).count();
         record.is_partial = is_partial.unwrap_or(record.is_partial);
         self.put_record(number, &record)?;
@@ -189,12 +206,13 @@ impl<'a> Scorer<'a> {
         for (view, one) in &self.matches {
             let needs = Proofs::of(one.summary.body()).needs(&verifier);
             let needs = (!needs.is_empty()).then(|| Tag::of(&Id::of(format!("{needs:?}").as_bytes())));
-            verdicts.push((*view, Tag::of(&one.summary.id()), Verdict::Fit(order.rank(one), needs)));
+            let verdict = if one.facts.is_further { Verdict::Further } else { Verdict::Fit };
+            verdicts.push((*view, Tag::of(&one.summary.id()), verdict(order.rank(one), needs)));
         }
         Ok(verdicts)
     }
 
-    /// Keeps the matches, and returns the verdicts on the others.
+    /// Keeps those who are listed, and returns the verdicts on the others.
     fn score_all(
         &mut self,
         mut summaries: BTreeMap<PublicKey, Signed<Summary>>,
@@ -220,7 +238,6 @@ impl<'a> Scorer<'a> {
         let ranker = self.ranker.get_or_init(|| Ranker::new(self.query, &self.home.vocabulary, now()));
         let (held, within) = (holdings(summary.body()), self.draft.within());
         let band = ranker.closeness(summary.body()).map(|closeness| closeness.band);
-        let met = self.criteria.judge(&held, band).ok_or(Verdict::Unfit)?;
         let (area, region) = (summary.body().content().area(), &summary.body().content().terms().region);
         let is_reached = within.is_none_or(|within| match (area, region) {
             (Some(area), _) => within.reaches(area),
@@ -228,10 +245,22 @@ impl<'a> Scorer<'a> {
             (None, None) => true,
         });
         if !is_reached {
-            return Err(Verdict::TooFar);
+            return Err(if self.criteria.place(&held, band).is_match {
+                Verdict::TooFar
+            } else {
+                Verdict::Unfit
+            });
         }
         let km = area.zip(self.draft.advert.town).map(|(area, town)| area.km_from(town));
         let (standing, proofs) = reader.judge(summary.body());
+        let held = in_force(held, &proofs);
+        let placement = self.criteria.place(&held, band);
+        // Somebody from an earlier search, before the job or the profile changed.
+        if !placement.is_match
+            && !ranking::matches(self.query, summary.body(), &standing, &self.home.vocabulary)
+        {
+            return Err(Verdict::Unfit);
+        }
         let lines = ranker.lines(summary.body(), &standing);
         let ranking::Score { points, terms } = lines.as_slice().into();
         let is_nearby = within.is_none() || area.is_some();
@@ -240,7 +269,9 @@ impl<'a> Scorer<'a> {
             |skill: &SkillId, state| proofs.iter().any(|proof| proof.skill == *skill && proof.state == state);
         let mut backed = standing.iter().filter(|one| relevant.contains(&one.skill));
         let facts = MatchFacts {
-            met,
+            met: self.criteria.met(&held),
+            is_further: !placement.is_match,
+            is_licensed: placement.is_licensed,
             km,
             band,
             has_certificate: backed.clone().any(|one| one.named || one.award.is_some()),

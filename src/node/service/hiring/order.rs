@@ -42,7 +42,12 @@ impl<'a> MatchOrder<'a> {
             });
             points += self.resemblance(one).adjustment(&liked, &disliked);
         }
-        pack(one.is_nearby, rating == Some(true), points, one.facts.met, one.facts.km)
+        pack(
+            [one.is_nearby, rating == Some(true), one.facts.is_licensed],
+            points,
+            one.facts.met,
+            one.facts.km,
+        )
     }
 
     fn rating(&self, one: &Match) -> Option<bool> {
@@ -58,11 +63,12 @@ impl<'a> MatchOrder<'a> {
 }
 
 /// The criteria in one integer, the most significant first.
-fn pack(is_nearby: bool, is_good_fit: bool, points: i64, met: usize, km: Option<u32>) -> i64 {
-    let fields: [(i64, u32); 5] = [
+fn pack([is_nearby, is_good_fit, is_licensed]: [bool; 3], points: i64, met: usize, km: Option<u32>) -> i64 {
+    let fields: [(i64, u32); 6] = [
         (i64::from(!is_nearby), 1),
         (i64::from(!is_good_fit), 1),
-        ((1_i64 << 37).saturating_sub(points), 38),
+        (i64::from(!is_licensed), 1),
+        ((1_i64 << 36).saturating_sub(points), 37),
         (255 - i64::try_from(met).unwrap_or(255), 8),
         (km.map_or(i64::MAX, i64::from), 15),
     ];
@@ -89,14 +95,15 @@ mod tests {
     #[test]
     fn each_criterion_outweighs_all_later_ones() {
         let best_first = [
-            pack(true, true, i64::MIN, 0, None),
-            pack(true, false, 1, 0, None),
-            pack(true, false, 0, 1, None),
-            pack(true, false, 0, 0, Some(0)),
-            pack(true, false, 0, 0, Some(20_000)),
-            pack(true, false, 0, 0, None),
-            pack(true, false, -1, usize::MAX, Some(0)),
-            pack(false, true, i64::MAX, usize::MAX, Some(0)),
+            pack([true, true, false], i64::MIN, 0, None),
+            pack([true, false, true], i64::MIN, 0, None),
+            pack([true, false, false], 1, 0, None),
+            pack([true, false, false], 0, 1, None),
+            pack([true, false, false], 0, 0, Some(0)),
+            pack([true, false, false], 0, 0, Some(20_000)),
+            pack([true, false, false], 0, 0, None),
+            pack([true, false, false], -1, usize::MAX, Some(0)),
+            pack([false, true, true], i64::MAX, usize::MAX, Some(0)),
         ];
         assert!(best_first.is_sorted_by(|a, b| a < b));
     }

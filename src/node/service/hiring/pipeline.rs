@@ -98,6 +98,7 @@ impl Entry {
             name_differs: false,
             state: CandidateState::Matched,
             is_new: false,
+            is_further: false,
             can_be_contacted: false,
             inquiry: None,
             unread: false,
@@ -114,6 +115,11 @@ impl Entry {
 
     pub fn is_at(&self, stage: Stage) -> bool {
         self.candidate.state.stage() == stage
+    }
+
+    /// Whether it is listed under "Further people".
+    pub fn follows_matches(&self) -> bool {
+        self.candidate.is_further && self.is_at(Stage::Matches)
     }
 
     /// The conversation that is added last stands for the application.
@@ -164,7 +170,8 @@ impl OpenHome {
             if candidate.state != CandidateState::Erased {
                 *matched = Some((head.is_nearby, rank));
                 let is_unseen = head.seen.is_none_or(|seen| since.is_some_and(|since| seen >= since));
-                candidate.is_new = is_unseen && candidate.inquiry.is_none();
+                candidate.is_further = head.is_further;
+                candidate.is_new = is_unseen && !head.is_further && candidate.inquiry.is_none();
                 candidate.can_be_contacted =
                     matches!(candidate.state, CandidateState::Matched | CandidateState::Undeliverable);
             }
@@ -200,7 +207,7 @@ impl OpenHome {
         let count =
             |is_meant: &dyn Fn(&Entry) -> bool| entries.values().filter(|entry| is_meant(entry)).count();
         let [matches, contacted, interested, shortlist, closed, not_a_fit] =
-            Stage::ALL.map(|stage| count(&|entry| entry.is_at(stage)));
+            Stage::ALL.map(|stage| count(&|entry| entry.is_at(stage) && !entry.follows_matches()));
         let (new, unread) = (count(&|entry| entry.candidate.is_new), count(&|entry| entry.candidate.unread));
         let unread_applicants = count(&|entry| entry.candidate.unread && entry.is_at(Stage::Interested));
         let (mut milestones, kept) =

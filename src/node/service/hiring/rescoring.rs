@@ -2,12 +2,10 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use knackmesh_protocol::{
-    id::Id, key::PublicKey, query::Query, retrieval::Tag, signed::Signed, summary::Summary,
-};
+use knackmesh_protocol::{id::Id, key::PublicKey, retrieval::Tag, signed::Signed, summary::Summary};
 
 use super::{
-    matching::{LEADS, Lead, Recorded, newest},
+    matching::{JobQueries, LEADS, Lead, Recorded, newest},
     order::rating,
 };
 use crate::{
@@ -41,14 +39,14 @@ impl OpenHome {
     pub(crate) fn match_at_hub(
         &self,
         number: u64,
-        (anywhere, nearby): &(Query, Option<Query>),
+        queries: &JobQueries,
         index: &SharedIndex,
         elsewhere: Vec<Signed<Summary>>,
         is_partial: Option<bool>,
     ) -> Result<Recorded, Error> {
         let (jobs, elsewhere) = (self.store.saved_jobs(), newest(elsewhere));
         let mut views: BTreeSet<PublicKey> = elsewhere.keys().copied().collect();
-        views.extend(nearby.iter().chain([anywhere]).flat_map(|query| index.reader.best(query, LEADS)));
+        views.extend(queries.all().flat_map(|query| index.reader.best(query, LEADS)));
         views.extend(
             jobs.match_heads(number, now())?.iter().filter_map(|head| head.view.parse::<PublicKey>().ok()),
         );
@@ -59,7 +57,9 @@ impl OpenHome {
         if let Some(last) = &last {
             known = jobs.verdicts(number)?;
             if last.statuses != self.statuses(number, &last.samples)? {
-                known.retain(|_, verdict| !matches!(verdict, Verdict::Fit(_, Some(_))));
+                known.retain(|_, verdict| {
+                    !matches!(verdict, Verdict::Fit(_, Some(_)) | Verdict::Further(_, Some(_)))
+                });
             }
             for inquiry in &presented ^ &last.presented {
                 presenters.extend(self.store.inquiries.get(inquiry)?.map(|thread| thread.other()));
@@ -79,7 +79,7 @@ impl OpenHome {
             leads.extend(lead.map(|lead| (view, lead)));
         }
         let is_partial = if index.version.is_some() { Some(false) } else { is_partial };
-        let recorded = self.record_leads(number, anywhere, leads, &read, is_partial)?;
+        let recorded = self.record_leads(number, &queries.anywhere, leads, &read, is_partial)?;
 
         let samples = Vec::from_iter(recorded.samples.values().copied());
         let (basis, scored) = match last {

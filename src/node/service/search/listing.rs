@@ -21,7 +21,10 @@ use crate::{
             report::presentation,
         },
     },
-    service::{OpenHome, hiring::fit::Criteria},
+    service::{
+        OpenHome,
+        hiring::fit::{Criteria, in_force},
+    },
 };
 
 /// A result with all that it takes to explain it later.
@@ -72,7 +75,7 @@ impl OpenHome {
         candidates
     }
 
-    /// Makes a search with deferred explanations the last query, and lists its matches. `report` has no results.
+    /// Makes a search with deferred explanations the last query, and lists its results. `report` has no results.
     pub(crate) fn list_matches(
         &mut self,
         mut report: SearchReport,
@@ -86,7 +89,7 @@ impl OpenHome {
         };
         let count = ranked.len();
         report.withheld.iter_mut().filter_map(|row| row.rank.as_mut()).for_each(|rank| *rank += count);
-        let is_match = self.matches_among(&ranked, &scoring, advert);
+        let groups = self.groups(&ranked, &scoring, advert);
         let all: Vec<Unexplained> = (1..).zip(ranked).map(Unexplained::new).collect();
         let has_presented = |one: &Unexplained| matches!(one.result.proof, Proof::Presented(_));
         report.results =
@@ -103,36 +106,37 @@ impl OpenHome {
         self.remember_rows(&mut report, all.iter().zip(&encoded).map(row).collect(), outcome, Some(&scoring));
 
         let mut explained = std::mem::take(&mut report.results).into_iter().peekable();
-        let entry = |((one, bytes), is_match): ((&Unexplained, &Vec<u8>), bool)| {
+        let entry = |((one, bytes), group @ (is_further, _)): ((&Unexplained, &Vec<u8>), (bool, bool))| {
             let content = match explained.next_if(|candidate| candidate.rank == one.rank) {
                 Some(candidate) => EntryContent::Explained(Box::new(without_statement(candidate))),
-                None if has_presented(one) || !is_match => return None,
+                None if has_presented(one) => return None,
                 None => EntryContent::Unexplained(Encoded::of_cbor(bytes)),
             };
-            is_match.then(|| Entry { view: one.result.summary.body().view().to_string(), content })
+            Some((group, Entry { view: one.result.summary.body().view().to_string(), is_further, content }))
         };
-        let entries = all.iter().zip(&encoded).zip(is_match).filter_map(entry).collect();
+        let mut entries: Vec<_> = all.iter().zip(&encoded).zip(groups).filter_map(entry).collect();
+        entries.sort_by_key(|(group, _)| *group);
+        let entries = entries.into_iter().map(|(_, entry)| entry).collect();
         Listing { report, entries, ranked: count, scoring: Some(Encoded::of(&scoring)) }
     }
 
-    fn matches_among(&self, ranked: &[Ranked], scoring: &Scoring, advert: Option<&Advert>) -> Vec<bool> {
-        let Some(advert) = advert else { return vec![true; ranked.len()] };
+    /// The `Placement::group` of each result.
+    fn groups(&self, ranked: &[Ranked], scoring: &Scoring, advert: Option<&Advert>) -> Vec<(bool, bool)> {
+        let Some(advert) = advert else { return vec![(false, false); ranked.len()] };
         let criteria = Criteria::new(advert, &self.vocabulary);
         let ranker = Ranker::new(&scoring.query, &self.vocabulary, scoring.time);
-        let is_match = |one: &Ranked| {
-            if one.standing.iter().any(|claim| criteria.is_the_work(&claim.skill)) {
-                return true;
-            }
+        let group = |one: &Ranked| {
             let summary = one.summary.body();
             let holding = |standing: &Standing| {
                 let tier =
                     summary.content().claim(&standing.skill).map_or(Tier::Claimed, |claim| claim.tier());
                 Holding { skill: standing.skill.clone(), level: standing.level, tier }
             };
-            let holdings: Vec<Holding> = one.standing.iter().map(holding).collect();
-            criteria.judge(&holdings, ranker.closeness(summary).map(|closeness| closeness.band)).is_some()
+            let proofs = self.claim_proofs(&one.standing, &one.published);
+            let holdings = in_force(one.standing.iter().map(holding).collect(), &proofs);
+            criteria.place(&holdings, ranker.closeness(summary).map(|closeness| closeness.band)).group()
         };
-        ranked.iter().map(is_match).collect()
+        ranked.iter().map(group).collect()
     }
 
     pub(crate) fn explain_entries(
@@ -140,6 +144,7 @@ impl OpenHome {
         ExplainResults { scoring, entries }: ExplainResults,
     ) -> Result<Vec<Candidate>, Error> {
         let (mut candidates, mut unexplained) = (Vec::new(), Vec::new());
+        let views = Vec::from_iter(entries.iter().map(|entry| entry.view.clone()));
         for entry in entries {
             match entry.content {
                 EntryContent::Explained(candidate) => candidates.push(*candidate),
@@ -147,7 +152,7 @@ impl OpenHome {
             }
         }
         candidates.extend(self.explain(&scoring.decode()?, unexplained).into_iter().map(without_statement));
-        candidates.sort_by_key(|candidate| candidate.rank);
+        candidates.sort_by_cached_key(|candidate| views.iter().position(|view| *view == candidate.view));
         Ok(candidates)
     }
 }

@@ -89,6 +89,9 @@ hire-read-reply = Neue Antwort lesen
 hire-no-profile = Bewerbung ohne Profil
 hire-profile-gone = Dieses Profil wurde zurückgezogen oder ist abgelaufen.
 hire-met = { $met } von { $all } Anforderungen
+hire-no-skills = Keine Kenntnisse angegeben
+hire-further = Weitere Personen
+hire-further-why = Sie haben etwas mit der Stelle gemeinsam, zählen aber nicht als Treffer.
 hire-confirmed = { $days ->
     [0] Profil heute erneuert
     [one] Profil vor 1 Tag erneuert
@@ -350,6 +353,7 @@ desk-unread = Ungelesen
 desk-select-good = Passende auswählen
 desk-key = Legende
 desk-keys = ↑ ↓ wechseln die Person
+desk-more-verified = { $n } weitere
 desk-more-needs = { $n ->
     [one] 1 weitere Fähigkeit in den Details
    *[other] { $n } weitere Fähigkeiten in den Details
@@ -371,7 +375,7 @@ desk-skills = Kenntnisse und Berechtigungen
 desk-other-skills = Außerdem im Profil
 desk-notes-who = die Person kann Auskunft verlangen
 desk-why = Warum dieser Rang?
-desk-why-how = Ihre passenden Personen stehen vorn, dann zählen diese Punkte. Wer ihnen ähnelt, rückt vor; wer den ausgeblendeten ähnelt, zurück.
+desk-why-how = Ihre passenden Personen stehen vorn, dann alle mit einer geforderten Zulassung, dann zählen diese Punkte. Wer ihnen ähnelt, rückt vor; wer den ausgeblendeten ähnelt, zurück.
 hire-reopen = Stelle wieder öffnen
 hire-copy = Stelle kopieren
 desk-by-reached = Phase

@@ -89,6 +89,9 @@ hire-read-reply = Read new reply
 hire-no-profile = Applied without a profile
 hire-profile-gone = This profile was withdrawn or has expired.
 hire-met = { $met } of { $all } required
+hire-no-skills = No skills listed
+hire-further = Further people
+hire-further-why = They have something in common with the job, but do not count as matches.
 hire-confirmed = { $days ->
     [0] Profile renewed today
     [one] Profile renewed 1 day ago
@@ -350,6 +353,7 @@ desk-unread = Unread
 desk-select-good = Select good fits
 desk-key = Key to the marks
 desk-keys = ↑ ↓ move between people
+desk-more-verified = { $n } more
 desk-more-needs = { $n ->
     [one] 1 more skill in the details
    *[other] { $n } more skills in the details
@@ -371,7 +375,7 @@ desk-skills = Skills and licences
 desk-other-skills = Also in the profile
 desk-notes-who = they can ask to see these
 desk-why = Why this rank?
-desk-why-how = Your good fits come first, then these points count. People who resemble your good fits move up, and those like your dismissals move down.
+desk-why-how = Your good fits come first, then holders of a required licence, then these points count. People who resemble your good fits move up, and those like your dismissals move down.
 hire-reopen = Reopen job
 hire-copy = Copy job
 desk-by-reached = Stage

@@ -15,6 +15,7 @@ site-check-what = Mit Nummer oder Link
 site-words = Beruf oder Kenntnis
 site-town = Ort
 site-within = Umkreis
+site-miles = { $miles } Meilen
 site-distance = { $km } km, { $miles } Meilen
 site-search = Suchen
 site-count = { $n ->

@@ -15,6 +15,7 @@ site-check-what = By its number or link
 site-words = Job title or skill
 site-town = Town
 site-within = Within
+site-miles = { $miles } miles
 site-distance = { $km } km, { $miles } miles
 site-search = Search
 site-count = { $n ->
