@@ -65,7 +65,7 @@ fn print(report: &FeedbackReport) {
         rows.add_row([
             result.rank.to_string(),
             short(&result.holder),
-            super::screen::closeness(result),
+            result.closeness.map(|one| one.band.to_string()).unwrap_or_default(),
             feedback,
             skills(result),
         ]);

@@ -11,7 +11,6 @@ use super::{Outcome, Screen, announced::input, client, duration_ms, screen};
 use crate::{
     api::{Error, Exit, place},
     client::{
-        hiring::finding,
         hub::HubOutcome,
         readers::advert::query::JobQuery,
         search::{Query, SearchReport},
@@ -139,9 +138,15 @@ impl Args {
         let found = client(home).search().search(query).await;
         bar.finish_and_clear();
         let mut report = found?;
-        let profiles = advert
-            .as_ref()
-            .map(|job| finding::judge(&mut report.results, job, &taxonomies::vocabulary(home)));
+        let profiles = match &advert {
+            Some(job) => {
+                client(home)
+                    .hiring()
+                    .compare_found(&mut report.results, job, &taxonomies::vocabulary(home))
+                    .await
+            }
+            None => Vec::new(),
+        };
         let is_reached = report.coverage.answered > 0;
         let is_poor = is_reached && (report.results.is_empty() || report.has_only_weak_matches());
         // How the query was read explains a poor answer. An advert's reading fills a screen.
@@ -152,9 +157,7 @@ impl Args {
         } else if is_poor {
             screen.say("--explain shows how the advert was read");
         }
-        screen.show(&report, || {
-            screen::print_compared(&report, profiles.as_deref().unwrap_or_default(), screen)
-        });
+        screen.show(&report, || screen::print_compared(&report, &profiles, screen));
         advert.iter().for_each(|job| super::hiring::say_uncompared(job, screen));
         let is_connected =
             !is_reached && client(home).admin().status().await.is_ok_and(|status| status.peers > 0);

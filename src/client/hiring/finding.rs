@@ -1,7 +1,8 @@
 //! A single search by job title, skills or advert, judged like a saved job.
 
 use knackmesh_protocol::{
-    growth::{Holding, Need},
+    growth::Need,
+    limits::SAVED_JOB_MATCHES_MAX,
     place::Within,
     skill::{Level, Tier},
     terms::{Language, Region},
@@ -11,18 +12,18 @@ use knackmesh_protocol::{
 use super::{CandidateClaim, CandidateProfile, Hiring, Support};
 use crate::{
     api::{
-        ClaimRow, Error, ResultRow,
+        ClaimRow, Error,
         hiring::methods::CountLeads,
         hub::search::Subject,
         jobs::Advert,
-        search::listing::{Entry, EntryContent, ExplainResults, ListResults, Listing},
+        search::listing::{Entry, EntryContent, ExplainResults, ListResults, Listing, RememberAdvert},
     },
     compat,
     search::{Candidate, Query, SearchReport},
-    service::hiring::fit::{Criteria, Placement, in_force},
+    service::hiring::fit::{Criteria, result_holdings},
 };
 
-/// The most results of one search.
+/// The most results of a search that requires no licence.
 pub const TOP: usize = 200;
 
 /// What is searched for.
@@ -110,7 +111,10 @@ impl Hiring<'_> {
     /// Searches as `knack query` does, with presentations, and becomes the last query.
     #[doc(hidden)]
     pub async fn find(&self, find: &Find, vocabulary: &Vocabulary) -> Result<Findings, Error> {
-        let query = Query { top: TOP, ..Query::new(find.text(vocabulary)) };
+        // A self-declared licence earns few points, so its holders can be far down.
+        let is_licensed = find.job().and_then(|job| Criteria::new(job, vocabulary).holders_query()).is_some();
+        let top = if is_licensed { SAVED_JOB_MATCHES_MAX } else { TOP };
+        let query = Query { top, ..Query::new(find.text(vocabulary)) };
         let (order, _) = query.clone().into_order();
         let hubs = self.client.hub().search(Subject::Query(order.clone())).await?;
         let listing = match self.client.call(&ListResults { order, hubs, advert: find.job().cloned() }).await
@@ -127,7 +131,25 @@ impl Hiring<'_> {
             let count = CountLeads { query: wider.text(vocabulary), advert: wider.job().cloned() };
             without.extend(Some((filter, self.client.call(&count).await?)).filter(|(_, people)| *people > 0));
         }
-        Ok(Findings { has_more: listing.ranked == TOP && !is_empty, listing, without })
+        Ok(Findings {
+            has_more: (listing.ranked == top || (listing.ranked >= TOP && listing.report.partial))
+                && !is_empty,
+            listing,
+            without,
+        })
+    }
+
+    /// Compares the results of the last query with the advert that it was made from.
+    #[doc(hidden)]
+    pub async fn compare_found(
+        &self,
+        rows: &mut [Candidate],
+        advert: &Advert,
+        vocabulary: &Vocabulary,
+    ) -> Vec<CandidateProfile> {
+        // If the disk refuses, the query is still answered.
+        let _ = self.client.call(&RememberAdvert { advert: advert.clone() }).await;
+        compare(rows, advert, vocabulary)
     }
 
     /// Explains some entries of a search, and compares them with what it asked for.
@@ -143,34 +165,23 @@ impl Hiring<'_> {
             EntryContent::Explained(candidate) => Some(*candidate),
             EntryContent::Unexplained(_) => None,
         };
-        let rows = match listing.scoring.clone() {
+        let mut rows = match listing.scoring.clone() {
             Some(scoring) => self.client.call(&ExplainResults { scoring, entries }).await?,
             None => entries.into_iter().filter_map(explained).collect(),
         };
-        let profiles = compare(&rows, &find.advert, vocabulary);
+        let profiles = compare(&mut rows, &find.advert, vocabulary);
         Ok(rows.into_iter().zip(profiles).collect())
     }
 }
 
-/// Marks the further people among a query's results, and gives each result the band that the job's list shows.
-pub fn judge(rows: &mut [Candidate], advert: &Advert, vocabulary: &Vocabulary) -> Vec<CandidateProfile> {
-    let profiles = compare(rows, advert, vocabulary);
-    for (row, profile) in rows.iter_mut().zip(&profiles) {
-        row.is_further = !place(row, advert, vocabulary).is_match;
-        if let Some((closeness, band)) = row.closeness.as_mut().zip(profile.band) {
-            closeness.band = band;
-        }
-    }
-    profiles
-}
-
 /// Compares the results of a search with a job.
-fn compare(rows: &[Candidate], advert: &Advert, vocabulary: &Vocabulary) -> Vec<CandidateProfile> {
+fn compare(rows: &mut [Candidate], advert: &Advert, vocabulary: &Vocabulary) -> Vec<CandidateProfile> {
     let criteria = Criteria::new(advert, vocabulary);
     let is_partly_compared = !advert.uncompared().is_empty();
-    let profile = |row: &Candidate| {
+    let profile = |row: &mut Candidate| {
+        criteria.judge(row);
         let claims: Vec<_> = row.claims.iter().map(|one| claim(one, row)).collect();
-        let [required, preferred] = criteria.fits(&holdings(row), &claims);
+        let [required, preferred] = criteria.fits(&result_holdings(row), &claims);
         build!(CandidateProfile {
             claims,
             terms: row.terms.clone(),
@@ -181,11 +192,7 @@ fn compare(rows: &[Candidate], advert: &Advert, vocabulary: &Vocabulary) -> Vec<
             required,
             preferred,
             is_partly_compared,
-            band: criteria.band(
-                &in_force(holdings(row), &row.proofs),
-                &row.own_words,
-                row.closeness.map(|one| one.band)
-            ),
+            band: row.closeness.map(|closeness| closeness.band),
             explanation: row.explanation.clone(),
             score_lines: row.score_lines.clone(),
             own_words: row.own_words.clone(),
@@ -193,37 +200,27 @@ fn compare(rows: &[Candidate], advert: &Advert, vocabulary: &Vocabulary) -> Vec<
             read_from_cv: Vec::new(),
         })
     };
-    rows.iter().map(profile).collect()
-}
-
-/// Where a result stands in a job's list.
-fn place(row: &Candidate, advert: &Advert, vocabulary: &Vocabulary) -> Placement {
-    Criteria::new(advert, vocabulary)
-        .place(&in_force(holdings(row), &row.proofs), row.closeness.map(|one| one.band))
+    rows.iter_mut().map(profile).collect()
 }
 
 /// From the report of a node of an earlier release, which explains every result.
 fn listing_of(mut report: SearchReport, find: &Find, vocabulary: &Vocabulary) -> Listing {
-    let mut results = std::mem::take(&mut report.results);
-    let ranked = results.len();
-    let group =
-        |row: &Candidate| find.job().map(|job| place(row, job, vocabulary).group()).unwrap_or_default();
-    results.sort_by_cached_key(group);
-    let entry = |row: Candidate| Entry {
+    let criteria = find.job().map(|job| Criteria::new(job, vocabulary));
+    let grouped =
+        |mut row: Candidate| (criteria.as_ref().map(|criteria| criteria.judge(&mut row).group()), row);
+    let mut results = Vec::from_iter(report.results.drain(..).map(grouped));
+    results.sort_by_key(|(group, _)| *group);
+    let entry = |(_, row): (_, Candidate)| Entry {
         view: row.view.clone(),
-        is_further: group(&row).0,
+        is_further: row.is_further,
         content: EntryContent::Explained(Box::new(row)),
     };
-    Listing { report, entries: results.into_iter().map(entry).collect(), ranked, scoring: None }
-}
-
-fn holdings(row: &ResultRow) -> Vec<Holding> {
-    let holding = |claim: &ClaimRow| Holding {
-        skill: claim.skill.clone(),
-        level: claim.level,
-        tier: claim.stated_tier,
-    };
-    row.claims.iter().map(holding).collect()
+    Listing {
+        report,
+        ranked: results.len(),
+        entries: results.into_iter().map(entry).collect(),
+        scoring: None,
+    }
 }
 
 fn claim(row: &ClaimRow, of: &Candidate) -> CandidateClaim {

@@ -73,6 +73,8 @@ fn holders_of_the_required_licence_lead_until_it_is_suspended() {
     fs::write(&file, advert).expect("written");
     let report = guild.run_at(FIRM, &["query", "--role", &file]).ok().json();
     assert_eq!(column(&report["results"], "/closeness/band"), ["partial"; 5]);
+    let resorted = guild.run_at(FIRM, &["feedback", "--like", "1"]).ok().stdout;
+    assert!(resorted.contains("\"partial\"") && !resorted.contains("\"close\""), "{resorted}");
 }
 
 #[test]

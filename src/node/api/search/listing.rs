@@ -51,6 +51,8 @@ methods! {
     /// Runs a query, which becomes the last query. With an advert, those who match it come first.
     ListResults "search.list" { order: QueryOrder, hubs: Option<HubAnswers>, advert: Option<Advert> } -> Listing where Computer
         => |node, p, sender| node.list_results(p, sender);
+    /// Has the results of the last query judged by this advert from now on.
+    RememberAdvert "search.remember_advert" { advert: Advert } -> () where Computer => |home, p| home.remember_advert(&p.advert);
     /// Explains entries of a listing, without their score statements.
     ExplainResults "search.explain_results" { scoring: Encoded, entries: Vec<Entry> } -> Vec<Candidate> where Computer
         => |home, p| home.explain_entries(p);

@@ -182,11 +182,19 @@ impl<'a> Comparison<'a> {
             Some(inquiry) => self.home.presented(inquiry, &self.home.thread(inquiry)?)?,
             None => None,
         };
-        Ok(self.home.candidate_claims(
+        let has_failed = presented.iter().flat_map(|report| &report.checks).any(|row| row.has_failed());
+        let mut claims = self.home.candidate_claims(
             reader,
             summary,
             &presented.map(|report| report.skills).unwrap_or_default(),
-        ))
+        );
+        if let Some(inquiry) = retained(&entry.candidate).filter(|_| has_failed) {
+            let revoked = self.home.revoked_in(inquiry)?;
+            for claim in claims.iter_mut().filter(|claim| claim.proof.is_none()) {
+                claim.proof = revoked.iter().find(|proof| proof.skill == claim.skill).cloned();
+            }
+        }
+        Ok(claims)
     }
 
     /// What a CV states. Beside a profile it adds no licence, and nothing that the profile has at any level.

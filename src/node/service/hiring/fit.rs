@@ -12,15 +12,15 @@ use knackmesh_protocol::{
     linking::Embedding,
     ranking::Band,
     skill::SkillId,
-    stems::stems,
     summary::Summary,
     vocabulary::{Vocabulary, licence},
 };
 
 use crate::api::{
+    ClaimRow, ResultRow,
     hiring::{CandidateClaim, RequirementFit, is_skill},
     jobs::Advert,
-    search::proof::ClaimProof,
+    search::{candidate::Candidate, proof::ClaimProof},
 };
 
 /// The cosine, in thousandths, from which an occupation is the same kind of work.
@@ -82,6 +82,17 @@ impl<'a> Criteria<'a> {
         self.place(holdings, if is_close { Some(Band::Close) } else { band }).band
     }
 
+    /// Marks a query's result if it is no match, and gives it the band that is shown.
+    pub fn judge(&self, row: &mut Candidate) -> Placement {
+        let (held, band) = (in_force(result_holdings(row), &row.proofs), row.closeness.map(|one| one.band));
+        let placement = self.place(&held, band);
+        row.is_further = !placement.is_match;
+        if let Some((closeness, band)) = row.closeness.as_mut().zip(self.band(&held, &row.own_words, band)) {
+            closeness.band = band;
+        }
+        placement
+    }
+
     /// An accountant has the title of a staff accountant, unless the skills that she lists are others.
     fn has_the_title(&self, holdings: &[Holding], words: &OwnWords) -> bool {
         let Some(occupation) =
@@ -89,11 +100,10 @@ impl<'a> Criteria<'a> {
         else {
             return false;
         };
-        let own = stems(words.titles().first().map_or(self.vocabulary.label(occupation), String::as_str));
-        let asked = stems(&self.advert.title);
+        let own = words_of(words.titles().first().map_or(self.vocabulary.label(occupation), String::as_str));
+        let asked = words_of(&self.advert.title);
         let lists_skills = holdings.iter().any(|held| is_skill(&held.skill));
-        own.iter().all(|word| asked.contains(word))
-            && (!lists_skills || 2 * self.met(holdings) >= self.advert.required.len())
+        own.is_subset(&asked) && (!lists_skills || 2 * self.met(holdings) >= self.advert.required.len())
     }
 
     fn licences(&self) -> impl Iterator<Item = &'a Need> + use<'a> {
@@ -200,6 +210,11 @@ fn is_general_licence(need: &Need) -> bool {
     need.any_of().iter().all(|id| licence::get(id).is_some_and(|licence| licence.occupations.is_empty()))
 }
 
+fn words_of(title: &str) -> BTreeSet<String> {
+    let words = title.split(|c: char| !c.is_alphanumeric()).filter(|word| !word.is_empty());
+    words.map(|word| word.to_lowercase().trim_end_matches('s').to_owned()).collect()
+}
+
 fn main_occupations(holdings: &[Holding]) -> impl Iterator<Item = &SkillId> {
     let occupations = holdings.iter().filter(|held| held.skill.is_occupation());
     let level = occupations.clone().map(|held| held.level).max();
@@ -223,6 +238,16 @@ pub fn holdings(summary: &Summary) -> Vec<Holding> {
     claims
         .map(|claim| Holding { skill: claim.skill().clone(), level: claim.level(), tier: claim.tier() })
         .collect()
+}
+
+/// The same of a query's result.
+pub fn result_holdings(row: &ResultRow) -> Vec<Holding> {
+    let holding = |claim: &ClaimRow| Holding {
+        skill: claim.skill.clone(),
+        level: claim.level,
+        tier: claim.stated_tier,
+    };
+    row.claims.iter().map(holding).collect()
 }
 
 #[cfg(test)]

@@ -187,6 +187,21 @@ impl OpenHome {
         Ok(proven)
     }
 
+    /// The licences that were presented in a conversation, and are now revoked or suspended.
+    pub(crate) fn revoked_in(
+        &self,
+        number: u64,
+    ) -> Result<Vec<crate::api::search::proof::ClaimProof>, Error> {
+        let thread = self.thread(number)?;
+        let Some((summary, (disclosure, _))) =
+            thread.summary.as_ref().zip(self.store.inquiries.presented(number)?)
+        else {
+            return Ok(Vec::new());
+        };
+        let proven = self.verify_presented(&disclosure, &thread, summary.body())?;
+        Ok(proven.map(|proven| self.revoked_licences(&proven)).unwrap_or_default())
+    }
+
     /// What the holder presented, verified now.
     pub(crate) fn presented(&self, number: u64, thread: &Thread) -> Result<Option<PresentedReport>, Error> {
         let Some(summary) = &thread.summary else { return Ok(None) };

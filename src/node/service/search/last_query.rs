@@ -21,11 +21,12 @@ use super::{listing::Unexplained, shortlist::RETENTION_DAYS};
 use crate::{
     api::{
         Error, Exit, ResultRow,
+        jobs::Advert,
         search::candidate::{Candidate, SearchReport},
     },
     clock::now,
     compat,
-    service::{OpenHome, publication::consent::kept_until},
+    service::{OpenHome, hiring::fit::Criteria, publication::consent::kept_until},
     store::StoreError,
 };
 
@@ -35,6 +36,7 @@ const ALL: &str = "last_query";
 const REPORT: &str = "last_query/report";
 const QUOTE: &str = "last_query/quote";
 const SCORING: &str = "last_query/scoring";
+const ADVERT: &str = "last_query/advert";
 const ROWS: &str = "last_query/rank";
 const ASKED_AT: &str = "last_query_at";
 /// Up to 0.4.0: the whole report, and the summaries of all ranks.
@@ -133,6 +135,11 @@ impl OpenHome {
         }
     }
 
+    pub(crate) fn remember_advert(&self, advert: &Advert) -> Result<(), StoreError> {
+        let value = named(ADVERT, &serde_json::to_string(advert).unwrap_or_default());
+        self.store.replace_query_values(ADVERT, vec![value])
+    }
+
     fn store_query(
         &self,
         report: &mut SearchReport,
@@ -206,6 +213,14 @@ impl OpenHome {
         if let Some(scoring) = self.query_value::<Option<Scoring>>(SCORING)?.flatten() {
             results.extend(self.explain(&scoring, rows.filter_map(Row::to_explain).collect()));
             results.sort_by_key(|result| result.rank);
+        }
+        if let Some(advert) =
+            self.query_value::<String>(ADVERT)?.and_then(|text| serde_json::from_str::<Advert>(&text).ok())
+        {
+            let criteria = Criteria::new(&advert, &self.vocabulary);
+            for result in &mut results {
+                criteria.judge(result);
+            }
         }
         Ok(results)
     }

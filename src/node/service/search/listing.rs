@@ -57,7 +57,7 @@ impl OpenHome {
     pub(crate) fn search_report(&self, report: QueryReport, outcome: &Outcome) -> SearchReport {
         let mut report = self.knowledge.with_findings(SearchReport::new(report, outcome, &self.vocabulary));
         for (result, found) in report.results.iter_mut().zip(&outcome.results) {
-            result.proofs = self.claim_proofs(&found.standing, &found.published);
+            result.proofs = self.result_proofs(&found.standing, &found.published, &found.proof);
         }
         report
     }
@@ -132,7 +132,7 @@ impl OpenHome {
                     summary.content().claim(&standing.skill).map_or(Tier::Claimed, |claim| claim.tier());
                 Holding { skill: standing.skill.clone(), level: standing.level, tier }
             };
-            let proofs = self.claim_proofs(&one.standing, &one.published);
+            let proofs = self.result_proofs(&one.standing, &one.published, &one.proof);
             let holdings = in_force(one.standing.iter().map(holding).collect(), &proofs);
             criteria.place(&holdings, ranker.closeness(summary).map(|closeness| closeness.band)).group()
         };

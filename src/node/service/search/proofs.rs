@@ -3,11 +3,12 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use knackmesh_protocol::{
-    credential::{Credential, Known, Need, Recognition, Verifier},
+    credential::{Check, Credential, Known, Need, Recognition, Verifier},
     id::Id,
+    inquiry::Proven,
     key::{Did, PublicKey},
     limits::{SEARCH_NEEDS_MAX, STATUS_LISTS_MAX},
-    peer::Wallet,
+    peer::{Proof, Wallet},
     published::{ProofState, Proofs, Published},
     ranking::{self, Standing},
     signed::Signed,
@@ -193,6 +194,39 @@ impl OpenHome {
             proof(&claim.skill, &claim.issuer, state)
         });
         proven.chain(open).collect()
+    }
+
+    /// The same for a result, who may have presented credentials.
+    pub(crate) fn result_proofs(
+        &self,
+        standing: &[Standing],
+        published: &Published,
+        proof: &Proof,
+    ) -> Vec<ClaimProof> {
+        let mut proofs = self.claim_proofs(standing, published);
+        if let Proof::Presented(proven) = proof {
+            let mut revoked = self.revoked_licences(proven);
+            revoked.retain(|one| proofs.iter().all(|known| known.skill != one.skill));
+            proofs.extend(revoked);
+        }
+        proofs
+    }
+
+    /// The licences of a presentation that are revoked or suspended.
+    pub(crate) fn revoked_licences(&self, proven: &Proven) -> Vec<ClaimProof> {
+        let revoked = proven.claims.iter().filter_map(|claim| {
+            let (credential, checks) = proven.credentials.get(claim.credential)?;
+            let issuer = credential.issuer_did().filter(|_| checks.unrevoked == Check::Fail)?;
+            Some(ClaimProof {
+                skill: claim.skill.clone(),
+                state: Verification::Invalid,
+                awarded_by: None,
+                mentioned_licences: Vec::new(),
+                issuer: issuer.clone(),
+                issuer_name: self.recognised_name(issuer),
+            })
+        });
+        revoked.filter(ClaimProof::voids_claim).collect()
     }
 
     fn recognised_name(&self, issuer: &Did) -> Option<String> {
