@@ -2,6 +2,7 @@
 
 mod advert_text;
 mod applications;
+pub mod checklist;
 mod enrolments;
 pub mod inputs;
 pub mod job_list;

@@ -1,15 +1,16 @@
 //! Reading the advert of a posted job, which its employer's node and hubs keep.
 
-use std::time::Duration;
+use std::{collections::BTreeMap, time::Duration};
 
 use knackmesh_protocol::{
     advert::GetAdvert,
+    growth::Need,
     id::{Id, NodeId},
     key::PublicKey,
 };
 use tokio::time::timeout;
 
-use super::{Jobs, PostedAdvert, postings::closed};
+use super::{Advert, Board, Job, Jobs, PostedAdvert, postings::closed};
 use crate::api::{
     Code, Error, Exit,
     jobs::postings::{GetStoredAdvert, StoreAdvert},
@@ -17,6 +18,8 @@ use crate::api::{
 
 /// How long each source is waited for.
 const PATIENCE: Duration = Duration::from_secs(10);
+/// How long a screen waits for an advert that nobody asked for.
+const SCREEN_PATIENCE: Duration = Duration::from_secs(3);
 
 #[knackmesh_macros::boxed]
 impl Jobs<'_> {
@@ -41,6 +44,32 @@ impl Jobs<'_> {
         let text = self.fetch_advert(GetAdvert::new(digest), details.hub_node, node).await?;
         self.client.call(&StoreAdvert { digest, text: text.clone() }).await?;
         Ok(build!(PostedAdvert { title, text }))
+    }
+
+    /// A job's advert, if the home or its own hubs have it, and its words for the requirements. The employer is never asked, and
+    /// a discreet profile asks nobody.
+    #[doc(hidden)]
+    pub async fn advert_and_wording(
+        &self,
+        board: &Board,
+        job: Job<'_>,
+    ) -> Result<(Option<String>, BTreeMap<Need, String>), Error> {
+        let details = board.details(job.notice);
+        let Some(digest) = details.text else { return Ok(Default::default()) };
+        let (mut text, hubs) = (self.stored_advert(digest).await?, self.client.hub());
+        if text.is_none()
+            && !self.client.privacy().is_discreet().await?
+            && let Ok(Some(fetched)) =
+                timeout(SCREEN_PATIENCE, hubs.advert_at_own_hubs(GetAdvert::new(digest))).await
+        {
+            self.client.call(&StoreAdvert { digest, text: fetched.clone() }).await?;
+            text = Some(fetched);
+        }
+        let advert = Advert::posted(job.role, &details, text.as_deref().unwrap_or_default());
+        let needs = job.role.must().iter().chain(job.role.nice());
+        let wording =
+            needs.filter_map(|need| Some((need.clone(), advert.wording(need)?.to_owned()))).collect();
+        Ok((text, wording))
     }
 
     /// Asks the home's hubs, the posting's hub, the employer's node, and at last the hubs among the node's neighbours.

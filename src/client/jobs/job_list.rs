@@ -8,7 +8,7 @@ use knackmesh_protocol::{
     vocabulary::Vocabulary,
 };
 
-use super::{ApplicationRow, Board, Job, JobRow, Jobs};
+use super::{ApplicationRow, Board, Job, JobRow, Jobs, checklist::Answered};
 use crate::api::inquiry::details::Directory;
 use crate::{
     api::{
@@ -26,6 +26,7 @@ const NEW_MS: u64 = 3 * 24 * 3600 * 1000;
 pub struct Market {
     pub board: Board,
     pub holdings: Vec<Holding>,
+    pub answered: Answered,
     pub place: Place,
     pub applications: Vec<ApplicationRow>,
     pub names: Directory,
@@ -97,7 +98,8 @@ impl Jobs<'_> {
     pub(crate) async fn market(&self) -> Result<Market, Error> {
         let (board, (holdings, _)) = (self.empty_board().await?, self.holdings().await?);
         let (place, applications) = (self.client.wallet().place().await?, self.applications().await?);
-        Ok(Market { board, holdings, place, applications, names: self.client.inquiry().directory().await? })
+        let (answered, names) = (self.answered().await?, self.client.inquiry().directory().await?);
+        Ok(Market { board, holdings, answered, place, applications, names })
     }
 
     /// The holder's side, with the jobs of `board` and all courses.
@@ -164,6 +166,7 @@ impl Market {
             hours: details.hours,
             met: count.met,
             required: count.required,
+            unanswered: self.answered.unanswered(role.must(), coverage).len(),
             is_own_occupation: lines.iter().any(|line| line.need.is_occupation() && line.state == State::Met),
             posted,
             is_new: now().since_ms(posted) < NEW_MS && application.is_none() && !notice.own,

@@ -201,7 +201,7 @@ impl PathReport {
         nothing: Cost,
         vocabulary: &Vocabulary,
     ) -> Self {
-        LearningPath::new(role, holdings, offers, by, nothing, vocabulary).report
+        LearningPath::new(role, holdings, &[], offers, by, nothing, vocabulary).report
     }
 }
 
@@ -209,12 +209,14 @@ impl LearningPath {
     pub(super) fn new(
         role: &Role,
         holdings: &[Holding],
+        unanswered: &[Need],
         offers: &[Offered],
         by: By,
         nothing: Cost,
         vocabulary: &Vocabulary,
     ) -> Self {
-        let required = requirements(role.must());
+        let mut required = requirements(role.must());
+        required.retain(|need| unanswered.iter().all(|open| open.any_of() != need.any_of()));
         let covered = Coverage::new(holdings, vocabulary).holdings();
         let goal = Goal::new(role.title(), role.must().iter().chain(role.nice()), vocabulary)
             .in_languages(&role.terms().languages);

@@ -1,7 +1,7 @@
 //! Courses to choose from, and the learning path through them.
 
 use knackmesh_protocol::{
-    growth::{By, Holding},
+    growth::{By, Holding, Need},
     role::{Cost, Currency, Role},
     text::{counted, shown},
     vocabulary::Vocabulary,
@@ -217,7 +217,20 @@ impl Comparable {
         by: By,
         vocabulary: &Vocabulary,
     ) -> LearningPath {
-        LearningPath::new(role, holdings, &self.offers, by, self.free(), vocabulary)
+        self.path_without(role, holdings, &[], by, vocabulary)
+    }
+
+    /// The same without courses for the `unanswered` requirements.
+    #[doc(hidden)]
+    pub fn path_without(
+        &self,
+        role: &Role,
+        holdings: &[Holding],
+        unanswered: &[Need],
+        by: By,
+        vocabulary: &Vocabulary,
+    ) -> LearningPath {
+        LearningPath::new(role, holdings, unanswered, &self.offers, by, self.free(), vocabulary)
     }
 
     pub(crate) fn free(&self) -> Cost {

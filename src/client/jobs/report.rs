@@ -134,6 +134,12 @@ pub fn readiness(role: &Role, holdings: &[Holding], vocabulary: &Vocabulary) -> 
 }
 
 impl GapRow {
+    /// Whether it is the row of this need.
+    #[doc(hidden)]
+    pub fn is_for(&self, need: &Need) -> bool {
+        (&self.skill, self.level, self.or.len() + 1) == (need.skill(), need.level(), need.any_of().len())
+    }
+
     /// Whether it asks for a licence or certificate that is not held.
     #[doc(hidden)]
     pub fn is_missing_licence(&self) -> bool {

@@ -22,7 +22,7 @@ const STYLE: &str = "body{font:1rem/1.5 system-ui,sans-serif;margin:1rem auto;pa
 
 /// The members that a reader looks for, in this order. The others are folded away.
 const FIRST: &str = "candidate_number role title job name credential known_as with to by held_by act label skill level issuer verified \
-    state from at until kept_until valid_from valid_until purpose text contact mail note sought points \
+    state from at until kept_until valid_from valid_until purpose text answer contact mail note sought points \
     score cv headline town travel_km hours region languages modes available terms place own_words introduction career \
     paper_certificates summary claims skills shown letters files";
 

@@ -223,6 +223,11 @@ async fn add_profile(export: &mut DataExport, client: &Client, number: usize) ->
     profile["paper_certificates"] = encode(&wallet.declare(Vec::new()).await?)?;
     profile["discreet"] = json!(client.privacy().is_discreet().await?);
     export.add("Profile", profile)?;
+    let answers = client.jobs().answered().await?.answers(&client.jobs().holdings().await?.0);
+    let answers = answers.into_iter().map(|(asked, can)| {
+        json!({ "skill": asked.skill, "level": asked.level, "text": asked.wording, "answer": can })
+    });
+    export.add("Skills checklist", Vec::from_iter(answers))?;
     let until = status.published_until.map(|until| until.to_string());
     let published =
         publication.state().await?.published.map(|content| json!({ "until": until, "summary": content }));

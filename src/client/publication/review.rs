@@ -9,6 +9,7 @@ use crate::api::{
     Error, Exit, PreviewReport, ProofsOrder,
     publication::proofs::{AddIssuer, Issuers, OfferedPreview, PreviewProofs},
     publication::state::{Change, PublicationState},
+    wallet::checklist::SaveAnswers,
 };
 
 /// The owner's answer to a preview.
@@ -117,33 +118,57 @@ impl Publication<'_> {
     /// Adds a certificate with its proof to what is published, until the same end. Publishes nothing, and returns false, if the
     /// profile is hidden or discreet, or if anything else would change with it.
     pub(crate) async fn add_certificate(&self, certificate: &Credential) -> Result<bool, Error> {
+        let skills: Vec<SkillId> =
+            certificate.skills().into_iter().map(|one| one.skill).chain(certificate.name_claim()).collect();
+        let (Some(lease_ms), Some(issuer)) =
+            (self.lease_for_update(&skills, &[]).await?, certificate.issuer_did())
+        else {
+            return Ok(false);
+        };
+        self.client.call(&AddIssuer(issuer.clone())).await?;
+        self.announce(Publish { lease_ms, ..Publish::default() }).await?;
+        Ok(true)
+    }
+
+    /// The same for saved answers to the skills checklist.
+    #[doc(hidden)]
+    pub async fn add_answers(&self, answers: &SaveAnswers) -> Result<bool, Error> {
+        let [yes, no] =
+            [&answers.yes, &answers.no].map(|all| Vec::from_iter(all.iter().map(|one| one.skill.clone())));
+        let Some(lease_ms) = self.lease_for_update(&yes, &no).await? else { return Ok(false) };
+        self.announce(Publish { lease_ms, ..Publish::default() }).await?;
+        Ok(true)
+    }
+
+    /// The time that the publication has left, if publishing now would change these claims and nothing else.
+    async fn lease_for_update(&self, added: &[SkillId], removed: &[SkillId]) -> Result<Option<u64>, Error> {
         if !self.client.hub().deliver_series().await?.rules_out_hiding() {
             return Err(Error::new(Exit::Network, "your hub was not reached", "try again later"));
         }
         let (state, until) = (self.state().await?, self.client.admin().status().await?.published_until);
         let lease_ms = until.map_or(0, |until| until.since_ms(crate::clock::now()));
-        let (Some(published), Some(draft), Some(issuer)) =
-            (&state.published, self.review(None, Vec::new()).await?, certificate.issuer_did())
-        else {
-            return Ok(false);
+        let (Some(published), Some(draft)) = (&state.published, self.review(None, Vec::new()).await?) else {
+            return Ok(None);
         };
-        let skills: Vec<SkillId> =
-            certificate.skills().into_iter().map(|one| one.skill).chain(certificate.name_claim()).collect();
-        let is_its = |change: &Change| matches!(change, Change::Added(id) | Change::Altered(id) if skills.contains(id));
+        let is_expected = |change: &Change| match change {
+            Change::Added(id) | Change::Altered(id) => added.contains(id),
+            Change::Removed(id) => removed.contains(id),
+            _ => false,
+        };
         let has_proof = |id: &SkillId| draft.content.claim(id).is_some_and(|claim| claim.proof().is_some());
         let keeps_proofs =
             published.claims().iter().all(|claim| claim.proof().is_none() || has_proof(claim.skill()));
+        let has_effect = match added {
+            [] => !removed.is_empty(),
+            _ => added.iter().any(|id| draft.content.claim(id).is_some()),
+        };
         let is_safe = keeps_proofs
-            && skills.iter().any(|id| draft.content.claim(id).is_some())
-            && self.edits(&state).await?.iter().all(is_its)
+            && has_effect
+            && self.edits(&state).await?.iter().all(is_expected)
             && state.obstacle.is_none()
             && lease_ms >= LEASE_MIN_MS
             && !self.client.privacy().is_discreet().await?;
-        if is_safe {
-            self.client.call(&AddIssuer(issuer.clone())).await?;
-            self.announce(Publish { lease_ms, ..Publish::default() }).await?;
-        }
-        Ok(is_safe)
+        Ok(is_safe.then_some(lease_ms))
     }
 
     /// The edits that are not published yet. Empty if nothing is published.

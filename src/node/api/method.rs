@@ -108,7 +108,8 @@ macro_rules! for_each_method {
             jobs::selection, jobs::trends, openid4vci, openid4vp, place, privacy, profiles,
             publication::certified, publication::proofs, publication::state, search::candidate,
             search::feedback, search::listing, search::proof, share, table, team,
-            trust::anchors, trust::witnesses, wallet::paper, wallet::report, wallet::versions, wallet::words, workforce, workspace,
+            trust::anchors, trust::witnesses, wallet::checklist, wallet::paper,
+            wallet::report, wallet::versions, wallet::words, workforce, workspace,
         }
     };
     ($then:ident: $($($module:ident)::+,)*) => {$({

@@ -1,5 +1,6 @@
 //! What a holder has its node take in, and what it is told.
 
+pub mod checklist;
 pub mod import;
 pub mod paper;
 pub(crate) mod presentation;

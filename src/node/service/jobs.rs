@@ -2,6 +2,7 @@
 
 pub mod applicants;
 mod applications;
+mod checklist;
 mod enrolments;
 pub(crate) mod holdings;
 mod hosting;

@@ -14,7 +14,7 @@ use crate::{
 const RULES: [&str; 6] =
     ["inquiry_rules", "trust", "trust_followed", "trust_anchors", "witness_policy", DISCREET];
 /// Those that a fresh pseudonym takes over too.
-const CLAIMS: [&str; 8] = [
+const CLAIMS: [&str; 9] = [
     "profile",
     "place",
     "own_words",
@@ -23,6 +23,7 @@ const CLAIMS: [&str; 8] = [
     "own_levels",
     "chosen_claims",
     "paper_certificates",
+    "checklist",
 ];
 
 impl OpenHome {

@@ -158,6 +158,7 @@ async fn the_index_agrees_with_scoring_every_posting() {
     jobs.withdraw(vec![own[5].id.to_string()], None).await.unwrap();
     let mut all = Market {
         names: Default::default(),
+        answered: Default::default(),
         board: jobs.board().await.unwrap(),
         holdings: Vec::new(),
         place: Place::default(),

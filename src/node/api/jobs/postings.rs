@@ -149,6 +149,9 @@ pub struct JobRow {
     pub met: usize,
     /// Requirements, without the occupation.
     pub required: usize,
+    /// Those among them that the holder has not been asked about. They are neither met nor missing.
+    #[serde(default)]
+    pub unanswered: usize,
     /// Whether the job is in the holder's occupation.
     pub is_own_occupation: bool,
     /// When it was first posted.

@@ -26,6 +26,8 @@ pub enum Selection {
     Key(PublicKey),
     /// The jobs with this title, and those whose id begins so.
     Named(String),
+    /// Jobs that require one of these skills or occupations, newest first.
+    Requiring(Vec<SkillId>),
     /// Jobs by readiness, from so many percent.
     Readiest { seeker: Seeker, least_percent: u64 },
     /// Jobs in the order of the holder's list.
@@ -78,7 +80,9 @@ impl Selection {
             Selection::Readiest { seeker, .. }
             | Selection::Listed { seeker, .. }
             | Selection::Newest { seeker, .. } => Some(seeker),
-            Selection::Kind { .. } | Selection::Key(_) | Selection::Named(_) => None,
+            Selection::Kind { .. } | Selection::Key(_) | Selection::Named(_) | Selection::Requiring(_) => {
+                None
+            }
         }
     }
 }

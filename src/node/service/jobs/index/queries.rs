@@ -117,6 +117,13 @@ impl<'p> Postings<'p> {
             Selection::Named(name) => by_key(&|entry| {
                 entry.is_job && (entry.title.eq_ignore_ascii_case(name) || begins_with(entry.id, name))
             }),
+            Selection::Requiring(skills) => {
+                let is_wanted = Vec::from_iter(self.index.skills.values.iter().map(|id| skills.contains(id)));
+                let (mut jobs, total) =
+                    by_key(&|entry| entry.is_job && entry.must.iter().any(|term| is_wanted[term.skill]));
+                jobs.sort_by_key(|job| Reverse(job.posted));
+                (jobs, total)
+            }
             Selection::Readiest { seeker, least_percent } => {
                 let mut jobs = self.scored(self.scope(seeker, own), seeker, None, vocabulary);
                 jobs.retain(|one| one.totals.percent >= *least_percent);
