@@ -3,16 +3,17 @@
 use std::process::ExitCode;
 
 use knackmesh_protocol::{
-    growth::{RequirementCount, State, has_levels},
+    growth::{Need, RequirementCount, State, has_levels},
     text::shown,
 };
 
 use super::{
     Outcome, Screen, announced, client,
     having::Having,
-    screen::{BAD, GOOD, STRONG, WEAK, table},
+    screen::{BAD, GOOD, STRONG, WEAK, counted, table},
 };
 use crate::{
+    api::Error,
     client::jobs::{GapReport, GapRow},
     home::Home,
     taxonomies,
@@ -41,32 +42,44 @@ impl Args {
     pub async fn run(self, home: &Home, screen: &Screen) -> Outcome {
         let vocabulary = taxonomies::vocabulary(home);
         let (assumed, knack, mut notes) = (self.having.assumed(), client(home), Vec::new());
-        let report = match announced::noted_role(home, &self.role, &vocabulary, &mut notes).await {
-            Ok(role) => {
-                knack.jobs().gap(&role, &assumed, &vocabulary, |note| notes.push(note.to_owned())).await
-            }
-            Err(error) => Err(error),
-        };
-        if let Ok(report) = &report {
-            screen.show(report, || print(report));
+        let found = async {
+            let role = announced::noted_role(home, &self.role, &vocabulary, &mut notes).await?;
+            let jobs = knack.jobs();
+            let report = jobs.gap(&role, &assumed, &vocabulary, |note| notes.push(note.to_owned())).await?;
+            Ok::<_, Error>((report, jobs.unanswered(&[&role], &assumed, &vocabulary).await?.concat()))
+        }
+        .await;
+        if let Ok((report, unanswered)) = &found {
+            screen.show(report, || print(report, unanswered));
         }
         notes.iter().for_each(|note| screen.say(note));
-        advise(&report?, screen);
+        let (report, unanswered) = found?;
+        advise(&report, &unanswered, screen);
         Ok(ExitCode::SUCCESS)
     }
 }
 
-/// The first line of a gap and of a path.
-pub(super) fn print_count(title: &str, count: RequirementCount) {
-    let (title, style) = (shown(title), if count.met == count.required { GOOD } else { STRONG });
-    match count.required {
-        0 => data!("{STRONG}{title}{STRONG:#}: no required skill or licence was found"),
-        _ => data!("{STRONG}{title}{STRONG:#}: you meet {style}{count}{style:#}"),
+/// `2 of 7 requirements`, but no fraction while some are unanswered.
+pub(super) fn count_text(count: RequirementCount, unanswered: usize) -> String {
+    match (count.met, unanswered) {
+        (_, 0) => count.to_string(),
+        (0, _) => format!("{} to answer", counted(unanswered, "requirement")),
+        (met, _) => format!("{} met, {unanswered} to answer", counted(met, "requirement")),
     }
 }
 
-fn print(report: &GapReport) {
-    print_count(&report.title, report.requirements());
+/// The first line of a gap and of a path.
+pub(super) fn print_count(title: &str, count: RequirementCount, unanswered: usize) {
+    let (title, style) = (shown(title), if count.met == count.required { GOOD } else { STRONG });
+    match (count.required, unanswered) {
+        (0, _) => data!("{STRONG}{title}{STRONG:#}: no required skill or licence was found"),
+        (_, 0) => data!("{STRONG}{title}{STRONG:#}: you meet {style}{count}{style:#}"),
+        _ => data!("{STRONG}{title}{STRONG:#}: {}", count_text(count, unanswered)),
+    }
+}
+
+fn print(report: &GapReport, unanswered: &[Need]) {
+    print_count(&report.title, report.requirements(), unanswered.len());
     let (occupations, skills): (Vec<_>, Vec<_>) =
         report.must.iter().partition(|row| row.skill.is_occupation());
     for row in occupations {
@@ -74,14 +87,14 @@ fn print(report: &GapReport) {
             if row.held.is_some() || row.state == State::Met { row.because.as_str() } else { "not yours" };
         data!("occupation: {} ({because})", row.label);
     }
-    print_rows(skills, "must have");
-    print_rows(report.nice.iter().collect(), "optional, not counted");
+    print_rows(skills, "must have", unanswered);
+    print_rows(report.nice.iter().collect(), "optional, not counted", &[]);
     for row in report.must.iter().filter(|row| row.is_missing_licence()) {
         data!("{BAD}{}{BAD:#} is {}", row.label, row.because);
     }
 }
 
-fn print_rows(mut rows: Vec<&GapRow>, title: &str) {
+fn print_rows(mut rows: Vec<&GapRow>, title: &str, unanswered: &[Need]) {
     if rows.is_empty() {
         return;
     }
@@ -94,27 +107,22 @@ fn print_rows(mut rows: Vec<&GapRow>, title: &str) {
         lines.add_row([
             format!("{}{or}", row.label),
             if has_levels(&row.skill) { row.level.to_string() } else { "any".to_owned() },
-            row.because.clone(),
+            match (unanswered.iter().any(|need| row.is_for(need)), row.state) {
+                (true, State::New) if row.points == 0 => "not answered yet".to_owned(),
+                (true, _) => format!("not answered yet; {}", row.because),
+                (false, _) => row.because.clone(),
+            },
         ]);
     }
     data!("{lines}");
 }
 
 /// What can be done at once.
-fn advise(report: &GapReport, screen: &Screen) {
-    let asked: Vec<&GapRow> = report.must.iter().filter(|row| row.state == State::Ask).collect();
-    if let Some(first) = asked.first() {
-        let others = match asked.len() - 1 {
-            0 => String::new(),
-            more => format!(", and {more} more"),
-        };
-        screen.say(&format!(
-            "{WEAK}do you have this: {}{others}? claim it: knack profile --claim '{}=3'{WEAK:#}",
-            first.label,
-            first.label.replace('\'', r"'\''")
-        ));
+fn advise(report: &GapReport, unanswered: &[Need], screen: &Screen) {
+    if !unanswered.is_empty() {
+        screen.say(&format!("{WEAK}say which of these you can do: knack job checklist ROLE{WEAK:#}"));
     }
-    if (asked.is_empty() || screen.verbose) && report.must.iter().any(|row| row.state != State::Met) {
+    if (unanswered.is_empty() || screen.verbose) && report.must.iter().any(|row| row.state != State::Met) {
         screen.say(&format!("{WEAK}which courses close the gap: knack job path ROLE --offers FILE{WEAK:#}"));
     }
 }

@@ -25,6 +25,7 @@ mod attest;
 mod autostart;
 mod backup;
 mod bench;
+mod checklist;
 mod collect;
 mod columns;
 mod commands;

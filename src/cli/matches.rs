@@ -6,6 +6,7 @@ use knackmesh_protocol::{growth::State, terms::Region, text::shown};
 
 use super::{
     Outcome, Screen, announced, client,
+    gap::count_text,
     having::Having,
     inquiries::names::Names,
     screen::{WEAK, counted, table},
@@ -45,6 +46,8 @@ impl Args {
         announced::warn_if_partial(&knack, screen).await;
         let names = Names::read(&knack).await.unwrap_or_default();
         let (all, fits) = (matches.compared, matches.fits());
+        let roles = Vec::from_iter(matches.board.jobs(None).into_iter().map(|job| job.role));
+        let unanswered = knack.jobs().unanswered(&roles, &self.having.assumed(), &vocabulary).await?;
         screen.show(&fits, || {
             if fits.is_empty() {
                 data!("this home knows of no posted jobs");
@@ -52,9 +55,11 @@ impl Args {
             }
             let mut rows = table(["job", "by", "you meet", "you lack", "apply at", "id"]);
             let mut reasons = Vec::new();
-            for Fit { notice, gap } in &fits {
+            for (Fit { notice, gap }, unanswered) in fits.iter().zip(&unanswered) {
+                let count = count_text(gap.requirements(), unanswered.len());
                 let (met, mut lacking): (Vec<_>, Vec<_>) =
                     gap.must.iter().partition(|row| row.state == State::Met);
+                lacking.retain(|row| !unanswered.iter().any(|need| row.is_for(need)));
                 lacking.sort_by_key(|row| (!row.is_missing_licence(), row.skill.is_occupation()));
                 for row in met.iter().filter(|row| row.is_indirect() && row.held.is_some()) {
                     reasons.push(format!("{}, {}: {}", notice.short_id(), row.label, row.because));
@@ -65,10 +70,11 @@ impl Args {
                     shown(&gap.title),
                     names.poster(notice, &matches.board, screen),
                     match met.iter().any(|row| row.skill.is_occupation() && row.held.is_some()) {
-                        true => format!("{}, and the occupation", gap.requirements()),
-                        false => gap.requirements().to_string(),
+                        true => format!("{count}, and the occupation"),
+                        false => count,
                     },
                     match (labels.is_empty(), more) {
+                        (true, _) if !unanswered.is_empty() => "not known yet".to_owned(),
                         (true, _) => "nothing".to_owned(),
                         (false, 0) => labels.join(", "),
                         (false, more) => format!("{}, and {more} more", labels.join(", ")),

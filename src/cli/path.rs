@@ -94,7 +94,9 @@ impl Args {
         let on_note = |note: &str| notes.push(note.to_owned());
         let report = client(home).jobs().explained_path(&role, &request, &vocabulary, on_note).await;
         if let Ok(report) = &report {
-            screen.show(report, || print(report));
+            let unanswered =
+                client(home).jobs().unanswered(&[&role], &request.assumed, &vocabulary).await?.concat();
+            screen.show(report, || print(report, unanswered.len()));
         }
         let most = if screen.verbose { notes.len() } else { NOTES };
         of_job.iter().chain(notes.iter().take(most)).for_each(|note| screen.say(note));
@@ -110,9 +112,12 @@ fn inputs(files: &[PathBuf]) -> Result<Vec<Input>, Error> {
     files.iter().map(|file| announced::input(file)).collect()
 }
 
-fn print(path: &LearningPath) {
+fn print(path: &LearningPath, unanswered: usize) {
     let report = &path.report;
-    gap::print_count(&report.title, path.requirements);
+    gap::print_count(&report.title, path.requirements, unanswered);
+    if unanswered > 0 {
+        data!("this plan assumes that you lack what you have not answered: `knack job checklist ROLE`");
+    }
     if let Some(own) = &path.neighbouring {
         data!("your work as {own} takes you part of the way: it is a neighbouring occupation");
     }

@@ -70,7 +70,7 @@ fn a_gap_says_what_is_there_what_is_lacking_and_why() {
     assert_eq!(report["percent"], 100 * points("points") / points("share"));
     let shown = ada.run(&["gap", &ada.file("job.txt")]).ok().stdout;
     assert!(shown.contains("go further in it: you have 3") && !shown.contains('%'), "{shown}");
-    assert!(shown.starts_with("Ward manager: you meet 1 of 3 requirements\n"), "{shown}");
+    assert!(shown.starts_with("Ward manager: 1 requirement met, 1 to answer\n"), "{shown}");
 }
 
 #[test]
@@ -89,6 +89,38 @@ fn a_path_closes_the_gap_at_the_least_cost_and_tells_what_was_left_out() {
     let without =
         ada.json(&["path", &role, "--offers", &courses, "--as", "nurse", "--have", "manage budgets=3"]);
     assert!(!without.to_string().contains("\"Budgets\""), "{without}");
+}
+
+#[test]
+fn the_checklist_asks_once_and_its_answers_can_be_changed() {
+    let role = r#"{"title": "Analyst", "must": [{"skill": "SQL", "level": 4}, {"skill": "manage budgets"}]}"#;
+    let ada = at_home(&[("senior.json", role), ("junior.json", &role.replace('4', "2"))]);
+    let (senior, junior) = (ada.file("senior.json"), ada.file("junior.json"));
+    let count = |job: &str| {
+        ada.run(&["job", "gap", job]).ok().stdout.lines().next().map(str::to_owned).expect("a line")
+    };
+    ada.json(&["profile", "--claim", "cook"]);
+    let core = ada.json(&["job", "checklist"]);
+    assert!(core.to_string().contains("use cooking techniques"), "{core}");
+    assert_eq!(count(&senior), "Analyst: 2 requirements to answer");
+
+    ada.json(&["job", "checklist", &senior, "--can", "manage budgets", "--cannot", "sql"]);
+    assert_eq!(count(&senior), "Analyst: you meet 1 of 2 requirements");
+    assert_eq!(count(&junior), "Analyst: 1 requirement met, 1 to answer", "she only denied level 4");
+    ada.json(&["job", "checklist", "--can", "SQL"]);
+    assert_eq!(count(&senior), "Analyst: you meet 2 of 2 requirements");
+    ada.json(&["job", "checklist", "--cannot", "manage budgets"]);
+    assert!(!ada.json(&["profile"]).to_string().contains("manage budgets"));
+
+    for (flags, error) in [
+        (&["--can", "juggling"][..], "not on the checklist"),
+        (&["--can", "SQL", "--cannot", "SQL"], "two answers"),
+        (&["--can", "SQL", "--publish"], "needs a review"),
+    ] {
+        let stderr = ada.run(&[&["job", "checklist"], flags].concat()).stderr;
+        assert!(stderr.contains(error), "{stderr}");
+    }
+    assert!(ada.status()["published_until"].is_null());
 }
 
 #[test]

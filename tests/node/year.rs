@@ -6,6 +6,7 @@
 mod badges;
 mod browser;
 mod first_steps;
+mod checklist;
 mod hiring;
 mod licensing;
 mod lists;

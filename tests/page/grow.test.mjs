@@ -33,7 +33,7 @@ test("somebody sees what a job asks for, which skill opens most, and which cours
   await page.getByRole("combobox", { name: "Job title" }).pressSequentially("special");
   await page.getByRole("option", { name: /^specialist nurse/ }).first().click();
   await page.getByRole("button", { name: "Compare" }).click();
-  await page.getByText(/\d+ of \d+ requirements/).waitFor();
+  await page.getByText(/\d+ (requirements )?to check/).waitFor();
   await accessible(page);
   await shot(page, "grow");
 

@@ -147,7 +147,9 @@ test("somebody sees why a job fits, the way there, and what an application shows
   await page.getByText("No jobs found").waitFor();
   await go(page, "/jobs");
   await page.getByRole("link", { name: JOB }).click();
+  await press(page, "None of these");
   await page.getByText("1 of 2 requirements").waitFor();
+  await page.getByRole("link", { name: "Courses that close the gap" }).click();
   await page.getByText("640 EUR and 12 days in total").waitFor();
   await page.getByText("Course options").click();
   await page.getByLabel("Choose courses by").selectOption("shortest time");
@@ -157,6 +159,8 @@ test("somebody sees why a job fits, the way there, and what an application shows
   await page.getByLabel("Include schools that are not verified").uncheck();
   await press(page, "Update courses");
   await page.getByText("Courses left out: 3").waitFor();
+  await page.getByRole("link", { name: "Back to the job" }).click();
+  await page.getByRole("heading", { name: "Not on your profile" }).waitFor();
 
   assert.equal(await page.getByRole("region", { name: "Your certificates as a file" }).getByRole("listitem").count(), 1);
   assert.deepEqual(nurse.run("disclosures"), []);
@@ -197,13 +201,13 @@ test("a nurse who is not published applies, and the employer reads it under Mess
   await go(page, "/jobs");
   await until(page, page.getByRole("link", { name: "Registered Nurse" }));
   const card = await page.locator(".job-card").first().innerText();
-  for (const words of [/Roland <i>Park<\/i> Hospital \(not verified\)/, /Bremen · \d+ km away · part time · EUR 3,900/, /of 2 requirements/, /New/]) {
+  for (const words of [/Roland <i>Park<\/i> Hospital \(not verified\)/, /Bremen · \d+ km away · part time · EUR 3,900/, /to check/, /New/]) {
     assert.match(card, words);
   }
   await look(page, "jobs");
   const actions = new Actions();
   await actions.do(page.getByRole("link", { name: "Registered Nurse" }).click());
-  await page.getByRole("heading", { name: "Not on your profile" }).waitFor();
+  await page.getByRole("group", { name: "Which of these can you do?" }).waitFor();
   assert.doesNotMatch(await page.locator("main").innerText(), /did:|knack=1|knack\.invalid/);
   await look(page, "job");
   await hospital.down();
@@ -212,6 +216,7 @@ test("a nurse who is not published applies, and the employer reads it under Mess
   await look(page, "job-offline");
   await hospital.up(...nurse.listen);
   await press(page, "Read the advert");
+  await page.getByText("Show the rest of the advert").click();
   await page.getByText("Free <b>parking</b>.").waitFor();
   await look(page, "job-advert");
   await actions.do(page.getByRole("link", { name: "Apply", exact: true }).click());

@@ -150,11 +150,15 @@ test("a nurse sees what she lacks for a posted job, and the course that teaches 
   await menu(nurse, "Jobs");
   await until(nurse, nurse.getByRole("link", { name: "Charge Nurse" }));
   await follow(nurse, "Charge Nurse");
-  await until(nurse, nurse.locator("#way").getByRole("heading", { name: COURSE }));
+  await press(nurse, "None of these");
+  await nurse.getByRole("heading", { name: "Not on your profile" }).waitFor();
   const job = await read(nurse, "gap");
   assert.match(job, /2 of 3 requirements/);
-  assert.match(job, /Not on your profile\s+manage budgets/);
-  assert.match(job, /Weser Nursing School \(not verified\) · 640 EUR, 12 days/);
+  assert.match(job, /Not on your profile\s+manage budgets/i);
+  await follow(nurse, "Courses that close the gap");
+  await until(nurse, nurse.locator("#way").getByRole("heading", { name: COURSE }));
+  assert.match(await read(nurse, "path"), /Weser Nursing School \(not verified\) · 640 EUR, 12 days/);
+  await follow(nurse, "Back to the job");
   await follow(nurse, "Find a course: manage budgets");
   await nurse.getByRole("heading", { name: COURSE }).waitFor();
 });

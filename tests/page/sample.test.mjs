@@ -137,8 +137,10 @@ test("a visitor contacts sample people, gets replies, and switches to the nurse,
   await page.getByRole("button", { name: "Send my reply" }).click();
   await menu(page, "Jobs");
   await page.getByRole("link", { name: "Hospice Nurse" }).click();
+  await page.getByRole("button", { name: "None of these" }).click();
   await page.getByText("1 of 2 requirements").waitFor();
   await look(page, "gap");
+  await page.getByRole("link", { name: "Courses that close the gap" }).click();
   await page.getByRole("button", { name: /^Enrol/ }).click();
   await page.getByText("Your certificate is reserved").waitFor();
   await look(page, "enrolled");

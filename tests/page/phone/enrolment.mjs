@@ -57,9 +57,20 @@ async function enrol(name) {
   await phone.awaits("/courses", /Palliative Care/);
   await phone.awaits("/jobs", /Sample Hospice/);
   const before = phone.actions.count;
+  /** @type {Promise<number>[]} */
+  const downloads = [];
+  phone.page.context().on("requestfinished", (request) => downloads.push(request.sizes().then((sizes) => sizes.responseBodySize, () => 0)));
   await phone.follow("Hospice Nurse");
-  await phone.sees(/0 of 1 requirement.*Not on your profile\s+palliative care.*Palliative Care <b>Basics<\/b>/s);
+  await phone.sees(/Job advert\s+Hospice Nurse.*1 requirement to check.*Which of these can you do\?/s);
+  assert.ok(Number(await phone.page.evaluate("document.documentElement.scrollHeight / innerHeight")) <= 3);
+  await phone.look("checklist");
+  await phone.press("None of these");
+  await phone.sees(/0 of 1 requirement.*Not on your profile\s+palliative care/is);
+  const bytes = (await Promise.all(downloads)).reduce((sum, size) => sum + size, 0);
+  assert.ok(bytes < 2e6, `a job's page loads no embeddings: ${bytes} bytes`);
   await phone.look("gap");
+  await phone.follow("Courses that close the gap");
+  await phone.sees(/Palliative Care <b>Basics<\/b>/);
   await phone.fill("Your name", `${name} Sample`);
   await phone.fill("Your e-mail address", `${name.toLowerCase()}@example.org`);
   await phone.press(/^Enrol/);

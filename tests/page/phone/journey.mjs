@@ -127,7 +127,7 @@ test("she answers with her name and CV within 6 MB, and applies for a job", asyn
     await phone.look("jobs");
     await phone.page.locator(".job-card a").first().click();
     await phone.idle();
-    await phone.press("Read the advert");
+    await phone.page.locator(".job-advert").first().waitFor();
     await phone.look("job");
     await phone.follow(/^Apply$/);
     await phone.fill("E-mail or phone", "maren@example.org");

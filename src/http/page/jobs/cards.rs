@@ -38,7 +38,7 @@ pub(super) fn cards(language: Language, rows: &[JobRow], names: &Names) -> Marku
                     p { (employer_badge(language, row, names)) }
                     @let line = line(language, row);
                     @if !line.is_empty() { p.soft { (line) } }
-                    @if row.required > 0 { p { (requirements(language, row.met, row.required)) } }
+                    @if row.required > 0 { p { (requirements(language, row.met, row.required, row.unanswered)) } }
                 }
             }
         }
@@ -87,8 +87,12 @@ pub(super) fn author(
     }
 }
 
-/// `4 of 5 requirements`.
-pub(super) fn requirements(language: Language, met: usize, all: usize) -> Markup {
+/// `4 of 5 requirements`, but no fraction while some are unanswered.
+pub(super) fn requirements(language: Language, met: usize, all: usize, unanswered: usize) -> Markup {
+    if unanswered > 0 {
+        let name = if met == 0 { "jobs-unanswered" } else { "jobs-met-unanswered" };
+        return html! { b { (language.with(name, [("met", met.into()), ("n", unanswered.into())])) } };
+    }
     let text = language.with("jobs-requirements", [("met", met.into()), ("all", all.into())]);
     html! { @if met == all { (tag("good", &text)) } @else { b { (text) } } }
 }

@@ -1,7 +1,9 @@
 //! What the holder lacks for a job, which skills are in demand, and which courses close the gap. It is computed locally.
 
+use std::collections::BTreeMap;
+
 use knackmesh_protocol::{
-    growth::{By, Holding, RequirementCount, State, has_levels},
+    growth::{By, Coverage, Holding, Need, RequirementCount, State, has_levels},
     posting::NO_PAGE,
     role::{Currency, Role},
     skill::Level,
@@ -15,19 +17,18 @@ use super::{
     form::Form,
     labels::{self, Labels, Wanted},
     list::PLACE,
-    parts::{level, levels, tag},
+    parts::{level, tag},
+    profile::checklist,
     sent::{Sent, Upload},
     site::{Outcome, Screen, Site},
     words::{Language, Translate},
 };
 use crate::{
     api::{Error, table::TableChoices},
-    client::{
-        jobs::{
-            Catalogue, Chosen, Comparable, DemandReport, GapReport, GapRow, Input, LearningPath, Noted,
-            Offered, Unfit,
-        },
-        readers::job_file::usual_level,
+    client::jobs::{
+        Catalogue, Chosen, Comparable, DemandReport, GapReport, GapRow, Input, LearningPath, Noted, Offered,
+        Unfit,
+        checklist::{Answered, Question},
     },
 };
 
@@ -36,9 +37,54 @@ type Result<T> = std::result::Result<T, Error>;
 /// Skills that are listed as asked for most.
 const ASKED: usize = 10;
 
+/// A job's requirements, and what is known about each.
+pub(super) struct Requirements {
+    gap: GapReport,
+    wording: BTreeMap<Need, String>,
+    unanswered: Vec<Need>,
+    pub questions: Vec<Question>,
+}
+
+impl Requirements {
+    pub fn new(
+        site: &Site,
+        role: &Role,
+        holdings: &[Holding],
+        answered: &Answered,
+        wording: BTreeMap<Need, String>,
+    ) -> Self {
+        let coverage = Coverage::new(holdings, site.vocabulary());
+        Requirements {
+            gap: GapReport::new(role, holdings, site.vocabulary()),
+            unanswered: answered.unanswered(role.must(), &coverage),
+            questions: answered.questions(role.must(), &coverage, &wording),
+            wording,
+        }
+    }
+
+    /// The required skills and licences that the holder is known to lack.
+    pub fn missing(&self) -> Vec<&GapRow> {
+        let open = self.gap.must.iter().filter(|row| row.state != State::Met && !row.skill.is_occupation());
+        open.filter(|row| !self.unanswered.iter().any(|need| row.is_for(need))).collect()
+    }
+
+    /// A requirement in the advert's words, else by its name, with its level where that matters.
+    fn name(&self, labels: Labels<'_>, row: &GapRow) -> Markup {
+        let language = labels.language;
+        let others: Vec<String> = row.or.iter().map(|other| labels.named(other)).collect();
+        html! {
+            @if let Some((_, words)) = self.wording.iter().find(|(need, _)| row.is_for(need)) { (shown(words)) } @else {
+                (labels.of(&row.skill))
+                @if !others.is_empty() { " " small.soft { (language.with("grow-or", [("others", others.join(", ").into())])) } }
+            }
+            @if has_levels(&row.skill) && row.level > Level::MIN { " " small.soft { "(" (level(language, row.level)) ")" } }
+        }
+    }
+}
+
 /// What came of a question.
 struct Found {
-    gaps: Vec<GapReport>,
+    gaps: Vec<Requirements>,
     /// Where there are several roles.
     demand: Option<DemandReport>,
     /// Where there are courses.
@@ -93,16 +139,23 @@ pub(super) fn files(form: &Form, name: &str, label: &str, is_required: bool) -> 
 pub(super) async fn find(site: &Site, language: Language, sent: Sent) -> Outcome {
     let (holdings, _) = site.client().jobs().holdings().await?;
     let choices = site.client().table_choices(TableChoices::default()).await?;
+    let (answered, can_publish) =
+        (site.client().jobs().answered().await?, checklist::can_publish(site).await?);
     site.work(move |site| {
         let mut form = Form::of(language, sent);
-        let Some(found) = compute(site, &mut form, &holdings, &choices) else {
+        let Some(found) = compute(site, &mut form, &holdings, &answered, &choices) else {
             return show(&form, &Markup::default());
         };
         let labels = Labels::new(site, language);
         let body = html! {
-            @for gap in &found.gaps { (lacking(language, labels, &shown(&labels.named(&gap.title)), gap)) }
+            @for job in &found.gaps {
+                (lacking(labels, &shown(&labels.named(&job.gap.title)), job, &checklist::form(labels, &job.questions, can_publish, "/grow")))
+            }
             @if let Some(demand) = &found.demand { (asked_for(language, labels, demand)) }
-            @if let Some(path) = &found.path { (way(language, labels, path, &Markup::default(), &|_| Markup::default())) }
+            @if found.path.is_some() && found.gaps.first().is_some_and(|job| !job.unanswered.is_empty()) {
+                p.note { (language.say("grow-assumed")) }
+            }
+            @if let Some(path) = &found.path { (way(language, labels, path, 0, &Markup::default(), &|_| Markup::default())) }
             (notes(language, &found.notes))
             (left_out(language, &found.left_out))
         };
@@ -171,7 +224,13 @@ fn roles(site: &Site, form: &mut Form, notes: &mut Vec<String>) -> Option<Vec<(S
 }
 
 /// `None` if the form has faults.
-fn compute(site: &Site, form: &mut Form, holdings: &[Holding], choices: &TableChoices) -> Option<Found> {
+fn compute(
+    site: &Site,
+    form: &mut Form,
+    holdings: &[Holding],
+    answered: &Answered,
+    choices: &TableChoices,
+) -> Option<Found> {
     let (vocabulary, mut notes) = (site.vocabulary(), Vec::new());
     let roles = roles(site, form, &mut notes)?;
     let (_, first) = roles.first()?;
@@ -195,21 +254,24 @@ fn compute(site: &Site, form: &mut Form, holdings: &[Holding], choices: &TableCh
     let by = if form.sent.get("by") == "days" { By::Days } else { By::Cost };
     let path = (!courses.offers.is_empty()).then(|| courses.explained_path(first, holdings, by, vocabulary));
     let demand = (roles.len() > 1).then(|| DemandReport::new(&roles, holdings, vocabulary));
-    let gaps = roles.iter().map(|(_, role)| GapReport::new(role, holdings, vocabulary)).collect();
+    let gaps = roles
+        .iter()
+        .map(|(_, role)| Requirements::new(site, role, holdings, answered, BTreeMap::new()))
+        .collect();
     Some(Found { gaps, demand, path, left_out, notes })
 }
 
-/// The requirements that are met, and those that are not. The occupation stands apart, and is not counted.
-pub(super) fn lacking(language: Language, labels: Labels<'_>, heading: &str, gap: &GapReport) -> Markup {
-    let (occupations, skills): (Vec<&GapRow>, Vec<&GapRow>) =
+/// The requirements that are met and those that are missing, followed by `actions`. The occupation is not counted.
+pub(super) fn lacking(labels: Labels<'_>, heading: &str, job: &Requirements, actions: &Markup) -> Markup {
+    let (language, gap, mut lack) = (labels.language, &job.gap, job.missing());
+    let (occupations, mut have): (Vec<&GapRow>, Vec<&GapRow>) =
         gap.must.iter().partition(|row| row.skill.is_occupation());
-    let (have, mut lack): (Vec<&GapRow>, Vec<&GapRow>) =
-        skills.into_iter().partition(|row| row.state == State::Met);
+    have.retain(|row| row.state == State::Met);
     lack.sort_by_key(|row| (!row.is_missing_licence(), row.state, std::cmp::Reverse(row.share)));
     let RequirementCount { met, required: all, .. } = gap.requirements();
     html! {
         section.panel {
-            div.row-head { h2 { (heading) } @if all > 0 { (cards::requirements(language, met, all)) } }
+            div.row-head { h2 { (heading) } @if all > 0 { (cards::requirements(language, met, all, job.unanswered.len())) } }
             @for row in occupations {
                 p {
                     (language.with("grow-occupation", [("name", labels.of(&row.skill).into())])) " "
@@ -219,29 +281,22 @@ pub(super) fn lacking(language: Language, labels: Labels<'_>, heading: &str, gap
             }
             @if !have.is_empty() {
                 h3 { (language.say("grow-have")) }
-                ul.skills { @for row in &have { li { (levelled(language, labels, row)) } } }
+                ul.skills { @for row in &have { li { (job.name(labels, row)) } } }
                 @for row in have.iter().filter(|row| row.is_indirect()) { (through(language, labels, row)) }
             }
             @if !lack.is_empty() {
                 h3 { (language.say("grow-lack")) }
-                ul.ruled-list { @for row in &lack { li { (need(language, labels, row, true)) } } }
+                ul.ruled-list { @for row in &lack { li { (need(labels, job, row, true)) } } }
             }
+            (actions)
             @if !gap.nice.is_empty() {
                 details {
                     summary { h3.job-inline { (language.say("grow-nice")) } }
-                    ul.ruled-list { @for row in &gap.nice { li { (need(language, labels, row, false)) } } }
+                    ul.ruled-list { @for row in &gap.nice { li { (need(labels, job, row, false)) } } }
                 }
             }
-            (labels.pack_hint(gap.must.iter().chain(&gap.nice).map(|row| &row.skill)))
+            (labels.pack_hint(gap.must.iter().chain(&gap.nice).filter(|row| !job.wording.keys().any(|need| row.is_for(need))).map(|row| &row.skill)))
         }
-    }
-}
-
-/// A need's name, with its level where that matters.
-fn levelled(language: Language, labels: Labels<'_>, row: &GapRow) -> Markup {
-    html! {
-        (labels.of(&row.skill))
-        @if has_levels(&row.skill) && row.level > Level::MIN { " " small.soft { "(" (level(language, row.level)) ")" } }
     }
 }
 
@@ -255,36 +310,23 @@ fn through(language: Language, labels: Labels<'_>, row: &GapRow) -> Markup {
     }
 }
 
-fn need(language: Language, labels: Labels<'_>, row: &GapRow, is_required: bool) -> Markup {
+fn need(labels: Labels<'_>, job: &Requirements, row: &GapRow, is_required: bool) -> Markup {
+    let language = labels.language;
     let mark = match row.state {
         _ if is_required && row.is_missing_licence() => Some(("care", "grow-licence")),
         State::Met => Some(("good", "grow-have")),
         State::Prove => Some(("care", "grow-prove")),
         State::Raise => Some(("care", "grow-raise")),
-        State::Ask => Some(("none", "grow-ask")),
-        State::Near => Some(("none", "grow-near")),
-        State::New => None,
+        State::Ask | State::Near | State::New => None,
     };
-    let others: Vec<String> = row.or.iter().map(|other| labels.named(other)).collect();
+    let is_related = row.is_indirect() && row.held.as_ref().is_some_and(|held| !held.skill.is_occupation());
     html! {
         div.row-head {
-            h4 {
-                (levelled(language, labels, row))
-                @if !others.is_empty() { " " small.soft { (language.with("grow-or", [("others", others.join(", ").into())])) } }
-            }
+            h4 { (job.name(labels, row)) }
             @if let Some((kind, name)) = mark { (tag(kind, &language.say(name))) }
+            @if is_required { span.small { (course_link(language, &labels.of(&row.skill))) } }
         }
-        @if row.is_indirect() { (through(language, labels, row)) }
-        @if row.state != State::Met && !row.skill.is_occupation() { p.small { (course_link(language, &labels.of(&row.skill))) } }
-        @if row.state == State::Ask {
-            form.job-claim method="post" action="/badges/claim" {
-                input type="hidden" name="skill" value=(row.skill);
-                select name="level" aria-label={ (language.say("announce-level")) ": " (labels.of(&row.skill)) } {
-                    (levels(language, row.level.max(usual_level()).get()))
-                }
-                button.slim { (language.say("grow-claim")) span.quiet { ": " (labels.of(&row.skill)) } }
-            }
-        }
+        @if is_related { (through(language, labels, row)) }
     }
 }
 
@@ -329,6 +371,7 @@ pub(super) fn way(
     language: Language,
     labels: Labels<'_>,
     explained: &LearningPath,
+    unanswered: usize,
     choices: &Markup,
     enrol: &dyn Fn(&crate::client::jobs::Step) -> Markup,
 ) -> Markup {
@@ -363,9 +406,9 @@ pub(super) fn way(
                     }
                 }
             }
-            @if !path.steps.is_empty() {
+            @if !path.steps.is_empty() && unanswered == 0 {
                 @let after = explained.requirements_after;
-                p { (language.say("grow-way-after")) " " (cards::requirements(language, after.met, after.required)) }
+                p { (language.say("grow-way-after")) " " (cards::requirements(language, after.met, after.required, 0)) }
             }
             @if !path.unoffered.is_empty() && !path.steps.is_empty() {
                 p.note {

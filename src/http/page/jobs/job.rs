@@ -1,11 +1,11 @@
-//! One posted job: its facts, how to apply, what the holder lacks, and the courses that close the gap.
+//! One posted job: its advert, how to apply and its requirements; on a second screen, the courses that close the gap.
 //!
 //! Strangers wrote all of it, so their addresses are texts and no links.
 
 use std::collections::BTreeMap;
 
 use knackmesh_protocol::{
-    growth::{By, Coverage, State},
+    growth::{By, Coverage, Need},
     id::Id,
     key::PublicKey,
     role::{Currency, Role},
@@ -18,11 +18,12 @@ use super::{
     enrolling::Student,
     facts,
     form::Form,
-    growing,
+    growing::{self, Requirements},
     labels::Labels,
     list::PLACE,
     parts::Names,
     places,
+    profile::checklist,
     sent::Sent,
     site::{Answer, Outcome, Screen, Site},
     words::{Language, Translate},
@@ -33,6 +34,10 @@ use crate::{
         Application, ApplicationState, Board, Comparable, Job, JobRow, Offered, job_list::Market,
     },
 };
+
+/// How much of a long advert is shown unfolded, in lines of a phone, and the characters in such a line.
+const OPENING_LINES: usize = 16;
+const LINE_CHARACTERS: usize = 36;
 
 /// The parts of the screen that take computing.
 struct Computed {
@@ -53,9 +58,13 @@ pub(super) async fn show(site: &Site, mut form: Form) -> Outcome {
     let (language, asked) = (form.language, std::mem::take(&mut form.sent));
     let board = board(site, &asked).await?;
     let (market, names) = (site.client().jobs().market_with(board).await?, Names::read(site).await?);
-    let student = Student::read(site).await?;
+    let (text, wording) = match find(&market.board, &asked) {
+        Some(job) => site.client().jobs().advert_and_wording(&market.board, job).await?,
+        None => Default::default(),
+    };
+    let can_publish = checklist::can_publish(site).await?;
     let computed = site.work(move |site| {
-        compute(site, language, &market, (&names, &student), &asked).ok_or_else(|| {
+        compute(site, language, &market, &names, wording, can_publish, &asked).ok_or_else(|| {
             let mut rows = market.applications.clone();
             rows.retain(|row| row.posting.to_string() == asked.get("key"));
             applying::list(language, &rows.iter().collect::<Vec<_>>(), &names)
@@ -71,16 +80,10 @@ pub(super) async fn show(site: &Site, mut form: Form) -> Outcome {
     };
     let page =
         html! { @if let Some(page) = &job.page { p { (language.say("apply-at")) " " code { (page) } } } };
-    let advert = match job.text {
-        Some(digest) => {
-            advert(language, job.key, site.client().jobs().stored_advert(digest).await?.as_deref())
-        }
-        None => Markup::default(),
-    };
     let body = html! {
         (job.head)
         (form.summary())
-        (advert)
+        @if job.text.is_some() { (advert(language, job.key, text.as_deref())) }
         @if !job.takes_applications { (page) (file) }
         (job.gap)
         @if job.takes_applications && (job.page.is_some() || job.file.is_some()) {
@@ -89,6 +92,23 @@ pub(super) async fn show(site: &Site, mut form: Form) -> Outcome {
         (crate::page::association::report_link(language, "job", job.key))
     };
     Screen::with_form(job.title, PLACE, &form, body)
+}
+
+/// The learning path has a screen of its own, because choosing courses needs the embeddings.
+pub(super) async fn courses(site: &Site, language: Language, asked: Sent) -> Outcome {
+    let market = site.client().jobs().market_with(board(site, &asked).await?).await?;
+    let (names, student) = (Names::read(site).await?, Student::read(site).await?);
+    site.work(move |site| {
+        let Some(job) = find(&market.board, &asked) else { return gone(language, &Markup::default()) };
+        let title = language.with("job-courses-title", [("job", shown(job.role.title()).into())]);
+        let body = html! {
+            div.head { h1 { (title) } }
+            div #way { (way(site, language, &market, (&names, &student), job.role, &asked)) }
+            @if let Some(key) = market.board.key(job.notice) { p { a href={ "/job?key=" (key) } { (language.say("apply-back")) } } }
+        };
+        Screen::of(title, PLACE, body)
+    })
+    .await?
 }
 
 /// Asks the employer's node for the advert.
@@ -108,7 +128,9 @@ fn advert(language: Language, key: PublicKey, text: Option<&str>) -> Markup {
         section.panel aria-labelledby="advert" {
             h2 #advert { (language.say("job-advert")) }
             @if let Some(text) = text {
-                p.job-advert dir="auto" { (text) }
+                @let (opening, rest) = fold(text);
+                p.job-advert dir="auto" { (opening) }
+                @if !rest.is_empty() { details { summary { (language.say("job-advert-rest")) } p.job-advert dir="auto" { (rest) } } }
             } @else {
                 form.flow method="post" action="/job/advert" {
                     p.soft { (language.say("job-advert-how")) }
@@ -119,11 +141,29 @@ fn advert(language: Language, key: PublicKey, text: Option<&str>) -> Markup {
     }
 }
 
+/// Splits an advert after the last line or sentence that fits into its opening.
+fn fold(text: &str) -> (&str, &str) {
+    let (mut filled, mut end) = (0, 0);
+    for part in text.split_inclusive('\n').flat_map(|line| line.split_inclusive(". ")) {
+        filled += part.chars().count();
+        if filled > OPENING_LINES * LINE_CHARACTERS && end > 0 {
+            break;
+        }
+        if part.ends_with('\n') {
+            filled = filled.next_multiple_of(LINE_CHARACTERS);
+        }
+        end += part.len();
+    }
+    (text[..end].trim(), text[end..].trim())
+}
+
 fn compute(
     site: &Site,
     language: Language,
     market: &Market,
-    (names, student): (&Names, &Student),
+    names: &Names,
+    wording: BTreeMap<Need, String>,
+    can_publish: bool,
     asked: &Sent,
 ) -> Option<Computed> {
     let (job, vocabulary) = (find(&market.board, asked)?, site.vocabulary());
@@ -132,7 +172,17 @@ fn compute(
     let takes_applications = details.application_terms().is_some() && row.vouched && !row.own;
     let application = market.applications.iter().find(|one| one.posting == row.key);
     let has_applied = matches!(row.application, Some(ApplicationState::Waiting | ApplicationState::Sent));
-    let (gap, labels) = (job.fit(&market.holdings, vocabulary).gap, Labels::new(site, language));
+    let requirements = Requirements::new(site, job.role, &market.holdings, &market.answered, wording);
+    let (labels, here) = (Labels::new(site, language), format!("/job?key={}", row.key));
+    let actions = html! {
+        @if !requirements.missing().is_empty() {
+            p.actions {
+                a.button href={ "/job/courses?key=" (row.key) } { (language.say("grow-way")) }
+                a href={ (checklist::PLACE) "?back=" (here) } { (language.say("checklist-change")) }
+            }
+        }
+        (checklist::form(labels, &requirements.questions, can_publish, &format!("{here}#requirements")))
+    };
     let until = match details.closes {
         Some(day) => facts::day_text(day, language),
         None => dates::day(language, job.notice.expires),
@@ -163,10 +213,7 @@ fn compute(
         },
         // Somebody who applied with a CV alone lacks nothing for want of a profile.
         gap: html! { @if !(has_applied && market.holdings.is_empty()) {
-            (growing::lacking(language, labels, &language.say("job-asks"), &gap))
-            @if gap.must.iter().any(|row| row.state != State::Met) {
-                div #way { (way(site, language, market, (names, student), job.role, asked)) }
-            }
+            div #requirements { (growing::lacking(labels, &language.say("job-asks"), &requirements, &actions)) }
         } },
         file: site.client().jobs().application(job, &market.holdings, vocabulary).ok(),
     })
@@ -272,8 +319,10 @@ fn way(
         };
     };
     let by = if asked.get("by") == "days" { By::Days } else { By::Cost };
-    let path = courses.explained_path(role, &market.holdings, by, site.vocabulary());
-    growing::way(language, Labels::new(site, language), &path, &choices, &|step| {
+    let unanswered =
+        market.answered.unanswered(role.must(), &Coverage::new(&market.holdings, site.vocabulary()));
+    let path = courses.path_without(role, &market.holdings, &unanswered, by, site.vocabulary());
+    growing::way(language, Labels::new(site, language), &path, unanswered.len(), &choices, &|step| {
         student.at_step(language, (board, names), step)
     })
 }
@@ -288,7 +337,7 @@ fn choices(
     html! {
         details open[!asked.get("by").is_empty()] {
             summary { (language.say("job-options")) }
-            form.flow action="/job#way" {
+            form.flow action="/job/courses" {
                 @for field in ["key", "id"] { input type="hidden" name=(field) value=(asked.get(field)); }
                 div.line {
                     div.field {

@@ -29,6 +29,7 @@ screens! { v:
     get "/job/apply" Local => applying::show(&v.site, v.language, &v.sent).await,
     post "/job/apply" Local => applying::send(&v.site, v.language, v.sent).await,
     post "/job/cancel" Local => applying::cancel(&v.site, v.language, &v.sent).await,
+    get "/job/courses" Local => job::courses(&v.site, v.language, v.sent).await,
     get "/jobs" Local => list::show(&v.site, v.language, v.sent).await,
     ; computer:
     get "/announce" Staff => announcing::show(&v.site, &form::Form::new(v.language), &maud::Markup::default()).await,

@@ -3,6 +3,7 @@
 mod badges;
 pub(super) mod card;
 pub(super) mod changes;
+pub(super) mod checklist;
 mod editor;
 mod exposure;
 mod introduction;
@@ -45,6 +46,8 @@ screens! { v:
     get "/profile" Local => overview::show(&v.site, v.language, &v.sent).await,
     post "/profile" Local => overview::save(&v.site, form::Form::of(v.language, v.sent)).await,
     post "/profile/badges" Local => badges::save(&v.site, form::Form::of(v.language, v.sent)).await,
+    get "/profile/checklist" Local => checklist::show(&v.site, &form::Form::of(v.language, v.sent)).await,
+    post "/profile/checklist" Local => checklist::send(&v.site, &v.sent).await,
     post "/profile/kept" Local => overview::forget_reply(&v.site).await,
     get "/profile/paper" Local => paper::show(&v.site, &form::Form::new(v.language)),
     post "/profile/paper" Local => paper::save(&v.site, form::Form::of(v.language, v.sent)).await,

@@ -66,6 +66,7 @@ async fn draw(site: &Site, form: &Form, asked: &Sent) -> Outcome {
         p.actions {
             a.button href="/others-see" { (language.say("profile-preview")) }
             a.button href="/profile/upload" { (language.say("upload-title")) }
+            a href=(super::checklist::PLACE) { (language.say("checklist-screen")) }
             a href="#certificates" { (language.with("profile-certificates-count", [("n", status.credentials.into())])) }
         }
         (confirmed(site, language, status.credentials).await?)

@@ -17,6 +17,11 @@ jobs-requirements = { $all ->
     [one] { $met } von 1 Anforderung
    *[other] { $met } von { $all } Anforderungen
 }
+jobs-unanswered = { $n ->
+    [one] 1 Anforderung zu prüfen
+   *[other] { $n } Anforderungen zu prüfen
+}
+jobs-met-unanswered = Anforderungen: { $met } erfüllt, { $n } zu prüfen
 jobs-demand = Welche Kenntnisse eröffnen mehr Stellen?
 jobs-wanted = Arbeitgeber, die das verlangen: { $all }. Davon bestätigt: { $known }.
 job-gone = Diese Stelle ist nicht mehr ausgeschrieben
@@ -25,6 +30,8 @@ job-all = Alle Stellen
 job-full-advert = Die vollständige Anzeige erhalten Sie beim Arbeitgeber.
 job-advert = Stellenanzeige
 job-advert-how = Die Anzeige wird von einem Hub oder vom Computer des Arbeitgebers geladen. Dieser kann erkennen, dass Ihr Computer sie abruft.
+job-advert-rest = Rest der Anzeige zeigen
+job-courses-title = Kurse für { $job }
 job-advert-read = Anzeige lesen
 job-purpose-application = Bewerbung
 job-purpose-hiring = Stellenbesetzung
@@ -107,9 +114,19 @@ grow-through = { $skill }: angerechnet über { $held }.
 grow-related = Verwandt in Ihrem Profil: { $held }.
 grow-prove = Nachweis erforderlich
 grow-raise = Höheres Niveau erforderlich
-grow-ask = In Ihrem Beruf üblich
-grow-near = Nah an Ihrer Erfahrung
-grow-claim = Ins Profil aufnehmen
+grow-assumed = Dieser Plan nimmt an, dass Ihnen fehlt, was Sie oben nicht beantwortet haben.
+checklist-title = Was davon können Sie?
+checklist-how = Angekreuztes kommt in Ihr Profil. Der Rest gilt dann als Nein und bleibt privat.
+checklist-none = Nichts davon
+checklist-licence = nur mit Nachweis
+checklist-publish = Speichern und veröffentlichen
+checklist-save-only = Nur speichern
+checklist-save = Antworten speichern
+checklist-screen = Checkliste Ihrer Kenntnisse
+checklist-what = Ihre Antworten zeigen, welche Stellen zu Ihnen passen und welche Kurse helfen.
+checklist-answers = Ihre Antworten
+checklist-change = Antworten ändern
+checklist-nothing = Es sind keine Fragen offen. Sie ergeben sich aus dem Beruf in Ihrem Profil und aus Stellenanzeigen.
 grow-most = Gefragte Kenntnisse
 grow-most-none = Sie haben alle Kenntnisse, die diese Stellen verlangen.
 grow-opens = { $jobs ->

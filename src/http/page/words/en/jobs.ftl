@@ -17,6 +17,11 @@ jobs-requirements = { $all ->
     [one] { $met } of 1 requirement
    *[other] { $met } of { $all } requirements
 }
+jobs-unanswered = { $n ->
+    [one] 1 requirement to check
+   *[other] { $n } requirements to check
+}
+jobs-met-unanswered = Requirements: { $met } met, { $n } to check
 jobs-demand = Which skills would open more jobs?
 jobs-wanted = Employers who ask for it: { $all }. Verified among them: { $known }.
 job-gone = This job is no longer posted
@@ -25,6 +30,8 @@ job-all = All jobs
 job-full-advert = The full advert is available from the employer.
 job-advert = Job advert
 job-advert-how = The advert is fetched from a hub or from the employer's computer, which can tell that yours asked for it.
+job-advert-rest = Show the rest of the advert
+job-courses-title = Courses for { $job }
 job-advert-read = Read the advert
 job-purpose-application = job application
 job-purpose-hiring = hiring
@@ -107,9 +114,19 @@ grow-through = { $skill }: counted through { $held }.
 grow-related = Related on your profile: { $held }.
 grow-prove = Certificate required
 grow-raise = Higher level required
-grow-ask = Common in your occupation
-grow-near = Close to your experience
-grow-claim = Add to my profile
+grow-assumed = This plan assumes that you lack what you have not answered above.
+checklist-title = Which of these can you do?
+checklist-how = What you tick goes into your profile. The rest then counts as no, and stays private.
+checklist-none = None of these
+checklist-licence = only if you hold it
+checklist-publish = Save and publish
+checklist-save-only = Save only
+checklist-save = Save my answers
+checklist-screen = Skills checklist
+checklist-what = Your answers show which jobs fit you, and which courses would help.
+checklist-answers = Your answers
+checklist-change = Change my answers
+checklist-nothing = No questions are open. They come from the job title in your profile, and from posted jobs.
 grow-most = Skills in demand
 grow-most-none = You have every skill that these jobs ask for.
 grow-opens = { $jobs ->
