@@ -4,9 +4,12 @@
 //!
 //! Specification: `spec/notice.md`, "Details".
 
+use std::ops::Range;
+
 use crate::{
     id::{Id, NodeId},
     inquiry::Undertaking,
+    limits::{PAY_WORDING_BYTES_MAX, ROLE_NEEDS_MAX, WORDING_BYTES_MAX},
     percent,
     place::{Hours, Town},
     terms::Availability,
@@ -19,6 +22,8 @@ pub const NO_PAGE: &str = "https://knack.invalid/";
 pub const PURPOSE: &str = "job application";
 
 const MARK: &str = "knack=1";
+/// The digits of a quotation: base64url.
+const DIGITS: &[u8; 64] = b"ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_";
 const DAY_MS: u64 = 24 * 3600 * 1000;
 
 /// What a posting says besides its role or offer. Each part is only the word of whoever signed it.
@@ -49,6 +54,10 @@ pub struct Details {
     pub takes_complete: bool,
     /// Whether `node` takes [enrolments](crate::enrolment) in this course.
     pub takes_enrolments: bool,
+    /// The pay as the advert words it, where the role's range cannot state it: `from £40,000 a year`.
+    pub pay_wording: Option<String>,
+    /// For the role's needs in order, required ones first: the bytes of the advert's text that name each. Empty where none do.
+    pub quotations: Vec<Range<usize>>,
 }
 
 /// The details by which lists of postings are filtered and ordered. Reading them does not load the gazetteer.
@@ -102,6 +111,19 @@ impl Details {
                 "b" => details.hub_node = value.parse().ok(),
                 "e" => details.takes_enrolments = value == "1",
                 "w" => details.takes_complete = value == "1",
+                "s" => {
+                    details.pay_wording = decode(value)
+                        .filter(|words| words.len() <= PAY_WORDING_BYTES_MAX)
+                        .map(|words| crate::text::shown(&words))
+                }
+                "q" => {
+                    details.quotations = value
+                        .as_bytes()
+                        .chunks(4)
+                        .take(2 * ROLE_NEEDS_MAX)
+                        .map(|digits| quotation(digits).unwrap_or_default())
+                        .collect()
+                }
                 _ => {}
             }
         }
@@ -129,6 +151,12 @@ impl Details {
             ("b", self.hub_node.as_ref().map(ToString::to_string)),
             ("w", self.takes_complete.then(|| "1".to_owned())),
             ("e", self.takes_enrolments.then(|| "1".to_owned())),
+            ("s", self.pay_wording.as_deref().map(encode)),
+            (
+                "q",
+                (!self.quotations.is_empty())
+                    .then(|| self.quotations.iter().flat_map(quotation_digits).collect()),
+            ),
         ];
         let mut url = format!("{page}{}{MARK}", if page.contains('#') { ';' } else { '#' });
         for (name, value) in fields {
@@ -165,6 +193,18 @@ fn fragment(url: &str) -> Option<(&str, &str)> {
     (fields.is_empty() || fields.starts_with('&')).then_some((&url[..at], fields))
 }
 
+/// Three digits for the start, and one for the length.
+fn quotation_digits(at: &Range<usize>) -> [char; 4] {
+    [at.start >> 12, at.start >> 6, at.start, at.len()].map(|digit| char::from(DIGITS[digit % 64]))
+}
+
+fn quotation(digits: &[u8]) -> Option<Range<usize>> {
+    let value = |digit: &u8| DIGITS.iter().position(|known| known == digit);
+    let number = digits.iter().try_fold(0, |number, digit| Some(number * 64 + value(digit)?))?;
+    let (start, length) = (number / 64, number % 64);
+    (digits.len() == 4 && length <= WORDING_BYTES_MAX).then_some(start..start + length)
+}
+
 fn encode(text: &str) -> String {
     percent::encode(text, |byte| byte.is_ascii_alphanumeric() || b" -._~@:/,()".contains(&byte))
         .replace(' ', "+")
@@ -193,6 +233,8 @@ mod tests {
             days in 0..400_u32,
         ) {
             let details = Details {
+                pay_wording: Some("from £40,000 + 5%; #1 & more".to_owned()),
+                quotations: vec![0..0, 17..32, 32_700..32_760],
                 takes_complete: true,
                 takes_enrolments: true,
                 organisation: Some(name.clone()),

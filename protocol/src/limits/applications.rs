@@ -23,6 +23,12 @@ limits! {
     UNREACHED_NOTICE_MS: u64 = 604_800_000;
     /// The text of a posted job: about ten pages.
     ADVERT_TEXT_BYTES_MAX: usize = 32_768;
+    /// Bytes of an advert's own words for one requirement.
+    WORDING_BYTES_MAX: usize = 60;
+    /// Bytes of the pay as an advert words it.
+    PAY_WORDING_BYTES_MAX: usize = 80;
+    /// Bytes of an advert's distinct words that a job board searches.
+    BOARD_WORDS_BYTES_MAX: usize = 4096;
     /// Texts of others' postings that a home keeps. The oldest makes room.
     FETCHED_ADVERTS_MAX: usize = 200;
     /// Adverts at which a hub stops caching those of postings that it does not host.

@@ -19,6 +19,7 @@ mod mentions;
 mod merging;
 mod names;
 mod owner;
+mod passages;
 mod patterns;
 mod personal;
 mod sections;
@@ -36,6 +37,7 @@ use std::{
 pub use self::{
     clauses::language_level,
     names::{listed, namesakes},
+    passages::Passage,
     sections::prefix,
 };
 pub use self::{
@@ -142,6 +144,9 @@ pub struct Extraction {
     /// Whether an advert's title is unknown, and its text does not bear out the best reading.
     #[doc(hidden)]
     pub is_title_doubtful: bool,
+    /// An advert's clauses.
+    #[doc(hidden)]
+    pub passages: Vec<Passage>,
 }
 
 impl Genre {
@@ -294,6 +299,7 @@ fn read_in(
     let has_sections = outline.sentences.iter().any(|sentence| sentence.section != Section::Opening);
     let topic = Topic::of(&outline, genre, vocabulary);
     let (mut tally, mut keywords, mut unread) = (Tally::default(), Keywords::default(), Vec::new());
+    let mut passages = Vec::new();
     let has_keywords = topic.has_model && matches!(genre, Genre::Cv | Genre::Advert);
     for (at, sentence) in outline.sentences.iter().enumerate() {
         let neighbours = &outline.sentences[at.saturating_sub(1)..outline.sentences.len().min(at + 2)];
@@ -312,6 +318,7 @@ fn read_in(
             };
             tally.add(&mentions, &clause, sentence, &topic);
             titles.into_iter().for_each(|(title, others)| tally.accept(&title, others));
+            passages.extend((genre == Genre::Advert).then(|| Passage::of(&clause, &mentions, sentence.line)));
             let is_expected = clause.is_listed || clause.importance == Importance::Required;
             let is_denial = clause.denied.iter().take(3).any(|is_denied| *is_denied);
             // The `b.` that numbers an item is none.
@@ -358,5 +365,6 @@ fn read_in(
         is_cut: outline.is_cut,
         language,
         is_title_doubtful,
+        passages,
     }
 }

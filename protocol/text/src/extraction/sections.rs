@@ -423,6 +423,9 @@ fn announced(text: &str, current: Section, genre: Genre) -> Section {
             unless_mixed(*section, &words, &cues, genre)
         }
         _ if genre == Genre::Advert && text.trim_end_matches(':').ends_with(" must") => Section::Skills,
+        _ if genre == Genre::Advert && current != Section::Preferred && asks_of_candidate(&words, &cues) => {
+            Section::Skills
+        }
         // Other lead-ins below `Desirable` only divide that section.
         _ if genre == Genre::Advert && current == Section::Preferred && cues.has("insists") => {
             Section::Skills
@@ -430,6 +433,16 @@ fn announced(text: &str, current: Section, genre: Genre) -> Section {
         _ if current.counts() || cues.has("employer") => current,
         _ => Section::Work,
     }
+}
+
+/// Whether a lead-in says what the candidate must bring: `You should be proficient in:`, `Applicants are familiar with:`.
+fn asks_of_candidate(words: &[Word<'_>], cues: &Cues) -> bool {
+    let is_demand = words.windows(2).any(|pair| pair[0].is_in("should must") && pair[1].is_in("be have"));
+    let ends_in_qualification = words.last().is_some_and(|word| word.is_in("in with of"))
+        && Cues::of(&words[words.len().saturating_sub(2)..]).has("qualification");
+    !cues.has("negation")
+        && !words.iter().any(|word| word.is_form_of("application become"))
+        && (is_demand || ends_in_qualification)
 }
 
 /// What a `Job title:` label names, or else the first line if it is short.
