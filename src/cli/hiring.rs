@@ -47,6 +47,10 @@ pub struct Save {
     #[arg(long, value_name = "TEXT")]
     title: Option<String>,
 
+    /// The occupation [default: that of the advert's title]
+    #[arg(long, value_name = "NAME")]
+    occupation: Option<String>,
+
     /// Where the work is [default: the town in the advert]
     #[arg(long, value_name = "NAME")]
     town: Option<String>,
@@ -92,6 +96,8 @@ enum Action {
         #[arg(long)]
         board: bool,
     },
+    /// List the requirements that were not compared, or settle one
+    Settle(super::settle::Args),
     /// Withdraw the posting of a saved job
     Withdraw(Number),
     /// Open a filled job again, with its applications and notes
@@ -281,11 +287,14 @@ pub struct Fill {
 impl Save {
     pub async fn run(self, home: &Home, screen: &Screen) -> Outcome {
         let client = client(home);
-        let mut draft = client.hiring().read(&input(&self.advert)?)?;
+        let (file, vocabulary) = (input(&self.advert)?, crate::taxonomies::vocabulary(home));
+        let mut draft =
+            JobDraft::new(client.jobs().read_advert_as(&file, self.occupation.as_deref(), &vocabulary)?);
         draft.advert.title = self.title.unwrap_or(draft.advert.title);
         draft.advert.keep_days = self.keep;
         draft.advert.questions.retain(|one| !self.anywhere || one.doubt != Doubt::Town);
         self.corrections.review(&mut draft.advert, self.town.as_deref(), screen)?;
+        draft.advert.check_searchable()?;
         let (career, mut draft) = (draft.advert.career, JobDraft::new(draft.advert));
         draft.distance_km = self.distance.or(draft.distance_km).filter(|_| !self.anywhere);
         let job = match self.replace {
@@ -296,14 +305,11 @@ impl Save {
             super::announced::report_hosting(&hub, screen)?;
         }
         screen.show(&job, || print_jobs(std::slice::from_ref(&job)));
-        for (kind, names) in [("required", &job.required), ("preferred", &job.preferred)] {
-            if !names.is_empty() {
-                screen.say(&format!("{kind}: {}", names.join(", ")));
-            }
-        }
-        job.unread
-            .iter()
-            .for_each(|line| screen.say(&format!("not understood, so not searched for: {line}")));
+        super::settle::print_requirements(&job, screen);
+        let others =
+            job.unread.iter().filter(|line| !job.conditions.iter().any(|one| line.starts_with(&one.text)));
+        others.for_each(|line| screen.say(&format!("not understood, so not searched for: {line}")));
+        super::settle::print_uncompared(&job, screen);
         if !job.questions.is_empty() {
             screen.say(&format!("to answer, run this command again with --replace {}", job.number));
         }
@@ -321,10 +327,7 @@ impl Saved {
             Some(Action::Post { number: Number { job }, board }) => {
                 let advert = client.hiring().draft(job).await?.advert;
                 review::print_facts(&advert, screen);
-                advert
-                    .questions
-                    .iter()
-                    .for_each(|one| screen.say(&format!("not answered, so left out: {}", one.doubt)));
+                advert.questions.iter().for_each(|one| screen.say(&format!("not answered: {}", one.doubt)));
                 let posting = client.hiring().post_with(job, board.then_some(true)).await?;
                 if let Some(hub) = &posting.hub {
                     super::announced::report_hosting(hub, screen)?;
@@ -333,6 +336,7 @@ impl Saved {
                 let until = posting.closes.map_or_else(|| instant(posting.expires), |day| day.to_string());
                 screen.say(&format!("posted until {until}"));
             }
+            Some(Action::Settle(args)) => return args.run(&client, screen).await,
             Some(Action::Withdraw(Number { job })) => {
                 client.hiring().withdraw_posting(job).await?;
                 super::announced::confirm_withdrawals(&client).await?;

@@ -100,6 +100,7 @@ mod role;
 mod screen;
 mod secret;
 mod serve;
+mod settle;
 mod shortlist;
 mod sim;
 mod skills;

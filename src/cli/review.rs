@@ -4,7 +4,7 @@ use knackmesh_protocol::text::shown;
 
 use crate::{
     api::{Error, Exit, place},
-    client::jobs::{Advert, AdvertAnswer, Doubt, pay_text, read_pay_in},
+    client::jobs::{Advert, AdvertAnswer, Doubt, read_typed_pay},
     screen::{STRONG, Screen, WEAK},
 };
 
@@ -18,7 +18,7 @@ pub struct Corrections {
     #[arg(long, value_name = "QUESTION=ANSWER", value_parser = numbers)]
     answer: Vec<(usize, usize)>,
 
-    /// The pay, such as 'GBP 38,000 to 44,000 a year', or none [default: that of the advert]
+    /// The pay, such as 'GBP 38,000 to 44,000 a year' or 'from £40,000', or none [default: that of the advert]
     #[arg(long, value_name = "TEXT")]
     pay: Option<String>,
 }
@@ -46,15 +46,15 @@ impl Corrections {
         }
         match self.pay.as_deref() {
             Some("none") => {
-                advert.pay = None;
-                advert.questions.retain(|one| !matches!(one.answers.first(), Some(AdvertAnswer::Pay(_))));
+                (advert.pay, advert.pay_wording) = (None, None);
+                advert.questions.retain(|one| !one.doubt.is_about_pay());
             }
-            Some(text) => advert
-                .answer(AdvertAnswer::Pay(read_pay_in(text, advert.town).ok_or_else(|| {
+            Some(text) => {
                 let hint =
                     "give a currency and an hour, day, month or year, such as 'EUR 3,900 to 4,600 a month'";
-                Error::new(Exit::Usage, format!("`{}` is no pay", shown(text)), hint)
-            })?)),
+                let wrong = || Error::new(Exit::Usage, format!("`{}` is no pay", shown(text)), hint);
+                advert.answer(read_typed_pay(text, advert.town).ok_or_else(wrong)?);
+            }
             None => {}
         }
         print_facts(advert, screen);
@@ -72,6 +72,10 @@ impl Corrections {
             }
             screen.say(match question.doubt {
                 Doubt::Town => "  without a town, people match wherever they live",
+                Doubt::Occupation => "  --occupation NAME  any other, with `job save` and `job publish`",
+                doubt if doubt.is_about_pay() && advert.pay_wording.is_some() => {
+                    "  without an answer it is shown as written"
+                }
                 _ => "  without an answer it is left out",
             });
         }
@@ -84,7 +88,7 @@ pub fn print_facts(advert: &Advert, screen: &Screen) {
     let (sources, modes) = (&advert.sources, Vec::from_iter(advert.modes.iter().map(|mode| mode.name())));
     let facts = [
         ("place", advert.town.map(|town| town.to_string()), sources.town),
-        ("pay", advert.pay.as_ref().map(pay_text), sources.pay),
+        ("pay", advert.pay_text(), sources.pay),
         ("hours", advert.hours.map(|hours| hours.to_string()), sources.hours),
         ("mode", (!modes.is_empty()).then(|| modes.join(", ")), sources.mode),
         ("closes", advert.closes.map(|day| day.to_string()), sources.closes),

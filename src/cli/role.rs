@@ -101,6 +101,9 @@ Examples:
         /// Keep applications so many days after the job closes, 30 to 365; a year in all at most [default: 180]
         #[arg(long, value_name = "DAYS", requires = "until")]
         keep: Option<u32>,
+        /// The occupation [default: that of the advert's title]
+        #[arg(long, value_name = "NAME")]
+        occupation: Option<String>,
         #[command(flatten)]
         corrections: Corrections,
     },
@@ -176,7 +179,22 @@ impl Args {
         let (role, out, is_changed) = match self.action {
             Action::List { own } => return announced::list(home, true, own, screen).await,
             Action::Withdraw { names } => return announced::withdraw(home, names, true, screen).await,
-            Action::Publish { role, apply, lease, dated, hours, text, no_text, board, keep, corrections } => {
+            Action::Publish {
+                role,
+                apply,
+                lease,
+                dated,
+                hours,
+                text,
+                no_text,
+                board,
+                keep,
+                occupation,
+                corrections,
+            } => {
+                let occupation = occupation
+                    .map(|name| client(home).jobs().occupation_answer(&name, &vocabulary))
+                    .transpose()?;
                 let review = |advert: &mut Advert| {
                     // Without a closing date a posting has no details.
                     advert.closes = dated.until;
@@ -184,12 +202,16 @@ impl Args {
                     advert.sources.closes = None;
                     advert.sources.hours.take_if(|_| hours.is_some());
                     advert.questions.retain(|one| one.doubt != Doubt::Closes);
+                    occupation.iter().for_each(|answer| advert.answer(answer.clone()));
                     corrections.review(advert, dated.town.as_deref(), screen)
                 };
                 let (mut role, mut options) =
                     announced::read_role(home, &role, &vocabulary, &review, screen)?;
                 if dated.until.is_none() && options.town.is_some() {
                     screen.say("only the country is posted; with --until, the town, hours and text are too");
+                }
+                if dated.until.is_none() && options.pay_wording.is_some() {
+                    screen.say("pay that is no exact amount or range is posted only with --until");
                 }
                 (options.hours, options.board) = (hours.or(options.hours), board.then_some(true));
                 options.keep_days = keep;

@@ -1,6 +1,7 @@
 //! Saved jobs: their matches, and the pipeline from first contact to a filled position.
 
 mod applicants;
+mod conditions;
 mod dossier;
 mod export;
 pub mod finding;
@@ -35,7 +36,7 @@ use crate::{
         inquiry::{delivery::Event, retention::SetKeepDays},
         search::feedback::Thumb,
     },
-    jobs::pay_text,
+    readers::advert::requote,
     service::hiring,
     taxonomies,
     workspace::{Subject, Topic},
@@ -94,19 +95,33 @@ impl Hiring<'_> {
             .unwrap_or(job))
     }
 
-    /// Changes a job and its open posting, and searches again.
+    /// Changes a job and its open posting, and searches again. Requirements that were settled stay so.
     ///
     /// # Errors
     /// When the job is invalid or filled, or its posting cannot be replaced.
     pub async fn edit(&self, number: u64, mut draft: JobDraft) -> Result<SavedJob, Error> {
         hiring::check(&draft)?;
-        draft.advert.keep_days = draft.advert.keep_days.or(self.draft(number).await?.advert.keep_days);
+        let saved = self.draft(number).await?.advert;
+        draft.advert.keep_days = draft.advert.keep_days.or(saved.keep_days);
+        if let Ok(home) = self.client.home() {
+            requote(&mut draft.advert, &saved, &taxonomies::vocabulary(home));
+        }
+        draft.advert.keep_decisions(&saved)?;
+        self.replace(number, draft).await
+    }
+
+    async fn replace(&self, number: u64, draft: JobDraft) -> Result<SavedJob, Error> {
         if let Some(posting) = self.posting(&self.job(number).await?).await? {
             self.post_as(number, &draft.advert, Some(posting.key), None).await?;
         }
-        self.client.call(&SaveJob { number: Some(number), draft }).await?;
-        self.sign("job-edited", number, vec![Topic::Job(number)]).await;
+        self.store(number, draft).await?;
         self.search(number).await
+    }
+
+    async fn store(&self, number: u64, draft: JobDraft) -> Result<SavedJob, Error> {
+        let job = self.client.call(&SaveJob { number: Some(number), draft }).await?;
+        self.sign("job-edited", number, vec![Topic::Job(number)]).await;
+        Ok(job)
     }
 
     /// Logs a change to a job in a workspace.
@@ -207,7 +222,7 @@ impl Hiring<'_> {
             update!(JobDetails {
                 place: advert.town.map(|town| town.name(false).to_owned()).unwrap_or_default(),
                 hours: advert.hours.map(|hours| hours.as_str().to_owned()).unwrap_or_default(),
-                pay: advert.pay.as_ref().map(pay_text).unwrap_or_default(),
+                pay: advert.pay_text().unwrap_or_default(),
                 ..JobDetails::default()
             })
         });

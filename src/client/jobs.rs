@@ -15,7 +15,7 @@ pub mod report;
 mod selection;
 mod trends;
 
-use knackmesh_protocol::{notice::Announced, role::Role, vocabulary::Vocabulary};
+use knackmesh_protocol::{linking::Linker, notice::Announced, role::Role, vocabulary::Vocabulary};
 
 pub use self::planning::PathRequest;
 pub use self::{
@@ -30,11 +30,11 @@ use super::Client;
 pub use crate::api::jobs::pay_text;
 pub use crate::api::jobs::{
     Advert, AdvertAnswer, AdvertQuestion, AdvertSources, Applicant, ApplicationPreview, ApplicationRow,
-    ApplicationState, BoardState, Doubt, HostingState, JobRow, NoticeRow, OwnPosting, Posted, PostedAdvert,
-    PostingAtHub, PostingOptions,
+    ApplicationState, BoardState, ConditionDecision, Doubt, HostingState, JobCondition, JobRow, NoticeRow,
+    OwnPosting, Posted, PostedAdvert, PostingAtHub, PostingOptions,
 };
 pub use crate::readers::{
-    advert::pay::{read_pay, read_pay_in},
+    advert::pay::{PayBound, read_pay, read_pay_bound, read_pay_in, read_typed_pay},
     catalogue::file::{GainLine, OfferFile, OfferLine, Offered},
     job_file::{NeedLine, Noted, RoleEdit, RoleFile},
 };
@@ -161,6 +161,31 @@ impl Jobs<'_> {
     pub fn read_advert(&self, input: &Input, vocabulary: &Vocabulary) -> Result<Advert, Error> {
         Ok(Reading::of_job(input, vocabulary)?.advert)
     }
+
+    /// As [`Jobs::read_advert`], but an advert that names nothing is returned too, with a question about its occupation.
+    /// `occupation` answers that question, or corrects the reading.
+    ///
+    /// # Errors
+    /// When the input is no readable document; [`Code::UNKNOWN_OCCUPATION`].
+    pub fn read_advert_as(
+        &self,
+        input: &Input,
+        occupation: Option<&str>,
+        vocabulary: &Vocabulary,
+    ) -> Result<Advert, Error> {
+        let mut advert = Reading::of(input, &mut Linker::new(), vocabulary)?.advert;
+        if let Some(name) = occupation {
+            advert.answer(self.occupation_answer(name, vocabulary)?);
+        }
+        Ok(advert)
+    }
+
+    /// A typed occupation as the answer to [`Doubt::Occupation`].
+    #[doc(hidden)]
+    pub fn occupation_answer(&self, name: &str, vocabulary: &Vocabulary) -> Result<AdvertAnswer, Error> {
+        Ok(AdvertAnswer::Occupation(job_file::occupation(name, vocabulary)?.0.id.clone()))
+    }
+
     /// As [`Jobs::role_in`] after a `review` of the advert, with the details of its posting. A job file has none.
     #[doc(hidden)]
     pub fn draft_posting(
@@ -170,8 +195,7 @@ impl Jobs<'_> {
         review: job_file::Review<'_>,
     ) -> Result<(Noted, PostingOptions), Error> {
         let (noted, advert) = job_file::reviewed(input, vocabulary, review)?;
-        let Advert { town, hours, closes, text, .. } = advert.unwrap_or_default();
-        Ok((noted, update!(PostingOptions { town, hours, closes, text, ..PostingOptions::default() })))
+        Ok((noted, advert.unwrap_or_default().posting_options(PostingOptions::default())))
     }
 
     /// Reads a role file, or drafts a role from a job advert.

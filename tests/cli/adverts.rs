@@ -78,8 +78,8 @@ fn amounts_settle_each_other() {
             "Adelaide, Australia | Is this the pay?",
         ),
         ("Toronto, ON\nPay: $31 an hour", "Toronto, Canada | 31 CAD an hour"),
-        ("Pay: $31 an hour", "Where is the work? | In which currency is the pay?"),
-        ("Location: Leeds or Bristol\nPay: up to £15 an hour", "Where is the work? | Is this the pay?"),
+        ("Pay: $31 an hour", "$31 an hour | Where is the work? | In which currency is the pay?"),
+        ("Location: Leeds or Bristol\nPay: up to £15 an hour", "up to £15 an hour | Where is the work?"),
     ];
     let read = |(top, _): (&str, &str)| reading(&home, &written(&home, &format!("{NURSE}{top}{NEEDS}")));
     assert_eq!(cases.map(read), cases.map(|(_, facts)| facts));

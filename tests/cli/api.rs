@@ -88,9 +88,11 @@ fn answers_are_as_described_and_as_commands_print_them() {
     let file = theirs.call("post", "organisation/verification", &json!({}));
     site.put("/.well-known/did-configuration.json", file["text"].as_str().expect("text"));
     assert_eq!(theirs.call("post", "check-website", &json!({}))["state"], "verified");
-    let job = json!({ "advert": "First aider\n\nRequirements:\n- first aid\n- rust\n" });
+    let job = json!({ "advert": "First aider\n\nRequirements:\n- first aid\n- rust\n- A degree\n" });
     theirs.call("post", "saved-jobs", &job);
-    theirs.call("post", "saved-jobs/1", &job);
+    let settled = json!({ "text": "A degree", "decision": "interview" });
+    theirs.call("post", "saved-jobs/1/settle", &settled);
+    assert_eq!(theirs.call("post", "saved-jobs/1", &job)["conditions"], json!([settled]));
     theirs.call("post", "saved-jobs/1/search", &json!({}));
     let person = theirs.get("saved-jobs/1/candidates")["candidates"][0]["view"].clone();
     let rated = theirs.post("saved-jobs/1/rate", json!({ "people": [person], "fit": "down" }));

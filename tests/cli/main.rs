@@ -3,6 +3,7 @@
 #[path = "../harness/mod.rs"]
 mod harness;
 
+mod advert_words;
 mod adverts;
 mod api;
 mod attesting;

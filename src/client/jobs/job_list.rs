@@ -163,6 +163,7 @@ impl Market {
             is_remote,
             is_near: is_remote || is_within,
             pay: role.pay().cloned(),
+            pay_wording: details.pay_wording.clone(),
             hours: details.hours,
             met: count.met,
             required: count.required,

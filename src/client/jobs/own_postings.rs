@@ -74,10 +74,7 @@ impl Jobs<'_> {
         advert: &Advert,
         options: PostingOptions,
     ) -> Result<OwnPosting, Error> {
-        let (town, hours, closes) = (advert.town, advert.hours, advert.closes);
-        let text = advert.text.clone();
-        let options =
-            update!(PostingOptions { town, hours, closes, text, keep_days: advert.keep_days, ..options });
+        let options = advert.posting_options(options);
         self.post_until(vec![Announced::Role(Box::new(advert.role()?))], options)
             .await?
             .pop()

@@ -1,10 +1,12 @@
 //! The one reader of job adverts. The query, the saved job, the posting and the gap all derive from its [`Advert`].
 
 mod facts;
+mod licences;
 mod lines;
 mod location;
 pub(crate) mod pay;
 pub mod query;
+mod quotes;
 
 use std::collections::BTreeMap;
 
@@ -12,19 +14,22 @@ use knackmesh_protocol::{
     extraction::{Extraction, Genre, Importance, Proposal, advert_clauses, extract},
     growth::Need,
     limits::{NEED_SKILLS_MAX, ROLE_NEEDS_MAX},
-    linking::Linker,
+    linking::{Embedding, Linker},
     place,
-    role::{Draft, Drafted, Role, RoleDraft},
+    role::{Draft, Drafted, RoleDraft},
     skill::SkillId,
     terms::Language,
     text::shown,
     titles,
-    vocabulary::Vocabulary,
+    vocabulary::{Meaning, Vocabulary},
 };
 
-use super::job_file::{NeedLine, RoleFile, is_role_json, nothing_in, occupation, parsed};
+use super::job_file::{NeedLine, RoleFile, is_role_json, occupation, parsed};
 use crate::{
-    api::{Error, jobs::Advert},
+    api::{
+        Error,
+        jobs::{Advert, AdvertAnswer, AdvertQuestion, Doubt},
+    },
     clock::today,
     jobs::inputs::Input,
     taxonomies::german,
@@ -48,7 +53,8 @@ impl Reading {
     pub fn of(input: &Input, linker: &mut Linker, vocabulary: &Vocabulary) -> Result<Reading, Error> {
         let (text, skipped) = input.advert()?;
         if is_role_json(&text) {
-            return Ok(Reading::of_role(&parsed(&text, &input.name, vocabulary)?.role(vocabulary)?));
+            let advert = Advert::of_role(&parsed(&text, &input.name, vocabulary)?.role(vocabulary)?);
+            return Ok(Reading { advert, ..Reading::default() });
         }
         let mut reading = Reading::of_text(text, linker, vocabulary);
         reading.advert.unread.extend(skipped.clone());
@@ -59,8 +65,8 @@ impl Reading {
     /// The same, of an input that must name an occupation or a skill.
     pub(crate) fn of_job(input: &Input, vocabulary: &Vocabulary) -> Result<Reading, Error> {
         let reading = Reading::of(input, &mut Linker::new(), vocabulary)?;
-        let RoleDraft { must, nice, .. } = reading.advert.draft();
-        if must.is_empty() && nice.is_empty() { Err(nothing_in(&input.name)) } else { Ok(reading) }
+        reading.advert.check_searchable()?;
+        Ok(reading)
     }
 
     pub(crate) fn of_text(text: String, linker: &mut Linker, vocabulary: &Vocabulary) -> Reading {
@@ -70,24 +76,38 @@ impl Reading {
         let mut reading = Reading::default();
         reading.read_facts(&mut found, text);
         reading.read_languages(&mut found, vocabulary);
+        let doubtful = licences::relax(&mut found);
+        accept_practice(&mut found, vocabulary);
         reading.read_requirements(&found, vocabulary);
+        reading.quote(&found, &doubtful);
+        reading.ask_for_occupation(&found);
         reading
     }
 
-    fn of_role(role: &Role) -> Reading {
-        let mut advert = update!(Advert {
-            title: role.title().to_owned(),
-            pay: role.pay().cloned(),
-            required: role.must().to_vec(),
-            preferred: role.nice().to_vec(),
-            languages: role.terms().languages.clone(),
-            modes: role.terms().modes.clone(),
-            ..Advert::default()
-        });
-        let at = advert.required.iter().position(|need| need.skill().is_occupation());
-        advert.weights.occupation = at.map(|at| advert.required.remove(at));
-        advert.occupation = advert.weights.occupation.as_ref().map(|need| need.skill().clone());
-        Reading { advert, ..Reading::default() }
+    fn quote(&mut self, found: &Extraction, doubtful: &[usize]) {
+        let advert = &mut self.advert;
+        advert.wordings = quotes::wordings(advert, &found.passages);
+        advert.set_conditions(quotes::uncompared(advert, found, doubtful));
+        let is_noted = |text: &String| advert.unread.iter().any(|line| line.starts_with(text.as_str()));
+        let others = advert.uncompared().into_iter().filter(|text| !is_noted(text));
+        self.notes.extend(others.map(|text| format!("not compared: {text}")));
+    }
+
+    fn ask_for_occupation(&mut self, found: &Extraction) {
+        let advert = &mut self.advert;
+        if advert.occupation.is_some() {
+            return;
+        }
+        let closest = titles::closest(&advert.title, Some(found.language), facts::QUESTION_ANSWERS);
+        let read = found.occupations.iter().take(facts::QUESTION_ANSWERS / 2).map(|one| one.skill.clone());
+        let mut answers = Vec::new();
+        for answer in read.chain(closest).map(AdvertAnswer::Occupation) {
+            answers.extend(
+                (!answers.contains(&answer) && answers.len() < facts::QUESTION_ANSWERS).then_some(answer),
+            );
+        }
+        let (doubt, line) = (Doubt::Occupation, advert.sources.title);
+        advert.questions.push(build!(AdvertQuestion { doubt, line, answers }));
     }
 
     /// The job as a file, which need not be valid yet.
@@ -188,9 +208,62 @@ impl Reading {
     }
 }
 
+/// Updates the quotations of a job whose text was edited. Its needs stay, so what the text now requires besides is not compared.
+pub(crate) fn requote(advert: &mut Advert, saved: &Advert, vocabulary: &Vocabulary) {
+    if advert.text.is_empty() || advert.text.split_whitespace().eq(saved.text.split_whitespace()) {
+        return;
+    }
+    let Reading { advert: read, sources, .. } =
+        Reading::of_text(advert.text.clone(), &mut Linker::new(), vocabulary);
+    let is_asked = |need: &Need| {
+        advert.required.iter().chain(&advert.preferred).any(|known| known.any_of().contains(need.skill()))
+    };
+    let sentences =
+        read.required.iter().filter(|need| !is_asked(need)).filter_map(|need| sources.get(need.skill()));
+    // The others were removed from the job on purpose.
+    let is_new =
+        |text: &&str| !saved.text.contains(text) || saved.conditions().iter().any(|one| one.text == *text);
+    let added = sentences.map(|text| text.trim_end_matches('.')).filter(is_new).map(str::to_owned);
+    let texts = read.uncompared().into_iter().chain(added).collect();
+    advert.set_conditions(texts);
+    advert.wordings = read.wordings;
+}
+
+/// Whoever applies a subject knows it. ESCO has many as two skills: `good manufacturing practices` and `apply GMP`.
+fn accept_practice(found: &mut Extraction, vocabulary: &Vocabulary) {
+    const ACRONYM_LETTERS: usize = 3;
+    for one in found.skills.iter_mut().filter(|one| one.alternatives.len() + 1 < NEED_SKILLS_MAX) {
+        let label = vocabulary.label(&one.skill);
+        let initials: String =
+            label.split(' ').filter(|word| *word != "and").filter_map(|word| word.chars().next()).collect();
+        let acronym = Some(initials.to_uppercase()).filter(|letters| letters.len() >= ACRONYM_LETTERS);
+        for name in [label.to_owned()].into_iter().chain(acronym).map(|subject| format!("apply {subject}")) {
+            if let Some(Meaning::Skill(skill)) = vocabulary.meaning(&name)
+                && skill.label == name
+                && (name.ends_with(label) || is_about(&skill.id, label, vocabulary))
+            {
+                one.alternatives.push(skill.id.clone());
+            }
+        }
+    }
+}
+
+/// Whether initials agree by more than chance.
+fn is_about(skill: &SkillId, subject: &str, vocabulary: &Vocabulary) -> bool {
+    const COSINE_MIN: i32 = 250;
+    Embedding::of_text(subject).cosine(&Embedding::of_concept(skill, vocabulary)) >= COSINE_MIN
+}
+
 /// The extractor reads only English prose, so German skill names are looked up.
 fn add_german(found: &mut Extraction, text: &str) {
     let clauses = if found.language == "de" { advert_clauses(text) } else { Vec::new() };
+    for (passage, (clause, _)) in found.passages.iter_mut().zip(&clauses) {
+        for mention in german::skills_in(clause).into_iter().filter(|mention| !mention.id.is_occupation()) {
+            let at = passage.text.find(mention.words.as_str());
+            passage.named.extend(at.map(|at| (mention.id, at..at + mention.words.len())));
+        }
+        passage.named.sort_by_key(|(_, at)| at.start);
+    }
     for (clause, importance) in clauses {
         german_choices(&clause).into_iter().for_each(|any_of| found.require(any_of, importance, &clause));
     }

@@ -5,6 +5,7 @@ use std::path::Path;
 use knackmesh_protocol::{
     growth::{Need, has_levels},
     key::Did,
+    linking::Linker,
     role::{Draft, Drafted, Pay, Role, RoleDraft},
     skill::{Level, Tier},
     summary::Terms,
@@ -303,8 +304,9 @@ pub fn reviewed(
         let role = parsed(&text, &input.name, vocabulary)?;
         return Ok((Noted { role, notes: Vec::new(), is_guess: false }, None));
     }
-    let mut reading = Reading::of_job(input, vocabulary)?;
+    let mut reading = Reading::of(input, &mut Linker::new(), vocabulary)?;
     review(&mut reading.advert)?;
+    reading.advert.check_searchable()?;
     let role = reading.role_file(vocabulary);
     Ok((Noted { role, notes: reading.notes, is_guess: false }, Some(reading.advert)))
 }

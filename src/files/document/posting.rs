@@ -112,7 +112,7 @@ fn salary(salary: &Value) -> Option<String> {
     let (bound, range) = match (number("minValue"), number("maxValue")) {
         (Some(least), Some(most)) => ("", format!("{least} - {most}")),
         (None, Some(most)) => ("up to ", most),
-        (least, None) => ("", number("value").or(least)?),
+        (least, None) => number("value").map(|exact| ("", exact)).or(least.map(|least| ("from ", least)))?,
     };
     let unit = [amount, salary]
         .map(|of| prose(&of["unitText"]).to_lowercase())
@@ -126,9 +126,19 @@ fn joined(parts: impl IntoIterator<Item = String>, separator: &str) -> String {
     parts.into_iter().filter(|part| !part.is_empty()).collect::<Vec<_>>().join(separator)
 }
 
+/// The main place of work, and the others.
+fn places(main: &Value, others: &Value) -> String {
+    let main = prose(main);
+    let others = each(others).iter().map(prose).filter(|other| *other != main);
+    joined([main.clone()].into_iter().chain(others), "; ")
+}
+
 fn workday(page: &Value) -> Option<Posting> {
     let job = page.get("jobPostingInfo")?;
-    let facts = [("Location", prose(&job["location"])), ("Job type", prose(&job["timeType"]))];
+    let facts = [
+        ("Location", places(&job["location"], &job["additionalLocations"])),
+        ("Job type", prose(&job["timeType"])),
+    ];
     Some(posting(&prose(&job["title"]), vec![prose(&job["jobDescription"])]).with_facts(facts))
 }
 
@@ -169,10 +179,10 @@ fn lever(job: &Value) -> Option<Posting> {
         // Without a heading it would continue the last list, which is usually the requirements.
         parts.push(format!("Additional information\n{closing}"));
     }
-    Some(
-        posting(&prose(&job["text"]), parts)
-            .with_facts([("Location", prose(&job["categories"]["location"]))]),
-    )
+    Some(posting(&prose(&job["text"]), parts).with_facts([(
+        "Location",
+        places(&job["categories"]["location"], &job["categories"]["allLocations"]),
+    )]))
 }
 
 fn posting(title: &str, mut parts: Vec<String>) -> Posting {

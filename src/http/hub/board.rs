@@ -36,8 +36,9 @@ use crate::{
         jobs::{hosting::BoardJob, postings::Listing},
         party::{Party, PartyStanding},
     },
+    client::jobs::{Advert, PayBound, read_pay_bound},
     hub_settings::{Audience, HubSettings},
-    page::{day_text, pay_text},
+    page::{day_text, stated_pay},
     words::{Language, Translate},
 };
 
@@ -107,7 +108,7 @@ impl<'l> Job<'l> {
             p { (self.employer(language)) }
             p.aside { (self.location(language)) @if let Some(hours) = self.hours(language) { " · " (hours) } }
             p.last {
-                @if let Some(pay) = self.role.pay() { b { (pay_text(pay, language)) } }
+                @if let Some(pay) = self.pay(language) { b { (pay) } }
                 span.aside { (language.day(self.posted())) }
             }
         }
@@ -128,7 +129,7 @@ impl<'l> Job<'l> {
 
     /// What a search looks at: title, employer, and the names of its skills.
     pub fn searched(&self, language: Language) -> String {
-        let skills = self.role.must().iter().flat_map(|need| need.any_of());
+        let skills = self.role.must().iter().chain(self.role.nice()).flat_map(|need| need.any_of());
         let names = skills.map(|skill| VOCABULARY.label(skill));
         let own = [
             self.role.title().to_owned(),
@@ -136,6 +137,10 @@ impl<'l> Job<'l> {
             self.location(language),
         ];
         own.into_iter().chain(names.map(|name| name.to_string())).collect::<Vec<_>>().join(" ")
+    }
+
+    fn pay(&self, language: Language) -> Option<String> {
+        stated_pay(self.role.pay(), self.details.pay_wording.as_deref(), language)
     }
 
     pub fn posted(&self) -> Timestamp {
@@ -167,7 +172,7 @@ impl<'l> Job<'l> {
         let facts = [
             (language.say("vacancies-location"), Some(self.location(language))),
             (language.say("places-hours"), self.hours(language)),
-            (language.say("job-pay-label"), self.role.pay().map(|pay| pay_text(pay, language))),
+            (language.say("job-pay-label"), self.pay(language)),
             (language.say("hire-closes"), self.details.closes.map(|day| day_text(day, language))),
         ];
         html! { dl { dt { (language.say("vacancies-employer")) } dd { (self.employer(language)) } @for (name, value) in facts { @if let Some(value) = value { dt { (name) } dd { bdi { (value) } } } } } }
@@ -238,13 +243,22 @@ impl<'l> Job<'l> {
             };
         }
         if let Some(pay) = self.role.pay() {
-            posting["baseSalary"] = salary(pay);
+            posting["baseSalary"] = salary(pay, None);
+        } else if let Some((bound, pay)) =
+            details.pay_wording.as_ref().and_then(|words| read_pay_bound(words, details.town))
+        {
+            posting["baseSalary"] = salary(&pay, Some(bound));
+        }
+        let advert = Advert::posted(self.role, details, text);
+        let skills: Vec<&str> = advert.required.iter().filter_map(|need| advert.wording(need)).collect();
+        if !skills.is_empty() {
+            posting["skills"] = json!(skills);
         }
         posting
     }
 }
 
-fn salary(pay: &Pay) -> Value {
+fn salary(pay: &Pay, bound: Option<PayBound>) -> Value {
     let amount = |smallest: u64| smallest as f64 / f64::from(10_u32.pow(pay.currency.digits()));
     let unit = match pay.per {
         Per::Hour => "HOUR",
@@ -252,9 +266,13 @@ fn salary(pay: &Pay) -> Value {
         Per::Month => "MONTH",
         Per::Year => "YEAR",
     };
-    let value = json!({
-        "@type": "QuantitativeValue", "minValue": amount(pay.from), "maxValue": amount(pay.to), "unitText": unit,
-    });
+    let mut value = json!({ "@type": "QuantitativeValue", "unitText": unit });
+    if bound != Some(PayBound::Maximum) {
+        value["minValue"] = json!(amount(pay.from));
+    }
+    if bound != Some(PayBound::Minimum) {
+        value["maxValue"] = json!(amount(pay.to));
+    }
     json!({ "@type": "MonetaryAmount", "currency": pay.currency.as_str(), "value": value })
 }
 

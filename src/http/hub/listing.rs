@@ -116,7 +116,14 @@ async fn list(
     let within = asked.get("within").parse().unwrap_or(DISTANCES[1].0);
     let has_words =
         |entry: &&Entry| words.split_whitespace().all(|word| entry.searched(language).contains(word));
-    let mut jobs: Vec<&Entry> = all.iter().filter(has_words).collect();
+    // Jobs that only mention the words in their text come last.
+    let (mut jobs, others): (Vec<&Entry>, Vec<&Entry>) = all.iter().partition(has_words);
+    for entry in others {
+        match entry.mentions(&state, &words, language).await {
+            Ok(is_found) => jobs.extend(is_found.then_some(entry)),
+            Err(_) => return super::board::unavailable(&state, language),
+        }
+    }
     let anywhere = jobs.len();
     if let Some(towns) = &towns {
         let is_near = |at: Town| towns.iter().any(|town| town.km_to(at) <= within);

@@ -1,11 +1,15 @@
 //! The board as it was last read. Visitors share it until the node reports another revision.
 
 use std::{
+    collections::{BTreeMap, BTreeSet},
     sync::{Arc, OnceLock},
     time::Duration,
 };
 
-use knackmesh_protocol::{key::PublicKey, limits::NOTICES_MAX};
+use knackmesh_protocol::{
+    key::PublicKey,
+    limits::{BOARD_WORDS_BYTES_MAX, NOTICES_MAX},
+};
 use maud::Markup;
 use tokio::time::Instant;
 
@@ -45,12 +49,21 @@ pub(super) struct Entry {
     party: Party,
     cards: [OnceLock<Markup>; Language::ALL.len()],
     searched: [OnceLock<String>; Language::ALL.len()],
+    /// The distinct words of its advert in lower case, each after a space. The first search reads them.
+    words: tokio::sync::OnceCell<Arc<str>>,
 }
 
 impl Entry {
     fn new((listing, party): (Listing, Party)) -> Entry {
         let code = job_code(&listing.key);
-        Entry { listing, code, party, cards: Default::default(), searched: Default::default() }
+        Entry {
+            listing,
+            code,
+            party,
+            cards: Default::default(),
+            searched: Default::default(),
+            words: Default::default(),
+        }
     }
 
     pub fn job(&self) -> Option<Job<'_>> {
@@ -62,11 +75,42 @@ impl Entry {
             .get_or_init(|| self.job().map(|job| job.card(language)).unwrap_or_default())
     }
 
+    /// Whether each of these words is in what is [searched](Entry::searched), or begins a word of the advert.
+    pub async fn mentions(&self, state: &State, words: &str, language: Language) -> Result<bool, Error> {
+        let read = || async {
+            let job = state.client.hub().board_job(self.listing.key).await?;
+            Ok::<_, Error>(distinct_words(&job.map(|job| job.text).unwrap_or_default()).into())
+        };
+        for word in words.split_whitespace().filter(|word| !self.searched(language).contains(word)) {
+            if !self.words.get_or_try_init(read).await?.contains(&format!(" {word}")) {
+                return Ok(false);
+            }
+        }
+        Ok(true)
+    }
+
     /// What a search looks at, in lower case.
     pub fn searched(&self, language: Language) -> &str {
         self.searched[language as usize]
             .get_or_init(|| self.job().map(|job| job.searched(language).to_lowercase()).unwrap_or_default())
     }
+}
+
+fn distinct_words(text: &str) -> String {
+    let text = text.to_lowercase();
+    let (mut seen, mut all) = (BTreeSet::new(), String::new());
+    // `month-end` is found as a whole, and by either part.
+    let pieces = text
+        .split_whitespace()
+        .map(|piece| piece.trim_matches(|c: char| !c.is_alphanumeric() && !"+#".contains(c)));
+    for word in
+        pieces.flat_map(|piece| [piece].into_iter().chain(piece.split(|c: char| !c.is_alphanumeric())))
+    {
+        if all.len() + word.len() < BOARD_WORDS_BYTES_MAX && seen.insert(word) {
+            all.extend([" ", word]);
+        }
+    }
+    all
 }
 
 /// The whole board, newest first.
@@ -99,6 +143,12 @@ async fn read(state: &State, is_enough: impl Fn(&Snapshot) -> bool) -> Result<Ar
         if after.is_none() || entries.len() >= NOTICES_MAX {
             break;
         }
+    }
+    let earlier = cache.iter().flat_map(|last| last.entries.iter());
+    let known: BTreeMap<_, _> =
+        earlier.filter_map(|entry| Some((entry.listing.row.id, entry.words.get()?.clone()))).collect();
+    for entry in &mut entries {
+        entry.words = tokio::sync::OnceCell::new_with(known.get(&entry.listing.row.id).cloned());
     }
     Ok(cache.insert(Snapshot { read: Instant::now(), revision, entries: entries.into() }).entries.clone())
 }

@@ -176,6 +176,8 @@ operations! {
     POST "/saved-jobs", Query, Recruiter => hiring::save, "Save a job from its advert and search for it, as `knack job save`";
     POST "/saved-jobs/{number}", Publish, Recruiter [Exclusive] => hiring::edit,
         "Replace a saved job and its posting, as `knack job save --replace N`";
+    POST "/saved-jobs/{number}/settle", Publish, Recruiter [Exclusive] => hiring::settle,
+        "Settle a requirement that was not compared, as `knack job saved settle`";
     POST "/saved-jobs/{number}/search", Query, Recruiter => hiring::search, "Search for a saved job now";
     GET "/saved-jobs/{number}/candidates", Read, Recruiter => hiring::candidates,
         "At most 256 candidates of one stage, as `knack job candidates`; new matches stay new";

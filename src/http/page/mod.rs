@@ -58,7 +58,7 @@ pub use self::door::Door;
 pub use self::server::{Page, PageError};
 pub(crate) use self::{
     frame::asset,
-    jobs::facts::{day_text, pay_text},
+    jobs::facts::{day_text, stated_pay},
 };
 #[cfg(not(target_os = "wasi"))]
 #[doc(hidden)]

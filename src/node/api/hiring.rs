@@ -85,6 +85,12 @@ pub struct SavedJob {
     pub preferred: Vec<String>,
     /// Requirement lines of the advert in which no skill was recognised.
     pub unread: Vec<String>,
+    /// The advert's own words for names in `required` and `preferred`.
+    #[serde(default)]
+    pub wordings: std::collections::BTreeMap<String, String>,
+    /// The requirements that were not read as skills, with what was decided about each.
+    #[serde(default)]
+    pub conditions: Vec<super::jobs::JobCondition>,
     /// What it pays.
     #[serde(default)]
     pub pay: Option<String>,

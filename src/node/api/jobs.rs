@@ -2,6 +2,7 @@
 
 mod advert;
 pub mod applications;
+mod conditions;
 pub mod enrolments;
 pub mod hosting;
 pub mod postings;
@@ -23,6 +24,7 @@ use serde::{Deserialize, Serialize};
 pub use self::{
     advert::{Advert, AdvertSources},
     applications::{Applicant, ApplicationPreview, ApplicationRow, ApplicationState},
+    conditions::{ConditionDecision, JobCondition},
     hosting::{BoardState, HostingState, PostingAtHub},
     postings::{JobRow, OwnPosting, PostedAdvert, PostingOptions},
     question::{AdvertAnswer, AdvertQuestion, Doubt, pay_text},

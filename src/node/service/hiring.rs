@@ -182,7 +182,14 @@ impl OpenHome {
             required: names(&advert.required),
             preferred: names(&advert.preferred),
             unread: advert.unread.clone(),
-            pay: advert.pay.as_ref().map(crate::api::jobs::pay_text),
+            wordings: advert
+                .required
+                .iter()
+                .chain(&advert.preferred)
+                .filter_map(|need| Some((name(need), advert.wording(need)?.to_owned())))
+                .collect(),
+            conditions: advert.conditions(),
+            pay: advert.pay_text(),
             questions: advert.questions.iter().map(ToString::to_string).collect(),
             posting: record.postings.last().map(ToString::to_string),
             searched: record.searched,

@@ -217,3 +217,31 @@ fn a_members_only_hub_says_that_it_has_no_board() {
     let (status, page) = site.get("/jobs", "en");
     assert!(status == 404 && page.contains("no public job board"));
 }
+
+#[test]
+fn the_board_shows_and_searches_the_words_of_an_advert() {
+    let site = Site::start("");
+    let employer = site.employer("");
+    let post = |pay: &str| {
+        let advert = format!(
+            "Senior Accountant\nLocation: Leeds, UK\nSalary: {pay}\n\nJoin our bakery.\n\nQualifications\n\
+             - Experience in month-end close\n- A CPA license is preferred\n"
+        );
+        fs::write(employer.file("advert.txt"), advert).expect("written");
+        publish(&employer, &["--board"]).ok();
+        let key = text(&site.hub.json(&["hub", "jobs"])[0]["key"]);
+        site.hub.json(&["hub", "jobs", "--approve", &key]);
+        assert!(site.get("/jobs", "en").1.contains(&format!("<b>{pay}</b>")));
+        let page = site.get(&format!("/jobs/{key}"), "en").1;
+        assert!(page.contains(r#""skills":["month-end close"]"#), "{page}");
+        ["\"minValue\":40000", "\"maxValue\":40000"].map(|bound| page.contains(bound))
+    };
+    assert_eq!(post("from £40,000 a year"), [true, false]);
+    assert_eq!(post("up to £40,000"), [false, true]);
+    assert_eq!(post("circa £40,000"), [false, false]);
+    let finds = |words| site.get(&format!("/jobs?q={words}"), "en").1.contains("Senior Accountant");
+    assert_eq!(
+        ["CPA", "accounting", "Bakery+month-end", "akery", "CPA+welding"].map(finds),
+        [true, true, true, false, false]
+    );
+}

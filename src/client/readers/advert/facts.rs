@@ -106,7 +106,12 @@ pub(super) fn read(
         location::read(&lines, &hints(&pay::likely_currencies(&amounts), language));
     let (questions, sources) = (&mut advert.questions, &mut advert.sources);
     (advert.town, sources.town) = town.take(questions);
-    (advert.pay, sources.pay) = pay::settle(&amounts, &countries).take(questions);
+    let (found, written) = pay::settle(&amounts, &countries);
+    let written = written.or_else(|| pay::without_amount(&lines).filter(|_| matches!(found, Found::Nothing)));
+    (advert.pay, sources.pay) = found.take(questions);
+    if let Some((words, line)) = written {
+        (advert.pay_wording, sources.pay) = (Some(words), Some(line));
+    }
     let mode;
     (mode, sources.mode) = self::mode(&lines).take(questions);
     (advert.closes, sources.closes) = closes(&lines, &countries, today).take(questions);

@@ -1,12 +1,16 @@
 //! What a job pays. An amount is taken only where something says that it is the pay; any other is asked about or left.
 //!
+//! Pay that is no exact amount or range stays in the advert's words.
+//!
 //! The word lists are model-labelled.
 
-use std::ops::RangeInclusive;
+use std::ops::{Range, RangeInclusive};
 
 use knackmesh_protocol::{
+    limits::PAY_WORDING_BYTES_MAX,
     place::Town,
     role::{Currency, Pay, Per},
+    text::shown,
 };
 
 use super::{
@@ -104,8 +108,60 @@ pub(super) struct Amount {
     currencies: &'static str,
     period: Option<Period>,
     ground: Ground,
-    /// `Up to` says little of what is paid.
-    is_ceiling: bool,
+    form: Form,
+    /// The words that state it.
+    wording: String,
+}
+
+/// How much of what is written its numbers say.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum Form {
+    Exact,
+    Bound(PayBound),
+    /// An unknown word joins two amounts.
+    LikelyRange,
+    /// Unknown words stand beside it.
+    Qualified,
+}
+
+/// The end of a range that a single amount states.
+#[doc(hidden)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum PayBound {
+    Minimum,
+    Maximum,
+}
+
+/// Reads the pay that an employer typed: a range where that says all, and otherwise the words.
+#[doc(hidden)]
+pub fn read_typed_pay(text: &str, town: Option<Town>) -> Option<AdvertAnswer> {
+    let amounts = amounts(&lines::of(text, &[]));
+    match amounts.first()? {
+        first if first.form == Form::Exact && first.period != Some(Period::Week) => {
+            read_pay_in(text, town).map(AdvertAnswer::Pay)
+        }
+        _ => short(text).map(AdvertAnswer::PayWording),
+    }
+}
+
+/// The minimum or maximum that a pay's wording states, if its currency and period are certain.
+#[doc(hidden)]
+pub fn read_pay_bound(wording: &str, town: Option<Town>) -> Option<(PayBound, Pay)> {
+    let [amount]: [Amount; 1] = amounts(&lines::of(&format!("Pay: {wording}"), &[])).try_into().ok()?;
+    let Amount { form: Form::Bound(bound), period: Some(period), .. } = amount else { return None };
+    let countries = Vec::from_iter(town.map(|town| town.region().country().to_owned()));
+    let [pay]: [Pay; 1] = amount.readings(&countries).try_into().ok()?;
+    (period != Period::Week && amount.ground < Ground::None && amount.is_usual()).then_some((bound, pay))
+}
+
+/// What a line labelled as the pay says in place of an amount, and its number: `Salary: NHS Band 5`.
+pub(super) fn without_amount(lines: &[Line<'_>]) -> Option<(String, usize)> {
+    let line = lines.iter().find(|line| has(PAY_WORDS, &line.label) && line.value != line.text)?;
+    Some((short(line.value)?, line.number))
+}
+
+fn short(words: &str) -> Option<String> {
+    Some(shown(words)).filter(|words| (1..=PAY_WORDING_BYTES_MAX).contains(&words.len()))
 }
 
 /// Reads what a job pays from an advert or a line of it: `EUR 3,900 to 4,600 a month`, `18,50 € pro Stunde`.
@@ -128,7 +184,7 @@ pub fn read_pay_in(text: &str, town: Option<Town>) -> Option<Pay> {
 /// The amounts of an advert, with the likeliest pay first.
 pub(super) fn amounts(lines: &[Line<'_>]) -> Vec<Amount> {
     let mut amounts: Vec<Amount> = lines.iter().flat_map(in_line).take(AMOUNTS_MAX).collect();
-    amounts.sort_by_key(|amount| (amount.ground, amount.period.is_none(), amount.is_ceiling));
+    amounts.sort_by_key(|amount| (amount.ground, amount.period.is_none(), amount.is_ceiling()));
     amounts
 }
 
@@ -138,11 +194,12 @@ pub(super) fn likely_currencies(amounts: &[Amount]) -> Vec<&'static str> {
     first.iter().flat_map(|amount| amount.currencies.split(' ')).collect()
 }
 
-/// The pay of a job in one of `countries`, or the question about it.
-pub(super) fn settle(amounts: &[Amount], countries: &[String]) -> Found<Pay> {
+/// The pay of a job in one of `countries`, or the question about it; and the words and the line of a pay that gives no
+/// certain range.
+pub(super) fn settle(amounts: &[Amount], countries: &[String]) -> (Found<Pay>, Option<(String, usize)>) {
     let answers = |amounts: &[&Amount]| {
         let mut all: Vec<AdvertAnswer> = Vec::new();
-        for pay in amounts.iter().flat_map(|amount| amount.readings(countries)).map(AdvertAnswer::Pay) {
+        for pay in amounts.iter().flat_map(|amount| amount.answers(countries)) {
             all.extend((!all.contains(&pay) && all.len() < QUESTION_ANSWERS).then_some(pay));
         }
         all
@@ -159,10 +216,11 @@ pub(super) fn settle(amounts: &[Amount], countries: &[String]) -> Found<Pay> {
             }
         };
         let possible: Vec<&Amount> = amounts.iter().filter(is_possible).collect();
-        return possible.first().map_or(Found::Nothing, |first| {
+        let found = possible.first().map_or(Found::Nothing, |first| {
             let doubt = if first.ground == Ground::Extra { Doubt::Premium } else { Doubt::Pay };
             Found::asking(doubt, Some(first.line), answers(&possible))
         });
+        return (found, None);
     };
     // Boards round what they show at the top.
     let differs = |other: &&Amount| {
@@ -174,19 +232,43 @@ pub(super) fn settle(amounts: &[Amount], countries: &[String]) -> Found<Pay> {
     let is_exact = |amount: &Amount| [amount.from, amount.to].map(|one| one % ROUND != 0);
     let fullest = stated.iter().rev().filter(is_alike).max_by_key(|one| (one.from < one.to, is_exact(one)));
     // A board may show an allowance as the pay.
-    let is_ceiling = |other: &Amount| other.is_ceiling && (other.from, other.to) == (first.from, first.to);
+    let is_ceiling = |other: &Amount| {
+        other.is_ceiling() && !first.is_ceiling() && (other.from, other.to) == (first.from, first.to)
+    };
     let (is_disputed, first) =
         (stated.iter().any(differs) || amounts.iter().any(is_ceiling), fullest.unwrap_or(first));
+    let written =
+        short(&first.wording).filter(|_| !is_disputed && first.is_usual()).map(|words| (words, first.line));
     let doubt = match first.readings(countries).as_slice() {
-        _ if is_disputed || first.is_ceiling || first.period.is_none() || !first.is_usual() => Doubt::Pay,
+        _ if written.is_some() && !first.is_range() => return (Found::Nothing, written),
+        _ if is_disputed || first.form != Form::Exact || first.period.is_none() || !first.is_usual() => {
+            Doubt::Pay
+        }
         _ if first.period == Some(Period::Week) => Doubt::Week,
-        [only] => return Found::Value(only.clone(), first.line),
+        [only] => return (Found::Value(only.clone(), first.line), None),
         _ => Doubt::Currency,
     };
-    Found::asking(doubt, Some(first.line), answers(if doubt == Doubt::Pay { &stated } else { &stated[..1] }))
+    let answers = answers(if doubt == Doubt::Pay { &stated } else { &stated[..1] });
+    (Found::asking(doubt, Some(first.line), answers), written)
 }
 
 impl Amount {
+    fn is_ceiling(&self) -> bool {
+        self.form == Form::Bound(PayBound::Maximum)
+    }
+
+    /// Whether a [`Pay`] may say all of it.
+    fn is_range(&self) -> bool {
+        matches!(self.form, Form::Exact | Form::LikelyRange)
+    }
+
+    fn answers(&self, countries: &[String]) -> Vec<AdvertAnswer> {
+        match self.is_range() {
+            true => self.readings(countries).into_iter().map(AdvertAnswer::Pay).collect(),
+            false => Vec::from_iter(short(&self.wording).map(AdvertAnswer::PayWording)),
+        }
+    }
+
     /// Its currency in one of these countries, or else all that it may have. A code begins with that of its country.
     fn currencies_in(&self, countries: &[String]) -> Vec<&'static str> {
         let all = || self.currencies.split(' ');
@@ -253,7 +335,7 @@ fn in_line(line: &Line<'_>) -> Vec<Amount> {
     let text =
         spellings.iter().fold(ungrouped(line.text), |text, (written, plain)| text.replace(written, plain));
     let (written, lower) = (tokens(&text), text.to_lowercase());
-    let tokens = Tokens { lower: tokens(&lower), written };
+    let tokens = Tokens { text: &text, lower: tokens(&lower), written };
     let (mut found, mut at, mut start) = (Vec::new(), 0, 0);
     while at < tokens.written.len() && tokens.lower.len() == tokens.written.len() && found.len() < AMOUNTS_MAX
     {
@@ -266,6 +348,14 @@ fn in_line(line: &Line<'_>) -> Vec<Amount> {
         }
     }
     found
+}
+
+/// The part of a line that has these digits, without a label that only says that it is the pay, if it is short.
+fn sentence(line: &Line<'_>, digits: &str) -> Option<String> {
+    let text = if has(PAY_WORDS, &line.label) { line.value } else { line.text };
+    let has_digits = |part: &&str| ungrouped(part).contains(digits);
+    let part = text.split(['|', '·', '\t']).find(has_digits)?;
+    short(part).or_else(|| short(part.split(". ").find(has_digits)?))
 }
 
 /// `35 000` as one number.
@@ -299,6 +389,7 @@ fn tokens(line: &str) -> Vec<&str> {
 }
 
 struct Tokens<'t> {
+    text: &'t str,
     written: Vec<&'t str>,
     lower: Vec<&'t str>,
 }
@@ -359,6 +450,47 @@ impl<'t> Tokens<'t> {
         found.map(|(period, ..)| *period)
     }
 
+    /// Whether a single amount is a minimum or a maximum, by the tokens before it and those up to the end of its period.
+    fn bound(&self, before: Range<usize>, period: Range<usize>) -> Option<PayBound> {
+        let is_filler = |at: &usize| self.is(*at, "at of : . is") || self.is(*at, PAY_WORDS);
+        let word = (before.start.saturating_sub(2)..before.end).rfind(|at| !is_filler(at));
+        let leads = |list: &str| word.is_some_and(|at| self.is(at, list));
+        let trails = |list: &str| self.is(period.end, list) && self.lower.len() <= period.end + 1;
+        // Not `£40,000 + bonus`, and not `a starting salary of £40,000`.
+        let is_open = trails("+ minimum")
+            || self.is(period.start, "+")
+                && (2..=3).contains(&period.len())
+                && self.is(period.end - 2, &format!("+ {PER}"))
+            || self.is(period.end, "and or")
+                && self.is(period.end + 1, "up more above")
+                && !self.is(period.end + 2, "to")
+            || leads("starting starts") && self.is(before.end - 1, "at");
+        if leads("to upto zu bis max maximum") || trails("max maximum") {
+            Some(PayBound::Maximum)
+        } else {
+            (is_open || leads("from ab least min minimum mindestens")).then_some(PayBound::Minimum)
+        }
+    }
+
+    /// Whether the word before an amount may change its meaning: `circa`, `à partir de`.
+    fn is_qualified(&self, at: usize) -> bool {
+        let Some(word) = at.checked_sub(1) else { return false };
+        let is_link = self.is(word, "of von") && word > 0 && self.is(word - 1, PAY_WORDS);
+        let is_known = is_link
+            || self.period(word).is_some()
+            || [PAY_WORDS, NEUTRAL, "is be beträgt time"].iter().any(|list| self.is(word, list));
+        self.is(word, "~ < >")
+            || self.lower[word].starts_with(char::is_alphabetic) && !is_known
+            || self.is(word, ".") && word > 0 && self.is(word - 1, "c ca approx")
+    }
+
+    /// The text of some tokens.
+    fn quote(&self, at: Range<usize>) -> String {
+        let offset = |token: &str| token.as_ptr().addr() - self.text.as_ptr().addr();
+        let (first, last) = (self.written[at.start], self.written[at.end - 1]);
+        shown(&self.text[offset(first)..offset(last) + last.len()])
+    }
+
     /// The amount at a token, if it can be pay at all, and the index after it. The previous one ended at `start`.
     fn amount(&self, start: usize, at: usize, line: &Line<'_>) -> Option<(Option<Amount>, usize)> {
         let low = self.number(at)?;
@@ -367,7 +499,17 @@ impl<'t> Tokens<'t> {
         let is_range = self.is(link, RANGE_WORDS)
             && (!self.is(link, "and und") || at > 0 && self.is(at - 1, "between zwischen"));
         let is_sum = |high: &Number<'_>| !self.is(high.end, "% hours hrs std stunden days");
-        let high = self.number(link + 1).filter(|high| is_range && is_sum(high)).unwrap_or(low);
+        // `entre 34 100 EUR et 39 200 EUR`
+        let is_likely = |high: &Number<'_>| {
+            self.lower[link].starts_with(char::is_alphabetic)
+                && !self.is(link, ENDS)
+                && self.period(link).is_none()
+                && high.currencies.is_some()
+                && high.digits.len() == low.digits.len()
+                && high.digits > low.digits
+        };
+        let high =
+            self.number(link + 1).filter(|high| (is_range || is_likely(high)) && is_sum(high)).unwrap_or(low);
         let currencies =
             [low.currencies, high.currencies].into_iter().flatten().min_by_key(|codes| codes.len())?;
         let read = |number: &Number<'_>| {
@@ -405,7 +547,8 @@ impl<'t> Tokens<'t> {
             currencies,
             period: stated.map(|(period, _)| period).or_else(stated_before),
             ground: Ground::None,
-            is_ceiling: from == to && at > 0 && self.is(at - 1, "to upto zu bis max maximum"),
+            form: Form::Exact,
+            wording: String::new(),
         };
         let after =
             (high.end..rest + AFTER).take_while(is_word).take_while(|at| *at < rest || !self.is(*at, ENDS));
@@ -419,6 +562,21 @@ impl<'t> Tokens<'t> {
                 && is_sentence
                 && !self.lower[..at].iter().any(|word| *word != "bonus" && has(EXTRAS, word));
         let closes = after.clone().all(|at| at < rest || is_plain(at) || self.is(at, "on time experience"));
+        let sentence = sentence(line, low.digits);
+        let lead = (before.start.max(at.saturating_sub(AFTER))..at)
+            .rev()
+            .take_while(|at| !self.is(*at, ": , ("))
+            .last()
+            .unwrap_or(at);
+        amount.form = match self.bound(before.clone(), high.end..rest) {
+            _ if from < to && !is_range => Form::LikelyRange,
+            _ if high.end > low.end => Form::Exact,
+            Some(bound) => Form::Bound(bound),
+            None if self.is_qualified(at) || sentence.is_some() && !closes => Form::Qualified,
+            None => Form::Exact,
+        };
+        amount.wording = sentence
+            .unwrap_or_else(|| self.quote(lead..rest + usize::from(rest == high.end && self.is(rest, "+"))));
         amount.ground = if after.clone().any(|at| self.is(at, EXTRAS))
             || word.is_some_and(|word| (word.max(1) - 1..=word).any(|at| self.is(at, EXTRAS)))
             || at > 0 && self.is(at - 1, "+ plus")

@@ -4,7 +4,7 @@ use knackmesh_protocol::summary::CareerStage;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use super::input::{Body, Page, Path, query_parameters};
+use super::input::{Body, Page, Path, query_parameters, vocabulary};
 use crate::{
     api::{Error, InquiryRow, place, schemas},
     client::{
@@ -13,7 +13,7 @@ use crate::{
             CandidatePage, Contact, Export, ExportFormat, ExportRecord, Exported, Filter, JobDraft,
             Milestone, Order, SavedJob, Selection, Stage, Step, Support,
         },
-        jobs::Input,
+        jobs::{ConditionDecision, Input},
         search::Thumb,
     },
     words::Language,
@@ -32,6 +32,8 @@ pub(super) struct JobAdvert {
     /// The text of the advert.
     advert: String,
     title: Option<String>,
+    /// The name of the occupation. An advert in which no skill is found needs it.
+    occupation: Option<String>,
     town: Option<String>,
     distance_km: Option<u32>,
     /// Match people wherever they live.
@@ -39,6 +41,18 @@ pub(super) struct JobAdvert {
     anywhere: bool,
     /// For how many days applications are kept after the job closes, 30 to 365; by default as before, or 180.
     keep_days: Option<u32>,
+}
+
+/// A decision about one of a job's `conditions`.
+#[derive(Deserialize, JsonSchema)]
+#[serde(deny_unknown_fields)]
+pub(super) struct ConditionSettlement {
+    /// Its `text`.
+    text: String,
+    decision: ConditionDecision,
+    /// With `require`: the names of the skills or licences that it means, of which any one is enough.
+    #[serde(default)]
+    skills: Vec<String>,
 }
 
 query_parameters! {
@@ -164,7 +178,13 @@ pub(super) struct EndedInquiries {
 
 impl JobAdvert {
     fn draft(self, client: &Client) -> Result<JobDraft, Error> {
-        let mut draft = client.hiring().read(&Input::new("advert.txt", self.advert.as_bytes())?)?;
+        let input = Input::new("advert.txt", self.advert.as_bytes())?;
+        let mut draft = JobDraft::new(client.jobs().read_advert_as(
+            &input,
+            self.occupation.as_deref(),
+            &vocabulary(client)?,
+        )?);
+        draft.advert.check_searchable()?;
         draft.advert.title = self.title.unwrap_or(draft.advert.title);
         draft.advert.town = self.town.as_deref().map(place::town).transpose()?.or(draft.advert.town);
         draft.distance_km = self.distance_km.or(draft.distance_km).filter(|_| !self.anywhere);
@@ -187,6 +207,14 @@ pub(super) async fn edit(
     Body(job): Body<JobAdvert>,
 ) -> Result<SavedJob, Error> {
     client.hiring().edit(at.number, job.draft(&client)?).await
+}
+
+pub(super) async fn settle(
+    client: Client,
+    Path(at): Path<JobNumber>,
+    Body(asked): Body<ConditionSettlement>,
+) -> Result<SavedJob, Error> {
+    client.hiring().settle(at.number, &asked.text, asked.decision, &asked.skills).await
 }
 
 pub(super) async fn search(client: Client, Path(at): Path<JobNumber>) -> Result<SavedJob, Error> {

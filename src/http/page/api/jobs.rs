@@ -24,6 +24,8 @@ const JOBS_MAX: usize = 256;
 pub(super) struct NewPosting {
     /// The text of a job advert, or of a job file.
     advert: String,
+    /// The name of the occupation; by default that of the advert's title.
+    occupation: Option<String>,
     /// The closing date, as `YYYY-MM-DD`; by default the advert's, else in 30 days.
     until: Option<String>,
     /// The text that everybody can read; by default the advert, and empty for none.
@@ -81,7 +83,11 @@ pub(super) async fn post(client: Client, Body(new): Body<NewPosting>) -> Result<
     let until = new.until.map(|day| day.parse::<Availability>()).transpose();
     let until = until.map_err(|e| Error::new(Exit::Usage, e.to_string(), "correct `until`"))?;
     let (input, reader) = (Input::new("advert.txt", new.advert.as_bytes())?, client.clone());
-    let mut advert = blocking(move || reader.jobs().read_advert(&input, &vocabulary(&reader)?)).await?;
+    let mut advert = blocking(move || {
+        reader.jobs().read_advert_as(&input, new.occupation.as_deref(), &vocabulary(&reader)?)
+    })
+    .await?;
+    advert.check_searchable()?;
     advert.closes = until.or(advert.closes);
     advert.keep_days = new.keep_days;
     advert.text = new.text.unwrap_or(advert.text);

@@ -60,7 +60,8 @@ fn details(language: Language, advert: &Advert) -> JobDetails {
     update!(JobDetails {
         place: advert.town.map(|town| places::town(language, town)).unwrap_or_default(),
         hours: advert.hours.map(|hours| hours.as_str().to_owned()).unwrap_or_default(),
-        pay: advert.pay.as_ref().map(|pay| facts::pay_text(pay, language)).unwrap_or_default(),
+        pay: facts::stated_pay(advert.pay.as_ref(), advert.pay_wording.as_deref(), language)
+            .unwrap_or_default(),
         ..JobDetails::default()
     })
 }

@@ -49,7 +49,7 @@ pub(super) async fn show(site: &Site, language: Language, number: u64) -> Outcom
     let draft = site.client().hiring().draft(number).await?;
     let mut form = filled(site, language, &draft);
     revision::stamp(site, &mut form, &FIELDS);
-    screen(number, &draft.advert, &form)
+    screen(site, number, &draft.advert, &form)
 }
 
 pub(super) fn filled(
@@ -58,7 +58,7 @@ pub(super) fn filled(
     JobDraft { advert, distance_km, .. }: &JobDraft,
 ) -> Form {
     let (labels, mut form) = (Labels::new(site, language), Form::new(language));
-    let lines = |needs: &[Need]| requirements::names(language, labels, needs).join("\n");
+    let lines = |needs: &[Need]| requirements::worded(language, labels, advert, needs).join("\n");
     let values = [
         ("title", Some(advert.title.clone())),
         ("occupation", advert.occupation.as_ref().map(|id| labels.of(id))),
@@ -69,7 +69,7 @@ pub(super) fn filled(
         ("languages", Some(places::languages(language, &advert.languages))),
         ("hours", advert.hours.map(|hours| hours.as_str().to_owned())),
         ("mode", advert.modes.first().map(|mode| mode.name().to_owned())),
-        ("pay", advert.pay.as_ref().map(|pay| facts::pay_text(pay, language))),
+        ("pay", facts::stated_pay(advert.pay.as_ref(), advert.pay_wording.as_deref(), language)),
         ("closes", advert.closes.map(|day| day.to_string())),
         ("period", Some(period(advert).to_string())),
         ("text", Some(advert.text.clone())),
@@ -86,6 +86,10 @@ pub(super) fn fields(form: &Form, advert: &Advert) -> Markup {
     let from = |line: Option<usize>| review::source(language, advert, line);
     let modes =
         WorkMode::ALL.map(|mode| (mode.name().to_owned(), language.say(&format!("mode-{}", mode.name()))));
+    let conditions = advert.conditions();
+    let others =
+        advert.unread.iter().filter(|line| !conditions.iter().any(|one| line.starts_with(&one.text)));
+    let unread: Vec<String> = advert.uncompared().into_iter().chain(others.cloned()).collect();
     let unspecified = (String::new(), language.say("places-option-unspecified"));
     html! {
         div { (form.field("title", "hire-title").required()) (from(sources.title)) }
@@ -98,14 +102,14 @@ pub(super) fn fields(form: &Form, advert: &Advert) -> Markup {
         div { (form.field("closes", "hire-closes").kind("date")) (from(sources.closes)) }
         (form.field("required", "hire-required-skills").hint("hire-skills-hint").lines(6))
         (form.field("preferred", "hire-preferred-skills").hint("hire-skills-hint").lines(6))
-        @if !advert.unread.is_empty() {
-            div.note { strong { (language.say("hire-unread")) } ul { @for line in &advert.unread { li { (line) } } } p { (language.say("hire-unread-hint")) } }
+        @if !unread.is_empty() {
+            div.note { strong { (language.say("hire-unread")) } ul { @for line in &unread { li { (line) } } } p { (language.say("hire-unread-hint")) } }
         }
         (places::languages_field(form, "languages", "places-languages"))
     }
 }
 
-fn screen(number: u64, saved: &Advert, form: &Form) -> Outcome {
+fn screen(site: &Site, number: u64, saved: &Advert, form: &Form) -> Outcome {
     let language = form.language;
     let title = language.say("hire-edit-title");
     let body = html! {
@@ -113,7 +117,7 @@ fn screen(number: u64, saved: &Advert, form: &Form) -> Outcome {
         (form.summary())
         form.flow.job-form method="post" action={ "/hire/" (number) "/edit" } {
             (revision::hidden(form))
-            (review::questions(form, saved))
+            (review::questions(site, form, saved))
             (fields(form, saved))
             (period_field(form))
             (form.field("text", "hire-advert").hint("hire-text-hint").lines(12))
@@ -129,8 +133,7 @@ fn screen(number: u64, saved: &Advert, form: &Form) -> Outcome {
 /// The job as the form has it. Its editor has seen the questions and the unread lines, so these go.
 pub(super) fn edited(site: &Site, form: &mut Form, former: &Advert) -> JobDraft {
     let labels = Labels::new(site, form.language);
-    let known = [&former.required[..], &former.preferred[..]].concat();
-    let mut needs = |field: &str| requirements::read(form, field, labels, &known);
+    let mut needs = |field: &str| requirements::read(form, field, labels, former);
     let (required, mut preferred) = (needs("required"), needs("preferred"));
     preferred.retain(|need| !required.contains(need));
     let mut advert = update!(Advert {
@@ -149,16 +152,28 @@ pub(super) fn edited(site: &Site, form: &mut Form, former: &Advert) -> JobDraft 
     if let Some(mode) = mode.filter(|mode| mode.as_ref() != former.modes.first()) {
         advert.modes = Vec::from_iter(mode);
     }
-    advert.pay = None;
+    advert.set_conditions(former.conditions().into_iter().map(|one| one.text).collect());
+    (advert.pay, advert.pay_wording) = (None, None);
     // A typed town settles the currency, unless the employer has ruled that amount out.
     let is_declined = |number: usize| form.sent.get(&format!("answer-{number}")) == "none";
     let open = former.questions.iter().zip(1..).filter(|(_, number)| !is_declined(*number));
     advert.questions = open.map(|(question, _)| question.clone()).collect();
+    let is_pay_declined =
+        former.questions.iter().any(|one| one.doubt.is_about_pay() && !advert.questions.contains(one));
+    let typed_occupation = advert.occupation.clone();
     let typed_town = advert.town.filter(|_| former.town.is_none()).map(AdvertAnswer::Town);
     review::answers(form, former).into_iter().chain(typed_town).for_each(|answer| advert.answer(answer));
-    if !form.sent.get("pay").is_empty() {
-        advert.pay = facts::edited_pay(form.sent.get("pay"), former.pay.clone(), advert.town, form.language);
-        if advert.pay.is_none() {
+    advert.occupation = typed_occupation.or(advert.occupation);
+    if advert.check_searchable().is_err() && !form.has_faults() {
+        form.fault("occupation", form.language.say("hire-occupation-needed"));
+    }
+    // An answer replaces the advert's words, and typed pay replaces both.
+    let (typed, wording) = (form.sent.get("pay"), former.pay_wording.as_deref());
+    let is_answered = wording == Some(typed) && (advert.pay.is_some() || is_pay_declined);
+    if !typed.is_empty() && !is_answered {
+        (advert.pay, advert.pay_wording) =
+            facts::edited_pay(typed, former.pay.clone(), wording, advert.town, form.language);
+        if advert.pay_text().is_none() {
             form.fault("pay", form.language.say("hire-pay-wrong"));
         }
     }
@@ -184,7 +199,7 @@ pub(super) async fn save(site: &Site, number: u64, mut form: Form) -> Outcome {
             Err(error) => mark(&mut form, &error),
         }
     }
-    screen(number, &saved, &form)
+    screen(site, number, &saved, &form)
 }
 
 fn period(advert: &Advert) -> u32 {
@@ -240,7 +255,7 @@ async fn posting_screen(site: &Site, number: u64, advert: &Advert, form: &Form) 
                     dd { (contact) " " a href={ "/our-organisation?next=" (here) } { (language.say("our-contact-change")) } }
                 } }
                 @for (name, needs) in [("hire-required", &advert.required), ("hire-preferred", &advert.preferred)] {
-                    @let names = requirements::names(language, labels, needs);
+                    @let names = requirements::worded(language, labels, advert, needs);
                     @if !names.is_empty() { dl.facts { div { dt { (language.say(name)) } dd { (names.join(", ")) } } } }
                 }
                 (form.field("text", "hire-advert").hint("announce-text-hint").lines(12))

@@ -4,6 +4,7 @@ mod acting;
 mod application;
 mod cards;
 mod closing;
+mod conditions;
 mod contacting;
 mod details;
 mod editing;
@@ -48,6 +49,8 @@ screens! { v:
     get "/inbox/{inquiry}/cv-picture" Reviewer => application::cv_picture(&v.site, v.number(1)).await,
     get "/hire/{job}/edit" Recruiter => editing::show(&v.site, v.language, v.number(1)).await,
     post "/hire/{job}/edit" Recruiter [Exclusive] => editing::save(&v.site, v.number(1), form::Form::of(v.language, v.sent)).await,
+    get "/hire/{job}/requirements" Recruiter => conditions::show(&v.site, v.number(1), &form::Form::new(v.language)).await,
+    post "/hire/{job}/requirements" Recruiter [Exclusive] => conditions::settle(&v.site, v.number(1), form::Form::of(v.language, v.sent)).await,
     get "/hire/{job}/post" Recruiter => editing::show_posting(&v.site, v.language, v.number(1)).await,
     post "/hire/{job}/post" Recruiter [Exclusive, Logs("job-posted")] => editing::post(&v.site, v.number(1), form::Form::of(v.language, v.sent)).await,
     post "/hire/{job}/withdraw" Recruiter [Ending, Logs("withdrew")] => closing::withdraw(&v.site, v.number(1)).await,

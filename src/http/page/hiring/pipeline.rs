@@ -138,6 +138,7 @@ pub(super) async fn show(site: &Site, number: u64, mut form: Form) -> Outcome {
                 @if let Some(inquiry) = one.inquiry.filter(|_| one.state.stage() != Stage::Closed) { a href={ "/inbox/" (inquiry) } { (language.say("hire-hired-write")) } }
             }
         }
+        (super::conditions::uncompared(language, &draft.advert, (recruits && job.filled.is_none()).then_some(number)))
         nav.stages aria-label=(language.say("hire-stages")) {
             @for other in Stage::ALL {
                 a href=(view.tab(other)) aria-current=[(other == stage).then_some("page")] {

@@ -11,13 +11,23 @@ use super::{
     labels::{Labels, Wanted},
     words::{Language, Translate},
 };
-use crate::client::hiring::RequirementFit;
+use crate::client::{hiring::RequirementFit, jobs::Advert};
 
-fn joined<'s>(language: Language, labels: Labels<'_>, skills: impl Iterator<Item = &'s SkillId>) -> String {
+pub(super) fn joined<'s>(
+    language: Language,
+    labels: Labels<'_>,
+    skills: impl Iterator<Item = &'s SkillId>,
+) -> String {
     let or = |first: String, next: String| {
         format!("{first} {}", language.with("grow-or", [("others", next.into())]))
     };
     skills.map(|id| labels.of(id)).reduce(or).unwrap_or_default()
+}
+
+/// In the advert's own words, where it has any.
+pub(super) fn worded(language: Language, labels: Labels<'_>, advert: &Advert, needs: &[Need]) -> Vec<String> {
+    let name = |need: &Need| joined(language, labels, need.any_of().iter());
+    needs.iter().map(|need| advert.wording(need).map_or_else(|| name(need), str::to_owned)).collect()
 }
 
 pub(super) fn names(language: Language, labels: Labels<'_>, needs: &[Need]) -> Vec<String> {
@@ -30,11 +40,13 @@ pub(super) fn fit_name(language: Language, labels: Labels<'_>, fit: &Requirement
 }
 
 /// Reads a field with a requirement a line. One that was there before keeps its level.
-pub(super) fn read(form: &mut Form, field: &str, labels: Labels<'_>, former: &[Need]) -> Vec<Need> {
+pub(super) fn read(form: &mut Form, field: &str, labels: Labels<'_>, advert: &Advert) -> Vec<Need> {
+    let former = &[&advert.required[..], &advert.preferred[..]].concat();
     let (typed, shown) = (form.sent.get(field).to_owned(), names(form.language, labels, former));
     let mut needs: Vec<Need> = Vec::new();
     for line in typed.lines().map(str::trim) {
-        if let Some(at) = shown.iter().position(|name| name == line) {
+        let quoted = former.iter().position(|need| advert.wording(need) == Some(line));
+        if let Some(at) = quoted.or_else(|| shown.iter().position(|name| name == line)) {
             needs.push(former[at].clone());
             continue;
         }

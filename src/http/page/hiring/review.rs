@@ -14,12 +14,19 @@ use crate::{
     api::{Error, Exit},
     client::{
         hiring::JobDraft,
-        jobs::{Advert, AdvertAnswer, Doubt},
+        jobs::{Advert, AdvertAnswer, Doubt, Input},
     },
 };
 
 /// Characters of a line that are quoted beside a field.
 const QUOTE_CHARS: usize = 120;
+
+/// Reads an advert, even one that names nothing: the review asks for its occupation.
+pub(super) async fn read(site: &Site, advert: Input) -> Result<JobDraft, Error> {
+    site.work(move |site| site.client().jobs().read_advert_as(&advert, None, site.vocabulary()))
+        .await?
+        .map(JobDraft::new)
+}
 
 pub(super) fn show(site: &Site, language: Language, draft: &JobDraft) -> Outcome {
     screen(site, &editing::filled(site, language, draft), &draft.advert)
@@ -53,7 +60,7 @@ fn screen(site: &Site, form: &Form, advert: &Advert) -> Outcome {
         (form.summary())
         div.split.even {
             form.flow method="post" action="/hire/review" {
-                (questions(form, advert))
+                (questions(site, form, advert))
                 (editing::fields(form, advert))
                 @if advert.career.is_some() {
                     label.pick {
@@ -120,7 +127,7 @@ pub(super) fn source(language: Language, advert: &Advert, line: Option<usize>) -
 }
 
 /// The questions, none answered beforehand.
-pub(super) fn questions(form: &Form, advert: &Advert) -> Markup {
+pub(super) fn questions(site: &Site, form: &Form, advert: &Advert) -> Markup {
     let language = form.language;
     html! {
         @for (question, number) in advert.questions.iter().zip(1_usize..) {
@@ -131,15 +138,25 @@ pub(super) fn questions(form: &Form, advert: &Advert) -> Markup {
                 @for (at, answer) in question.answers.iter().enumerate() {
                     label.pick {
                         input type="radio" name=(name) value=(at) checked[form.sent.get(&name) == at.to_string()];
-                        (facts::answer_text(answer, language))
+                        (facts::answer_text(answer, Labels::new(site, language), language))
                     }
                 }
                 @if !question.answers.is_empty() {
                     label.pick { input type="radio" name=(name) value="none"; (language.say("doubt-none")) }
                 }
-                p.hint { (language.say(if question.doubt == Doubt::Town { "doubt-town-unanswered" } else { "doubt-unanswered" })) }
+                p.hint { (language.say(unanswered(question.doubt, advert))) }
             }
         }
+    }
+}
+
+/// The name of the sentence on what happens without an answer.
+fn unanswered(doubt: Doubt, advert: &Advert) -> &'static str {
+    match doubt {
+        Doubt::Town => "doubt-town-unanswered",
+        Doubt::Occupation => "doubt-occupation-unanswered",
+        _ if doubt.is_about_pay() && advert.pay_wording.is_some() => "doubt-pay-unanswered",
+        _ => "doubt-unanswered",
     }
 }
 

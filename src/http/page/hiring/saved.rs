@@ -136,10 +136,12 @@ pub(super) async fn create(site: &Site, mut form: Form) -> Outcome {
     match input {
         Err(sentence) => form.fault(field, sentence),
         Ok(_) if form.has_faults() => {}
-        Ok(input) if !form.sent.get("review").is_empty() => match async { read(site, input?).await }.await {
-            Ok(draft) => return super::review::show(site, form.language, &draft),
-            Err(error) => form.error(field, &error),
-        },
+        Ok(input) if !form.sent.get("review").is_empty() => {
+            match async { super::review::read(site, input?).await }.await {
+                Ok(draft) => return super::review::show(site, form.language, &draft),
+                Err(error) => form.error(field, &error),
+            }
+        }
         // The form of earlier releases saves at once.
         Ok(input) => match async { site.client().hiring().save(read(site, input?).await?).await }.await {
             Ok(job) => return to_job(job.number),

@@ -25,7 +25,7 @@ use super::{
 };
 use crate::{
     api::{Code, Error},
-    client::jobs::{Advert, AdvertQuestion, NeedLine, Noted, PostingOptions, RoleFile},
+    client::jobs::{Advert, AdvertAnswer, AdvertQuestion, NeedLine, Noted, PostingOptions, RoleFile},
 };
 
 /// The first draft: of a file rather than of a text, and of a text rather than of an occupation.
@@ -42,7 +42,7 @@ pub(super) async fn draft(site: &Site, language: Language, sent: Sent) -> Outcom
             site,
             &filled(language, &noted.role, &options),
             &noted.role,
-            &html! { (growing::notes(language, &noted.notes)) (doubts(language, &questions)) },
+            &html! { (growing::notes(language, &noted.notes)) (doubts(Labels::new(site, language), language, &questions)) },
             hosting::has_hub(site).await?,
         ),
         None => announcing::show(site, &form, &Markup::default()).await,
@@ -53,7 +53,13 @@ fn read(site: &Site, form: &mut Form) -> Option<(Noted, PostingOptions, Vec<Adve
     let (jobs, vocabulary) = (site.client().jobs(), site.vocabulary());
     if let Some((field, input)) = growing::adverts(&form.sent).pop() {
         let questions = OnceLock::new();
+        let typed = Labels::new(site, form.language).resolve(form.sent.get("role"), Wanted::Occupation).ok();
         let review = |advert: &mut Advert| {
+            if let Some(picked) = typed.as_ref().filter(|_| advert.occupation.is_none()) {
+                advert.answer(AdvertAnswer::Occupation(picked.id.clone()));
+            }
+            let is_worded = advert.pay_wording.is_some();
+            advert.questions.retain(|one| !is_worded || !one.doubt.is_about_pay());
             questions.get_or_init(|| advert.questions.clone());
             Ok(())
         };
@@ -73,10 +79,10 @@ fn read(site: &Site, form: &mut Form) -> Option<(Noted, PostingOptions, Vec<Adve
 }
 
 /// What the advert leaves in doubt. The fields for it are empty.
-fn doubts(language: Language, questions: &[AdvertQuestion]) -> Markup {
+fn doubts(labels: Labels<'_>, language: Language, questions: &[AdvertQuestion]) -> Markup {
     html! {
         @for question in questions {
-            @let answers: Vec<String> = question.answers.iter().map(|one| facts::answer_text(one, language)).collect();
+            @let answers: Vec<String> = question.answers.iter().map(|one| facts::answer_text(one, labels, language)).collect();
             p.note.care {
                 strong { (language.say(&format!("doubt-{}", question.doubt.as_str()))) }
                 @if !answers.is_empty() { (answers.join(" / ")) ". " }
@@ -93,7 +99,9 @@ fn filled(language: Language, role: &RoleFile, options: &PostingOptions) -> Form
         ("title", Some(role.title.clone())),
         ("town", options.town.map(|town| places::town_value(language, town))),
         ("hours", options.hours.map(|hours| hours.to_string())),
-        ("pay", role.pay.as_ref().map(|pay| facts::pay_text(pay, language))),
+        ("pay", facts::stated_pay(role.pay.as_ref(), options.pay_wording.as_deref(), language)),
+        ("pay-wording", options.pay_wording.clone()),
+        ("wordings", serde_json::to_string(&options.wordings).ok()),
         ("closes", Some(options.closes.unwrap_or_else(PostingOptions::usual_closing_date).to_string())),
         ("period", Some(PostingOptions::KEEP_DAYS.to_string())),
         ("region", region.map(|region| places::region(language, region))),
@@ -118,9 +126,11 @@ pub(super) async fn change(site: &Site, language: Language, sent: Sent) -> Outco
     let mut form = Form::of(language, sent);
     let (text, board) = (form.sent.get("text").to_owned(), Some(hosting::wants_board(&form)));
     let keep_days = form.sent.parsed("period")?;
-    let options = update!(PostingOptions { text, board, keep_days, ..announcing::options(&mut form) });
+    let wordings = serde_json::from_str(form.sent.get("wordings")).unwrap_or_default();
+    let mut options =
+        update!(PostingOptions { text, board, keep_days, wordings, ..announcing::options(&mut form) });
     edit_needs(site, &mut role, &mut form);
-    edit_facts(&mut role, &mut form, &options);
+    edit_facts(&mut role, &mut form, &mut options);
     if is_final && !form.has_faults() {
         match post(site, &role, options).await {
             Ok(()) => return Ok(Answer::Go(PLACE.to_owned())),
@@ -168,13 +178,15 @@ fn edit_needs(site: &Site, role: &mut RoleFile, form: &mut Form) {
     }
 }
 
-fn edit_facts(role: &mut RoleFile, form: &mut Form, options: &PostingOptions) {
+fn edit_facts(role: &mut RoleFile, form: &mut Form, options: &mut PostingOptions) {
     role.title = form.required("title");
     role.apply = announcing::page(form, "apply");
     let pay = form.sent.all("pay").next().map(str::to_owned);
     if let Some(text) = pay {
-        role.pay = facts::edited_pay(&text, role.pay.take(), options.town, form.language);
-        if role.pay.is_none() && !text.is_empty() {
+        let wording = Some(form.sent.get("pay-wording")).filter(|words| !words.is_empty());
+        (role.pay, options.pay_wording) =
+            facts::edited_pay(&text, role.pay.take(), wording, options.town, form.language);
+        if role.pay.is_none() && options.pay_wording.is_none() && !text.is_empty() {
             form.fault("pay", form.language.say("announce-pay-wrong"));
         }
     }
@@ -228,6 +240,7 @@ fn show(site: &Site, form: &Form, role: &RoleFile, notes: &Markup, has_hub: bool
                 details open[is_open || !role.terms.modes.is_empty()] { summary { (language.say("announce-more")) } (more(form)) }
                 (super::inquiry::retention::period_field(form))
                 @if has_hub { (hosting::board_checkbox(form)) }
+                @for name in ["pay-wording", "wordings"] { input type="hidden" name=(name) value=(form.sent.get(name)); }
                 input type="hidden" name="draft" value=(serde_json::to_string(role).map_err(|_| damaged())?);
                 button.main-action name="what" value="announce" { (language.say("announce-post")) }
             }

@@ -9,6 +9,7 @@ use knackmesh_protocol::{
 };
 
 use super::{
+    labels::Labels,
     places,
     words::{Language, Translate},
 };
@@ -37,18 +38,37 @@ pub fn pay_text(pay: &Pay, language: Language) -> String {
     )
 }
 
-/// The pay in a form's field. While the field is unchanged, it is the pay that it was filled with.
-pub fn edited_pay(text: &str, former: Option<Pay>, town: Option<Town>, language: Language) -> Option<Pay> {
-    former.filter(|pay| pay_text(pay, language) == text).or_else(|| jobs::read_pay_in(text, town))
+/// A job's pay: its range, or else the advert's words.
+pub(crate) fn stated_pay(pay: Option<&Pay>, wording: Option<&str>, language: Language) -> Option<String> {
+    pay.map(|pay| pay_text(pay, language)).or_else(|| wording.map(str::to_owned))
+}
+
+/// The pay in a form's field, as a range or as words. While the field is unchanged, it is what it was filled with.
+pub fn edited_pay(
+    text: &str,
+    former: Option<Pay>,
+    wording: Option<&str>,
+    town: Option<Town>,
+    language: Language,
+) -> (Option<Pay>, Option<String>) {
+    if stated_pay(former.as_ref(), wording, language).as_deref() == Some(text) {
+        return (former, wording.map(str::to_owned));
+    }
+    match jobs::read_typed_pay(text, town) {
+        Some(AdvertAnswer::Pay(pay)) => (Some(pay), None),
+        Some(AdvertAnswer::PayWording(words)) => (None, Some(words)),
+        _ => (None, None),
+    }
 }
 
 /// An answer to a question about an advert.
-pub fn answer_text(answer: &AdvertAnswer, language: Language) -> String {
+pub(crate) fn answer_text(answer: &AdvertAnswer, labels: Labels<'_>, language: Language) -> String {
     match answer {
         AdvertAnswer::Town(town) => places::town_value(language, *town),
         AdvertAnswer::Pay(pay) => pay_text(pay, language),
         AdvertAnswer::Mode(mode) => language.say(&format!("mode-{}", mode.name())),
         AdvertAnswer::Closes(day) => day_text(*day, language),
+        AdvertAnswer::Occupation(id) => labels.of(id),
         other => other.to_string(),
     }
 }

@@ -5,13 +5,14 @@ use std::collections::BTreeMap;
 use knackmesh_protocol::{
     growth::Need,
     place::{Hours, Town},
-    posting::end_of,
+    posting::{Details, end_of},
     query::Job,
     retention,
     role::{Pay, Role, RoleDraft},
     skill::SkillId,
     summary::{CareerStage, Terms},
     terms::{Availability, Language, WorkMode},
+    text::shown,
     titles,
     vocabulary::Vocabulary,
 };
@@ -19,7 +20,8 @@ use serde::{Deserialize, Serialize};
 
 use super::{
     PostingOptions,
-    question::{AdvertAnswer, AdvertQuestion, Doubt},
+    conditions::StoredCondition,
+    question::{AdvertAnswer, AdvertQuestion, Doubt, pay_text},
 };
 use crate::api::{Code, Error, Exit};
 
@@ -35,6 +37,9 @@ pub struct Advert {
     pub town: Option<Town>,
     /// What it pays.
     pub pay: Option<Pay>,
+    /// The pay as it is written, where `pay` cannot state it: a minimum, a maximum, or words that were not all understood.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub pay_wording: Option<String>,
     /// Full or part time.
     pub hours: Option<Hours>,
     /// The last day for applications.
@@ -66,6 +71,13 @@ pub struct Advert {
     #[doc(hidden)]
     #[serde(default)]
     pub weights: Weights,
+    /// The advert's words for each need, by its skills.
+    #[doc(hidden)]
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub wordings: Vec<(Vec<SkillId>, String)>,
+    #[doc(hidden)]
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub stored_conditions: Option<Vec<StoredCondition>>,
 }
 
 /// The lines of an advert's text that its values come from, counted from 1.
@@ -116,6 +128,67 @@ impl Advert {
         Need::of(skill)
     }
 
+    /// A posted job's title, requirements and pay, with the words that its `text` has for them. No table is loaded.
+    pub fn posted(role: &Role, details: &Details, text: &str) -> Advert {
+        let quoted = role.must().iter().chain(role.nice()).zip(&details.quotations);
+        let wordings =
+            quoted.filter_map(|(need, at)| Some((need.any_of().to_vec(), shown(text.get(at.clone())?))));
+        Advert {
+            pay_wording: details.pay_wording.clone(),
+            text: text.to_owned(),
+            wordings: wordings.filter(|(_, words)| !words.is_empty()).collect(),
+            ..Advert::of_role(role)
+        }
+    }
+
+    #[doc(hidden)]
+    pub fn of_role(role: &Role) -> Advert {
+        let mut required = role.must().to_vec();
+        let occupation =
+            required.iter().position(|need| need.skill().is_occupation()).map(|at| required.remove(at));
+        Advert {
+            title: role.title().to_owned(),
+            occupation: occupation.as_ref().map(|need| need.skill().clone()),
+            pay: role.pay().cloned(),
+            required,
+            preferred: role.nice().to_vec(),
+            languages: role.terms().languages.clone(),
+            modes: role.terms().modes.clone(),
+            weights: Weights { occupation, ..Weights::default() },
+            ..Advert::default()
+        }
+    }
+
+    /// The advert's own words for a requirement, if it has short ones.
+    pub fn wording(&self, need: &Need) -> Option<&str> {
+        self.wordings.iter().find(|(skills, _)| skills == need.any_of()).map(|(_, words)| words.as_str())
+    }
+
+    /// The pay in English, or else as it is written.
+    pub fn pay_text(&self) -> Option<String> {
+        self.pay.as_ref().map(pay_text).or_else(|| self.pay_wording.clone())
+    }
+
+    /// `options` with what the advert says of its posting.
+    #[doc(hidden)]
+    pub fn posting_options(&self, options: PostingOptions) -> PostingOptions {
+        let Advert { town, hours, closes, text, keep_days, pay_wording, wordings, .. } = self.clone();
+        PostingOptions { town, hours, closes, text, keep_days, pay_wording, wordings, ..options }
+    }
+
+    /// Asks for the occupation if there is nothing to search for.
+    #[doc(hidden)]
+    pub fn check_searchable(&self) -> Result<(), Error> {
+        if self.occupation.is_some() || !self.required.is_empty() || !self.preferred.is_empty() {
+            return Ok(());
+        }
+        let asked = self.questions.iter().find(|one| one.doubt == Doubt::Occupation);
+        let question = asked.map_or_else(|| Doubt::Occupation.to_string(), ToString::to_string);
+        let hint = "name it: `knack job save FILE --occupation NAME`, or `occupation` in the HTTP API";
+        Err(Error::new(Exit::Usage, format!("no skill was found in the advert. {question}"), hint)
+            .with_code(Code::ADVERT_WITHOUT_SKILLS))
+    }
+
     /// A line of its text, counted from 1.
     pub fn line(&self, number: usize) -> Option<&str> {
         self.text.lines().nth(number.checked_sub(1)?).map(str::trim)
@@ -134,7 +207,18 @@ impl Advert {
                     self.answer(pay);
                 }
             }
-            AdvertAnswer::Pay(pay) => (self.pay, self.sources.pay) = (Some(pay), line),
+            AdvertAnswer::Pay(pay) => {
+                (self.pay, self.pay_wording, self.sources.pay) = (Some(pay), None, line)
+            }
+            AdvertAnswer::PayWording(words) => {
+                (self.pay, self.pay_wording, self.sources.pay) = (None, Some(words), line)
+            }
+            AdvertAnswer::Occupation(id) => {
+                if self.title.is_empty() {
+                    self.title = Vocabulary::standard().label(&id).to_owned();
+                }
+                self.occupation = Some(id);
+            }
             AdvertAnswer::Mode(mode) => (self.modes, self.sources.mode) = (vec![mode], line),
             AdvertAnswer::Closes(day) => (self.closes, self.sources.closes) = (Some(day), line),
         }

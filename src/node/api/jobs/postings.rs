@@ -51,6 +51,12 @@ pub struct PostingOptions {
     #[doc(hidden)]
     #[serde(default)]
     pub spares_saved_jobs: bool,
+    /// As [`Advert::pay_wording`](super::Advert::pay_wording).
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub pay_wording: Option<String>,
+    #[doc(hidden)]
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub wordings: Vec<(Vec<knackmesh_protocol::skill::SkillId>, String)>,
 }
 
 impl PostingOptions {
@@ -142,6 +148,9 @@ pub struct JobRow {
     /// What it pays.
     #[schemars(with = "Option<PaySchema>")]
     pub pay: Option<Pay>,
+    /// The pay as the advert words it, if it is no exact amount or range.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub pay_wording: Option<String>,
     /// `full-time`, `part-time` or `either`.
     #[schemars(with = "Option<String>")]
     pub hours: Option<Hours>,

@@ -5,7 +5,9 @@ use std::fmt;
 use knackmesh_protocol::{
     place::Town,
     role::{Cost, Pay, Per},
+    skill::SkillId,
     terms::{Availability, WorkMode},
+    vocabulary::Vocabulary,
 };
 use serde::{Deserialize, Serialize};
 
@@ -40,6 +42,8 @@ pub enum Doubt {
     Remote,
     /// The order of day and month is unknown.
     Closes,
+    /// The title names no occupation for certain.
+    Occupation,
 }
 
 /// A value of an advert.
@@ -55,6 +59,11 @@ pub enum AdvertAnswer {
     Mode(WorkMode),
     /// The last day for applications.
     Closes(Availability),
+    /// The occupation.
+    Occupation(SkillId),
+    /// The pay as it is written.
+    #[serde(rename = "pay_wording")]
+    PayWording(String),
 }
 
 impl Doubt {
@@ -68,15 +77,20 @@ impl Doubt {
             Doubt::Week => "week",
             Doubt::Remote => "remote",
             Doubt::Closes => "closes",
+            Doubt::Occupation => "occupation",
         }
+    }
+
+    #[doc(hidden)]
+    pub const fn is_about_pay(self) -> bool {
+        matches!(self, Doubt::Pay | Doubt::Premium | Doubt::Currency | Doubt::Week)
     }
 
     pub(super) const fn is_settled_by(self, answer: &AdvertAnswer) -> bool {
         match answer {
             AdvertAnswer::Town(_) => matches!(self, Doubt::Town),
-            AdvertAnswer::Pay(_) => {
-                matches!(self, Doubt::Pay | Doubt::Premium | Doubt::Currency | Doubt::Week)
-            }
+            AdvertAnswer::Pay(_) | AdvertAnswer::PayWording(_) => self.is_about_pay(),
+            AdvertAnswer::Occupation(_) => matches!(self, Doubt::Occupation),
             AdvertAnswer::Mode(_) => matches!(self, Doubt::Remote),
             AdvertAnswer::Closes(_) => matches!(self, Doubt::Closes),
         }
@@ -94,6 +108,7 @@ impl fmt::Display for Doubt {
             Doubt::Week => "A posting cannot state weekly pay. Post it as 52 weeks?",
             Doubt::Remote => "Is the job remote?",
             Doubt::Closes => "Which day is the closing date?",
+            Doubt::Occupation => "Which occupation is this job?",
         })
     }
 }
@@ -105,6 +120,8 @@ impl fmt::Display for AdvertAnswer {
             AdvertAnswer::Pay(pay) => f.write_str(&pay_text(pay)),
             AdvertAnswer::Mode(mode) => f.write_str(mode.name()),
             AdvertAnswer::Closes(day) => day.fmt(f),
+            AdvertAnswer::Occupation(id) => f.write_str(Vocabulary::standard().label(id)),
+            AdvertAnswer::PayWording(words) => f.write_str(words),
         }
     }
 }

@@ -1,13 +1,14 @@
 //! The jobs and courses that a home has posted, and their keys.
 
-use std::collections::BTreeSet;
+use std::{collections::BTreeSet, ops::Range};
 
 use knackmesh_protocol::{
     advert,
+    growth::Need,
     hub::postings::{Renewal, renewals},
     id::{Id, NodeId},
     key::{PublicKey, SecretKey},
-    limits::{ADVERT_TEXT_BYTES_MAX, NOTICE_URL_BYTES_MAX, SERIES_LENGTH_MAX},
+    limits::{ADVERT_TEXT_BYTES_MAX, NOTICE_URL_BYTES_MAX, SERIES_LENGTH_MAX, WORDING_BYTES_MAX},
     notice::{Announced, Notice},
     posting::{Details, NO_PAGE},
     retention,
@@ -133,8 +134,27 @@ pub(crate) fn naming_hub(content: &Announced, hub: Option<&NodeId>) -> Announced
         return content.clone();
     }
     details.hub_node = hub.cloned();
+    make_room(&mut details, page);
     let url = if details == Details::default() { page.to_owned() } else { details.join(page) };
     content.clone().with_page(url).unwrap_or_else(|_| content.clone())
+}
+
+/// Where the posted text has the advert's words for a need.
+fn quotation(need: &Need, options: &PostingOptions) -> Option<Range<usize>> {
+    let (_, words) = options.wordings.iter().find(|(skills, _)| skills == need.any_of())?;
+    let start = options.text.replace('\n', " ").find(words.as_str())?;
+    (words.len() <= WORDING_BYTES_MAX).then_some(start..start + words.len())
+}
+
+/// Drops the advert's words as far as the URL has no room for them: the last quotations first, then the pay.
+fn make_room(details: &mut Details, page: &str) {
+    let is_full = |details: &Details| details.join(page).len() > NOTICE_URL_BYTES_MAX;
+    while details.quotations.last().is_some_and(|last| last.is_empty() || is_full(details)) {
+        details.quotations.pop();
+    }
+    if is_full(details) {
+        details.pay_wording = None;
+    }
 }
 
 impl OpenHome {
@@ -190,6 +210,16 @@ impl OpenHome {
         // A node that takes connections can do without its hub.
         if details.join(&page).len() > NOTICE_URL_BYTES_MAX && self.used_hubs()?.is_empty() {
             details.hub_node = None;
+        }
+        if let Announced::Role(role) = &content {
+            details.pay_wording = options.pay_wording.clone().filter(|_| role.pay().is_none());
+            details.quotations = role
+                .must()
+                .iter()
+                .chain(role.nice())
+                .map(|need| quotation(need, options).unwrap_or_default())
+                .collect();
+            make_room(&mut details, &page);
         }
         content.with_page(details.join(&page)).map_err(|e| {
             let hint = "correct the URL, or shorten it or your organisation's name and contact";

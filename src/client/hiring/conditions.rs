@@ -1,0 +1,55 @@
+//! Settling the requirements of a saved job that were not compared.
+
+use knackmesh_protocol::{
+    growth::Need,
+    skill::{Level, Tier},
+};
+
+use super::{Hiring, SavedJob};
+use crate::{
+    api::{Error, jobs::ConditionDecision},
+    jobs::inputs,
+    taxonomies,
+};
+
+#[knackmesh_macros::boxed]
+impl Hiring<'_> {
+    /// Decides one of [`SavedJob::conditions`], which its words name. With [`ConditionDecision::Require`], `skills` are the
+    /// names of what it means, of which any one is enough; the job's posting and matches follow.
+    ///
+    /// # Errors
+    /// When a name is unknown, and as for [`Advert::settle`](crate::jobs::Advert::settle) and [`Hiring::edit`].
+    pub async fn settle(
+        &self,
+        number: u64,
+        text: &str,
+        decision: ConditionDecision,
+        skills: &[String],
+    ) -> Result<SavedJob, Error> {
+        let vocabulary = taxonomies::vocabulary(self.client.home()?);
+        let need = skills
+            .split_first()
+            .map(|(name, others)| inputs::need(name, others, Level::MIN, Tier::Claimed, &vocabulary));
+        self.settle_with(number, text, decision, need.transpose()?).await
+    }
+
+    /// The same, with the names resolved.
+    #[doc(hidden)]
+    pub async fn settle_with(
+        &self,
+        number: u64,
+        text: &str,
+        decision: ConditionDecision,
+        need: Option<Need>,
+    ) -> Result<SavedJob, Error> {
+        let mut draft = self.draft(number).await?;
+        let required = draft.advert.required.clone();
+        draft.advert.settle(text, decision, need)?;
+        // A new posting would refuse the applications that are under way.
+        if draft.advert.required == required {
+            self.store(number, draft).await
+        } else {
+            self.replace(number, draft).await
+        }
+    }
+}

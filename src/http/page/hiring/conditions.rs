@@ -1,0 +1,105 @@
+//! The requirements that were not compared: quoted above a job's list, and settled on a screen of their own.
+
+use maud::{Markup, html};
+
+use super::{
+    JOBS,
+    form::Form,
+    labels::{self, Labels, Wanted},
+    requirements,
+    site::{Answer, Outcome, Screen, Site},
+    words::{Language, Translate},
+};
+use crate::client::jobs::{Advert, ConditionDecision};
+
+/// Lines that are quoted above the list before the others fold.
+const QUOTED: usize = 3;
+
+/// What the list leaves out. `job` is the saved job, if the visitor may change it.
+pub(super) fn uncompared(language: Language, advert: &Advert, job: Option<u64>) -> Markup {
+    let conditions = advert.conditions();
+    let with = |decision| {
+        Vec::from_iter(conditions.iter().filter(|one| one.decision == decision).map(|one| one.text.as_str()))
+    };
+    let (open, asked) = (with(ConditionDecision::Open), with(ConditionDecision::Interview));
+    let quotes = |texts: &[&str]| html! { @for (at, text) in texts.iter().enumerate() { @if at > 0 { " · " } q { (text) } } };
+    let (first, others) = open.split_at(open.len().min(QUOTED));
+    html! {
+        @if let Some(number) = job.filter(|_| advert.occupation.is_none() && !advert.text.is_empty()) {
+            p.note.care { (language.say("doubt-occupation")) " " a href={ "/hire/" (number) "/edit" } { (language.say("settle-occupation")) } }
+        }
+        @if !conditions.is_empty() {
+            div.small #uncompared {
+                p {
+                    @if !open.is_empty() { b { (language.say("settle-uncompared")) ": " } (quotes(first)) " " }
+                    @if !asked.is_empty() { b { (language.say("settle-interview")) ": " } (quotes(&asked)) " " }
+                    @if let Some(number) = job { a href={ "/hire/" (number) "/requirements" } { (language.say("settle-title")) } }
+                }
+                @if !others.is_empty() {
+                    details { summary { (language.with("settle-more", [("n", others.len().into())])) } p { (quotes(others)) } }
+                }
+            }
+        }
+    }
+}
+
+pub(super) async fn show(site: &Site, number: u64, form: &Form) -> Outcome {
+    let (language, labels) = (form.language, Labels::new(site, form.language));
+    let advert = site.client().hiring().draft(number).await?.advert;
+    let title = language.say("settle-title");
+    let button = |decision: ConditionDecision| {
+        html! { button name="decision" value=(decision.as_str()) { (language.say(&format!("settle-{}", decision.as_str()))) } }
+    };
+    let body = html! {
+        div.head { h1 { (title) } p { (language.say("settle-how")) } }
+        (form.summary())
+        @for (at, one) in advert.conditions().iter().enumerate() {
+            @let field = format!("skill-{at}");
+            form.job-form id={ "condition-" (at) } method="post" action={ "/hire/" (number) "/requirements" } {
+                input type="hidden" name="text" value=(one.text);
+                input type="hidden" name="at" value=(at);
+                fieldset.panel {
+                    legend.quiet { (one.text) }
+                    p aria-hidden="true" { b { q { (one.text) } } }
+                    @if one.decision == ConditionDecision::Open {
+                        (labels::picker(form, &field, "settle-skill", Wanted::Skill))
+                        p.actions { (button(ConditionDecision::Require)) (button(ConditionDecision::Interview)) (button(ConditionDecision::NotNeeded)) }
+                    } @else {
+                        p.actions {
+                            span {
+                                @if one.skills.is_empty() { (language.say(&format!("settle-{}", one.decision.as_str()))) }
+                                @else { (language.say("hire-required")) ": " (requirements::joined(language, labels, one.skills.iter())) }
+                            }
+                            (button(ConditionDecision::Open))
+                        }
+                    }
+                }
+            }
+        }
+        p.actions { a.button.main-action href={ "/hire/" (number) } { (language.say("desk-back")) } }
+    };
+    Screen::with_form(title, JOBS, form, body)
+}
+
+pub(super) async fn settle(site: &Site, number: u64, mut form: Form) -> Outcome {
+    let others = [ConditionDecision::Open, ConditionDecision::Interview, ConditionDecision::NotNeeded];
+    let decision = others.into_iter().find(|one| one.as_str() == form.sent.get("decision"));
+    let at: usize = form.sent.get("at").parse().unwrap_or_default();
+    let (field, labels, mut need) = (format!("skill-{at}"), Labels::new(site, form.language), None);
+    if decision.is_none() {
+        let advert = site.client().hiring().draft(number).await?.advert;
+        let mut needs = requirements::read(&mut form, &field, labels, &advert);
+        need = needs.pop().filter(|_| needs.is_empty());
+        if need.is_none() && !form.has_faults() {
+            form.fault(&field, form.language.say("settle-skill-wrong"));
+        }
+    }
+    if !form.has_faults() {
+        let decision = decision.unwrap_or(ConditionDecision::Require);
+        match site.client().hiring().settle_with(number, form.sent.get("text"), decision, need).await {
+            Ok(_) => return Ok(Answer::Go(format!("/hire/{number}/requirements#condition-{at}"))),
+            Err(error) => form.error("", &error),
+        }
+    }
+    show(site, number, &form).await
+}

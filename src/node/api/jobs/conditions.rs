@@ -1,0 +1,171 @@
+//! Requirements of an advert that no profile is compared with, and what the recruiter decides about each.
+
+use knackmesh_protocol::{growth::Need, limits::ROLE_NEEDS_MAX, skill::SkillId};
+use schemars::JsonSchema;
+use serde::{Deserialize, Serialize};
+
+use super::Advert;
+use crate::api::{Code, Error, Exit};
+
+/// A requirement that was not read as a skill or a licence, such as a degree or years of experience.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
+#[non_exhaustive]
+pub struct JobCondition {
+    /// The advert's words.
+    pub text: String,
+    /// What the recruiter decided.
+    pub decision: ConditionDecision,
+    /// With `require`: the skills or licences that it means, of which any one is enough.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    #[schemars(with = "Vec<String>")]
+    pub skills: Vec<SkillId>,
+}
+
+/// What a recruiter decides about a requirement that was not compared.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
+#[serde(rename_all = "kebab-case")]
+#[non_exhaustive]
+pub enum ConditionDecision {
+    /// Nothing yet.
+    Open,
+    /// It means a skill or a licence, which the job requires.
+    Require,
+    /// Candidates are asked about it at the interview.
+    Interview,
+    /// The job does without it.
+    NotNeeded,
+}
+
+/// A condition as it is stored with its job.
+#[doc(hidden)]
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+pub struct StoredCondition {
+    condition: JobCondition,
+    /// The requirement that its decision added, and whether that was a preferred one before.
+    added: Option<(Need, bool)>,
+}
+
+impl ConditionDecision {
+    /// Its name in JSON.
+    pub const fn as_str(self) -> &'static str {
+        match self {
+            ConditionDecision::Open => "open",
+            ConditionDecision::Require => "require",
+            ConditionDecision::Interview => "interview",
+            ConditionDecision::NotNeeded => "not-needed",
+        }
+    }
+}
+
+impl StoredCondition {
+    pub fn open(text: String) -> StoredCondition {
+        let condition = JobCondition { text, decision: ConditionDecision::Open, skills: Vec::new() };
+        StoredCondition { condition, added: None }
+    }
+}
+
+impl Advert {
+    /// The requirements that were not read as skills, in the advert's order. One whose skill was removed from the job is open
+    /// again.
+    pub fn conditions(&self) -> Vec<JobCondition> {
+        let current = |StoredCondition { condition, .. }| {
+            let is_removed = !condition.skills.is_empty() && self.need_of(&condition.skills).is_none();
+            if is_removed { StoredCondition::open(condition.text).condition } else { condition }
+        };
+        self.stored().into_iter().map(current).collect()
+    }
+
+    /// The words of the [conditions](Advert::conditions) that are not settled.
+    pub fn uncompared(&self) -> Vec<String> {
+        let open = self.conditions().into_iter().filter(|one| one.decision == ConditionDecision::Open);
+        open.map(|one| one.text).collect()
+    }
+
+    /// Decides the condition with these words, and undoes an earlier decision about it. `need` goes with
+    /// [`ConditionDecision::Require`].
+    ///
+    /// # Errors
+    /// [`Code::SAVED_JOB_INVALID`] when there is no such condition, `need` does not go with the decision, or the job would
+    /// have too many requirements.
+    pub fn settle(
+        &mut self,
+        text: &str,
+        decision: ConditionDecision,
+        need: Option<Need>,
+    ) -> Result<(), Error> {
+        let mut stored = self.stored();
+        let Some(at) = stored.iter().position(|one| one.condition.text == text) else {
+            return Err(invalid("the job has no such requirement to settle"));
+        };
+        if need.is_some() != (decision == ConditionDecision::Require) {
+            return Err(invalid("`require` needs a skill or a licence, and no other decision takes one"));
+        }
+        let (mut required, mut preferred) = (self.required.clone(), self.preferred.clone());
+        stored[at].condition.skills.clear();
+        if let Some((added, was_preferred)) = stored[at].added.take() {
+            if let Some(other) = stored.iter_mut().find(|one| one.condition.skills == added.any_of()) {
+                other.added = Some((added, was_preferred));
+            } else if remove(&mut required, &added) && was_preferred && preferred.len() < ROLE_NEEDS_MAX {
+                preferred.push(added);
+            }
+        }
+        if let Some(need) = need {
+            stored[at].condition.skills = need.any_of().to_vec();
+            if required.iter().all(|known| known.any_of() != need.any_of()) {
+                if required.len() + usize::from(self.occupation.is_some()) >= ROLE_NEEDS_MAX {
+                    return Err(invalid("the job has too many requirements: remove one first"));
+                }
+                stored[at].added = Some((need.clone(), remove(&mut preferred, &need)));
+                required.push(need);
+            }
+        }
+        stored[at].condition.decision = decision;
+        (self.required, self.preferred, self.stored_conditions) = (required, preferred, Some(stored));
+        Ok(())
+    }
+
+    /// Takes over the decisions of an earlier version of the job, for the conditions that it still has.
+    #[doc(hidden)]
+    pub fn keep_decisions(&mut self, earlier: &Advert) -> Result<(), Error> {
+        let undecided = self.stored();
+        for one in earlier.conditions().into_iter().filter(|one| one.decision != ConditionDecision::Open) {
+            if undecided.contains(&StoredCondition::open(one.text.clone())) {
+                self.settle(&one.text, one.decision, earlier.need_of(&one.skills).cloned())?;
+            }
+        }
+        Ok(())
+    }
+
+    /// Replaces the conditions. Those with the same words keep their decisions.
+    #[doc(hidden)]
+    pub fn set_conditions(&mut self, texts: Vec<String>) {
+        let (earlier, mut all) = (self.stored(), Vec::<StoredCondition>::new());
+        for text in texts {
+            if all.iter().all(|one| one.condition.text != text) {
+                let same = earlier.iter().find(|one| one.condition.text == text).cloned();
+                all.push(same.unwrap_or_else(|| StoredCondition::open(text)));
+            }
+        }
+        self.stored_conditions = Some(all);
+    }
+
+    /// A job that an earlier release saved has only its unread lines.
+    fn stored(&self) -> Vec<StoredCondition> {
+        let unread = || self.unread.iter().cloned().map(StoredCondition::open).collect();
+        self.stored_conditions.clone().unwrap_or_else(unread)
+    }
+
+    fn need_of(&self, skills: &[SkillId]) -> Option<&Need> {
+        self.required.iter().find(|need| need.any_of() == skills)
+    }
+}
+
+/// Whether the list had it, at any level.
+fn remove(needs: &mut Vec<Need>, need: &Need) -> bool {
+    needs.extract_if(.., |known| known.any_of() == need.any_of()).count() > 0
+}
+
+fn invalid(message: &str) -> Error {
+    Error::new(Exit::Usage, message, "see the job's requirements: `knack job saved settle N`")
+        .with_code(Code::SAVED_JOB_INVALID)
+}

@@ -1,0 +1,212 @@
+//! Requirements and pay in the advert's own words, and what was not compared. All adverts are sample data.
+
+use std::fs;
+
+use knackmesh::{
+    Client,
+    client::jobs::{Advert, ConditionDecision, Doubt, Input},
+};
+use knackmesh_protocol::vocabulary::{Vocabulary, licence};
+use proptest::{prelude::*, sample::select, test_runner::RngSeed};
+use serde_json::{Value, json};
+
+use crate::harness::{Knack, text, visitor::Visitor};
+
+const TEACHER: &str = "High School Biology Teacher\n\nRequirements:\n- A degree in biology\n- Five years of teaching\n\
+    - Preparing lesson plans\n- Assessing students\n";
+const UNKNOWN: &str = "Zorbler\n\nBuscamos una persona para nuestra tienda.\n";
+
+fn read(advert: &str) -> Advert {
+    let home = Knack::new("reader");
+    let (client, input) =
+        (Client::open(home.home()).expect("a home"), Input::new("advert.txt", advert.as_bytes()));
+    client.jobs().read_advert_as(&input.expect("a text"), None, &Vocabulary::standard()).expect("an advert")
+}
+
+fn requiring(line: &str) -> Advert {
+    read(&format!("Supervisor\n\nRequirements:\n- {line}\n"))
+}
+
+fn wordings(advert: &Advert) -> Vec<&str> {
+    let mut all: Vec<&str> = advert.required.iter().filter_map(|need| advert.wording(need)).collect();
+    all.sort_unstable();
+    all
+}
+
+fn written(home: &Knack, advert: &str) -> String {
+    let file = home.file("advert.txt");
+    fs::write(&file, advert).expect("written");
+    file
+}
+
+fn decisions(job: &Value) -> Vec<String> {
+    job["conditions"].as_array().expect("conditions").iter().map(|one| text(&one["decision"])).collect()
+}
+
+#[test]
+fn pay_that_is_no_range_stays_as_written_and_gives_no_number() {
+    for words in [
+        "from £40,000 a year",
+        "up to £15 an hour",
+        "£40,000+ a year",
+        "£40k+",
+        "starting at £12.50 per hour",
+        "£40,000 or more",
+        "circa £40,000 p.a.",
+        "£30,000 rising to £35,000",
+        "ab 3.900 € brutto im Monat",
+        "à partir de 34 000 EUR par an",
+        "entre 34 100 EUR et 39 200 EUR par an",
+        "£600 per week",
+        "NHS Band 5",
+    ] {
+        let advert = read(&format!("Plumber\nLocation: Leeds, UK\nSalary: {words}\n"));
+        assert_eq!((advert.pay, advert.pay_wording.as_deref()), (None, Some(words)));
+    }
+    for words in ["£40,000 a year + bonus", "from £40,000 to £45,000", "a starting salary of £40,000"] {
+        let advert = read(&format!("Plumber\nLocation: Leeds, UK\nSalary: {words}\n"));
+        assert_eq!((advert.pay.map(|pay| pay.from), advert.pay_wording), (Some(4_000_000), None), "{words}");
+    }
+    let mut french =
+        read("Data Analyst\nLocation: Nantes, France\nSalaire entre 34 100 EUR et 39 200 EUR par an\n");
+    french.answer(french.questions[0].answers[0].clone());
+    assert_eq!(french.pay_text().as_deref(), Some("34,100 EUR to 39,200 EUR a year"));
+}
+
+#[test]
+fn several_places_of_work_are_a_question() {
+    let job = json!({ "title": "Welder", "jobDescription": "Welding", "location": "Dayton, OH", "additionalLocations": ["Toledo, OH", "Akron, OH"] });
+    let advert = read(&json!({ "jobPostingInfo": job }).to_string());
+    assert_eq!(
+        (advert.town, advert.questions[0].doubt, advert.questions[0].answers.len()),
+        (None, Doubt::Town, 3)
+    );
+}
+
+#[test]
+fn requirements_are_quoted() {
+    let years = "At least three years of experience in month-end close";
+    let advert = read(&format!(
+        "Accountant\n\nRequirements:\n- {years}\n- Python or Java\n- SQL and a head for heights\n"
+    ));
+    assert_eq!(wordings(&advert), ["Python or Java", "SQL", "month-end close"]);
+    assert_eq!(advert.uncompared(), [years, "a head for heights"]);
+    assert_eq!(read(TEACHER).uncompared(), ["A degree in biology", "Five years of teaching"]);
+    for lead in ["You should be proficient in:", "Applicants should have:", "You are familiar with:"] {
+        let advert = read(&format!(
+            "CNC Machinist\n\nQualifications\n* One year in a shop.\n\n{lead}\n* G-Code\n* Blueprint Reading\n"
+        ));
+        assert_eq!(wordings(&advert), ["Blueprint Reading", "G-Code"], "{lead}");
+    }
+}
+
+#[test]
+fn whoever_applies_a_subject_knows_it() {
+    let home = Knack::new("operator");
+    let advert = "Food Safety Supervisor\n\nRequirements:\n- Knowledge of good manufacturing practices and of hazard analysis and critical control points\n";
+    let gap = home.run(&["job", "gap", &written(&home, advert), "--as", "food production operator"]).stdout;
+    assert!(gap.contains("you meet 2 of 2"), "{gap}");
+}
+
+#[test]
+fn a_licence_in_doubt_is_asked_about_and_not_required() {
+    let cases = [
+        ("A current CPA license", 0, 1),
+        ("RN license in Ohio or Indiana", 0, 1),
+        ("RN or LPN license", 0, 1),
+        ("A CPA license is preferred", 0, 0),
+        ("CPA license to be obtained within six months", 1, 0),
+        ("BLS and ACLS within 30 days of hire", 1, 0),
+        ("Ability to obtain confined space and forklift certifications", 1, 0),
+        ("Current RN license and ability to obtain ACLS within 6 months", 1, 1),
+        ("CPA or equivalent experience", 1, 0),
+        ("Active CPA or actively pursuing", 1, 0),
+        ("A Zorb card or a forklift licence", 1, 0),
+    ];
+    let counted = |(line, ..): (&'static str, usize, usize)| {
+        let advert = requiring(line);
+        (
+            line,
+            advert.uncompared().len(),
+            advert.required.iter().filter(|need| licence::is_exact(need.skill())).count(),
+        )
+    };
+    assert_eq!(cases.map(counted), cases);
+}
+
+#[test]
+fn decisions_survive_edits_and_can_be_undone() {
+    let mut home = Knack::new("school");
+    home.up(&[]);
+    let saved = home.json(&["job", "save", &written(&home, TEACHER)]);
+    let browser = Visitor::of(&home);
+    assert!(browser.get("/hire/1").contains("Not compared: </b><q>A degree in biology</q>"));
+    let required =
+        home.json(&["job", "saved", "settle", "1", "1", "--require", "botany"])["required"].clone();
+    assert_eq!(required.as_array().and_then(|all| all.last()), Some(&json!("botany")));
+    let refused = browser.post("/hire/1/requirements", "text=Five+years+of+teaching&at=1&decision=require");
+    assert!(refused.contains("Enter one skill or licence"), "{refused}");
+    browser.post("/hire/1/requirements", "text=Five+years+of+teaching&at=1&decision=interview");
+    let page = browser.in_german().get("/hire/1");
+    assert!(
+        page.contains("Im Gespräch klären: </b><q>Five years") && !page.contains("Nicht verglichen"),
+        "{page}"
+    );
+
+    let longer = written(&home, &format!("{TEACHER}- A head for heights\n"));
+    let edited = home.json(&["job", "save", &longer, "--replace", "1"]);
+    assert_eq!(decisions(&edited), ["require", "interview", "open"]);
+    assert_eq!(edited["required"], required);
+    let undone = home.json(&["job", "saved", "settle", "1", "1", "--undo"]);
+    assert_eq!(decisions(&undone), ["open", "interview", "open"]);
+    assert_eq!(undone["required"], saved["required"]);
+    for number in ["0", "4"] {
+        assert_eq!(home.run(&["job", "saved", "settle", "1", number, "--not-needed"]).code, Some(2));
+    }
+}
+
+#[test]
+fn the_unread_lines_of_a_job_of_an_earlier_release_can_be_settled() {
+    let stored = json!({ "title": "Cook", "text": "", "required": [], "preferred": [], "languages": [], "modes": [], "unread": ["A degree", "A car"] });
+    let mut advert: Advert = serde_json::from_value(stored).expect("a job");
+    advert.settle("A car", ConditionDecision::NotNeeded, None).expect("settled");
+    assert_eq!(advert.uncompared(), ["A degree"]);
+}
+
+#[test]
+fn an_advert_without_skills_asks_for_the_occupation() {
+    let mut home = Knack::new("shop");
+    home.json(&["inquiry", "organisation", "--name", "Sample Shop", "--contact", "jobs@example.org"]);
+    home.up(&[]);
+    let (file, question) = (written(&home, UNKNOWN), "Which occupation is this job?");
+    let asked = home.run(&["job", "save", &file]);
+    assert!(asked.code == Some(2) && asked.stderr.contains(question), "{asked:?}");
+    let job = home.json(&["job", "save", &file, "--occupation", "bicycle mechanic", "--anywhere"]);
+    assert_eq!((&job["title"], &job["questions"]), (&json!("Zorbler"), &json!([])));
+    let browser = Visitor::of(&home);
+    assert!(browser.upload("/hire", &[("review", "yes")], ("file", UNKNOWN)).contains(question));
+    home.json(&["job", "save", &written(&home, "Zorbler\n\nRequirements:\n- SQL\n")]);
+    assert_eq!(["/hire/1", "/hire/2"].map(|path| browser.get(path).contains(question)), [false, true]);
+}
+
+const PIECES: &str = "SQL|CPA license|BLS|Python|or|and|und|,|(|)|within|3 years|degree|no|İß|from|up to|£40,000|45k|+|et|a year|\
+    Salary:|\n-|\n|Buchhaltung|.";
+
+proptest! {
+    #![proptest_config(ProptestConfig { rng_seed: RngSeed::Fixed(7), ..ProptestConfig::with_cases(96) })]
+
+    #[test]
+    fn every_quotation_is_in_the_advert(pieces in prop::collection::vec(select(Vec::from_iter(PIECES.split('|'))), 1..16)) {
+        let mut advert = requiring(&pieces.join(" "));
+        let letters = |text: &str| text.replace(|c: char| !c.is_alphanumeric(), "");
+        let open = advert.uncompared();
+        for quote in wordings(&advert).into_iter().chain(open.iter().chain(&advert.pay_wording).map(String::as_str)) {
+            prop_assert!(!quote.is_empty() && letters(&advert.text).contains(&letters(quote)), "{}", quote);
+        }
+        prop_assert!(advert.pay.is_none() || advert.pay_wording.is_none());
+        for line in open {
+            prop_assert!(advert.settle(&line, ConditionDecision::Interview, None).is_ok());
+        }
+        prop_assert!(advert.uncompared().is_empty());
+    }
+}
