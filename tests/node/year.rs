@@ -5,8 +5,8 @@
 
 mod badges;
 mod browser;
-mod first_steps;
 mod checklist;
+mod first_steps;
 mod hiring;
 mod licensing;
 mod lists;

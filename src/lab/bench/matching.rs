@@ -190,11 +190,11 @@ fn searches(
         for (people, baseline, rows) in populations.iter_mut().filter(|_| !searches.is_empty()) {
             let (mut listed, mut by_score, mut bm25, mut found_nobody) = (vec![], vec![], vec![], 0);
             for search in &searches {
-                let (found, matches) = search.run(people, vocabulary);
+                let (found, groups) = search.run(people, vocabulary);
                 found_nobody += usize::from(search.query.is_some() && found.is_empty());
-                listed.push(search.quality(found.clone(), &matches));
-                by_score.push(search.quality(found, &BTreeSet::new()));
-                bm25.push(search.quality(baseline.scores(&search.text), &BTreeSet::new()));
+                listed.push(search.quality(found.clone(), &groups));
+                by_score.push(search.quality(found, &Groups::new()));
+                bm25.push(search.quality(baseline.scores(&search.text), &Groups::new()));
             }
             rows.push(SearchRow {
                 file: name(file),
@@ -214,6 +214,9 @@ fn searches(
     Ok(())
 }
 
+/// The part of a list in which each person stands.
+type Groups = BTreeMap<usize, (bool, bool)>;
+
 /// One advert or title of a collection. People are numbered by their place in `cvs`.
 struct Search<'a> {
     id: &'a str,
@@ -225,14 +228,10 @@ struct Search<'a> {
 }
 
 impl Search<'_> {
-    /// The people who are found, with their scores, and the matches among them.
-    fn run(
-        &self,
-        people: &[Option<Summary>],
-        vocabulary: &Vocabulary,
-    ) -> (Vec<(usize, f64)>, BTreeSet<usize>) {
-        let (mut found, mut matches) = (Vec::new(), BTreeSet::new());
-        let Some((query, find)) = &self.query else { return (found, matches) };
+    /// The people who are found, with their scores, and their parts of the list.
+    fn run(&self, people: &[Option<Summary>], vocabulary: &Vocabulary) -> (Vec<(usize, f64)>, Groups) {
+        let (mut found, mut groups) = (Vec::new(), Groups::new());
+        let Some((query, find)) = &self.query else { return (found, groups) };
         let ranker = Ranker::new(query, vocabulary, now());
         let criteria = find.job().map(|job| Criteria::new(job, vocabulary));
         for (at, summary) in people.iter().enumerate().filter_map(|(at, one)| Some((at, one.as_ref()?))) {
@@ -240,20 +239,18 @@ impl Search<'_> {
             if ranking::matches(query, summary, &standing, vocabulary) {
                 found.push((at, ranker.points(summary, &standing) as f64));
                 let band = ranker.closeness(summary).map(|closeness| closeness.band);
-                if criteria.as_ref().is_none_or(|job| job.place(&holdings(summary), band).is_match) {
-                    matches.insert(at);
-                }
+                groups.extend(criteria.as_ref().map(|job| (at, job.place(&holdings(summary), band).group())));
             }
         }
-        (found, matches)
+        (found, groups)
     }
 
-    /// Of the list that has the people of `first` before the others, each part by score.
-    fn quality(&self, mut found: Vec<(usize, f64)>, first: &BTreeSet<usize>) -> Quality {
+    /// Of the list in the order of `groups`, and by score within each.
+    fn quality(&self, mut found: Vec<(usize, f64)>, groups: &Groups) -> Quality {
         // Equal scores are ordered by lot, the same in every run.
         found.sort_by_cached_key(|(at, _)| Id::of(format!("{} {}", self.id, self.cvs[*at]).as_bytes()));
         found.sort_by(|a, b| b.1.total_cmp(&a.1));
-        found.sort_by_key(|(at, _)| !first.contains(at));
+        found.sort_by_key(|(at, _)| groups.get(at));
         Quality::of(found.iter().map(|(at, _)| self.relevant.contains(self.cvs[*at])), self.relevant.len())
     }
 }
