@@ -438,6 +438,14 @@ impl<'v> Reading<'v> {
         let Reading { prose, mut found, vocabulary, unread, year, .. } = self;
         let extraction = extraction::extract_alone(&prose.text, Genre::Cv, year, vocabulary);
         let (mut sentences, mut guesses) = (BTreeMap::new(), BTreeSet::new());
+        // Among rated and grouped skills a licence may be an aim, so only the certificates state one.
+        for listed in &found.skills {
+            if let Some(id) = listed.skill.as_ref().filter(|id| crate::vocabulary::licence::is_exact(id)) {
+                let read = extraction.skills.iter().find(|one| one.skill == *id);
+                guesses.extend(read.is_none_or(|one| one.is_guess).then(|| id.clone()));
+                sentences.insert(id.clone(), read.map_or(&listed.name, |one| &one.sentence).clone());
+            }
+        }
         for proposal in extraction.proposals() {
             found.skills.retain(|listed| listed.skill.is_some() || listed.name != proposal.sentence);
             if found.skills.iter().any(|listed| listed.skill.as_ref() == Some(&proposal.skill)) {

@@ -1,96 +1,198 @@
-//! Whether a CV says that its owner holds a licence. That takes a heading, a title or a phrase of holding; any other mention
-//! is a guess. So a wording that is on no list here costs its owner a tick, and gives nobody a licence.
+//! Which licences a CV states. That takes a line with nothing but the licence, its issuer, number, place and dates, in a
+//! list of qualifications. Whatever is not understood on, above or below that line makes the licence a guess, so no wording
+//! of an objection needs to be known.
 //!
-//! Specification: `spec/extraction.md`, "Licences in a CV".
+//! Specification: `spec/extraction.md`, "Guesses".
+
+use std::ops::Range;
 
 use super::{
-    clauses::Clause,
-    mentions::{self, Mention, Source},
-    personal,
-    sections::{Part, Sentence},
-    words::Word,
+    Proposal, layout, particulars,
+    patterns::Cues,
+    personal, sections,
+    tally::excerpt,
+    words::{self, CONJUNCTIONS},
 };
-use crate::titles::{self, PRAISE};
+use crate::{
+    limits::{EXTRACTION_BYTES_MAX, EXTRACTION_SENTENCE_BYTES_MAX},
+    skill::SkillId,
+    titles::{self, Period},
+    vocabulary::licence,
+};
 
-/// Words after which a licence is the owner's, in any form. Model-labelled.
-const HOLDING: &str =
-    "hold have has am m as obtain earn pass complete possess renew achieve gain became qualify";
-/// Words for the document, and for having it.
-const DOCUMENTS: &str = "licence license licences licenses licensed licensure certificate certificates certification \
-    certifications certified card ticket permit endorsement registration qualified";
-/// What says that it is in force, and what else may stand before it.
-const IN_FORCE: &str = "valid current currently active clean full unrestricted";
-const FILLERS: &str = "and or in also my they state board";
-/// Words that make a name part of a duty, within so many words before it.
-const LINKS: &str = "with to by under for from";
-const LINK_WORDS: usize = 5;
-/// Words before the last day of a licence, and within how many words its year follows.
-const EXPIRIES: &str = "exp expires expiry expiration until through thru ablauf bis";
-const DATE_WORDS: usize = 4;
+/// Words that leave the meaning of a heading as it is.
+const NEUTRAL: &str = "professional technical key other additional information weitere";
 
-/// Whether the words up to the next licence say that it has expired, or date its end before `year`.
-pub(super) fn has_expired(
-    mention: &Mention,
-    all: &[Mention],
-    clause: &Clause<'_>,
-    year: Option<u16>,
-) -> bool {
-    let start = mention.span().end;
-    let others = all.iter().filter(|one| one.source == Source::Licence && one.skill != mention.skill);
-    let end = others.map(|one| one.span().start).filter(|at| *at >= start).min();
-    let words = &clause.words[start..end.unwrap_or(clause.words.len())];
-    let is_past = |date: &[Word<'_>]| {
-        let last = date.iter().take(DATE_WORDS).find(|word| word.is_year());
-        last.and_then(|word| word.key.rsplit('.').next()?.parse::<u16>().ok())
-            .zip(year)
-            .is_some_and(|(last, year)| last < year)
-    };
-    (0..words.len()).any(|at| {
-        words[at].is_in("expired lapsed abgelaufen") || words[at].is_in(EXPIRIES) && is_past(&words[at + 1..])
-    })
+const REMARK_WORDS: usize = 2;
+
+/// What the nearest heading announces.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Heading {
+    Licences,
+    /// Skills, or licences together with education. A job title or a period there may be that of a course.
+    Mixed,
+    /// A line within either that may be a subheading: `Planned`.
+    Unknown,
+    Other,
 }
 
-pub(super) fn is_held(mention: &Mention, all: &[Mention], clause: &Clause<'_>, sentence: &Sentence) -> bool {
-    let (words, span) = (&clause.words, mention.span());
-    let is_label = |at: &usize| clause.text[words[*at].at.end..words[at + 1].at.start].contains([':', '|']);
-    let start = (0..span.start).rfind(is_label).map_or(0, |at| at + 1);
-    let is_telling = |at: &usize| {
-        !all.iter().any(|one| one.source == Source::Licence && one.words.contains(at))
-            && !personal::is_counting(&words[*at])
-            && ![DOCUMENTS, IN_FORCE, FILLERS, PRAISE].iter().any(|list| words[*at].is_in(list))
+/// A line as its owner wrote it, with all its cells and what was wrapped.
+struct Row {
+    text: String,
+    number: usize,
+    /// The indentation of an item of a list.
+    bullet: Option<usize>,
+    /// Whether its layout is that of a heading.
+    is_set_off: bool,
+    has_footnote: bool,
+    licences: Vec<(&'static SkillId, Range<usize>)>,
+}
+
+/// Decides for each proposed licence whether it is a guess, and gives it the line that decided. `year` is the present one.
+pub(super) fn settle(proposals: &mut [Proposal], text: &str, year: Option<u16>) {
+    if !proposals.iter().any(|one| licence::is_exact(&one.skill)) {
+        return;
+    }
+    let rows = rows(sections::prefix(text, EXTRACTION_BYTES_MAX));
+    let (mut stated, mut doubted, mut above) = (Vec::new(), Vec::new(), Heading::Mixed);
+    for (at, row) in rows.iter().enumerate() {
+        if let Some(heading) = row.heading() {
+            above = heading;
+            continue;
+        }
+        let (heading, below) = (row.label().filter(|_| above != Heading::Unknown), &rows[at + 1..]);
+        let (heading, start) = heading.unwrap_or((above, 0));
+        if !row.licences.is_empty() && row.states(start, heading, below, year) {
+            stated.push(row);
+            continue;
+        }
+        doubted.extend(matches!(heading, Heading::Licences | Heading::Unknown).then_some(row));
+        if at == 0 {
+            above = Heading::Other;
+        } else if above != Heading::Other && row.may_head(below.first()) {
+            above = Heading::Unknown;
+        }
+    }
+    for proposal in proposals.iter_mut().filter(|one| licence::is_exact(&one.skill)) {
+        let [stated, doubted] = [&stated, &doubted].map(|rows| {
+            rows.iter().copied().find(|row| row.licences.iter().any(|(id, _)| **id == proposal.skill))
+        });
+        proposal.is_guess = stated.is_none() || doubted.is_some();
+        if let Some(row) = doubted.or(stated).or_else(|| rows.iter().find(|row| row.number == proposal.line))
+        {
+            (proposal.sentence, proposal.line) = (excerpt(&row.text, &proposal.words), row.number);
+        }
+    }
+}
+
+fn rows(text: &str) -> Vec<Row> {
+    let source: Vec<&str> = text.lines().collect();
+    let is_blank = |at: usize| source.get(at).is_none_or(|line| line.trim().is_empty());
+    let row = |cells: &[layout::Line]| {
+        let (first, raw) = (&cells[0], source[cells[0].number - 1]);
+        let text = Vec::from_iter(cells.iter().map(|cell| cell.text.as_str())).join(" | ");
+        let opens_block = is_blank(first.number.wrapping_sub(2)) && !is_blank(first.number);
+        // The layout drops what looks like a placeholder: `[PENDING]`.
+        let has_footnote =
+            raw.contains('[') || raw.replace("**", "").trim_start_matches([' ', '*']).contains('*');
+        Row {
+            number: first.number,
+            bullet: first.is_bullet.then(|| raw.len() - raw.trim_start().len()),
+            is_set_off: first.is_marked || text.ends_with(':') || opens_block,
+            has_footnote,
+            licences: licence::names_in(sections::prefix(&text, EXTRACTION_SENTENCE_BYTES_MAX)),
+            text,
+        }
     };
-    let before: Vec<&Word<'_>> = (start..span.start).filter(is_telling).map(|at| &words[at]).collect();
-    let next = words.get(span.end).filter(|next| !next.follows_break);
-    let mut around = words[span.start.saturating_sub(1)..span.end].iter().chain(next);
-    let names_document = around.any(|word| word.is_in(DOCUMENTS) || word.is_in(IN_FORCE));
-    let is_verb = |word: &Word<'_>| word.key.ends_with("ed") || word.key.ends_with("ing");
-    // A list of skills also names the people whom one works with, and a course those whom it trains.
-    let is_beside_credentials =
-        clause.is_listed && sentence.part != Part::Credentials || sentence.part == Part::Education;
-    let name = clause.text_of(&span);
-    if name.contains(':') || is_beside_credentials && !names_document && titles::is_known(name) {
-        return false;
+    layout::lines(text).chunk_by(|a, b| a.number == b.number).map(row).collect()
+}
+
+impl Heading {
+    fn of(text: &str) -> Option<Heading> {
+        let words = words::split(sections::prefix(text, EXTRACTION_SENTENCE_BYTES_MAX));
+        let cues = Cues::of(&words);
+        let is_document = |at: usize| cues.covers("credentials", at) || particulars::is_document(&words[at]);
+        let is_skill = |at: usize| cues.covers("skills", at) || cues.covers("required", at);
+        let all = || 0..words.len();
+        let is_plain = all().all(|at| {
+            is_document(at)
+                || is_skill(at)
+                || ["education", "private"].iter().any(|cue| cues.covers(cue, at))
+                || [CONJUNCTIONS, NEUTRAL].iter().any(|list| words[at].is_in(list))
+        });
+        match () {
+            () if is_plain && all().any(is_document) && !cues.has("education") => Some(Heading::Licences),
+            () if is_plain && all().any(|at| is_document(at) || is_skill(at)) => Some(Heading::Mixed),
+            () => sections::is_heading(text).then_some(Heading::Other),
+        }
     }
-    let Some(nearest) = before.last() else {
-        // `RN notified`
-        return names_document
-            || !next.is_some_and(|next| !next.is_capitalised() && next.key.ends_with("ed"));
-    };
-    if nearest.is_form_of(HOLDING) || names_document && nearest.is_form_of("with maintain receive") {
-        return true;
+}
+
+impl Row {
+    fn heading(&self) -> Option<Heading> {
+        (self.bullet.is_none() && self.licences.is_empty()).then(|| Heading::of(&self.text))?
     }
-    if clause.is_listed || matches!(sentence.part, Part::Education | Part::Credentials) {
-        let is_linked = before.iter().rev().take(LINK_WORDS).any(|word| word.is_in(LINKS));
-        return words[span.start].follows_break && (names_document || !is_linked)
-            || !is_linked && !is_verb(before[0]);
+
+    /// The heading in `Licences: RN`, and where it ends.
+    fn label(&self) -> Option<(Heading, usize)> {
+        let end = self.text.find([':', '|'])?;
+        Some((Heading::of(&self.text[..end])?, end))
     }
-    let is_title = before.iter().all(|word| word.is_capitalised() || word.is_in("of at"));
-    let ends_title =
-        next.is_none_or(|next| next.is_capitalised() || personal::is_counting(next) || next.is_in("who at"));
-    let is_introduced =
-        next.is_some_and(|next| next.is_in("with")) && words.iter().any(|word| word.is_form_of("year"));
-    is_title
-        && !nearest.is_in("of")
-        && !is_verb(before[0])
-        && (ends_title || is_introduced || mentions::is_entry(clause))
+
+    /// Whether it states its licences, from byte `start` on and together with the rows that may belong to it.
+    fn states(&self, start: usize, heading: Heading, below: &[Row], year: Option<u16>) -> bool {
+        if self.has_footnote || matches!(heading, Heading::Unknown | Heading::Other) {
+            return false;
+        }
+        let mut rest = self.text.clone();
+        for bytes in self.licences.iter().map(|(_, bytes)| bytes.clone()).chain(std::iter::once(0..start)) {
+            rest.replace_range(bytes.clone(), &",".repeat(bytes.len()));
+        }
+        below
+            .iter()
+            .take_while(|next| next.may_continue(self))
+            .for_each(|next| rest.extend([", ", &next.text]));
+        let is_job_title = || {
+            !words::split(&rest).iter().any(particulars::is_document)
+                && self.licences.iter().any(|(_, bytes)| titles::is_preferred(&self.text[bytes.clone()]))
+        };
+        particulars::are_all(&rest)
+            && particulars::are_in_force(&rest, year, heading == Heading::Licences)
+            && (heading == Heading::Licences || !is_job_title())
+    }
+
+    /// Whether it may be a remark on an entry above it.
+    fn may_continue(&self, entry: &Row) -> bool {
+        // A dated item of a few words is more likely a remark than a further certificate: `Expected May 2028`.
+        let is_remark = Period::of(&self.text).is_some()
+            && words::split(&self.text).iter().filter(|word| !personal::is_counting(word)).count()
+                <= REMARK_WORDS;
+        let is_sibling = entry.bullet.is_some() && self.bullet == entry.bullet && !is_remark;
+        let is_section = self.heading().is_some()
+            || self.is_set_off && Period::of(&self.text).is_none()
+            || self.label().is_some_and(|(heading, _)| heading != Heading::Licences);
+        self.licences.is_empty() && !is_sibling && !is_section && !self.is_other_qualification()
+    }
+
+    /// Whether it may be a heading of the rows below it.
+    fn may_head(&self, next: Option<&Row>) -> bool {
+        if self.text.ends_with(':') {
+            return true;
+        }
+        if let Some((_, first)) = self.licences.first() {
+            return self.label().is_none() && self.text[..first.start].contains([':', '|']);
+        }
+        (self.bullet.is_none() || next.is_some_and(|next| next.bullet > self.bullet))
+            && self.label().is_none()
+            && !self.is_other_qualification()
+            && !particulars::are_all(&self.text)
+    }
+
+    /// Whether it names a degree, or a certificate that the table lacks: `Certified Widget Inspector`.
+    fn is_other_qualification(&self) -> bool {
+        let name = self.text.split([',', '(', '|']).next().unwrap_or_default();
+        let words = words::split(name);
+        Cues::of(&words).covers("degree", 0)
+            || words.len() > 2 && particulars::is_document(&words[0]) && titles::ends_in_person(name)
+    }
 }

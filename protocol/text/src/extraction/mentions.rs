@@ -106,6 +106,7 @@ pub(super) fn find(clause: &Clause<'_>, topic: &Topic<'_>, linker: Option<&mut L
     });
     let mut chosen = Selection {
         clause,
+        genre: topic.genre,
         excluded: excluded(clause, topic.genre),
         taken: vec![false; clause.words.len()],
         mentions: Vec::new(),
@@ -124,6 +125,7 @@ pub(super) fn find(clause: &Clause<'_>, topic: &Topic<'_>, linker: Option<&mut L
 /// The mentions chosen so far. Each explains a word that no earlier one does.
 struct Selection<'c> {
     clause: &'c Clause<'c>,
+    genre: Genre,
     excluded: Vec<bool>,
     taken: Vec<bool>,
     mentions: Vec<Mention>,
@@ -131,8 +133,11 @@ struct Selection<'c> {
 
 impl Selection<'_> {
     fn offer(&mut self, new: Mention) {
-        let barred = if new.source == Source::Licence { &self.clause.denied } else { &self.excluded };
-        if new.words.iter().all(|at| self.taken[*at]) || new.words.iter().any(|at| barred[*at]) {
+        let is_barred = |at: &usize| match new.source {
+            Source::Licence => self.genre != Genre::Cv && self.clause.denied[*at],
+            _ => self.excluded[*at],
+        };
+        if new.words.iter().all(|at| self.taken[*at]) || new.words.iter().any(is_barred) {
             return;
         }
         // `version control systems` are no `control systems`.
@@ -188,7 +193,11 @@ fn is_abbreviation(clause: &Clause<'_>, at: usize) -> bool {
 }
 
 fn licences(clause: &Clause<'_>, topic: &Topic<'_>) -> Vec<Mention> {
-    let found = licence::find_in(clause.text).into_iter().filter_map(|(licence, bytes)| {
+    let found = match topic.genre {
+        Genre::Cv => licence::mentioned_in(clause.text),
+        _ => licence::find_in(clause.text),
+    };
+    let found = found.into_iter().filter_map(|(licence, bytes)| {
         let overlaps =
             |at: &usize| clause.words[*at].at.start < bytes.end && bytes.start < clause.words[*at].at.end;
         let words: Vec<usize> = (0..clause.words.len()).filter(overlaps).collect();

@@ -20,6 +20,7 @@ mod merging;
 mod names;
 mod owner;
 mod passages;
+mod particulars;
 mod patterns;
 mod personal;
 mod sections;
@@ -332,9 +333,12 @@ fn read_in(
     let is_title_doubtful = topic.doubts(&outline.title);
     let mut keywords = if has_keywords { keywords.weighed(&topic) } else { Vec::new() };
     let Topic { mut occupations, titles, language, other_work, .. } = topic;
-    // `I am a CNA`
+    if genre == Genre::Cv {
+        holding::settle(&mut skills, text, year);
+    }
+    // The occupation of a licence is as certain as the licence.
     if genre == Genre::Cv && occupations.is_empty() {
-        occupations.extend(skills.iter().filter(|one| !one.is_guess).find_map(|held| {
+        occupations.extend(skills.iter().filter(|one| !one.is_guess).chain(&skills).find_map(|held| {
             let skill = crate::vocabulary::licence::get(&held.skill)?.occupations.first()?.clone();
             Some(Proposal { skill, level: Some(crate::skill::Level::UNSTATED), ..held.clone() })
         }));

@@ -220,7 +220,10 @@ impl Outline {
             }
             // `Teaching experience`
             let is_short = !line.is_bullet && line.text.split(' ').count() <= HISTORY_WORDS;
-            if part == Part::Education && is_short && Part::of(&line.text) == Part::WorkHistory {
+            if matches!(part, Part::Education | Part::Credentials)
+                && is_short
+                && Part::of(&line.text) == Part::WorkHistory
+            {
                 (part, self.part) = (Part::WorkHistory, Part::WorkHistory);
             }
             if is_about_work(text, section, genre) {

@@ -7,7 +7,6 @@ use std::{cmp::Reverse, collections::BTreeMap};
 use super::{
     Genre, Importance, Proposal,
     clauses::Clause,
-    holding,
     mentions::{Mention, Source},
     patterns::PHRASES,
     sections::{Section, Sentence},
@@ -95,10 +94,8 @@ impl Tally {
                 line: sentence.line,
                 is_guess: match mention.source {
                     _ if topic.genre != Genre::Cv => false,
-                    Source::Licence => {
-                        !holding::is_held(mention, mentions, clause, sentence)
-                            || holding::has_expired(mention, mentions, clause, topic.year)
-                    }
+                    // Until `holding` has read its line.
+                    Source::Licence => true,
                     Source::Name | Source::Homonym => false,
                     _ => topic.is_beside_work(&mention.skill, sentence.line),
                 },

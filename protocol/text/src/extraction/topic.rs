@@ -30,8 +30,6 @@ pub(super) struct Topic<'v> {
     pub has_model: bool,
     pub language: &'static str,
     pub is_english: bool,
-    /// The present year, if it is known.
-    pub year: Option<u16>,
     pub occupations: Vec<Proposal>,
     /// A CV's job titles, to offer as its owner's own.
     pub titles: Vec<String>,
@@ -91,7 +89,6 @@ impl<'v> Topic<'v> {
             has_model,
             language,
             is_english,
-            year: outline.year,
             occupations,
             titles,
             other_work,
@@ -143,7 +140,7 @@ impl<'v> Topic<'v> {
     }
 }
 
-/// A degree or a subject is no job, so the education is read only if nothing else names one.
+/// A degree or a certificate is no job, so their sections are read only if nothing else names one.
 fn history(outline: &Outline, gist: Option<&Embedding>) -> History {
     let is_job = |sentence: &&Sentence| {
         let bodies = ["Student Council", "Student Government", "Fraternity", "Sorority"];
@@ -159,8 +156,11 @@ fn history(outline: &Outline, gist: Option<&Embedding>) -> History {
     let all: Vec<&Sentence> = outline.sentences.iter().filter(is_job).collect();
     // Without a known heading for it, the work history may follow below the education's.
     let has_heading = all.iter().any(|sentence| sentence.part == Part::WorkHistory);
-    let work: Vec<&Sentence> =
-        all.iter().copied().filter(|one| !has_heading || one.part != Part::Education).collect();
+    let work: Vec<&Sentence> = all
+        .iter()
+        .copied()
+        .filter(|one| !has_heading || !matches!(one.part, Part::Education | Part::Credentials))
+        .collect();
     let mut history = read(&work);
     if history.held.is_empty() && work.len() < all.len() {
         history.held = read(&all).held.into_iter().map(|held| Held { is_guess: true, ..held }).collect();

@@ -27,6 +27,10 @@ impl Period {
         Some(if self.end == NOW { year? } else { self.end }.saturating_sub(first.start))
     }
 
+    pub(crate) fn is_ongoing(self) -> bool {
+        self.end == NOW
+    }
+
     /// The period that a line states; `None` without a year.
     pub fn of(line: &str) -> Option<Period> {
         let years = || {

@@ -92,10 +92,27 @@ pub fn named(name: &str) -> Option<&'static Licence> {
     mentions::whole(name).map(|at| &LICENCES[at])
 }
 
-/// The licences that a sentence of a CV or an advert mentions, each once, with the bytes of its first mention. Another
+/// The licences that a sentence of an advert or a title mentions, each once, with the bytes of its first mention. Another
 /// person's licence ("reported to the RN") and one that is not yet held ("studying for ACCA") are left out.
 pub fn find_in(sentence: &str) -> Vec<(&'static Licence, Range<usize>)> {
     mentions::within(sentence).into_iter().map(|(at, bytes)| (&LICENCES[at], bytes)).collect()
+}
+
+/// As [`find_in`] for a CV: whoever holds them, and whether or not they are held.
+pub(crate) fn mentioned_in(sentence: &str) -> Vec<(&'static Licence, Range<usize>)> {
+    mentions::in_cv(sentence).into_iter().map(|(at, bytes)| (&LICENCES[at], bytes)).collect()
+}
+
+/// Every name of a licence in a text with its bytes, whatever it means there.
+#[doc(hidden)]
+pub fn names_in(text: &str) -> Vec<(&'static SkillId, Range<usize>)> {
+    mentions::names(text).into_iter().map(|(at, bytes)| (&ROWS[at].entry.id, bytes)).collect()
+}
+
+/// Whether some name of a licence has this word, in this case.
+pub(crate) fn has_word(word: &str) -> bool {
+    let mut names = ROWS.iter().flat_map(|row| [row.names, &row.entry.label]);
+    names.any(|name| name.split(|c: char| !c.is_alphanumeric()).any(|other| other == word))
 }
 
 /// Whether `id` is a licence or a named credential: no related skill counts for it, and its level is ignored.

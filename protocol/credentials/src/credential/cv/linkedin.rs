@@ -20,7 +20,7 @@ impl Reading<'_> {
                 Some((last, year)) if last < year => {
                     self.not_understood("Certifications.csv", &format!("{name} (expired)"))
                 }
-                _ => self.prose.add_credential(name, "Certifications.csv"),
+                _ => self.prose.add_credential(name, &[("expires ", end)], "Certifications.csv"),
             }
         }
         for (line, number) in skills.lines().zip(1..).skip(1) {

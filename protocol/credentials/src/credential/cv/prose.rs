@@ -4,10 +4,10 @@ use std::cmp::Reverse;
 
 use serde_json::Value;
 
-use crate::{json::items, skill::Level, titles::Period};
+use crate::{json::items, skill::Level, titles::Period, vocabulary::licence};
 
 /// Paths to titles and descriptions in JSON Resume, Reactive Resume and Europass. A step may hold a list.
-const PATHS: [&str; 22] = [
+const PATHS: [&str; 19] = [
     "basics.label",
     "basics.headline",
     "Headline.Description.Label",
@@ -27,9 +27,18 @@ const PATHS: [&str; 22] = [
     "sections.projects.items.summary",
     "volunteer.summary",
     "volunteer.highlights",
-    "certificates.name",
-    "sections.certifications.items.name",
-    "sections.certifications.items.title",
+];
+/// Paths to certificates, and the fields of one that bear on whether it is held, each with its label in a line.
+const CERTIFICATES: [&str; 2] = ["certificates", "sections.certifications.items"];
+const PARTICULARS: [(&str, &str); 8] = [
+    ("date", ""),
+    ("startDate", ""),
+    ("endDate", "expires "),
+    ("expiryDate", "expires "),
+    ("expirationDate", "expires "),
+    ("status", ""),
+    ("summary", ""),
+    ("description", ""),
 ];
 
 /// A text, and where each of its lines stands in the document.
@@ -53,9 +62,18 @@ impl Prose {
         self.add("Experience", text, &Origin { place: place.to_owned(), level: None });
     }
 
-    /// Adds the name of a licence or a certificate.
-    pub fn add_credential(&mut self, text: &str, place: &str) {
-        self.add("Certifications", text, &Origin { place: place.to_owned(), level: None });
+    /// Adds the name of a certificate. That of a licence is followed by its particulars, each a label and a value.
+    pub fn add_credential(&mut self, name: &str, particulars: &[(&str, &str)], place: &str) {
+        let mut line = name.to_owned();
+        if !licence::names_in(name).is_empty() {
+            for (label, value) in particulars {
+                let value = without_tags(value).replace('\n', " ");
+                if !value.trim().is_empty() {
+                    line.extend([", ", label, value.trim()]);
+                }
+            }
+        }
+        self.add("Certifications", &line, &Origin { place: place.to_owned(), level: None });
     }
 
     /// Adds an entry of a list of skills.
@@ -68,15 +86,25 @@ impl Prose {
         if let Some(name) = document.pointer("/basics/name").and_then(Value::as_str) {
             self.add_work(&format!("Name: {name}"), "basics.name");
         }
-        for path in PATHS {
-            let values = path.split('.').fold(vec![document], |values, step| {
+        let values = |path: &str| {
+            path.split('.').fold(vec![document], |values, step| {
                 let mut next: Vec<&Value> =
                     values.into_iter().flat_map(|value| items(value.get(step))).collect();
                 next.sort_by_cached_key(|job| Reverse(period(job)));
                 next
-            });
-            let add = if path.contains("certif") { Prose::add_credential } else { Prose::add_work };
-            values.into_iter().filter_map(Value::as_str).for_each(|text| add(self, text, path));
+            })
+        };
+        for path in PATHS {
+            values(path).into_iter().filter_map(Value::as_str).for_each(|text| self.add_work(text, path));
+        }
+        for path in CERTIFICATES {
+            for entry in values(path) {
+                let field = |key: &str| entry.get(key).and_then(Value::as_str);
+                let particulars = PARTICULARS.map(|(key, label)| (label, field(key).unwrap_or_default()));
+                for (key, name) in ["name", "title"].into_iter().filter_map(|key| Some((key, field(key)?))) {
+                    self.add_credential(name, &particulars, &format!("{path}.{key}"));
+                }
+            }
         }
     }
 

@@ -100,6 +100,29 @@ pub(super) fn whole(text: &str) -> Option<usize> {
 
 /// The rows that running text mentions, each with the bytes of its first mention.
 pub(super) fn within(text: &str) -> Vec<(usize, Range<usize>)> {
+    kept(text, |mention, near, words| mention.is_credential(near, words) && mention.is_held(near, words))
+}
+
+/// The same in a CV, whose owner is asked. An abbreviation counts where it opens the text, or a document is named anywhere.
+pub(super) fn in_cv(text: &str) -> Vec<(usize, Range<usize>)> {
+    kept(text, |mention, near, words| {
+        mention.is_credential(near, words)
+            || mention.name.certainty == Certainty::Ambiguous
+                && mention.has_its_capitals(words)
+                && (mention.words.start == 0 || words.iter().any(Word::is_document))
+    })
+}
+
+/// The row and the bytes of every name.
+pub(super) fn names(text: &str) -> Vec<(usize, Range<usize>)> {
+    let words = words::of(text);
+    let bytes = |span: Range<usize>| words[span.start].bytes.start..words[span.end - 1].bytes.end;
+    let is_complete =
+        |one: &Mention| one.name.certainty != Certainty::Subject || words.iter().any(Word::is_document);
+    candidates(&words).into_iter().filter(is_complete).map(|one| (one.name.row, bytes(one.words))).collect()
+}
+
+fn kept(text: &str, keeps: fn(&Mention, &[Mention], &[Word<'_>]) -> bool) -> Vec<(usize, Range<usize>)> {
     let words = words::of(text);
     let mentions = candidates(&words);
     let (mut found, mut seen) = (Vec::new(), BTreeSet::new());
@@ -107,10 +130,7 @@ pub(super) fn within(text: &str) -> Vec<(usize, Range<usize>)> {
     for group in mentions.chunk_by(|a, b| a.words.end == b.words.start) {
         for (at, mention) in group.iter().enumerate() {
             let near = &group[at.saturating_sub(CONTEXT_WORDS)..group.len().min(at + 1 + CONTEXT_WORDS)];
-            if mention.is_credential(near, &words)
-                && mention.is_held(near, &words)
-                && seen.insert(mention.name.row)
-            {
+            if keeps(mention, near, &words) && seen.insert(mention.name.row) {
                 let Range { start, end } = mention.words;
                 let last =
                     following(&words, end).filter(|word| word.is_document()).unwrap_or(&words[end - 1]);
