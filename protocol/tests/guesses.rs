@@ -4,32 +4,43 @@ use std::sync::LazyLock;
 
 use knackmesh_protocol::{
     credential::cv::{self, CvFormat},
-    extraction::{Genre, extract},
+    extraction::{Genre, extract, extract_alone},
     linking::Linker,
+    titles,
     vocabulary::Vocabulary,
 };
 
 static VOCABULARY: LazyLock<Vocabulary> = LazyLock::new(Vocabulary::standard);
 
-/// Whether a CV with these lines states the nursing licence.
-fn is_stated(lines: &str) -> bool {
+/// Whether a CV with these lines states the nursing licence in 2027; `None` if it is not even offered.
+fn is_stated(lines: &str) -> Option<bool> {
     let cv = format!("Ada Sample\n\nExperience\nCare Assistant, 2019 - present\n{lines}\n");
-    let found = extract(&cv, Genre::Cv, &mut Linker::new(), &VOCABULARY);
-    found.skills.iter().any(|one| one.skill.to_string().ends_with(":rn") && !one.is_guess)
+    let found = extract_alone(&cv, Genre::Cv, Some(2027), &VOCABULARY);
+    found.skills.iter().find(|one| one.skill.as_str().ends_with(":rn")).map(|one| !one.is_guess)
 }
 
 #[test]
-fn a_licence_needs_a_heading_a_title_or_a_phrase_of_holding() {
+fn a_line_with_only_a_licence_and_its_particulars_states_it() {
     let held = [
         "Licences\nRN",
+        "Licences: RN, BLS",
         "Certifications\nRegistered Nurse, State of Ohio, 2021",
+        "Licenses\nRegistered Nurse (RN), Ohio Board of Nursing, License No. 123456, expires 05/2029",
+        "Licenses\nRN | Dayton, OH | May 2019 - present",
+        "Licenses\nRN\nOhio Board of Nursing\n2021-11-03",
+        "Licenses\nRN, 2021 - 2029\n\nPlanned\nACLS",
+        "Certifications\n- Zorbling\n- RN\n- ACLS (planned)",
+        "Skills\nActive RN license",
+    ];
+    assert_eq!(Vec::from_iter(held.into_iter().filter(|lines| is_stated(lines) != Some(true))), [""; 0]);
+}
+
+#[test]
+fn any_other_mention_of_a_licence_is_offered_as_a_guess() {
+    let elsewhere = [
         "Registered Nurse, 2012 - 2019",
         "I hold an RN licence.",
         "I am a Registered Nurse.",
-        "Skills\nWound care, active RN license",
-    ];
-    assert_eq!(held.into_iter().filter(|lines| !is_stated(lines)).collect::<Vec<_>>(), [""; 0]);
-    let mentioned = [
         "Passed changes on to the RN.",
         "Escalated falls so that the RN could assess them.",
         "Shadowed an RN on night shifts.",
@@ -37,16 +48,131 @@ fn a_licence_needs_a_heading_a_title_or_a_phrase_of_holding() {
         "RN notified of every change.",
         "Took vital signs for RN review.",
         "Skills\nTeamwork with the RN",
-        "Licences\nRN licence (expired)",
+        "Skills\nRegistered Nurse",
+        "Skills\nWound care, active RN license",
         "Education\nPrerequisites for the RN programme, 2024",
+        "Education and Certifications\nRN licence, 2025 - 2029",
+        "Education and Certifications\nRN licence, 2025 - present",
+        "Planned Certifications\nRN licence",
+        "Previous Licenses\nRN licence",
     ];
-    assert_eq!(mentioned.into_iter().filter(|lines| is_stated(lines)).collect::<Vec<_>>(), [""; 0]);
+    let listed = [
+        "RN licence (expired)",
+        "RN license not yet obtained",
+        "No RN license",
+        "RN: No",
+        "RN - In Progress",
+        "RN (TBD)",
+        "RN [PENDING]",
+        "RN*",
+        "RN?",
+        "RN\tInactive",
+        "RN; surrendered",
+        "RN. Lost it in 2020.",
+        "RN, Awaiting Board Approval",
+        "RN, Pending Ohio Board of Nursing",
+        "RN, Ohio Board of Nursing Revoked",
+        "RN (lapsed during maternity leave)",
+        "RN, 2028",
+        "RN, December 2027",
+        "RN, 2015 - 2019",
+        "RN, 2015-19",
+        "RN, 2005-09",
+        "RN, exp. 05/24",
+        "RN, valid until 2026",
+        "RN, 2 of 4",
+        "In progress\nRN",
+        "BLS\n\nPlanned:\n- ACLS\n- RN",
+        "- Planned\n  - RN",
+        "Planned: ACLS\nRN",
+        "RN\nExpected next spring",
+        "RN\n\nSuspended",
+        "RN\nOhio Board of Nursing\nMay 2028",
+        "- RN\n  - exam booked",
+        "- RN\n- Expected May 2028",
+        "RN\nNCLEX-RN booked",
+    ];
+    let all =
+        elsewhere.map(str::to_owned).into_iter().chain(listed.map(|lines| format!("Licences\n{lines}")));
+    assert_eq!(Vec::from_iter(all.filter(|lines| is_stated(lines) != Some(false))), [""; 0]);
 }
 
 #[test]
-fn a_licence_that_ended_in_an_earlier_year_is_a_guess() {
+fn a_guess_comes_with_its_whole_line() {
+    let line = "CPA, with a current Ohio license. Passed at the first sitting.";
+    let found =
+        extract_alone(&format!("Accountant\n\nAdditional Information\n{line}"), Genre::Cv, None, &VOCABULARY);
+    let licence = found.skills.iter().find(|one| one.skill.as_str().ends_with(":cpa")).unwrap();
+    assert_eq!((licence.is_guess, licence.sentence.as_str(), licence.line), (true, line, 4));
+}
+
+#[test]
+fn a_structured_cv_states_a_licence_by_the_same_rule() {
+    for (section, guesses) in [
+        (r#""certificates": [{"name": "RN", "date": "2021-11-03"}]"#, 0),
+        (r#""certificates": [{"name": "RN", "date": "2028-05-01"}]"#, 1),
+        (r#""certificates": [{"name": "RN", "status": "In Progress"}]"#, 1),
+        (r#""skills": [{"name": "Planned", "keywords": ["RN"]}]"#, 1),
+    ] {
+        let text = format!(r#"{{"basics": {{"label": "Cook"}}, {section}}}"#);
+        let review = cv::review_in(Some(2027), CvFormat::JsonResume, &text, &VOCABULARY).unwrap();
+        assert!(review.sentences.keys().any(|id| id.as_str().ends_with(":rn")), "{section}");
+        assert_eq!(review.guesses.len(), guesses, "{section}");
+    }
+}
+
+#[test]
+fn a_shared_word_a_heading_or_a_certificate_gives_no_occupation() {
+    for (text, wrong) in [
+        (
+            "Work experience\nMember Advocate, 2019 - present\n- Answered calls from members of a health plan",
+            "lawyer",
+        ),
+        (
+            "Berufserfahrung\n2020 - heute Softwareingenieur\n2016 - 2020 Teamleiter, Beispiel GmbH",
+            "team leader",
+        ),
+        ("Berufserfahrung\n2020 - heute Koch\nAkademische Ausbildung\n2012 - 2016 Bachelor", "academic"),
+        ("Experience\nCook, 2015 - 2018\nCertifications\nCertified Logistics Analyst, 2020", "logistics"),
+        ("Summary\nDynamic leader with a love of food\nExperience\nCook, 2015 - 2018", "manager"),
+    ] {
+        let found = extract_alone(text, Genre::Cv, None, &VOCABULARY).occupations;
+        let stated =
+            Vec::from_iter(found.iter().filter(|one| !one.is_guess).map(|one| VOCABULARY.label(&one.skill)));
+        assert!(!found.is_empty() && !stated.iter().any(|label| label.contains(wrong)), "{stated:?}");
+    }
+}
+
+#[test]
+fn the_first_title_is_found_below_its_employer_and_after_its_label() {
+    for job in [
+        "06/2022 - Present\nSample Foods\nPastry Chef",
+        "Sample Foods, 2022 - Present\nJob Title Pastry Chef",
+    ] {
+        let text =
+            format!("Summary\nOn time.\nTidy.\nCalm.\nExperience\n{job}\n- Made cakes.\nBaker, 2019 - 2022");
+        assert_eq!(
+            extract_alone(&text, Genre::Cv, None, &VOCABULARY).offers.titles[0],
+            "Pastry Chef",
+            "{job}"
+        );
+    }
+}
+
+#[test]
+fn an_adverts_title_is_read_without_what_narrows_nothing() {
+    for title in ["Staff Accountant", "Accountants for our Leeds office", "Accountant to join our team"] {
+        assert!(titles::is_title(title), "{title}");
+        let best = titles::read(title, None).occupations.remove(0).0;
+        assert_eq!([VOCABULARY.label(&best), &titles::plain(title)], ["accountant"; 2], "{title}");
+    }
+    assert_eq!(titles::plain("Tax Accountant"), "tax accountant");
+}
+
+#[test]
+fn a_licence_that_may_have_ended_is_a_guess() {
     let cv = "Ada Sample\n\nCertifications\nRN licence, Exp. 05/2028\nBasic Life Support (BLS), Heart Association, Exp. 11/2026\n";
-    for (year, guesses) in [(2026, 0), (2027, 1), (2029, 2)] {
+    for (year, guesses) in [(2025, 0), (2026, 1), (2027, 1), (2029, 2)] {
         let review = cv::review_in(Some(year), CvFormat::Text, cv, &VOCABULARY).unwrap();
         assert_eq!(review.guesses.len(), guesses, "{year}");
     }
@@ -86,7 +212,10 @@ fn a_held_licence_names_the_work_and_a_carer_is_no_nurse() {
             found.iter().filter(|one| !one.is_guess).map(|one| VOCABULARY.label(&one.skill).to_owned()),
         )
     };
-    assert_eq!(stated("Hello, I am a certified CNA and look for work near my home.")[0], "nurse assistant");
+    assert_eq!(stated("Skills\nCNA certificate")[0], "nurse assistant");
+    let prose = "Hello, I am a certified CNA and look for work near my home.";
+    let offered = extract_alone(prose, Genre::Cv, None, &VOCABULARY).occupations.remove(0);
+    assert_eq!((VOCABULARY.label(&offered.skill), offered.is_guess), ("nurse assistant", true));
     let carer =
         stated("Private Elder Caregiver with Medical Background\nI care for the elderly, sick or disabled.");
     assert!(

@@ -14,6 +14,7 @@ const FOREIGN_WORDS: usize = 4;
 const COMPOUND_BYTES: usize = 12;
 /// The overlap from which the singular of a plural is a title.
 const PLURAL_OVERLAP: u32 = 600;
+const LABEL: &str = "job title ";
 /// How degrees begin, normalised and without dots.
 const DEGREES: &str = "btech mtech bsc msc beng meng bcom mcom bed barch bpharm bba mba bca mca phd dipl diploma diplom diplome bachelor \
     bachelors masters certificate";
@@ -29,6 +30,11 @@ const SEPARATORS: &str = "jan january feb february mar march apr april may jun j
 /// The first short piece of a line that names a person at work. Away from a date it must be half of a known title.
 pub(super) fn title_in(line: &str, language: usize, is_job: bool) -> Option<(String, Title)> {
     let is_short = |piece: &String| piece.len() <= TITLE_BYTES_MAX && words(piece).count() <= TITLE_WORDS;
+    // A form's label may have lost its colon.
+    let line = line
+        .split_at_checked(LABEL.len())
+        .filter(|(start, _)| start.eq_ignore_ascii_case(LABEL))
+        .map_or(line, |(_, rest)| rest);
     let candidates = pieces(line).into_iter().take(3).flat_map(|piece| {
         // "Manager, Investments" is a title as a whole; in "Staff nurse, Northgate Infirmary" the first part is.
         let parts: Vec<&str> =
@@ -64,8 +70,14 @@ pub(super) fn title_in(line: &str, language: usize, is_job: bool) -> Option<(Str
                 || language != ENGLISH
                     && words(&normalised(&piece)).next().is_some_and(|first| is_among(STUDENTS, first))
                 || is_degree(&piece);
+        // `Dynamic leader with ten years of` praises, and names no work.
+        let is_praise = piece.rsplit_once(' ').is_some_and(|(before, last)| {
+            words(&normalised(before)).all(|word| word == "and" || is_among(super::own::PRAISE, word))
+                && last.starts_with(char::is_lowercase)
+                && !Title::new(last, Some(language)).overlaps.is_known
+        });
         let piece = is_job.then(|| singular(&piece, language)).flatten().unwrap_or(piece);
-        let title = (!is_prose && !is_other).then(|| Title::new(&piece, Some(language)))?;
+        let title = (!is_prose && !is_other && !is_praise).then(|| Title::new(&piece, Some(language)))?;
         // Among several words, a short one may be a surname.
         let is_compound = |word: &str| {
             let is_long = word.len() >= COMPOUND_BYTES && is_among("de nl", LANGUAGES[language]);
@@ -96,7 +108,12 @@ pub(super) fn title_in(line: &str, language: usize, is_job: bool) -> Option<(Str
 
 /// Whether a word in another language than English names a person at work, other than one who learns it.
 fn names_person(text: &str, language: usize) -> bool {
-    words(text).any(|word| super::gender::is_person(word, language) && !is_among(LEARNERS, word))
+    // Adjectives have gender forms too: `Akademische Ausbildung`.
+    let is_adjective =
+        |word: &str| ["ische", "liche"].iter().any(|end| word.trim_end_matches('r').ends_with(end));
+    words(text).any(|word| {
+        super::gender::is_person(word, language) && !is_adjective(word) && !is_among(LEARNERS, word)
+    })
 }
 
 fn is_foreign_job(title: &Title) -> bool {
@@ -125,7 +142,7 @@ pub(super) fn is_degree(piece: &str) -> bool {
 }
 
 /// `Roofer` for `Roofers`, as classifications and official forms name a job.
-fn singular(piece: &str, language: usize) -> Option<String> {
+pub(super) fn singular(piece: &str, language: usize) -> Option<String> {
     let singular =
         piece.strip_suffix(['s', 'S']).filter(|rest| language == ENGLISH && !rest.ends_with(['s', 'S']))?;
     let is_task = words(piece).next().is_some_and(|first| first.ends_with("ed") || first.ends_with("ing"));

@@ -8,8 +8,8 @@ use std::{
 use knackmesh_occupations::LANGUAGES;
 
 use super::{
-    BROAD, CENTRED_ROWS, CLEAR_GIST, CLEAR_OVERLAP, ENGLISH, PRIORS, Period, SAME_FIELD, TOPIC_ROWS, Title,
-    TitleIndex, best,
+    BROAD, CENTRED_ROWS, CLEAR_GIST, CLEAR_OVERLAP, ENGLISH, PRIORS, Period, RELATED_FIELD, SAME_FIELD,
+    TOPIC_ROWS, Title, TitleIndex, best,
     entry::title_in,
     heaviest, is_among, is_head_word,
     language::{self, words},
@@ -134,7 +134,6 @@ impl History {
         let topical: Vec<i32> =
             gist.iter().flat_map(|gist| TOPIC_ROWS.iter().map(|row| gist.cosine(row))).collect();
         let mut counts = [0, UNDATED_PLACE - 1];
-        let is_unclear = |title: &Title| title.language != ENGLISH && title.overlaps.best < FOREIGN_OVERLAP;
         let has_clear_job = entries.iter().any(|entry| entry.is_job && !is_unclear(&entry.title));
         for entry in &mut entries {
             entry.is_guess = is_unclear(&entry.title) || has_jobs && !entry.is_job;
@@ -159,6 +158,18 @@ impl History {
             other.map(occupation_id).filter(|id| held.first().is_some_and(|main| main.occupation != *id));
         History { held, titles, other_work, untitled: untitled(&entries, &periods) }
     }
+}
+
+/// Whether a title in another language is like no known one, or only a part of titles in several fields: `Teamleiter`.
+fn is_unclear(title: &Title) -> bool {
+    let overlaps = &title.overlaps;
+    let is_scattered = || {
+        let all = Vec::from_iter((0..PRIORS.len()).filter(|number| overlaps.containing[*number] > 0));
+        all.iter()
+            .max_by_key(|number| overlaps.by_occupation[**number])
+            .is_some_and(|first| all.iter().any(|other| cosine(*first, *other) < RELATED_FIELD))
+    };
+    title.language != ENGLISH && (overlaps.best < FOREIGN_OVERLAP || !overlaps.is_known && is_scattered())
 }
 
 fn readings(title: &Title, topical: &[i32], is_whole_cv: bool) -> Vec<(usize, u32)> {
@@ -238,14 +249,17 @@ fn entries<'l>(
     language: usize,
 ) -> impl Iterator<Item = Entry> + 'l {
     let mut counts = [0, UNDATED_PLACE as usize - 1];
+    let mut last = None;
     lines.iter().enumerate().filter_map(move |(at, line)| {
         let is_job = at < HEAD_LINES
             || is_labelled(line)
+            || above_employer(lines, periods, at).is_some() && last.is_none_or(|last: usize| last + 3 < at)
             || periods[at - 1].or(periods[at]).or(following(lines, periods, at)).is_some();
         let count = &mut counts[usize::from(!is_job)];
         let most = if is_job { CV_TITLES_MAX } else { TITLES as usize };
         let (written, title) = (*count < most).then(|| title_in(line, language, is_job))??;
         *count += 1;
+        last = Some(at).filter(|at| *at >= HEAD_LINES || periods[*at].is_some());
         // Unpaid work beside a job must not become the main occupation.
         let is_job = is_job && (at == 0 || !normalised(&written).starts_with("volunteer"));
         Some(Entry { written, title, line: at, is_job, is_guess: false, period: None, readings: Vec::new() })
@@ -267,9 +281,18 @@ fn is_labelled(line: &str) -> bool {
 
 /// The period in the next line, or in the one after a short line such as the employer's.
 fn following(lines: &[&str], periods: &[Option<Period>], at: usize) -> Option<Period> {
-    let is_short = |at: usize| !lines[at].ends_with('.') && lines[at].split(' ').count() <= EMPLOYER_WORDS;
+    let is_short = |at: usize| is_short(lines[at]);
     let beyond = || periods.get(at + 2).copied().flatten().filter(|_| is_short(at) && is_short(at + 1));
     periods.get(at + 1).copied().flatten().or_else(beyond)
+}
+
+/// The period two lines up, where dates, employer and title have a line each.
+fn above_employer(lines: &[&str], periods: &[Option<Period>], at: usize) -> Option<Period> {
+    periods[at.checked_sub(2)?].filter(|_| is_short(lines[at]) && is_short(lines[at - 1]))
+}
+
+fn is_short(line: &str) -> bool {
+    !line.ends_with('.') && line.split(' ').count() <= EMPLOYER_WORDS
 }
 
 /// The headline, then jobs by their ends, the latest first, then the other titles in the order of the text.
@@ -292,6 +315,7 @@ fn sort_by_date(entries: &mut [Entry], lines: &[&str], periods: &[Option<Period>
                 || !titled.iter().any(|line| (entry.line + 1..=entry.line + 2).contains(line))
         });
         let beside = if lead > 0 { before.or(after) } else { after.or(before) };
+        let beside = beside.or_else(|| above_employer(lines, periods, entry.line));
         entry.period = entry.is_job.then(|| periods[entry.line].or(beside).unwrap_or(Period::HEADLINE));
     }
     entries.sort_by_key(|entry| Reverse(entry.period));

@@ -53,6 +53,10 @@ pub(super) struct Overlaps {
     pub best: u32,
     /// Occupations that have the text as a preferred title, word for word.
     pub exact: Vec<usize>,
+    /// Those that have it as one of ESCO's alternative titles.
+    pub alternative: Vec<usize>,
+    /// For each occupation, how many of its titles have all the features.
+    pub containing: Vec<u16>,
     /// Whether any title has just its words.
     pub is_known: bool,
 }
@@ -79,12 +83,11 @@ impl TitleIndex {
 
     fn build(language: usize) -> TitleIndex {
         let tag = LANGUAGES[language];
-        let file = asset!(&format!("occupations/titles/{tag}.tsv.gz"), TITLES[language].1);
         let compounds = matches!(tag, "de" | "nl");
         let (mut titles, mut postings) = (Vec::new(), Vec::new());
         // Each use of a word: its hash, and in the lowest bit whether it heads the title.
         let mut uses: Vec<u64> = Vec::new();
-        let (text, mut parts) = (asset::text(file), Vec::new());
+        let (text, mut parts) = (table(language), Vec::new());
         for (occupation, line) in (0..).zip(text.lines()) {
             for (column, cell) in (0..).zip(line.split('\t')) {
                 for title in cell.split('|').filter(|title| !title.is_empty()) {
@@ -133,6 +136,18 @@ impl TitleIndex {
     pub fn overlaps(&self, text: &str) -> Overlaps {
         let (mut features, parts) = (Vec::new(), Vec::from_iter(words(text)));
         for_each_feature(self.language, text, &parts, |feature| features.push(u64::from(feature)));
+        self.compare(features, spelling(&parts))
+    }
+
+    /// The same for the first part of a compound, which lacks the 4-gram that ends a word.
+    pub fn overlaps_of_prefix(&self, prefix: &str) -> Overlaps {
+        let mut features = Vec::new();
+        language::for_each_gram(prefix, |feature| features.push(u64::from(feature)));
+        features.pop();
+        self.compare(features, spelling(&[prefix]))
+    }
+
+    fn compare(&self, mut features: Vec<u64>, spelled: u32) -> Overlaps {
         features.sort_unstable();
         features.dedup();
         let (mut shared, mut touched) = (vec![0u32; self.titles.len()], Vec::new());
@@ -149,9 +164,14 @@ impl TitleIndex {
                 shared[title] += weight;
             }
         }
-        let mut found =
-            Overlaps { by_occupation: vec![0; PRIORS.len()], best: 0, exact: Vec::new(), is_known: false };
-        let spelled = spelling(&parts);
+        let mut found = Overlaps {
+            by_occupation: vec![0; PRIORS.len()],
+            best: 0,
+            exact: Vec::new(),
+            alternative: Vec::new(),
+            containing: vec![0; PRIORS.len()],
+            is_known: false,
+        };
         for number in touched {
             let Title { occupation, column, weight, spelling } = self.titles[number];
             let twice = 2 * u64::from(shared[number]) * u64::from(WORTH[usize::from(column)]);
@@ -160,12 +180,21 @@ impl TitleIndex {
             *best = (*best).max((twice / total) as u32);
             found.best = found.best.max((twice / (total + unknown)) as u32);
             found.is_known |= spelling == spelled;
-            if column == 0 && spelling == spelled {
-                found.exact.push(usize::from(occupation));
+            found.containing[usize::from(occupation)] +=
+                u16::from(u64::from(shared[number]) == known + unknown);
+            match column {
+                0 if spelling == spelled => found.exact.push(usize::from(occupation)),
+                1 if spelling == spelled => found.alternative.push(usize::from(occupation)),
+                _ => {}
             }
         }
         found
     }
+}
+
+/// The titles of a language, with a line for each occupation.
+pub(super) fn table(language: usize) -> String {
+    asset::text(asset!(&format!("occupations/titles/{}.tsv.gz", LANGUAGES[language]), TITLES[language].1))
 }
 
 /// Stems in English. Elsewhere character 4-grams, which cope with compounds and gendered forms.

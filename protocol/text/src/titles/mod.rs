@@ -5,6 +5,7 @@
 //!
 //! Specification: `spec/titles.md`.
 
+mod choice;
 mod entry;
 mod field;
 mod gender;
@@ -20,15 +21,15 @@ use knackmesh_occupations::{LANGUAGES, PRIORS, TOPICS};
 
 #[doc(hidden)]
 pub use self::period::Period;
-pub(crate) use self::{
-    gender::{in_english, is_gendered, replacing},
-    history::{History, is_no_name},
-    own::PRAISE,
-};
 pub use self::{
+    choice::{closest, is_certain},
     gender::{is_gender_mark, neutral, without_gender_marks},
     history::{Held, held},
     language::language,
+};
+pub(crate) use self::{
+    gender::{in_english, is_gendered, replacing},
+    history::{History, is_no_name},
 };
 use self::{
     index::{Overlaps, TitleIndex},
@@ -40,6 +41,7 @@ use crate::{
     linking::{Embedding, occupation_id},
     skill::SkillId,
     stems::normalised,
+    vocabulary::Vocabulary,
 };
 
 /// Points behind the best at which an occupation weighs nothing.
@@ -68,6 +70,10 @@ const BORNE_OUT_PERCENT: i32 = 60;
 const KNOWN: u32 = 880;
 /// How much better than English another language must overlap.
 const FOREIGN_MARGIN: u32 = 50;
+/// Occupations from which a word in their titles names none of them.
+const WIDESPREAD: usize = 10;
+/// The rarity of a word that one occupation in eight has.
+const COMMON_RARITY: u32 = 3 * 256;
 
 /// Words for seniority, hours and gender markers, which say nothing about the occupation.
 const NOISE: &str = "senior sr snr junior jr jnr i ii iii iv m w f d h x v k remote hybrid experienced freelance interim temporary \
@@ -186,12 +192,7 @@ pub fn read(title: &str, gist: Option<&Embedding>) -> Reading {
 pub fn look_up(title: &str) -> Reading {
     let title = Title::leading(title).unwrap_or_else(|| Title::new(title, None));
     let overlaps = &title.overlaps;
-    let points = |(number, overlap): (usize, &u32)| {
-        2 * *overlap as i32
-            + EXACT * i32::from(overlaps.exact.contains(&number))
-            + i32::from(PRIORS[number]) * 5 / 4
-    };
-    let points: Vec<i32> = overlaps.by_occupation.iter().enumerate().map(points).collect();
+    let points = title.points_by_words();
     let best = best(&points, if overlaps.best > 0 { TITLE_OCCUPATIONS_MAX } else { 0 }, SPAN);
     Reading {
         occupations: best.into_iter().map(|(number, weight)| (occupation_id(number), weight)).collect(),
@@ -223,7 +224,7 @@ pub fn is_title(text: &str) -> bool {
     {
         return true;
     }
-    let title = Title::new(text, None);
+    let title = Title::advertised(text).unwrap_or_else(|| Title::new(text, None));
     let has_head = words(&title.text).any(|word| is_head_word(title.language, word));
     match title.language {
         ENGLISH => has_head || title.overlaps.is_known,
@@ -265,8 +266,10 @@ pub fn has_borrowing_head(text: &str) -> bool {
 #[doc(hidden)]
 pub fn plain(title: &str) -> String {
     let title = Title::leading(title).unwrap_or_else(|| Title::new(title, None));
-    let mut words: Vec<String> =
-        normalised(&gender::masculine(&title.text, title.language)).split(' ').map(str::to_owned).collect();
+    let mut words: Vec<String> = normalised(&gender::masculine(title.unqualified(), title.language))
+        .split(' ')
+        .map(str::to_owned)
+        .collect();
     words.dedup();
     gender::neutral_in(&format!(" {} ", words.join(" ")).replace(" it ", " IT "), ENGLISH)
 }
@@ -339,7 +342,66 @@ impl Title {
                 break;
             }
         }
-        title.borrowed().unwrap_or(title)
+        let mut title = title.borrowed().unwrap_or(title);
+        if !title.overlaps.is_known {
+            title.discount_bare_head();
+            title.favour_subject();
+        }
+        title
+    }
+
+    /// An advocate is a lawyer, but no longer title with that word is a lawyer's. So a member advocate is none either.
+    fn discount_bare_head(&mut self) {
+        let Some((rest, head)) = self.text.rsplit_once(' ') else { return };
+        if self.language != ENGLISH || !is_head_word(ENGLISH, head) || is_among(BROAD, head) {
+            return;
+        }
+        let index = TitleIndex::of(ENGLISH);
+        let Overlaps { exact, containing, .. } = index.overlaps(head);
+        let is_widespread = containing.iter().filter(|titles| **titles > 0).count() >= WIDESPREAD;
+        for number in exact.into_iter().filter(|number| is_widespread && containing[*number] == 1) {
+            if index.overlaps(rest).by_occupation[number] == 0 {
+                self.overlaps.by_occupation[number] = 0;
+            }
+        }
+    }
+
+    /// In `Steuerfachangestellte` the short subject says more than the long word for the person.
+    fn favour_subject(&mut self) {
+        let parts = choice::compounds(&self.text, self.language).next().filter(|_| !self.text.contains(' '));
+        let Some((subject, head)) = parts else { return };
+        let index = TitleIndex::of(self.language);
+        if index.overlaps(head).is_known || !gender::is_person(head, self.language) {
+            return;
+        }
+        let by_subject = index.overlaps_of_prefix(subject).by_occupation;
+        for (overlap, subject) in self.overlaps.by_occupation.iter_mut().zip(by_subject) {
+            *overlap = (*overlap + subject) / 2;
+        }
+    }
+
+    /// `Accountant` in "Accountants for our Leeds office": a preferred title before the words on where it is wanted.
+    fn advertised(text: &str) -> Option<Title> {
+        let words: Vec<&str> = crate::extraction::prefix(text, TITLE_BYTES_MAX).split_whitespace().collect();
+        let is_in = |at: usize, list| words.get(at).is_some_and(|word| is_among(list, &word.to_lowercase()));
+        let link = (1..words.len()).find(|at| is_in(*at, "for in at to"))?;
+        let start = words[..link].join(" ");
+        let is_employer = is_in(link + 1, "our") || is_in(link + 2, "our");
+        let start = entry::singular(&start, ENGLISH).or(is_employer.then_some(start))?;
+        Some(Title::new(&start, Some(ENGLISH))).filter(|title| {
+            (title.is_exact() || title.overlaps.is_known && title.text.contains(' '))
+                && !is_among(BROAD, &title.text)
+        })
+    }
+
+    /// Its words without a first one that narrows nothing: a staff accountant is an accountant by another everyday name.
+    fn unqualified(&self) -> &str {
+        let is_same = |(first, rest): &(&str, &str)| {
+            matches!(self.overlaps.exact[..], [only] if self.language == ENGLISH
+                && lexicon::rarity(first) < COMMON_RARITY
+                && Vocabulary::standard().label(&occupation_id(only)) == *rest)
+        };
+        self.text.split_once(' ').filter(is_same).map_or(&self.text, |(_, rest)| rest)
     }
 
     /// An unknown title in English, if only its word for the person is not.
@@ -360,7 +422,8 @@ impl Title {
 
     /// The first part of "Electrician - Social Housing", if that says by itself what the work is.
     fn leading(text: &str) -> Option<Title> {
-        let end = [" - ", " – ", " — ", "|"].iter().filter_map(|mark| text.find(mark)).min()?;
+        let end = [" - ", " – ", " — ", "|"].iter().filter_map(|mark| text.find(mark)).min();
+        let Some(end) = end else { return Title::advertised(text) };
         Some(Title::new(&text[..end], None)).filter(|title| title.is_exact() && !is_among(BROAD, &title.text))
     }
 
@@ -371,6 +434,16 @@ impl Title {
     /// The part of its cosine with the document that an occupation gains: the less known the title, the more the text decides.
     fn gist_percent(&self) -> i32 {
         if self.is_exact() { 25 } else { 60 }
+    }
+
+    /// The points of every occupation by the known titles alone.
+    fn points_by_words(&self) -> Vec<i32> {
+        let points = |(number, overlap): (usize, &u32)| {
+            2 * *overlap as i32
+                + EXACT * i32::from(self.overlaps.exact.contains(&number))
+                + i32::from(PRIORS[number]) * 5 / 4
+        };
+        self.overlaps.by_occupation.iter().enumerate().map(points).collect()
     }
 
     /// The points of every occupation.

@@ -12,10 +12,10 @@ use crate::{
 };
 
 /// Words that join those of a title, and neither begin nor end it.
-const JOINING: &str = "and of for in to the als mit und de du des d et y di e en van i si";
+pub(super) const JOINING: &str = "and of for in to the als mit und de du des d et y di e en van i si";
 
 /// What people say of themselves before a title.
-pub(crate) const PRAISE: &str = "a an highly experienced dedicated motivated seasoned aspiring dynamic accomplished skilled results driven \
+pub(super) const PRAISE: &str = "a an highly experienced dedicated motivated seasoned aspiring dynamic accomplished skilled results driven \
     oriented proactive passionate professional enthusiastic energetic innovative reliable versatile talented successful \
     detail responsive ambitious competent committed compassionate diligent focused hardworking hard working served former company name";
 
