@@ -192,6 +192,28 @@ fn long_earlier_work_is_the_main_one_and_the_other_is_named() {
 }
 
 #[test]
+fn a_latest_job_that_is_mentioned_in_passing_changes_no_claim() {
+    let work = "Accountant, 2021 - 2024\nPrepared the monthly financial statements for three companies.\n\
+        Reconciled bank accounts and the general ledger.\nFiled tax returns, and answered the questions of the auditors.\n\
+        Ran the payroll for ninety employees.\n";
+    let read = |latest: &str| {
+        let found =
+            extract(&format!("Experience\n{latest}\n{work}"), Genre::Cv, &mut Linker::new(), &VOCABULARY);
+        let claims = Vec::from_iter(found.occupations.iter().map(|one| (one.skill.clone(), one.level)));
+        ((claims, found.offers.titles), found.other_work.is_some())
+    };
+    let (without, _) = read("");
+    for latest in
+        ["Home educator, 2024 - present", "Full-time caregiver, 2024 - present\nOrganised meals and visits."]
+    {
+        assert_eq!(read(latest), (without.clone(), true), "{latest}");
+    }
+    assert_eq!(read("Senior Accountant, 2024 - present").0.1[0], "Senior Accountant");
+    let cook = "Cook, 2024 - present\nPrepared hot meals for two hundred guests a day.\nPlanned the menus, ordered the food and cleaned the kitchen.";
+    assert_eq!(read(cook).0.1[0], "Cook");
+}
+
+#[test]
 fn a_degree_a_school_or_a_heading_is_no_job() {
     for text in [
         "Bildungsabschlüsse\n2020 - 2022\nMaster Systems-Engineering\nBerufserfahrung\n2018 - 2019\nKoch",

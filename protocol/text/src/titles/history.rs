@@ -50,6 +50,11 @@ const OTHER_WORK: i32 = 300;
 /// Earlier work is proposed as the main one if it lasted so many years, and so many times as long as the latest job.
 const MAIN_YEARS: u16 = 5;
 const MAIN_FACTOR: u16 = 2;
+/// A job is mentioned in passing if at most so many words follow it, and another job has at least `DESCRIBED_WORDS`.
+const PASSING_WORDS: usize = 15;
+const DESCRIBED_WORDS: usize = 30;
+/// The cosine from which such a job continues the work before it, as a promotion does.
+const SAME_WORK: i32 = 700;
 
 /// Common surnames that are also trades, normalised.
 const SURNAMES: &str = "archer baker barber bishop brewer butcher butler carpenter carter carver chandler cook cooper dean draper \
@@ -130,9 +135,10 @@ impl History {
                     && may_be_name(&entry.title)
             });
         sort_by_date(&mut entries, lines, &periods);
-        let has_jobs = entries.iter().any(|entry| entry.is_job);
         let topical: Vec<i32> =
             gist.iter().flat_map(|gist| TOPIC_ROWS.iter().map(|row| gist.cosine(row))).collect();
+        let passing = take_passing_job(&mut entries, lines, &topical);
+        let has_jobs = entries.iter().any(|entry| entry.is_job);
         let mut counts = [0, UNDATED_PLACE - 1];
         let has_clear_job = entries.iter().any(|entry| entry.is_job && !is_unclear(&entry.title));
         for entry in &mut entries {
@@ -154,8 +160,10 @@ impl History {
         }
         titles.truncate(OWN_TITLES_MAX);
         let held = occupations(lines, &entries, &names, &topical, other);
-        let other_work =
-            other.map(occupation_id).filter(|id| held.first().is_some_and(|main| main.occupation != *id));
+        let other_work = passing
+            .or(other)
+            .map(occupation_id)
+            .filter(|id| held.first().is_some_and(|main| main.occupation != *id));
         History { held, titles, other_work, untitled: untitled(&entries, &periods) }
     }
 }
@@ -192,6 +200,31 @@ fn is_regulated(number: usize) -> bool {
 
 fn cosine(a: usize, b: usize) -> i32 {
     CENTRED_ROWS[a].cosine(&CENTRED_ROWS[b])
+}
+
+/// Removes the latest job if the CV mentions it in passing and is about other work: it may be a career break in any
+/// wording. Returns its occupation, about which the owner is asked.
+fn take_passing_job(entries: &mut Vec<Entry>, lines: &[&str], topical: &[i32]) -> Option<usize> {
+    let is_dated = |entry: &Entry| entry.period.is_some_and(|period| period != Period::HEADLINE);
+    let words_below = |entry: &Entry| -> usize {
+        let others = entries.iter().filter(|other| is_dated(other) && other.period != entry.period);
+        let end = others.map(|other| other.line).filter(|line| *line > entry.line).min();
+        lines[entry.line + 1..end.unwrap_or(lines.len())].iter().map(|line| words(line).count()).sum()
+    };
+    let at = entries.iter().position(is_dated)?;
+    let main = entries.get(usize::from(at == 0))?;
+    if words_below(&entries[at]) > PASSING_WORDS
+        || entries.iter().all(|one| words_below(one) < DESCRIBED_WORDS)
+    {
+        return None;
+    }
+    let work = |entry: &Entry| Some(readings(&entry.title, topical, true).first()?.0);
+    let (latest, main) = (work(&entries[at])?, work(main)?);
+    let is_other_work = match topical {
+        [] => cosine(latest, main) < OTHER_WORK,
+        _ => cosine(latest, main) < SAME_WORK && topical[latest] < topical[main],
+    };
+    is_other_work.then(|| entries.remove(at)).map(|_| latest)
 }
 
 /// Where no headline decides and the two latest jobs are different work, puts the earlier one first if it lasted much
