@@ -74,7 +74,8 @@ impl Args {
 pub fn print_requirements(job: &SavedJob, screen: &Screen) {
     let worded = |name: &String| match job.wordings.get(name) {
         Some(words) if !name.to_lowercase().contains(&words.to_lowercase()) => format!("{words} [{name}]"),
-        _ => name.clone(),
+        Some(words) => words.clone(),
+        None => name.clone(),
     };
     for (kind, names) in [("required", &job.required), ("preferred", &job.preferred)] {
         if !names.is_empty() {

@@ -121,6 +121,13 @@ fn a_licence_in_doubt_is_asked_about_and_not_required() {
         ("Current RN license and ability to obtain ACLS within 6 months", 1, 1),
         ("CPA or equivalent experience", 1, 0),
         ("Active CPA or actively pursuing", 1, 0),
+        (
+            "Please be sure that you complete all of the fields in the “Experience and Credentials” section of the form",
+            1,
+            0,
+        ),
+        ("Paralegal certification from an approved program or\n- A Zorb card", 2, 0),
+        ("One of the following:\n- A Zorb card\n- CPA license", 2, 0),
         ("A Zorb card or a forklift licence", 1, 0),
     ];
     let counted = |(line, ..): (&'static str, usize, usize)| {
@@ -132,6 +139,10 @@ fn a_licence_in_doubt_is_asked_about_and_not_required() {
         )
     };
     assert_eq!(cases.map(counted), cases);
+    let either = read(
+        "Registered Nurse\n\nWe are seeking Registered Nurses and Licensed Practical Nurses.\n\nRequirements:\n- Valid RN or LPN license\n",
+    );
+    assert_eq!((wordings(&either), either.required.len()), (vec!["RN or LPN license"], 1));
 }
 
 #[test]

@@ -47,7 +47,7 @@ fn place_and_pay_are_right_or_asked_for() {
         ("advert-state.txt", "Where is the work?"),
         (
             "advert-namesake.txt",
-            "Bolton, England, United Kingdom | A posting cannot state weekly pay. Post it as 52 weeks?",
+            "Bolton, England, United Kingdom | £520.00 per week | A posting cannot state weekly pay. Post it as 52 weeks?",
         ),
         ("advert-page.html", &format!("{leeds} | 2027-02-15")),
         ("advert-pasted-network.txt", leeds),

@@ -118,8 +118,9 @@ fn an_advert_keeps_its_musts_wishes_alternatives_and_pay() {
              • Level 3 electrical installation qualification (or a recognised equivalent).\n\
              • 18th Edition wiring regulations certificate.\n\nWe would love it if you also had:\n\
              • Solar PV installation experience (2+ years).\n• Full UK driving licence.\n",
-            &["Level 3 in Electrical Installation", "18th Edition"],
-            &["photovoltaic", "Driving licence"],
+            &["18th Edition"],
+            // An equivalent does as well, so the recruiter is asked before it is required.
+            &["Level 3 in Electrical Installation", "photovoltaic", "Driving licence"],
             Some((38_000, 42_000, Per::Year)),
         ),
         (

@@ -14,14 +14,14 @@ use knackmesh_protocol::{
     extraction::{Extraction, Genre, Importance, Proposal, advert_clauses, extract},
     growth::Need,
     limits::{NEED_SKILLS_MAX, ROLE_NEEDS_MAX},
-    linking::{Embedding, Linker},
+    linking::Linker,
     place,
     role::{Draft, Drafted, RoleDraft},
     skill::SkillId,
     terms::Language,
     text::shown,
     titles,
-    vocabulary::{Meaning, Vocabulary},
+    vocabulary::{Kind, Meaning, Vocabulary},
 };
 
 use super::job_file::{NeedLine, RoleFile, is_role_json, occupation, parsed};
@@ -232,7 +232,12 @@ pub(crate) fn requote(advert: &mut Advert, saved: &Advert, vocabulary: &Vocabula
 /// Whoever applies a subject knows it. ESCO has many as two skills: `good manufacturing practices` and `apply GMP`.
 fn accept_practice(found: &mut Extraction, vocabulary: &Vocabulary) {
     const ACRONYM_LETTERS: usize = 3;
-    for one in found.skills.iter_mut().filter(|one| one.alternatives.len() + 1 < NEED_SKILLS_MAX) {
+    let is_subject = |id: &SkillId| vocabulary.get(id).is_some_and(|skill| skill.kind == Kind::Knowledge);
+    for one in found
+        .skills
+        .iter_mut()
+        .filter(|one| is_subject(&one.skill) && one.alternatives.len() + 1 < NEED_SKILLS_MAX)
+    {
         let label = vocabulary.label(&one.skill);
         let initials: String =
             label.split(' ').filter(|word| *word != "and").filter_map(|word| word.chars().next()).collect();
@@ -240,18 +245,11 @@ fn accept_practice(found: &mut Extraction, vocabulary: &Vocabulary) {
         for name in [label.to_owned()].into_iter().chain(acronym).map(|subject| format!("apply {subject}")) {
             if let Some(Meaning::Skill(skill)) = vocabulary.meaning(&name)
                 && skill.label == name
-                && (name.ends_with(label) || is_about(&skill.id, label, vocabulary))
             {
                 one.alternatives.push(skill.id.clone());
             }
         }
     }
-}
-
-/// Whether initials agree by more than chance.
-fn is_about(skill: &SkillId, subject: &str, vocabulary: &Vocabulary) -> bool {
-    const COSINE_MIN: i32 = 250;
-    Embedding::of_text(subject).cosine(&Embedding::of_concept(skill, vocabulary)) >= COSINE_MIN
 }
 
 /// The extractor reads only English prose, so German skill names are looked up.

@@ -239,6 +239,12 @@ fn the_board_shows_and_searches_the_words_of_an_advert() {
     assert_eq!(post("from £40,000 a year"), [true, false]);
     assert_eq!(post("up to £40,000"), [false, true]);
     assert_eq!(post("circa £40,000"), [false, false]);
+    let mut reader = site.member("reader", "");
+    reader.up(&[]);
+    let (browser, key) = (Visitor::of(&reader), text(&site.hub.json(&["hub", "jobs"])[0]["key"]));
+    until("a member reads the same words", || {
+        browser.get(&format!("/job?key={key}")).contains("<dd>circa £40,000").then_some(())
+    });
     let finds = |words| site.get(&format!("/jobs?q={words}"), "en").1.contains("Senior Accountant");
     assert_eq!(
         ["CPA", "accounting", "Bakery+month-end", "akery", "CPA+welding"].map(finds),

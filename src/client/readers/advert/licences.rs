@@ -20,11 +20,14 @@ const OR: &str = "or oder bzw";
 /// After one of these, `or` joins places or issuers: `RN licence in Ohio or Indiana`.
 const LINKS: &str = "and und in with mit from by through for to of";
 
+/// With more other words, a sentence may mention a certificate without asking for it.
+const PROSE_WORDS: usize = 12;
+
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Demand {
     Firm,
-    /// Something that was not recognised does as well.
-    Choice,
+    /// Something that was not recognised does as well, or it is mentioned in passing.
+    Unclear,
     /// It is a wish, or may be obtained later.
     Deferred,
 }
@@ -33,13 +36,15 @@ enum Demand {
 pub(super) fn relax(found: &mut Extraction) -> Vec<usize> {
     let mut doubtful = Vec::new();
     for one in found.skills.iter_mut().filter(|one| one.importance == Importance::Required) {
+        if licence::is_exact(&one.skill) && one.alternatives.is_empty() {
+            one.alternatives = alternatives(&one.skill, &found.passages);
+        }
         let any_of = Vec::from_iter([&one.skill].into_iter().chain(&one.alternatives));
         if !any_of.iter().any(|id| licence::is_exact(id)) {
             continue;
         }
-        let stated = found.passages.iter().enumerate();
-        let (title, body): (Vec<_>, Vec<_>) = stated
-            .filter_map(|(at, passage)| Some((at, demand(passage, &any_of)?)))
+        let (title, body): (Vec<_>, Vec<_>) = (0..found.passages.len())
+            .filter_map(|at| Some((at, demand(&found.passages, at, &any_of)?)))
             .partition(|(at, _)| found.passages[*at].importance == Importance::Duty);
         let says = |demands: &[(usize, Demand)], wanted| demands.iter().any(|(_, demand)| *demand == wanted);
         // The requirements overrule what the title or a duty implies.
@@ -55,8 +60,29 @@ pub(super) fn relax(found: &mut Extraction) -> Vec<usize> {
     doubtful
 }
 
+/// The licences that the requirements accept in place of one that the title names alone: `RN or LPN`.
+fn alternatives(skill: &SkillId, passages: &[Passage]) -> Vec<SkillId> {
+    let mut others = Vec::new();
+    for passage in passages.iter().filter(|passage| passage.importance == Importance::Required) {
+        let choices = passage.named.chunk_by(|(_, first), (_, next)| {
+            let gap = passage.text.get(first.end..next.start).unwrap_or_default();
+            gap.trim() == "/" || words(gap).last().is_some_and(|word| has(OR, word))
+        });
+        for choice in choices.filter(|choice| choice.iter().any(|(id, _)| id == skill)) {
+            if choice.len() == 1 {
+                return Vec::new();
+            }
+            others.extend(
+                choice.iter().map(|(id, _)| id.clone()).filter(|id| id != skill && licence::is_exact(id)),
+            );
+        }
+    }
+    others
+}
+
 /// `None` if the passage does not name the first of these.
-fn demand(passage: &Passage, any_of: &[&SkillId]) -> Option<Demand> {
+fn demand(passages: &[Passage], at: usize, any_of: &[&SkillId]) -> Option<Demand> {
+    let passage = &passages[at];
     passage.named.iter().find(|(id, _)| id == any_of[0])?;
     let own = || passage.named.iter().filter(|(id, _)| any_of.contains(&id)).map(|(_, at)| at);
     let (start, end) = (own().map(|at| at.start).min()?, own().map(|at| at.end).max()?);
@@ -66,12 +92,26 @@ fn demand(passage: &Passage, any_of: &[&SkillId]) -> Option<Demand> {
     }
     let rest = words(&passage.text[end..]);
     let is_example = any_of.len() == 1
-        && (before.iter().any(|word| has("such eg", word))
+        && (is_item_of_choice(passages, at)
+            || before.iter().any(|word| has("such eg", word))
             || before.windows(2).any(|pair| pair == ["one", "of"]));
     let is_choice = is_example
         || before.iter().rfind(|word| !has("a an", word)).is_some_and(|word| has(OR, word))
         || rest.iter().take_while(|word| !has(LINKS, word)).any(|word| has(OR, word));
-    Some(if is_choice { Demand::Choice } else { Demand::Firm })
+    let is_in_passing = before.len() + rest.len() > PROSE_WORDS
+        && (licence::get(any_of[0]).is_none() || passage.importance == Importance::Duty);
+    Some(if is_choice || is_in_passing { Demand::Unclear } else { Demand::Firm })
+}
+
+/// Whether `or` joins a passage to a neighbour, or it follows a lead-in such as `One of the following:`.
+fn is_item_of_choice(passages: &[Passage], at: usize) -> bool {
+    const ITEMS: usize = 4;
+    let is_or = |word: Option<&String>| word.is_some_and(|word| has(OR, word));
+    let is_joined =
+        |pair: &[Passage]| is_or(words(&pair[0].text).last()) || is_or(words(&pair[1].text).first());
+    let lead_in = passages[..at].iter().rev().take(ITEMS).find(|one| one.text.ends_with(':'));
+    passages[at.saturating_sub(1)..passages.len().min(at + 2)].windows(2).any(is_joined)
+        || lead_in.is_some_and(|one| words(&one.text).iter().any(|word| has("one either", word)))
 }
 
 /// What follows a licence and is about it. That includes the end of a list, as in `BLS and ACLS within 30 days`, and no

@@ -572,7 +572,11 @@ impl<'t> Tokens<'t> {
             _ if from < to && !is_range => Form::LikelyRange,
             _ if high.end > low.end => Form::Exact,
             Some(bound) => Form::Bound(bound),
-            None if self.is_qualified(at) || sentence.is_some() && !closes => Form::Qualified,
+            None if self.is_qualified(at)
+                || sentence.is_some() && !closes && rest < self.lower.len() && !is_plain(rest) =>
+            {
+                Form::Qualified
+            }
             None => Form::Exact,
         };
         amount.wording = sentence

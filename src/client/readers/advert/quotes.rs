@@ -98,7 +98,7 @@ fn asks_degree_or_years(passage: &Passage) -> bool {
     passage.degrees.iter().any(is_unread) || words.windows(2).any(is_duration)
 }
 
-/// The runs of items of a list in which nothing was recognised.
+/// The runs of items of a list in which nothing was recognised; the whole clause if one makes no sense alone.
 fn unread_items(passage: &Passage) -> Vec<&str> {
     let text = &passage.text[..passage.negated_from.unwrap_or(passage.text.len())];
     if text.contains('(') || words(text).iter().any(|word| has(CHOICES, word)) {
@@ -121,5 +121,9 @@ fn unread_items(passage: &Passage) -> Vec<&str> {
         is_in_run = is_unread;
     }
     runs.retain(|run| run.start > 0 || words(&text[run.clone()]).len() >= LEADING_WORDS);
-    runs.into_iter().map(|run| text[run].trim()).collect()
+    let items = Vec::from_iter(runs.into_iter().map(|run| text[run].trim()));
+    let stands_alone = |item: &&str| {
+        item.starts_with(char::is_uppercase) || item.starts_with("a ") || item.starts_with("an ")
+    };
+    if items.iter().all(stands_alone) { items } else { vec![passage.text.as_str()] }
 }

@@ -23,7 +23,7 @@ use super::{
     form::Form,
     frame::sentence,
     labels::{self, Labels, Picked, Wanted},
-    parts, places, saved,
+    parts, places, review,
     site::{Answer, Outcome, Screen, Site},
     to_job,
     words::{Language, Translate},
@@ -162,7 +162,7 @@ pub(super) async fn begin(site: &Site, mut form: Form) -> Outcome {
             form.fault("skill", form.language.say("find-what-missing"))
         }
         advert if advert.is_empty() => {}
-        advert => match saved::read(site, Input::new("advert.txt", advert.as_bytes())?).await {
+        advert => match review::read(site, Input::new("advert.txt", advert.as_bytes())?).await {
             Ok(draft) => find.advert = draft.advert,
             Err(error) => form.error("advert", &error),
         },
@@ -186,6 +186,9 @@ pub(super) async fn begin(site: &Site, mut form: Form) -> Outcome {
         form.fault("skill", sentence);
         Vec::new()
     });
+    if !form.has_faults() && !find.advert.text.is_empty() && find.advert.check_searchable().is_err() {
+        form.fault("skill", language.say("hire-occupation-needed"));
+    }
     if form.has_faults() {
         return show(site, &form, None);
     }

@@ -90,6 +90,7 @@ pub(super) async fn show(site: &Site, language: Language, number: u64, sent: &Se
             @if let Some(id) = &advert.occupation {
                 p.soft { (language.with("find-read-as", [("title", Labels::new(site, language).of(id).into())])) }
             }
+            (super::conditions::uncompared(language, advert, None))
             @if total > 0 && !search.find.words.is_empty() {
                 p.note { (language.with("find-as-text", [("words", search.find.words.join(", ").into())])) }
             }

@@ -52,7 +52,7 @@ pub(super) fn line(language: Language, row: &JobRow) -> String {
         row.distance_km.filter(|km| *km > 0).map(|km| places::away(language, km, row.town)),
         row.is_remote.then(|| language.say("mode-remote")),
         row.hours.map(|hours| places::hours(language, hours)),
-        row.pay.as_ref().map(|pay| facts::pay_text(pay, language)),
+        facts::stated_pay(row.pay.as_ref(), row.pay_wording.as_deref(), language),
     ];
     parts.into_iter().flatten().collect::<Vec<_>>().join(" · ")
 }

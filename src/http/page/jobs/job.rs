@@ -226,7 +226,10 @@ fn fact_list(language: Language, row: &JobRow, role: &Role, until: String) -> Ma
     let lines = [
         ("job-location", location.join(" · ")),
         ("places-hours", row.hours.map(|hours| places::hours(language, hours)).unwrap_or_default()),
-        ("job-pay-label", row.pay.as_ref().map(|pay| facts::pay_text(pay, language)).unwrap_or_default()),
+        (
+            "job-pay-label",
+            facts::stated_pay(row.pay.as_ref(), row.pay_wording.as_deref(), language).unwrap_or_default(),
+        ),
         ("places-languages", places::languages(language, &terms.languages)),
         ("job-start", terms.available.map(|day| facts::day_text(day, language)).unwrap_or_default()),
         ("job-closes", until),
