@@ -134,6 +134,7 @@ fn a_shared_word_a_heading_or_a_certificate_gives_no_occupation() {
         ),
         ("Berufserfahrung\n2020 - heute Koch\nAkademische Ausbildung\n2012 - 2016 Bachelor", "academic"),
         ("Experience\nCook, 2015 - 2018\nCertifications\nCertified Logistics Analyst, 2020", "logistics"),
+        ("Experience\nCook, 2015 - 2018\nSupported Chief Operating Officer with menus", "officer"),
         ("Summary\nDynamic leader with a love of food\nExperience\nCook, 2015 - 2018", "manager"),
     ] {
         let found = extract_alone(text, Genre::Cv, None, &VOCABULARY).occupations;
@@ -147,6 +148,7 @@ fn a_shared_word_a_heading_or_a_certificate_gives_no_occupation() {
 fn the_first_title_is_found_below_its_employer_and_after_its_label() {
     for job in [
         "06/2022 - Present\nSample Foods\nPastry Chef",
+        "Kitchens.\nCertifications\nFirst Aid\nWhere I baked\nPastry Chef, 2022 - Present",
         "Sample Foods, 2022 - Present\nJob Title Pastry Chef",
     ] {
         let text =

@@ -10,7 +10,7 @@ use knackmesh_protocol::{
     linking::Linker,
     role::Draft,
     skill::Tier,
-    vocabulary::Vocabulary,
+    vocabulary::{Vocabulary, licence},
 };
 
 use super::id;
@@ -38,7 +38,14 @@ fn people_are_ready_for_their_own_job_and_for_no_other() {
     assert!(jobs.len() >= 17);
     let mut wrong = Vec::new();
     for (person, text) in samples(".cv.txt") {
-        let claims = extract(&text, Genre::Cv, &mut linker, &vocabulary).claims().into_iter();
+        let mut found = extract(&text, Genre::Cv, &mut linker, &vocabulary);
+        // Each of them holds the licences that the CV mentions, and ticks them.
+        found
+            .skills
+            .iter_mut()
+            .filter(|one| licence::is_exact(&one.skill))
+            .for_each(|one| one.is_guess = false);
+        let claims = found.claims().into_iter();
         let holdings: Vec<_> =
             claims.map(|(skill, level)| Holding { skill, level, tier: Tier::Claimed }).collect();
         let coverage = Coverage::new(&holdings, &vocabulary);

@@ -140,7 +140,7 @@ impl<'v> Topic<'v> {
     }
 }
 
-/// A degree or a certificate is no job, so their sections are read only if nothing else names one.
+/// A degree or a certificate is no job, so they are read only if nothing else names one.
 fn history(outline: &Outline, gist: Option<&Embedding>) -> History {
     let is_job = |sentence: &&Sentence| {
         let bodies = ["Student Council", "Student Government", "Fraternity", "Sorority"];
@@ -156,16 +156,20 @@ fn history(outline: &Outline, gist: Option<&Embedding>) -> History {
     let all: Vec<&Sentence> = outline.sentences.iter().filter(is_job).collect();
     // Without a known heading for it, the work history may follow below the education's.
     let has_heading = all.iter().any(|sentence| sentence.part == Part::WorkHistory);
-    let work: Vec<&Sentence> = all
-        .iter()
-        .copied()
-        .filter(|one| !has_heading || !matches!(one.part, Part::Education | Part::Credentials))
-        .collect();
+    let work: Vec<&Sentence> =
+        all.iter().copied().filter(|one| !has_heading || !is_qualification(one)).collect();
     let mut history = read(&work);
     if history.held.is_empty() && work.len() < all.len() {
         history.held = read(&all).held.into_iter().map(|held| Held { is_guess: true, ..held }).collect();
     }
     history
+}
+
+/// Jobs may follow certificates under an unknown heading, so there a line must call itself a certificate.
+fn is_qualification(sentence: &Sentence) -> bool {
+    sentence.part == Part::Education
+        || sentence.part == Part::Credentials
+            && words::split(&sentence.text).iter().any(|word| word.key.starts_with("certif"))
 }
 
 fn claimed(held: Held, outline: &Outline) -> Proposal {

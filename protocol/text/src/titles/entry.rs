@@ -69,6 +69,7 @@ pub(super) fn title_in(line: &str, language: usize, is_job: bool) -> Option<(Str
                 || piece.contains(" by ")
                 || language != ENGLISH
                     && words(&normalised(&piece)).next().is_some_and(|first| is_among(STUDENTS, first))
+                || is_duty(&piece, line)
                 || is_degree(&piece);
         // `Dynamic leader with ten years of` praises, and names no work.
         let is_praise = piece.rsplit_once(' ').is_some_and(|(before, last)| {
@@ -113,6 +114,20 @@ fn names_person(text: &str, language: usize) -> bool {
         |word: &str| ["ische", "liche"].iter().any(|end| word.trim_end_matches('r').ends_with(end));
     words(text).any(|word| {
         super::gender::is_person(word, language) && !is_adjective(word) && !is_among(LEARNERS, word)
+    })
+}
+
+/// Whether it is a verb and somebody else's title: `Supported Chief Operating Officer with reports`.
+fn is_duty(piece: &str, line: &str) -> bool {
+    piece.split_once(' ').is_some_and(|(verb, other)| {
+        verb.ends_with("ed")
+            && line.starts_with(&format!("{piece} with "))
+            && !line.contains("year")
+            && !verb.contains('-')
+            && !is_among(super::own::PRAISE, &normalised(verb))
+            && !crate::vocabulary::licence::has_word(verb)
+            && super::is_preferred(other)
+            && !super::is_known(piece)
     })
 }
 
