@@ -3,6 +3,7 @@
 //! Only the operator has a command line. A member comes back only when an e-mail asks, and each time in an empty browser.
 //! All people and organisations are samples.
 
+mod adverts;
 mod badges;
 mod browser;
 mod checklist;

@@ -61,6 +61,8 @@ pub(super) async fn show(site: &Site, number: u64, form: &Form) -> Outcome {
                 fieldset.panel {
                     legend.quiet { (one.text) }
                     p aria-hidden="true" { b { q { (one.text) } } }
+                    @let compared = Vec::from_iter(advert.required.iter().filter_map(|need| advert.wording(need)).filter(|words| one.text.contains(words)));
+                    @if !compared.is_empty() && one.skills.is_empty() { p.soft { (language.say("settle-compared")) ": " (compared.join(", ")) } }
                     @if one.decision == ConditionDecision::Open {
                         (labels::picker(form, &field, "settle-skill", Wanted::Skill))
                         p.actions { (button(ConditionDecision::Require)) (button(ConditionDecision::Interview)) (button(ConditionDecision::NotNeeded)) }

@@ -151,7 +151,12 @@ impl Advert {
 
     /// A job that an earlier release saved has only its unread lines.
     fn stored(&self) -> Vec<StoredCondition> {
-        let unread = || self.unread.iter().cloned().map(StoredCondition::open).collect();
+        let unread = || {
+            self.unread
+                .iter()
+                .map(|line| StoredCondition::open(line.trim_end_matches('.').to_owned()))
+                .collect()
+        };
         self.stored_conditions.clone().unwrap_or_else(unread)
     }
 

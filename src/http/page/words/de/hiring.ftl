@@ -57,6 +57,7 @@ doubt-pay-unanswered = Ohne Antwort erscheint das Gehalt im Wortlaut der Anzeige
 hire-occupation-needed = In dieser Anzeige wurden keine Kenntnisse gefunden. Geben Sie den Beruf ein.
 settle-occupation = Beruf wählen
 settle-uncompared = Nicht verglichen
+settle-compared = Bereits verglichen
 settle-more = { $n } weitere
 settle-title = Anforderungen prüfen
 settle-how = Mit diesen Teilen Ihrer Anzeige wurden die Profile nicht verglichen. Entscheiden Sie über jeden einzeln.

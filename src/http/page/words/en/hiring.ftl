@@ -57,6 +57,7 @@ doubt-pay-unanswered = Without an answer, the pay is shown as written.
 hire-occupation-needed = No skills were found in this advert. Enter the occupation.
 settle-occupation = Choose the occupation
 settle-uncompared = Not compared
+settle-compared = Compared already
 settle-more = { $n } more
 settle-title = Review requirements
 settle-how = Profiles were not compared with these parts of your advert. Decide what to do with each.

@@ -1,0 +1,24 @@
+//! An advert's words, from a hosted workspace to the board and a member's phone.
+
+use super::*;
+
+const ADVERT: &str = "Accountant\nLocation: Leeds, United Kingdom\nSalary: from £40,000 a year\n\nRequirements:\n\
+    - Three years of experience in month-end close\n";
+
+#[test]
+#[virtual_time]
+fn a_settled_requirement_reaches_the_posting_which_keeps_the_words_of_its_advert() {
+    let _app = phone::install_app();
+    let (guild, mut console) = Association::found();
+    let mut desk = guild.open_workspace(&mut console, "Sample Books", RECRUITER, false);
+    desk.go(&format!("{WORK}/hire/new")).fill("Job advert", ADVERT).press("Read the advert");
+    desk.press("Save and find matches").follow("Post this job").proceed();
+    desk.sees("Not compared").follow("Review requirements").sees("Compared already: month-end close");
+    desk.fill("Skill or licence that it means", "SQL").press("Require it").sees("Required: SQL");
+    world::sleep(world::DAY / 24);
+
+    Browser::open("https://localhost:8443/jobs").sees("from £40,000 a year");
+    let mut phone = guild.join(1);
+    let job = phone.follow("Jobs").sees("from £40,000 a year").follow("Accountant").sees("SQL").text();
+    assert!(!job.to_lowercase().contains("accounting department processes"), "{job}");
+}
