@@ -139,13 +139,14 @@ test("a nurse is findable in at most 12 actions, and is told about edits that ar
 
   const menu = page.getByRole("navigation");
   await menu.getByRole("link", { name: "My profile" }).click();
-  await page.getByRole("checkbox", { name: "Microsoft Excel" }).uncheck();
+  await page.getByRole("group", { name: "Your skills" }).getByRole("checkbox", { name: "Microsoft Excel" }).uncheck();
   await page.getByRole("combobox", { name: "Add a skill or job title" }).fill("first aid");
   await page.getByRole("combobox", { name: "Add a skill or job title" }).press("Enter");
   await page.getByText("Removed, but still visible: Microsoft Excel").waitFor();
   await look(page, "profile");
   await menu.getByRole("link", { name: "Privacy" }).click();
-  await page.getByText("2 changes are not published yet.").waitFor();
+  // The keyword went with its skill.
+  await page.getByText("3 changes are not published yet.").waitFor();
   await look(page, "privacy");
   await page.getByRole("link", { name: "Review and publish" }).click();
   await page.getByRole("button", { name: "Publish my profile" }).click();
@@ -162,8 +163,8 @@ test("on a phone any title is taken, and she taps where it is filed", async () =
   const page = await enter(chromium, home, { viewport: { width: 360, height: 740 } });
   await page.getByRole("button", { name: "Find work" }).click();
   await page.getByRole("link", { name: "Skip for now" }).click();
-  await page.getByLabel("Job title").fill("teaching assistant");
-  await page.getByLabel("Town", { exact: true }).fill("Delmenhorst");
+  await page.getByRole("combobox", { name: "Job title" }).fill("teaching assistant");
+  await page.getByRole("combobox", { name: "Town" }).fill("Delmenhorst");
   await page.keyboard.press("Escape");
   await page.getByRole("button", { name: "Continue" }).click();
   await page.getByRole("radio", { name: "primary school teaching assistant", exact: true }).check();

@@ -11,6 +11,7 @@ use knackmesh_protocol::{
     summary::Terms,
     terms::Language,
     text::shown,
+    titles,
     vocabulary::{Vocabulary, licence},
 };
 use serde::{Deserialize, Serialize};
@@ -197,6 +198,14 @@ impl ProfileDraft {
     pub fn words(&self, _: &Vocabulary) -> OwnWords {
         let mut offers = self.offers.clone();
         offers.titles = Vec::from_iter(title::publishable(&self.own_title));
+        // No keyword may say what only the owner ticks.
+        let is_left_out = |keyword: &str| {
+            let jobs = self.jobs.iter().filter(|job| title::has_words(&job.title, keyword));
+            let is_mentioned = |id: &SkillId| self.skills.iter().any(|one| one.skill == *id);
+            jobs.map(|job| job.is_stated).max() == Some(false)
+                || licence::named(keyword).is_some_and(|one| is_mentioned(&one.id))
+        };
+        offers.keywords.retain(|keyword| !is_left_out(keyword));
         offers.proposed(1)
     }
 
@@ -282,7 +291,9 @@ impl ProfileDraft {
         if !self.own_title.is_empty() {
             let filing = Filing::of(&self.own_title, Some(cv.language), vocabulary);
             self.is_uncertain = self.title.is_none() || !filing.is_certain;
-            self.choices = filing.choices;
+            // After a CV a phone has the embeddings too.
+            let read = titles::read(&self.own_title, None).occupations;
+            self.choices = read.into_iter().map(|(id, _)| id).collect();
         }
         // An unstated reading of the title is one more answer to the question where it is filed.
         if self.title.is_none() && !self.jobs.is_empty() && !self.own_title.is_empty() {

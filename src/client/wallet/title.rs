@@ -34,10 +34,13 @@ impl Filing {
         }
         let mut choices = titles::closest(title, language, CHOICES);
         let is_certain = !choices.is_empty() && titles::is_certain(title, language);
-        if choices.is_empty()
-            && let Some(Meaning::Occupation(meant)) = vocabulary.misspelled(title)
-        {
-            choices.push(meant.id.clone());
+        if choices.is_empty() {
+            let meant = match vocabulary.misspelled(title) {
+                Some(Meaning::Occupation(one)) => vec![one],
+                Some(Meaning::Occupations(several)) => several,
+                _ => Vec::new(),
+            };
+            choices.extend(meant.into_iter().take(CHOICES).map(|one| one.id.clone()));
         }
         let occupation =
             choices.first().filter(|id| is_certain || !needs_answer(title, id, vocabulary)).cloned();
@@ -86,11 +89,12 @@ fn namesakes<'v>(title: &str, all: &'v [Occupation]) -> Vec<&'v SkillId> {
 }
 
 fn words(text: &str) -> impl Iterator<Item = &str> {
-    text.split(|c: char| !c.is_alphanumeric()).filter(|word| !word.is_empty())
+    text.split(|c: char| !c.is_alphanumeric() && !"+#".contains(c)).filter(|word| !word.is_empty())
 }
 
-fn has_words(name: &str, title: &str) -> bool {
-    words(title).all(|word| words(name).any(|own| own.eq_ignore_ascii_case(word)))
+/// Whether a name has every word of `part`.
+pub fn has_words(name: &str, part: &str) -> bool {
+    words(part).all(|word| words(name).any(|own| own.eq_ignore_ascii_case(word)))
 }
 
 /// Whether an uncertain reading is a regulated profession that the title does not name: a Member Advocate is no lawyer.

@@ -119,6 +119,7 @@ fn another_cv_keeps_what_she_chose() {
     person.uploads(TWO_JOBS).untick("Dental Hygienist").untick("SQL").untick("Loxone").tick("expert");
     person.browser.fill("Job title", "Site Electrician").press(WITH);
     assert!(person.has("electrician") && !person.has("dental") && !person.has("SQL"));
+    assert!(!person.words().to_string().contains("SQL"), "a keyword goes with its skill");
     let before = (levels(&person.home), person.words());
     person.uploads(TWO_JOBS).press(SAVE);
     person.go("/profile").press("Save changes");
@@ -154,6 +155,7 @@ fn later_work_stays_out_unless_she_looks_for_it() {
     returning.uploads(cv).press(WITH);
     assert!(levels(&returning.home).keys().all(|label| label.contains("electric")));
     assert_eq!(returning.words()["titles"], json!(["Commercial Electrician"]));
+    assert!(!returning.words().to_string().to_lowercase().contains("nanny"));
     changing.uploads(cv).tick("nanny").press(WITH);
     assert_eq!(
         (&levels(&changing.home)["nanny"], &changing.words()["titles"]),

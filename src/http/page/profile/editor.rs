@@ -27,6 +27,7 @@ use crate::{
     client::wallet::{
         draft::{ConfirmedProfile, ProfileDraft},
         profile::is_keyword,
+        title::has_words,
     },
     page::revision,
 };
@@ -342,13 +343,21 @@ pub(super) async fn save(site: &Site, form: &mut Form, needs_claim: bool) {
         Ok(held) => held,
         Err(error) => return form.error("", &error),
     };
-    let words = own_words::read(form, &held, jobs.title.as_deref(), keywords);
+    let mut words = own_words::read(form, &held, jobs.title.as_deref(), keywords);
     let mut shown = ids(form, "offer");
     shown.extend(ids(form, "was-title"));
-    let (optional, mut decided) = (ids(form, "optional"), own_words::decided(form, &words));
-    for id in shown.iter().chain(&jobs::proposed(form)).filter(|id| !optional.contains(id)) {
-        decided.push((id.to_string(), claims.iter().all(|(kept, _)| kept != id)));
-    }
+    let (labels, optional) = (Labels::new(site, language), ids(form, "optional"));
+    let mut removed = [shown.clone(), jobs::proposed(form)].concat();
+    removed.retain(|id| !optional.contains(id) && claims.iter().all(|(kept, _)| kept != id));
+    // A keyword goes with the skill or job that it names.
+    words.keywords.retain(|keyword| {
+        let is_named = |id: &SkillId| has_words(&labels.of(id), keyword);
+        let is_typed = form.sent.all("keyword").all(|ticked| ticked != keyword);
+        is_typed || !removed.iter().any(is_named) || claims.iter().any(|(id, _)| is_named(id))
+    });
+    let mut decided = own_words::decided(form, &words);
+    decided.extend(removed.iter().map(|id| (id.to_string(), true)));
+    decided.extend(claims.iter().map(|(id, _)| (id.to_string(), false)));
     let place = update!(Place {
         town: places::read_town(form, "town"),
         travel_km: places::read_distance(form, "travel"),

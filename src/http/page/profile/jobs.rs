@@ -58,6 +58,10 @@ pub(super) fn fill(form: &mut Form, labels: Labels<'_>, saved: &Saved<'_>, draft
         draft.choices.iter().for_each(|id| sent.push("choice", id.as_str()));
         sent.set("asks-filing", if draft.is_uncertain { "yes" } else { "" });
     }
+    // "Which nurse?" is no question for somebody who typed the occupation's everyday name.
+    if own.zip(main).is_some_and(|(title, id)| is_same(title, &labels.everyday(id))) {
+        sent.remove("asks-filing");
+    }
     let other = if main == draft.title.as_ref() { &draft.other_work } else { &draft.title };
     let mut room = OCCUPATIONS_MAX.saturating_sub(held.len() + usize::from(main.is_some_and(is_new)));
     for (at, DraftJob { title, occupations, is_stated }) in
