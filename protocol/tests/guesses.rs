@@ -216,6 +216,14 @@ fn a_latest_job_that_is_mentioned_in_passing_changes_no_claim() {
 }
 
 #[test]
+fn a_new_job_that_the_cv_is_about_is_the_main_work() {
+    let cv = "Experience\nCook, 2023 - 2025\nPrepared hot meals and salads for two hundred guests of the restaurant.\n\
+        Planned the weekly menus, and ordered the food from local suppliers.\nBaked bread and made the desserts for banquets.\n\
+        Kept the kitchen clean, and recorded the temperatures of the stored food.\nElectrician, 2012 - 2023\nWired houses.";
+    assert_eq!(extract(cv, Genre::Cv, &mut Linker::new(), &VOCABULARY).offers.titles[0], "Cook");
+}
+
+#[test]
 fn a_degree_a_school_or_a_heading_is_no_job() {
     for text in [
         "Bildungsabschlüsse\n2020 - 2022\nMaster Systems-Engineering\nBerufserfahrung\n2018 - 2019\nKoch",

@@ -66,6 +66,7 @@ impl Confirming {
         let words = match self.titles {
             _ if at % 2 >= self.of_two => OwnWords::default(),
             1 => draft.words(vocabulary),
+            2.. if draft.is_typed => draft.words(vocabulary),
             titles => draft.offers.proposed(titles),
         };
         applicant::summary(draft, words, vocabulary)

@@ -55,6 +55,8 @@ const PASSING_WORDS: usize = 15;
 const DESCRIBED_WORDS: usize = 30;
 /// The cosine from which such a job continues the work before it, as a promotion does.
 const SAME_WORK: i32 = 700;
+/// Words from which a job is described at length.
+const ESTABLISHED_WORDS: usize = 40;
 
 /// Common surnames that are also trades, normalised.
 const SURNAMES: &str = "archer baker barber bishop brewer butcher butler carpenter carter carver chandler cook cooper dean draper \
@@ -111,6 +113,20 @@ struct Entry {
     period: Option<Period>,
     /// Occupations with their weights.
     readings: Vec<(usize, u32)>,
+    /// The number of words below it, up to the next job; at most [`ESTABLISHED_WORDS`].
+    described: usize,
+}
+
+impl Entry {
+    fn is_dated(&self) -> bool {
+        self.period.is_some_and(|period| period != Period::HEADLINE)
+    }
+
+    /// Whether it is described at length, and the whole CV is not much more about `other` work. It is then no break.
+    fn is_established(&self, other: usize, topical: &[i32]) -> bool {
+        let own = self.readings.first().and_then(|(work, _)| topical.get(*work));
+        self.described >= ESTABLISHED_WORDS && own.is_some_and(|own| 3 * own >= 2 * topical[other])
+    }
 }
 
 /// The occupations in the lines of a CV, the main one first. `gist` is that of an English CV.
@@ -135,9 +151,10 @@ impl History {
                     && may_be_name(&entry.title)
             });
         sort_by_date(&mut entries, lines, &periods);
+        count_descriptions(&mut entries, lines);
         let topical: Vec<i32> =
             gist.iter().flat_map(|gist| TOPIC_ROWS.iter().map(|row| gist.cosine(row))).collect();
-        let passing = take_passing_job(&mut entries, lines, &topical);
+        let passing = take_passing_job(&mut entries, &topical);
         let has_jobs = entries.iter().any(|entry| entry.is_job);
         let mut counts = [0, UNDATED_PLACE - 1];
         let has_clear_job = entries.iter().any(|entry| entry.is_job && !is_unclear(&entry.title));
@@ -149,8 +166,8 @@ impl History {
                 entry.readings = readings(&entry.title, &topical, lines.len() >= FULL_LINES);
             }
         }
-        let other = put_main_work_first(&mut entries, year);
-        set_aside_later_jobs(&mut entries);
+        let other = put_main_work_first(&mut entries, &topical, year);
+        set_aside_later_jobs(&mut entries, &topical);
         entries.sort_by_key(|entry| entry.is_guess);
         let mut titles: Vec<String> = Vec::new();
         for entry in entries.iter().filter(|entry| entry.is_job || !has_jobs && entry.title.overlaps.is_known)
@@ -202,24 +219,27 @@ fn cosine(a: usize, b: usize) -> i32 {
     CENTRED_ROWS[a].cosine(&CENTRED_ROWS[b])
 }
 
+fn count_descriptions(entries: &mut [Entry], lines: &[&str]) {
+    let jobs = Vec::from_iter(entries.iter().filter(|one| one.is_dated()).map(|one| (one.line, one.period)));
+    for entry in entries {
+        let next = jobs.iter().filter(|(line, period)| *line > entry.line && *period != entry.period).min();
+        let below = &lines[entry.line + 1..next.map_or(lines.len(), |(line, _)| *line)];
+        entry.described = below.iter().flat_map(|line| words(line)).take(ESTABLISHED_WORDS).count();
+    }
+}
+
 /// Removes the latest job if the CV mentions it in passing and is about other work: it may be a career break in any
 /// wording. Returns its occupation, about which the owner is asked.
-fn take_passing_job(entries: &mut Vec<Entry>, lines: &[&str], topical: &[i32]) -> Option<usize> {
-    let is_dated = |entry: &Entry| entry.period.is_some_and(|period| period != Period::HEADLINE);
-    let words_below = |entry: &Entry| -> usize {
-        let others = entries.iter().filter(|other| is_dated(other) && other.period != entry.period);
-        let end = others.map(|other| other.line).filter(|line| *line > entry.line).min();
-        lines[entry.line + 1..end.unwrap_or(lines.len())].iter().map(|line| words(line).count()).sum()
-    };
-    let at = entries.iter().position(is_dated)?;
-    let main = entries.get(usize::from(at == 0))?;
-    if words_below(&entries[at]) > PASSING_WORDS
-        || entries.iter().all(|one| words_below(one) < DESCRIBED_WORDS)
-    {
+fn take_passing_job(entries: &mut Vec<Entry>, topical: &[i32]) -> Option<usize> {
+    let mut jobs = entries.iter().enumerate().filter(|(_, entry)| entry.is_dated());
+    let (at, latest) = jobs.next()?;
+    let most = jobs.next().map_or(PASSING_WORDS, |(_, next)| PASSING_WORDS.min(next.described / 2));
+    if latest.described > most || entries.iter().all(|entry| entry.described < DESCRIBED_WORDS) {
         return None;
     }
+    let main = entries.get(usize::from(at == 0))?;
     let work = |entry: &Entry| Some(readings(&entry.title, topical, true).first()?.0);
-    let (latest, main) = (work(&entries[at])?, work(main)?);
+    let (latest, main) = (work(latest)?, work(main)?);
     let is_other_work = match topical {
         [] => cosine(latest, main) < OTHER_WORK,
         _ => cosine(latest, main) < SAME_WORK && topical[latest] < topical[main],
@@ -229,7 +249,7 @@ fn take_passing_job(entries: &mut Vec<Entry>, lines: &[&str], topical: &[i32]) -
 
 /// Where no headline decides and the two latest jobs are different work, puts the earlier one first if it lasted much
 /// longer. Returns the occupation of the one that is second.
-fn put_main_work_first(entries: &mut [Entry], year: Option<u16>) -> Option<usize> {
+fn put_main_work_first(entries: &mut [Entry], topical: &[i32], year: Option<u16>) -> Option<usize> {
     let jobs = entries.iter().enumerate().filter(|(_, entry)| !entry.is_guess);
     let jobs: Vec<(usize, Period, usize)> =
         jobs.filter_map(|(at, entry)| Some((at, entry.period?, entry.readings.first()?.0))).collect();
@@ -242,7 +262,9 @@ fn put_main_work_first(entries: &mut [Entry], year: Option<u16>) -> Option<usize
     let run = jobs[1..].iter().take_while(|(.., work)| cosine(*work, earlier_work) >= SAME_FIELD);
     let years = run.filter_map(|(_, first, _)| earlier.years_since(*first, year)).max();
     let lengths = years.zip(latest.years_since(latest, year));
-    if !lengths.is_some_and(|(long, short)| long >= MAIN_YEARS && long >= MAIN_FACTOR * short) {
+    if entries[latest_at].is_established(earlier_work, topical)
+        || !lengths.is_some_and(|(long, short)| long >= MAIN_YEARS && long >= MAIN_FACTOR * short)
+    {
         return Some(earlier_work);
     }
     entries.swap(latest_at, earlier_at);
@@ -250,7 +272,7 @@ fn put_main_work_first(entries: &mut [Entry], year: Option<u16>) -> Option<usize
 }
 
 /// Other work since the last job in the main work may be years of caring, so it is a guess, and offers no title.
-fn set_aside_later_jobs(entries: &mut [Entry]) {
+fn set_aside_later_jobs(entries: &mut [Entry], topical: &[i32]) {
     let work = |entry: &Entry| entry.readings.first().filter(|_| !entry.is_guess).map(|(work, _)| *work);
     let Some(main) = entries.iter().find_map(work) else { return };
     let job = |entry: &Entry| {
@@ -259,7 +281,9 @@ fn set_aside_later_jobs(entries: &mut [Entry]) {
     };
     let Some((true, last)) = entries.iter().filter_map(job).max() else { return };
     for entry in entries.iter_mut().filter(|entry| job(entry).is_some_and(|(_, period)| period > last)) {
-        (entry.is_guess, entry.is_job) = (true, false);
+        if !entry.is_established(main, topical) {
+            (entry.is_guess, entry.is_job) = (true, false);
+        }
     }
 }
 
@@ -295,7 +319,16 @@ fn entries<'l>(
         last = Some(at).filter(|at| *at >= HEAD_LINES || periods[*at].is_some());
         // Unpaid work beside a job must not become the main occupation.
         let is_job = is_job && (at == 0 || !normalised(&written).starts_with("volunteer"));
-        Some(Entry { written, title, line: at, is_job, is_guess: false, period: None, readings: Vec::new() })
+        Some(Entry {
+            written,
+            title,
+            line: at,
+            is_job,
+            is_guess: false,
+            period: None,
+            readings: Vec::new(),
+            described: 0,
+        })
     })
 }
 
