@@ -121,6 +121,17 @@ fn the_checklist_asks_once_and_its_answers_can_be_changed() {
         assert!(stderr.contains(error), "{stderr}");
     }
     assert!(ada.status()["published_until"].is_null());
+
+    let (backup, export, restored) = (ada.file("knack.age"), ada.file("data.zip"), Knack::new("restored"));
+    let phrase = ("KNACK_PASSPHRASE", "insecure passphrase for tests");
+    finish(ada.command(&["backup", &backup]).envs([phrase])).ok();
+    fs::remove_dir_all(restored.home()).expect("removed");
+    finish(restored.command(&["restore", &backup]).envs([phrase])).ok();
+    assert_eq!(restored.json(&["job", "checklist", &senior]), ada.json(&["job", "checklist", &senior]));
+    ada.json(&["node", "export", "--out", &export]);
+    let mut archive = zip::ZipArchive::new(fs::File::open(export).expect("written")).expect("ZIP");
+    let page = std::io::read_to_string(archive.by_name("index.html").expect("packed")).expect("text");
+    assert!(page.contains("Skills checklist") && page.contains("manage budgets"), "{page}");
 }
 
 #[test]

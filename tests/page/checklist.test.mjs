@@ -60,7 +60,7 @@ async function look(page, name) {
   await accessible(page);
   await shot(page, name);
   assert.ok(Number(await page.evaluate("document.documentElement.scrollWidth")) <= 360);
-  const screens = Number(await page.evaluate("document.querySelector('main').offsetHeight / innerHeight"));
+  const screens = Number(await page.evaluate("document.documentElement.scrollHeight / innerHeight"));
   assert.ok(screens <= 3, `${name}: ${screens} screens`);
 }
 

@@ -184,7 +184,7 @@ test("without a script, an invitation or a CV she gets a profile, and an error k
   await page.getByRole("button", { name: "Read my CV" }).waitFor();
   await page.getByLabel("Job title").fill("nurse");
   await page.getByRole("button", { name: "Continue" }).click();
-  const offered = page.getByRole("group", { name: "Suggestions" }).getByRole("checkbox");
+  const offered = page.getByRole("group", { name: "Which of these can you do?" }).getByRole("checkbox");
   await offered.nth(1).check();
   await page.getByLabel("Town", { exact: true }).fill("Nowherestead");
   await page.getByText("Hours, languages and more").click();

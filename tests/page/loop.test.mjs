@@ -150,7 +150,8 @@ test("a nurse sees what she lacks for a posted job, and the course that teaches 
   await menu(nurse, "Jobs");
   await until(nurse, nurse.getByRole("link", { name: "Charge Nurse" }));
   await follow(nurse, "Charge Nurse");
-  await press(nurse, "None of these");
+  await nurse.getByRole("checkbox", { name: /Registered Nurse licence/ }).check();
+  await press(nurse, "Save and publish");
   await nurse.getByRole("heading", { name: "Not on your profile" }).waitFor();
   const job = await read(nurse, "gap");
   assert.match(job, /2 of 3 requirements/);
