@@ -25,10 +25,11 @@ test("the licence has the first column, no row is cut off, and further people fo
     await home.ask("join", guild.invite());
   }
   await accountant.ask("profile", "--town", "Columbus, Ohio", "--claim", "accountant", "--claim", "CPA", "--title", TITLE);
-  await cook.ask("profile", "--town", "Columbus, Ohio", "--claim", "cook", "--claim", "Microsoft Excel");
+  await cook.ask("profile", "--town", "Columbus, Ohio", "--claim", "cook", "--claim", "Microsoft Excel=3");
   for (const home of [accountant, cook]) await home.ask("publish");
   writeFileSync(join(firm.folder, "advert.txt"), ADVERT);
   await firm.ask("job", "save", join(firm.folder, "advert.txt"));
+  await firm.ask("inquiry", "organisation", "--name", "Sample Firm", "--contact", "jobs@example.org");
   await firm.up();
   const desk = await enter(chromium, firm);
   await desk.setViewportSize({ width: 1280, height: 800 });

@@ -121,12 +121,11 @@ fn a_fraction_needs_listed_skills_and_every_requirement_compared() {
     let (guild, mut console) = Association::found();
     let mut desk = guild.open_workspace(&mut console, FIRM, RECRUITER, false);
     member(&guild, "typed", &["accountant"]);
-    member(&guild, "skilled", &["accountant", "check accounting records", "Microsoft Excel"]);
+    member(&guild, "skilled", &["accountant", "check accounting records=3", "Microsoft Excel=3"]);
     let lines = ["Experience with bank reconciliations", "Microsoft Excel", "A degree in biology"];
     for title in ["Accountant", "Staff Accountant", "Accountants for our Columbus office"] {
         let found = search(&mut desk, &advert(title, &lines[..2]));
-        for words in
-            ["Close match · 2 of 2 required", "Close match · No skills listed", "ank reconciliations"]
+        for words in ["Close match · 2 of 2 required", "Close match · No skills listed", "reconciliations"]
         {
             assert!(found.contains(words), "{title}: `{words}` in {found}");
         }
@@ -136,4 +135,25 @@ fn a_fraction_needs_listed_skills_and_every_requirement_compared() {
     assert!(found.contains("Listed: ") && !found.contains("2 of "), "{found}");
     save(&mut desk, &advert);
     assert!(!desk.sees("No skills listed").text().contains("2/"));
+}
+
+#[test]
+#[virtual_time]
+fn another_subject_is_a_partial_match_and_office_software_makes_none() {
+    let (guild, mut console) = Association::found();
+    let mut desk = guild.open_workspace(&mut console, FIRM, RECRUITER, false);
+    let works_as = |name, work, title| {
+        let home = member(&guild, name, &[work, "Microsoft Word=3", "Microsoft Excel=3"]);
+        home.json(&["profile", "--title", title]);
+        home.json(&["publish"]);
+        view(&home)
+    };
+    let biology = works_as("ada", "secondary school teacher", "Biology Teacher");
+    let english = works_as("ben", "secondary school teacher", "High School English Teacher");
+    let cook = works_as("cy", "cook", "Line Cook");
+    save(&mut desk, &advert("High School Biology Teacher", &["Microsoft Word", "Microsoft Excel"]));
+    let page = guild.run_at(FIRM, &["job", "candidates", "1"]).ok().json();
+    assert_eq!(column(&page["candidates"], "/view"), [biology, english]);
+    assert_eq!(column(&page["candidates"], "/profile/band"), ["close", "partial"]);
+    assert_eq!(column(&page["further"], "/view"), [cook]);
 }

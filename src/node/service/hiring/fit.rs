@@ -27,6 +27,8 @@ use crate::api::{
 const SIMILAR_OCCUPATION: i32 = 700;
 /// The cosine from which an occupation is in the job's field.
 const SAME_FIELD: i32 = 500;
+/// The cosine from which required skills make up for another occupation. Office software is required everywhere.
+const RELATED_FIELD: i32 = 400;
 /// The cosine from which a skill is typical of an occupation.
 const TYPICAL_SKILL: i32 = 250;
 /// The cosine from which a skill is shown beside a requirement that it does not meet.
@@ -67,19 +69,22 @@ impl<'a> Criteria<'a> {
         // A licence that names no trade may be one that anybody has.
         let is_qualified = held.iter().any(|need| trades(need).next().is_some())
             || (!held.is_empty() && main_occupations(holdings).any(is_in_field));
-        let least = if is_qualified { Band::Partial } else { Band::Distant };
+        let is_match = is_qualified || self.does_the_work(&coverage, holdings, band);
+        let least =
+            if is_qualified || (is_match && self.work.is_some()) { Band::Partial } else { Band::Distant };
         let most = if held.len() < self.licences().count() { Band::Partial } else { Band::Close };
-        Placement {
-            is_match: is_qualified || self.does_the_work(&coverage, holdings, band),
-            is_licensed,
-            band: band.map(|band| band.clamp(least, most)),
-        }
+        Placement { is_match, is_licensed, band: band.map(|band| band.clamp(least, most)) }
     }
 
     /// The band that is shown. It also takes account of the person's own title, which makes nobody a match.
     pub fn band(&self, holdings: &[Holding], words: &OwnWords, band: Option<Band>) -> Option<Band> {
-        let is_close = band == Some(Band::Partial) && self.has_the_title(holdings, words);
-        self.place(holdings, if is_close { Some(Band::Close) } else { band }).band
+        match self.place(holdings, band).band? {
+            Band::Partial if self.has_the_title(holdings, words) => {
+                self.place(holdings, Some(Band::Close)).band
+            }
+            Band::Close if self.has_another_speciality(holdings, words) => Some(Band::Partial),
+            band => Some(band),
+        }
     }
 
     /// Marks a query's result if it is no match, and gives it the band that is shown.
@@ -103,7 +108,25 @@ impl<'a> Criteria<'a> {
         let own = words_of(words.titles().first().map_or(self.vocabulary.label(occupation), String::as_str));
         let asked = words_of(&self.advert.title);
         let lists_skills = holdings.iter().any(|held| is_skill(&held.skill));
-        own.is_subset(&asked) && (!lists_skills || 2 * self.met(holdings) >= self.advert.required.len())
+        own.is_subset(&asked) && (!lists_skills || 2 * (self.met(holdings) + 1) >= self.advert.required.len())
+    }
+
+    /// An English teacher for a biology teacher's post: the taxonomy knows the job's speciality, and she never names it.
+    fn has_another_speciality(&self, holdings: &[Holding], words: &OwnWords) -> bool {
+        let Some(title) = words.titles().first() else { return false };
+        let (asked, noun) =
+            (words_of(&self.advert.title), words_of(title.rsplit(' ').next().unwrap_or_default()));
+        if noun.is_disjoint(&asked) || words_of(title).is_subset(&asked) {
+            return false;
+        }
+        let labels = holdings.iter().map(|held| self.vocabulary.label(&held.skill));
+        let own = words.titles().iter().chain(words.keywords()).map(String::as_str);
+        let stated = BTreeSet::from_iter(labels.chain(own).flat_map(words_of));
+        let readings =
+            self.advert.weights.occupations.iter().map(|(id, _)| id).chain(&self.advert.occupation);
+        readings.map(|id| words_of(self.vocabulary.label(id))).any(|label| {
+            noun.is_subset(&label) && label.intersection(&asked).any(|word| !stated.contains(word))
+        })
     }
 
     fn licences(&self) -> impl Iterator<Item = &'a Need> + use<'a> {
@@ -122,27 +145,30 @@ impl<'a> Criteria<'a> {
         if band > Some(Band::Distant) && self.work.is_some() {
             return true;
         }
+        let asks_more = self.work.is_some() || !self.advert.required.iter().all(is_general_licence);
         let telling = |needs: &[Need]| {
-            let needs = needs.iter().filter(|need| self.work.is_none() || !is_general_licence(need));
+            let needs = needs.iter().filter(|need| !asks_more || !is_general_licence(need));
             coverage.count(&Vec::from_iter(needs.cloned()))
         };
         let RequirementCount { met, required, .. } = telling(&self.advert.required);
         let meets_any = met + telling(&self.advert.preferred).met > 0;
         let Some((occupation, work)) = &self.work else {
-            return meets_any && 2 * met >= required;
+            return meets_any && (2 * met >= required || band > Some(Band::Distant));
         };
         let cosine = |held: &&Holding| work.cosine(&Embedding::of_concept(&held.skill, self.vocabulary));
         let (occupations, skills): (Vec<_>, Vec<_>) =
             holdings.iter().partition(|held| held.skill.is_occupation());
+        let likeness = main_occupations(holdings).filter_map(|id| self.likeness(id)).max();
         let does_the_work = if occupations.is_empty() {
             let typical = skills.iter().filter(|held| cosine(held) >= TYPICAL_SKILL).count();
             // A title alone asks for no skill, so more of the person's own must point to it.
             let is_borne_out = meets_any || (required + self.advert.preferred.len() == 0 && typical >= 2);
             is_borne_out && 2 * typical >= skills.len()
         } else {
-            occupations.iter().any(|held| self.likeness(&held.skill) >= Some(SIMILAR_OCCUPATION))
+            likeness >= Some(SIMILAR_OCCUPATION)
         };
-        let has_the_skills = met >= 2 && 3 * met >= 2 * required;
+        let has_the_skills =
+            met >= 2 && 3 * met >= 2 * required && likeness.is_none_or(|cosine| cosine >= RELATED_FIELD);
         does_the_work || has_the_skills || coverage.meeting(occupation).is_some()
     }
 
