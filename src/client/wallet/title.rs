@@ -18,7 +18,7 @@ const CHOICES: usize = 5;
 /// Where a job title may be filed.
 #[derive(Clone, Debug, Default)]
 pub struct Filing {
-    /// The best reading; `None` if there is none, or only the owner may choose it.
+    /// The best reading, if there is any.
     pub occupation: Option<SkillId>,
     /// The nearest occupations, best first.
     pub choices: Vec<SkillId>,
@@ -42,9 +42,7 @@ impl Filing {
             };
             choices.extend(meant.into_iter().take(CHOICES).map(|one| one.id.clone()));
         }
-        let occupation =
-            choices.first().filter(|id| is_certain || !needs_answer(title, id, vocabulary)).cloned();
-        Filing { occupation, choices, is_certain }
+        Filing { occupation: choices.first().cloned(), choices, is_certain }
     }
 
     /// The name of one occupation is read without the tables of titles, which a phone would have to download.
