@@ -80,11 +80,12 @@ test("a recruiter goes from an advert to the best nearby nurses contacted in at 
   await page.getByText("Bremen + 30 km").waitFor();
   await look(page, "matches");
   await page.getByRole("link", { name: "Matches 10 (10 new)" }).waitFor();
-  for (const headline of await page.locator(".matrix tbody .who b").allInnerTexts()) assert.match(headline, /^Nurse/);
+  for (const headline of await page.locator("tbody:not(.further) .who b").allInnerTexts()) assert.match(headline, /^Nurse/);
+  await page.locator(".further").getByText("Physiotherapist").first().waitFor();
   await page.getByText("5 people fit but live farther away.").waitFor();
 
   await actions.do(press(page, /^Select best/));
-  for (const box of await page.getByRole("checkbox").all()) await box.check();
+  for (const box of await page.locator("tbody:not(.further)").getByRole("checkbox").all()) await box.check();
   await press(page, "Compare");
   assert.equal(await page.locator("tbody tr").count(), 10);
   await look(page, "compare");
@@ -115,7 +116,7 @@ test("after a restart, the job shows the two nurses who published meanwhile as n
   await follow(page, "Registered Nurse");
   await page.reload();
   await page.getByRole("link", { name: "Matches 2 (2 new)" }).waitFor();
-  assert.equal(await page.getByRole("checkbox").count(), 2);
+  assert.equal(await page.locator("tbody:not(.further)").getByRole("checkbox").count(), 2);
   await page.getByRole("checkbox").first().check();
   await page.getByRole("button", { name: "Contact 1 person" }).waitFor();
   await look(page, "new");
