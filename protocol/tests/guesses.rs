@@ -221,6 +221,12 @@ fn a_new_job_that_the_cv_is_about_is_the_main_work() {
         Planned the weekly menus, and ordered the food from local suppliers.\nBaked bread and made the desserts for banquets.\n\
         Kept the kitchen clean, and recorded the temperatures of the stored food.\nElectrician, 2012 - 2023\nWired houses.";
     assert_eq!(extract(cv, Genre::Cv, &mut Linker::new(), &VOCABULARY).offers.titles[0], "Cook");
+    let cv = "Experience\nFull-time caregiver, 2023 - 2025\nOrganised the daily meals, the shopping and the housework.\n\
+        Arranged appointments, and drove to each of them.\nKept a diary of sleep and mood, and read aloud in the evenings.\n\
+        Found help for the nights and the weekends, and planned outings.\nElectrician, 2012 - 2023\n\
+        Installed wiring, lighting and switchboards in houses and factories.\nTested electrical circuits, and repaired faults.\n\
+        Mounted photovoltaic panels, inverters and chargers for electric cars.\nRead wiring diagrams, and laid cables and conduits.";
+    assert_eq!(extract(cv, Genre::Cv, &mut Linker::new(), &VOCABULARY).offers.titles, ["Electrician"]);
 }
 
 #[test]

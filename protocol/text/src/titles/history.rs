@@ -113,8 +113,8 @@ struct Entry {
     period: Option<Period>,
     /// Occupations with their weights.
     readings: Vec<(usize, u32)>,
-    /// The number of words below it, up to the next job; at most [`ESTABLISHED_WORDS`].
-    described: usize,
+    /// The first words below it, up to the next job.
+    description: Vec<String>,
 }
 
 impl Entry {
@@ -122,10 +122,13 @@ impl Entry {
         self.period.is_some_and(|period| period != Period::HEADLINE)
     }
 
-    /// Whether it is described at length, and the whole CV is not much more about `other` work. It is then no break.
+    /// Whether it is described at length, and either the CV is about it or its duties are in the field of `other` work.
+    /// It is then no career break.
     fn is_established(&self, other: usize, topical: &[i32]) -> bool {
         let own = self.readings.first().and_then(|(work, _)| topical.get(*work));
-        self.described >= ESTABLISHED_WORDS && own.is_some_and(|own| 3 * own >= 2 * topical[other])
+        let duties = || Embedding::of_text(&self.description.join(" ")).cosine(&TOPIC_ROWS[other]);
+        self.description.len() >= ESTABLISHED_WORDS
+            && own.is_some_and(|own| 3 * own.max(&duties()) >= 2 * topical[other])
     }
 }
 
@@ -151,7 +154,7 @@ impl History {
                     && may_be_name(&entry.title)
             });
         sort_by_date(&mut entries, lines, &periods);
-        count_descriptions(&mut entries, lines);
+        add_descriptions(&mut entries, lines);
         let topical: Vec<i32> =
             gist.iter().flat_map(|gist| TOPIC_ROWS.iter().map(|row| gist.cosine(row))).collect();
         let passing = take_passing_job(&mut entries, &topical);
@@ -219,12 +222,17 @@ fn cosine(a: usize, b: usize) -> i32 {
     CENTRED_ROWS[a].cosine(&CENTRED_ROWS[b])
 }
 
-fn count_descriptions(entries: &mut [Entry], lines: &[&str]) {
+fn add_descriptions(entries: &mut [Entry], lines: &[&str]) {
     let jobs = Vec::from_iter(entries.iter().filter(|one| one.is_dated()).map(|one| (one.line, one.period)));
     for entry in entries {
         let next = jobs.iter().filter(|(line, period)| *line > entry.line && *period != entry.period).min();
         let below = &lines[entry.line + 1..next.map_or(lines.len(), |(line, _)| *line)];
-        entry.described = below.iter().flat_map(|line| words(line)).take(ESTABLISHED_WORDS).count();
+        entry.description = below
+            .iter()
+            .flat_map(|line| words(line))
+            .take(2 * ESTABLISHED_WORDS)
+            .map(str::to_owned)
+            .collect();
     }
 }
 
@@ -233,8 +241,10 @@ fn count_descriptions(entries: &mut [Entry], lines: &[&str]) {
 fn take_passing_job(entries: &mut Vec<Entry>, topical: &[i32]) -> Option<usize> {
     let mut jobs = entries.iter().enumerate().filter(|(_, entry)| entry.is_dated());
     let (at, latest) = jobs.next()?;
-    let most = jobs.next().map_or(PASSING_WORDS, |(_, next)| PASSING_WORDS.min(next.described / 2));
-    if latest.described > most || entries.iter().all(|entry| entry.described < DESCRIBED_WORDS) {
+    let most = jobs.next().map_or(PASSING_WORDS, |(_, next)| PASSING_WORDS.min(next.description.len() / 2));
+    if latest.description.len() > most
+        || entries.iter().all(|entry| entry.description.len() < DESCRIBED_WORDS)
+    {
         return None;
     }
     let main = entries.get(usize::from(at == 0))?;
@@ -327,7 +337,7 @@ fn entries<'l>(
             is_guess: false,
             period: None,
             readings: Vec::new(),
-            described: 0,
+            description: Vec::new(),
         })
     })
 }
