@@ -262,7 +262,7 @@ test("a CV's card survives a reload, asks for a missing town, and no screen is l
     await phone.sees(/You trust localhost:\d+ with your data/);
     await phone.look("start", 3);
     await phone.upload({ name: "cook.txt", mimeType: "text/plain", buffer: Buffer.from(COOK) });
-    await phone.page.getByRole("radio", { name: "advanced" }).check();
+    await phone.page.getByRole("radio", { name: "advanced", exact: true }).check();
     await phone.page.reload();
     await phone.idle();
     assert.equal(await phone.page.locator("#title").inputValue(), "cook");

@@ -145,7 +145,7 @@ export class Phone {
 
   /** Chooses a level, and goes on. */
   async confirm() {
-    await this.actions.do(this.page.getByRole("radio", { name: "advanced" }).first().check());
+    await this.actions.do(this.page.getByRole("radio", { name: "advanced", exact: true }).first().check());
     await this.press(/^(Save and continue|Continue with these words)$/);
   }
 
