@@ -101,6 +101,20 @@ fn requirements_are_quoted() {
 }
 
 #[test]
+fn an_instruction_below_the_requirements_requires_nothing() {
+    let advert = requiring(
+        "SQL\n- Please fill in the whole of the form, and save it with Microsoft Word before Friday",
+    );
+    assert_eq!((wordings(&advert), advert.uncompared().len()), (vec!["SQL"], 0));
+}
+
+#[test]
+fn a_broad_title_keeps_its_field() {
+    let titles = ["Manager, Clinical Trials, Leeds", "Manager, Leeds"].map(|title| read(title).title);
+    assert_eq!(titles, ["Manager, Clinical Trials", "Manager"]);
+}
+
+#[test]
 fn whoever_applies_a_subject_knows_it() {
     let home = Knack::new("operator");
     let advert = "Food Safety Supervisor\n\nRequirements:\n- Knowledge of good manufacturing practices and of hazard analysis and critical control points\n";
@@ -140,7 +154,8 @@ fn a_licence_in_doubt_is_asked_about_and_not_required() {
     };
     assert_eq!(cases.map(counted), cases);
     let either = read(
-        "Registered Nurse\n\nWe are seeking Registered Nurses and Licensed Practical Nurses.\n\nRequirements:\n- Valid RN or LPN license\n",
+        "Registered Nurse\n\nWe are seeking Registered Nurses and Licensed Practical Nurses.\n\nRequirements:\n- Valid RN or LPN license\n\
+         If you are keen on a rewarding career, we encourage you to apply for our RN and LPN positions.\n",
     );
     assert_eq!((wordings(&either), either.required.len()), (vec!["RN or LPN license"], 1));
 }

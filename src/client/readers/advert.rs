@@ -21,7 +21,7 @@ use knackmesh_protocol::{
     terms::Language,
     text::shown,
     titles,
-    vocabulary::{Kind, Meaning, Vocabulary},
+    vocabulary::{Kind, Meaning, Vocabulary, licence},
 };
 
 use super::job_file::{NeedLine, RoleFile, is_role_json, occupation, parsed};
@@ -32,6 +32,7 @@ use crate::{
     },
     clock::today,
     jobs::inputs::Input,
+    readers::money::has,
     taxonomies::german,
 };
 
@@ -76,6 +77,7 @@ impl Reading {
         let mut reading = Reading::default();
         reading.read_facts(&mut found, text);
         reading.read_languages(&mut found, vocabulary);
+        relax_remarks(&mut found);
         let doubtful = licences::relax(&mut found);
         accept_practice(&mut found, vocabulary);
         reading.read_requirements(&found, vocabulary);
@@ -227,6 +229,27 @@ pub(crate) fn requote(advert: &mut Advert, saved: &Advert, vocabulary: &Vocabula
     let texts = read.uncompared().into_iter().chain(added).collect();
     advert.set_conditions(texts);
     advert.wordings = read.wordings;
+}
+
+/// Invitations, instructions and notices often follow the requirements without a heading. They require nothing.
+fn relax_remarks(found: &mut Extraction) {
+    let mut mentioned = Vec::new();
+    for passage in found.passages.iter_mut().filter(|one| one.importance == Importance::Required) {
+        let words = quotes::words(&passage.text);
+        let is_remark = words.len() > licences::PROSE_WORDS
+            && has("if please this", &words[0])
+            && !words.iter().any(|word| has("must have hold need needs required requires years", word));
+        if is_remark {
+            passage.importance = Importance::Duty;
+            mentioned
+                .extend(passage.named.iter().map(|(id, _)| id.clone()).filter(|id| !licence::is_exact(id)));
+        }
+    }
+    let required = || found.passages.iter().filter(|one| one.importance == Importance::Required);
+    mentioned.retain(|skill| required().flat_map(|one| &one.named).all(|(id, _)| id != skill));
+    for one in found.skills.iter_mut().filter(|one| mentioned.contains(&one.skill)) {
+        one.importance = one.importance.max(Importance::Duty);
+    }
 }
 
 /// Whoever applies a subject knows it. ESCO has many as two skills: `good manufacturing practices` and `apply GMP`.

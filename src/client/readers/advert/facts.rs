@@ -219,9 +219,20 @@ fn title(headline: &str, town: Option<Town>) -> String {
     // An abbreviation alone says little: `CNA - Surgical Floor`.
     let is_whole =
         |head: &str| titles::is_title(head) && (head.len() > 4 || head.contains(char::is_lowercase));
-    let cut = [", ", " - ", " – ", " — ", " | "].into_iter().filter_map(|mark| title.find(mark)).min();
-    let title = cut.map(|at| &title[..at]).filter(|head| is_whole(head)).unwrap_or(&title);
     let is_town = |name: &str| town.is_some() && place::find(name).found() == town;
+    let cut =
+        |text: &str| [", ", " - ", " – ", " — ", " | "].into_iter().filter_map(|mark| text.find(mark)).min();
+    // Nor does a broad word without its field: `Manager, Clinical Trials`.
+    let with_field = title.split_once(", ").and_then(|(head, rest)| {
+        let field = &rest[..cut(rest).unwrap_or(rest.len())];
+        let is_field = field.starts_with(char::is_uppercase)
+            && place::namesakes(field, false).is_empty()
+            && Hours::in_text(field).is_none();
+        (!head.contains(' ') && is_field && !titles::is_certain(head, None))
+            .then_some(head.len() + ", ".len() + field.len())
+    });
+    let end = cut(&title).filter(|at| is_whole(&title[..*at])).map(|at| with_field.unwrap_or(at));
+    let title = &title[..end.unwrap_or(title.len())];
     title.rsplit_once(" in ").filter(|(_, name)| is_town(name)).map_or(title, |(head, _)| head).to_owned()
 }
 

@@ -21,7 +21,7 @@ const OR: &str = "or oder bzw";
 const LINKS: &str = "and und in with mit from by through for to of";
 
 /// With more other words, a sentence may mention a certificate without asking for it.
-const PROSE_WORDS: usize = 12;
+pub(super) const PROSE_WORDS: usize = 12;
 
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Demand {
@@ -69,7 +69,7 @@ fn alternatives(skill: &SkillId, passages: &[Passage]) -> Vec<SkillId> {
             gap.trim() == "/" || words(gap).last().is_some_and(|word| has(OR, word))
         });
         for choice in choices.filter(|choice| choice.iter().any(|(id, _)| id == skill)) {
-            if choice.len() == 1 {
+            if choice.len() == 1 && words(&passage.text).len() <= PROSE_WORDS {
                 return Vec::new();
             }
             others.extend(
