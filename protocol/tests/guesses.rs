@@ -135,6 +135,7 @@ fn a_shared_word_a_heading_or_a_certificate_gives_no_occupation() {
         ("Berufserfahrung\n2020 - heute Koch\nAkademische Ausbildung\n2012 - 2016 Bachelor", "academic"),
         ("Experience\nCook, 2015 - 2018\nCertifications\nCertified Logistics Analyst, 2020", "logistics"),
         ("Experience\nCook, 2015 - 2018\nSupported Chief Operating Officer with menus", "officer"),
+        ("Experience\nCook, 2022 - present\nLicenses\nRegistered Nurse - expected May 2028", "nurse"),
         ("Summary\nDynamic leader with a love of food\nExperience\nCook, 2015 - 2018", "manager"),
     ] {
         let found = extract_alone(text, Genre::Cv, None, &VOCABULARY).occupations;

@@ -47,7 +47,7 @@ const RIVAL: &str = "Rita";
 pub(super) const CVS: [(&str, &str); 3] = [
     (
         "Mara",
-        "Experience\n2019 - today: Registered Nurse\n- Wound care and infection control\n- Administer medication\n- Observe vital signs",
+        "Experience\n2019 - today: Registered Nurse\n- Wound care and infection control\n- Administer medication\n- Observe vital signs\n\nLicences\nRN",
     ),
     (
         "Noel",

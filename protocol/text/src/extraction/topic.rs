@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use super::{
-    Genre, Importance, Proposal,
+    Genre, Importance, Proposal, particulars,
     patterns::Table,
     personal,
     sections::{Outline, Part, Section, Sentence},
@@ -14,7 +14,7 @@ use crate::{
     skill::SkillId,
     text::shown,
     titles::{self, Held, History},
-    vocabulary::Vocabulary,
+    vocabulary::{Vocabulary, licence},
 };
 
 /// Cosines with the gist, in thousandths, from which a skill is plausible in a document, and central to it.
@@ -165,11 +165,18 @@ fn history(outline: &Outline, gist: Option<&Embedding>) -> History {
     history
 }
 
-/// Jobs may follow certificates under an unknown heading, so there a line must call itself a certificate.
+/// Jobs may follow certificates under an unknown heading, so there a line must name a certificate or a licence. A licence
+/// that is plainly held up to the present says what its owner is.
 fn is_qualification(sentence: &Sentence) -> bool {
-    sentence.part == Part::Education
-        || sentence.part == Part::Credentials
-            && words::split(&sentence.text).iter().any(|word| word.key.starts_with("certif"))
+    if sentence.part != Part::Credentials {
+        return sentence.part == Part::Education;
+    }
+    let text = sentence.text.as_str();
+    let is_ongoing = titles::Period::of(text).is_some_and(titles::Period::is_ongoing);
+    words::split(text).iter().any(|word| word.key.starts_with("certif"))
+        || licence::names_in(text).first().is_some_and(|(_, name)| {
+            !(is_ongoing && name.start == 0 && particulars::are_all(&text[name.end..]))
+        })
 }
 
 fn claimed(held: Held, outline: &Outline) -> Proposal {
