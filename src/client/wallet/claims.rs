@@ -84,12 +84,8 @@ fn doubt_professions(review: &mut Review, vocabulary: &Vocabulary) {
         };
         let readings =
             || claimed().filter(|id| id.is_occupation() && review.sentences.get(*id) == Some(written));
-        let supports = |id: &SkillId| {
-            vocabulary.essential(occupation).any(|skill| skill.id == *id)
-                || licence::get(id).is_some_and(|one| one.occupations.contains(&occupation.id))
-        };
         if readings().next() == Some(&occupation.id)
-            && !claimed().any(supports)
+            && !claimed().any(|id| title::supports(id, occupation, vocabulary))
             && title::needs_answer(written, &occupation.id, vocabulary)
             && !Filing::of(written, Some("en"), vocabulary).is_certain
         {

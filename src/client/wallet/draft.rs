@@ -289,8 +289,11 @@ impl ProfileDraft {
         self.title = main.filter(|job| job.is_stated).map(|job| job.occupations[0].0.clone());
         self.other_work.clone_from(&cv.other_work);
         if !self.own_title.is_empty() {
-            let filing = Filing::of(&self.own_title, Some(cv.language), vocabulary);
-            self.is_uncertain = self.title.is_none() || !filing.is_certain;
+            let occupation = self.title.as_ref().and_then(|id| vocabulary.occupation(id));
+            self.is_uncertain = !occupation.is_some_and(|occupation| {
+                self.skills.iter().any(|one| title::supports(&one.skill, occupation, vocabulary))
+                    || Filing::of(&self.own_title, Some(cv.language), vocabulary).is_certain
+            });
             // After a CV a phone has the embeddings too.
             let read = titles::read(&self.own_title, None).occupations;
             self.choices = read.into_iter().map(|(id, _)| id).collect();

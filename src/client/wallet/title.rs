@@ -107,6 +107,12 @@ pub(super) fn needs_answer(title: &str, occupation: &SkillId, vocabulary: &Vocab
         && titles::is_english(title)
 }
 
+/// Whether a claim is an essential skill or a licence of an occupation.
+pub(super) fn supports(claim: &SkillId, occupation: &Occupation, vocabulary: &Vocabulary) -> bool {
+    vocabulary.essential(occupation).any(|skill| skill.id == *claim)
+        || licence::get(claim).is_some_and(|one| one.occupations.contains(&occupation.id))
+}
+
 /// A title as a summary can carry it: gender-neutral, with the punctuation that is allowed, and cut after a word.
 /// `None` if it has no letter or digit.
 pub fn publishable(title: &str) -> Option<String> {

@@ -265,7 +265,7 @@ test("a CV's card survives a reload, asks for a missing town, and no screen is l
     await phone.page.getByRole("radio", { name: "advanced", exact: true }).check();
     await phone.page.reload();
     await phone.idle();
-    assert.equal(await phone.page.locator("#title").inputValue(), "cook");
+    assert.equal(await phone.page.locator("#title").inputValue(), "Lead Cook");
     await phone.proceed(/Enter your town/);
     for (const name of ["icu-nurse.pdf", "ward-nurse.docx"]) {
       await phone.go("/start/cv");

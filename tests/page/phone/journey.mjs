@@ -244,7 +244,7 @@ test("in German, a first profile and an answer from the link of an e-mail stay w
   const own = await visit(async (phone) => {
     await phone.follow("Mein Profil anlegen");
     await phone.upload(cv);
-    await phone.page.getByRole("radio").nth(3).check();
+    await phone.page.locator("#level").getByRole("radio").nth(3).check();
     await phone.proceed(/Elektr/);
     const own = await phone.publish();
     t.diagnostic(`${guild.sent} bytes`);

@@ -183,7 +183,7 @@ export class Phone {
    * @param {RegExp} [result]
    */
   async proceed(result = /You can be found until/) {
-    await this.actions.do(this.page.locator("button.main-action").click());
+    await this.actions.do(this.page.locator("button.main-action, #words button[value=with]").click());
     await this.idle();
     await this.sees(result);
   }

@@ -40,7 +40,7 @@ const DISTANCES: [u32; 6] = [10, 20, 30, 50, 100, 200];
 /// Certificates that are searched for a licence before it is offered.
 const CERTIFICATES_READ: usize = 20;
 /// Skills that a narrow screen shows unfolded.
-const SKILLS_SHOWN: usize = 4;
+const SKILLS_SHOWN: usize = 3;
 /// The fields behind the form's fold that can have a fault.
 const FOLDED: [&str; 7] =
     ["hours", "languages", "region", "available", "own-words", "introduction", "career"];
@@ -188,6 +188,9 @@ pub(super) fn fields(site: &Site, form: &Form) -> Markup {
         others.into_iter().partition(|id| optional.contains(id));
     let labels = Labels::new(site, language);
     let is_open = FOLDED.iter().any(|name| form.is_faulty(name));
+    // On a phone, what needs an answer takes the room of what is ticked already.
+    let shown =
+        if sent.get("asks-words").is_empty() { SKILLS_SHOWN.saturating_sub(licences.len()) } else { 0 };
     let asks_town = !sent.get("asks-town").is_empty() && sent.get("town").is_empty();
     html! {
         (form.summary())
@@ -222,8 +225,8 @@ pub(super) fn fields(site: &Site, form: &Form) -> Markup {
                 (jobs::lines(form, labels))
                 div.flow #word {
                     (form.at("word"))
-                    (skills(form, labels, ("profile-skills", &own), SKILLS_SHOWN))
-                    (skills(form, labels, ("profile-optional", &more), SKILLS_SHOWN.saturating_sub(own.len())))
+                    (skills(form, labels, ("profile-skills", &own), shown))
+                    (skills(form, labels, ("profile-optional", &more), shown.saturating_sub(own.len())))
                     @if !sent.get("cut").is_empty() { p.hint { (language.with("profile-cut", [("n", LINES_MAX.into())])) } }
                     (labels.pack_hint(&offered))
                     (labels::picker(form, "add", "profile-add", Wanted::Either).hint("profile-add-hint"))
@@ -243,9 +246,13 @@ fn skills(form: &Form, labels: Labels<'_>, (name, skills): (&str, &[&SkillId]), 
     let list = |skills: &[&SkillId]| html! { ul.ticks { @for skill in skills { (line(form, labels, skill, name == "profile-optional")) } } };
     let heading =
         html! { legend.label { (language.say(name)) } p.hint { (language.say(&format!("{name}-hint"))) } };
+    let summary = match first {
+        [] => format!("{}: {}", language.say(name), rest.len()),
+        _ => language.with(&format!("{name}-more"), [("n", rest.len().into())]),
+    };
     let fold = |body: Markup| {
         html! {
-            details open[form.is_faulty("word")] data-wide { summary { (language.with(&format!("{name}-more"), [("n", rest.len().into())])) } (body) }
+            details open[form.is_faulty("word")] data-wide { summary { (summary) } (body) }
         }
     };
     html! {

@@ -79,7 +79,7 @@ pub(super) fn choice(form: &Form) -> Markup {
             fieldset.flow #words {
                 legend.label { (language.say("start-words")) }
                 (editor::hidden(form, "asks-words"))
-                @if asked == "title" { p { (language.say("start-words-title")) } }
+                @if asked == "title" { p.hint { (language.say("start-words-title")) } }
                 (ticks(form, "proposed", "keyword"))
                 p.hint #words-hint { (language.say("start-words-hint")) }
                 p.actions.equal {
