@@ -54,6 +54,7 @@ fn any_other_mention_of_a_licence_is_offered_as_a_guess() {
         "Education and Certifications\nRN licence, 2025 - 2029",
         "Education and Certifications\nRN licence, 2025 - present",
         "Planned Certifications\nRN licence",
+        "Professional Affiliations\nRegistered Nurse (RN)",
         "Previous Licenses\nRN licence",
     ];
     let listed = [
@@ -98,6 +99,11 @@ fn any_other_mention_of_a_licence_is_offered_as_a_guess() {
 }
 
 #[test]
+fn a_referees_licence_is_not_offered() {
+    assert_eq!(is_stated("References\nJo Example, RN"), None);
+}
+
+#[test]
 fn a_guess_comes_with_its_whole_line() {
     let line = "CPA, with a current Ohio license. Passed at the first sitting.";
     let found =
@@ -136,6 +142,8 @@ fn a_shared_word_a_heading_or_a_certificate_gives_no_occupation() {
         ("Experience\nCook, 2015 - 2018\nCertifications\nCertified Logistics Analyst, 2020", "logistics"),
         ("Experience\nCook, 2015 - 2018\nSupported Chief Operating Officer with menus", "officer"),
         ("Experience\nCook, 2022 - present\nLicenses\nRegistered Nurse - expected May 2028", "nurse"),
+        ("Experience\nHR Assistant, 2015 - 2018", "manager"),
+        ("Experience\nGeneral Construction Worker, 2015 - 2018", "supervisor"),
         ("Summary\nDynamic leader with a love of food\nExperience\nCook, 2015 - 2018", "manager"),
     ] {
         let found = extract_alone(text, Genre::Cv, None, &VOCABULARY).occupations;

@@ -7,7 +7,7 @@
 use std::ops::Range;
 
 use super::{
-    Proposal, layout, particulars,
+    Importance, Proposal, layout, particulars,
     patterns::Cues,
     personal, sections,
     tally::excerpt,
@@ -17,7 +17,7 @@ use crate::{
     limits::{EXTRACTION_BYTES_MAX, EXTRACTION_SENTENCE_BYTES_MAX},
     skill::SkillId,
     titles::{self, Period},
-    vocabulary::licence,
+    vocabulary::{Vocabulary, licence},
 };
 
 /// Words that leave the meaning of a heading as it is.
@@ -46,6 +46,39 @@ struct Row {
     is_set_off: bool,
     has_footnote: bool,
     licences: Vec<(&'static SkillId, Range<usize>)>,
+}
+
+/// Adds the licences of sections that are not read otherwise, such as memberships and awards. A referee's are left out.
+pub(super) fn offer_left_out(
+    proposals: &mut Vec<Proposal>,
+    outline: &sections::Outline,
+    vocabulary: &Vocabulary,
+) {
+    let mut is_referee = false;
+    for (text, line) in outline.screened.lines().zip(1_usize..) {
+        let next = outline.aside.partition_point(|lines| lines.end <= line);
+        let is_aside = outline.aside.get(next).is_some_and(|lines| lines.contains(&line));
+        is_referee = is_aside && (is_referee || crate::stems::normalised(text).contains("refere"));
+        if !is_aside || is_referee {
+            continue;
+        }
+        for (found, bytes) in licence::mentioned_in(sections::prefix(text, EXTRACTION_SENTENCE_BYTES_MAX)) {
+            if !vocabulary.occupations().is_empty() && proposals.iter().all(|one| one.skill != found.id) {
+                let name = &text[bytes];
+                proposals.push(Proposal {
+                    skill: found.id.clone(),
+                    alternatives: Vec::new(),
+                    weight: 1,
+                    level: None,
+                    importance: Importance::Duty,
+                    sentence: excerpt(text, name),
+                    words: crate::text::shown(name),
+                    line,
+                    is_guess: true,
+                });
+            }
+        }
+    }
 }
 
 /// Decides for each proposed licence whether it is a guess, and gives it the line that decided. `year` is the present one.

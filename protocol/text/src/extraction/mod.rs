@@ -334,6 +334,7 @@ fn read_in(
     let mut keywords = if has_keywords { keywords.weighed(&topic) } else { Vec::new() };
     let Topic { mut occupations, titles, language, other_work, .. } = topic;
     if genre == Genre::Cv {
+        holding::offer_left_out(&mut skills, &outline, vocabulary);
         holding::settle(&mut skills, text, year);
     }
     // The occupation of a licence is as certain as the licence.

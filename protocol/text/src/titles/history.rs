@@ -21,6 +21,7 @@ use crate::{
     linking::{Embedding, occupation_id},
     skill::{Level, SkillId},
     stems::normalised,
+    vocabulary::Vocabulary,
 };
 
 /// Titles that count: the n-th counts 1/n^1.5, so later ones change nothing.
@@ -208,6 +209,15 @@ fn readings(title: &Title, topical: &[i32], is_whole_cv: bool) -> Vec<(usize, u3
     // Further readings of a title that is like no known one are guesses about a person.
     if title.overlaps.best < CLEAR_OVERLAP && is_whole_cv && !topical.is_empty() {
         readings.truncate(1);
+    }
+    // A further reading must not promote an assistant to a manager.
+    if words(&title.text).last().is_some_and(|last| is_among("assistant worker", last)) {
+        let (first, vocabulary) = (readings.first().map(|(number, _)| *number), Vocabulary::standard());
+        readings.retain(|(number, _)| {
+            let id = occupation_id(*number);
+            let rank = vocabulary.label(&id).rsplit(' ').next().unwrap_or_default();
+            first == Some(*number) || !is_among("manager supervisor", rank)
+        });
     }
     readings
 }
