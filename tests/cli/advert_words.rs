@@ -109,6 +109,36 @@ fn an_instruction_below_the_requirements_requires_nothing() {
 }
 
 #[test]
+fn no_fragment_is_quoted() {
+    for line in
+        ["You must have a valid and current CPA license", "Familiarity with building codes and regulations"]
+    {
+        assert!(requiring(line).uncompared().is_empty(), "{line}");
+    }
+    let advert = read(
+        "Accountant\n\nRequirements:\n- Analyze financial information\n- MS Excel skills including Vlookups\n",
+    );
+    assert_eq!(wordings(&advert), ["MS Excel"]);
+}
+
+#[test]
+fn duties_that_sound_like_requirements_are_none() {
+    let advert = read(
+        "HR Manager\n\nDuties:\nYou will perform the routine tasks required to run our programs, such as recruiting and payroll.\n\
+        Employment Services\n- Maintain files in Microsoft Excel\n\nRequirements:\n- SQL\n",
+    );
+    assert_eq!((wordings(&advert), advert.required.len()), (vec!["SQL"], 1));
+}
+
+#[test]
+fn pay_is_read_behind_other_labels() {
+    let pay =
+        |line: &str| read(&format!("Plumber\nLocation: Dayton, OH\n{line}\n")).pay_text().unwrap_or_default();
+    assert_eq!(pay("How we invest in YOU:$50k-$70k/year"), "50,000 USD to 70,000 USD a year");
+    assert_eq!(pay("Level/Salary Range: Starting at $35/hour"), "Starting at $35/hour");
+}
+
+#[test]
 fn a_broad_title_keeps_its_field() {
     let titles = ["Manager, Clinical Trials, Leeds", "Manager, Leeds"].map(|title| read(title).title);
     assert_eq!(titles, ["Manager, Clinical Trials", "Manager"]);
@@ -142,6 +172,7 @@ fn a_licence_in_doubt_is_asked_about_and_not_required() {
         ),
         ("Paralegal certification from an approved program or\n- A Zorb card", 2, 0),
         ("One of the following:\n- A Zorb card\n- CPA license", 2, 0),
+        ("A CPA license. If you are not licensed yet, then we expect that you are working towards it", 1, 0),
         ("A Zorb card or a forklift licence", 1, 0),
     ];
     let counted = |(line, ..): (&'static str, usize, usize)| {

@@ -239,7 +239,18 @@ fn relax_remarks(found: &mut Extraction) {
         let is_remark = words.len() > licences::PROSE_WORDS
             && has("if please this", &words[0])
             && !words.iter().any(|word| has("must have hold need needs required requires years", word));
-        if is_remark {
+        // `Performs the tasks required to run the payroll`
+        let is_attribute = |three: &[String]| {
+            three[0].len() > 3
+                && three[0].ends_with('s')
+                && three[1] == "required"
+                && has("to for", &three[2])
+        };
+        if is_remark
+            || words.len() > licences::PROSE_WORDS
+                && words[2..].windows(3).any(is_attribute)
+                && !words.iter().any(|word| has("must years", word))
+        {
             passage.importance = Importance::Duty;
             mentioned
                 .extend(passage.named.iter().map(|(id, _)| id.clone()).filter(|id| !licence::is_exact(id)));

@@ -34,7 +34,7 @@ use crate::api::{Code, rfc3339, schemas};
 impl Code {
     /// A job title names no occupation.
     pub const UNKNOWN_OCCUPATION: Code = Code::new("unknown_occupation");
-    /// A job advert names no known skill.
+    /// A job advert names no known skill and no occupation. Name the occupation.
     pub const ADVERT_WITHOUT_SKILLS: Code = Code::new("advert_without_skills");
     /// An advert is XML or JSON of a kind that is not read.
     pub const ADVERT_MARKUP: Code = Code::new("advert_markup");

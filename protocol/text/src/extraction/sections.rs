@@ -415,8 +415,15 @@ fn announced(text: &str, current: Section, genre: Genre) -> Section {
                 words.get(at.end).is_some_and(|next| next.is_in("base management transfer sharing"))
             })
     };
-    let named =
-        kinds(genre).iter().find(|(cue, section)| section.counts() && cues.has(cue) && !is_incidental(cue));
+    // So does `Employment services`.
+    let is_field = |cue: &str| {
+        genre == Genre::Advert
+            && cue == "background"
+            && cues.spans(cue).all(|at| words[at.start].is_in("employment") && at.end < words.len())
+    };
+    let named = kinds(genre)
+        .iter()
+        .find(|(cue, section)| section.counts() && cues.has(cue) && !is_incidental(cue) && !is_field(cue));
     match named {
         _ if genre == Genre::Advert && (cues.has("pitch") || cues.has("boilerplate")) && named.is_none() => {
             Section::Unrelated

@@ -87,7 +87,15 @@ fn demand(passages: &[Passage], at: usize, any_of: &[&SkillId]) -> Option<Demand
     let own = || passage.named.iter().filter(|(id, _)| any_of.contains(&id)).map(|(_, at)| at);
     let (start, end) = (own().map(|at| at.start).min()?, own().map(|at| at.end).max()?);
     let (before, after) = (words(&passage.text[..start]), words(remarks(passage, end)));
-    if passage.importance == Importance::Preferred || is_deferred(&before) || is_deferred(&after) {
+    // `If you are not certified, you must be working towards it.`
+    let next =
+        passages.get(at + 1).filter(|next| next.text.starts_with("If ") && next.negated_from.is_some());
+    let is_excused = next.is_some_and(|next| is_deferred(&words(&next.text)));
+    if passage.importance == Importance::Preferred
+        || is_excused
+        || is_deferred(&before)
+        || is_deferred(&after)
+    {
         return Some(Demand::Deferred);
     }
     let rest = words(&passage.text[end..]);

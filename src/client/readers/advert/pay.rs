@@ -352,7 +352,8 @@ fn in_line(line: &Line<'_>) -> Vec<Amount> {
 
 /// The part of a line that has these digits, without a label that only says that it is the pay, if it is short.
 fn sentence(line: &Line<'_>, digits: &str) -> Option<String> {
-    let text = if has(PAY_WORDS, &line.label) { line.value } else { line.text };
+    let says_no_more = line.label.split(' ').all(|word| has(PAY_WORDS, word) || has("range level of", word));
+    let text = if line.is_labelled(PAY_WORDS) && says_no_more { line.value } else { line.text };
     let has_digits = |part: &&str| ungrouped(part).contains(digits);
     let part = text.split(['|', '·', '\t']).find(has_digits)?;
     short(part).or_else(|| short(part.split(". ").find(has_digits)?))
@@ -598,6 +599,7 @@ impl<'t> Tokens<'t> {
         {
             Ground::Alone
         } else if word.is_some()
+            || at > 0 && self.is(at - 1, ":") && from < to && stated.is_some() && amount.is_usual()
             || after.take(2).any(|at| self.is(at, PAY_WORDS) || self.is(at, "brutto gross"))
         {
             Ground::Word

@@ -8,12 +8,15 @@ use knackmesh_protocol::{
     limits::WORDING_BYTES_MAX,
     skill::SkillId,
     text::shown,
+    vocabulary::licence,
 };
 
 use crate::{api::jobs::Advert, readers::money::has};
 
-/// Fewer words before the first skill of a list share its object: `Install and maintain wiring`.
-const LEADING_WORDS: usize = 3;
+/// Fewer plain words only round off the item before them: `building codes and regulations`.
+const ITEM_WORDS: usize = 3;
+/// A word of more letters is rarely a preposition or a conjunction.
+const PARTICLE_LETTERS: usize = 4;
 /// Words after which a list holds alternatives or examples, so that no item is required by itself.
 const CHOICES: &str = "or oder such like including eg etc";
 
@@ -43,10 +46,23 @@ fn wording(need: &Need, passages: &[Passage]) -> Option<String> {
     let quoted = |passage: &Passage| {
         let places: Vec<Range<usize>> = named.iter().map(|id| place(passage, id)).collect::<Option<_>>()?;
         let (start, end) = (places.iter().map(|at| at.start).min()?, places.iter().map(|at| at.end).max()?);
+        if !licence::is_exact(need.skill()) && is_misleading(&passage.text, start..end) {
+            return None;
+        }
         let words = shown(balanced(&passage.text, start..end)?);
         (1..=WORDING_BYTES_MAX).contains(&words.len()).then_some((passage.importance, words))
     };
     passages.iter().filter_map(quoted).min_by_key(|(importance, _)| *importance).map(|(_, words)| words)
+}
+
+/// Whether words break off inside their phrase (`Analyze financial`), or are one example of the skill (`including Vlookups`).
+fn is_misleading(text: &str, at: Range<usize>) -> bool {
+    let next =
+        text[at.end..].strip_prefix(' ').and_then(|rest| rest.split(|c: char| !c.is_alphabetic()).next());
+    let goes_on =
+        |word: &str| word.len() > PARTICLE_LETTERS && !has("skills experience required preferred", word);
+    next.is_some_and(goes_on)
+        || words(&text[..at.start]).last().is_some_and(|word| has("including like as eg", word))
 }
 
 /// A part of a text, up to the end of a bracket that it opens.
@@ -100,8 +116,11 @@ fn asks_degree_or_years(passage: &Passage) -> bool {
 
 /// The runs of items of a list in which nothing was recognised; the whole clause if one makes no sense alone.
 fn unread_items(passage: &Passage) -> Vec<&str> {
-    let text = &passage.text[..passage.negated_from.unwrap_or(passage.text.len())];
-    if text.contains('(') || words(text).iter().any(|word| has(CHOICES, word)) {
+    let text = passage.text.as_str();
+    if passage.negated_from.is_some()
+        || text.contains('(')
+        || words(text).iter().any(|word| has(CHOICES, word))
+    {
         return Vec::new();
     }
     let marks = [",", " and ", " und "].into_iter().flat_map(|mark| text.match_indices(mark));
@@ -120,7 +139,12 @@ fn unread_items(passage: &Passage) -> Vec<&str> {
         }
         is_in_run = is_unread;
     }
-    runs.retain(|run| run.start > 0 || words(&text[run.clone()]).len() >= LEADING_WORDS);
+    // The start of a clause shares its object unless it ends in a name: `Install and maintain wiring`.
+    runs.retain(|run| {
+        let item = Vec::from_iter(text[run.clone()].split_whitespace());
+        let is_name = item.last().is_some_and(|word| word.starts_with(char::is_uppercase));
+        if run.start == 0 { is_name && item.len() > 1 } else { is_name || item.len() >= ITEM_WORDS }
+    });
     let items = Vec::from_iter(runs.into_iter().map(|run| text[run].trim()));
     let stands_alone = |item: &&str| {
         item.starts_with(char::is_uppercase) || item.starts_with("a ") || item.starts_with("an ")

@@ -59,8 +59,7 @@ pub(super) async fn show(site: &Site, number: u64, form: &Form) -> Outcome {
                 input type="hidden" name="text" value=(one.text);
                 input type="hidden" name="at" value=(at);
                 fieldset.panel {
-                    legend.quiet { (one.text) }
-                    p aria-hidden="true" { b { q { (one.text) } } }
+                    legend.label { q { (one.text) } }
                     @let compared = Vec::from_iter(advert.required.iter().filter_map(|need| advert.wording(need)).filter(|words| one.text.contains(words)));
                     @if !compared.is_empty() && one.skills.is_empty() { p.soft { (language.say("settle-compared")) ": " (compared.join(", ")) } }
                     @if one.decision == ConditionDecision::Open {

@@ -103,7 +103,7 @@ pub(super) fn fields(form: &Form, advert: &Advert) -> Markup {
         (form.field("required", "hire-required-skills").hint("hire-skills-hint").lines(6))
         (form.field("preferred", "hire-preferred-skills").hint("hire-skills-hint").lines(6))
         @if !unread.is_empty() {
-            div.note { strong { (language.say("hire-unread")) } ul { @for line in &unread { li { (line) } } } p { (language.say("hire-unread-hint")) } }
+            div.note { strong { (language.say("settle-uncompared")) } ul { @for line in &unread { li { (line) } } } p { (language.say("hire-unread-hint")) } }
         }
         (places::languages_field(form, "languages", "places-languages"))
     }

@@ -80,7 +80,6 @@ hire-posted-until = Ausgeschrieben bis { $day }
 hire-withdraw = Ausschreibung zurückziehen
 hire-required = Erforderlich
 hire-preferred = Wünschenswert
-hire-unread = Für die Suche nicht verwendet
 hire-unread-hint = Um einen Nachweis oder eine Mitgliedschaft zu verlangen, tragen Sie den Titel oben in Anführungszeichen bei den Kenntnissen ein.
 hire-stages = Phasen
 hire-stage-matches = Treffer

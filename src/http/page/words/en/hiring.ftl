@@ -80,7 +80,6 @@ hire-posted-until = Posted until { $day }
 hire-withdraw = Withdraw the posting
 hire-required = Required
 hire-preferred = Preferred
-hire-unread = Not used for matching
 hire-unread-hint = To require a certificate or a membership, add its title to the skills above in quotation marks.
 hire-stages = Stages
 hire-stage-matches = Matches
