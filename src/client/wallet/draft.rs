@@ -213,12 +213,12 @@ impl ProfileDraft {
     pub fn usual_licences(&self) -> Vec<&'static SkillId> {
         let Some(occupation) = &self.title else { return Vec::new() };
         let region = self.town.map(|town| town.region().to_string());
-        let is_here = |country: &str| region.as_ref().is_none_or(|region| region.starts_with(country));
+        let is_here = |country: &str| region.as_ref().is_some_and(|region| region.starts_with(country));
         let mut usual: Vec<_> = licence::all()
             .iter()
             .filter(|one| one.occupations.contains(occupation) && one.country.is_none_or(is_here))
             .collect();
-        usual.sort_by_key(|one| (!one.is_statutory, one.country.is_some() != region.is_some()));
+        usual.sort_by_key(|one| (!one.is_statutory, one.country.is_none()));
         usual.into_iter().take(LICENCES_OFFERED).map(|one| &one.id).collect()
     }
 

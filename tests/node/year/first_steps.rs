@@ -90,7 +90,11 @@ fn the_web_ui_the_command_line_and_the_draft_make_one_profile() {
 fn a_title_is_kept_and_its_filing_survives_edits() {
     let mut person = Person::new();
     person.types("Java Developer").sees("Filed under: software developer (change)");
-    person.browser.fill("Another occupation", "software tester").press(WITH).sees("Java Developer");
+    person
+        .browser
+        .fill("Another occupation", "software tester")
+        .press(WITH)
+        .sees("Java Developer (software tester)");
     person.go("/profile").fill("Job title", "Senior Java Developer").press("Save changes");
     assert_eq!(person.words()["titles"], json!(["Senior Java Developer"]));
     assert_eq!(Vec::from_iter(levels(&person.home).keys()), ["software tester"]);
@@ -172,6 +176,11 @@ fn only_she_ticks_a_licence_or_a_doubtful_profession() {
         .sees("RN licence, Ohio")
         .press(WITH);
     assert!(!person.has("licence"));
+    person
+        .browser
+        .sees("In your CV, but not on your profile: Registered Nurse")
+        .follow("Tick those that you hold");
+    person.browser.sees("RN licence, Ohio");
     person.types("nurse").tick("Registered Nurse licence").press(SAVE);
     assert!(person.has("Registered Nurse licence"));
 
@@ -182,10 +191,21 @@ fn only_she_ticks_a_licence_or_a_doubtful_profession() {
 }
 
 #[test]
+#[virtual_time]
+fn she_drops_one_reading_of_her_title() {
+    let mut person = Person::new();
+    let cv = "Work experience\nHigh School English Teacher, 2015 - present\n- Prepared lesson plans\n- Assessed students\n";
+    person.uploads(cv).untick("Also find me as language school teacher").press(WITH);
+    assert!(person.has("secondary school") && !person.has("language school"));
+}
+
+#[test]
 fn any_title_can_be_published() {
     for (typed, published) in [
         ("Director, Finance [EMEA]", "Director - Finance (EMEA)"),
         ("(Senior) C++/C# Developer – Tier 2", "Senior C++/C# Developer - Tier 2"),
+        ("Legal Assistant / Paralegal", "Legal Assistant/Paralegal"),
+        ("A/R Specialist", "A/R Specialist"),
         (".NET Developer", ".NET Developer"),
         ("Erzieher*in", "Erzieher (m/w/d)"),
         (

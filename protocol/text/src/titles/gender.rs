@@ -73,7 +73,7 @@ static FORMS: LazyLock<Vec<((&str, &str), &str)>> = LazyLock::new(|| {
 
 /// A job title without a gender: `Headmistress` is `Head Teacher`, and `Köchin` is `Koch (m/w/d)`.
 pub fn neutral(title: &str) -> String {
-    let title = without_gender_marks(title);
+    let title = without_gender_marks(title).replace(" / ", "/");
     // The name of an occupation needs no table of titles, which a phone would have to download.
     let is_title = |name: &str| name.eq_ignore_ascii_case(&title);
     let vocabulary = Vocabulary::standard();
@@ -101,7 +101,9 @@ pub(super) fn masculine(title: &str, language: usize) -> String {
         is_subject |= language != ENGLISH && is_among(PREPOSITIONS, &normalised(word));
         let mut forms: Vec<String> = Vec::new();
         for form in word.split(['/', '*', '·']) {
-            let is_ending = is_among(ENDINGS, &normalised(form.trim_start_matches('-')));
+            // Not so in `A/R`.
+            let is_ending = forms.first().is_some_and(|first| first.len() > 1)
+                && is_among(ENDINGS, &normalised(form.trim_start_matches('-')));
             let form = match language == ENGLISH || is_subject {
                 true => in_english(form),
                 false => replacing(form, |word| foreign(word, language)),

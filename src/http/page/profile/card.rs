@@ -4,7 +4,7 @@ use std::{cmp::Reverse, collections::BTreeMap};
 
 use knackmesh_protocol::{
     application::NO_PROFILE,
-    keywords::OwnWords,
+    keywords::{OwnWords, is_same},
     place::Town,
     skill::{Level, SkillId},
     summary::{Content, Introduction, Terms},
@@ -192,9 +192,12 @@ impl Card {
         Card { from, ..self }
     }
 
-    /// "Nurse, experienced · near Bremen · part time", without the parts that are not stated.
+    /// "Ward Sister (nurse) · near Bremen · part time", without the parts that are not stated.
     pub(crate) fn headline(&self, language: Language) -> String {
-        let title = self.occupations.first().map(|one| one.titled(language));
+        let title = match (self.words.titles().first(), self.occupations.first().map(|one| &one.name)) {
+            (Some(own), Some(name)) if !is_same(own, name) => Some(format!("{own} ({name})")),
+            (own, name) => own.or(name).cloned(),
+        };
         sentence(&title.into_iter().chain(self.whereabouts(language)).collect::<Vec<_>>().join(" · "))
     }
 
@@ -249,10 +252,12 @@ impl Card {
             groups
                 .entry(one.backing.clone())
                 .or_default()
-                .entry(Reverse(one.level))
+                // An occupation's level is its weight in a career, and says nothing of mastery.
+                .entry(Reverse(one.level.filter(|_| !one.skill.is_occupation())))
                 .or_default()
                 .push(&one.name);
         }
+        let further_titles = self.words.titles().get(1..).unwrap_or_default();
         let headline = self.headline(language);
         html! {
             div.candidate {
@@ -264,7 +269,7 @@ impl Card {
                     }
                 }
                 @if !self.introduction.text().is_empty() { p { q { (self.introduction.text()) } } }
-                @if !groups.is_empty() || !self.words.is_empty() {
+                @if !groups.is_empty() || !further_titles.is_empty() || !self.words.keywords().is_empty() {
                     dl.facts {
                         @for (backing, levels) in &groups {
                             div {
@@ -279,21 +284,12 @@ impl Card {
                                 }
                             }
                         }
-                        @for (name, texts) in [("profile-own-titles", self.words.titles()), ("profile-keywords", self.words.keywords())] {
+                        @for (name, texts) in [("profile-own-titles", further_titles), ("profile-keywords", self.words.keywords())] {
                             @if !texts.is_empty() { div { dt { (language.say(name)) } dd { (texts.join(" · ")) } } }
                         }
                     }
                 }
             }
-        }
-    }
-}
-
-impl CardSkill {
-    fn titled(&self, language: Language) -> String {
-        match self.level {
-            Some(level) => format!("{}, {}", self.name, parts::level(language, level)),
-            None => self.name.clone(),
         }
     }
 }

@@ -2,6 +2,7 @@
 //!
 //! `title` was read as `was-title` and `also`. `read-title` repeats it unless it only stands for the occupation's name.
 //! `filed` and `filed-other` overrule the reading. A further job has `job-title:N`, `job-read:N`, `job-as:N` and the tick `job`.
+//! Each reading of a title but the first has the tick `reading`.
 
 use knackmesh_protocol::{
     keywords::is_same,
@@ -80,6 +81,7 @@ pub(super) fn fill(form: &mut Form, labels: Labels<'_>, saved: &Saved<'_>, draft
         }
         let field = if is_main { "also".to_owned() } else { format!("job-as:{at}") };
         new.iter().for_each(|(id, level)| sent.push(&field, format!("{} {id}", level.get())));
+        new.iter().for_each(|(id, _)| sent.push("reading", id.as_str()));
         if is_main {
             continue;
         }
@@ -101,10 +103,11 @@ pub(super) fn fill(form: &mut Form, labels: Labels<'_>, saved: &Saved<'_>, draft
 /// The title, and where it is filed. An uncertain reading is an open question.
 pub(super) fn title(form: &Form, labels: Labels<'_>) -> Markup {
     let (language, sent) = (form.language, &form.sent);
-    let mut read = ids(form, "was-title");
-    read.extend(readings(form, "also").into_iter().map(|(id, _)| id));
-    let mut choices = if read.len() > 1 { read.clone() } else { Vec::new() };
-    choices.extend(ids(form, "choice").into_iter().filter(|id| !read.contains(id)));
+    let main = ids(form, "was-title");
+    let also: Vec<SkillId> = readings(form, "also").into_iter().map(|(id, _)| id).collect();
+    let read = [main.clone(), also.clone()].concat();
+    let mut choices = ids(form, "choice");
+    choices.retain(|id| !main.contains(id));
     let is_open = form.is_faulty("filed-other")
         || ["asks-filing", "filed", "filed-other"].iter().any(|name| !sent.get(name).is_empty());
     let radio = |value: &str, name: String| {
@@ -124,10 +127,11 @@ pub(super) fn title(form: &Form, labels: Labels<'_>) -> Markup {
                     @if !choices.is_empty() {
                         fieldset {
                             legend.label { (language.say("profile-filed-which")) }
-                            @if !read.is_empty() { (radio("", names(labels, &read))) }
+                            @if !read.is_empty() { (radio("", names(labels, &main))) }
                             @for id in &choices { (radio(id.as_str(), labels.everyday(id))) }
                         }
                     }
+                    (further_readings(form, labels, &also))
                     (labels::picker(form, "filed-other", "profile-filed-other", Wanted::Occupation).hint("profile-filed-hint"))
                 }
             }
@@ -168,6 +172,7 @@ pub(super) fn lines(form: &Form, labels: Labels<'_>) -> Markup {
                 label.pick { input type="checkbox" name="job" value=(at) checked[sent.all("job").any(|one| one == at)]; b { (title) } }
                 details open[sent.get(&field) != title] {
                     summary { (filed_under(form, labels, &filed)) " " (language.say("profile-filed-change")) }
+                    (further_readings(form, labels, filed.get(1..).unwrap_or_default()))
                     (labels::picker(form, &field, "profile-job-correct", Wanted::Occupation))
                 }
             } }
@@ -182,6 +187,21 @@ pub(super) fn lines(form: &Form, labels: Labels<'_>) -> Markup {
             }
         }
     }
+}
+
+fn further_readings(form: &Form, labels: Labels<'_>, occupations: &[SkillId]) -> Markup {
+    html! {
+        @for id in occupations {
+            label.pick {
+                input type="checkbox" name="reading" value=(id) checked[is_ticked(form, id)];
+                (form.language.say("profile-filed-also")) " " (labels.everyday(id))
+            }
+        }
+    }
+}
+
+fn is_ticked(form: &Form, reading: &SkillId) -> bool {
+    form.sent.all("reading").any(|one| one == reading.as_str())
 }
 
 fn names(labels: Labels<'_>, occupations: &[SkillId]) -> String {
@@ -220,6 +240,8 @@ pub(super) fn read(form: &mut Form, labels: Labels<'_>) -> Jobs {
         Some(typed.clone()).filter(|text| !is_name && !text.is_empty() && text.parse::<SkillId>().is_err());
     let (was, mut further) = (ids(form, "was-title").pop(), Vec::new());
     let chosen = corrected(form, labels, "filed-other").or_else(|| ids(form, "filed").pop());
+    let mut also = readings(form, "also");
+    also.retain(|(id, _)| is_ticked(form, id));
     let main = match (chosen, switched_work(form)) {
         (chosen, Some(other)) if !is_edited => {
             let at = form.sent.get("other-job").to_owned();
@@ -230,18 +252,22 @@ pub(super) fn read(form: &mut Form, labels: Labels<'_>) -> Jobs {
             let is_as_read = form.sent.get(&field) == form.sent.get(&format!("job-read:{at}"));
             if is_as_read { Some(other) } else { corrected(form, labels, &field) }
         }
-        (Some(chosen), _) => Some(chosen),
+        (Some(chosen), _) => {
+            further.extend(also);
+            Some(chosen)
+        }
         _ if typed.is_empty() => None,
         _ => {
             let main = if is_edited { refiled(form, labels, was.as_ref()) } else { was.clone() };
-            further.extend(readings(form, "also").into_iter().filter(|_| main == was));
+            further.extend(also.into_iter().filter(|_| main == was));
             main
         }
     };
     for at in form.sent.all("job").map(str::to_owned).collect::<Vec<_>>() {
         let (field, read) = (format!("job-title:{at}"), readings(form, &format!("job-as:{at}")));
         if form.sent.get(&field) == form.sent.get(&format!("job-read:{at}")) {
-            further.extend(read);
+            further.extend(read.first().cloned());
+            further.extend(read.into_iter().skip(1).filter(|(id, _)| is_ticked(form, id)));
         } else {
             further.extend(corrected(form, labels, &field).zip(read.first().map(|(_, level)| *level)));
         }

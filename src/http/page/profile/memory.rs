@@ -1,7 +1,10 @@
 //! What the Find work screens remember between requests. None of it is written to disk.
 
 use super::{sent::Upload, visibility::Hiding};
-use crate::{api::publication::state::Change, client::wallet::draft::ProfileDraft};
+use crate::{
+    api::publication::state::Change,
+    client::wallet::draft::{DraftSkill, ProfileDraft},
+};
 
 #[derive(Debug, Default)]
 pub(crate) struct Memory {
@@ -9,6 +12,8 @@ pub(crate) struct Memory {
     pub(super) hiding: Option<Hiding>,
     /// What a CV or a job title proposes, until it is saved.
     pub draft: Option<ProfileDraft>,
+    /// The licences that the last saved CV mentions.
+    pub(super) licences: Vec<DraftSkill>,
     /// In the phone app, for somebody who has no vault yet: the hub's origin.
     pub newcomer_at: Option<String>,
     /// An upload with a certificate that needs an e-mail address.

@@ -123,6 +123,12 @@ async fn draw(site: &Site, form: &Form) -> Outcome {
     let is_title = |id: &SkillId| is_discreet && licence::is_named_credential(id);
     let excess = held.iter().filter(|row| all.claim(&row.skill).is_none() && !is_title(&row.skill));
     let excess: Vec<String> = excess.map(|row| Labels::new(site, language).of(&row.skill)).collect();
+    let mut unticked = site.profile().licences.clone();
+    unticked.retain(|one| {
+        is_step && all.claim(&one.skill).is_none() && held.iter().all(|row| row.skill != one.skill)
+    });
+    let unticked: Vec<String> =
+        unticked.iter().map(|one| Labels::new(site, language).of(&one.skill)).collect();
     // Somebody who came for a certificate has not been asked for her job, and searches by job would miss her.
     let lacks_job =
         !is_step && held.is_empty() && !all.claims().iter().any(|claim| claim.skill().is_occupation());
@@ -143,6 +149,12 @@ async fn draw(site: &Site, form: &Form) -> Outcome {
                     section.shown aria-labelledby="shown" {
                         h2 #shown { (language.say(if unpublished.is_empty() { "review-card" } else { "review-draft" })) }
                         div.flow { (card(&preview.content)) (issuers(site, language, &preview.content, &names, &titles)) }
+                    }
+                    @if !unticked.is_empty() {
+                        p.note.care {
+                            (language.with("review-unticked", [("names", unticked.join(", ").into())])) " "
+                            a href="/start/check#licences" { (language.say("review-unticked-back")) }
+                        }
                     }
                     @if !excess.is_empty() { p.note.care { (language.with("review-excess", [("names", excess.join(", ").into())])) } }
                     p { a href=(if is_step { "/start/check" } else { "/profile" }) { (language.say("review-edit")) } }

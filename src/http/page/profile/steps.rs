@@ -1,6 +1,6 @@
 //! The first steps to a published profile: the invitation, a job title or a CV, and "Is this right?".
 
-use knackmesh_protocol::limits::KEPT_CV_BYTES_MAX;
+use knackmesh_protocol::{limits::KEPT_CV_BYTES_MAX, vocabulary::licence};
 use maud::{Markup, html};
 
 use super::{
@@ -168,8 +168,10 @@ pub(super) async fn read_title(site: &Site, mut form: Form) -> Outcome {
 }
 
 pub(super) async fn check(site: &Site, language: Language) -> Outcome {
-    let draft = site.profile().draft.clone();
-    draw_check(site, &editor::filled(site, language, draft.as_ref()).await?).await
+    let skills = site.profile().licences.clone();
+    let draft =
+        site.profile().draft.clone().unwrap_or_else(|| ProfileDraft { skills, ..ProfileDraft::default() });
+    draw_check(site, &editor::filled(site, language, Some(&draft)).await?).await
 }
 
 async fn draw_check(site: &Site, form: &Form) -> Outcome {
@@ -210,6 +212,8 @@ pub(super) async fn save(site: &Site, mut form: Form) -> Outcome {
     if form.has_faults() {
         return draw_check(site, &form).await;
     }
-    site.profile().draft = None;
+    let mut mentioned = site.profile().draft.take().unwrap_or_default().skills;
+    mentioned.retain(|one| licence::is_exact(&one.skill));
+    site.profile().licences = mentioned;
     go("/others-see?step=4")
 }
