@@ -70,7 +70,7 @@ fn a_gap_says_what_is_there_what_is_lacking_and_why() {
     assert_eq!(report["percent"], 100 * points("points") / points("share"));
     let shown = ada.run(&["gap", &ada.file("job.txt")]).ok().stdout;
     assert!(shown.contains("go further in it: you have 3") && !shown.contains('%'), "{shown}");
-    assert!(shown.starts_with("Ward manager: 1 requirement met, 1 to answer\n"), "{shown}");
+    assert!(shown.starts_with("Ward manager: 1 requirement met, 2 to answer\n"), "{shown}");
 }
 
 #[test]
@@ -132,6 +132,22 @@ fn the_checklist_asks_once_and_its_answers_can_be_changed() {
     let mut archive = zip::ZipArchive::new(fs::File::open(export).expect("written")).expect("ZIP");
     let page = std::io::read_to_string(archive.by_name("index.html").expect("packed")).expect("text");
     assert!(page.contains("Skills checklist") && page.contains("manage budgets"), "{page}");
+}
+
+#[test]
+fn the_checklist_stays_in_her_trade_and_asks_for_a_higher_level() {
+    let ada = at_home(&[("job.json", r#"{"title": "Analyst", "must": [{"skill": "SQL", "level": 4}]}"#)]);
+    let job = ada.file("job.json");
+    ada.json(&["profile", "--claim", "dental hygienist", "--claim", "SQL=3"]);
+    let core = ada.json(&["job", "checklist"]).to_string();
+    assert!(core.contains("dental") && !core.contains("facial hair"), "{core}");
+
+    assert!(ada.run(&["job", "gap", &job]).ok().stdout.contains("1 requirement to answer"));
+    for (answer, state) in [("--cannot", "raise"), ("--can", "met")] {
+        ada.json(&["job", "checklist", &job, answer, "SQL"]);
+        assert_eq!(rows(&ada.json(&["job", "gap", &job]), "must"), [("SQL", state)]);
+        assert!(!ada.run(&["job", "gap", &job]).ok().stdout.contains("to answer"));
+    }
 }
 
 #[test]

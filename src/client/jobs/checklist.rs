@@ -54,8 +54,11 @@ impl Answered {
     /// The answers that can be changed, each with whether it is yes. A certificate settles its skills.
     pub fn answers(&self, holdings: &[Holding]) -> Vec<(Question, bool)> {
         let answer = |question: &Question| {
-            let tier =
-                holdings.iter().filter(|held| held.skill == question.skill).map(|held| held.tier).max();
+            let tier = holdings
+                .iter()
+                .filter(|held| held.skill == question.skill && held.level >= question.level)
+                .map(|held| held.tier)
+                .max();
             (tier <= Some(Tier::Claimed)).then(|| (question.clone(), tier.is_some()))
         };
         self.0.iter().filter_map(answer).collect()
@@ -63,7 +66,11 @@ impl Answered {
 
     /// Each alternative is a question of its own, because a yes to "Python or Go" would not say which to claim.
     fn questions_for(&self, need: &Need, coverage: &Coverage<'_>, wording: Option<&String>) -> Vec<Question> {
-        if coverage.credits(need.any_of()).any(|credit| credit.can_meet()) {
+        let reaches = |level: Level| {
+            let mut credits = coverage.credits(need.any_of());
+            credits.any(|one| one.can_meet() && (one.held.level >= level || !has_levels(&one.held.skill)))
+        };
+        if reaches(need.level()) {
             return Vec::new();
         }
         let question = |skill: &SkillId| Question {
@@ -71,9 +78,10 @@ impl Answered {
             level: if has_levels(skill) { need.level().max(usual_level()) } else { Level::MIN },
             wording: wording.filter(|_| need.any_of().len() == 1).cloned(),
         };
-        // A no to an expert's level leaves the usual level open.
-        let is_open =
-            |new: &Question| !self.0.iter().any(|old| old.skill == new.skill && old.level <= new.level);
+        // A no to an expert's level leaves the usual level open, and a yes to the usual level leaves higher ones open.
+        let is_open = |new: &Question| {
+            !self.0.iter().any(|old| old.skill == new.skill && old.level <= new.level && !reaches(old.level))
+        };
         need.any_of().iter().filter(|skill| !skill.is_occupation()).map(question).filter(is_open).collect()
     }
 }

@@ -50,7 +50,7 @@ fn an_electrician_is_asked_once_and_gets_courses_only_for_what_she_cannot_do() {
     assert!(!is_found_for(&guild, "repair wiring"));
 
     phone.go(JOBS).follow(TITLE).tick("repair wiring").tick("First aid").press("Save and publish");
-    lacks(phone.sees("Not on your profile"), &[QUESTION, "not published"]);
+    lacks(phone.sees("Saved and published").sees("Not on your profile"), &[QUESTION, "not published"]);
     lacks(phone.follow("Courses that close the gap").sees("PLC Fault Finding"), &["Beginners", "Emergency"]);
     drop(phone);
     assert!(is_found_for(&guild, "repair wiring"));
@@ -60,7 +60,11 @@ fn an_electrician_is_asked_once_and_gets_courses_only_for_what_she_cannot_do() {
         - Programmable logic controllers\n- Driving licence\n";
     post(&mut desk, second);
     let mut phone = guild.sign_in(JOBS, 1);
-    phone.go(JOBS).follow("Site Electrician").sees("1 met, 1 to check").sees("only if you hold it");
+    phone
+        .go(JOBS)
+        .follow("Site Electrician")
+        .sees("1 met, 1 to check, 1 not met")
+        .sees("only if you hold it");
     phone
         .press("Save and publish")
         .sees("1 met, 1 to check")

@@ -10,9 +10,7 @@ use knackmesh_protocol::{
 
 use crate::{system::is_browser, taxonomies::german};
 
-/// The cosine with an occupation, in thousandths, from which a common skill counts although ESCO does not list it.
-const NEAR: i32 = 250;
-/// What a common skill gains.
+/// What a common skill gains on its score, which is in thousandths.
 const COMMON_BONUS: i32 = 400;
 /// How many skills may merely repeat the job title, such as "nursing principles".
 const NAMESAKES: usize = 2;
@@ -21,28 +19,22 @@ const NAMESAKES: usize = 2;
 pub(super) fn of(occupation: &SkillId, vocabulary: &Vocabulary) -> Vec<SkillId> {
     let Some(occupation) = vocabulary.occupation(occupation) else { return Vec::new() };
     let essential = Vec::from_iter(vocabulary.essential(occupation).map(|skill| skill.id.clone()));
-    let optional = Vec::from_iter(vocabulary.optional(occupation).map(|skill| &skill.id));
     // A browser downloads no embeddings for this. It ranks by TF-IDF: usual in similar occupations, and rare in others.
     let work = (!is_browser()).then(|| Embedding::of_concept(&occupation.id, vocabulary));
     let usual = vocabulary.usual(&essential);
     let rarest = vocabulary.skills().iter().map(|skill| u64::from(skill.idf)).max().unwrap_or(1).max(1);
     let mut ranked = Vec::new();
-    for skill in vocabulary.skills().iter().filter(|one| !matches!(one.kind, Kind::Group | Kind::Language)) {
-        let is_listed = essential.contains(&skill.id) || optional.contains(&&skill.id);
+    let own = vocabulary.essential(occupation).chain(vocabulary.optional(occupation));
+    for skill in own.filter(|one| !matches!(one.kind, Kind::Group | Kind::Language)) {
         let is_common = skill.kind != Kind::Knowledge && german::label(&skill.id).is_some();
         let score = match &work {
-            Some(work) if is_listed || is_common => {
-                work.cosine(&Embedding::of_concept(&skill.id, vocabulary))
-            }
-            None if is_listed => {
+            Some(work) => work.cosine(&Embedding::of_concept(&skill.id, vocabulary)),
+            None => {
                 let frequency = u64::from(usual.get(&skill.id).copied().unwrap_or_default());
                 (frequency * u64::from(skill.idf) / rarest) as i32
             }
-            _ => continue,
         };
-        if is_listed || score >= NEAR {
-            ranked.push((Reverse(score + i32::from(is_common) * COMMON_BONUS), &skill.id, &skill.label));
-        }
+        ranked.push((Reverse(score + i32::from(is_common) * COMMON_BONUS), &skill.id, &skill.label));
     }
     ranked.sort_unstable();
     let (stem, mut namesakes) = (String::from_iter(occupation.label.chars().take(4)), 0);

@@ -90,8 +90,15 @@ pub(super) fn author(
 /// `4 of 5 requirements`, but no fraction while some are unanswered.
 pub(super) fn requirements(language: Language, met: usize, all: usize, unanswered: usize) -> Markup {
     if unanswered > 0 {
-        let name = if met == 0 { "jobs-unanswered" } else { "jobs-met-unanswered" };
-        return html! { b { (language.with(name, [("met", met.into()), ("n", unanswered.into())])) } };
+        let missing = all.saturating_sub(met + unanswered);
+        let name = match (met, missing) {
+            (0, 0) => "jobs-unanswered",
+            (_, 0) => "jobs-met-unanswered",
+            _ => "jobs-met-unanswered-missing",
+        };
+        let text =
+            language.with(name, [("met", met.into()), ("n", unanswered.into()), ("missing", missing.into())]);
+        return html! { b { (text) } };
     }
     let text = language.with("jobs-requirements", [("met", met.into()), ("all", all.into())]);
     html! { @if met == all { (tag("good", &text)) } @else { b { (text) } } }

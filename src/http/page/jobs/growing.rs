@@ -77,7 +77,7 @@ impl Requirements {
                 (labels.of(&row.skill))
                 @if !others.is_empty() { " " small.soft { (language.with("grow-or", [("others", others.join(", ").into())])) } }
             }
-            @if has_levels(&row.skill) && row.level > Level::MIN { " " small.soft { "(" (level(language, row.level)) ")" } }
+            @if row.state != State::Met && has_levels(&row.skill) && row.level > Level::MIN { " " small.soft { "(" (level(language, row.level)) ")" } }
         }
     }
 }
@@ -268,6 +268,8 @@ pub(super) fn lacking(labels: Labels<'_>, heading: &str, job: &Requirements, act
         gap.must.iter().partition(|row| row.skill.is_occupation());
     have.retain(|row| row.state == State::Met);
     lack.sort_by_key(|row| (!row.is_missing_licence(), row.state, std::cmp::Reverse(row.share)));
+    let (partly, lack): (Vec<&GapRow>, Vec<&GapRow>) =
+        lack.into_iter().partition(|row| matches!(row.state, State::Raise | State::Prove));
     let RequirementCount { met, required: all, .. } = gap.requirements();
     html! {
         section.panel {
@@ -284,9 +286,11 @@ pub(super) fn lacking(labels: Labels<'_>, heading: &str, job: &Requirements, act
                 ul.skills { @for row in &have { li { (job.name(labels, row)) } } }
                 @for row in have.iter().filter(|row| row.is_indirect()) { (through(language, labels, row)) }
             }
-            @if !lack.is_empty() {
-                h3 { (language.say("grow-lack")) }
-                ul.ruled-list { @for row in &lack { li { (need(labels, job, row, true)) } } }
+            @for (name, rows) in [("grow-partly", &partly), ("grow-lack", &lack)] {
+                @if !rows.is_empty() {
+                    h3 { (language.say(name)) }
+                    ul.ruled-list { @for row in rows { li { (need(labels, job, row, true)) } } }
+                }
             }
             (actions)
             @if !gap.nice.is_empty() {

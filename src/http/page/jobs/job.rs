@@ -181,7 +181,7 @@ fn compute(
                 a href={ (checklist::PLACE) "?back=" (here) } { (language.say("checklist-change")) }
             }
         }
-        (checklist::form(labels, &requirements.questions, can_publish, &format!("{here}#requirements")))
+        (checklist::form(labels, &requirements.questions, can_publish, &here))
     };
     let until = match details.closes {
         Some(day) => facts::day_text(day, language),
@@ -213,7 +213,10 @@ fn compute(
         },
         // Somebody who applied with a CV alone lacks nothing for want of a profile.
         gap: html! { @if !(has_applied && market.holdings.is_empty()) {
-            div #requirements { (growing::lacking(labels, &language.say("job-asks"), &requirements, &actions)) }
+            div.flow #requirements {
+                (checklist::confirmation(language, asked))
+                (growing::lacking(labels, &language.say("job-asks"), &requirements, &actions))
+            }
         } },
         file: site.client().jobs().application(job, &market.holdings, vocabulary).ok(),
     })

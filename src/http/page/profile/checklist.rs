@@ -9,7 +9,7 @@ use super::{
     parts,
     sent::Sent,
     site::{Answer, Outcome, Screen, Site},
-    words::Translate,
+    words::{Language, Translate},
 };
 use crate::{
     api::Error,
@@ -110,13 +110,26 @@ pub(super) async fn show(site: &Site, asked: &Form) -> Outcome {
 }
 
 pub(super) async fn send(site: &Site, sent: &Sent) -> Outcome {
-    if let Some(answers) = read(sent) {
-        site.client().jobs().save_answers(&answers).await?;
-        if !sent.get("publish").is_empty() && !site.client().publication().add_answers(&answers).await? {
-            return Ok(Answer::Go("/others-see".to_owned()));
-        }
+    let back = sent.local_path("back").unwrap_or("/profile");
+    let Some(answers) = read(sent) else { return Ok(Answer::Go(back.to_owned())) };
+    site.client().jobs().save_answers(&answers).await?;
+    let publishes = !sent.get("publish").is_empty();
+    if publishes && !site.client().publication().add_answers(&answers).await? {
+        return Ok(Answer::Go("/others-see".to_owned()));
     }
-    Ok(Answer::Go(sent.local_path("back").unwrap_or("/profile").to_owned()))
+    let separator = if back.contains('?') { '&' } else { '?' };
+    let saved = if publishes { "published" } else { "yes" };
+    Ok(Answer::Go(format!("{back}{separator}saved={saved}#requirements")))
+}
+
+/// For the screen that [`send`] returns to.
+pub(crate) fn confirmation(language: Language, asked: &Sent) -> Markup {
+    let name = match asked.get("saved") {
+        "" => return Markup::default(),
+        "published" => "checklist-published",
+        _ => "checklist-saved",
+    };
+    html! { p role="status" { (parts::tag("good", &language.say(name))) } }
 }
 
 /// `None` for a checklist that was skipped.

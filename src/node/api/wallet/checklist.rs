@@ -5,7 +5,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::api::method::methods;
 
-/// Whether somebody has one skill or licence. Once it is answered, a claim means yes, and no claim means no.
+/// Whether somebody has one skill or licence. Once it is answered, a claim at its level means yes, and none means no.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Question {
     pub skill: SkillId,

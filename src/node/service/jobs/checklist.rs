@@ -19,9 +19,10 @@ impl OpenHome {
 
     pub(crate) fn save_answers(&self, answers: SaveAnswers) -> Result<(), Error> {
         let (SaveAnswers { yes, no, drops_claims }, claimed) = (answers, self.claimed()?);
-        // A level that the owner has chosen stays.
-        let added = yes.iter().filter(|one| !claimed.contains_key(&one.skill));
-        let dropped = no.iter().filter(|one| drops_claims && claimed.contains_key(&one.skill));
+        // A yes lowers no level, and a no leaves a claim at a lower level alone.
+        let is_claimed = |one: &Question| claimed.get(&one.skill).is_some_and(|level| *level >= one.level);
+        let added = yes.iter().filter(|one| !is_claimed(one));
+        let dropped = no.iter().filter(|one| drops_claims && is_claimed(one));
         self.profile(&ProfileOrder {
             terms: None,
             claim: added.map(|one| (one.skill.to_string(), one.level)).collect(),

@@ -22,6 +22,7 @@ jobs-unanswered = { $n ->
    *[other] { $n } Anforderungen zu prüfen
 }
 jobs-met-unanswered = Anforderungen: { $met } erfüllt, { $n } zu prüfen
+jobs-met-unanswered-missing = Anforderungen: { $met } erfüllt, { $n } zu prüfen, { $missing } nicht erfüllt
 jobs-demand = Welche Kenntnisse eröffnen mehr Stellen?
 jobs-wanted = Arbeitgeber, die das verlangen: { $all }. Davon bestätigt: { $known }.
 job-gone = Diese Stelle ist nicht mehr ausgeschrieben
@@ -107,6 +108,7 @@ grow-licence = Zulassung oder Bescheinigung erforderlich
 grow-occupation = Beruf: { $name }
 grow-own-occupation = Passt zu Ihrem
 grow-have = Im Profil
+grow-partly = Teilweise erfüllt
 grow-lack = Nicht im Profil
 grow-nice = Erwünscht
 grow-or = oder { $others }
@@ -122,6 +124,8 @@ checklist-licence = nur mit Nachweis
 checklist-publish = Speichern und veröffentlichen
 checklist-save-only = Nur speichern
 checklist-save = Antworten speichern
+checklist-saved = Ihre Antworten sind gespeichert
+checklist-published = Gespeichert und veröffentlicht
 checklist-screen = Checkliste Ihrer Kenntnisse
 checklist-what = Ihre Antworten zeigen, welche Stellen zu Ihnen passen und welche Kurse helfen.
 checklist-answers = Ihre Antworten

@@ -22,6 +22,7 @@ jobs-unanswered = { $n ->
    *[other] { $n } requirements to check
 }
 jobs-met-unanswered = Requirements: { $met } met, { $n } to check
+jobs-met-unanswered-missing = Requirements: { $met } met, { $n } to check, { $missing } not met
 jobs-demand = Which skills would open more jobs?
 jobs-wanted = Employers who ask for it: { $all }. Verified among them: { $known }.
 job-gone = This job is no longer posted
@@ -107,6 +108,7 @@ grow-licence = Licence or certificate required
 grow-occupation = Occupation: { $name }
 grow-own-occupation = Matches yours
 grow-have = On your profile
+grow-partly = Partly met
 grow-lack = Not on your profile
 grow-nice = Preferred
 grow-or = or { $others }
@@ -122,6 +124,8 @@ checklist-licence = only if you hold it
 checklist-publish = Save and publish
 checklist-save-only = Save only
 checklist-save = Save my answers
+checklist-saved = Your answers are saved
+checklist-published = Saved and published
 checklist-screen = Skills checklist
 checklist-what = Your answers show which jobs fit you, and which courses would help.
 checklist-answers = Your answers
