@@ -245,17 +245,12 @@ impl Actor {
 
     /// Waits until the own index holds `count` summaries.
     async fn knows(&self, count: usize) -> Result<(), Refusal> {
-        let until = Instant::now() + PATIENCE;
-        loop {
-            let held = self.status().await?.index.summaries;
-            if held == count {
-                return Ok(());
-            }
-            if Instant::now() > until {
-                return Err(broken(&self.name, &format!("holds {held} summaries, not {count}")));
-            }
-            tokio::time::sleep(Duration::from_millis(50)).await;
+        let mut held = self.node.summaries.clone();
+        let arrival = async { held.wait_for(|held| *held == count).await.is_ok() };
+        if tokio::time::timeout(PATIENCE, arrival).await == Ok(true) {
+            return Ok(());
         }
+        Err(broken(&self.name, &format!("holds {} summaries, not {count}", *held.borrow())))
     }
 }
 
