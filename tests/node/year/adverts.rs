@@ -19,6 +19,6 @@ fn a_settled_requirement_reaches_the_posting_which_keeps_the_words_of_its_advert
 
     Browser::open("https://localhost:8443/jobs").sees("from £40,000 a year");
     let mut phone = guild.join(1);
-    let job = phone.follow("Jobs").sees("from £40,000 a year").follow("Accountant").sees("SQL").text();
-    assert!(!job.to_lowercase().contains("accounting department processes"), "{job}");
+    phone.follow("Jobs").sees("from £40,000 a year").follow("Accountant").sees("SQL");
+    phone.sees("month-end close (accounting department processes)");
 }

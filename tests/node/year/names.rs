@@ -57,6 +57,7 @@ fn a_forwarded_link_shows_whose_licence_it_is_and_its_owner_learns_what_to_do() 
     fs::write(&members, list(0..1)).expect("written");
     guild.hub.json(&["hub", "licences", "--members", &members, "--licence", "RN", "--send"]);
     let mut stranger = guild.join(0);
+    world::sleep(world::DAY / 24);
 
     desk.fill("Job advert", WARD_NURSE).press("Read the advert").press("Save and find matches");
     desk.follow("Post this job").proceed();
