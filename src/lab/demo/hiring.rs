@@ -113,11 +113,12 @@ pub(super) async fn search(
     let named: Vec<Person> = people.iter().zip(cast).map(person).collect();
     people.remove(0).node.stop().await?;
     let advert = Input::new("advert.txt", ADVERT.as_bytes())?;
-    let job = employer.named(employer.client.jobs().read_advert(&advert, &vocabulary))?.query(&vocabulary);
-    let job = job.ok_or_else(|| broken("the advert", "was not understood"))?;
+    let advert = employer.named(employer.client.jobs().read_advert(&advert, &vocabulary))?;
+    let job = advert.query(&vocabulary).ok_or_else(|| broken("the advert", "was not understood"))?;
     let QueryOrder { query, deadline_ms, purpose, retention_days, contact, .. } = question(job.to_string());
     let query = update!(Query { deadline_ms, purpose, retention_days, contact, ..Query::new(query) });
-    let found = employer.named(employer.client.search().search(query).await)?;
+    let mut found = employer.named(employer.client.search().search(query).await)?;
+    employer.client.hiring().compare_found(&mut found.results, &advert, &vocabulary).await;
     if !found.results.iter().map(|row| &row.view).eq(named.iter().take(3).map(|person| &person.view)) {
         return Err(broken("the advert", "did not find just Mara, Rita and Noel, in this order"));
     }

@@ -58,6 +58,7 @@ fn holders_of_the_required_licence_lead_until_it_is_suspended() {
 
     save(&mut desk, &advert);
     desk.sees("(CPA): Verified by Sample Board").sees("miles").sees("No skills listed");
+    desk.sees("Partial match · CPA license not listed");
     let rows = &listed()["candidates"];
     assert_eq!(column(rows, "/profile/band"), ["close", "partial", "partial", "partial", "partial"]);
     assert_eq!([&rows[0], &rows[4]].map(|row| text(&row["view"])), [view(&ada), view(&ben)]);
@@ -148,7 +149,7 @@ fn another_subject_is_a_partial_match_and_office_software_makes_none() {
         home.json(&["publish"]);
         view(&home)
     };
-    let biology = works_as("ada", "secondary school teacher", "Biology Teacher");
+    let biology = works_as("ada", "secondary school teacher", "High School Biology Teacher");
     let english = works_as("ben", "secondary school teacher", "High School English Teacher");
     let cook = works_as("cy", "cook", "Line Cook");
     save(&mut desk, &advert("High School Biology Teacher", &["Microsoft Word", "Microsoft Excel"]));

@@ -1,6 +1,6 @@
 //! Candidates on a screen: cards, the bar that acts on the selected ones, paging, and the comparison.
 
-use knackmesh_protocol::{growth::has_levels, place::Town};
+use knackmesh_protocol::{growth::has_levels, place::Town, ranking::Band, vocabulary::licence};
 use maud::{Markup, html};
 
 use super::{
@@ -104,13 +104,29 @@ impl Cards<'_> {
     }
 
     pub fn similar(&self, fit: &RequirementFit) -> Option<String> {
-        let name = Labels::new(self.site, self.language).named(&fit.similar.as_ref()?.label);
+        let claim = fit.similar.as_ref()?;
+        if claim.skill == fit.skill || fit.alternatives.contains(&claim.skill) {
+            return Some(
+                self.language
+                    .with("hire-below", [("level", parts::level(self.language, claim.level).into())]),
+            );
+        }
+        let name = Labels::new(self.site, self.language).named(&claim.label);
         Some(self.language.with("hire-similar", [("skill", name.into())]))
     }
 
-    /// "Close match".
+    /// "Close match", or "Partial match · CPA not listed".
     pub fn band(&self, profile: &CandidateProfile) -> Option<String> {
-        profile.band.map(|band| self.language.say(&format!("band-{band}")))
+        let (band, language) = (profile.band?, self.language);
+        let lacking = profile
+            .required
+            .iter()
+            .find(|fit| band == Band::Partial && fit.met_by.is_none() && licence::is_exact(&fit.skill));
+        let reason = lacking.map(|fit| {
+            let name = fit_name(language, Labels::new(self.site, language), fit);
+            format!(" · {}", language.with("hire-lacks", [("licence", name.into())]))
+        });
+        Some(language.say(&format!("band-{band}")) + &reason.unwrap_or_default())
     }
 
     /// "Close match · 3 of 5 required".

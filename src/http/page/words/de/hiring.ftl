@@ -73,7 +73,7 @@ doubt-town-unanswered = Sie können unten einen Ort eingeben. Ohne Ort passen Pe
 doubt-enter = Geben Sie es unten ein, sonst wird es weggelassen.
 band-close = Passt gut
 band-partial = Passt teilweise
-band-distant = Passt entfernt
+band-distant = Geringe Ähnlichkeit
 hire-edit = Bearbeiten
 hire-post = Stelle ausschreiben
 hire-posted-until = Ausgeschrieben bis { $day }
@@ -114,6 +114,8 @@ hire-confirmed = { $days ->
 }
 hire-not-listed = Nicht im Profil
 hire-listed = Im Profil
+hire-lacks = { $licence } nicht angegeben
+hire-below = { $level }, weniger als verlangt
 hire-similar = ähnlich: { $skill }
 hire-also-preferred = Außerdem
 hire-notes = Notizen

@@ -73,7 +73,7 @@ doubt-town-unanswered = You can enter a town below. Without one, people match wh
 doubt-enter = Enter it below, or it is left out.
 band-close = Close match
 band-partial = Partial match
-band-distant = Distant match
+band-distant = Low similarity
 hire-edit = Edit
 hire-post = Post this job
 hire-posted-until = Posted until { $day }
@@ -114,6 +114,8 @@ hire-confirmed = { $days ->
 }
 hire-not-listed = Not listed
 hire-listed = Listed
+hire-lacks = { $licence } not listed
+hire-below = { $level }, less than the job asks for
 hire-similar = similar: { $skill }
 hire-also-preferred = Also has
 hire-notes = Notes
