@@ -69,7 +69,7 @@ fn headings_addresses_dates_and_hobbies_are_no_skills() {
             ("Email | LinkedIn | Portfolio/GitHub", ""),
             (
                 "HGV driver\nLicences: ADR (packages). Counterbalance FLT ticket expired 2021.",
-                "ADR driver certificate; Forklift licence",
+                "ADR driver certificate; Forklift licence; HGV licence",
             ),
             ("Wrote services in Go and React", "Go; React"),
         ],

@@ -183,7 +183,8 @@ fn an_adverts_title_is_read_without_what_narrows_nothing() {
 #[test]
 fn a_licence_that_may_have_ended_is_a_guess() {
     let cv = "Ada Sample\n\nCertifications\nRN licence, Exp. 05/2028\nBasic Life Support (BLS), Heart Association, Exp. 11/2026\n";
-    for (year, guesses) in [(2025, 0), (2026, 1), (2027, 1), (2029, 2)] {
+    // Once the nursing licence has ended, the occupation that it gave is a guess too.
+    for (year, guesses) in [(2025, 0), (2026, 1), (2027, 1), (2029, 3)] {
         let review = cv::review_in(Some(year), CvFormat::Text, cv, &VOCABULARY).unwrap();
         assert_eq!(review.guesses.len(), guesses, "{year}");
     }
