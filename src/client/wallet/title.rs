@@ -52,7 +52,9 @@ impl Filing {
             let labelled =
                 all.iter().find(|one| one.label.eq_ignore_ascii_case(title) || one.id.as_str() == title);
             let meant = match (labelled, vocabulary.meaning(title)) {
-                (Some(one), _) | (None, Some(Meaning::Occupation(one))) => one,
+                (Some(one), _) => one,
+                // `driver` is a name of hearse drivers, but means far more.
+                (None, Some(Meaning::Occupation(one))) if !is_kind_of(&one.label, title) => one,
                 _ => return None,
             };
             Some((&meant.id, labelled.is_some(), namesakes(title, all)))
@@ -88,6 +90,10 @@ fn namesakes<'v>(title: &str, all: &'v [Occupation]) -> Vec<&'v SkillId> {
 
 fn words(text: &str) -> impl Iterator<Item = &str> {
     text.split(|c: char| !c.is_alphanumeric() && !"+#".contains(c)).filter(|word| !word.is_empty())
+}
+
+fn is_kind_of(label: &str, word: &str) -> bool {
+    label.rsplit_once(' ').is_some_and(|(_, last)| last.eq_ignore_ascii_case(word))
 }
 
 /// Whether a name has every word of `part`.
@@ -145,5 +151,17 @@ pub fn publishable(title: &str) -> Option<String> {
         if let Some(open) = text.rfind('(').filter(|open| !text[*open..].contains(')')) {
             text.truncate(open);
         }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_general_word_is_filed_under_its_common_meaning() {
+        let vocabulary = Vocabulary::standard();
+        let filed = Filing::of("driver", Some("en"), &vocabulary).occupation;
+        assert_eq!(filed.as_ref().map(|id| vocabulary.label(id)), Some("cargo vehicle driver"));
     }
 }

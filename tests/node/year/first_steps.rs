@@ -205,7 +205,7 @@ fn any_title_can_be_published() {
         ("Director, Finance [EMEA]", "Director - Finance (EMEA)"),
         ("(Senior) C++/C# Developer – Tier 2", "Senior C++/C# Developer - Tier 2"),
         ("Legal Assistant / Paralegal", "Legal Assistant/Paralegal"),
-        ("A/R Clerk", "A/R Clerk"),
+        ("A/R Specialist", "A/R Specialist"),
         (".NET Developer", ".NET Developer"),
         ("Erzieher*in", "Erzieher (m/w/d)"),
         (

@@ -81,7 +81,11 @@ pub fn neutral(title: &str) -> String {
         .occupations()
         .iter()
         .any(|one| is_title(&one.label) || one.alternatives.iter().any(is_title));
-    neutral_in(&title, if is_name { ENGLISH } else { Title::new(&title, None).language })
+    // An abbreviation does not make `A/R Specialist` Dutch.
+    let is_abbreviated = title.split_once(' ').is_some_and(|(first, head)| {
+        !first.contains(char::is_lowercase) && super::is_head_word(ENGLISH, &normalised(head))
+    });
+    neutral_in(&title, if is_name || is_abbreviated { ENGLISH } else { Title::new(&title, None).language })
 }
 
 /// The same of a title without marks, in a known language.
