@@ -258,12 +258,6 @@ fn head(language: Language, job: &SavedJob, draft: &JobDraft, posting: Option<&O
                 @if job.town.is_none() && job.filled.is_none() {
                     p { (language.say("hire-no-town")) " " a href={ (here) "/edit" } { (language.say("hire-add-town")) } }
                 }
-                @if !job.unread.is_empty() && job.filled.is_none() {
-                    details {
-                        summary { (language.with("desk-unread-lines", [("n", job.unread.len().into())])) }
-                        ul { @for line in &job.unread { li { (line) } } }
-                    }
-                }
             }
         }
     }

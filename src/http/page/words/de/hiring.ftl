@@ -380,10 +380,6 @@ desk-dismissed = { $n ->
    *[other] { $n } Personen sind als nicht passend ausgeblendet und erfahren es nicht.
 }
 desk-undo = Rückgängig
-desk-unread-lines = { $n ->
-    [one] 1 Zeile der Anzeige wird für die Suche nicht verwendet
-   *[other] { $n } Zeilen der Anzeige werden für die Suche nicht verwendet
-}
 desk-no-area = Wer keine Gegend veröffentlicht, steht am Ende.
 desk-back = Zurück zur Liste
 desk-contact = Kontaktieren

@@ -380,10 +380,6 @@ desk-dismissed = { $n ->
    *[other] { $n } people are hidden as not a fit, and are not told.
 }
 desk-undo = Undo
-desk-unread-lines = { $n ->
-    [one] 1 line of the advert is not used for matching
-   *[other] { $n } lines of the advert are not used for matching
-}
 desk-no-area = People who publish no area are listed last.
 desk-back = Back to the list
 desk-contact = Contact
