@@ -86,7 +86,8 @@ test("a job is posted, read, applied to with a CV, and answered", async () => {
     await go(page, "/jobs");
     await until(page, page.getByRole("link", { name: "Registered Nurse" }));
     await open(page, "Registered Nurse");
-    await press(page, "Read the advert");
+    await until(page, page.getByText("Show the rest of the advert"));
+    await page.getByText("Show the rest of the advert").click();
     await page.getByText("Free <b>parking</b>.").waitFor();
     await open(page, "Apply");
     await page.getByLabel("Your name").fill("Maren Okafor");
