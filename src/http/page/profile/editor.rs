@@ -40,7 +40,7 @@ const DISTANCES: [u32; 6] = [10, 20, 30, 50, 100, 200];
 /// Certificates that are searched for a licence before it is offered.
 const CERTIFICATES_READ: usize = 20;
 /// Skills that a narrow screen shows unfolded.
-const SKILLS_SHOWN: usize = 3;
+const SKILLS_SHOWN: usize = 2;
 /// The fields behind the form's fold that can have a fault.
 const FOLDED: [&str; 7] =
     ["hours", "languages", "region", "available", "own-words", "introduction", "career"];
