@@ -114,7 +114,8 @@ test("she enrols from a job and passes, and the employer's list says verified; w
   await hers.look("passed");
   actions += hers.actions.count;
   t.diagnostic(`${actions} actions`);
-  assert.ok(actions <= 6);
+  // One of them answers the checklist.
+  assert.ok(actions <= 7);
   const verified = async () => (await marta.post("/hire/1/search")).text.match(/class="verifiers">.*?Verified by Sample College/gs);
   assert.equal((await eventually(verified)).length, 1);
   await hers.close();

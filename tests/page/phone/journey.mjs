@@ -301,7 +301,8 @@ test("the same CV gives the same claims as on the desktop", async () => {
       await Promise.all([page.goto(new URL("/start/cv", page.url()).href), phone.go("/start/cv")]);
       await Promise.all([page.locator("#files").setInputFiles(join(CVS, name)), phone.upload(join(CVS, name))]);
       await page.getByRole("button", { name: /^(Save and continue|Continue with these words)$/ }).waitFor();
-      const [wanted, got] = [await fields(page), await fields(phone.page)];
+      // A phone ranks its unticked suggestions without embeddings.
+      const [wanted, got] = [await fields(page), await fields(phone.page)].map((all) => all.filter((field) => !field.startsWith("asked,")));
       assert.ok(wanted.filter((field) => field.includes("esco")).length >= 3, `${wanted}`);
       assert.deepEqual(got, wanted, name);
     }
@@ -364,7 +365,7 @@ test("the demo offers the app", async () => {
       await phone.follow("Create my profile");
       await phone.describe("nurse", "Bremen, Germany");
       await phone.publish();
-      await phone.awaits("/jobs", /of \d requirement/);
+      await phone.awaits("/jobs", /\d requirements? to check/);
     }, JSON.parse(said).phone);
   } finally {
     demo.kill();
