@@ -169,7 +169,7 @@ test("on a phone any title is taken, and she taps where it is filed", async () =
   await page.getByRole("button", { name: "Continue" }).click();
   await page.getByRole("radio", { name: "primary school teaching assistant", exact: true }).check();
   await look(page, "filing");
-  const [yes, no] = await Promise.all((await page.locator("#words button").all()).map((button) => button.boundingBox()));
+  const [yes, no] = await Promise.all((await page.locator("#words button").all()).map((/** @type {import("playwright-core").Locator} */ button) => button.boundingBox()));
   assert.deepEqual([yes?.width, yes?.height], [no?.width, no?.height]);
   await page.getByRole("button", { name: ENGLISH.save }).click();
   assert.match(await page.getByRole("region", { name: "Your profile" }).innerText(), /primary school teaching assistant/i);

@@ -59,7 +59,9 @@ async function enrol(name) {
   const before = phone.actions.count;
   /** @type {Promise<number>[]} */
   const downloads = [];
-  phone.page.context().on("requestfinished", (request) => downloads.push(request.sizes().then((sizes) => sizes.responseBodySize, () => 0)));
+  phone.page.context().on("requestfinished", (/** @type {import("playwright-core").Request} */ request) => {
+    downloads.push(request.sizes().then((/** @type {{responseBodySize: number}} */ sizes) => sizes.responseBodySize, () => 0));
+  });
   await phone.follow("Hospice Nurse");
   await phone.sees(/Job advert\s+Hospice Nurse.*1 requirement to check.*Which of these can you do\?/s);
   assert.ok(Number(await phone.page.evaluate("document.documentElement.scrollHeight / innerHeight")) <= 3);
