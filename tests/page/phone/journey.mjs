@@ -290,9 +290,11 @@ test("every link leads to a screen of the app, in English and German", async () 
   }
 });
 
-test("the same CV gives the same claims as on the desktop", async () => {
-  await desktop.up();
-  const page = await enter(chromium, desktop);
+test("the same CV gives the same claims as on the desktop", async (t) => {
+  const laptop = new Home();
+  t.after(() => laptop.end());
+  await laptop.up();
+  const page = await enter(chromium, laptop);
   /** @type {(page: import("playwright-core").Page) => Promise<string[]>} */
   const fields = (page) => page.evaluate(`[...new FormData(document.querySelector("main form:has(#card)"))].map(String)`);
   await visit(async (phone) => {
@@ -308,7 +310,6 @@ test("the same CV gives the same claims as on the desktop", async () => {
     }
     await phone.spent("profile", guild.sent);
   }, guild.invite());
-  await desktop.down();
 });
 
 test("she turns discreet, then hides, and the employer finds nothing", async () => {
