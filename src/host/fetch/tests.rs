@@ -345,10 +345,12 @@ async fn a_verification_makes_a_bounded_number_of_fetches() {
         (0..=FETCHES_PER_VERIFICATION_MAX).map(|i| server.url(&format!("/{i}"))).collect();
     let results = futures::future::join_all(urls.iter().map(|url| get(&verification, url))).await;
     assert_eq!(results.iter().filter(|r| r.is_ok()).count(), FETCHES_PER_VERIFICATION_MAX);
+    // Which of them is refused depends on the threads that read the cache.
+    let fetched = &urls[results.iter().position(Result::is_ok).unwrap()];
     let refused = results.into_iter().find_map(Result::err).unwrap();
     assert_eq!(refused.code(), "too-many");
     // Copies cost nothing, and the next verification begins anew.
-    assert!(verification.get(&urls[0], Kind::DidDocument, HOUR).await.unwrap().from_cache);
+    assert!(verification.get(fetched, Kind::DidDocument, HOUR).await.unwrap().from_cache);
     assert!(get(&fetcher.for_verification(), &urls[0]).await.is_ok());
     assert!(get(&fetcher, &urls[1]).await.is_ok());
 }
