@@ -6,7 +6,7 @@ use serde::{Serialize, de::DeserializeOwned};
 
 use super::{Store, StoreError, decode, integer, natural};
 
-/// `draft` holds the reply with its CV, and is null once the application no longer waits.
+/// `draft` holds the reply, and is null once the application no longer waits. Its CV is in `own_files`.
 pub(super) const TABLES: &str = "
     create table applications (
         number integer primary key autoincrement, posting blob not null unique, value blob not null, draft blob
@@ -36,12 +36,14 @@ impl Store {
     /// Records how an application ended, and deletes its draft.
     #[doc(hidden)]
     pub fn settle_application(&self, posting: &PublicKey, value: &impl Serialize) -> Result<(), StoreError> {
+        self.put_own_file(posting.as_bytes(), &[])?;
         let sql = "update applications set value = ?2, draft = null where posting = ?1";
         self.database.execute(sql, params![&posting.as_bytes()[..], wire::encode(value)])
     }
 
     #[doc(hidden)]
     pub fn remove_application(&self, posting: &PublicKey) -> Result<(), StoreError> {
+        self.put_own_file(posting.as_bytes(), &[])?;
         let sql = "delete from applications where posting = ?1";
         self.database.execute(sql, [&posting.as_bytes()[..]])
     }

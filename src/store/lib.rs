@@ -32,6 +32,7 @@ pub mod mails;
 #[cfg(not(target_os = "wasi"))]
 mod migration;
 mod names;
+mod own_files;
 pub mod pickups;
 mod postings;
 mod retention;
@@ -152,6 +153,7 @@ const FORM: Form = Form {
             pickups::UPDATES,
             saved_jobs::applications::TABLES,
             attachments::READINGS,
+            own_files::TABLES,
             last_query::TABLES,
         ],
     ],

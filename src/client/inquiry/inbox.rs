@@ -52,10 +52,16 @@ impl Inquiries<'_> {
         self.client.call(&ListTemplates {}).await
     }
 
-    /// The name, contact and CV with which the form of a reply begins.
+    /// The name, contact and CV's name with which the form of a reply begins.
     #[doc(hidden)]
     pub async fn kept_reply(&self) -> Result<KeptReply, Error> {
-        self.client.call_if_known(&GetKeptReply {}).await
+        self.client.call_if_known(&GetKeptReply { only_names: Some(true) }).await
+    }
+
+    /// That CV with its content.
+    #[doc(hidden)]
+    pub async fn kept_cv(&self) -> Result<Option<super::Attachment>, Error> {
+        Ok(self.client.call_if_known(&GetKeptReply { only_names: None }).await?.cv)
     }
 
     /// Keeps those of a reply.

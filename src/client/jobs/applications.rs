@@ -113,8 +113,8 @@ impl Jobs<'_> {
         let waiting = self.client.call(&GetApplication(posting)).await?;
         let mut row = self.client.call(&CancelApplication(posting)).await?;
         let Some((node, apply)) = waiting.filter(|_| row.at_hub) else { return Ok(row) };
-        let requests = match &sending {
-            Some(sending) => self.sealed_whole(&node, sending).await?,
+        let requests = match sending {
+            Some(mut sending) => self.sealed_whole(&node, &mut sending).await?,
             None => vec![self.sealed(&node, Id::of(posting.as_bytes()), extension::request(&apply)).await?],
         };
         for request in &requests {
@@ -158,7 +158,7 @@ impl Jobs<'_> {
             };
             let is_outdated = |error: &Error| [Code::PEER_OUTDATED, Code::HUB_ILLEGAL].contains(&error.code);
             let whole = match self.client.call_if_known(&GetCompleteApplication(posting)).await? {
-                Some(sending) => Some(self.send_whole(&node, &sending).await),
+                Some(sending) => Some(self.send_whole(&node, sending).await),
                 None => None,
             };
             let (answer, has_cv) = match whole.filter(|sent| !sent.as_ref().is_err_and(is_outdated)) {
@@ -186,16 +186,17 @@ impl Jobs<'_> {
         Ok(NodeRequest::new(to.clone(), hubs, from, topic, bytes))
     }
 
-    /// A complete application, then the parts of its CV.
-    async fn sealed_whole(&self, to: &NodeId, sending: &Sending) -> Result<Vec<NodeRequest>, Error> {
+    /// A complete application, then the parts of its CV, which it takes.
+    async fn sealed_whole(&self, to: &NodeId, sending: &mut Sending) -> Result<Vec<NodeRequest>, Error> {
         let (Sending { complete, cv, .. }, view) = (sending, self.client.home()?.keys()?.view);
         let topic = Id::of(complete.apply.posting.as_bytes());
-        let mut requests = vec![self.sealed(to, topic, extension::request(complete)).await?];
-        let Some(cv) = cv else { return Ok(requests) };
+        let mut requests = vec![self.sealed(to, topic, extension::request(&*complete)).await?];
+        let Some(cv) = cv.take() else { return Ok(requests) };
         let (file, chunks) =
             (cv.after(&complete.acceptance), cv.bytes.chunks(ATTACHMENT_PART_BYTES).enumerate());
         for part in chunks.filter_map(|(at, bytes)| file.part(at * ATTACHMENT_PART_BYTES, bytes.to_vec())) {
-            let bytes = extension::request(&Signed::sign(part, &view));
+            let mut bytes = extension::request(&Signed::sign(part, &view));
+            bytes.shrink_to_fit();
             let request = self.sealed(to, Id::of(&bytes), bytes).await?;
             requests.push(NodeRequest { is_quiet: true, ..request });
         }
@@ -203,8 +204,8 @@ impl Jobs<'_> {
     }
 
     /// The employer's answer, `None` while it waits at a hub; and whether the employer has the CV.
-    async fn send_whole(&self, to: &NodeId, sending: &Sending) -> Result<(Option<Applied>, bool), Error> {
-        let (hubs, mut requests) = (self.client.hub(), self.sealed_whole(to, sending).await?);
+    async fn send_whole(&self, to: &NodeId, mut sending: Sending) -> Result<(Option<Applied>, bool), Error> {
+        let (hubs, mut requests) = (self.client.hub(), self.sealed_whole(to, &mut sending).await?);
         let Some((first, parts)) = requests.split_first_mut() else { return Ok((None, false)) };
         first.dial = if is_of_member(sending.complete.apply.summary.body()) {
             Dial::WithoutHub
@@ -214,7 +215,7 @@ impl Jobs<'_> {
         // Both are online then, so the node delivers the CV.
         let directly = async { Ok((hubs.ask_directly::<Complete>(first, Vec::new()).await?, false)) };
         let (answer, has_cv) =
-            hubs.send(first, self.leave_whole(sending, first, parts), directly).await?.unzip();
+            hubs.send(first, self.leave_whole(&sending, first, parts), directly).await?.unzip();
         Ok((answer, has_cv == Some(true)))
     }
 

@@ -168,11 +168,11 @@ pub(crate) async fn hosted(
 pub(crate) async fn read(site: &Site, form: &mut Form) -> Result<Acceptance, Error> {
     let [name, contact, text] = ["name", "contact", "text"].map(|field| form.sent.get(field).to_owned());
     let share: Vec<String> = form.sent.claims("share");
-    let cv = form.sent.files.iter().find(|file| file.field == "cv");
-    let mut cv = cv.map(|file| Attachment::new(file.name.as_str(), file.bytes.to_vec()));
+    let cv = form.sent.files.drain(..).find(|file| file.field == "cv");
+    let mut cv = cv.map(|file| Attachment::new(file.name, file.bytes));
     let kept = form.sent.get("kept-cv");
     if cv.is_none() && !kept.is_empty() && !form.sent.get("attach").is_empty() {
-        cv = site.client().inquiry().kept_reply().await?.cv.filter(|cv| cv.name.trim() == kept);
+        cv = site.client().inquiry().kept_cv().await?.filter(|cv| cv.name.trim() == kept);
         if cv.is_none() {
             form.sent.remove("kept-cv");
             form.fault("cv", form.language.say("reply-kept-gone"));

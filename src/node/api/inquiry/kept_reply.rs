@@ -14,7 +14,8 @@ pub struct KeptReply {
 }
 
 methods! {
-    GetKeptReply "get_kept_reply" {} -> KeptReply => |home, _p| home.kept_reply();
+    GetKeptReply "get_kept_reply" { only_names: Option<bool> } -> KeptReply
+        => |home, p| if p.only_names == Some(true) { home.kept_names() } else { home.kept_reply() };
     KeepReply "keep_reply" (Acceptance) -> () => |home, p| home.keep_reply(p.0);
     ForgetReply "forget_reply" {} -> () => |home, _p| home.forget_reply();
 }

@@ -5,7 +5,10 @@ use knackmesh_protocol::limits::KEPT_CV_BYTES_MAX;
 use crate::{
     api::{
         Error,
-        inquiry::{details::Acceptance, kept_reply::KeptReply},
+        inquiry::{
+            details::{Acceptance, Attachment},
+            kept_reply::KeptReply,
+        },
     },
     service::OpenHome,
 };
@@ -14,22 +17,45 @@ const SETTING: &str = "kept_reply";
 
 impl OpenHome {
     pub(crate) fn kept_reply(&self) -> Result<KeptReply, Error> {
+        let mut kept = self.kept_names()?;
+        self.load_cv(SETTING.as_bytes(), &mut kept.cv)?;
+        Ok(kept)
+    }
+
+    /// The same without loading the CV's content.
+    pub(crate) fn kept_names(&self) -> Result<KeptReply, Error> {
         Ok(self.store.setting(SETTING)?.unwrap_or_default())
+    }
+
+    /// Moves a CV's content out of the record that `user` names.
+    pub(crate) fn store_cv(&self, user: &[u8], cv: &mut Option<Attachment>) -> Result<(), Error> {
+        cv.as_mut().map_or(Ok(()), |cv| Ok(self.store.put_own_file(user, &std::mem::take(&mut cv.bytes))?))
+    }
+
+    /// Puts it back. A record of an earlier release has it.
+    pub(crate) fn load_cv(&self, user: &[u8], cv: &mut Option<Attachment>) -> Result<(), Error> {
+        if let Some(cv) = cv.as_mut().filter(|cv| cv.bytes.is_empty()) {
+            cv.bytes = self.store.own_file(user)?;
+        }
+        Ok(())
     }
 
     /// What a reply leaves out stays as it was, and so does the CV if the new one is too large to keep.
     pub(crate) fn keep_reply(&self, reply: Acceptance) -> Result<(), Error> {
-        let old = self.kept_reply()?;
+        let old = self.kept_names()?;
+        let mut cv = reply.cv.filter(|cv| cv.bytes.len() <= KEPT_CV_BYTES_MAX);
+        self.store_cv(SETTING.as_bytes(), &mut cv)?;
         let newer = |new: String, old: &String| if new.is_empty() { old.clone() } else { new };
         let kept = KeptReply {
             name: newer(reply.name, &old.name),
             contact: newer(reply.contact, &old.contact),
-            cv: reply.cv.filter(|cv| cv.bytes.len() <= KEPT_CV_BYTES_MAX).or_else(|| old.cv.clone()),
+            cv: cv.or_else(|| old.cv.clone()),
         };
         Ok(if kept == old { Ok(()) } else { self.store.set(SETTING, &kept) }?)
     }
 
     pub(crate) fn forget_reply(&self) -> Result<(), Error> {
+        self.store.put_own_file(SETTING.as_bytes(), &[])?;
         Ok(self.store.remove(SETTING)?)
     }
 }

@@ -141,6 +141,7 @@ impl OpenHome {
             complete: complete.is_some(),
             status: None,
         };
+        self.store_cv(posting.as_bytes(), &mut reply.cv)?;
         self.store.add_application(&posting, &row, &Unsent { node, apply, openings, reply, complete })?;
         Ok(row)
     }
@@ -200,16 +201,18 @@ impl OpenHome {
     }
 
     pub(crate) fn complete_application(&self, posting: &PublicKey) -> Result<Option<Sending>, Error> {
-        Ok(self.unsent(posting)?.and_then(|(row, Unsent { complete, reply, .. })| {
-            Some(Sending { complete: complete?, cv: reply.cv, at_hub: row.at_hub })
-        }))
+        let Some((row, Unsent { complete: Some(complete), mut reply, .. })) = self.unsent(posting)? else {
+            return Ok(None);
+        };
+        self.load_cv(posting.as_bytes(), &mut reply.cv)?;
+        Ok(Some(Sending { complete, cv: reply.cv, at_hub: row.at_hub }))
     }
 
     /// Whether an employer writes about a complete application whose answer this home has not fetched yet.
     pub(crate) fn is_ahead_of_answer(&self, letter: &Letter) -> Result<bool, Error> {
         for row in self.applications(true)?.iter().filter(|row| row.by == letter.from().did()) {
-            let sending = self.complete_application(&row.posting)?;
-            if sending.is_some_and(|one| one.complete.acceptance.body().inquiry() == letter.inquiry()) {
+            let complete = self.unsent(&row.posting)?.and_then(|(_, unsent)| unsent.complete);
+            if complete.is_some_and(|one| one.acceptance.body().inquiry() == letter.inquiry()) {
                 return Ok(true);
             }
         }
@@ -227,7 +230,10 @@ impl OpenHome {
     pub(crate) fn settle_application(&mut self, order: SettleApplication) -> Result<(), Error> {
         let found =
             self.unsent(&order.posting)?.filter(|(_, unsent)| unsent.apply.summary.id() == order.summary);
-        let Some((mut row, Unsent { node, apply, openings, reply, complete })) = found else { return Ok(()) };
+        let Some((mut row, Unsent { node, apply, openings, mut reply, complete })) = found else {
+            return Ok(());
+        };
+        self.load_cv(order.posting.as_bytes(), &mut reply.cv)?;
         row.at_hub = false;
         row.state = match order.answer {
             Some(Applied::Inquiry(inquiry)) if apply.is_answered_by(inquiry.body(), &row.by, &node) => {
