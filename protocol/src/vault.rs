@@ -160,6 +160,18 @@ impl SignInKey {
 
     /// Compresses and encrypts files. `None` if they are too large for a vault.
     pub fn seal(&self, version: u64, files: &BTreeMap<String, Vec<u8>>) -> Option<Sealed> {
+        self.reseal(version, files, None, &mut BTreeMap::new())
+    }
+
+    /// The same, with unchanged parts taken from an `earlier` version. `index` remembers the part of each block's hash.
+    #[doc(hidden)]
+    pub fn reseal(
+        &self,
+        version: u64,
+        files: &BTreeMap<String, Vec<u8>>,
+        earlier: Option<&Sealed>,
+        index: &mut BTreeMap<Id, Id>,
+    ) -> Option<Sealed> {
         if files.values().map(Vec::len).sum::<usize>() > VAULT_PLAIN_BYTES_MAX {
             return None;
         }
@@ -168,18 +180,28 @@ impl SignInKey {
         for (name, bytes) in files {
             let mut blocks = Vec::new();
             for block in bytes.chunks(VAULT_BLOCK_BYTES) {
-                let block = deflate(block)?;
+                let hash = Id::of(block);
+                if let Some((id, part)) = index.get(&hash).and_then(|id| earlier?.parts.get_key_value(id)) {
+                    blocks.push(Block::Part(*id));
+                    parts.insert(*id, part.clone());
+                    continue;
+                }
+                let mut block = deflate(block)?;
+                block.shrink_to_fit();
                 if block.len() <= INLINE_BYTES_MAX.min(room) {
                     room -= block.len();
                     blocks.push(Block::Inline(Part(block)));
                 } else {
                     let part = self.encrypt("part", &block)?;
-                    blocks.push(Block::Part(part.id()));
-                    parts.insert(part.id(), part);
+                    let id = part.id();
+                    blocks.push(Block::Part(id));
+                    index.insert(hash, id);
+                    parts.insert(id, part);
                 }
             }
             head.files.insert(name.clone(), blocks);
         }
+        index.retain(|_, id| parts.contains_key(id));
         let head = self.encrypt("head", &wire::encode(&head))?;
         let bytes: usize = parts.values().chain([&head]).map(|part| part.0.len()).sum();
         let fits =
@@ -364,6 +386,16 @@ mod tests {
         assert!(first.head.0.len() < 8_000);
         assert_eq!(KEY.open(&second), Some(files("cook")));
         assert_eq!(KEY.open_head(&second.head).unwrap().version, 2);
+    }
+
+    #[test]
+    fn reusing_parts_gives_the_same_version() {
+        let mut index = BTreeMap::new();
+        let first = KEY.reseal(1, &files("nurse"), None, &mut index).unwrap();
+        let mut changed = files("cook");
+        changed.get_mut("cv").unwrap()[200_000] ^= 1;
+        assert_eq!(KEY.reseal(2, &changed, Some(&first), &mut index), KEY.seal(2, &changed));
+        assert_eq!(index.len(), 3);
     }
 
     #[test]

@@ -2,7 +2,10 @@
 //!
 //! It needs no home, since it is how a browser gets one.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::{
+    cell::RefCell,
+    collections::{BTreeMap, BTreeSet},
+};
 
 use knackmesh_protocol::{
     hub::request::{Action, Denial, Info, Order, Request, Response},
@@ -58,6 +61,8 @@ pub struct Vault {
     copy: Option<Sealed>,
     /// The hub's version, as it was last seen.
     remote: Option<Remote>,
+    /// Spares a save from encrypting a kept CV again.
+    index: RefCell<BTreeMap<Id, Id>>,
 }
 
 struct Remote {
@@ -79,7 +84,7 @@ pub enum Loaded {
 impl Vault {
     /// `copy` is what this device has seen last.
     pub fn new(key: SignInKey, copy: Option<Sealed>, post: impl Post + 'static) -> Self {
-        Vault { post: Box::new(post), info: None, key, copy, remote: None }
+        Vault { post: Box::new(post), info: None, key, copy, remote: None, index: RefCell::default() }
     }
 
     pub fn copy(&self) -> Option<&Sealed> {
@@ -177,7 +182,9 @@ impl Vault {
     /// The next version, with these files.
     pub fn seal(&self, files: &BTreeMap<String, Vec<u8>>) -> Result<Sealed, VaultError> {
         let last = self.version().max(self.remote.as_ref().map_or(0, |remote| remote.version));
-        self.key.seal(last + 1, files).ok_or(VaultError::TooLarge)
+        self.key
+            .reseal(last + 1, files, self.copy.as_ref(), &mut self.index.borrow_mut())
+            .ok_or(VaultError::TooLarge)
     }
 
     /// Replaces the version that was loaded, or creates the vault of `member`. After [`VaultError::Unreachable`] it may have done so.

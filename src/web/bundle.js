@@ -91,7 +91,7 @@ const wasm = readFileSync(join(web, "code/knack.wasm"));
 const code = { plain: wasm.length, bytes: (compresses ? brotli(wasm) : wasm).length };
 /** @type {[string, Buffer][]} */
 const files = [["knack.wasm", wasm], ["files.js", Buffer.from(`export const FILES = ${JSON.stringify({ code, tables })};\n`)]];
-for (const name of ["app.js", "join.js", "offline.js", "passkey.js", "worker.js", "icon-192.png", "icon-512.png"]) files.push([name, readFileSync(`src/web/${name}`)]);
+for (const name of ["app.js", "join.js", "offline.js", "passkey.js", "storage.js", "worker.js", "icon-192.png", "icon-512.png"]) files.push([name, readFileSync(`src/web/${name}`)]);
 for (const name of readdirSync(`${SHIM}/dist`).sort()) if (name.endsWith(".js")) files.push([`wasi/${name}`, readFileSync(`${SHIM}/dist/${name}`)]);
 
 // The hub serves the web UI's style sheet and script under the same hash.

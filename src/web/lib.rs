@@ -1,6 +1,6 @@
 //! The phone app as a WASI reactor. `worker.js` calls [`serve`] for each link or form, and is called for each request to the hub.
 //!
-//! Messages are files in the worker's memory, so no pointer crosses the boundary: `/io/NAME` is a line of JSON, then a body.
+//! Messages are files in the worker's memory, so no pointer crosses the boundary: `/io/NAME` is JSON, beside `/io/NAME.body`.
 
 #![cfg(target_os = "wasi")]
 
@@ -30,13 +30,12 @@ struct Head {
 }
 
 fn read(name: &str) -> io::Result<(Head, Vec<u8>)> {
-    let mut head = fs::read(format!("/io/{name}"))?;
-    let body = head.split_off(head.iter().position(|byte| *byte == b'\n').map_or(0, |at| at + 1));
-    Ok((serde_json::from_slice(&head)?, body))
+    Ok((serde_json::from_slice(&fs::read(format!("/io/{name}"))?)?, fs::read(format!("/io/{name}.body"))?))
 }
 
 fn write(name: &str, head: &Head, body: &[u8]) -> io::Result<()> {
-    fs::write(format!("/io/{name}"), [&serde_json::to_vec(head)?, &b"\n"[..], body].concat())
+    fs::write(format!("/io/{name}"), serde_json::to_vec(head)?)?;
+    fs::write(format!("/io/{name}.body"), body)
 }
 
 fn ask(method: &str, path: &str, body: &[u8]) -> io::Result<(Head, Vec<u8>)> {

@@ -1,6 +1,7 @@
 // Runs the app's WebAssembly on files in memory. Requests to the hub block, which a worker may do.
 
 import { FILES } from "./files.js";
+import { avoidCopies, DEVICE, load, save } from "./storage.js";
 
 /** @typedef {{method?: string, path?: string, status?: number, headers?: Record<string, string>}} Head */
 /** @typedef {{head: Head, body: Uint8Array<ArrayBuffer>}} Message */
@@ -8,7 +9,6 @@ import { FILES } from "./files.js";
 const REQUEST_TIMEOUT_MS = 60_000;
 /** How long after the first sync the rest of the code is cached. */
 const CACHE_AFTER_MS = 60_000;
-const DEVICE = "device";
 /** The tables of any profile, those of a new one, and those with which a CV is read. */
 const FOR_PROFILE = /\/(names|taxonomy|towns)\./;
 const FOR_NEW = /^chunk-0\.|\/(names|taxonomy|towns|spellings|regions)\./;
@@ -156,33 +156,12 @@ function sleep(ms) {
   }
 }
 
-/**
- * Reads the device's file, or replaces it. A browser that stores nothing works too.
- * @param {Uint8Array} [bytes]
- * @returns {Promise<Uint8Array | undefined>}
- */
-function storage(bytes) {
-  return new Promise((resolve) => {
-    const opening = indexedDB.open("knack");
-    opening.onerror = () => resolve(undefined);
-    opening.onupgradeneeded = () => opening.result.createObjectStore(DEVICE);
-    opening.onsuccess = () => {
-      const transaction = opening.result.transaction(DEVICE, bytes ? "readwrite" : "readonly");
-      const store = transaction.objectStore(DEVICE);
-      const asked = bytes ? store.put(bytes, DEVICE) : store.get(DEVICE);
-      transaction.oncomplete = () => resolve(asked.result);
-      transaction.onabort = () => resolve(undefined);
-      opening.result.close();
-    };
-  }).catch(() => undefined);
-}
-
 /** @type {Promise<WebAssembly.Module> | undefined} */
 let code;
-/** @type {Uint8Array | undefined} */
+/** @type {Map<string, Uint8Array> | undefined} */
 let device;
 
-/** A new instance, with nothing but the device's file. */
+/** A new instance, with nothing but the device's files. */
 async function start() {
   code ??= compile();
   const compiled = code.catch((error) => {
@@ -190,26 +169,26 @@ async function start() {
     throw error;
   });
   const shim = import("./wasi/index.js").catch(() => Promise.reject(new Offline()));
-  const [module, kept, { ConsoleStdout, Directory, File, OpenFile, PreopenDirectory, WASI }] = await Promise.all([compiled, device ?? storage(), shim]);
+  const [module, kept, { ConsoleStdout, Directory, File, OpenFile, PreopenDirectory, WASI }] = await Promise.all([compiled, device ?? load(), shim]);
   device = kept;
-  const io = new Directory([]);
-  const root = new PreopenDirectory("/", new Map([["io", io], ["tmp", new Directory([])]]));
-  if (device) root.dir.contents.set(DEVICE, new File(device));
+  // The constructor would copy the bytes.
+  const fileOf = (/** @type {Uint8Array} */ data) => Object.assign(new File([]), { data });
+  const [io, parts] = [new Directory([]), new Directory([])];
+  const root = new PreopenDirectory("/", new Map([["io", io], ["parts", parts], ["tmp", new Directory([])]]));
+  for (const [name, data] of device) (name === DEVICE ? root.dir : parts).contents.set(name, fileOf(data));
   const streams = [new OpenFile(new File([])), ConsoleStdout.lineBuffered(console.log), ConsoleStdout.lineBuffered(console.error)];
   const wasi = new WASI([], ["HOME=/", `ORIGIN=${location.origin}`, `TZ=${zone()}`], [...streams, root], { debug: false });
 
   /** @type {(name: string) => Message} */
   const read = (name) => {
-    const bytes = io.contents.get(name).data;
-    io.contents.delete(name);
-    const end = bytes.indexOf(10);
-    return { head: JSON.parse(new TextDecoder().decode(bytes.subarray(0, end))), body: bytes.slice(end + 1) };
+    const [head, body] = [name, `${name}.body`].map((file) => io.contents.get(file).data);
+    io.contents.clear();
+    return { head: JSON.parse(new TextDecoder().decode(head)), body };
   };
   /** @type {(name: string, head: Head, ...body: Uint8Array[]) => void} */
   const write = (name, head, ...body) => {
-    // The constructor would copy the bytes again.
-    io.contents.set(name, Object.assign(new File([]), { data: joined([new TextEncoder().encode(`${JSON.stringify(head)}
-`), ...body]) }));
+    io.contents.set(name, fileOf(new TextEncoder().encode(JSON.stringify(head))));
+    io.contents.set(`${name}.body`, fileOf(body.length === 1 ? body[0] : joined(body)));
   };
   const call = () => {
     const { head, body } = read("call");
@@ -224,6 +203,7 @@ async function start() {
   // The library would fall back on Math.random, and wait in a busy loop.
   const system = {
     ...wasi.wasiImport,
+    ...avoidCopies(wasi, memory),
     random_get(/** @type {number} */ at, /** @type {number} */ length) {
       crypto.getRandomValues(new Uint8Array(memory().buffer, at, length));
       return 0;
@@ -263,8 +243,8 @@ async function start() {
     if (!(/** @type {() => number} */ (instance.exports.serve)())) throw new Error("the app did not answer");
     if (stored !== root.dir.contents.get(DEVICE)) {
       stored = root.dir.contents.get(DEVICE);
-      device = stored.data;
-      const storing = storage(device);
+      device = new Map([[DEVICE, stored], ...parts.contents].map(([name, file]) => [name, file.data]));
+      const storing = save(device);
       // After a screen that was only read, the file is a cache.
       if (message.head.method === "POST" || message.head.path?.startsWith("/start")) await storing;
     }

@@ -155,7 +155,7 @@ impl App {
     }
 
     async fn prepare(&mut self) -> Result<(), Error> {
-        if self.gate.copy().is_none() {
+        if self.gate.with_copy(|copy| copy.is_none()) {
             self.empty_home().await?;
             self.home.init()?;
             self.keep_new_home()?;

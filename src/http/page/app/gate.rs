@@ -97,8 +97,8 @@ impl Gate {
         work(self.state().vault.as_mut().ok_or(VaultError::Unknown)?)
     }
 
-    pub fn copy(&self) -> Option<Sealed> {
-        self.state().vault.as_ref()?.copy().cloned()
+    pub fn with_copy<T>(&self, read: impl FnOnce(Option<&Sealed>) -> T) -> T {
+        read(self.state().vault.as_ref().and_then(Vault::copy))
     }
 
     /// Loads the newest version, and begins an attempt.

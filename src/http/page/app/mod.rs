@@ -5,6 +5,7 @@
 
 mod account;
 mod gate;
+mod parts;
 mod recovery;
 mod screens;
 mod session;
@@ -35,8 +36,9 @@ use crate::{
     home::{Home, write_new},
 };
 
-/// The one file that the browser keeps between visits, if it keeps any.
+/// The file and the folder that the browser keeps between visits, if it keeps anything.
 const DEVICE_FILE: &str = "device";
+const PARTS_FOLDER: &str = "parts";
 
 /// What the app needs of the page that runs it.
 pub trait Browser: Send + Sync {
@@ -63,7 +65,7 @@ enum Stage {
 struct Device {
     stage: Stage,
     key: Option<SignInKey>,
-    /// The newest version seen, for reading offline and for noticing an older one.
+    /// The newest version seen, for reading offline and for noticing an older one. Its parts are in [`PARTS_FOLDER`].
     copy: Option<knackmesh_protocol::vault::Sealed>,
     language: String,
     /// The profile that is shown; empty for the main one.
@@ -140,7 +142,9 @@ impl App {
             escrow: None,
         };
         if let Some(key) = app.device.key {
-            app.gate.set_vault(Some(app.gate.vault_of(key, app.device.copy.take())));
+            let copy =
+                app.device.copy.take().and_then(|copy| parts::read(&root.join(PARTS_FOLDER), key, copy));
+            app.gate.set_vault(Some(app.gate.vault_of(key, copy)));
         }
         Ok(app)
     }
@@ -211,7 +215,8 @@ impl App {
     }
 
     fn write_device(&mut self) {
-        self.device.copy = self.gate.copy().or(self.device.copy.take());
+        let folder = self.home.dir().with_file_name(PARTS_FOLDER);
+        self.device.copy = self.gate.with_copy(|copy| parts::write(&folder, copy)).unwrap_or_default();
         if let Ok(site) = self.site() {
             self.device.draft.clone_from(&site.profile().draft);
         }
