@@ -341,6 +341,7 @@ impl Console<'_> {
             to: to.clone(),
             subject: subject.clone(),
             text: text(decision),
+            html: None,
             unsubscribe: None,
         };
         let mails: Vec<Mail> = ruled.letters.iter().map(mail).collect();

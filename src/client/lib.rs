@@ -33,6 +33,7 @@ pub mod inquiry;
 pub mod invitation;
 pub mod issuer;
 pub mod jobs;
+mod mail_layout;
 pub mod openid4vp;
 pub mod privacy;
 pub mod profiles;

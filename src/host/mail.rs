@@ -84,11 +84,13 @@ pub enum MailError {
     Unreachable(String),
 }
 
-/// A message in plain text.
+/// A message.
 pub struct Mail {
     pub to: String,
     pub subject: String,
     pub text: String,
+    /// The same as HTML.
+    pub html: Option<String>,
     /// Where a POST ends these e-mails.
     pub unsubscribe: Option<String>,
 }
@@ -163,6 +165,9 @@ impl MailSettings {
             // Keeps out-of-office replies away (RFC 3834).
             .header("Auto-Submitted", Raw::new("auto-generated"))
             .text_body(mail.text.as_str());
+        if let Some(html) = &mail.html {
+            message = message.html_body(html.as_str());
+        }
         if let Some(url) = &mail.unsubscribe {
             message = message.header("List-Unsubscribe", Raw::new(format!("<{url}>")));
             // RFC 8058 asks for HTTPS.
@@ -319,7 +324,7 @@ mod tests {
         let sent = settings.send(
             &Sessions::default(),
             None,
-            &Mail { to, subject: String::new(), text: String::new(), unsubscribe: None },
+            &Mail { to, subject: String::new(), text: String::new(), html: None, unsubscribe: None },
         );
         assert!(matches!(sent, Err(MailError::Recipient)), "{sent:?}");
     }

@@ -17,6 +17,7 @@ mod hosting;
 mod issuers;
 mod listing;
 mod mail;
+mod mail_events;
 mod mailboxes;
 mod marks;
 mod messages;
@@ -42,6 +43,7 @@ pub use self::{
     hosting::HostedPosting,
     listing::AdvertFetch,
     mail::{Hiding, Mail, MailKind},
+    mail_events::MailEvent,
     mailboxes::MailboxUsage,
     relays::Relay,
     restoration::Unlogged,

@@ -215,6 +215,7 @@ impl Console<'_> {
             to,
             subject: say(Language::English, &format!("{message}-subject")),
             text,
+            html: None,
             unsubscribe: None,
         };
         let sent =

@@ -1,4 +1,4 @@
-//! A hub's e-mails. None names a sender, a job or a count.
+//! Sending a hub's e-mails.
 
 use std::{collections::BTreeSet, time::Duration};
 
@@ -10,15 +10,17 @@ use tokio::{
 };
 use tracing::{debug, warn};
 
-use super::Hubs;
+use super::{
+    Hubs,
+    mail_texts::{compose, label},
+};
 use crate::{
     api::{
         Error, Exit,
-        hub::operation::{DueMail, MailKind, MailOutcome},
+        hub::operation::{DueMail, MailOutcome},
     },
     duties::Pass,
     hub_settings::HubSettings,
-    language::{Language, Translate},
     mail::{Mail, MailError, MailSettings, Sessions},
 };
 
@@ -49,6 +51,7 @@ impl Hubs<'_> {
             to: address.to_owned(),
             subject: format!("Test message from {}", label(&hub)),
             text: "This hub can send e-mail notifications.\n".to_owned(),
+            html: None,
             unsubscribe: None,
         };
         Ok(blocking(move || settings.send(&Sessions::default(), hub.domain(), &mail)).await?)
@@ -170,56 +173,4 @@ async fn deliver(
         warn!(?outcome, "the mail relay did not take an e-mail; {WHY}");
     }
     (due.number, outcome, None)
-}
-
-fn label(hub: &HubSettings) -> String {
-    let name = Some(hub.name.as_str()).filter(|name| !name.is_empty());
-    knackmesh_protocol::text::shown(name.or(hub.domain()).unwrap_or("Knack"))
-}
-
-fn compose(hub: &HubSettings, due: &DueMail) -> Mail {
-    let language = Language::of_tag(&due.language).unwrap_or_default();
-    let (subject, text) = match &due.kind {
-        MailKind::Confirmation { code } => {
-            ("notification-code-subject", language.with("notification-code", [("code", code.into())]))
-        }
-        MailKind::SignIn { code } => {
-            ("notification-sign-in-subject", language.with("notification-sign-in", [("code", code.into())]))
-        }
-        MailKind::Waiting if due.is_for_employer => {
-            ("notification-employer-subject", language.say("notification-employer"))
-        }
-        MailKind::Waiting => ("notification-waiting-subject", language.say("notification-waiting")),
-        MailKind::Restored => {
-            let step =
-                if due.is_for_employer { "notification-restored-employer" } else { "notification-restored" };
-            let address = due.hide_token.is_empty().then(|| language.say("notification-restored-address"));
-            (
-                "notification-restored-subject",
-                Vec::from_iter([language.say(step)].into_iter().chain(address)).join("\n\n"),
-            )
-        }
-        MailKind::SeriesEnds { at } => {
-            let day: String = at.to_rfc3339_seconds().chars().take("2000-01-01".len()).collect();
-            ("notification-expiry-subject", language.with("notification-expiry", [("day", day.into())]))
-        }
-    };
-    let (subject, mut text) = (language.with(subject, [("hub", label(hub).into())]), text + "\n");
-    let mut add_link = |id, url: &str| text.push_str(&format!("\n{}:\n{url}\n", language.say(id)));
-    // An address that is not confirmed yet may be a stranger's.
-    let may_hide = !due.kind.is_code() && !due.hide_token.is_empty();
-    let url = hub.url.as_ref().filter(|_| may_hide);
-    let app = hub.url.as_ref().filter(|_| may_hide || due.kind == MailKind::Restored);
-    if let Some(url) = app.filter(|_| !due.is_for_employer && crate::app_files::AppFiles::find().is_ok()) {
-        let screen = if matches!(due.kind, MailKind::Waiting) { "inbox" } else { "home" };
-        add_link("notification-app", &format!("{url}{}/{screen}", knackmesh_protocol::vault::APP_PATH));
-    }
-    let unsubscribe = url.map(|url| format!("{url}/unsubscribe/{}", due.hide_token));
-    if let Some((url, unsubscribe)) = url.zip(unsubscribe.as_ref()) {
-        if !due.is_for_employer {
-            add_link("notification-hide", &format!("{url}/hide/{}", due.hide_token));
-        }
-        add_link("unsubscribe-title", unsubscribe);
-    }
-    Mail { to: due.address.clone(), subject, text, unsubscribe }
 }

@@ -114,6 +114,6 @@ impl Inquiries<'_> {
             ],
         );
         let subject = language.with("applicant-mail-subject", [("employer", employer.as_str().into())]);
-        Ok(Mail { to: to.to_owned(), subject, text: text + "\n", unsubscribe: Some(unsubscribe) })
+        Ok(Mail { to: to.to_owned(), subject, text: text + "\n", html: None, unsubscribe: Some(unsubscribe) })
     }
 }

@@ -3,11 +3,11 @@
 use serde::{Deserialize, Serialize};
 
 use super::{
-    Effect, Failure, Hub, Next, Outcome, Result, Work, deposits,
+    Effect, Failure, Hub, MailEvent, Next, Outcome, Result, Work, deposits,
     mailboxes::Account,
     require,
     restoration::kind,
-    tables::{Table, damaged},
+    tables::{ALL, Table, damaged},
 };
 use crate::{
     hub::{
@@ -41,7 +41,10 @@ pub struct Mail {
     pub is_for_employer: bool,
     /// Whether it says that the hub was restored, whatever its kind. Its token is empty if the hub has deleted the address.
     pub is_about_restore: bool,
+    /// What it reports. If there is one, it says more than the kind.
+    pub event: Option<MailEvent>,
     view: PublicKey,
+    row: Vec<u8>,
 }
 
 /// What an e-mail says.
@@ -69,7 +72,7 @@ pub struct Hiding {
 #[derive(Clone, Serialize, Deserialize)]
 pub(super) struct Recipient {
     pub address: String,
-    language: String,
+    pub language: String,
 }
 
 /// An address that is not confirmed yet.
@@ -87,11 +90,20 @@ struct Notification {
     /// After a restore: to whom, and whether that is an employer. Nothing else may hold the address.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     restored: Option<(Recipient, bool)>,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    event: Option<MailEvent>,
+    /// Instead of the account's address.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    to: Option<Recipient>,
 }
 
 impl Notification {
     fn new(view: PublicKey, kind: MailKind) -> Self {
-        Notification { view, kind, restored: None }
+        Notification { view, kind, restored: None, event: None, to: None }
+    }
+
+    fn of_event(view: PublicKey, event: Option<MailEvent>) -> Self {
+        Notification { event, ..Notification::new(view, MailKind::Waiting) }
     }
 }
 
@@ -108,6 +120,10 @@ fn restore_key(view: &PublicKey) -> Vec<u8> {
     Table::Notification.key(&[view.as_bytes(), b"r"])
 }
 
+fn event_key(view: &PublicKey, slot: &str) -> Vec<u8> {
+    Table::Notification.key(&[view.as_bytes(), b"x", slot.as_bytes()])
+}
+
 fn token_key(token: &str) -> Vec<u8> {
     Table::Token.key(&[&Id::of(token.as_bytes()).0])
 }
@@ -115,12 +131,8 @@ fn token_key(token: &str) -> Vec<u8> {
 impl Mail {
     /// The key of its row, unless a fetch or a new series has replaced that since.
     fn key(&self, storage: &dyn Storage) -> Result<Option<Vec<u8>>> {
-        let key = match self.kind {
-            _ if self.is_about_restore => restore_key(&self.view),
-            MailKind::Ending(_) => ending_key(&self.view),
-            _ => waiting_key(&self.view),
-        };
-        Ok(storage.read::<Notification>(&key)?.filter(|row| row.kind == self.kind).map(|_| key))
+        let is_same = |row: &Notification| row.kind == self.kind && row.event == self.event;
+        Ok(storage.read::<Notification>(&self.row)?.filter(is_same).map(|_| self.row.clone()))
     }
 }
 
@@ -133,6 +145,40 @@ pub(super) fn is_address(address: &str) -> bool {
     };
     address.len() <= HUB_TEXT_BYTES_MAX
         && address.split_once('@').is_some_and(|(local, domain)| is_part(local) && is_part(domain))
+}
+
+/// Schedules one e-mail to an account's confirmed address, and says whether there is one. It replaces an unsent e-mail
+/// in the same `slot`, and is deleted with the address.
+pub(super) fn queue(
+    storage: &mut dyn Storage,
+    due: Timestamp,
+    view: &PublicKey,
+    slot: &str,
+    event: MailEvent,
+) -> Result<bool> {
+    let has_address = Account::load_any(storage, view)?.is_some_and(|account| account.recipient.is_some());
+    if has_address {
+        storage.write(&event_key(view, slot), &Notification::of_event(*view, Some(event)), Some(due))?;
+    }
+    Ok(has_address)
+}
+
+/// The same to any address. It has no token, and stays when the account's address changes.
+pub(super) fn queue_to(
+    storage: &mut dyn Storage,
+    due: Timestamp,
+    view: &PublicKey,
+    slot: &str,
+    event: MailEvent,
+    to: Recipient,
+) -> Result<()> {
+    let notification = Notification { to: Some(to), ..Notification::of_event(*view, Some(event)) };
+    storage.write(&event_key(view, slot), &notification, Some(due))
+}
+
+/// Deletes the unsent e-mail in a slot.
+pub(super) fn cancel(storage: &mut dyn Storage, view: &PublicKey, slot: &str) -> Result<()> {
+    storage.remove(&event_key(view, slot)).map(drop)
 }
 
 /// A message has arrived; says whether that makes an e-mail due.
@@ -149,7 +195,7 @@ pub(super) fn arrived(storage: &mut dyn Storage, now: Timestamp, view: &PublicKe
 pub(super) fn tell_of_restore(storage: &mut dyn Storage, account: &Account) -> Result<()> {
     let Some(recipient) = account.recipient.clone() else { return Ok(()) };
     let restored = Some((recipient, account.is_subscriber));
-    let notification = Notification { view: account.view, kind: MailKind::Waiting, restored };
+    let notification = Notification { restored, ..Notification::new(account.view, MailKind::Waiting) };
     storage.write(&restore_key(&account.view), &notification, Some(Timestamp::EPOCH))
 }
 
@@ -184,14 +230,16 @@ impl Hub {
         if !self.settings.mail {
             return Ok(Vec::new());
         }
-        let mail = |(_, Notification { view, kind, restored }): (Vec<u8>, Notification)| {
-            let account = Account::load_any(storage, &view)?;
+        let mail = |(row, Notification { view, kind, restored, event, to }): (Vec<u8>, Notification)| {
+            let account = Account::load_any(storage, &view)?.filter(|_| to.is_none());
             let kept = account.and_then(|account| Some((account.recipient?, account.is_subscriber)));
             let token = kept.iter().map(|(recipient, _)| self.token(&view, &recipient.address)).collect();
             let is_about_restore = restored.is_some();
-            let (Recipient { address, language }, is_for_employer) =
-                kept.or(restored).ok_or_else(|| damaged("an e-mail has no address"))?;
-            Ok(Mail { token, address, language, kind, is_for_employer, is_about_restore, view })
+            let (Recipient { address, language }, is_for_employer) = kept
+                .or(restored)
+                .or(to.map(|to| (to, false)))
+                .ok_or_else(|| damaged("an e-mail has no address"))?;
+            Ok(Mail { token, address, language, kind, is_for_employer, is_about_restore, event, view, row })
         };
         super::clock::due_rows::<Notification>(storage, Work::Mails, now, limit)?
             .into_iter()
@@ -202,13 +250,16 @@ impl Hub {
     /// Records that an e-mail has left.
     pub fn mail_sent(&self, storage: &mut dyn Storage, now: Timestamp, mail: &Mail) -> Result<()> {
         let Some(key) = mail.key(storage)? else { return Ok(()) };
-        let reminder = Notification::new(mail.view, MailKind::Reminder);
-        match mail.kind {
-            _ if mail.is_about_restore => storage.remove(&key).map(drop),
-            MailKind::Waiting => storage.write(&key, &reminder, Some(now.plus_ms(MAIL_REMINDER_MS))),
-            MailKind::Reminder => storage.write(&key, &reminder, None),
-            MailKind::Ending(_) => series_ended(storage, &mail.view),
+        let reminder =
+            Notification { event: mail.event.clone(), ..Notification::new(mail.view, MailKind::Reminder) };
+        if key != waiting_key(&mail.view) {
+            return storage.remove(&key).map(drop);
         }
+        storage.write(
+            &key,
+            &reminder,
+            (mail.kind == MailKind::Waiting).then(|| now.plus_ms(MAIL_REMINDER_MS)),
+        )
     }
 
     /// Makes an e-mail due later, after a failure to send it.
@@ -219,13 +270,10 @@ impl Hub {
     /// Records that the relay refused an e-mail for good. Neither it nor its reminder is sent.
     pub fn drop_mail(&self, storage: &mut dyn Storage, mail: &Mail) -> Result<()> {
         let Some(key) = mail.key(storage)? else { return Ok(()) };
-        match mail.kind {
-            _ if mail.is_about_restore => storage.remove(&key).map(drop),
-            MailKind::Waiting | MailKind::Reminder => {
-                storage.write(&key, &Notification::new(mail.view, MailKind::Reminder), None)
-            }
-            MailKind::Ending(_) => series_ended(storage, &mail.view),
+        if key != waiting_key(&mail.view) {
+            return storage.remove(&key).map(drop);
         }
+        storage.write(&key, &Notification::new(mail.view, MailKind::Reminder), None)
     }
 
     /// Deletes the address that a token was sent to; false for an unknown token. A code for another address stays valid.
@@ -274,9 +322,12 @@ impl Hub {
             storage.remove(&token_key(&self.token(&account.view, &recipient.address)))?;
             self.note(storage, kind::ADDRESS, &[account.view.as_bytes(), recipient.address.as_bytes()], 0)?;
         }
-        storage.remove(&restore_key(&account.view))?;
-        storage.remove(&waiting_key(&account.view))?;
-        series_ended(storage, &account.view)
+        let unsent =
+            storage.rows::<Notification>(&Table::Notification.key(&[account.view.as_bytes()]), ALL)?;
+        unsent
+            .iter()
+            .filter(|(_, row)| row.to.is_none())
+            .try_for_each(|(key, _)| storage.remove(key).map(drop))
     }
 
     pub(super) fn notify(

@@ -189,7 +189,7 @@ impl Server {
         let failed =
             || Error::new(Exit::Network, "the e-mail was not sent", "tell the people who run this server");
         let settings = self.mail().await?.ok_or_else(failed)?;
-        let mail = Mail { to: to.to_owned(), subject, text, unsubscribe: None };
+        let mail = Mail { to: to.to_owned(), subject, text, html: None, unsubscribe: None };
         let domain = self.hub.as_ref().and_then(|hub| hub.domain().map(str::to_owned));
         let sent =
             system::spawn_blocking(move || settings.send(&Sessions::default(), domain.as_deref(), &mail))

@@ -3,7 +3,10 @@
 use std::{collections::BTreeMap, net::IpAddr};
 
 use knackmesh_protocol::{
-    hub::{rules::ClockJump, storage::StorageError},
+    hub::{
+        rules::{ClockJump, MailEvent},
+        storage::StorageError,
+    },
     key::PublicKey,
     time::Timestamp,
 };
@@ -137,6 +140,7 @@ pub enum MailKind {
     },
     /// The hub was restored, and its recipient has to act.
     Restored,
+    Event(MailEvent),
     /// The code that gives a sign-in key back.
     SignIn {
         code: String,

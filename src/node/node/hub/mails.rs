@@ -155,10 +155,11 @@ impl Node {
                 number,
                 address: mail.address.clone(),
                 language: mail.language.clone(),
-                kind: match mail.kind {
+                kind: match (&mail.event, mail.kind) {
                     _ if mail.is_about_restore => MailKind::Restored,
-                    rules::MailKind::Waiting | rules::MailKind::Reminder => MailKind::Waiting,
-                    rules::MailKind::Ending(at) => MailKind::SeriesEnds { at },
+                    (Some(event), _) => MailKind::Event(event.clone()),
+                    (None, rules::MailKind::Waiting | rules::MailKind::Reminder) => MailKind::Waiting,
+                    (None, rules::MailKind::Ending(at)) => MailKind::SeriesEnds { at },
                 },
                 hide_token: mail.token.clone(),
                 is_for_employer: mail.is_for_employer,

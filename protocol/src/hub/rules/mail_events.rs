@@ -1,0 +1,29 @@
+//! What a hub's e-mails report.
+
+use serde::{Deserialize, Serialize};
+
+use crate::time::Timestamp;
+
+/// What an e-mail reports. The names are stored.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+#[non_exhaustive]
+pub enum MailEvent {
+    /// Somebody has written to the member for the first time.
+    Request,
+    /// A message has come in a conversation in which she has written.
+    Message,
+    /// The operator has decided something that concerns her.
+    Decision,
+    /// Her series has ended at this instant.
+    Expired(Timestamp),
+    /// She has not published since.
+    StillExpired(Timestamp),
+    /// What is deleted when, unless she returns.
+    Deletion {
+        /// Her mailbox and her address.
+        mailbox: Option<Timestamp>,
+        /// Her vault.
+        vault: Option<Timestamp>,
+    },
+}
