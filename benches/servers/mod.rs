@@ -24,7 +24,6 @@ use knackmesh_protocol::{
     },
     id::NodeId,
     key::SecretKey,
-    limits::SERIES_DEFAULT_MS,
     peer::Contact,
     skill::{Level, SkillId},
     summary::{Content, Terms},
@@ -74,7 +73,7 @@ pub fn fill(home: &Home, members: usize) -> NodeId {
             let claims: Vec<_> = (0..8).map(skill).collect();
             let (content, _) =
                 Content::draft(&[], &claims, Terms::default(), &vocabulary, &view).expect("a draft");
-            let plan = Plan::new(content, vec![node.clone()], now().plus_ms(SERIES_DEFAULT_MS));
+            let plan = Plan::new(content, vec![node.clone()], now().plus_ms(30 * 86_400_000));
             let mut series = plan.sign(&view, now()).expect("a series");
             let from = Contact::from(NodeId::of(&view.public()));
             for action in [

@@ -23,7 +23,7 @@ use crate::{
 };
 
 // The help states the client's default as text.
-const _: () = assert!(LEASE_DEFAULT_MS == 24 * 3600 * 1000 && SERIES_DEFAULT_MS == 30 * LEASE_DEFAULT_MS);
+const _: () = assert!(LEASE_DEFAULT_MS == 24 * 3600 * 1000 && SERIES_DEFAULT_MS == 90 * LEASE_DEFAULT_MS);
 
 /// Publish what `knack preview` shows, for a limited time
 ///
@@ -36,7 +36,7 @@ Examples:
   knack publish --show 'wound care,first aid'
   knack publish --proofs-from 'Sample School'")]
 pub struct Args {
-    /// For how long: 7 days at most, or 90 through a hub [default: 24h, or 30d through a hub]
+    /// For how long: 7 days at most, or 90 through a hub [default: 24h, or 90d through a hub]
     #[arg(long = "for", value_name = "DURATION", value_parser = duration_ms)]
     lease: Option<u64>,
 

@@ -23,7 +23,9 @@ SENDER, MEMBER = "hub@guild.example", "nurse@example.org"
 
 
 def text(mail: EmailMessage) -> str:
-    return str(mail.get_content())
+    body = mail.get_body(["plain"])
+    assert isinstance(body, EmailMessage)
+    return str(body.get_content())
 
 
 def found(pattern: str, mail: EmailMessage) -> str:
@@ -220,7 +222,7 @@ class Notifications(Case):
         employer.run("inquiry", "send", "1", "--role", "Night nurse", "--contact", "jobs@hospital.example")
         notification = self.next_mail()
         self.assertEqual(notification["X-RcptTo"], MEMBER)
-        self.assertIn("waiting", notification["Subject"])
+        self.assertIn("An employer has contacted you", notification["Subject"])
         self.assertNotRegex(f"{notification['Subject']} {text(notification)}", "Night|hospital")
 
         other = Home(self, "other").init()

@@ -369,9 +369,9 @@ pub enum Action {
     },
     /// Signed by any key: asks for a sign-in key.
     Recover(Recovery),
-    /// Keeps the mailbox and its e-mail address while an employer may write, even if the member is idle.
+    /// Keeps the mailbox and its e-mail address for longer, even if the member is idle.
     Keep {
-        /// The end of the last retention period.
+        /// Until when a message may come.
         until: Timestamp,
     },
 }

@@ -25,6 +25,7 @@ mod nodes;
 mod organisations;
 mod relays;
 mod restoration;
+mod retention;
 mod rulings;
 mod settings;
 mod subscribers;
@@ -384,7 +385,9 @@ impl Hub {
             } else if Table::Vault.has(&key) {
                 vaults::expire(storage, now, &key)?;
             } else if Table::Mailbox.has(&key) {
-                self.close_idle(storage, &key)?;
+                self.close_idle(storage, now, &key)?;
+            } else if retention::is_timer(&key) {
+                retention::fire(storage, now, &key)?;
             } else if Table::Subscriber.has(&key) {
                 self.remove_subscriber(storage, &key)?;
             } else {
@@ -517,9 +520,7 @@ impl Hub {
                 Response::Mailbox(self.status(storage, now, &signer)?).into()
             }
             Action::Resume { node } => {
-                let is_certain = restoration::last(storage)?.is_some_and(|last| last.doubts_until <= now);
-                require(is_certain, Denial::Unsupported)?;
-                require(is_member || self.had_mailbox(storage, &signer)?, Denial::NotMember)?;
+                self.check_resumable(storage, now, &signer)?;
                 self.open(storage, now, from, signer, "", node)?;
                 Response::Mailbox(self.status(storage, now, &signer)?).into()
             }

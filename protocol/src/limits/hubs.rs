@@ -139,6 +139,12 @@ limits! {
     MAIL_REMINDER_MS: u64 = 259_200_000;
     /// How long before the end of a series its member is notified.
     MAIL_ENDING_MS: u64 = 604_800_000;
+    /// The time between the e-mail at the end of a series and the last reminder.
+    MAIL_EXPIRED_REMINDER_MS: u64 = 1_209_600_000;
+    /// How long before the deletion of an idle mailbox or vault its owner is first warned.
+    DELETION_WARNING_MS: u64 = 2_592_000_000;
+    /// The same for the second warning.
+    DELETION_LAST_WARNING_MS: u64 = 604_800_000;
     /// Confirmation codes that wait for a hub's mail relay.
     MAIL_CODES_WAITING_MAX: usize = 2048;
     /// Connections to that relay at once; one is kept for confirmation codes.
@@ -158,7 +164,7 @@ limits! {
     /// How long a series of leases lasts at most.
     SERIES_MAX_MS: u64 = 7_776_000_000;
     /// How long it lasts unless the holder says otherwise.
-    SERIES_DEFAULT_MS: u64 = 2_592_000_000;
+    SERIES_DEFAULT_MS: u64 = 7_776_000_000;
     /// The time between two leases, or two tombstones, of a series.
     SERIES_STEP_MS: u64 = 259_200_000;
     /// Series of tombstones that a node keeps.

@@ -14,6 +14,7 @@ mod rules_postings;
 mod rules_recovery;
 mod rules_relays;
 mod rules_restoration;
+mod rules_retention;
 mod rules_vaults;
 mod sealed;
 mod series;

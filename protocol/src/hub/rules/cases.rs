@@ -107,7 +107,7 @@ pub(super) fn tell(storage: &mut dyn Storage, key: &PublicKey, decision: &Decisi
     let number = next_number(storage, b"decisions")?;
     let row = [decisions_prefix(key), (!number).to_be_bytes().to_vec()].concat();
     storage.write(&row, decision, Some(decision.at.plus_ms(DECISION_TTL_MS)))?;
-    mail::arrived(storage, decision.at, key).map(drop)
+    mail::arrived(storage, decision.at, key, Some(super::MailEvent::Decision)).map(drop)
 }
 
 pub(super) fn decisions_of(storage: &dyn Storage, key: &PublicKey) -> Result<Vec<Decision>> {

@@ -23,13 +23,13 @@ const CHECK_IN_EVERY_MS: u64 = 3_600_000;
 pub fn forget_consents(storage: &mut dyn Storage) -> Result<()> {
     for (_, mut account) in storage.rows::<Account>(&Table::Mailbox.key(&[]), ALL)? {
         deposits::end(storage, &account.view)?;
-        mail::fetched(storage, &account.view)?;
+        mail::cancel_all(storage, &account.view)?;
         mail::tell_of_restore(storage, &account)?;
         (account.recipient, account.pending) = (None, None);
         account.save(storage)?;
     }
     for (key, account) in storage.rows::<Account>(&Table::Subscriber.key(&[]), ALL)? {
-        mail::fetched(storage, &account.view)?;
+        mail::cancel_all(storage, &account.view)?;
         mail::tell_of_restore(storage, &account)?;
         storage.remove(&key)?;
     }

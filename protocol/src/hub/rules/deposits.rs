@@ -123,6 +123,7 @@ pub(super) fn ceiling(storage: &dyn Storage, view: &PublicKey) -> Result<u64> {
 
 /// Deletes a view's series.
 pub(super) fn end(storage: &mut dyn Storage, view: &PublicKey) -> Result<()> {
+    mail::series_ended(storage, view)?;
     let Some(deposit) = load(storage, view)? else { return Ok(()) };
     for position in (0..deposit.count).chain([TOMBSTONES]) {
         storage.delete(&lease_key(view, position))?;
@@ -130,7 +131,6 @@ pub(super) fn end(storage: &mut dyn Storage, view: &PublicKey) -> Result<()> {
     if let Some(first) = &deposit.standby_for {
         storage.remove(&standby_key(first, view))?;
     }
-    mail::series_ended(storage, view)?;
     storage.remove(&deposit_key(view))?;
     storage.add_to_total(Table::Lease, -(deposit.bytes as i64))
 }
@@ -177,6 +177,7 @@ impl Hub {
                 self.withdrawn(storage, now, &deposit.view, withdrawn)?;
             } else if deposit.expires.plus_ms(ahead_ms) <= now {
                 end(storage, &deposit.view)?;
+                mail::series_expired(storage, now, &deposit.view, deposit.expires)?;
             } else if deposit.expires <= now {
                 storage.reschedule(&key, deposit.expires.plus_ms(ahead_ms))?;
             } else {
@@ -210,10 +211,8 @@ impl Hub {
         view: &PublicKey,
         ceiling: u64,
     ) -> Result<()> {
-        if !self.has_mailbox(storage, view)? {
-            return Ok(());
-        }
-        if load(storage, view)?.is_some_and(|deposit| deposit.sequence <= ceiling) {
+        let Some(account) = Account::load(storage, view)? else { return Ok(()) };
+        if load(storage, view)?.map_or(account.series, |deposit| deposit.sequence) <= ceiling {
             end(storage, view)?;
         }
         if ceiling > self::ceiling(storage, view)? {

@@ -18,12 +18,15 @@ use crate::{
     key::PublicKey,
     limits::{
         HUB_OPENINGS_PER_PARTY, HUB_TEXT_BYTES_MAX, MAIL_CODE_TRIES, MAIL_CODE_TTL_MS, MAIL_CODES_PER_DAY,
-        MAIL_ENDING_MS, MAIL_REMINDER_MS,
+        MAIL_ENDING_MS, MAIL_EXPIRED_REMINDER_MS, MAIL_REMINDER_MS,
     },
     peer::{Contact, party::Party},
     time::Timestamp,
     wire,
 };
+
+const EXPIRED_SLOT: &str = "expired";
+const STILL_EXPIRED_SLOT: &str = "still expired";
 
 /// An e-mail that is due.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -181,13 +184,29 @@ pub(super) fn cancel(storage: &mut dyn Storage, view: &PublicKey, slot: &str) ->
     storage.remove(&event_key(view, slot)).map(drop)
 }
 
-/// A message has arrived; says whether that makes an e-mail due.
-pub(super) fn arrived(storage: &mut dyn Storage, now: Timestamp, view: &PublicKey) -> Result<bool> {
-    let key = waiting_key(view);
-    let has_address = Account::load_any(storage, view)?.is_some_and(|account| account.recipient.is_some());
-    let is_due = has_address && !storage.contains(&key)?;
+/// Deletes all unsent e-mails to an account's address.
+pub(super) fn cancel_all(storage: &mut dyn Storage, view: &PublicKey) -> Result<()> {
+    let unsent = storage.rows::<Notification>(&Table::Notification.key(&[view.as_bytes()]), ALL)?;
+    unsent.iter().filter(|(_, row)| row.to.is_none()).try_for_each(|(key, _)| storage.remove(key).map(drop))
+}
+
+/// Something has arrived; says whether that makes an e-mail due.
+pub(super) fn arrived(
+    storage: &mut dyn Storage,
+    now: Timestamp,
+    view: &PublicKey,
+    event: Option<MailEvent>,
+) -> Result<bool> {
+    let (key, Some(account)) = (waiting_key(view), Account::load_any(storage, view)?) else {
+        return Ok(false);
+    };
+    let is_due = account.recipient.is_some() && !storage.contains(&key)?;
     if is_due {
-        storage.write(&key, &Notification::new(*view, MailKind::Waiting), Some(now))?;
+        storage.write(
+            &key,
+            &Notification::of_event(*view, event.filter(|_| !account.is_subscriber)),
+            Some(now),
+        )?;
     }
     Ok(is_due)
 }
@@ -210,7 +229,21 @@ pub(super) fn cancel_reminder(storage: &mut dyn Storage, key: &PublicKey) -> Res
 }
 
 pub(super) fn series_ended(storage: &mut dyn Storage, view: &PublicKey) -> Result<()> {
+    cancel(storage, view, EXPIRED_SLOT)?;
+    cancel(storage, view, STILL_EXPIRED_SLOT)?;
     storage.remove(&ending_key(view)).map(|_| ())
+}
+
+/// A series has reached its `end`, and was neither replaced nor withdrawn.
+pub(super) fn series_expired(
+    storage: &mut dyn Storage,
+    now: Timestamp,
+    view: &PublicKey,
+    end: Timestamp,
+) -> Result<()> {
+    queue(storage, now, view, EXPIRED_SLOT, MailEvent::Expired(end))?;
+    let later = now.plus_ms(MAIL_EXPIRED_REMINDER_MS);
+    queue(storage, later, view, STILL_EXPIRED_SLOT, MailEvent::StillExpired(end)).map(drop)
 }
 
 /// A member who acts in the last days of a series needs no e-mail about its end.
@@ -322,12 +355,7 @@ impl Hub {
             storage.remove(&token_key(&self.token(&account.view, &recipient.address)))?;
             self.note(storage, kind::ADDRESS, &[account.view.as_bytes(), recipient.address.as_bytes()], 0)?;
         }
-        let unsent =
-            storage.rows::<Notification>(&Table::Notification.key(&[account.view.as_bytes()]), ALL)?;
-        unsent
-            .iter()
-            .filter(|(_, row)| row.to.is_none())
-            .try_for_each(|(key, _)| storage.remove(key).map(drop))
+        cancel_all(storage, &account.view)
     }
 
     pub(super) fn notify(

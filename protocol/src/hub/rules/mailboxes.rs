@@ -8,7 +8,7 @@ use super::{
     marks::DAY_MS,
     messages, require,
     restoration::{self, kind},
-    subscribers,
+    retention, subscribers,
     tables::{ALL, Table},
     visitors::VISITOR,
 };
@@ -76,15 +76,22 @@ impl Account {
         storage.read(&account_key(view))
     }
 
-    pub fn save(&self, storage: &mut dyn Storage) -> Result<()> {
+    /// When it is deleted as idle.
+    pub fn end(&self) -> Timestamp {
         let idle = Timestamp::from_unix_ms((self.day + 1) * DAY_MS + MAILBOX_IDLE_MS);
+        self.kept_until.map_or(idle, |kept| kept.max(idle))
+    }
+
+    pub fn save(&self, storage: &mut dyn Storage) -> Result<()> {
         let key = if self.is_subscriber { subscribers::key(&self.view) } else { account_key(&self.view) };
-        storage.write(&key, self, Some(idle).max(self.kept_until))
+        storage.write(&key, self, Some(self.end()))
     }
 
     /// A message that comes at `until` can still be fetched.
     pub fn keep(self, storage: &mut dyn Storage, now: Timestamp, until: Timestamp) -> Result<()> {
-        let latest = now.plus_ms(MAILBOX_KEPT_MAX_MS - MAILBOX_MESSAGE_TTL_MS);
+        // By whole days like a vault, so that both end together.
+        let midnight = Timestamp::from_unix_ms((now.unix_ms() / DAY_MS + 1) * DAY_MS);
+        let latest = midnight.plus_ms(MAILBOX_KEPT_MAX_MS - MAILBOX_MESSAGE_TTL_MS);
         Account { kept_until: Some(until.min(latest).plus_ms(MAILBOX_MESSAGE_TTL_MS)), ..self }.save(storage)
     }
 }
@@ -243,6 +250,7 @@ impl Hub {
         if let Some(visitor) = known.as_mut().filter(|account| account.is_visitor) {
             self.invite_visitor(storage, now, visitor, code)?;
         }
+        let lapse = retention::lapse(storage, &view)?;
         let account = match known {
             Some(account) if account.node == node => return Ok(()),
             Some(account) => {
@@ -254,8 +262,12 @@ impl Hub {
                     require(self.recalled(storage, kind, view.as_bytes())? != Some(0), Denial::NotMember)?;
                 }
                 require(!self.is_full(storage)?, Denial::Full)?;
-                let mut is_visitor = false;
-                if !self.was_member(storage, &view)? && !self.admit_member(storage, now, code, &view)? {
+                let mut is_visitor = lapse.as_ref().is_some_and(|lapse| lapse.is_visitor)
+                    && !self.admit_member(storage, now, code, &view)?;
+                if lapse.is_none()
+                    && !self.was_member(storage, &view)?
+                    && !self.admit_member(storage, now, code, &view)?
+                {
                     is_visitor = self.admits_visitor(storage, now, code, &view)?;
                     let is_open = !self.settings.needs_code() && !code.starts_with(EMPLOYER_CODE_PREFIX);
                     require(is_open || is_visitor, Denial::Code)?;
@@ -275,8 +287,27 @@ impl Hub {
         };
         storage.write(&admission::member_key(&account.node, &view), &view, None)?;
         account.save(storage)?;
+        retention::start(storage, now, view)?;
+        if let Some(recipient) = lapse.map_or(Ok(None), |lapse| lapse.recipient(storage, &view))? {
+            self.set_recipient(storage, now, account, recipient)?;
+        }
         let ceiling = self.recalled(storage, kind::CEILING, view.as_bytes())?;
         Ok(ceiling.map_or(Ok(()), |ceiling| self.withdrawn(storage, now, &view, ceiling))?)
+    }
+
+    /// A mailbox opens again unasked if it was closed as idle, or if a restored hub knows that nobody ended it.
+    pub(super) fn check_resumable(
+        &self,
+        storage: &dyn Storage,
+        now: Timestamp,
+        view: &PublicKey,
+    ) -> Result<(), Failure> {
+        if retention::lapse(storage, view)?.is_none() {
+            let is_certain = restoration::last(storage)?.is_some_and(|last| last.doubts_until <= now);
+            require(is_certain, Denial::Unsupported)?;
+            require(self.has_mailbox(storage, view)? || self.had_mailbox(storage, view)?, Denial::NotMember)?;
+        }
+        Ok(())
     }
 
     /// Whether a restore has lost a view's mailbox.
@@ -297,21 +328,32 @@ impl Hub {
 
     /// Deletes all of a mailbox but its erasure requests and its withdrawal, and says whether it existed.
     pub(super) fn close(&self, storage: &mut dyn Storage, view: &PublicKey) -> Result<bool> {
-        let Some(mut account) = Account::load(storage, view)? else { return Ok(false) };
+        let Some(account) = Account::load(storage, view)? else { return Ok(false) };
         self.note(storage, kind::CLOSED, &[view.as_bytes()], 0)?;
+        self.delete_mailbox(storage, view, account).map(|()| true)
+    }
+
+    fn delete_mailbox(
+        &self,
+        storage: &mut dyn Storage,
+        view: &PublicKey,
+        mut account: Account,
+    ) -> Result<()> {
         self.note_lasting(storage, kind::MEMBER, view.as_bytes(), 0)?;
         self.forget_address(storage, &mut account)?;
         deposits::end(storage, view)?;
         hosting::end_all_of(storage, &NodeId::of(view))?;
         messages::clear(storage, view)?;
         storage.remove(&admission::member_key(&account.node, view))?;
-        storage.remove(&account_key(view))
+        storage.remove(&account_key(view))?;
+        retention::release(storage, view)
     }
 
-    pub(super) fn close_idle(&self, storage: &mut dyn Storage, key: &[u8]) -> Result<()> {
-        if let Some(account) = storage.read::<Account>(key)? {
-            self.close(storage, &account.view)?;
-        }
-        Ok(())
+    /// It is not logged as closed: a restored hub finds it idle again.
+    pub(super) fn close_idle(&self, storage: &mut dyn Storage, now: Timestamp, key: &[u8]) -> Result<()> {
+        let Some(account) = storage.read::<Account>(key)? else { return Ok(()) };
+        let view = account.view;
+        retention::note_lapse(storage, now, &account)?;
+        self.delete_mailbox(storage, &view, account)
     }
 }

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use serde::{Deserialize, Serialize};
 
 use super::{
-    Effect, Failure, Hub, Result, admission, mail,
+    Effect, Failure, Hub, MailEvent, Result, admission, mail,
     marks::Allowance,
     require,
     tables::{ALL, Table, damaged},
@@ -266,10 +266,11 @@ impl Hub {
             storage.spend(&allowances)?;
             storage.remember(&charged, now.plus_ms(MAILBOX_MESSAGE_TTL_MS))?;
         }
+        let event = if is_established { MailEvent::Message } else { MailEvent::Request };
         let is_mail_due = is_new
             && *notifies
             && (is_established || self.is_heard(storage, member, conversation, &from.node)?)
-            && mail::arrived(storage, now, member)?;
+            && mail::arrived(storage, now, member, Some(event))?;
         Ok(is_mail_due.then_some(Effect::MailDue).into_iter().collect())
     }
 

@@ -146,7 +146,7 @@ impl Hub {
         self.schedule_push(storage, now, to)?;
         let member = storage.read::<Option<PublicKey>>(&self.receiver(to))?.flatten().filter(|_| *notifies);
         let is_mail_due = match (member, to.key().filter(|_| *notifies)) {
-            (Some(view), _) => mail::arrived(storage, now, &view)?,
+            (Some(view), _) => mail::arrived(storage, now, &view, None)?,
             (None, Some(node)) => self.notify_employer(storage, now, &node)?,
             (None, None) => false,
         };

@@ -95,7 +95,7 @@ impl Hub {
         let due = storage
             .read::<Timestamp>(&mark)?
             .map_or(now, |next| next.clamp(now, now.plus_ms(EMPLOYER_MAIL_EVERY_MS)));
-        let is_new = mail::arrived(storage, due, key)?;
+        let is_new = mail::arrived(storage, due, key, None)?;
         if is_new {
             let next = due.plus_ms(EMPLOYER_MAIL_EVERY_MS);
             storage.write(&mark, &next, Some(next))?;

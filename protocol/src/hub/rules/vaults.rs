@@ -119,6 +119,7 @@ impl Vault {
         self.keep(storage, Vec::new())?;
         escrows::delete(storage, self.id)?;
         storage.remove(&owner_key(&self.owner))?;
+        super::retention::release(storage, &self.owner)?;
         storage.remove(&vault_key(self.id)).map(drop)
     }
 
@@ -144,6 +145,20 @@ pub(super) fn expire(storage: &mut dyn Storage, now: Timestamp, key: &[u8]) -> R
     vault.keep(storage, Vec::new())?;
     vault.extend(now);
     vault.write(storage)
+}
+
+/// The id of a view's vault, unless it has moved, and when it is deleted as idle.
+pub(super) fn end_of(storage: &dyn Storage, owner: &PublicKey) -> Result<Option<(Id, Timestamp)>> {
+    let Some(id) = storage.read::<Id>(&owner_key(owner))? else { return Ok(None) };
+    Ok(storage.read::<Vault>(&vault_key(id))?.filter(|vault| !vault.moved).map(|vault| (id, vault.until)))
+}
+
+pub(super) fn owners(storage: &dyn Storage) -> Result<Vec<PublicKey>> {
+    Ok(storage
+        .rows::<Vault>(&Table::Vault.key(&[]), ALL)?
+        .into_iter()
+        .map(|(_, vault)| vault.owner)
+        .collect())
 }
 
 pub(super) fn mark_restored(storage: &mut dyn Storage) -> Result<()> {

@@ -78,7 +78,7 @@ impl Node {
     async fn hub_step(&mut self) -> Result<Duration, StorageError> {
         let mut result =
             self.watch_hub_clock().and(self.end_series_of_other_audience()).and(self.announce_due_leases());
-        result = result.and(self.tend_hub_postings());
+        result = result.and(self.tend_hub_postings()).and(self.schedule_warnings());
         for work in [Work::Expiry, Work::Relays, Work::Probes, Work::Adverts] {
             if self.pause_before(work)? == Duration::ZERO {
                 result = result.and(match work {
@@ -135,6 +135,11 @@ impl Node {
     fn expire_rows(&mut self) -> Result<(), StorageError> {
         let Some(server) = &mut self.hub_server else { return Ok(()) };
         server.transact(&self.own.store, |hub, table| hub.expire(table, now(), STEP)).map(drop)
+    }
+
+    fn schedule_warnings(&mut self) -> Result<(), StorageError> {
+        let Some(server) = &mut self.hub_server else { return Ok(()) };
+        server.decide(&self.own.store, |hub, table| hub.schedule_warnings(table))?.saved
     }
 
     /// One lookup, unless the operator has changed the audience.
