@@ -2,6 +2,7 @@
 
 mod certified;
 mod consent;
+mod renewal;
 pub mod review;
 
 use std::time::Duration;
@@ -120,7 +121,7 @@ impl Publication<'_> {
         }
     }
 
-    /// How long `knack publish` publishes for unless told otherwise: one day, or 30 days through a hub.
+    /// How long `knack publish` publishes for unless told otherwise: one day, or 90 days through a hub.
     ///
     /// # Errors
     /// When the home cannot be read.

@@ -100,7 +100,7 @@ test("a nurse adds a badge, sees what others see, is found by a clinic, and hide
   await find();
   await search.getByText("Signature valid; issuer verified").waitFor();
 
-  await page.getByRole("button", { name: "Hide my profile" }).click();
+  await page.getByRole("switch", { name: "Visible", checked: true }).click();
   await page.getByRole("heading", { name: "Nobody can find you" }).waitFor();
   assert.equal(nurse.run("status").published_until, null);
   await page.getByText("1 of 1 computers have confirmed").waitFor();

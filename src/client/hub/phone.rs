@@ -23,6 +23,11 @@ impl Hubs<'_> {
         Ok(())
     }
 
+    /// Learns of a "Hide me", a deleted address or a closed mailbox, and reopens one that was only idle.
+    pub async fn check_mailbox(&self) -> Result<(), Error> {
+        self.deliver_series().await.map(drop)
+    }
+
     /// Takes the origin that served the app for that of its hub.
     pub async fn note_origin(&self, hub: &NodeId, origin: &str) -> Result<(), Error> {
         let has_moved = |one: &Membership| one.hub.node == *hub && one.hub.url.as_deref() != Some(origin);

@@ -23,7 +23,7 @@ use crate::{
     },
     backoff::Backoff,
     clock::now,
-    duties::{Pass, Retry},
+    duties::{Pass, Place, Retry},
     mismatch,
 };
 
@@ -79,6 +79,12 @@ impl Delivery {
     pub fn rules_out_hiding(&self) -> bool {
         let is_open = |hub: &Membership| hub.is_used() && hub.mail_confirmed && !hub.is_lost;
         !self.duties.hubs.iter().any(|hub| is_open(hub) && self.troubles.contains_key(&hub.hub.node))
+    }
+
+    /// Whether the hubs have just said that they announce the series. After its end, a "Hide me" cannot be ruled out.
+    fn is_findable(&self) -> bool {
+        let is_announced = |series: &SignedSeries| series.obstacle(&self.duties.hubs, now()).is_none();
+        self.troubles.is_empty() && self.duties.series.as_ref().is_some_and(is_announced)
     }
 
     fn explained(&self, mut receipt: HubReceipt) -> HubReceipt {
@@ -159,7 +165,14 @@ impl Hubs<'_> {
     pub(crate) async fn series_pass(self, pass: &mut Pass<'_>, state: &mut Depositing) -> Result<(), Error> {
         if !pass.repeats() {
             let down = self.client.contacts.down.get().cloned().unwrap_or_default();
-            pass.problems.extend(self.deliver_series().await?.problems(&down));
+            let delivery = self.deliver_series().await?;
+            pass.problems.extend(delivery.problems(&down));
+            if matches!(pass.place, Place::Phone(_))
+                && delivery.duties.is_renewal_due
+                && delivery.is_findable()
+            {
+                pass.problems.extend(self.client.publication().renew().await.err());
+            }
             return Ok(());
         }
         let duties = self.client.call(&GetDuties {}).await?;

@@ -54,7 +54,8 @@ impl Inquiries<'_> {
         self.client.call_if_known(&ListExpiring {}).await
     }
 
-    /// Has the owner's hubs keep her mailbox for as long as an employer may write. `kept` is what each was told.
+    /// Has the owner's hubs keep her mailbox for as long as an employer may write, or as her vault.
+    /// `kept` is what each was told.
     pub(crate) async fn mailbox_pass(
         self,
         pass: &mut Pass<'_>,

@@ -155,7 +155,7 @@ fn stored(settings: &HubSettings, language: Language) -> Markup {
             .map(|ms| ms / DAY_MS);
     html! {
         ul {
-            li { (language.with("policy-stored-mailbox", [("days", idle.into())])) }
+            li { (language.with("policy-stored-mailbox", [("days", idle.into()), ("kept", (VAULT_IDLE_MS / DAY_MS).into())])) }
             li { (language.with("policy-stored-profile", [("days", profile.into())])) }
             li { (language.with("policy-stored-messages", [("days", message.into()), ("erasure", erasure.into())])) }
             li { (language.say("policy-stored-postings")) }

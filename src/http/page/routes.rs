@@ -252,6 +252,7 @@ pub(super) async fn framed(
         true => super::hiring::shortlist::reminder(site, language, here).await,
         false => maud::Markup::default(),
     };
+    let state = super::profile::visibility::for_header(site, state).await;
     let (switcher, replaced) = super::profiles::switcher(site, language, here).await;
     let frame = Frame {
         seat: None,

@@ -7,6 +7,7 @@ pub(crate) mod draft;
 pub(crate) mod exposure;
 mod offers;
 pub(crate) mod proofs;
+mod renewal;
 pub(crate) mod revision;
 pub(crate) mod state;
 mod unrecorded;

@@ -112,7 +112,7 @@ test("she enrols from a job and passes, and the employer's list says verified; w
   found(await setting.mail("maren@example.org"), /(Palliative Care)/);
 
   const hers = await Phone.open(chromium, links.Maren);
-  await hers.page.getByText("The certificate is in your profile, and employers can see it.").waitFor();
+  await hers.page.getByText("The certificate was added to your profile.").waitFor();
   await hers.look("passed");
   actions += hers.actions.count;
   t.diagnostic(`${actions} actions`);

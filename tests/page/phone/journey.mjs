@@ -324,7 +324,8 @@ test("she turns discreet, then hides, and the employer finds nothing", async () 
   });
   await online(clinic, () => found(clinic, "nurse in Leeds", 0).then(() => found(clinic, "nurse", 1)));
   await visit(async (phone) => {
-    await phone.press("Hide my profile");
+    await phone.page.getByRole("switch", { name: "Visible", checked: true }).click();
+    await phone.idle();
     await phone.sees(/Nobody can find you/);
     await phone.look("hidden");
   });
@@ -337,7 +338,7 @@ test("after the move the desktop continues the conversation, and the phone refus
     await phone.go("/others-see");
     await phone.proceed();
     await desktop.ask("node", "restore", link);
-    await phone.page.getByRole("button", { name: "Hide my profile" }).click();
+    await phone.page.getByRole("switch", { name: "Visible" }).click();
     await phone.idle();
     await phone.sees(/This profile has moved to a computer/);
     await phone.look("moved");

@@ -77,7 +77,7 @@ fn entry(form: &Form, hub: &HubRow) -> Markup {
                 (state(language, hub))
                 @if !hub.contact.is_empty() { p { (language.with("hubs-operator", [("contact", hub.contact.as_str().into())])) } }
                 @let address = Address { node: &hub.node, mail: &hub.mail, is_confirmed: hub.mail_confirmed, ended: hub.mail_ended.as_deref() };
-                @if hub.offers_mail || !hub.mail.is_empty() { (mail(form, &address, "hubs-mail-hint")) } @else { p.soft { (language.say("hubs-mail-none")) } }
+                @if !hub.offers_mail && hub.mail.is_empty() { p.soft { (language.say("hubs-mail-none")) } } @else if !hub.lost { (mail(form, &address, "hubs-mail-hint")) }
                 @if !is_browser() {
                     p { a href={ "/settings/hubs/leave?hub=" (hub.node) } { (language.with("hubs-leave", [("hub", hub.name.as_str().into())])) } }
                 }

@@ -42,7 +42,7 @@ use crate::{
 /// How often a request is run, while other devices save first.
 const ATTEMPTS: usize = 4;
 /// Changes that are run again even if a part of them was saved.
-const REPEATABLE: [&str; 2] = ["/collect", "/hide"];
+const REPEATABLE: [&str; 3] = ["/collect", "/hide", "/stay"];
 /// A screen that only reads may show what was loaded, or fetched, this long ago.
 const FRESH: Duration = Duration::from_secs(5);
 /// Between two passes while an erasure waits for confirmations.
@@ -225,6 +225,13 @@ impl App {
     async fn synchronise(&mut self, is_whole: bool) {
         let Some(session) = &mut self.session else { return };
         for Profile { site, duties, .. } in &mut session.profiles {
+            // The first screen must not show what the hub has ended since her last visit.
+            if session.fetched.is_none()
+                && !is_whole
+                && let Err(error) = site.client().hub().check_mailbox().await
+            {
+                tracing::debug!(%error, "the mailbox is checked later");
+            }
             if let Err(error) = duties
                 .visit(site.client(), if is_whole { duties::Visit::Change } else { duties::Visit::Poll })
                 .await
@@ -267,7 +274,9 @@ impl App {
             _ if visit.is_change() => return self.change(visit, obstacle).await,
             _ => {}
         }
-        let shows_news = ["/home", "/inbox", "/collect/"].iter().any(|start| visit.path().starts_with(start));
+        let shows_news = ["/home", "/inbox", "/collect/", "/stay", "/settings"]
+            .iter()
+            .any(|start| visit.path().starts_with(start));
         if shows_news
             && obstacle.is_none()
             && !self.session.as_ref().is_some_and(|session| is_fresh(session.fetched))

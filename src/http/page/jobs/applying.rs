@@ -128,6 +128,7 @@ async fn screen(site: &Site, language: Language, key: PublicKey, form: Option<Fo
                 @if !has_profile || !caution.applies() { input type="hidden" name="needs-name" value="yes"; }
                 p.note { (language.with("apply-terms", [("days", days.into()), ("contact", contact.into())])) }
                 (hosted)
+                (crate::page::profile::renewal::retention(language))
                 @if !preview.complete { p.note.care { (language.say("apply-offline")) } }
                 div.actions {
                     button.main-action { (language.say("apply-send")) }

@@ -15,6 +15,7 @@ pub(super) mod overview;
 mod own_words;
 mod paper;
 mod portfolio;
+pub(super) mod renewal;
 mod review;
 mod seen_by;
 mod steps;
@@ -53,6 +54,8 @@ screens! { v:
     post "/profile/paper" Local => paper::save(&v.site, form::Form::of(v.language, v.sent)).await,
     get "/profile/upload" Local => upload::show(&v.site, v.language),
     post "/profile/upload" Local => upload::add(&v.site, v.language, v.sent).await,
+    get "/stay" Local => renewal::show(&v.site, &form::Form::new(v.language)).await,
+    post "/stay" Local => renewal::renew(&v.site, form::Form::of(v.language, v.sent)).await,
     get "/seen-by" Local => seen_by::show(&v.site, v.language, &v.sent).await,
     post "/seen-by" Local => seen_by::recall(&v.site, v.language, &v.sent).await,
     get "/seen-by/{entry}/receipt.json" Local => seen_by::receipt(&v.site, v.number(1)).await,

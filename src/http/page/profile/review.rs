@@ -2,7 +2,7 @@
 
 use knackmesh_protocol::{
     consent::Present,
-    limits::{LEASE_MAX_MS, SERIES_DEFAULT_MS, SERIES_MAX_MS},
+    limits::{LEASE_MAX_MS, SERIES_DEFAULT_MS},
     skill::{SkillId, Tier},
     summary::{Claim, Content},
     vocabulary::licence,
@@ -15,6 +15,7 @@ use super::{
     form::Form,
     levels, notifying,
     parts::{self, Names},
+    renewal,
     sent::Sent,
     site::{Answer, Outcome, Screen, Site},
     steps,
@@ -25,7 +26,10 @@ use crate::{
     api::{
         PreviewReport, ProfileOrder, StatusReport,
         hub::membership::Membership,
-        publication::proofs::{Issuers, ProofOffer},
+        publication::{
+            proofs::{Issuers, ProofOffer},
+            state::Renewal,
+        },
     },
     client::publication::review::{Approval, Approved, digest},
     clock::now,
@@ -38,7 +42,7 @@ const DAY_MS: u64 = 24 * 60 * 60 * 1000;
 fn days_offered(hubs: &[Membership]) -> [u64; 3] {
     match hubs {
         [] => [LEASE_MAX_MS / DAY_MS, 3, 1],
-        _ => [SERIES_DEFAULT_MS / DAY_MS, 60, SERIES_MAX_MS / DAY_MS],
+        _ => [SERIES_DEFAULT_MS / DAY_MS, 60, 30],
     }
 }
 
@@ -132,6 +136,7 @@ async fn draw(site: &Site, form: &Form) -> Outcome {
     // Somebody who came for a certificate has not been asked for her job, and searches by job would miss her.
     let lacks_job =
         !is_step && held.is_empty() && !all.claims().iter().any(|claim| claim.skill().is_occupation());
+    let renewing = publication.renewal().await?;
     let fold = |name: &str, is_open: bool, body: Markup| html! { details open[is_open] data-wide { summary { (language.say(name)) } (body) } };
     let body = html! {
         (head)
@@ -163,12 +168,13 @@ async fn draw(site: &Site, form: &Form) -> Outcome {
             }
             (proofs(language, &offers.unwrap_or_default(), &names))
             (fold("review-fold-discreet", is_discreet || !sent.get("count").is_empty(), exposed))
-            (fold("review-fold-duration", form.is_faulty("for"), duration(form, &status, days_offered(&hubs))))
+            (fold("review-fold-duration", form.is_faulty("for"), duration(form, &status, days_offered(&hubs), renewing)))
             @if !hubs.is_empty() { (fold("hubs-sees", false, through_hubs(language, &hubs))) }
             p.actions {
                 button.main-action[!lacks_job] { (language.say("review-publish")) }
                 span.soft { (language.say("review-publish-why")) }
             }
+            (renewal::retention(language))
             div {
                 (selection(site, language, &preview, &titles))
                 @if has_policy { (policy(language, preview.present)) }
@@ -241,8 +247,9 @@ fn choice(name: &str, value: &str, is_chosen: bool, title: &str, why: &str) -> M
     }
 }
 
-fn duration(form: &Form, status: &StatusReport, offered: [u64; 3]) -> Markup {
-    let (language, default) = (form.language, offered[0].to_string());
+fn duration(form: &Form, status: &StatusReport, offered: [u64; 3], renewing: Renewal) -> Markup {
+    let last = renewing.period_ms.map(|ms| ms / DAY_MS).filter(|days| offered.contains(days));
+    let (language, default) = (form.language, last.unwrap_or(offered[0]).to_string());
     let chosen = Some(form.sent.get("for")).filter(|days| !days.is_empty()).unwrap_or(&default);
     html! {
         fieldset id="for" {
@@ -258,6 +265,7 @@ fn duration(form: &Form, status: &StatusReport, offered: [u64; 3]) -> Markup {
                 }
             }
         }
+        (renewal::every_visit(form, renewing))
     }
 }
 
@@ -386,6 +394,7 @@ pub(super) async fn publish(site: &Site, language: Language, sent: Sent) -> Outc
     if form.has_faults() {
         return draw(site, &form).await;
     }
+    renewal::save_every_visit(site, &form.sent).await?;
     match site.client().publication().publish_approved(approval).await {
         Ok(Approved::Published) if form.sent.get("step").is_empty() => {
             return Ok(Answer::Go("/home".to_owned()));

@@ -78,6 +78,8 @@ pub(crate) async fn show(site: &Site, language: Language) -> Outcome {
     };
     let removal = crate::page::association::removal(site, language).await?;
     let (is_removed, (title, window)) = (removal.is_some(), removal.unwrap_or((title, window)));
+    let expiry = expiry(site, language, &publication).await?;
+    let window = html! { (window) @if !is_removed { (expiry) } };
     let body = html! {
         (window)
         (collecting::arrived(site, language).await?)
@@ -96,14 +98,6 @@ pub(crate) async fn show(site: &Site, language: Language) -> Outcome {
             form.note method="post" action="/hide" {
                 p { (language.say("home-paused")) }
                 button { (language.say("home-paused-end")) }
-            }
-        }
-        @for (name, end) in [("home-lease-ending", publication.lease_ending), ("home-lease-ended", publication.lease_ended)] {
-            @if let Some(end) = end {
-                div.note.care {
-                    strong { (language.with(name, [("at", dates::moment(language, end).into())])) }
-                    p { a href="/others-see" { (language.say("home-lease-renew")) } }
-                }
             }
         }
         @if let (None, Some(until)) = (status.published_until, status.published_elsewhere_until) {
@@ -127,6 +121,34 @@ pub(crate) async fn show(site: &Site, language: Language) -> Outcome {
         }
     };
     Screen::of(title, "/home", body)
+}
+
+/// The status without a publication that no search would find.
+pub(crate) async fn for_header(
+    site: &Site,
+    status: Option<crate::api::StatusReport>,
+) -> Option<crate::api::StatusReport> {
+    let mut status = status?;
+    if status.published_until.is_some() {
+        let obstacle = site.client().publication().state().await.ok().and_then(|state| state.obstacle);
+        status.published_until.take_if(|_| obstacle.is_some_and(|one| one != Obstacle::NoContact));
+    }
+    Some(status)
+}
+
+/// Offers to renew a publication that expires soon, or has expired.
+async fn expiry(site: &Site, language: Language, publication: &PublicationState) -> Result<Markup, Error> {
+    let Some(end) = publication.lease_ending.or(publication.lease_ended) else {
+        return Ok(Markup::default());
+    };
+    let name = if publication.lease_ended.is_some() { "home-lease-ended" } else { "home-lease-ending" };
+    let renewal = site.client().publication().renewal().await?;
+    Ok(html! {
+        div.note.care {
+            strong { (language.with(name, [("at", dates::moment(language, end).into())])) }
+            (super::renewal::offer(language, renewal))
+        }
+    })
 }
 
 /// What became of the last withdrawal: what this page did, and who has confirmed since.
@@ -159,7 +181,7 @@ fn visible(language: Language, until: Timestamp, publication: &PublicationState)
             }
             (panes(language, Some(until)))
             form.actions method="post" action="/hide" {
-                button.switch { (language.say("home-hide")) }
+                button.switch role="switch" aria-checked="true" { (language.say("home-switch")) }
                 a href="/others-see" { (language.say("home-visible-more")) }
             }
         }
@@ -186,7 +208,7 @@ fn obstructed(language: Language, until: Timestamp, obstacle: Option<Obstacle>) 
             }
             (panes(language, Some(until)))
             form.actions method="post" action="/hide" {
-                button.switch { (language.say("home-hide")) }
+                button { (language.say("home-hide")) }
                 a href="/others-see" { (language.say("home-publish-again")) }
             }
         }
@@ -205,7 +227,7 @@ fn unconnected(language: Language, until: Timestamp, (title, why): (&str, &str))
             }
             (panes(language, Some(until)))
             form.actions method="post" action="/hide" {
-                button.switch { (language.say("home-hide")) }
+                button { (language.say("home-hide")) }
                 a href="/settings#join" { (language.say("home-join")) }
             }
         }
@@ -242,11 +264,13 @@ fn hidden(
                 }
             }
             (panes(language, None))
-            p.actions {
-                @match has_profile {
-                    true => { a.button.switch.off href="/others-see" { (language.say("changes-review")) } }
-                    false => { a.button.switch.off href="/start" { (language.say("home-create")) } }
+            @if has_profile {
+                form.actions method="get" action="/stay" {
+                    button.switch.off role="switch" aria-checked="false" { (language.say("home-switch")) }
+                    a href="/others-see" { (language.say("changes-review")) }
                 }
+            } @else {
+                p.actions { a.button.switch.off href="/start" { (language.say("home-create")) } }
             }
         }
     };

@@ -118,6 +118,9 @@ pub struct Duties {
     /// Whether a published claim rests on a credential.
     #[serde(default)]
     pub has_backed_claims: bool,
+    /// Whether the owner has chosen renewal at every visit, and the last one is a day old.
+    #[serde(default)]
+    pub is_renewal_due: bool,
 }
 
 methods! {

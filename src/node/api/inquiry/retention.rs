@@ -158,7 +158,7 @@ methods! {
     /// The earliest first.
     ListExpiring "retention.expiring" {} -> Vec<Expiring> where Computer => |home, _| home.expiring();
     /// Until when an employer may keep anything that the owner has answered.
-    GetLastRetention "retention.last" {} -> Option<Timestamp> => |home, _| home.last_retention();
+    GetLastRetention "retention.last" {} -> Option<Timestamp> => |home, _| home.mailbox_needed_until();
     ListUnreached "retention.unreached" {} -> Vec<Unreached> where Computer => |home, _| home.unreached();
     SettleApplicantMail "retention.settle_mail" { inquiry: u64, letters: usize, mail: ApplicantMail } -> ()
         where Computer, Internal => |home, p| home.settle_applicant_mail(&p);

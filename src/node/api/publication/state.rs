@@ -161,7 +161,23 @@ pub struct FullStatus<N = StatusReport, P = PublicationState> {
     pub hubs: Vec<crate::api::hub::membership::HubRow>,
 }
 
+/// How the owner renews a publication through a hub.
+#[derive(Clone, Copy, Debug, Default, Serialize, Deserialize)]
+pub struct Renewal {
+    /// The period that she last chose.
+    pub period_ms: Option<u64>,
+    pub at_every_visit: bool,
+    /// Whether the last series can be signed again without a review.
+    pub is_possible: bool,
+}
+
 methods! {
+    GetRenewal "publication.renewal" {} -> Renewal => |home, _| home.renewal();
+    /// What a renewal would publish.
+    PreviewRenewal "publication.preview_renewal" {} -> Option<Content> => |node, _| Box::pin(node.preview_renewal()).await;
+    /// Signs the last series again. False if that needs a review.
+    Renew "publication.renew" {} -> bool => |node, _| Box::pin(node.renew_series()).await;
+    RenewAtEveryVisit "publication.renew_at_every_visit" { is_on: bool } -> () => |home, p| home.renew_at_every_visit(p.is_on);
     /// Asks for the [`PublicationState`].
     GetPublication "publication.get" () -> PublicationState => |home, p| home.publication_state(p);
 }

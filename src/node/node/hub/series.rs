@@ -10,7 +10,7 @@ use knackmesh_protocol::{
     },
     id::NodeId,
     limits::{CLOCK_SKEW_MAX_MS, LEASE_MAX_MS, LEASE_MIN_MS, MEMBER_CLOCK_AHEAD_MAX_MS, SERIES_MAX_MS},
-    peer::{Change, Command, Input, Publication},
+    peer::{Change, ClockDifference, Command, Input, Publication},
     summary::{Content, Opening},
     time::Timestamp,
     wire,
@@ -47,23 +47,9 @@ impl Node {
         if lease_ms > SERIES_MAX_MS {
             return Err(unsigned(SigningError::TooLong));
         }
-        let clock = self.own.hub_clock()?;
-        // Sequences follow the clock and never go back, so this series would hold up every later one.
-        if let Some(clock) =
-            clock.filter(|clock| clock.ahead_ms.max(0).unsigned_abs() > MEMBER_CLOCK_AHEAD_MAX_MS)
-        {
-            let message =
-                format!("{} that of your hub, so nobody would find you", ClockRow::from(clock).offset());
-            let hint = "correct the wrong clock, then publish again while `knack up` runs";
-            return Err(Error::new(Exit::Refused, message, hint));
-        }
-        let hubs = publishing_hubs(self.own.used_hubs()?);
+        let clock = self.clock_for_signing()?;
         let (draft, present) = self.own.draft_to_publish(present, proofs, claims).await?;
-        let series = self.sign_series(draft.content, draft.openings, &hubs, now().plus_ms(lease_ms))?;
-        let confirm =
-            |hub: &Membership| self.own.change_membership(&hub.hub.node, membership::Change::Published);
-        let confirmed = hubs.iter().try_for_each(confirm);
-        self.own.commit(confirmed)?;
+        let series = self.sign_as_chosen(draft.content, draft.openings, lease_ms)?;
         let content = series.first().content();
         Ok(Reply::Published {
             view: self.peer.view().to_string(),
@@ -79,6 +65,53 @@ impl Node {
             // A clock that is ahead was corrected for.
             clock: clock.filter(|clock| clock.ahead_ms < 0 && clock.hides(lease_ms)).map(Into::into),
         })
+    }
+
+    /// Signs what the owner last approved again, for the period that she chose. False if that needs a review.
+    pub(in crate::node) async fn renew_series(&mut self) -> Result<bool, Error> {
+        self.clock_for_signing()?;
+        let Some(mut revision) = self.own.revision_for_renewal().await? else { return Ok(false) };
+        let (Some(content), Some(period_ms)) = (revision.content.take(), self.own.renewal()?.period_ms)
+        else {
+            return Ok(false);
+        };
+        self.own.note_revision(&revision)?;
+        self.sign_as_chosen(content, revision.openings, period_ms).map(|_| true)
+    }
+
+    pub(in crate::node) async fn preview_renewal(&mut self) -> Result<Option<Content>, Error> {
+        Ok(self.own.revision_for_renewal().await?.and_then(|revision| revision.content))
+    }
+
+    fn clock_for_signing(&self) -> Result<Option<ClockDifference>, Error> {
+        let clock = self.own.hub_clock()?;
+        // Sequences follow the clock and never go back, so this series would hold up every later one.
+        if let Some(clock) =
+            clock.filter(|clock| clock.ahead_ms.max(0).unsigned_abs() > MEMBER_CLOCK_AHEAD_MAX_MS)
+        {
+            let message =
+                format!("{} that of your hub, so nobody would find you", ClockRow::from(clock).offset());
+            let hint = "correct the wrong clock, then publish again while `knack up` runs";
+            return Err(Error::new(Exit::Refused, message, hint));
+        }
+        Ok(clock)
+    }
+
+    /// Signs a series that the owner has asked for, which lifts any hold at her hubs.
+    fn sign_as_chosen(
+        &mut self,
+        content: Content,
+        openings: Vec<Opening>,
+        lease_ms: u64,
+    ) -> Result<Series, Error> {
+        let hubs = publishing_hubs(self.own.used_hubs()?);
+        let previous_end = self.live_publication().map(|one| one.summary.body().expires());
+        let series = self.sign_series(content, openings, &hubs, now().plus_ms(lease_ms))?;
+        let noted = self.own.note_period(lease_ms, previous_end).map_err(Error::from);
+        let confirm =
+            |hub: &Membership| self.own.change_membership(&hub.hub.node, membership::Change::Published);
+        let confirmed = noted.and(hubs.iter().try_for_each(confirm));
+        self.own.commit(confirmed).map(|()| series)
     }
 
     /// Signs a series and makes it durable, with the withdrawal of whatever it does not merely extend.
@@ -266,6 +299,7 @@ impl Node {
         let state = self.series_state()?;
         Ok(Duties {
             has_ended_claims,
+            is_renewal_due: self.own.is_renewal_due()?,
             has_backed_claims: self.live_publication().is_some_and(|one| !one.openings.is_empty())
                 || matches!(self.paused_scope(), Ok(Some(_))),
             hubs: self.own.memberships()?,

@@ -108,6 +108,7 @@ impl OpenHome {
             }
             *name = skill.to_string();
         }
+        self.keep_mailbox()?;
         let summary = match self.used_hubs()?.into_iter().next() {
             Some(first) => member_summary(content, &self.identity.view, first.hub.node, now()),
             None => private_summary(content, &self.identity.view, self.identity.node_id.clone(), now()),

@@ -61,7 +61,12 @@ impl OpenHome {
     /// Keeps what the peer did for the holder, with the entry that it rests on.
     pub(crate) fn keep_change(&mut self, change: &Change) -> Result<(), StoreError> {
         match change {
-            Change::Publication { publication, .. } => self.note_publication(publication.as_deref())?,
+            Change::Publication { publication, .. } => {
+                if publication.is_none() {
+                    self.keep_expired_series()?;
+                }
+                self.note_publication(publication.as_deref())?;
+            }
             Change::Disclosed { seeker, purpose, contact, retention_days, node, credentials, at } => {
                 self.note(Given {
                     act: Act::Answered,

@@ -9,6 +9,8 @@ use crate::{
 
 pub(crate) const DISCREET: &str = "discreet";
 const PUBLISHED_OPENLY: &str = "published_openly";
+/// Whether the last publication was discreet.
+const WAS_DISCREET: &str = "published_discreetly";
 
 impl OpenHome {
     pub(crate) fn is_discreet(&self) -> Result<bool, StoreError> {
@@ -36,7 +38,14 @@ impl OpenHome {
     /// Before each publication.
     pub(super) fn note_exposure(&self) -> Result<(), Error> {
         let Exposure { discreet, published_openly, .. } = self.exposure()?;
+        self.store.set(WAS_DISCREET, &discreet)?;
         Ok(self.store.set(PUBLISHED_OPENLY, &(published_openly || !discreet))?)
+    }
+
+    /// Whether the switch may have been turned on after the last publication.
+    pub(super) fn has_become_discreet(&self) -> Result<bool, Error> {
+        let Exposure { discreet, published_openly, .. } = self.exposure()?;
+        Ok(discreet && !self.store.setting::<bool>(WAS_DISCREET)?.unwrap_or(!published_openly))
     }
 
     pub(crate) fn may_be_listed(&self) -> Result<bool, Error> {

@@ -23,7 +23,7 @@ use crate::{api::Error, clock::now, service::OpenHome, store::StoreError};
 const APPROVED: &str = "approved_publication";
 const DAY_MS: u64 = 24 * 3600 * 1000;
 
-/// What the owner last published. It is stored from the first revision until she publishes again.
+/// What the owner last published. It is stored from the first revision, or its expiry, until she publishes again.
 #[derive(Serialize, Deserialize)]
 struct Approved {
     view: PublicKey,
@@ -86,15 +86,36 @@ impl OpenHome {
             return Ok(None);
         }
         let Some(approved) = self.approved(live)? else { return Ok(None) };
+        let published = live.map(|one| self.published_content(one)).transpose()?;
+        let before = live.map_or(&[][..], |one| &one.openings[..]);
+        let (revision, current_until) = self.revise(approved, published, before).await?;
+        let Some(until) = current_until else { return Ok(Some(revision)) };
+        self.reviewed = Some(Reviewed { summary, fetched, until });
+        Ok(None)
+    }
+
+    /// What a renewal of the last series says.
+    pub(crate) async fn revision_for_renewal(&mut self) -> Result<Option<Revision>, Error> {
+        let approved = self.approved(self.store.published()?.publication.as_deref())?;
+        let (Some(approved), true) = (approved, self.renewal()?.is_possible) else { return Ok(None) };
+        let signed = self.store.leases()?.first().map(|leases| leases.first().content().clone());
+        Ok(Some(self.revise(approved, signed, &[]).await?.0))
+    }
+
+    /// If the result is what is `published`, with the openings `before`, also returns until when that holds.
+    async fn revise(
+        &mut self,
+        approved: Approved,
+        published: Option<Content>,
+        before: &[Opening],
+    ) -> Result<(Revision, Option<Timestamp>), Error> {
         let all = self.with_chosen_copies(approved.content.clone(), &approved.openings)?;
         let mut ended = self.backers(&all, &approved.openings)?;
         let credentials: Vec<Credential> = ended.iter().map(|backer| backer.credential.clone()).collect();
         self.recall(&credentials).await?;
         ended.retain(|backer| self.has_ended(&backer.credential));
 
-        let published = live.map(|one| self.published_content(one)).transpose()?;
         let is_published = |skill: &SkillId| published.as_ref().is_some_and(|one| one.claim(skill).is_some());
-        let before = live.map_or(&[][..], |one| &one.openings[..]);
         // A claim that a series has dropped ahead of its expiry still has its opening.
         let returns = |skill: &SkillId| {
             let opening = approved.openings.iter().find(|one| one.skill == *skill && !before.contains(one));
@@ -109,18 +130,15 @@ impl OpenHome {
 
         let is_current = skills().all(|skill| is_published(skill) != out.contains(skill))
             && before.iter().all(|opening| approved.openings.contains(opening));
-        if is_current {
-            let expiries = credentials.iter().filter_map(Credential::valid_until).filter(|at| now() <= *at);
-            let until = expiries.fold(now().plus_ms(WALLET_DIGEST_AGE_MAX_MS), Timestamp::min);
-            self.reviewed = Some(Reviewed { summary, fetched, until });
-            return Ok(None);
-        }
-        Ok(Some(Revision {
+        let expiries = credentials.iter().filter_map(Credential::valid_until).filter(|at| now() <= *at);
+        let until = expiries.fold(now().plus_ms(WALLET_DIGEST_AGE_MAX_MS), Timestamp::min);
+        let revision = Revision {
             content: all.without(&out, &self.vocabulary).ok(),
             openings: approved.openings.iter().filter(|one| !out.contains(&one.skill)).cloned().collect(),
             removed: ended.into_iter().map(|backer| backer.name).collect(),
             approved,
-        }))
+        };
+        Ok((revision, is_current.then_some(until)))
     }
 
     /// An unknown status is not enough for a claim to return, and neither is a last day.
@@ -176,12 +194,26 @@ impl OpenHome {
         Ok(self.store.set(APPROVED, &Approved { pause, ..approved })?)
     }
 
+    /// Keeps the content of a series that has expired, for its renewal.
+    pub(crate) fn keep_expired_series(&self) -> Result<(), StoreError> {
+        let expired = self.store.published()?.publication;
+        let Some(expired) = expired.filter(|one| one.is_series() && one.summary.body().expires() <= now())
+        else {
+            return Ok(());
+        };
+        self.approved(Some(&*expired))?.map_or(Ok(()), |approved| self.store.set(APPROVED, &approved))
+    }
+
+    pub(super) fn has_approved(&self) -> Result<bool, StoreError> {
+        Ok(self.store.published()?.publication.is_some() || self.approved(None)?.is_some())
+    }
+
     pub(crate) fn forget_approved(&self) -> Result<(), StoreError> {
         self.store.remove(APPROVED)
     }
 
     /// What is stored, or else the publication as it began.
-    fn approved(&self, publication: Option<&Publication>) -> Result<Option<Approved>, Error> {
+    fn approved(&self, publication: Option<&Publication>) -> Result<Option<Approved>, StoreError> {
         let (view, is_discreet) = (self.identity.view.public(), self.is_discreet()?);
         let stored = self.store.setting::<Approved>(APPROVED)?;
         let stored = stored.filter(|one| (one.view, one.is_discreet) == (view, is_discreet));

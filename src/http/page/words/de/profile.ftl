@@ -234,6 +234,16 @@ home-alone = Sie sind nicht verbunden und erhalten daher keine Stellen und Anfra
 home-join = Einladung einfügen
 home-create = Profil erstellen
 home-hide = Profil verbergen
+home-switch = Sichtbar
+stay-title = Auffindbar bleiben
+stay-period = Zeigen Sie Arbeitgebern Ihr zuletzt veröffentlichtes Profil für { $days ->
+        [one] einen Tag
+       *[other] { $days } Tage
+    }, bis { $until }.
+stay-every-visit = Mein Profil bei jedem Öffnen von Knack verlängern, solange es sichtbar ist
+stay-retention = Ihr Hub speichert Konto und E-Mail-Adresse bis { $days } Tage nach Ihrem letzten Besuch.
+stay-change = Profil oder Dauer ändern
+stay-other = Ihr Profil „{ $name }“ steht zur Verlängerung an.
 home-hidden = Ihr Profil ist nicht sichtbar
 home-hidden-why = Ihr Profil wird erst sichtbar, wenn Sie es geprüft und veröffentlicht haben.
 home-hidden-who = Bestätigungen ansehen

@@ -234,6 +234,16 @@ home-alone = You are not connected, so you get no jobs or requests.
 home-join = Paste an invitation
 home-create = Create my profile
 home-hide = Hide my profile
+home-switch = Visible
+stay-title = Stay findable
+stay-period = Show employers the profile that you last published for { $days ->
+        [one] one day
+       *[other] { $days } days
+    }, until { $until }.
+stay-every-visit = While my profile is visible, renew it whenever I open Knack
+stay-retention = Your hub keeps your account and e-mail address for { $days } days after your last visit.
+stay-change = Change my profile or the period
+stay-other = Your profile “{ $name }” is due for renewal.
 home-hidden = Nobody can find you
 home-hidden-why = Your profile is visible only after you have checked and published it.
 home-hidden-who = See the confirmations
