@@ -14,10 +14,11 @@ mod lists;
 mod mail;
 mod names;
 mod phone;
+mod renewal;
 mod roll;
 mod titles;
 
-use std::{fs, time::Duration};
+use std::{cell::RefCell, fs, time::Duration};
 
 use knackmesh::{home::Home, hub_settings::HubSettings};
 use knackmesh_node::clock::now;
@@ -53,6 +54,8 @@ fn list(members: impl Iterator<Item = usize>) -> String {
 struct Association {
     hub: Knack,
     mail: Relay,
+    /// The desk of a recruiter who searches every day.
+    searcher: RefCell<Option<Browser>>,
 }
 
 impl Association {
@@ -94,7 +97,7 @@ impl Association {
             totp_rs::Secret::try_from_base32(console.text_of("secret").replace(' ', "")).expect("a secret");
         let authenticator = totp_rs::Builder::new().with_secret(secret).build().expect("an authenticator");
         console.fill("Code", &authenticator.generate(now().unix_ms() / 1000).to_string()).press("Add");
-        (Association { hub, mail }, console)
+        (Association { hub, mail, searcher: RefCell::default() }, console)
     }
 
     fn open_workspace(
@@ -162,12 +165,10 @@ impl Association {
     fn advance_to(&self, day: u32) {
         while world::day_of(now()) < day {
             world::advance(1);
+            self.search_for_nurses();
             for member in FAITHFUL {
                 if let Some(reminder) = self.mail.unread(&address(member), "expires soon") {
-                    self.sign_in(reminder.link("/app/"), member)
-                        .follow("renew")
-                        .proceed()
-                        .sees("You can be found until");
+                    self.sign_in(reminder.link("/app/"), member).proceed().sees("You can be found until");
                 }
             }
         }
@@ -185,7 +186,7 @@ impl Association {
 
         world::sleep(Duration::from_secs(3600));
         let mut phone =
-            self.sign_in(self.mail.read(&address(member), "waiting for you").link("/app/"), member);
+            self.sign_in(self.mail.read(&address(member), "has contacted you").link("/app/"), member);
         phone.follow(title).follow("I'm interested").fill("Your name", &name(member));
         phone.attach("CV", "cv.txt", "Sample CV").press("Send my reply").sees("You replied");
 
@@ -193,7 +194,7 @@ impl Association {
             self.sign_in_at_work(self.mail.read(RECRUITER, "waits for you").link("/inbox"), RECRUITER);
         desk.follow(&name(member)).sees("Download CV").follow("Jobs").follow(title).follow("Position filled");
         desk.tick(&name(member)).proceed().sees(&format!("Hired: {}", name(member)));
-        self.mail.read(&address(member), "waiting for you");
+        self.mail.read(&address(member), "new message");
     }
 
     fn findable(&self) -> u64 {
@@ -223,6 +224,7 @@ fn an_associations_first_year() {
         }
     }
 
+    guild.begin_daily_search();
     guild.advance_to(3);
     // One e-mail for the first applicant, and one for all of the next quarter of an hour.
     (0..2).for_each(|_| drop(guild.mail.read(RECRUITER, "waits for you")));
@@ -253,11 +255,12 @@ fn an_associations_first_year() {
 
     guild.erase_the_applicants();
     guild.renew_the_nurses();
+    guild.welcome_back();
     guild.erase_the_last_applicant();
     guild.upload_late();
 
     guild.advance_to(400);
-    assert_eq!(guild.findable(), 2);
+    assert_eq!(guild.findable(), 3);
     guild.hire(
         "Electrician\nLocation: Leeds, United Kingdom\n\nRequirements:\n- install electric switches\n",
         1,
@@ -272,15 +275,7 @@ fn an_associations_first_year() {
     let yesterday = now().minus_ms(world::DAY.as_millis() as u64).to_rfc3339_seconds();
     assert!(backups.iter().any(|name| name.contains(&yesterday[..10])), "{backups:?}");
     assert_eq!(backups.len(), HUB_BACKUPS_KEPT);
-    // A profile lasts 30 days, and its reminder comes a week before the end. The nurse published again on day 3.
-    for member in 0..MEMBERS {
-        let first = if member == 0 { 26 } else { 23 };
-        let last = if FAITHFUL.contains(&member) { 400 } else { first };
-        assert_eq!(
-            guild.days_of(&address(member), "expires soon"),
-            Vec::from_iter((first..=last).step_by(23))
-        );
-    }
+    guild.check_reminders_and_deletions();
     // Erasures are due on days 190, 250 and 380. Warnings begin at midnight, and the test's days at 9:00.
     assert_eq!(guild.days_of(RECRUITER, "deleted soon"), [175, 235, 366]);
     assert_eq!(guild.days_of(RECRUITER, "waits for you"), [0, 0, 10, 55, 55, 400]);

@@ -28,10 +28,16 @@ export async function freePort() {
   return port;
 }
 
-/** @param {string} raw */
+/**
+ * An e-mail's headers and its text.
+ * @param {string} raw
+ * @returns {string}
+ */
 function decoded(raw) {
   const [head, ...rest] = raw.replaceAll("\r\n", "\n").split("\n\n");
   const body = rest.join("\n\n");
+  const boundary = /multipart\/alternative;\s+boundary="(.+?)"/.exec(head)?.[1];
+  if (boundary) return `${head}\n${decoded(body.split(`--${boundary}\n`)[1])}`;
   const unquoted = () => body.replaceAll("=\n", "").replace(/=([0-9A-F]{2})/g, (_, code) => String.fromCharCode(Number.parseInt(code, 16)));
   const bytes = /: base64/i.test(head) ? Buffer.from(body, "base64") : Buffer.from(/: quoted-/i.test(head) ? unquoted() : body, "latin1");
   return `${head}\n\n${bytes}`;

@@ -27,7 +27,7 @@ impl Association {
     /// She follows the e-mail about the decision.
     fn publish_confirmation(&self, member: usize) {
         let mut phone =
-            self.sign_in(self.mail.read(&address(member), "waiting for you").link("/app/"), member);
+            self.sign_in(self.mail.read(&address(member), "made a decision").link("/app/"), member);
         phone.sees("has confirmed your licence or badge").follow("Review and publish").proceed();
         phone.sees("You can be found until");
     }
@@ -108,7 +108,7 @@ fn a_badge_on_a_phone_is_verified_on_day_400_and_until_it_is_revoked() {
     assert_eq!(guild.hub.json(&["hub", "licences"]), json!([]));
 
     // She opens the app, and does not publish again.
-    let mut phone = guild.sign_in(guild.mail.read(&address(1), "waiting for you").link("/app/"), 1);
+    let mut phone = guild.sign_in(guild.mail.read(&address(1), "made a decision").link("/app/"), 1);
     phone.sees("has confirmed your licence or badge");
     for screen in ["https://localhost:8443/app/others-see", job.as_str()] {
         let shown = phone.go(screen).text().to_lowercase();

@@ -47,7 +47,7 @@ impl Association {
 
     fn opens_news(&self, member: usize) -> Browser {
         world::sleep(world::DAY / 24);
-        self.sign_in(self.mail.read(&address(member), "waiting for you").link("/app/"), member)
+        self.sign_in(self.mail.read(&address(member), "new message").link("/app/"), member)
     }
 
     /// The applicants whose names the recruiter can still read.
@@ -96,7 +96,7 @@ impl Association {
         self.opens_news(HIRED).sees("Hired").follow("Home").sees("Hired");
         self.opens_news(STAYS).sees("Not selected");
         for member in APPLICANTS.filter(|one| ![HIRED, STAYS, WITHDRAWS].contains(one)) {
-            assert_eq!(self.mail.read(&address(member), "waiting for you").day, 70);
+            assert_eq!(self.mail.read(&address(member), "new message").day, 70);
         }
     }
 

@@ -40,7 +40,7 @@ fn a_corrected_name_reaches_the_check_link_and_the_next_reply() {
     desk.fill("Job advert", advert).press("Read the advert").press("Save and find matches");
     desk.sees("Verified by Sample College").press("Contact").press("Send to 1 person");
     world::sleep(world::DAY / 12);
-    let mut phone = guild.sign_in(guild.mail.read(&address(1), "waiting for you").link("/app/"), 1);
+    let mut phone = guild.sign_in(guild.mail.read(&address(1), "has contacted you").link("/app/"), 1);
     phone.follow("Electrician").follow("I'm interested").sees("were issued to Ray Sample");
     phone.fill("Your name", "Ray Sample").press("Send my reply").sees("You replied");
     desk.go(guild.mail.read(RECRUITER, "waits for you").link("/inbox")).follow("Ray Sample");

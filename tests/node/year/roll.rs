@@ -105,11 +105,11 @@ impl Association {
         assert_eq!(self.apply(&nurses, &["--licence", "RN"]), json!({ "renewed": 4 }));
     }
 
-    /// Days 392 to 395. The grace period ends with day 393, and the electrician last came on day 391.
+    /// Days 392 to 395. The grace period ends with day 393, and the electrician last came on day 332.
     pub fn upload_late(&self) {
         self.advance_to(392);
         assert_eq!(self.days_of(OFFICE, WARNING), [335, 364]);
-        assert_eq!([MEMBER, "RN"].map(|query| self.verified(query)), [1, 1]);
+        assert_eq!([MEMBER, "RN"].map(|query| self.verified(query)), [1, 2]);
         self.advance_to(395);
         assert_eq!(self.verified(MEMBER), 0);
         assert_eq!(self.apply(&later_list(730), &["--membership"]), json!({ "renewed": 9, "expired": 1 }));

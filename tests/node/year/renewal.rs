@@ -1,0 +1,175 @@
+//! Staying findable: by the button of a reminder, at every visit, and after a long absence.
+
+use std::time::Duration;
+
+use knackmesh_node::clock::now;
+
+use super::{Association, FAITHFUL, MEMBERS, RECRUITER, WORK, address, browser::Browser, phone};
+use crate::harness::world;
+
+const APP: &str = "https://localhost:8443/app";
+const VISIBLE: &str = "You can be found until";
+const WARNING: &str = "will be deleted";
+/// A nurse who ignores every e-mail for a year.
+const RETURNS: usize = 5;
+/// Three who come on day 0 alone. The last of them heeds the warning.
+const ABSENT: [usize; 3] = [2, 3, 4];
+/// A cook for whom [`Association::advance_to`] reads no e-mail.
+const COOK: usize = 3;
+
+impl Association {
+    pub fn begin_daily_search(&self) {
+        self.searcher.replace(Some(self.sign_in_at_work(&format!("{WORK}/find"), RECRUITER)));
+    }
+
+    /// Of the four nurses, one acts on her reminders.
+    pub fn search_for_nurses(&self) {
+        let day = world::day_of(now());
+        // A session lasts 30 days.
+        if day.is_multiple_of(29) && self.searcher.borrow().is_some() {
+            self.begin_daily_search();
+        }
+        let Some(desk) = &mut *self.searcher.borrow_mut() else { return };
+        let expected = match day {
+            ..90 => 4,
+            90..=367 => 1,
+            _ => 2,
+        };
+        let results = desk.fill("skill", "RN").proceed();
+        assert_eq!(
+            results.results_with("Verified by Sample Guild"),
+            expected,
+            "day {day}: {}",
+            results.text()
+        );
+    }
+
+    /// Days 367 to 372.
+    pub fn welcome_back(&self) {
+        self.advance_to(367);
+        let reminder = self.mail.read(&address(RETURNS), "cannot find you");
+        self.sign_in(reminder.link("/app/"), RETURNS).sees("Not visible").proceed().sees(VISIBLE);
+        self.advance_to(372);
+        let warning = self.mail.read(&address(ABSENT[2]), WARNING);
+        self.sign_in(warning.link("/app/"), ABSENT[2]).sees("Nobody can find you");
+    }
+
+    /// Days 400 to 403.
+    pub fn check_reminders_and_deletions(&self) {
+        let days = |member, subject| self.days_of(&address(member), subject);
+        for member in 0..MEMBERS {
+            let reminders =
+                ["expires soon", "has expired", "cannot find you"].map(|one| days(member, one)).concat();
+            // The nurse published again on day 3.
+            let expected: &[u32] = match FAITHFUL.iter().position(|one| *one == member) {
+                Some(0) => &[86, 169, 252, 335],
+                Some(_) => &[83, 166, 249, 332],
+                None => &[83, 90, 104],
+            };
+            assert_eq!(reminders, expected, "member {member}");
+        }
+        assert_eq!(ABSENT.map(|member| days(member, WARNING)), [vec![370, 393], vec![370, 393], vec![370]]);
+        assert!(FAITHFUL.into_iter().chain([RETURNS]).all(|member| days(member, WARNING).is_empty()));
+        assert_eq!(ABSENT.map(|member| self.has_mailbox(member)), [true; 3]);
+        self.advance_to(403);
+        assert_eq!(ABSENT.map(|member| self.has_mailbox(member)), [false, false, true]);
+        self.visit(ABSENT[2], "/stay").proceed().sees(VISIBLE);
+    }
+
+    fn has_mailbox(&self, member: usize) -> bool {
+        self.hub.json(&["hub", "member", &address(member)])["last_visit"].is_string()
+    }
+
+    fn visit(&self, member: usize, path: &str) -> Browser {
+        self.sign_in(&format!("{APP}{path}"), member)
+    }
+
+    fn findable_on(&self, day: u32) -> u64 {
+        self.advance_to(day);
+        world::sleep(Duration::from_secs(60));
+        self.findable()
+    }
+}
+
+#[test]
+#[virtual_time]
+fn one_press_renews_what_she_published_for_the_period_that_she_chose() {
+    let _app = phone::install_app();
+    let (guild, _) = Association::found();
+    let mut phone = guild.join(COOK);
+    phone
+        .follow("See or renew")
+        .sees("400 days after your last visit")
+        .tick("30 days")
+        .proceed()
+        .sees(VISIBLE);
+    guild.advance_to(10);
+    phone.follow("See or renew").tick("Keep the end date").proceed().sees(VISIBLE);
+    phone.go(&format!("{APP}/profile")).fill("Town", "Bristol, GB").proceed().sees("Review and publish");
+    drop(phone);
+
+    guild.advance_to(24);
+    let reminder = guild.mail.read(&address(COOK), "expires soon");
+    // A mail scanner opens every link. She signs in, and does not press the button.
+    for part in ["/app/stay", "/hide/", "/unsubscribe/"] {
+        Browser::open(reminder.link(part));
+    }
+    guild.sign_in(reminder.link("/app/stay"), COOK).sees("for 30 days");
+    assert_eq!([29, 31].map(|day| guild.findable_on(day)), [1, 0]);
+
+    let mut phone = guild.sign_in(guild.mail.read(&address(COOK), "has expired").link("/app/stay"), COOK);
+    assert!(!phone.sees("Leeds").text().contains("Bristol"));
+    phone.proceed().sees(VISIBLE).follow("Review and publish").sees("employers still see it as it was");
+    drop(phone);
+    assert_eq!([60, 62, 160].map(|day| guild.findable_on(day)), [1, 0, 0]);
+    assert_eq!(guild.days_of(&address(COOK), "cannot find you"), [75]);
+
+    let mut phone = guild.visit(COOK, "/home");
+    phone.sees("Nobody can find you").press("Stay findable").sees("Visible until");
+    assert_eq!(guild.findable_on(161), 1);
+}
+
+#[test]
+#[virtual_time]
+fn a_visit_renews_only_by_her_choice_and_undoes_no_hiding() {
+    let _app = phone::install_app();
+    let (guild, _) = Association::found();
+    let [chooses, hides, other] = ABSENT;
+    for member in [chooses, hides] {
+        guild.join(member).go(&format!("{APP}/stay")).tick("whenever I open").proceed().sees(VISIBLE);
+    }
+    drop(guild.join(other));
+    guild.advance_to(84);
+    Browser::open(guild.mail.read(&address(hides), "expires soon").link("/hide/")).proceed();
+    guild.visit(hides, "/home").sees("Nobody can find you").sees("Not visible");
+    for member in [chooses, other] {
+        guild.visit(member, "/home").sees(VISIBLE);
+    }
+    assert_eq!([85, 91, 173, 175].map(|day| guild.findable_on(day)), [2, 1, 1, 0]);
+    assert_eq!(ABSENT.map(|one| guild.days_of(&address(one), "has expired")), [vec![174], vec![], vec![90]]);
+    guild.visit(chooses, "/home").sees("Nobody can find you");
+    assert_eq!(guild.findable_on(176), 0);
+}
+
+/// She has neither published nor applied, so her mailbox lasts 120 days, like those that 0.5.0 stored.
+#[test]
+#[virtual_time]
+fn a_member_whose_mailbox_was_closed_needs_no_invitation_and_gets_e_mails_again() {
+    let _app = phone::install_app();
+    let (guild, _) = Association::found();
+    let mut phone = Browser::open(&crate::harness::text(&guild.hub.json(&["hub", "invite"])["link"]));
+    phone.follow("Create my profile").fill("Job title", "cook").fill("Town", "Leeds").press("Continue");
+    phone.sign_in(&guild.mail, &address(COOK));
+    phone.press("Save and continue");
+    drop(phone);
+
+    guild.advance_to(125);
+    assert_eq!(guild.days_of(&address(COOK), WARNING), [90, 113]);
+    assert_eq!(guild.hub.json(&["hub", "status"])["mailboxes"], 0);
+    let mut phone = guild.visit(COOK, "/home");
+    assert!(!phone.text().contains("invitation"), "{}", phone.text());
+    phone.follow("Review and publish").proceed().sees("Visible until");
+    drop(phone);
+    assert_eq!(guild.findable_on(209), 1);
+    assert_eq!(guild.days_of(&address(COOK), "expires soon"), [208]);
+}
