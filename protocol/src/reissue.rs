@@ -27,12 +27,21 @@ pub struct Held {
     /// The key for the copies of a newer version.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub key: Option<PublicKey>,
+    /// The root key of another account of hers, which is to collect it again.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub successor: Option<PublicKey>,
 }
 
 impl Held {
     /// `None` for a credential without an `id`.
     pub fn of(credential: &Credential, name: Option<String>, key: Option<PublicKey>) -> Option<Held> {
-        Some(Held { id: stated_id(credential)?.to_owned(), version: credential.id(), name, key })
+        Some(Held {
+            id: stated_id(credential)?.to_owned(),
+            version: credential.id(),
+            name,
+            key,
+            successor: None,
+        })
     }
 }
 
@@ -86,6 +95,9 @@ pub struct Update {
     /// The name credential.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub name: Option<String>,
+    /// Whether the successor that she named can collect it.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    pub is_released: bool,
 }
 
 /// Whether two credentials state the same `id`, issuer and subject. No signature is verified.

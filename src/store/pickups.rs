@@ -90,12 +90,20 @@ pub struct PickupRecord {
     /// The secret of the code for its newest version. To the first code, a hub would repeat its stored answer.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub update_secret: Option<Secret>,
+    /// The holder's other account, which may collect it again. If that is the holder, it has done so.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub successor: Option<Did>,
 }
 
 impl PickupRecord {
     /// The secrets of its valid codes.
     pub fn secrets(&self) -> impl Iterator<Item = Secret> + use<> {
         std::iter::once(self.secret).chain(self.update_secret)
+    }
+
+    /// Whether it waits for its successor.
+    pub fn is_released(&self) -> bool {
+        self.successor.as_ref().zip(self.collected.as_ref()).is_some_and(|(next, one)| *next != one.holder)
     }
 
     pub fn hours(&self) -> Option<f64> {

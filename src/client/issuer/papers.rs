@@ -233,6 +233,7 @@ impl Papers {
     fn letter(&self, pickup: &Pickup) -> String {
         let (Pickup { row, code, wallet, personal_link, .. }, language) = (pickup, self.language);
         let opening = match (row.employment.is_some(), self.relayed.is_some()) {
+            _ if row.is_released => "email-certificate-released",
             _ if row.has_update => "email-certificate-updated",
             (true, false) => "email-reference",
             (false, false) => "email-certificate",
@@ -370,6 +371,9 @@ impl Papers {
     }
 
     fn terms(&self, pickup: &Pickup) -> String {
+        if pickup.row.is_released {
+            return self.language.say("certificate-released-terms");
+        }
         if pickup.row.has_update {
             return self.language.say("certificate-update-terms");
         }

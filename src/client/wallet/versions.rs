@@ -6,6 +6,7 @@ use knackmesh_protocol::{
     credential::Credential,
     extension,
     id::{Id, NodeId},
+    key::PublicKey,
     reissue::{Reissue, Reissued, Update},
 };
 use tracing::debug;
@@ -52,6 +53,32 @@ impl Wallet<'_> {
             }
         }
         Ok(())
+    }
+
+    /// Asks the issuers of collected certificates to let another account of the owner collect them again. Returns each
+    /// title, and whether its issuer agrees; `None` while it has not answered.
+    #[doc(hidden)]
+    pub async fn release_certificates(
+        &self,
+        successor: PublicKey,
+    ) -> Result<Vec<(String, Option<bool>)>, Error> {
+        let mut answers = Vec::new();
+        for mut check in self.client.call(&ListVersionChecks { age_ms: 0 }).await?.due {
+            // The next check for versions must not replace this request at a hub.
+            check.topic = Id::of(&check.topic.0);
+            for held in &mut check.request.held {
+                held.successor = Some(successor);
+            }
+            let answer = self.ask_for_updates(&check, true).await?;
+            for (at, held) in check.request.held.iter().enumerate() {
+                let text = self.export(&held.version.to_string()).await?;
+                let title = Credential::parse(&text).ok().and_then(|one| one.name()).unwrap_or_default();
+                let agrees =
+                    answer.as_ref().map(|(updates, _)| updates.get(at).is_some_and(|one| one.is_released));
+                answers.push((title, agrees));
+            }
+        }
+        Ok(answers)
     }
 
     /// The names that a reply can show with the owner's credentials.

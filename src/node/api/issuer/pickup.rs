@@ -244,6 +244,9 @@ pub struct PickupRow {
     /// Whether its holder has yet to fetch a newer version. It then has a code, for that holder alone.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub has_update: bool,
+    /// Whether that code is for another account of its holder, who has asked to collect it again.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub is_released: bool,
 }
 
 impl PickupRow {

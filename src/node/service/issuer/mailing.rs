@@ -87,7 +87,7 @@ impl OpenHome {
 
     /// Records that the holder has the current version, and needs no e-mail about it.
     pub(super) fn settle_update(&self, number: u64) -> Result<(), Error> {
-        if self.store.pickups().has_update(number)? {
+        if self.store.pickups().has_update(number)? && !self.pickup_record(number)?.is_released() {
             self.store.pickups().remove_update(number)?;
             if self.store.mails().get(number)?.is_some_and(|mail| mail.stage == MailStage::Queued) {
                 self.store.mails().remove(number)?;

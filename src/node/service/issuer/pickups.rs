@@ -164,6 +164,7 @@ impl OpenHome {
             share: None,
             places: Vec::new(),
             update_secret: None,
+            successor: None,
             centihours: certificate.hours.map(centihours).transpose()?,
         };
         let extras = Extras { employment: record.employment, ..Extras::default() };
@@ -290,7 +291,7 @@ impl OpenHome {
             self.store.remove(&super::copies::slots_setting(&collected.credential))?;
         }
         (record.name, record.email) = (format!("#{number}"), String::new());
-        (record.revocation_reason, record.employment) = (None, None);
+        (record.revocation_reason, record.employment, record.successor) = (None, None, None);
         self.store.pickups().put(&mut record)?;
         self.store.roll().forget(number)?;
         self.store.flush_erased()?;
@@ -306,6 +307,9 @@ impl OpenHome {
             Err(refusal) => return Ok(refusal),
         };
         match &record.collected {
+            Some(_) if record.is_released() && record.successor.as_ref() == Some(&holder) => {
+                self.hand_to_successor(record, holder)
+            }
             Some(collected) if collected.holder != holder => Ok(Handover::Taken),
             Some(collected) => {
                 self.settle_update(record.number)?;
@@ -403,6 +407,7 @@ impl OpenHome {
             && record.stage == Stage::Collected
             && self.store.pickups().has_update(record.number)?;
         let hours = record.hours();
+        let is_released = has_update && record.is_released();
         let collected = record.collected;
         let issued =
             collected.as_ref().map(|one| self.store.issued.get(&one.credential)).transpose()?.flatten();
@@ -434,6 +439,7 @@ impl OpenHome {
             credential: collected.map(|one| one.credential),
             standing: standing.or(is_suspended.then_some(Standing::Suspended)),
             has_update,
+            is_released,
             hours,
             employment: record.employment.map(|(from, until)| Employment::new(from, until)),
             check,

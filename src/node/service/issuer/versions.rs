@@ -3,6 +3,7 @@
 //! All versions share an `id`, and the register has the current one. Versions that are still true share its status index too,
 //! so one mark suspends or revokes them all.
 
+mod succession;
 #[cfg(test)]
 mod tests;
 
@@ -120,6 +121,12 @@ impl OpenHome {
         };
         let mut update = Update::default();
         if record.stage == Stage::Revoked || self.pickup_mark(&record, &Purpose::Revocation)?.is_some() {
+            return Ok(Some(update));
+        }
+        if let Some(successor) = held.successor {
+            // Without a status, both accounts would have a valid credential.
+            update.is_released =
+                issued.place.is_some() && self.release_pickup(record, holder, successor.did())?;
             return Ok(Some(update));
         }
         if current.id() == held.version {

@@ -9,8 +9,13 @@ use knackmesh_node::{
 
 use super::{proofs::proof_of, *};
 
-const ROWS: [&str; 4] =
-    ["proof of the old version", "new version", "proof after the renewal", "acknowledged version"];
+const ROWS: [&str; 5] = [
+    "proof of the old version",
+    "new version",
+    "proof after the renewal",
+    "acknowledged version",
+    "released certificate",
+];
 const LICENCE: &str = "urn:knackmesh:licence:cpa";
 
 /// Applies a member list in the organisation's home. Only a hub hands out a roll, so one is made for that.
@@ -97,6 +102,19 @@ pub(super) async fn renewals_arrive(column: Column) -> Result<(), Error> {
     let organisation = story.begin(ORGANISATION).await;
     arrives!(story, ROWS[2], proof_of(&organisation, "cpa").await? == verified);
     arrives!(story, ROWS[3], !organisation.issuer().pickup_row(1).await?.has_update);
+    story.end(ORGANISATION, organisation).await;
+
+    let person = story.begin(PERSON).await;
+    let successor = knackmesh_protocol::key::SecretKey::from_seed([7; 32]).public();
+    assert_eq!(person.wallet().release_certificates(successor).await?.len(), 1);
+    story.end(PERSON, person).await;
+    if matches!(column, Column::Restored | Column::Replayed) {
+        // The hub has lost her request. No e-mail comes, so she asks again.
+        story.begin(PERSON).await.wallet().release_certificates(successor).await?;
+        story.parties[PERSON].stop().await;
+    }
+    let organisation = story.begin(ORGANISATION).await;
+    arrives!(story, ROWS[4], organisation.issuer().pickup_row(1).await?.is_released);
     story.end(ORGANISATION, organisation).await;
     assert_eq!(story.seen, BTreeSet::from(ROWS));
     for hub in &mut story.hubs {

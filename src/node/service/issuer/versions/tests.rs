@@ -126,3 +126,46 @@ fn a_corrected_name_changes_only_the_name_credential_and_an_address_is_no_name()
     assert_eq!(ask(&mut own, &held, 1), Some(Update::default()));
     assert_eq!(own.correct_name(1, " ").unwrap_err().code, Code::PICKUP_NAME);
 }
+
+fn release(own: &mut OpenHome, credential: &Credential, from: u8, to: u8) -> bool {
+    let mut held = Held::of(credential, None, None).unwrap();
+    held.successor = Some(key(to).public());
+    let answer = own.reissue_for(&Reissue::new(vec![held], Id::of(b"")), &key(from).did()).unwrap();
+    matches!(answer, Reissued::Updates(updates) if updates[0].is_released)
+}
+
+#[test]
+fn a_certificate_moves_once_to_the_account_that_its_holder_named_and_keeps_name_and_suspension() {
+    let (_dir, mut own) = office(100, Format::Jcs);
+    let (old, first) = (collect(&mut own), own.pickup_record(1).unwrap().secret);
+    let place = own.store.issued.records(0, 1).unwrap()[0].1.place.unwrap();
+    assert!(!release(&mut own, &old, 2, 3));
+    assert_eq!(own.hand_over(&first, key(2).did()).unwrap(), Handover::Taken);
+
+    assert!(release(&mut own, &old, 1, 2));
+    ask(&mut own, &old, 1);
+    assert!(own.next_mail().unwrap().is_some(), "a visit of the first account does not cancel the e-mail");
+    let mailed = own.pickup_record(1).unwrap().update_secret.unwrap();
+    assert_eq!(own.hand_over(&mailed, key(3).did()).unwrap(), Handover::Taken);
+    assert!(own.store.issued.mark(&Purpose::Revocation, place).unwrap().is_none());
+
+    own.suspend_pickup(&own.pickup_record(1).unwrap(), Some(&Mark { at: now(), reason: None })).unwrap();
+    let Handover::Issued(text) = own.hand_over(&first, key(2).did()).unwrap() else { panic!("not issued") };
+    let new = Credential::parse(&text).unwrap();
+    assert_eq!((new.subject(), standing(&own)), (Some(&key(2).did()), Some(Standing::Suspended)));
+    assert!(own.store.issued.mark(&Purpose::Revocation, place).unwrap().is_some());
+    assert_eq!(ask(&mut own, &new, 2), Some(Update::default()), "the name is the same");
+    assert_eq!(own.hand_over(&mailed, key(1).did()).unwrap(), Handover::Taken);
+    assert!(!release(&mut own, &new, 2, 3) && !release(&mut own, &old, 1, 3));
+}
+
+#[test]
+fn a_certificate_without_a_status_or_an_address_does_not_move() {
+    let changes: [fn(&mut PickupRecord); 2] = [|record| record.status = false, |record| record.email.clear()];
+    for change in changes {
+        let (_dir, mut own) = office(100, Format::Jcs);
+        revise(&mut own, change);
+        let held = collect(&mut own);
+        assert!(!release(&mut own, &held, 1, 2));
+    }
+}
