@@ -5,6 +5,7 @@
 use serde::{Deserialize, Serialize};
 
 use crate::{
+    id::Id,
     time::Timestamp,
     vault::{Part, SignInKey, Token},
 };
@@ -48,6 +49,42 @@ pub enum Recovery {
         /// The code.
         code: String,
     },
+    /// As `SendCode`, but an address without a key gets the code too.
+    SendEntryCode {
+        /// To whom.
+        address: String,
+        /// `en` or `de`.
+        language: String,
+    },
+    /// Uses that code up. Answered by `Accounts`.
+    EntryCode {
+        /// The same address.
+        address: String,
+        /// The code.
+        code: String,
+    },
+    /// Gives the signer's mailbox its first confirmed address, without a second code.
+    Register {
+        /// The same address.
+        address: String,
+        /// `en` or `de`.
+        language: String,
+        /// [`Accounts::ticket`].
+        ticket: Id,
+    },
+}
+
+/// What a hub has for an e-mail address. Only somebody who has entered its code is told.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+#[non_exhaustive]
+pub struct Accounts {
+    /// The keys that it keeps, oldest first.
+    pub keys: Vec<KeptKey>,
+    /// Whether the address also belongs to an account that none of them opens.
+    pub has_locked: bool,
+    /// Confirms the address for one mailbox, by [`Recovery::Register`].
+    pub ticket: Id,
 }
 
 /// A key that a hub kept for an e-mail address.

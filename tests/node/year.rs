@@ -7,6 +7,7 @@ mod adverts;
 mod badges;
 mod browser;
 mod checklist;
+mod entrance;
 mod first_steps;
 mod hiring;
 mod licensing;
@@ -142,20 +143,19 @@ impl Association {
     fn join(&self, member: usize) -> Browser {
         let trade = TRADES[member % TRADES.len()];
         let describe = |phone: &mut Browser| {
-            phone.fill("Job title", trade).fill("Town", "Leeds").press("Continue").press("Save and continue");
+            phone.fill("Job title", trade).fill("Town", "Leeds").press("Continue");
         };
         world::sleep(Duration::from_secs(5));
         if let Some(confirmation) = self.mail.unread(&address(member), "Sample Guild") {
             let mut phone = Browser::open(confirmation.link("~"));
-            phone.press("Collect my certificate").fill("Your e-mail address", &address(member)).proceed();
-            self.enter_code(&mut phone, member);
+            phone.sign_in(&self.mail, &address(member)).press("Collect my certificate");
             describe(phone.follow("Home").follow("Review and publish").follow("Add your job and town"));
-            phone.proceed().sees("You can be found until");
+            phone.press("Save and continue").proceed().sees("You can be found until");
             phone
         } else {
             let mut phone = Browser::open(&text(&self.hub.json(&["hub", "invite"])["link"]));
             describe(phone.follow("Create my profile"));
-            self.enter_code(phone.fill("Your e-mail address", &address(member)).proceed(), member);
+            phone.sign_in(&self.mail, &address(member)).press("Save and continue").proceed();
             phone.sees("You can be found until");
             phone
         }
@@ -236,9 +236,8 @@ fn an_associations_first_year() {
         .press("Issue ")
         .press("Send ");
     let certificate = guild.mail.read(&address(0), "Modern Wound Care");
-    // In an empty browser the link would make a second account, so she signs in first.
-    let mut phone = guild.sign_in("https://localhost:8443/app/sign-in", 0);
-    phone.go(certificate.link("/app/")).press("Collect my certificate").sees("Modern Wound Care");
+    let mut phone = guild.sign_in(certificate.link("/app/"), 0);
+    phone.press("Collect my certificate").sees("Modern Wound Care");
     phone.follow("Review and publish").proceed().sees("You can be found until");
     drop(phone);
 

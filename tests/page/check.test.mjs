@@ -135,6 +135,16 @@ test("from a class list to 30 e-mails at an SMTP server in at most 10 actions", 
   assert.match(mailTo(1).text, /Knack, a free program[\s\S]+\/app\/collect#[\s\S]+no app and no account/);
 });
 
+/**
+ * Opens an e-mailed link in an empty browser.
+ * @param {string} link
+ */
+async function open(link) {
+  await phone.close();
+  phone = await chromium.newPage({ viewport: { width: 360, height: 740 }, locale: "en-GB" });
+  return phone.goto(link);
+}
+
 test("the printed QR code opens a page that is valid, then revoked, then gone", async () => {
   const [mail, paper] = [mailTo(0), await chromium.newPage()];
   await paper.setContent(mail.page);
@@ -144,7 +154,7 @@ test("the printed QR code opens a page that is valid, then revoked, then gone", 
   assert.doesNotMatch(await paper.content(), /\/my\/|knack1/i, "the attachment has no secret");
   await shot(paper, "check-paper");
 
-  const response = await phone.goto(link);
+  const response = await open(link);
   assert.match(response?.headers()["x-robots-tag"] ?? "", /noindex/);
   await heading("Issuer not verified");
   await heading(NAMES[0]);
@@ -166,7 +176,7 @@ test("the printed QR code opens a page that is valid, then revoked, then gone", 
   writeFileSync(file, signed.replace("Student <b>", "Impostor <b>"));
   await assert.rejects(student.ask("verify", file), { code: 3 });
 
-  await phone.goto(linkIn(mail, "my"));
+  await open(linkIn(mail, "my"));
   const linkedin = new URL((await phone.getByRole("link", { name: "Add to LinkedIn" }).getAttribute("href")) ?? "");
   assert.deepEqual(["name", "organizationName", "certUrl"].map((name) => linkedin.searchParams.get(name)), [TITLE, SCHOOL, link]);
   await look(phone, "personal");
@@ -181,7 +191,7 @@ test("the printed QR code opens a page that is valid, then revoked, then gone", 
   await look(phone, "revoked");
   await assert.rejects(student.ask("verify", link), { code: 3 }, "the cached list is not used");
 
-  await phone.goto(linkIn(mail, "my"));
+  await open(linkIn(mail, "my"));
   await phone.getByText("Switch the link off").click();
   await phone.getByRole("button", { name: "Switch off now" }).click();
   await heading("Your link is switched off");

@@ -169,9 +169,8 @@ step("the operator sets up a hub, imports a member list, and confirms a hospital
 
 step("a nurse is findable from her phone with a confirmed licence, and collects a certificate", async () => {
   maren = await Phone.open(chromium, await invitationOf("maren@example.org"));
+  await maren.signIn("maren@example.org", setting.codes("maren@example.org"));
   await maren.press("Collect my certificate");
-  await maren.press("Continue");
-  await maren.saveKey();
   await maren.awaits("/profile", /licence seen by Sample Guild/);
   await maren.go("/home");
   await maren.follow("Review and publish");
@@ -188,7 +187,9 @@ step("a nurse is findable from her phone with a confirmed licence, and collects 
   await press(Sven, /^Send /);
   const mail = await setting.mail("maren@example.org");
   checkLink = found(mail, /(https:\S+\/c\/\S+)/);
-  await maren.page.goto(found(mail.slice(mail.indexOf("Dear ")), /(https:\S+)/));
+  await maren.close();
+  maren = await Phone.open(chromium, found(mail.slice(mail.indexOf("Dear ")), /(https:\S+)/));
+  await maren.signIn("maren@example.org", setting.codes("maren@example.org"));
   await maren.press("Collect my certificate");
   await maren.page.getByText("Modern Wound Care").first().waitFor();
   await maren.follow("Review and publish");
@@ -201,7 +202,7 @@ step("two recruiters share a job, see her as verified, and hire her", async () =
   await menu(Marta, "Team");
   await Marta.getByLabel("Work e-mail").fill("priya@example.org");
   await press(Marta, "Invite");
-  const priya = await accept("Priya", await setting.invitation("priya@example.org"), "priya@example.org");
+  let priya = await accept("Priya", await setting.invitation("priya@example.org"), "priya@example.org");
   await menu(Marta, "Jobs");
   for (const page of [Marta, priya]) {
     await follow(page, "Ward Nurse");
@@ -220,7 +221,11 @@ step("two recruiters share a job, see her as verified, and hire her", async () =
   await maren.page.getByLabel("CV", { exact: true }).setInputFiles(CV);
   await maren.press("Send my reply");
 
-  await priya.goto(found(await setting.notification("priya@example.org"), /replied or applied: (\S+)/));
+  await priya.context().close();
+  priya = await open("Priya", found(await setting.notification("priya@example.org"), /replied or applied: (\S+)/));
+  await priya.getByLabel(/e-mail/i).fill("priya@example.org");
+  await priya.locator("button.main-action").click();
+  await enterCode(priya, "priya@example.org");
   await until(priya, priya.getByRole("link", { name: /Maren Sample/ }));
   await follow(priya, /Maren Sample/);
   await until(priya, priya.getByRole("link", { name: "Download CV" }));
@@ -333,9 +338,8 @@ step("the hub loses its disk and is restored, and everybody goes on", async () =
   await press(olga, /^Send /);
   const ben = await Phone.open(chromium, await invitationOf("ben@example.org"));
   pages.Ben = ben.page;
+  await ben.signIn("ben@example.org", setting.codes("ben@example.org"));
   await ben.press("Collect my certificate");
-  await ben.press("Continue");
-  await ben.saveKey();
   await ben.awaits("/profile", /licence seen by Sample Guild/);
 
   await menu(olga, "Organisations");

@@ -1,6 +1,6 @@
 // A hub on loopback, behind its operator's reverse proxy.
 import { once } from "node:events";
-import { writeFileSync } from "node:fs";
+import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { createServer, request } from "node:http";
 import { join } from "node:path";
 import { pipeline } from "node:stream";
@@ -80,6 +80,15 @@ export class Hub extends Home {
     ];
     writeFileSync(join(this.folder, "hub.toml"), settings.join("\n"));
     return this.up();
+  }
+
+  /**
+   * A reader of the e-mails to an address, for `Phone.signIn`.
+   * @param {string} address
+   */
+  codes(address) {
+    const all = () => (existsSync(this.mails) ? readFileSync(this.mails, "utf8").split(/^(?=From: )/m) : []);
+    return () => all().filter((mail) => mail.includes(address)).join("\n");
   }
 
   /** A new invitation link. */

@@ -149,6 +149,14 @@ export class Setting {
     return found(await this.mail(address), /code: (\d{8})/i);
   }
 
+  /**
+   * A reader of the e-mails to an address, for `Phone.signIn`. It marks them as read.
+   * @param {string} address
+   */
+  codes(address) {
+    return () => this.unread(address);
+  }
+
   /** @param {string} address */
   async invitation(address) {
     return found(await this.mail(address), /(https:\S+\/invitation\/\S+)/);

@@ -21,7 +21,7 @@ use crate::{
     },
     message::{Acknowledgement, Envelope},
     query::Query,
-    recovery::{Escrow, KeptKey, Recovery},
+    recovery::{Accounts, Escrow, KeptKey, Recovery},
     retrieval::Tag,
     share::{FolderKey, Upload, Uploaded},
     signed::{Signed, Statement},
@@ -591,6 +591,8 @@ pub enum Response {
     Decisions(Decisions),
     /// The sign-in keys of an e-mail address, oldest first.
     Keys(Vec<KeptKey>),
+    /// The accounts of an e-mail address.
+    Accounts(Accounts),
 }
 
 /// What a hub says of itself.

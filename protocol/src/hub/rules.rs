@@ -643,7 +643,7 @@ impl Hub {
             }
             Action::Vault { token, operation } => self.vault(storage, now, &signer, token, operation)?.into(),
             Action::Escrow { token, escrow } => self.escrow(storage, now, &signer, token, escrow)?.into(),
-            Action::Recover(asked) => self.recover_key(storage, now, from, asked)?,
+            Action::Recover(asked) => self.recover_key(storage, now, from, &signer, asked)?,
             Action::Document { url, kind } => self.errand(now, &account?.view, Errand::Fetch(url, kind))?,
             Action::Dial(node) => self.errand(now, &account?.view, Errand::Dial(node))?,
             Action::Invite => Response::Invitation(self.invite_for(storage, now, &account?.view)?).into(),

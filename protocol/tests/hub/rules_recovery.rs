@@ -7,7 +7,7 @@ use knackmesh_protocol::{
         rules::{Errand, Invited, Next},
     },
     limits::{MAIL_CODE_TRIES, MAIL_CODES_PER_DAY, SIGN_IN_CODE_TTL_MS},
-    recovery::{Escrow, Passkey, Recovery},
+    recovery::{Accounts, Escrow, Passkey, Recovery},
     vault::{Operation, SignInKey},
 };
 
@@ -93,6 +93,58 @@ fn the_answers_do_not_tell_whose_address_the_hub_has() {
             (ask_for_code(&mut bench, ADDRESS), ask_for_code(&mut bench, "other@example.org"));
         assert_eq!((&known.0, unknown.1), (&unknown.0, None));
         assert_eq!(known.1.is_some(), round < MAIL_CODES_PER_DAY);
+    }
+}
+
+/// Asks for a code and enters it, always from the same IP address.
+fn enter(bench: &mut Bench, address: &str) -> Accounts {
+    bench.wait(1);
+    let asked = Recovery::SendEntryCode { address: address.to_owned(), language: "en".to_owned() };
+    let outcome = bench.outcome(&party(0), &bench.signed(&key(9), Action::Recover(asked)));
+    assert_eq!(outcome.next, Next::Respond(DONE));
+    let Some(Errand::SendSignInCode { code, .. }) = outcome.errand else { panic!("no code is sent") };
+    let [wrong, right, again] = ["1".to_owned(), code.clone(), code].map(|code| {
+        bench.order(&key(9), Action::Recover(Recovery::EntryCode { address: address.to_owned(), code }))
+    });
+    assert_eq!([wrong, again], [denied(Denial::Code), denied(Denial::Code)]);
+    let Response::Accounts(accounts) = right else { panic!("{right:?}") };
+    accounts
+}
+
+#[test]
+fn only_the_right_entry_code_tells_what_an_address_has() {
+    let mut bench = with_key();
+    let found = |accounts: Accounts| (accounts.keys.len(), accounts.has_locked);
+    assert_eq!(found(enter(&mut bench, "other@example.org")), (0, false));
+    assert_eq!(found(enter(&mut bench, "DANA@example.org")), (1, false));
+    for escrow in [Passkey::new(&[1; 32]).wrap(&KEY).unwrap(), Escrow::Nothing] {
+        keep(&mut bench, escrow);
+        assert_eq!(found(enter(&mut bench, "Dana@Example.org")), (0, true));
+    }
+}
+
+#[test]
+fn a_ticket_confirms_its_own_address_for_one_mailbox() {
+    let (mut bench, new) = (with_key(), "new@example.org");
+    let ticket = enter(&mut bench, new).ticket;
+    let cases = [(1, new, false), (2, ADDRESS, false), (2, new, true), (2, new, true), (3, new, false)];
+    for (who, address, is_taken) in cases {
+        bench.order(&key(who), opening(&key(who), ""));
+        let asked = Recovery::Register { address: address.to_owned(), language: "en".to_owned(), ticket };
+        let expected = if is_taken { DONE } else { denied(Denial::Code) };
+        assert_eq!(bench.order(&key(who), Action::Recover(asked)), expected, "{who} {address}");
+    }
+    assert!(matches!(bench.order(&key(2), opening(&key(2), "")), Response::Mailbox(one) if one.mail == new));
+}
+
+#[test]
+fn a_class_signs_in_from_one_ip_address_and_a_member_opens_many_links_in_a_day() {
+    let mut bench = with_key();
+    for student in 0..300 {
+        assert!(enter(&mut bench, &format!("student{student}@example.org")).keys.is_empty());
+    }
+    for _ in 0..3 * MAIL_CODES_PER_DAY {
+        assert_eq!(enter(&mut bench, ADDRESS).keys.len(), 1);
     }
 }
 

@@ -19,6 +19,8 @@ pub(super) struct Preferences {
     pub port: Option<u16>,
     /// In the phone app: how she gets back in.
     pub recovery: Recovery,
+    /// Whether she said, when she registered, that the hub is not to keep her key.
+    pub withholds_key: bool,
     /// Whether the hub gave her a mailbox without an invitation, and so publishes nothing of hers.
     pub is_visitor: bool,
     /// The collections whose certificate she has not seen arrive.

@@ -30,6 +30,7 @@ pub fn post(desk: &mut Browser) -> String {
         .proceed();
     let link = Browser::open("https://localhost:8443/jobs").follow(TITLE).target("Apply");
     let mut phone = Browser::open(&link);
+    phone.skip_sign_in();
     phone.fill("Your name", &name(VISITOR)).fill("E-mail or phone", &address(VISITOR));
     phone.attach("CV", "cv.txt", "Sample CV").proceed().sees("Your application is sent");
     link

@@ -72,7 +72,7 @@ fn a_forwarded_link_shows_whose_licence_it_is_and_its_owner_learns_what_to_do() 
     let mail = guild.mail.sent().into_iter().find(|mail| mail.to == address(0)).expect("her e-mail");
     Browser::open(mail.link("~"))
         .expect_refusal()
-        .press("Collect my certificate")
+        .skip_sign_in()
         .sees("This link was already used")
         .sees("revoke it");
 }

@@ -38,7 +38,11 @@ before(async () => {
   for (const name of ["Maren", "Ben"]) {
     const phone = await Phone.open(chromium, guild.run("hub", "invite").link);
     await phone.follow("Create my profile");
-    links[name] = await phone.publishAs("nurse");
+    const address = `${name.toLowerCase()}@example.org`;
+    await phone.signIn(address, setting.codes(address));
+    await phone.publishAs("nurse");
+    await phone.go("/key");
+    links[name] = await phone.saveKey();
     await phone.close();
   }
 });
@@ -74,7 +78,6 @@ async function enrol(name) {
   await phone.follow("Courses that close the gap");
   await phone.sees(/Palliative Care <b>Basics<\/b>/);
   await phone.fill("Your name", `${name} Sample`);
-  await phone.fill("Your e-mail address", `${name.toLowerCase()}@example.org`);
   await phone.press(/^Enrol/);
   await phone.page.getByText("Your certificate is reserved").waitFor();
   await phone.look("enrolled");
@@ -109,15 +112,18 @@ test("she enrols from a job and passes, and the employer's list says verified; w
   await mark("Maren Sample", "Passed: issue certificates");
   await desk.getByText("1 certificate was issued.").waitFor();
   await desk.getByRole("heading", { name: "Nobody is waiting for a result" }).waitFor();
-  found(await setting.mail("maren@example.org"), /(Palliative Care)/);
+  const link = found(await setting.mail("maren@example.org"), /Palliative Care.*?(https:\S+\/app\/collect#\S+)/s);
 
-  const hers = await Phone.open(chromium, links.Maren);
+  const hers = await Phone.open(chromium, link);
+  await hers.signIn("maren@example.org", setting.codes("maren@example.org"));
+  await hers.proceed(/Palliative Care/);
+  actions += hers.actions.count;
+  await hers.go("/home");
   await hers.page.getByText("The certificate was added to your profile.").waitFor();
   await hers.look("passed");
-  actions += hers.actions.count;
   t.diagnostic(`${actions} actions`);
-  // One of them answers the checklist.
-  assert.ok(actions <= 7);
+  // One of them answers the checklist, and three sign her in.
+  assert.ok(actions <= 10);
   const verified = async () => (await marta.post("/hire/1/search")).text.match(/class="verifiers">.*?Verified by Sample College/gs);
   assert.equal((await eventually(verified)).length, 1);
   await hers.close();

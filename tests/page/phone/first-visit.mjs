@@ -80,11 +80,8 @@ function mailed(address, wanted) {
   });
 }
 
-/** @type {(phone: Phone, address: string, subject?: string) => Promise<void>} */
-async function enterCode(phone, address, subject = "confirmation") {
-  await phone.fill("Code from the e-mail", await mailed(address, new RegExp(`${subject} code[^]*?^(\\d{8})\\r?$`, "m")));
-  await phone.idle();
-}
+/** @type {(phone: Phone, address: string) => Promise<void>} */
+const signIn = (phone, address) => phone.signIn(address, guild.codes(address));
 
 /**
  * An employer asks the one person of a job, and returns the link of the hub's e-mail and the request's number.
@@ -114,27 +111,36 @@ async function reply(phone, title, name) {
 /** @type {(number: string, text: string) => Promise<unknown>} */
 const arrives = (number, text) => online(clinic, () => eventually(async () => JSON.stringify(await clinic.ask("inquiry", "show", number)).includes(text)));
 
-/** @type {(phone: Phone, title: string, address: string) => Promise<void>} */
+/**
+ * Up to the screen that publishes, with an address and without giving the hub her key.
+ * @type {(phone: Phone, title: string, address: string) => Promise<void>}
+ */
 async function begin(phone, title, address) {
   await phone.follow("Create my profile");
-  await phone.describe(title);
-  await phone.fill("Your e-mail address", address);
+  await phone.fill("Job title", title);
+  await phone.fill(/^Town/, "Leeds");
+  await phone.page.keyboard.press("Escape");
+  await phone.press("Continue");
+  await phone.unfold("The hub keeps your key");
+  await phone.page.getByLabel("Do not keep my key").check();
+  await phone.look("register", 2);
+  await signIn(phone, address);
+  await phone.press("Save and continue");
 }
 
-test("without a CV she is findable, with town and address, in 8 actions, 6 MB and 60 s at 1.6 Mbit/s", async (t) => {
+test("without a CV she is findable, with town and address, in 10 actions with the code, 6 MB and 60 s at 1.6 Mbit/s", async (t) => {
   guild.bytesPerSecond = process.env.CALLS || process.env.UNTHROTTLED ? Infinity : 200_000;
   const began = performance.now();
   await visit(guild.invite(), async (phone) => {
     assert.equal(await phone.page.locator("main .button:visible").count(), 1);
-    await begin(phone, "line cook", "cook@example.org");
-    await phone.sees(/The hub keeps your key/);
+    await phone.follow("Create my profile");
+    await signIn(phone, "cook@example.org");
+    await phone.describe("line cook");
     await phone.press("Publish my profile");
     const [seconds, bytes] = [(performance.now() - began) / 1000, guild.sent];
     guild.bytesPerSecond = Infinity;
     t.diagnostic(`${phone.actions.count} actions, ${bytes} bytes, ${seconds.toFixed(1)} s`);
-    assert.ok(phone.actions.count <= 8);
-    await phone.look("code");
-    await enterCode(phone, "cook@example.org");
+    assert.ok(phone.actions.count <= 10);
     await phone.sees(/You can be found until/);
     assert.doesNotMatch(await phone.text(), /get back in/);
     await phone.spent("first", bytes);
@@ -154,7 +160,9 @@ test("an e-mailed code opens her profile, a wrong one does not, and she answers 
     await phone.sees(/This code is wrong/);
     await phone.page.reload();
     await phone.idle();
-    await enterCode(phone, "cook@example.org", "sign-in");
+    await phone.look("code");
+    await phone.fill("Code from the e-mail", await eventually(() => guild.codes("cook@example.org")().match(/^\d{8}(?=\r?$)/gm)?.[1]));
+    await phone.idle();
     await phone.sees(/You can still reply/);
     await phone.go("/home");
     await phone.look("home-waiting");
@@ -173,12 +181,10 @@ test("an e-mailed code opens her profile, a wrong one does not, and she answers 
     await phone.sees(/you cannot get back in/);
   });
   await arrives(number, "Cleo Sample");
-  const sent = readFileSync(guild.mails, "utf8");
   await visit(link, async (phone) => {
-    await phone.fill("Your e-mail address", "cook@example.org");
-    await phone.press("Send me a code");
-    await phone.page.waitForTimeout(3000);
-    assert.equal(readFileSync(guild.mails, "utf8").split("sign-in code").length, sent.split("sign-in code").length);
+    await signIn(phone, "cook@example.org");
+    await phone.sees(/The hub does not keep the key/);
+    await phone.look("locked");
   });
 });
 
@@ -191,7 +197,6 @@ test("a passkey opens her profile in an empty browser", async () => {
     await begin(phone, "accountant", "books@example.org");
     await phone.page.getByRole("radio", { name: /With a passkey/ }).check();
     await phone.press("Publish my profile");
-    await enterCode(phone, "books@example.org");
     await phone.go("/key");
     const key = (await phone.page.locator("#sign-in-link").innerText()).split("#")[1];
 
@@ -201,6 +206,8 @@ test("a passkey opens her profile in an empty browser", async () => {
     const { link, number } = await askFor("accountant", "books@example.org");
     await phone.page.goto(link);
     await phone.idle();
+    await signIn(phone, "books@example.org");
+    await phone.sees(/You already have an account/);
     await phone.press("Use my passkey");
     await reply(phone, "accountant", "Bea Sample");
     await arrives(number, "Bea Sample");
@@ -213,7 +220,6 @@ test("the saved file opens her profile, drafts survive, and the next reply is fi
     await begin(phone, "electrician", "sparks@example.org");
     await phone.page.getByRole("radio", { name: /Only with my sign-in link/ }).check();
     await phone.press("Publish my profile");
-    await enterCode(phone, "sparks@example.org");
     await phone.look("key");
     const [file] = await Promise.all([phone.page.waitForEvent("download"), phone.proceed()]);
     return /href="(.*?)"/.exec(readFileSync(await file.path(), "utf8"))?.[1] ?? "";
@@ -284,7 +290,7 @@ test("a CV's card survives a reload, asks for a missing town, and no screen is l
   });
 });
 
-test("from the board a newcomer applies in one visit and at most 6 actions, while the employer is offline", async (t) => {
+test("from the board a newcomer applies in one visit and at most 8 actions with the code, while the employer is offline", async (t) => {
   await online(clinic, async () => {
     await clinic.ask("job", "publish", join(CVS, "advert.txt"), "--town", "Leeds", "--board", "--until", new Date(Date.now() + 20 * 86_400_000).toISOString().slice(0, 10));
     await eventually(async () => (await (await fetch(`${guild.origin}/jobs`)).text()).includes("Staff Nurse"));
@@ -294,16 +300,13 @@ test("from the board a newcomer applies in one visit and at most 6 actions, whil
   await visit(guild.origin + job, async (phone) => {
     await phone.look("board-job");
     await phone.follow(/^Apply$/);
+    await signIn(phone, "nora@example.org");
     await phone.look("apply-newcomer");
     await phone.fill("Your name", "Nora Sample");
-    await phone.fill("E-mail or phone", "nora@example.org");
     await phone.actions.do(phone.page.getByLabel("CV", { exact: true }).setInputFiles(CV));
     await phone.proceed(/Your application is sent/);
     t.diagnostic(`${phone.actions.count} actions, ${guild.sent} bytes`);
-    assert.ok(phone.actions.count <= 6);
-    await phone.look("applied");
-    await phone.proceed(/nora@example\.org/);
-    await enterCode(phone, "nora@example.org");
+    assert.ok(phone.actions.count <= 8);
     await phone.sees(/You need to do nothing more/);
     await phone.look("job-applied");
   });
@@ -318,9 +321,7 @@ test("from the board a newcomer applies in one visit and at most 6 actions, whil
   });
   assert.equal(guild.run("hub", "status").series, before);
   await visit(`${guild.origin}/app/inbox`, async (phone) => {
-    await phone.fill("Your e-mail address", "nora@example.org");
-    await phone.press("Send me a code");
-    await enterCode(phone, "nora@example.org", "sign-in");
+    await signIn(phone, "nora@example.org");
     await phone.sees(/Can you come on Monday/);
     await phone.look("inbox-applicant");
 
@@ -338,6 +339,7 @@ test("a school's link admits its student, and Home says when the certificate has
   await online(school, () => school.ask("issue", "--pickup", ...person, "--skill", "carry out wound care", "--level", "4", "--out", out));
   const mail = readFileSync(join(out, readdirSync(out).find((name) => name.endsWith(".eml")) ?? ""), "utf8").replace(/=\r?\n/g, "");
   const link = await visit(/http\S+\/app\/collect#\S+/.exec(mail)?.[0] ?? assert.fail(mail), async (phone) => {
+    await phone.skip();
     await phone.look("collect-newcomer");
     await phone.proceed(/How shall we tell you/);
     await phone.proceed(/Save your sign-in link/);
@@ -350,6 +352,48 @@ test("a school's link admits its student, and Home says when the certificate has
     await phone.press("Share");
     await phone.sees(/portfolio/i);
   });
+});
+
+test("a second account's certificate is collected again into her profile, while the school is never online with her", async () => {
+  const [out, address] = [join(school.folder, "again"), "wes@example.org"];
+  const person = ["--name", "Wes Sample", "--email", address, "--achievement", "Ladder Course"];
+  await online(school, () => school.ask("issue", "--pickup", ...person, "--skill", "first aid", "--level", "3", "--out", out));
+  const mail = readFileSync(join(out, readdirSync(out).find((name) => name.endsWith(".eml")) ?? ""), "utf8").replace(/=\r?\n/g, "");
+  const link = /http\S+\/app\/collect#\S+/.exec(mail)?.[0] ?? assert.fail(mail);
+  /** @param {(row: {state: string, is_released?: boolean}) => unknown} holds */
+  const answers = (holds) => online(school, () => eventually(async () => holds((await school.ask("issuer", "pickup", "list")).find((/** @type {{email: string}} */ row) => row.email === address))));
+  await visit(guild.invite(), async (phone) => {
+    await phone.follow("Create my profile");
+    await signIn(phone, address);
+    await phone.publishAs("welder");
+  });
+  await visit(link, async (phone) => {
+    await phone.skip();
+    await phone.proceed(/How shall we tell you/);
+    await phone.fill("Your e-mail address", address);
+    await phone.proceed(/Enter the code/);
+    await phone.fill("Code from the e-mail", await mailed(address, /confirmation code.*?^(\d{8})\r?$/ms));
+    await phone.idle();
+  });
+  await answers((row) => row.state === "collected");
+  await visit(`${guild.origin}/app/`, async (phone) => {
+    await signIn(phone, address);
+    await phone.sees(/welder.*Visible until.*Not visible.*Ladder Course/is);
+    await phone.look("accounts", 2);
+    await phone.press("Move all certificates here");
+    await phone.sees(/Ladder Course\s+The issuer has not answered yet/);
+    await phone.look("collect-again");
+  });
+  await answers((row) => row.is_released);
+  const key = await visit(link, async (phone) => {
+    await signIn(phone, address);
+    await phone.proceed(/Collect my certificate/);
+    await phone.proceed(/waiting for your school/);
+    await phone.go("/key");
+    return phone.saveKey();
+  });
+  await answers((row) => !row.is_released);
+  await visit(key, (phone) => phone.sees(/^(?=.*You can be found until).*Your certificate has arrived\s+Ladder Course/s));
 });
 
 test("a browser without light-dark() has plain colours, and one without WebAssembly is told", async () => {

@@ -24,7 +24,11 @@ before(async () => {
   await marta.api("/saved-jobs/1/posting", {});
   const phone = await Phone.open(chromium, guild.run("hub", "invite").link);
   await phone.follow("Create my profile");
-  link = await phone.publishAs("nurse");
+  await phone.signIn("maren@example.org", setting.codes("maren@example.org"));
+  await phone.publishAs("nurse");
+  assert.ok(phone.actions.count <= 10, `${phone.actions.count} actions from an invitation to findable`);
+  await phone.go("/key");
+  link = await phone.saveKey();
   await phone.close();
 });
 
@@ -64,15 +68,14 @@ test("she collects a certificate in one visit", async (t) => {
   await phone.close();
 });
 
-test("from the member list to a confirmed licence on a published profile: one e-mail, and no code typed", async () => {
+test("from the member list to a confirmed licence on a published profile: one e-mail and one code", async () => {
   const list = join(setting.folder, "members.csv");
   writeFileSync(list, "Name,Email\nDana Sample,dana@example.org\n");
   await guild.ask("hub", "licences", "--members", list, "--licence", "Registered Nurse", "--send");
   const phone = await Phone.open(chromium, found(await setting.mail("dana@example.org"), /(https:\S+#\S+~\S+)/));
   await phone.look("member-list");
+  await phone.signIn("dana@example.org", setting.codes("dana@example.org"));
   await phone.press("Collect my certificate");
-  await phone.press("Continue");
-  await phone.saveKey();
   await phone.awaits("/profile", /licence seen by Sample Guild/);
   await phone.follow("See what employers see");
   await phone.follow("Add your job and town");

@@ -163,11 +163,10 @@ test("she collects a certificate from the school's link, and an employer verifie
     return scan(paper, (await paper.getByRole("img", { name: "QR code" }).count()) - 1);
   });
   await visit(async (phone) => {
-    await phone.sees(/It is kept in your Knack profile/);
     await phone.look("arrival");
-    await phone.follow("I already have a profile");
     await phone.fill("Sign-in key", key);
     await phone.press(/^Sign in$/);
+    await phone.sees(/It is kept in your Knack profile/);
     await phone.look("collect");
     await phone.press("Collect my certificate");
     await phone.sees(/Your request is waiting for your school/);

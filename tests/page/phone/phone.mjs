@@ -21,6 +21,8 @@ export class Phone {
   errors = [];
   /** Whom it has asked for anything. @type {Set<string>} */
   origins = new Set();
+  /** What she does when she is asked to sign in. */
+  #enter = () => this.skip();
 
   /** @param {Page} page */
   constructor(page) {
@@ -78,6 +80,35 @@ export class Phone {
   async upload(file) {
     await this.actions.do(this.page.locator("#files").setInputFiles(file));
     await this.idle();
+    await this.#enterIfAsked();
+  }
+
+  /**
+   * Signs in by address and code: now, or after the first step of an invitation.
+   * @param {string} address
+   * @param {() => string | Promise<string>} mails the text of her e-mails, oldest first
+   */
+  async signIn(address, mails) {
+    const newest = async () => (await mails()).match(/^\d{8}(?=\r?$)/gm)?.at(-1);
+    this.#enter = async () => {
+      const earlier = await newest();
+      await this.actions.do(this.page.locator("#address").fill(address));
+      await this.proceed(/@/);
+      const code = await eventually(() => newest().then((code) => (code === earlier ? "" : code)));
+      await this.actions.do(this.page.locator("#code").fill(code));
+      await this.idle();
+    };
+    await this.#enterIfAsked();
+  }
+
+  /** Registers without an address. */
+  async skip() {
+    await this.actions.do(this.page.locator("#anonymous button").click());
+    await this.idle();
+  }
+
+  async #enterIfAsked() {
+    if (this.page.url().endsWith("/app/sign-in")) await this.#enter();
   }
 
   /**
@@ -158,6 +189,7 @@ export class Phone {
     await this.fill(/^Town/, town);
     await this.page.keyboard.press("Escape");
     await this.press("Continue");
+    await this.#enterIfAsked();
     await this.press(/^(Save and continue|Continue with these words)$/);
   }
 

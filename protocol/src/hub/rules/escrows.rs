@@ -1,10 +1,13 @@
 //! Sign-in keys that the hub keeps for their owners: encrypted for a passkey, or plain for an e-mail address.
 
+mod accounts;
+
 use serde::{Deserialize, Serialize};
 
 use super::{
     Errand, Failure, Hub, Outcome, Result, mail,
     mailboxes::Account,
+    marks::Allowance,
     require,
     restoration::{Replay, kind},
     tables::{ALL, Table},
@@ -145,6 +148,7 @@ impl Hub {
         storage: &mut dyn Storage,
         now: Timestamp,
         from: &Contact,
+        signer: &PublicKey,
         asked: Recovery,
     ) -> Result<Outcome, Failure> {
         match asked {
@@ -157,10 +161,23 @@ impl Hub {
                 })
             }
             Recovery::SendCode { address, language } => {
-                self.send_code(storage, now, from, &address, language)
+                self.send_code(storage, now, from, &address, language, None)
+            }
+            Recovery::SendEntryCode { address, language } => {
+                self.send_code(storage, now, from, &address, language, Some(address.clone()))
             }
             Recovery::Code { address, code } => {
-                Ok(Response::Keys(self.use_code(storage, now, from, self.handle_of(&address), &code)?).into())
+                let keys = self.use_code(storage, now, from, self.handle_of(&address), &code)?;
+                require(!keys.is_empty(), Denial::Code)?;
+                Ok(Response::Keys(keys).into())
+            }
+            Recovery::EntryCode { address, code } => {
+                let keys = self.use_code(storage, now, from, self.handle_of(&address), &code)?;
+                Ok(Response::Accounts(self.accounts_of(storage, now, &address, keys)?).into())
+            }
+            Recovery::Register { address, language, ticket } => {
+                self.register_address(storage, now, signer, mail::Recipient { address, language }, ticket)?;
+                Ok(Response::Done.into())
             }
         }
     }
@@ -176,7 +193,13 @@ impl Hub {
         [self.mark("own sign-in code", &[&handle.0, &party]), self.mark("sent sign-in code", &[&handle.0])]
     }
 
-    /// The limits and the answer are the same for an address without a key.
+    /// The codes that a party may ask for without entering one.
+    fn unused_codes(&self, now: Timestamp, handle: Id, from: &Contact) -> Allowance {
+        let party = Party::of(from).number().to_be_bytes();
+        self.allowance(now, "sign-in codes for party", &[&handle.0, &party], MAIL_CODES_PER_DAY.into())
+    }
+
+    /// The limits and the answer are the same for an address without a key, whose code goes to `fallback`.
     fn send_code(
         &self,
         storage: &mut dyn Storage,
@@ -184,13 +207,14 @@ impl Hub {
         from: &Contact,
         address: &str,
         language: String,
+        fallback: Option<String>,
     ) -> Result<Outcome, Failure> {
         require(self.settings.mail, Denial::Unsupported)?;
         require(mail::is_address(address) && ["en", "de"].contains(&language.as_str()), Denial::Illegal)?;
         let (handle, party) = (self.handle_of(address), Party::of(from).number().to_be_bytes());
         let allowances = [
             self.allowance(now, "sign-in codes to address", &[&handle.0], SIGN_IN_CODES_PER_DAY.into()),
-            self.allowance(now, "sign-in codes for party", &[&handle.0, &party], MAIL_CODES_PER_DAY.into()),
+            self.unused_codes(now, handle, from),
             self.allowance(now, "sign-in codes of party", &[&party], HUB_OPENINGS_PER_PARTY.into()),
         ];
         require(storage.spend(&allowances)?, Denial::Busy)?;
@@ -199,12 +223,12 @@ impl Hub {
         for mark in self.code_marks(handle, from) {
             storage.write(&mark, &sent, Some(until))?;
         }
-        let errand = rows_of(storage, handle)?.pop().and_then(|row| match row.secret {
-            Secret::Plain { address, .. } => {
-                Some(Errand::SendSignInCode { address, language, code: self.sign_in_code(handle, &sent) })
-            }
+        let known = rows_of(storage, handle)?.pop().and_then(|row| match row.secret {
+            Secret::Plain { address, .. } => Some(address),
             Secret::Wrapped(_) => None,
         });
+        let code = self.sign_in_code(handle, &sent);
+        let errand = known.or(fallback).map(|address| Errand::SendSignInCode { address, language, code });
         Ok(Outcome { errand, ..Response::Done.into() })
     }
 
@@ -232,15 +256,14 @@ impl Hub {
             blake3::hash(code.as_bytes()) == blake3::hash(self.sign_in_code(handle, &sent).as_bytes());
         sent.tries += 1;
         storage.write(&mark, &sent, Some(until))?;
-        if is_right {
-            storage.write(&used, &true, Some(until))?;
-        }
+        require(is_right, Denial::Code)?;
+        storage.write(&used, &true, Some(until))?;
+        storage.reset(&self.unused_codes(now, handle, from))?;
         let kept = |row: Row| match row.secret {
             Secret::Plain { key, .. } => Some(KeptKey { key, since: row.since }),
             Secret::Wrapped(_) => None,
         };
         let mut keys: Vec<KeptKey> = rows_of(storage, handle)?.into_iter().filter_map(kept).collect();
-        require(is_right && !keys.is_empty(), Denial::Code)?;
         keys.sort_by_key(|one| one.since);
         Ok(keys)
     }

@@ -411,15 +411,21 @@ impl Hub {
             return Err(Denial::Code.into());
         }
         self.forget_address(storage, &mut account)?;
-        let token = self.token(&account.view, &pending.recipient.address);
+        self.set_recipient(storage, now, account, pending.recipient)
+    }
+
+    /// For an account without an address.
+    pub(super) fn set_recipient(
+        &self,
+        storage: &mut dyn Storage,
+        now: Timestamp,
+        mut account: Account,
+        recipient: Recipient,
+    ) -> Result<(), Failure> {
+        let token = self.token(&account.view, &recipient.address);
         storage.write(&token_key(&token), &account.view, None)?;
-        self.note(
-            storage,
-            kind::ADDRESS,
-            &[account.view.as_bytes(), pending.recipient.address.as_bytes()],
-            1,
-        )?;
-        account.recipient = Some(pending.recipient);
+        self.note(storage, kind::ADDRESS, &[account.view.as_bytes(), recipient.address.as_bytes()], 1)?;
+        account.recipient = Some(recipient);
         account.save(storage)?;
         Ok(schedule_ending(storage, now, &account)?)
     }

@@ -42,6 +42,11 @@ impl dyn Storage + '_ {
         Ok(true)
     }
 
+    /// Makes all of it available again.
+    pub(super) fn reset(&mut self, allowance: &Allowance) -> Result<()> {
+        self.remove(&allowance.key).map(drop)
+    }
+
     /// Takes one of each, or nothing if one is used up.
     pub(super) fn spend(&mut self, allowances: &[Allowance]) -> Result<bool> {
         if !self.allows(allowances)? {

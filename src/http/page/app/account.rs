@@ -27,11 +27,15 @@ use crate::{
     words::Translate,
 };
 
-/// The screens that somebody without a vault can use, with their forms and suggestions.
-const FIRST_SCREENS: [&str; 7] =
-    ["/start/cv", "/start/title", "/suggest", "/places", "/prepare", "/collect", "/job/apply"];
+/// The first step of a profile, which somebody without a vault can fill in, with its forms and suggestions.
+const FIRST_SCREENS: [&str; 5] = ["/start/cv", "/start/title", "/suggest", "/places", "/prepare"];
 
-type Answer = Result<Response<Body>, Error>;
+pub(super) type Answer = Result<Response<Body>, Error>;
+
+/// The code of an invitation that may be a link, or a whole message.
+fn code_in(text: &str) -> &str {
+    text.rsplit_once('#').map_or(text, |(_, code)| code.split_whitespace().next().unwrap_or_default())
+}
 
 impl App {
     /// The first request of a page: its address, and the fragment, which may hold a secret.
@@ -53,16 +57,20 @@ impl App {
                 return Ok(go("/"));
             }
             "/start" | "/restore" if !is_new => return Ok(go("/")),
-            "/start" | "/restore" if !fragment.is_empty() => self.device.invitation = fragment,
+            "/start" | "/restore" if !fragment.is_empty() => {
+                self.device.invitation = fragment;
+                (self.device.collection, self.device.next) = Default::default();
+            }
             "/collect" if pickup::has_code(&fragment) => {
                 let (invitation, code) =
                     fragment.split_once(client::invitation::BEFORE_CODE).unwrap_or(("", &fragment));
-                if is_new && !invitation.is_empty() {
+                if !invitation.is_empty() {
                     invitation.clone_into(&mut self.device.invitation);
                 }
                 if let Ok(found) = CollectionCode::find(code) {
                     self.visit_for(&found.node().to_string());
                 }
+                self.forget_destination();
                 code.clone_into(&mut self.device.collection);
                 return Ok(go("/"));
             }
@@ -76,6 +84,7 @@ impl App {
                 if let Some(posting) = path.strip_prefix("/job/apply?key=") {
                     self.visit_for(posting.split('&').next().unwrap_or_default());
                 }
+                self.forget_destination();
                 self.device.next.clone_from(&path);
             }
             _ => {}
@@ -96,7 +105,7 @@ impl App {
         }
     }
 
-    fn has_invitation(&self) -> bool {
+    pub(super) fn has_invitation(&self) -> bool {
         !self.device.invitation.is_empty() && !self.device.invitation.starts_with(VISITOR_CODE_PREFIX)
     }
 
@@ -104,57 +113,56 @@ impl App {
         Arrival { lacks_invitation: !self.has_invitation() && self.gate.needs_invitation() }
     }
 
-    /// Shows a newcomer her first screen. Its form creates the vault, so that looking uses up no invitation.
+    /// Answers somebody who is not signed in. Nothing is created at the hub.
     pub(super) async fn receive(&mut self, visit: &Visit) -> Answer {
-        let (path, language) = (visit.path(), visit.language);
-        let (code, is_job) = (self.device.collection.clone(), path == "/job/apply" || path == "/job");
-        let is_first = path == "/start" || (path == "/" && !code.is_empty());
-        if !is_first && !is_job && !FIRST_SCREENS.contains(&path) {
-            return Ok(go("/sign-in"));
-        }
-        // The keys are made, and kept by the browser, before an invitation is used up for them.
-        self.prepare().await?;
-        if self.session.is_none() {
-            self.reopen().await?;
-        }
-        let form = self.invitation_form(language);
-        match (visit.is_change(), path) {
-            (false, "/") => return self.collection_screen(visit, &code).await,
+        match (visit.is_change(), visit.path()) {
+            (false, "/start") if self.device.entrance.is_under_way() && self.may_register() => {
+                Ok(self.ask_to_sign_in())
+            }
             (false, "/start") if self.arrival().lacks_invitation => {
-                return Ok(screens::welcome(&Form::new(language)));
+                Ok(screens::welcome(&Form::new(visit.language)))
             }
-            (false, "/start") => return Ok(go("/start/cv")),
-            (true, "/prepare") => {}
-            (true, _) => {
-                if let Some(refusal) = self.create(form).await? {
-                    return Ok(refusal);
+            (false, "/start") => Ok(go("/start/cv")),
+            (true, "/start/cv" | "/start/title") => {
+                self.hold(visit);
+                Ok(self.ask_to_sign_in())
+            }
+            (_, path) if FIRST_SCREENS.contains(&path) => {
+                self.prepare().await?;
+                if self.session.is_none() {
+                    self.reopen().await?;
                 }
-                (self.device.collection, self.device.next) = Default::default();
-                return self.run(visit).await;
+                Ok(self.screen(visit).await?.map(Body::from))
             }
-            // Only somebody with a mailbox gets the postings.
-            (false, _) if is_job && !self.client()?.hub().is_member().await? => {
-                if let Some(refusal) = self.enter(form).await? {
-                    return Ok(refusal);
-                }
-            }
-            (false, _) => {}
+            _ => Ok(self.ask_to_sign_in()),
         }
-        Ok(self.screen(visit).await?.map(Body::from))
     }
 
-    /// A visitor has opened an invitation.
+    pub(super) fn take_pasted(&mut self, form: &Form) -> Response<Body> {
+        code_in(form.sent.get("invitation")).clone_into(&mut self.device.invitation);
+        go("/start/cv")
+    }
+
+    /// Makes a member of a visitor who has opened an invitation. A member leaves it unused.
     pub(super) async fn take_invitation(&mut self) -> Result<(), Error> {
-        let code = std::mem::take(&mut self.device.invitation);
-        if !code.is_empty() && Preferences::read(&self.home).is_visitor {
-            Box::pin(self.join(&code)).await?;
-            Preferences::change(&self.home, |preferences| preferences.is_visitor = false)?;
-            self.gate.save()?;
+        if self.has_invitation() && Preferences::read(&self.home).is_visitor {
+            let code = self.device.invitation.clone();
+            match Box::pin(self.join(&code)).await {
+                // She is asked for another one when she publishes.
+                Err(error) if [Code::HUB_CODE, Code::HUB_ADDRESS].contains(&error.code) => {}
+                joined => {
+                    joined?;
+                    Preferences::change(&self.home, |preferences| preferences.is_visitor = false)?;
+                    self.gate.save()?;
+                }
+            }
         }
+        self.device.invitation.clear();
         Ok(())
     }
 
-    async fn prepare(&mut self) -> Result<(), Error> {
+    /// The keys are made, and kept by the browser, before an invitation is used up for them.
+    pub(super) async fn prepare(&mut self) -> Result<(), Error> {
         if self.gate.with_copy(|copy| copy.is_none()) {
             self.empty_home().await?;
             self.home.init()?;
@@ -175,7 +183,7 @@ impl App {
     pub(super) async fn create(&mut self, form: Form) -> Result<Option<Response<Body>>, Error> {
         let refusal = self.enter(form).await?;
         if refusal.is_none() {
-            self.device.invitation.clear();
+            (self.device.invitation, self.device.entrance) = Default::default();
             self.device.stage = Stage::SignedIn;
         }
         Ok(refusal)
@@ -193,9 +201,7 @@ impl App {
         self.gate.begin();
         self.open_copy(loaded).await?;
         let text = form.sent.get("invitation").to_owned();
-        let code = text
-            .rsplit_once('#')
-            .map_or(text.as_str(), |(_, code)| code.split_whitespace().next().unwrap_or_default());
+        let code = code_in(&text);
         let is_new = self.device.stage == Stage::New;
         match Box::pin(self.join(code)).await {
             Err(error) if [Code::HUB_CODE, Code::HUB_ADDRESS].contains(&error.code) => {
@@ -222,6 +228,8 @@ impl App {
             Preferences::change(&self.home, |preferences| {
                 (preferences.recovery, preferences.is_visitor) = (Recovery::Unchosen, is_visitor);
             })?;
+            self.gate.save()?;
+            Box::pin(self.register_address(form.language)).await?;
         }
         Ok(self.gate.save().map(|()| None)?)
     }
@@ -271,7 +279,13 @@ impl App {
     }
 
     pub(super) fn sign_in_screen(&self, form: &Form) -> Response<Body> {
-        screens::sign_in(form, self.device.stage, self.gate.info().is_some_and(|info| info.mail))
+        let offers_mail = self.gate.info().is_none_or(|info| info.mail);
+        screens::sign_in(
+            form,
+            self.device.stage,
+            offers_mail,
+            self.may_register().then(|| self.gate.origin()),
+        )
     }
 
     pub(super) async fn sign_in(&mut self, mut form: Form) -> Answer {
@@ -304,12 +318,20 @@ impl App {
                 return Ok(self.sign_in_screen(&form));
             }
         };
+        if self.device.entrance.unlock(key) {
+            return Ok(go("/sign-in/code"));
+        }
         self.empty_home().await?;
         self.gate.set_vault(Some(vault));
         (self.device.stage, self.device.key, self.device.profile) =
             (Stage::SignedIn, Some(key), String::new());
-        (self.device.invitation, self.device.recovering, self.device.draft, self.escrow) = Default::default();
-        Ok(if stage == Stage::New { go("/") } else { signed_out(go("/")) })
+        (self.device.draft, self.escrow) = (None, None);
+        let first_step = std::mem::take(&mut self.device.entrance).first_step;
+        match form.sent.local_path("next") {
+            Some(next) if stage == Stage::New => Ok(go(next)),
+            None if stage == Stage::New => Box::pin(self.resume(first_step, form.language)).await,
+            _ => Ok(signed_out(go("/"))),
+        }
     }
 
     /// Leaves nothing of her on the device.

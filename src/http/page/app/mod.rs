@@ -4,6 +4,8 @@
 //! before anything that follows from it is sent (`gate`) or confirmed (`session`).
 
 mod account;
+mod duplicates;
+mod entrance;
 mod gate;
 mod parts;
 mod recovery;
@@ -75,8 +77,8 @@ struct Device {
     collection: String,
     /// The screen that she came for.
     next: String,
-    /// The address that a sign-in code was asked for.
-    recovering: String,
+    /// How far she has come with signing in.
+    entrance: entrance::Entrance,
     /// What a CV or a job title proposes, until it is saved.
     draft: Option<ProfileDraft>,
 }
@@ -186,19 +188,25 @@ impl App {
             }
             (true, "/sign-in", _) => self.sign_in(visit.form().await?).await?,
             (true, "/sign-in/mail", Stage::New) => self.send_code(visit.form().await?)?,
-            (true, "/sign-in/code", Stage::New) => self.use_code(visit.form().await?).await?,
-            (false, "/sign-in/code", Stage::New) => {
-                screens::code(&Form::new(language), &self.device.recovering)
-            }
+            (true, "/sign-in/code", Stage::New) => Box::pin(self.use_code(visit.form().await?)).await?,
+            (false, "/sign-in/code", Stage::New) => Box::pin(self.code_screen(language)).await?,
+            (true, "/sign-in/new", Stage::New) => Box::pin(self.register(visit.form().await?)).await?,
+            (true, "/sign-in/gather", Stage::New) => Box::pin(self.gather(visit.form().await?)).await?,
+            (true, "/start", Stage::New) => self.take_pasted(&visit.form().await?),
             (true, "/sign-out", _) => self.sign_out().await.map(|()| signed_out(go("/")))?,
-            (true, "/upload", Stage::SignedIn) | (true, "/start", Stage::New) => {
+            (true, "/upload", Stage::SignedIn) => {
                 self.create(visit.form().await?).await?.unwrap_or_else(|| go("/"))
             }
             (true, "/restore", Stage::New) => self.restore(visit.form().await?).await?,
             (false, "/restore", Stage::New) => {
                 screens::restore(&self.invitation_form(language), self.arrival())
             }
-            (false, "/sign-in", Stage::New) => self.sign_in_screen(&Form::new(language)),
+            (false, "/sign-in", Stage::New) => {
+                if self.may_register() {
+                    self.prepare().await?;
+                }
+                self.sign_in_screen(&Form::new(language))
+            }
             (_, _, Stage::New) => Box::pin(self.receive(visit)).await?,
             (false, "/key", _) => self.key_screen(language),
             (true, "/key", _) => Box::pin(self.save_link(visit)).await?,

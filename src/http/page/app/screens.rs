@@ -5,14 +5,13 @@ use axum::{
     http::{Response, StatusCode},
     response::IntoResponse,
 };
-use knackmesh_protocol::{recovery::KeptKey, vault::SignInKey};
+use knackmesh_protocol::vault::SignInKey;
 use maud::{Markup, html};
 
 use super::Stage;
 use crate::{
     api::Error,
     page::{
-        dates,
         form::Form,
         frame::Frame,
         navigation::Role,
@@ -23,7 +22,7 @@ use crate::{
     },
 };
 
-fn page(form: &Form, here: &str, title: String, body: Markup) -> Response<Body> {
+pub(super) fn page(form: &Form, here: &str, title: String, body: Markup) -> Response<Body> {
     let (language, banner, switcher) = (form.language, Markup::default(), Markup::default());
     let frame = Frame {
         language,
@@ -65,7 +64,7 @@ pub(super) fn welcome(form: &Form) -> Response<Body> {
     let body = html! {
         div.head { h1 { (title) } }
         (form.summary())
-        form.flow.narrow method="post" action="/start" {
+        form.flow.narrow method="post" action=(if form.has_faults() { "/sign-in/new" } else { "/start" }) {
             (invitation(form, Arrival { lacks_invitation: true }))
             p.actions { button.main-action { (language.say("start-continue")) } }
         }
@@ -74,15 +73,21 @@ pub(super) fn welcome(form: &Form) -> Response<Body> {
     page(form, "/start", title, body)
 }
 
+fn trust(language: Language, origin: &str) -> Markup {
+    html! {
+        p.hint {
+            (language.with("app-trust", [("hub", host(origin).into())])) " "
+            a href={ (origin) "/privacy#app" } { (language.say("app-trust-more")) }
+        }
+    }
+}
+
 /// Below a newcomer's first form: whom she trusts, and the way in for a member.
 pub(in crate::page) fn newcomer(site: &Site, language: Language) -> Markup {
     let origin = site.profile().newcomer_at.clone();
     html! {
         @if let Some(origin) = origin {
-            p.hint {
-                (language.with("app-trust", [("hub", host(&origin).into())])) " "
-                a href={ (origin) "/privacy#app" } { (language.say("app-trust-more")) }
-            }
+            (trust(language, &origin))
             p { a href="/sign-in" { (language.say("app-have-key")) } }
         }
     }
@@ -144,20 +149,82 @@ pub(super) fn link_file(language: Language, key: SignInKey, origin: &str) -> Str
     crate::markup::document(language, &title, Markup::default(), body)
 }
 
-/// At [`Stage::SignedIn`] it asks whether to replace the profile that is open.
-pub(super) fn sign_in(form: &Form, stage: Stage, offers_mail: bool) -> Response<Body> {
-    let (language, title, is_new) = (form.language, form.language.say("app-sign-in"), stage == Stage::New);
-    let fault = form.is_faulty("key").then_some("key-fault");
+/// At [`Stage::SignedIn`] it asks whether to replace the profile that is open. `registers_at` is the hub's origin if she
+/// may be new.
+pub(super) fn sign_in(
+    form: &Form,
+    stage: Stage,
+    offers_mail: bool,
+    registers_at: Option<&str>,
+) -> Response<Body> {
+    let (language, may_register) = (form.language, registers_at.is_some());
+    let title = language.say(if may_register { "app-sign-in-or-register" } else { "app-sign-in" });
+    if stage != Stage::New {
+        let body = html! {
+            div.head { h1 { (title) } p { (language.say("app-sign-in-other")) } }
+            (form.summary())
+            (key_form(form, true))
+            p { a href="/" { (language.say("not-now")) } }
+        };
+        return page(form, "/sign-in", title, body);
+    }
     let body = html! {
-        div.head { h1 { (title) } @if !is_new { p { (language.say("app-sign-in-other")) } } }
+        div.head {
+            h1 { (title) }
+            @if may_register { p { (language.say(if offers_mail { "app-register-how" } else { "app-register-without-mail" })) } }
+        }
         (form.summary())
-        @if is_new && offers_mail {
-            form.flow.narrow method="post" action="/sign-in/mail" {
-                (form.field("address", "hubs-mail").kind("email").complete("email").required())
-                p.actions { button.main-action { (language.say("hubs-mail-send")) } }
+        @if offers_mail { (address_form(form, may_register)) }
+        @if let Some(origin) = registers_at {
+            form.flow.narrow #anonymous method="post" action="/sign-in/new" {
+                p { button.main-action[!offers_mail].as-link[offers_mail] name="anonymous" value="yes" {
+                    (language.say(if offers_mail { "app-register-anonymous" } else { "app-no-key" }))
+                } }
+                (trust(language, origin))
             }
         }
-        @if is_new { form method="post" action="/sign-in" data-passkey hidden { button { (language.say("app-passkey-use")) } } }
+        @if offers_mail { h2 { (language.say("app-other-ways")) } }
+        (other_ways(form, !offers_mail && !may_register))
+        @if !may_register { p { a href="/start" { (language.say("app-no-key")) } } }
+    };
+    page(form, "/sign-in", title, body)
+}
+
+fn address_form(form: &Form, may_register: bool) -> Markup {
+    let (language, withholds) = (form.language, !form.sent.get("withhold").is_empty());
+    html! {
+        form.flow.narrow method="post" action="/sign-in/mail" {
+            (form.field("address", "hubs-mail").kind("email").complete("email").required())
+            p.actions {
+                button.main-action { (language.say("hubs-mail-send")) }
+                button.as-link name="has-code" value="yes" { (language.say("app-code-have")) }
+            }
+            @if may_register {
+                details open[withholds] {
+                    summary { (language.say("recovery-mail-what")) }
+                    label.choice {
+                        input type="checkbox" name="withhold" value="yes" checked[withholds];
+                        span { b { (language.say("app-withhold")) } small { (language.say("app-withhold-what")) } }
+                    }
+                }
+            }
+        }
+    }
+}
+
+/// Signing in by a passkey or a link.
+pub(super) fn other_ways(form: &Form, is_main: bool) -> Markup {
+    let language = form.language;
+    html! {
+        form method="post" action="/sign-in" data-passkey hidden { button { (language.say("app-passkey-use")) } }
+        (key_form(form, is_main))
+        details { summary { (language.say("app-lost")) } p { (language.say("app-lost-how")) } }
+    }
+}
+
+fn key_form(form: &Form, is_main: bool) -> Markup {
+    let (language, fault) = (form.language, form.is_faulty("key").then_some("key-fault"));
+    html! {
         form.flow.narrow method="post" action="/sign-in" {
             (user_name())
             div.field {
@@ -166,14 +233,9 @@ pub(super) fn sign_in(form: &Form, stage: Stage, offers_mail: bool) -> Response<
                 input #key type="password" name="key" value=(form.sent.get("key")) required autocomplete="current-password"
                     aria-invalid=[fault.map(|_| "true")] aria-describedby=[fault];
             }
-            p.actions {
-                button.main-action[!is_new || !offers_mail] { (language.say("app-sign-in")) }
-                @if is_new { a href="/start" { (language.say("app-no-key")) } } @else { a href="/" { (language.say("not-now")) } }
-            }
+            p.actions { button.main-action[is_main] { (language.say("app-sign-in")) } }
         }
-        @if is_new { details { summary { (language.say("app-lost")) } p { (language.say("app-lost-how")) } } }
-    };
-    page(form, "/sign-in", title, body)
+    }
 }
 
 pub(super) fn code(form: &Form, address: &str) -> Response<Body> {
@@ -189,18 +251,23 @@ pub(super) fn code(form: &Form, address: &str) -> Response<Body> {
     page(form, "/sign-in/code", title, body)
 }
 
-/// One address can open several profiles.
-pub(super) fn choose(language: Language, keys: &[KeptKey]) -> Response<Body> {
-    let title = language.say("app-choose");
+/// The code was right, and the hub keeps no key for the address.
+pub(super) fn without_key(language: Language, address: &str, has_locked: bool) -> Response<Body> {
+    let (title, why) =
+        if has_locked { ("app-locked", "app-locked-why") } else { ("app-unknown", "app-unknown-why") };
+    let (form, title) = (Form::new(language), language.say(title));
     let body = html! {
-        div.head { h1 { (title) } }
-        form.roles method="post" action="/sign-in" {
-            @for one in keys {
-                button name="key" value=(one.key) { (language.with("app-choose-since", [("at", dates::moment(language, one.since).into())])) }
+        div.head { h1 { (title) } p { (language.with(why, [("address", address.into())])) } }
+        @if has_locked { (other_ways(&form, true)) }
+        form.flow.narrow method="post" action="/sign-in/new" {
+            p.actions {
+                a.button.main-action[!has_locked] href="/sign-in" { (language.say("app-other-address")) }
+                button { (language.say("app-register")) }
             }
+            p.hint { (language.say("recovery-mail-what")) }
         }
     };
-    page(&Form::new(language), "/sign-in", title, body)
+    page(&form, "/sign-in/code", title, body)
 }
 
 /// The vault has moved, or is erased.

@@ -190,7 +190,7 @@ impl App {
     }
 
     /// Brings the home up to the vault. Returns why it can only be read, if so.
-    async fn refresh(&mut self) -> Result<Option<VaultError>, Error> {
+    pub(super) async fn refresh(&mut self) -> Result<Option<VaultError>, Error> {
         let is_spoiled = self.gate.attempt().failure.is_some();
         let mut loaded = self.gate.load();
         match &loaded {
@@ -243,7 +243,7 @@ impl App {
     }
 
     /// Sends and fetches, and saves what came of it.
-    async fn exchange(&mut self, is_whole: bool) -> Result<(), Error> {
+    pub(super) async fn exchange(&mut self, is_whole: bool) -> Result<(), Error> {
         for _ in 0..ATTEMPTS {
             self.synchronise(is_whole).await;
             match self.gate.save() {
@@ -256,6 +256,10 @@ impl App {
 
     /// Runs a request of somebody who is signed in.
     pub(super) async fn run(&mut self, visit: &Visit) -> Result<Response<Body>, Error> {
+        // Until she leaves the screen that collects it, a code survives a reload.
+        if !["/", "/sync"].contains(&visit.path()) {
+            self.device.collection.clear();
+        }
         let is_current = self.session.as_ref().is_some_and(|session| is_fresh(session.loaded));
         let needs_no_vault =
             ["/suggest", "/places", "/prepare"].contains(&visit.path()) && self.session.is_some();
@@ -405,7 +409,7 @@ impl App {
     /// What she came for, else Home, or the CV step while there is no profile.
     async fn first_screen(&mut self, visit: &Visit) -> Result<Response<Body>, Error> {
         self.take_invitation().await?;
-        let (site, code) = (self.site()?, std::mem::take(&mut self.device.collection));
+        let (site, code) = (self.site()?, self.device.collection.clone());
         if !code.is_empty() {
             return self.collection_screen(visit, &code).await;
         }
@@ -426,7 +430,7 @@ impl App {
         }))
     }
 
-    pub(super) async fn collection_screen(&self, visit: &Visit, code: &str) -> Result<Response<Body>, Error> {
+    async fn collection_screen(&self, visit: &Visit, code: &str) -> Result<Response<Body>, Error> {
         self.note_stage()?;
         let site = self.site()?;
         let outcome = collecting::confirm(&site, visit.language, code).await;

@@ -15,14 +15,14 @@ use super::{
 use crate::{
     api::Error,
     client::{invitation::InvitationKind, issuer::CollectionState, wallet::source::Fetching},
-    page::{app, preferences::Preferences, profile::notifying},
+    page::{preferences::Preferences, profile::notifying},
 };
 
 const PLACE: &str = "/profile";
 
 pub(crate) async fn show(site: &Site, form: Form) -> Outcome {
     let language = form.language;
-    let (title, is_new) = (language.say("collect-title"), site.profile().newcomer_at.is_some());
+    let title = language.say("collect-title");
     let is_linked = crate::system::is_browser() && !form.sent.get("code").is_empty() && !form.has_faults();
     let body = html! {
         div.head { h1 { (title) } p { (language.say(if is_linked { "app-collect-what" } else { "collect-how" })) } }
@@ -33,10 +33,9 @@ pub(crate) async fn show(site: &Site, form: Form) -> Outcome {
             @else { (form.field("code", "collect-code").lines(5).hint("collect-code-hint").required()) }
             button.main-action { (language.say("collect-now")) }
             p.hint { (language.say("collect-privacy")) }
-            (app::newcomer(site, language))
         }
     };
-    Screen::with_form(title, if is_new { Screen::NO_MENU } else { PLACE }, &form, body)
+    Screen::with_form(title, PLACE, &form, body)
 }
 
 /// The form with the text of an uploaded e-mail, since collecting contacts the school.

@@ -69,8 +69,10 @@ pub(super) async fn fields(site: &Site, form: &Form, is_change: bool) -> Result<
     let asks_address = mailing_hub(site).await?.is_some_and(|hub| !hub.mail_confirmed);
     let asks_way = has_vault(site) && (is_change || lacks_way_back(site).await?);
     let offers_mail = asks_way && may_keep_key(site).await?;
-    let chosen = match (form.sent.get("recovery"), Preferences::read(site.home()).recovery) {
+    let preferences = Preferences::read(site.home());
+    let chosen = match (form.sent.get("recovery"), preferences.recovery) {
         ("", Recovery::Passkey(_)) => "passkey",
+        ("", Recovery::Unchosen) if preferences.withholds_key => "link",
         ("", Recovery::Mail | Recovery::Unchosen) if offers_mail => "mail",
         ("", _) => "link",
         (sent, _) => sent,

@@ -60,7 +60,7 @@ applicant-mail-closed = Ihre Bewerbung wurde ohne Entscheidung geschlossen. Viel
 
 notification-sign-in-subject = Ihr Anmeldecode für { $hub }
 notification-sign-in =
-    Dieser Code öffnet in den nächsten 15 Minuten Ihr Knack-Profil:
+    Mit diesem Code melden Sie sich in den nächsten 15 Minuten bei Knack an:
 
     { $code }
 

@@ -60,7 +60,7 @@ applicant-mail-closed = Your application was closed without a decision. Thank yo
 
 notification-sign-in-subject = Your sign-in code for { $hub }
 notification-sign-in =
-    This code opens your Knack profile for the next 15 minutes:
+    This code signs you in to Knack for the next 15 minutes:
 
     { $code }
 
