@@ -90,6 +90,33 @@ pub enum Operation {
         /// The id of the head that the client has.
         known: Id,
     },
+    /// Signed by the owner: a `Save` under a new sign-in key, which revokes the present one.
+    Rekey {
+        /// The id of the present head.
+        replaces: Id,
+        /// The new key's.
+        token: Token,
+        /// Encrypted with the new key.
+        head: Part,
+        /// The ids of its parts, which were staged under the present token.
+        parts: Vec<Id>,
+        /// The new key, for the way of recovery that the hub has.
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        escrow: Option<EscrowedKey>,
+    },
+    /// Asks whether the key was replaced. Answered by `Done` if so, and otherwise by `Absent`.
+    Revoked,
+}
+
+/// A sign-in key as a hub keeps it for recovery.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+#[non_exhaustive]
+pub enum EscrowedKey {
+    /// Encrypted with a passkey's secret.
+    Passkey(Part),
+    /// For a code by e-mail.
+    Mail(SignInKey),
 }
 
 /// How a vault stands at its hub.
@@ -151,6 +178,10 @@ impl SignInKey {
     /// The link that signs in at the hub with this origin. Browsers do not send its fragment.
     pub fn link(&self, origin: &str) -> String {
         format!("{origin}{APP_PATH}/#{self}")
+    }
+
+    pub(crate) fn to_bytes(self) -> [u8; 16] {
+        self.0
     }
 
     /// What the hub is shown.

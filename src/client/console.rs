@@ -192,15 +192,16 @@ impl Console<'_> {
             .ok_or(Objection::Unknown)?)
     }
 
-    /// A member by her label, pseudonym or confirmed address, and what the log calls her.
+    /// A member by her label, pseudonym, address or the reference in an e-mail, and what the log calls her.
     pub async fn member(&self, query: &str) -> Result<(MemberRecord, String), Error> {
         let mut found = self.client.call(&FindMembers { query: query.to_owned() }).await?;
         let member = found.pop().ok_or(Objection::Unknown)?;
         if !found.is_empty() {
+            let views = Vec::from_iter(found.iter().chain([&member]).map(|one| one.view.to_string()));
             let error = Error::new(
                 Exit::Usage,
                 "several profiles have that label or address",
-                "name the pseudonym, which a report has",
+                format!("name the pseudonym: {}", views.join(" or ")),
             );
             return Err(error.with_code(Code::MEMBER_AMBIGUOUS));
         }
@@ -222,7 +223,19 @@ impl Console<'_> {
             found => found?,
         };
         self.record("export", &subject).await?;
-        let (confirmations, roll) = self.issued_to(member.address.as_deref().unwrap_or_default()).await?;
+        let for_recovery = member.vault.as_ref().and_then(|vault| vault.recovery_address.as_deref());
+        let (confirmations, roll) =
+            self.issued_to(member.address.as_deref().or(for_recovery).unwrap_or_default()).await?;
+        let phone_app = member.vault.as_ref().map(|vault| {
+            json!({
+                "encrypted_bytes": vault.bytes,
+                "kept_until": vault.until.to_rfc3339_seconds(),
+                "moved_to_computer": vault.has_moved,
+                "recovery_email": for_recovery,
+                "hub_keeps_sign_in_key": for_recovery.is_some(),
+                "has_passkey": vault.has_passkey,
+            })
+        });
         let decision = |one: &Decision| json!({ "at": one.at.to_rfc3339_seconds(), "outcome": one.outcome, "subject": one.subject, "reason": one.reason });
         Ok(json!({
             "hub": self.settings()?.name,
@@ -230,6 +243,7 @@ impl Console<'_> {
             "label": person(&member.view.to_string()),
             "node": member.node,
             "email": member.address,
+            "phone_app": phone_app,
             "last_visit": member.seen.to_rfc3339_seconds(),
             "profile_is_renewed": member.is_findable,
             "sealed_messages_waiting": member.messages,

@@ -1,5 +1,6 @@
 //! Hubs: using one as a member, writing to its members, and running one.
 
+mod account_mails;
 mod backups;
 pub(crate) mod contacts;
 mod diagnosis;

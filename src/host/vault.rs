@@ -12,8 +12,9 @@ use knackmesh_protocol::{
     id::{Id, NodeId},
     key::SecretKey,
     limits::MESSAGE_BYTES_MAX,
+    recovery::Escrow,
     time::Timestamp,
-    vault::{KeyError, Operation, Sealed, SignInKey, State},
+    vault::{EscrowedKey, KeyError, Operation, Sealed, SignInKey, State},
     wire,
 };
 
@@ -34,6 +35,8 @@ pub enum VaultError {
     Lost { made: Timestamp, is_latest: bool },
     #[error("this profile has moved to a computer")]
     Moved,
+    #[error("this sign-in key was replaced")]
+    Revoked,
     #[error("the profile was changed on another device meanwhile")]
     Conflict,
     #[error("the hub offers an older version of the profile than this device has seen")]
@@ -124,6 +127,9 @@ impl Vault {
                 Response::Vault(state) if !state.moved || (is_moving && !state.head.0.is_empty()) => state,
                 Response::Absent => {
                     self.remote = None;
+                    if self.is_revoked()? {
+                        return Err(VaultError::Revoked);
+                    }
                     let lost = self.recover()?.map(|(made, is_latest)| VaultError::Lost { made, is_latest });
                     return Err(lost.unwrap_or(VaultError::Unknown));
                 }
@@ -165,6 +171,18 @@ impl Vault {
         }))
     }
 
+    fn is_revoked(&mut self) -> Result<bool, VaultError> {
+        // Version 0 was never uploaded.
+        if self.copy.is_some() && self.version() == 0 {
+            return Ok(false);
+        }
+        match self.ask(None, Operation::Revoked) {
+            // A hub of an earlier release does not know the operation.
+            Err(VaultError::Denied(Denial::Illegal)) => Ok(false),
+            answer => Ok(answer? == Response::Done),
+        }
+    }
+
     /// The date of the backup that cost the vault its last version, and whether this device has that.
     fn recover(&mut self) -> Result<Option<(Timestamp, bool)>, VaultError> {
         // Version 0 was never uploaded.
@@ -200,6 +218,30 @@ impl Vault {
         self.remote = Some(self.describe(&sealed)?);
         self.copy = Some(sealed);
         Ok(())
+    }
+
+    /// Replaces the version that was loaded by `files` under another key, and revokes this one. After
+    /// [`VaultError::Unreachable`] or [`VaultError::Unknown`] it may have done so.
+    pub fn rekey(
+        &mut self,
+        owner: &SecretKey,
+        key: SignInKey,
+        files: &BTreeMap<String, Vec<u8>>,
+        escrow: Escrow,
+    ) -> Result<(), VaultError> {
+        let replaces = self.remote.as_ref().ok_or(VaultError::Unknown)?.head;
+        let sealed = key.seal(self.version() + 1, files).ok_or(VaultError::TooLarge)?;
+        let parts = sealed.parts.keys().copied().collect();
+        for part in sealed.parts.into_values() {
+            self.change(Some(owner), Operation::Stage(part))?;
+        }
+        let escrow = match escrow {
+            Escrow::Mail(key) => Some(EscrowedKey::Mail(key)),
+            Escrow::Passkey { wrapped, .. } => Some(EscrowedKey::Passkey(wrapped)),
+            _ => None,
+        };
+        let (token, head) = (key.token(), sealed.head);
+        self.change(Some(owner), Operation::Rekey { replaces, token, head, parts, escrow })
     }
 
     /// Keeps every device from changing the version that was loaded.

@@ -240,8 +240,16 @@ let syncAt = 0;
 /** Sends and fetches while somebody who is signed in looks. */
 async function sync() {
   if (document.hidden || isBusy || !document.querySelector("[data-news]")) return;
+  // Once a visit: without it, a browser that is short of space may delete her key.
+  if (!syncAt) navigator.storage?.persist?.().catch(() => {});
   syncAt = performance.now() + SYNC_EVERY_MS;
   const answer = await ask("/sync", "").catch(() => null);
+  if (answer?.head.headers["knack-signed-out"]) {
+    forget();
+    tabs.postMessage("");
+    if (answer.head.status === 303) go(answer.head.headers.location);
+    else show(answer);
+  }
   if (answer?.head.headers["content-type"] !== "application/json" || isBusy) return;
   document.dispatchEvent(new MessageEvent("knack:news", { data: textOf(answer) }));
 }

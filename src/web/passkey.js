@@ -41,6 +41,8 @@ export async function createPasskey(name) {
     },
   });
   if (!(credential instanceof PublicKeyCredential && credential.getClientExtensionResults().prf?.enabled)) return "";
-  // Some authenticators evaluate the function only when they are used.
-  return secretOf(credential) || usePasskey([{ type: "public-key", id: credential.rawId }]);
+  // It may replace her only other way in, so the key is encrypted with what signing in yields. Some authenticators evaluate the
+  // function only then; one that gives two different results cannot be relied on.
+  const [created, asserted] = [secretOf(credential), await usePasskey([{ type: "public-key", id: credential.rawId }])];
+  return created && created !== asserted ? "" : asserted;
 }

@@ -8,6 +8,7 @@ mod badges;
 mod browser;
 mod checklist;
 mod entrance;
+mod devices;
 mod first_steps;
 mod hiring;
 mod licensing;

@@ -99,11 +99,25 @@ pub struct PostingRecord {
     pub awaits_approval: bool,
 }
 
+/// What a hub holds for a user of the phone app, without contents and keys.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct VaultRecord {
+    pub bytes: u64,
+    pub until: Timestamp,
+    pub has_moved: bool,
+    /// The address for which the hub keeps her sign-in key.
+    pub recovery_address: Option<String>,
+    pub has_passkey: bool,
+}
+
 /// All that a hub holds about a member, without the contents of sealed messages.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct MemberRecord {
     pub view: PublicKey,
     pub node: String,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub vault: Option<VaultRecord>,
     pub seen: Timestamp,
     pub address: Option<String>,
     pub messages: u64,

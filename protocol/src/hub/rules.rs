@@ -49,6 +49,7 @@ pub use self::{
     relays::Relay,
     restoration::Unlogged,
     settings::Settings,
+    vaults::AccountChange,
     visitors::VISITOR_CODE_PREFIX,
 };
 use self::{deposits::Announcing, marks::MARK_BYTES, messages::Incoming, tables::Table};

@@ -17,6 +17,10 @@ limits! {
     VAULT_IDLE_MS: u64 = 34_560_000_000;
     /// How long a move to a computer can be repeated: one day.
     VAULT_MOVE_MS: u64 = 86_400_000;
+    /// How often a member can replace her sign-in key in a day.
+    VAULT_REKEYS_PER_DAY: u32 = 10;
+    /// E-mails to one address in a day about one kind of change to a member's access.
+    ACCOUNT_CHANGE_MAILS_PER_DAY: u32 = 5;
     /// A status list or another document that a hub fetches for a member.
     HUB_DOCUMENT_BYTES_MAX: usize = 1000 * 1024;
     /// Such documents that a hub fetches at once.

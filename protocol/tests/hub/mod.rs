@@ -12,6 +12,7 @@ mod rules_leases;
 mod rules_nodes;
 mod rules_postings;
 mod rules_recovery;
+mod rules_rekeying;
 mod rules_relays;
 mod rules_restoration;
 mod rules_retention;

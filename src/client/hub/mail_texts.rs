@@ -86,6 +86,8 @@ impl Composer<'_> {
     fn event(&self, event: &MailEvent) -> MailLayout {
         match event {
             MailEvent::Request => self.message("notification-request"),
+            MailEvent::AccountChanged { change, reference } => self.account_change(*change, reference),
+            MailEvent::VaultLost => self.vault_lost(),
             MailEvent::Message => self.message("notification-message"),
             MailEvent::Decision => {
                 let text = self.language.say("notification-decision");

@@ -11,9 +11,9 @@ use crate::{
         hub::{
             membership::Membership,
             operation::{
-                AnswerRequest, CheckHideToken, CreateInvitation, DueMail, GetHubStatus, HideState, HubStatus,
-                Invitation, ListDueMails, MailOutcome, ReloadHub, RemoveMailbox, SettleMail, Unsubscribe,
-                UseHideToken,
+                AnswerRequest, CheckHideToken, CreateInvitation, DueMail, GetHubStatus, HasMailRecovery,
+                HideState, HubStatus, Invitation, ListDueMails, MailOutcome, ReloadHub, RemoveMailbox,
+                SettleMail, Unsubscribe, UseHideToken,
             },
         },
     },
@@ -109,6 +109,12 @@ impl Hubs<'_> {
     #[doc(hidden)]
     pub async fn check_hide_token(&self, token: &str) -> Result<HideState, Error> {
         self.client.call(&CheckHideToken { token: token.to_owned() }).await
+    }
+
+    /// Whether the address of the member whose e-mail had this token also recovers her sign-in key.
+    #[doc(hidden)]
+    pub async fn has_mail_recovery(&self, token: &str) -> Result<bool, Error> {
+        self.client.call(&HasMailRecovery { token: token.to_owned() }).await
     }
 
     /// Withdraws the leases of the member whose e-mail had this token.

@@ -56,14 +56,21 @@ async fn unsubscribe(
     Path(token): Path<String>,
 ) -> Response {
     let (hub, acts) = (state.client.hub(), method == Method::POST);
+    let address_stays = hub.has_mail_recovery(&token).await;
     let is_known = match acts {
         true => hub.unsubscribe(&token).await,
         false => hub.check_hide_token(&token).await.map(|found| !matches!(found, HideState::Unknown)),
     };
-    let outcome = match is_known {
-        Ok(true) if acts => (StatusCode::OK, "unsubscribe-done", "unsubscribe-done-why", None),
-        Ok(true) => (StatusCode::OK, "unsubscribe-title", "unsubscribe-why", Some("unsubscribe-button")),
-        Ok(false) => (StatusCode::NOT_FOUND, "link-gone", "unsubscribe-unknown-why", None),
+    let outcome = match is_known.and_then(|is_known| Ok(is_known.then_some(address_stays?))) {
+        Ok(Some(true)) if acts => (StatusCode::OK, "unsubscribe-stopped", "unsubscribe-stays", None),
+        Ok(Some(true)) => {
+            (StatusCode::OK, "unsubscribe-title", "unsubscribe-stays", Some("unsubscribe-button"))
+        }
+        Ok(Some(false)) if acts => (StatusCode::OK, "unsubscribe-done", "unsubscribe-done-why", None),
+        Ok(Some(false)) => {
+            (StatusCode::OK, "unsubscribe-title", "unsubscribe-why", Some("unsubscribe-button"))
+        }
+        Ok(None) => (StatusCode::NOT_FOUND, "link-gone", "unsubscribe-unknown-why", None),
         Err(_) => (StatusCode::SERVICE_UNAVAILABLE, "hub-try-again", "unsubscribe-unavailable-why", None),
     };
     show(&state, language, outcome)

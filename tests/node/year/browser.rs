@@ -108,6 +108,10 @@ impl Browser {
         self
     }
 
+    pub fn app(&mut self) -> &mut Phone {
+        self.app.as_mut().expect("the app is open")
+    }
+
     /// The link that an element shows as text.
     #[track_caller]
     pub fn link_in(&self, id: &str) -> String {

@@ -26,7 +26,7 @@ use crate::{
     peer::{Contact, party::Party},
     recovery::{Escrow, KeptKey, Recovery},
     time::Timestamp,
-    vault::{Part, SignInKey, Token},
+    vault::{EscrowedKey, Part, SignInKey, Token},
 };
 
 #[derive(Serialize, Deserialize)]
@@ -68,6 +68,38 @@ pub(super) fn delete(storage: &mut dyn Storage, vault: Id) -> Result<bool> {
     let Some(row) = storage.read::<Row>(&row_key(vault))? else { return Ok(false) };
     storage.remove(&handle_key(row.handle, vault))?;
     storage.remove(&row_key(vault))
+}
+
+/// The key and the address of recovery by e-mail.
+pub(super) fn plain(storage: &dyn Storage, vault: Id) -> Result<Option<(SignInKey, String)>> {
+    Ok(match storage.read::<Row>(&row_key(vault))?.map(|row| row.secret) {
+        Some(Secret::Plain { key, address }) => Some((key, address)),
+        _ => None,
+    })
+}
+
+/// The handle of the passkey that opens a vault.
+pub(super) fn passkey(storage: &dyn Storage, vault: Id) -> Result<Option<Id>> {
+    let row = storage.read::<Row>(&row_key(vault))?;
+    Ok(row.filter(|row| matches!(row.secret, Secret::Wrapped(_))).map(|row| row.handle))
+}
+
+/// Keeps a vault's new key for the same address or passkey. Any other `escrow` ends recovery.
+pub(super) fn transfer(
+    storage: &mut dyn Storage,
+    from: Id,
+    to: Id,
+    escrow: Option<EscrowedKey>,
+) -> Result<()> {
+    let Some(mut row) = storage.read::<Row>(&row_key(from))? else { return Ok(()) };
+    delete(storage, from)?;
+    match (&mut row.secret, escrow) {
+        (Secret::Plain { key, .. }, Some(EscrowedKey::Mail(new))) => *key = new,
+        (Secret::Wrapped(old), Some(EscrowedKey::Passkey(wrapped))) => *old = wrapped,
+        _ => return Ok(()),
+    }
+    storage.write(&row_key(to), &row, None)?;
+    storage.write(&handle_key(row.handle, to), &to, None)
 }
 
 /// After a restore without the log, nothing says whose plain key was deleted since.

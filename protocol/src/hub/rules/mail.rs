@@ -70,6 +70,8 @@ pub struct Hiding {
     pub language: String,
     /// Whether there is a series to withdraw.
     pub is_published: bool,
+    /// Whether the hub keeps her address for recovery too, which unsubscribing does not end.
+    pub has_mail_recovery: bool,
 }
 
 #[derive(Clone, Serialize, Deserialize)]
@@ -325,7 +327,13 @@ impl Hub {
         let Some(view) = storage.read::<PublicKey>(&token_key(token))? else { return Ok(None) };
         let is_published = deposits::load(storage, &view)?.is_some();
         let recipient = Account::load_any(storage, &view)?.and_then(|account| account.recipient);
-        Ok(recipient.map(|recipient| Hiding { language: recipient.language, is_published }))
+        let has_mail_recovery =
+            self.vault_record(storage, &view)?.is_some_and(|vault| vault.recovery_address.is_some());
+        Ok(recipient.map(|recipient| Hiding {
+            language: recipient.language,
+            is_published,
+            has_mail_recovery,
+        }))
     }
 
     /// Withdraws the series of a token's member with the deposited tombstones; `None` for an unknown token.
@@ -368,6 +376,7 @@ impl Hub {
         language: String,
     ) -> Result<Outcome, Failure> {
         if address.is_empty() {
+            self.address_changes(storage, now, &account.view, "")?;
             self.forget_key_of(storage, &account.view)?;
             self.forget_address(storage, &mut account)?;
             account.save(storage)?;
@@ -410,6 +419,7 @@ impl Hub {
             account.save(storage)?;
             return Err(Denial::Code.into());
         }
+        self.address_changes(storage, now, &account.view, &pending.recipient.address)?;
         self.forget_address(storage, &mut account)?;
         self.set_recipient(storage, now, account, pending.recipient)
     }

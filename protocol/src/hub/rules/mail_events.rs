@@ -2,6 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 
+use super::AccountChange;
 use crate::time::Timestamp;
 
 /// What an e-mail reports. The names are stored.
@@ -11,6 +12,15 @@ use crate::time::Timestamp;
 pub enum MailEvent {
     /// Somebody has written to the member for the first time.
     Request,
+    /// Access to her vault has changed.
+    AccountChanged {
+        /// How.
+        change: AccountChange,
+        /// What the operator finds her by.
+        reference: String,
+    },
+    /// A restore has left the hub without her vault, since the backup had it under a revoked key.
+    VaultLost,
     /// A message has come in a conversation in which she has written.
     Message,
     /// The operator has decided something that concerns her.

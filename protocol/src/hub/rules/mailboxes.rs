@@ -9,7 +9,7 @@ use super::{
     messages, require,
     restoration::{self, kind},
     retention, subscribers,
-    tables::{ALL, Table},
+    tables::Table,
     visitors::VISITOR,
 };
 use crate::{
@@ -196,7 +196,7 @@ impl Hub {
         Ok(Account::load(storage, view)?.map(|one| (one.recipient.map(|to| to.address), one.is_visitor)))
     }
 
-    /// The members for whose view and confirmed address `is_meant` holds.
+    /// The members for whose view and address, for notifications or for recovery, `is_meant` holds.
     #[doc(hidden)]
     pub fn members(
         &self,
@@ -204,12 +204,17 @@ impl Hub {
         is_meant: impl Fn(&PublicKey, Option<&str>) -> bool,
     ) -> Result<Vec<MemberRecord>> {
         let mut found = Vec::new();
-        for (_, Account { view, node, day, recipient, .. }) in storage.rows(&Table::Mailbox.key(&[]), ALL)? {
+        for Account { view, node, day, recipient, .. } in self.accounts_and_owners(storage)? {
             let address = recipient.map(|recipient| recipient.address);
-            if is_meant(&view, address.as_deref()) {
+            let vault = self.vault_record(storage, &view)?;
+            let for_recovery = vault.as_ref().and_then(|vault| vault.recovery_address.as_deref());
+            if is_meant(&view, address.as_deref())
+                || (for_recovery.is_some() && is_meant(&view, for_recovery))
+            {
                 found.push(MemberRecord {
                     view,
-                    node: node.to_string(),
+                    node: if self.has_mailbox(storage, &view)? { node.to_string() } else { String::new() },
+                    vault,
                     seen: Timestamp::from_unix_ms(day * DAY_MS),
                     address,
                     messages: messages::usage(storage, &view)?.0,

@@ -51,6 +51,10 @@ pub(super) mod kind {
     pub const LIST: &str = "changed list";
     /// Of a vault: a number for its head, its deletion or its move.
     pub const VAULT: &str = "vault state";
+    /// Of a vault: its sign-in key was replaced.
+    pub const REVOKED_KEY: &str = "revoked key";
+    /// Of a sign-in key that the hub kept: half of its successor, encrypted.
+    pub const NEXT_KEY: &str = "next key";
     /// Of a vault: what was kept for its recovery was deleted or replaced.
     pub const ESCROW: &str = "ended escrow";
     /// The hub has signed its directory, which the log then carries whole.

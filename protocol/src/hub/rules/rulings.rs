@@ -270,7 +270,10 @@ impl Hub {
                 Done::new("end_invitation", &ended.label(), Reversal::Invitation(ended))
             }
             Measure::Remove(view) | Measure::Erase(view) => {
-                let account = Account::load(storage, view)?.ok_or(Objection::Unknown)?;
+                let account = Account::load(storage, view)?;
+                let erases_vault = matches!(ruling.measure, Measure::Erase(_))
+                    && self.vault_record(storage, view)?.is_some();
+                require(account.is_some() || erases_vault, Objection::Unknown)?;
                 let mut effects = Vec::from_iter(self.withdraw_deposit(storage, now, view)?);
                 effects.push(Effect::Closed(*view));
                 let action = match ruling.measure {
@@ -288,7 +291,11 @@ impl Hub {
                 let done =
                     Done::new(action, "", Reversal::Member(*view, posted_as.map(|record| record.status)))
                         .telling(Outcome::Removed, vec![*view]);
-                Done { effects, address: account.recipient.map(|recipient| recipient.address), ..done }
+                Done {
+                    effects,
+                    address: account.and_then(|account| Some(account.recipient?.address)),
+                    ..done
+                }
             }
             Measure::EndLink(key) => {
                 let id = key.parse::<ShareKey>().map_err(|_| Objection::Unknown)?.id();

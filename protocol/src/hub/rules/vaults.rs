@@ -2,8 +2,13 @@
 //!
 //! A vault outlasts its owner's mailbox, which she can open again with the keys in it.
 
+mod owners;
+mod rekeying;
+
 use serde::{Deserialize, Serialize};
 
+pub use self::owners::AccountChange;
+use self::rekeying::Replacement;
 use super::{
     Failure, Hub, Result, escrows,
     marks::DAY_MS,
@@ -181,10 +186,13 @@ impl Hub {
         token: Token,
         escrow: Escrow,
     ) -> Result<Response, Failure> {
-        if storage.read::<Vault>(&vault_key(token.id()))?.is_none_or(|vault| vault.moved) {
+        let Some(vault) = storage.read::<Vault>(&vault_key(token.id()))?.filter(|vault| !vault.moved) else {
             return Ok(Response::Absent);
-        }
-        self.set_escrow(storage, now, signer, token, escrow).map(|()| Response::Done)
+        };
+        self.reporting_recovery(storage, now, &vault, |storage| {
+            self.set_escrow(storage, now, signer, token, escrow)
+        })??;
+        Ok(Response::Done)
     }
 
     /// A member has removed her e-mail address, which then opens nothing.
@@ -204,6 +212,7 @@ impl Hub {
 
     pub(super) fn replay_vaults(&self, storage: &mut dyn Storage, replay: &Replay) -> Result<()> {
         for (_, mut vault) in storage.rows::<Vault>(&Table::Vault.key(&[]), ALL)? {
+            self.replay_rekeying(storage, replay, &mut vault)?;
             match replay.get(&self.mark(kind::VAULT, &[&vault.id.0])) {
                 None => {}
                 Some(&DELETED) => vault.delete(storage)?,
@@ -239,6 +248,9 @@ impl Hub {
         token: Token,
         operation: Operation,
     ) -> Result<Response, Failure> {
+        if self.is_revoked(storage, token.id())? {
+            return Ok(if operation == Operation::Revoked { Response::Done } else { Response::Absent });
+        }
         let stored = storage.read::<Vault>(&vault_key(token.id()))?;
         let is_new = stored.is_none();
         let mut vault = match (stored, &operation) {
@@ -267,9 +279,11 @@ impl Hub {
                 let part = storage.read::<Part>(&vault.part_key(id))?;
                 return Ok(part.map_or(Response::Absent, |part| Response::Forwarded(part.0)));
             }
+            Operation::Revoked => return Ok(Response::Absent),
             Operation::Delete => return Ok(self.delete_vault(storage, vault).map(|()| Response::Done)?),
             Operation::Move(head) if vault.head == Some(head) => {
                 if !std::mem::replace(&mut vault.moved, true) {
+                    self.report_change(storage, now, &vault.owner, AccountChange::Move)?;
                     vault.until = now.plus_ms(VAULT_MOVE_MS);
                     escrows::delete(storage, vault.id)?;
                     self.note_lasting(storage, kind::VAULT, &vault.id.0, MOVED)?;
@@ -299,13 +313,20 @@ impl Hub {
                 self.save(storage, &mut vault, &head, parts)?;
                 Response::Done
             }
+            Operation::Rekey { replaces, token, head, parts, escrow } if vault.head == Some(replaces) => {
+                require(*signer == vault.owner, Denial::Illegal)?;
+                self.rekey(storage, now, vault, Replacement { token, head, parts, escrow })?;
+                return Ok(Response::Done);
+            }
             Operation::Load { .. }
             | Operation::Save { .. }
+            | Operation::Rekey { .. }
             | Operation::Move(_)
             | Operation::Recover { .. } => vault.state(storage)?,
         };
         if is_new {
             // A member has one vault: who has lost her key starts again from a backup.
+            self.revoke_key_of(storage, now, signer)?;
             self.remove_vault_of(storage, signer)?;
             storage.write(&owner_key(signer), &vault.id, None)?;
         }

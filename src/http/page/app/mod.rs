@@ -6,6 +6,7 @@
 mod account;
 mod duplicates;
 mod entrance;
+mod devices;
 mod gate;
 mod parts;
 mod recovery;
@@ -70,6 +71,8 @@ struct Device {
     /// The newest version seen, for reading offline and for noticing an older one. Its parts are in [`PARTS_FOLDER`].
     copy: Option<knackmesh_protocol::vault::Sealed>,
     language: String,
+    /// The key that is about to replace `key`, or has done so without an answer.
+    next_key: Option<SignInKey>,
     /// The profile that is shown; empty for the main one.
     profile: String,
     invitation: String,
@@ -165,6 +168,9 @@ impl App {
             Err(error) if [Code::VAULT_MOVED, Code::VAULT_UNKNOWN].contains(&error.code) => {
                 screens::gone(language, &error)
             }
+            Err(error) if error.code == Code::VAULT_REVOKED => {
+                Box::pin(self.leave_revoked_key(language)).await
+            }
             Err(error) if error.code == Code::VAULT_LOST => {
                 screens::lost(&Form::new(language), self.arrival())
             }
@@ -208,7 +214,13 @@ impl App {
                 self.sign_in_screen(&Form::new(language))
             }
             (_, _, Stage::New) => Box::pin(self.receive(visit)).await?,
-            (false, "/key", _) => self.key_screen(language),
+            (_, "/devices" | "/devices/sign-out" | "/devices/done", _) => {
+                Box::pin(self.devices(visit)).await?
+            }
+            (false, "/key", _) => {
+                Box::pin(self.refresh()).await?;
+                self.key_screen(language)
+            }
             (true, "/key", _) => Box::pin(self.save_link(visit)).await?,
             (false, "/start", _) => go("/start/cv"),
             (false, "/sign-in" | "/sign-in/code" | "/restore", _) => go("/"),

@@ -313,6 +313,8 @@ pub(in crate::page) fn settings_section(site: &Site, language: Language) -> Mark
                     a.button href="/key" { (language.say("app-key-show")) }
                     button { (language.say("app-sign-out")) }
                 }
+                p { (language.say("devices-why")) }
+                form method="post" action="/devices" { button { (language.say("devices-title")) } }
                 p.hint { (language.say("app-home-screen")) }
             }
         }

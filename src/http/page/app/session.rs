@@ -201,7 +201,12 @@ impl App {
                 Box::pin(self.join("")).await?;
                 loaded = self.gate.save().map(|()| Loaded::Changed);
             }
-            Err(error @ (VaultError::Moved | VaultError::Unknown | VaultError::Lost { .. })) => {
+            Err(
+                error @ (VaultError::Moved
+                | VaultError::Revoked
+                | VaultError::Unknown
+                | VaultError::Lost { .. }),
+            ) => {
                 return Err(error.clone().into());
             }
             Ok(restored @ Loaded::Restored(_)) => self.open_copy(*restored).await?,

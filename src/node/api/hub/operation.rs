@@ -191,6 +191,8 @@ methods! {
     SettleMail "hub.settle_mail" { number: u64, is_sent: bool, outcome: Option<MailOutcome> } -> () where Computer
         => |node, p| node.settle_mail(p).await;
     CheckHideToken "hub.check_hide_token" { token: String } -> HideState where Computer => |node, p| node.check_hide_token(&p.token);
+    HasMailRecovery "hub.has_mail_recovery" { token: String } -> bool where Computer, Internal
+        => |node, p| node.has_mail_recovery(&p.token);
     /// False for an unknown token.
     Unsubscribe "hub.unsubscribe" { token: String } -> bool where Computer => |node, p| node.unsubscribe(&p.token);
     UseHideToken "hub.use_hide_token" { token: String } -> HideState where Computer => |node, p| node.use_hide_token(&p.token);

@@ -14,6 +14,8 @@ impl Code {
     pub const VAULT_LOST: Code = Code::new("vault_lost");
     /// The vault has moved to a computer.
     pub const VAULT_MOVED: Code = Code::new("vault_moved");
+    /// The sign-in key was replaced.
+    pub const VAULT_REVOKED: Code = Code::new("vault_revoked");
     /// Another device has saved the vault meanwhile.
     pub const VAULT_CONFLICT: Code = Code::new("vault_conflict");
     /// The hub's vault is older than one that this device has seen.
@@ -38,6 +40,9 @@ impl From<VaultError> for Error {
                 (Exit::Refused, Code::VAULT_LOST, "open the app on the phone, which has a copy")
             }
             VaultError::Moved => (Exit::Refused, Code::VAULT_MOVED, "use a backup of that computer"),
+            VaultError::Revoked => {
+                (Exit::Refused, Code::VAULT_REVOKED, "copy the new link from the app's Settings")
+            }
             VaultError::Conflict => {
                 (Exit::Network, Code::VAULT_CONFLICT, "close the app on the phone, and try again")
             }

@@ -179,7 +179,11 @@ impl Node {
             }
             None => person(&view.to_string()).eq_ignore_ascii_case(label),
         };
-        self.moderate(|hub, table| hub.members(table, is_meant))
+        self.moderate(|hub, table| {
+            hub.members(table, |view, address| {
+                is_meant(view, address) || hub.reference_of(view).eq_ignore_ascii_case(query)
+            })
+        })
     }
 
     pub(in crate::node) fn open_visitor_case(

@@ -209,6 +209,11 @@ impl Node {
         })
     }
 
+    pub(in crate::node) fn has_mail_recovery(&mut self, token: &str) -> Result<bool, Error> {
+        let (server, store) = self.operated_hub()?;
+        Ok(server.hub.check_token(&store.mailboxes(), token)?.is_some_and(|hiding| hiding.has_mail_recovery))
+    }
+
     pub(in crate::node) fn unsubscribe(&mut self, token: &str) -> Result<bool, Error> {
         let (server, store) = self.operated_hub()?;
         Ok(server.transact(store, |hub, table| hub.unsubscribe(table, token))?)

@@ -154,7 +154,7 @@ console-member-count = { $n ->
    *[other] { $n } Mitglieder sind beigetreten
 }
 console-member-search = Profilnummer oder E-Mail-Adresse
-console-member-search-hint = Die Nummer, die Personalverantwortliche sehen, etwa C1F-KE. Eine Liste der Profile gibt es nicht.
+console-member-search-hint = Die Nummer, die Personalverantwortliche sehen, etwa C1F-KE, oder die Referenz aus einer Sicherheits-E-Mail. Eine Liste der Profile gibt es nicht.
 console-member-found = Das Mitglied mit dieser Adresse
 console-member-seen = Letzter Besuch
 console-member-findable = Auffindbar

@@ -154,7 +154,7 @@ console-member-count = { $n ->
    *[other] { $n } members have joined
 }
 console-member-search = Candidate number or e-mail address
-console-member-search-hint = The number that recruiters see, such as C1F-KE. There is no list of profiles.
+console-member-search-hint = The number that recruiters see, such as C1F-KE, or the reference from a security e-mail. There is no list of profiles.
 console-member-found = The member with this address
 console-member-seen = Last visit
 console-member-findable = Can be found

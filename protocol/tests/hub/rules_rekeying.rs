@@ -1,0 +1,225 @@
+//! A sign-in key is replaced whole or not at all, a restore does not bring it back, and its owner hears of each change.
+
+use std::collections::BTreeMap;
+
+use knackmesh_protocol::{
+    hub::{
+        endings::EndingLog,
+        request::{Action, Denial, Response},
+        rules::{MailEvent, Next},
+    },
+    limits::VAULT_REKEYS_PER_DAY,
+    recovery::{Escrow, Passkey, Recovery},
+    vault::{EscrowedKey, Operation, Sealed, SignInKey},
+};
+
+use super::rules_fixture::*;
+
+const ADDRESS: &str = "dana@example.org";
+
+fn link(number: u8) -> SignInKey {
+    SignInKey::new([number; 16])
+}
+
+/// Large enough for a part of its own.
+fn files() -> BTreeMap<String, Vec<u8>> {
+    let mut noise = vec![0; 40_000];
+    blake3::Hasher::new().finalize_xof().fill(&mut noise);
+    [("cv".to_owned(), noise)].into()
+}
+
+fn sealed(number: u8) -> Sealed {
+    link(number).seal(1, &files()).unwrap()
+}
+
+fn ask(bench: &mut Bench, number: u8, operation: Operation) -> Response {
+    bench.wait(1000);
+    bench.order(&key(1), Action::Vault { token: link(number).token(), operation })
+}
+
+fn stage(bench: &mut Bench, at: u8, of: u8) {
+    for part in sealed(of).parts.into_values() {
+        assert_eq!(ask(bench, at, Operation::Stage(part)), DONE);
+    }
+}
+
+fn create(bench: &mut Bench, number: u8) {
+    stage(bench, number, number);
+    let Sealed { head, parts, .. } = sealed(number);
+    assert_eq!(
+        ask(bench, number, Operation::Save { replaces: None, head, parts: parts.into_keys().collect() }),
+        DONE
+    );
+}
+
+fn rekeying(from: u8, to: u8, escrow: Option<EscrowedKey>) -> Operation {
+    let (replaces, Sealed { head, parts, .. }) = (sealed(from).head.id(), sealed(to));
+    Operation::Rekey { replaces, token: link(to).token(), head, parts: parts.into_keys().collect(), escrow }
+}
+
+fn rekey(bench: &mut Bench, from: u8) -> Response {
+    stage(bench, from, from + 1);
+    ask(bench, from, rekeying(from, from + 1, Some(EscrowedKey::Mail(link(from + 1)))))
+}
+
+fn opens(bench: &mut Bench, number: u8) -> bool {
+    let Response::Vault(state) = ask(bench, number, Operation::Load { known: None }) else { return false };
+    let mut stored = Sealed::default();
+    for id in link(number).open_head(&state.head).unwrap().parts() {
+        let Response::Forwarded(bytes) = ask(bench, number, Operation::Part(id)) else {
+            panic!("a part is missing")
+        };
+        stored.parts.insert(id, bytes.into());
+    }
+    stored.head = state.head;
+    link(number).open(&stored) == Some(files())
+}
+
+fn set_address(bench: &mut Bench, address: &str) {
+    let notify = Action::Notify { address: address.to_owned(), language: "en".to_owned() };
+    if let Next::SendCode { code, .. } = bench.next(&key(1), notify) {
+        assert_eq!(bench.order(&key(1), Action::Confirm { code }), DONE);
+    }
+}
+
+fn set_escrow(bench: &mut Bench, number: u8, escrow: Escrow) {
+    assert_eq!(bench.order(&key(1), Action::Escrow { token: link(number).token(), escrow }), DONE);
+}
+
+/// A member with the first link, and recovery by e-mail.
+fn member() -> Bench {
+    let mut bench = Bench::with_member(&key(1));
+    bench.hub.settings_mut().mail = true;
+    create(&mut bench, 1);
+    set_address(&mut bench, ADDRESS);
+    set_escrow(&mut bench, 1, Escrow::Mail(link(1)));
+    bench
+}
+
+fn has_mail_recovery(bench: &Bench) -> bool {
+    let found = bench.hub.members(&bench.storage, |_, address| address == Some(ADDRESS)).unwrap();
+    found.into_iter().filter_map(|one| one.vault?.recovery_address).eq([ADDRESS])
+}
+
+/// Sends the due e-mails, and returns the topics of those to her first address.
+fn mails(bench: &mut Bench) -> Vec<&'static str> {
+    let due = bench.hub.due_mails(&bench.storage, bench.now, 99).unwrap();
+    due.iter().for_each(|mail| bench.hub.mail_sent(&mut bench.storage, bench.now, mail).unwrap());
+    let events = due.into_iter().filter(|mail| mail.address == ADDRESS).map(|mail| mail.event);
+    events
+        .map(|event| match event {
+            Some(MailEvent::AccountChanged { change, .. }) => change.name(),
+            Some(MailEvent::VaultLost) => "lost",
+            other => panic!("{other:?}"),
+        })
+        .collect()
+}
+
+fn restore_after(bench: &mut Bench, change: impl FnOnce(&mut Bench)) {
+    bench.hub.keep_endings(&mut bench.storage, bench.now).unwrap();
+    let (backup, made) = (bench.storage.clone(), bench.now);
+    change(bench);
+    let log = EndingLog::parse(&bench.hub.unlogged(&bench.storage, bench.now, 1000).unwrap().unwrap().text);
+    bench.storage = backup;
+    assert!(bench.hub.restore(&mut bench.storage, bench.now, made, Some(&log)).unwrap());
+}
+
+#[test]
+fn a_refused_replacement_changes_nothing_and_a_revoked_key_does_nothing() {
+    let (mut bench, illegal) = (member(), denied(Denial::Illegal));
+    assert_eq!(ask(&mut bench, 1, rekeying(1, 2, None)), illegal, "a part is missing");
+    stage(&mut bench, 1, 2);
+    assert_eq!(ask(&mut bench, 1, rekeying(1, 1, None)), illegal);
+    assert_eq!(ask(&mut bench, 1, rekeying(1, 2, Some(EscrowedKey::Mail(link(3))))), illegal);
+    assert!(matches!(ask(&mut bench, 1, rekeying(3, 2, None)), Response::Vault(_)));
+    assert_eq!(
+        bench.order(&key(2), Action::Vault { token: link(1).token(), operation: rekeying(1, 2, None) }),
+        illegal
+    );
+    assert!(opens(&mut bench, 1) && !opens(&mut bench, 2) && mails(&mut bench).is_empty());
+
+    assert_eq!(rekey(&mut bench, 1), DONE);
+    for late in [Operation::Stage(sealed(1).head), Operation::Delete, rekeying(1, 3, None)] {
+        assert_eq!(ask(&mut bench, 1, late), Response::Absent);
+    }
+    assert!(!opens(&mut bench, 1) && opens(&mut bench, 2) && has_mail_recovery(&bench));
+    assert_eq!([1, 2, 3].map(|one| ask(&mut bench, one, Operation::Revoked) == DONE), [true, false, false]);
+    assert_eq!(mails(&mut bench), ["sign-in-key"]);
+
+    let last = VAULT_REKEYS_PER_DAY as u8 + 1;
+    (2..last).for_each(|from| assert_eq!(rekey(&mut bench, from), DONE));
+    assert_eq!(rekey(&mut bench, last), denied(Denial::Busy));
+    assert!(opens(&mut bench, last));
+}
+
+#[test]
+fn with_recovery_by_mail_a_restore_follows_each_replacement_and_what_came_after() {
+    for ending in ["none", "recovery", "vault"] {
+        let mut bench = member();
+        restore_after(&mut bench, |bench| {
+            assert_eq!([rekey(bench, 1), rekey(bench, 2)], [DONE, DONE]);
+            match ending {
+                "recovery" => set_escrow(bench, 3, Escrow::Nothing),
+                "vault" => assert_eq!(ask(bench, 3, Operation::Delete), DONE),
+                _ => {}
+            }
+        });
+        assert_eq!(
+            [1, 2, 3].map(|one| opens(&mut bench, one)),
+            [false, false, ending != "vault"],
+            "{ending}"
+        );
+        assert_eq!([1, 2].map(|one| ask(&mut bench, one, Operation::Revoked)), [DONE, DONE]);
+        assert_eq!(has_mail_recovery(&bench), ending == "none");
+        assert!(mails(&mut bench).is_empty());
+    }
+}
+
+#[test]
+fn a_passkey_opens_the_new_key_and_a_restore_asks_for_her_copy() {
+    let (mut bench, passkey) = (member(), Passkey::new(&[1; 32]));
+    set_escrow(&mut bench, 1, passkey.wrap(&link(1)).unwrap());
+    assert_eq!(mails(&mut bench), ["recovery"]);
+    restore_after(&mut bench, |bench| {
+        let Some(Escrow::Passkey { wrapped, .. }) = passkey.wrap(&link(2)) else { panic!("no escrow") };
+        stage(bench, 1, 2);
+        assert_eq!(ask(bench, 1, rekeying(1, 2, Some(EscrowedKey::Passkey(wrapped.clone())))), DONE);
+        assert_eq!(
+            bench.order(&key(9), Action::Recover(Recovery::Passkey(passkey.token()))),
+            Response::Forwarded(wrapped.0)
+        );
+    });
+    assert_eq!(ask(&mut bench, 1, Operation::Revoked), DONE);
+    assert_eq!(mails(&mut bench), ["lost"]);
+    let answer = ask(&mut bench, 2, Operation::Recover { known: sealed(2).head.id() });
+    assert!(matches!(answer, Response::Restored { is_latest: true, .. }));
+}
+
+#[test]
+fn the_address_from_before_a_change_is_told_once() {
+    let told = |change: fn(&mut Bench)| {
+        let mut bench = member();
+        change(&mut bench);
+        mails(&mut bench)
+    };
+    assert!(told(|bench| set_address(bench, ADDRESS)).is_empty());
+    assert!(told(|bench| set_escrow(bench, 1, Escrow::Mail(link(1)))).is_empty());
+    assert_eq!(told(|bench| set_address(bench, "")), ["address"]);
+    assert_eq!(told(|bench| set_address(bench, "other@example.org")), ["address"]);
+    assert_eq!(told(|bench| set_escrow(bench, 1, Escrow::Nothing)), ["recovery"]);
+    assert_eq!(told(|bench| create(bench, 2)), ["sign-in-key"]);
+    let moved = told(|bench| {
+        ask(bench, 1, Operation::Move(sealed(1).head.id()));
+        bench.order(&key(1), Action::Close);
+    });
+    assert_eq!(moved, ["move"]);
+}
+
+#[test]
+fn a_data_request_finds_a_vault_that_has_outlasted_its_mailbox() {
+    let mut bench = member();
+    assert_eq!(bench.order(&key(1), Action::Close), DONE);
+    assert!(has_mail_recovery(&bench));
+    bench.hub.remove(&mut bench.storage, bench.now, &key(1).public()).unwrap();
+    assert!(bench.hub.members(&bench.storage, |_, _| true).unwrap().is_empty());
+}

@@ -1,0 +1,143 @@
+//! Signing out all other devices, by replacing the sign-in key.
+//!
+//! The browser stores the device's file between requests. So one request makes the new key and the next one uses it: after a
+//! kill or a lost answer the device has both keys, and the hub says which is valid.
+
+use axum::{
+    body::Body,
+    http::{Response, StatusCode},
+    response::IntoResponse,
+};
+use knackmesh_node::vault::VaultError;
+use knackmesh_protocol::{recovery::Escrow, vault::SignInKey};
+use maud::html;
+
+use super::{App, Form, Language, Visit, go, screens::page, signed_out};
+use crate::{
+    api::Error,
+    client,
+    page::{frame, parts::copyable, preferences::Recovery, profile::notifying},
+    words::Translate,
+};
+
+/// How often the replacement is tried, while other devices save first.
+const ATTEMPTS: usize = 4;
+
+impl App {
+    /// Answers the requests below `/devices`.
+    pub(super) async fn devices(&mut self, visit: &Visit) -> Result<Response<Body>, Error> {
+        self.refresh().await?.map_or(Ok(()), Err)?;
+        let recovery = notifying::recovery(&self.main_site()?).await?;
+        let needs_link = !matches!(recovery, Some(Recovery::Mail | Recovery::Passkey(_)));
+        Ok(match (visit.is_change(), visit.path(), self.device.next_key) {
+            (true, "/devices", pending) => {
+                self.device.next_key = Some(pending.unwrap_or(SignInKey::new(client::random()?)));
+                // Other tabs load the file again, or they would overwrite it without the new key.
+                signed_out(go("/devices"))
+            }
+            (false, "/devices", Some(key)) => {
+                question(visit.language, needs_link.then(|| key.link(self.gate.origin())))
+            }
+            (true, "/devices/sign-out", Some(key)) => {
+                Box::pin(self.replace_key(key)).await?;
+                Box::pin(self.leave_revoked_key(visit.language)).await
+            }
+            (false, "/devices/done", None) => done(visit.language, needs_link),
+            _ => go("/settings"),
+        })
+    }
+
+    /// Goes on with the new key if this device has made it, and otherwise deletes all that it holds.
+    pub(super) async fn leave_revoked_key(&mut self, language: Language) -> Response<Body> {
+        let response = match self.adopt_next_key().await {
+            Ok(true) => Ok(go("/devices/done")),
+            Ok(false) => self.sign_out().await.map(|()| cleared(language)),
+            Err(error) => Err(error),
+        };
+        response.map_or_else(
+            |error| (StatusCode::SERVICE_UNAVAILABLE, frame::explained(language, &error).0).into_response(),
+            signed_out,
+        )
+    }
+
+    async fn replace_key(&mut self, key: SignInKey) -> Result<(), Error> {
+        for _ in 0..ATTEMPTS {
+            // The hub carries over the way that it knows. After an unsubscribe link it refuses to hear that again.
+            let _ = Box::pin(self.keep_escrow()).await;
+            let escrow = match notifying::recovery(&self.main_site()?).await? {
+                None | Some(Recovery::Mail) => Escrow::Mail(key),
+                Some(Recovery::Passkey(passkey)) => passkey.wrap(&key).unwrap_or(Escrow::Nothing),
+                Some(_) => Escrow::Nothing,
+            };
+            let (owner, files) = (self.home.keys()?.view, self.home.snapshot()?);
+            // Whatever the answer, the next request begins by asking the hub.
+            self.empty_home().await?;
+            match self.gate.with_vault(|vault| vault.rekey(&owner, key, &files, escrow)) {
+                // A repeated order finds no vault, and loading tells why.
+                Err(VaultError::Conflict | VaultError::Unknown) => {
+                    self.refresh().await?.map_or(Ok(()), Err)?
+                }
+                result => return Ok(result?),
+            }
+        }
+        Err(VaultError::Conflict.into())
+    }
+
+    async fn adopt_next_key(&mut self) -> Result<bool, Error> {
+        self.empty_home().await?;
+        let Some(key) = self.device.next_key else { return Ok(false) };
+        let mut vault = self.gate.vault_of(key, None);
+        match vault.load(false) {
+            Ok(_) => self.gate.set_vault(Some(vault)),
+            Err(VaultError::Unknown | VaultError::Revoked | VaultError::Moved) => return Ok(false),
+            Err(error) => return Err(error.into()),
+        }
+        (self.device.key, self.device.next_key, self.escrow) = (Some(key), None, None);
+        Ok(true)
+    }
+}
+
+/// Somebody without another way back in gets her new `link` before the old one ends.
+fn question(language: Language, link: Option<String>) -> Response<Body> {
+    let title = language.say("devices-title");
+    let body = html! {
+        div.head { h1 { (title) } p { (language.say("devices-what")) } }
+        form.flow.narrow method="post" action="/devices/sign-out" {
+            p.note.care { (language.say("devices-limit")) }
+            @if let Some(link) = link {
+                div.panel.flow {
+                    p { (language.say("devices-new-link")) }
+                    (copyable(language, "sign-in-link", &link, "app-key-copy"))
+                }
+            } @else {
+                p { (language.say("devices-recovery")) }
+            }
+            p.actions {
+                button.main-action { (language.say("devices-confirm")) }
+                a href="/settings" { (language.say("not-now")) }
+            }
+        }
+    };
+    page(&Form::new(language), "/devices", title, body)
+}
+
+fn done(language: Language, needs_link: bool) -> Response<Body> {
+    let title = language.say("devices-done");
+    let body = html! {
+        div.head { h1 { (title) } p { (language.say("devices-done-what")) } }
+        p.actions {
+            a.button.main-action[!needs_link] href="/home" { (language.say("tab-home")) }
+            a.button.main-action[needs_link] href="/key" { (language.say("app-key-show")) }
+        }
+    };
+    page(&Form::new(language), "/devices/done", title, body)
+}
+
+fn cleared(language: Language) -> Response<Body> {
+    let title = language.say("devices-cleared");
+    let body = html! {
+        div.head { h1 { (title) } p { (language.say("devices-cleared-why")) } }
+        p.actions { a.button.main-action href="/sign-in" { (language.say("app-sign-in")) } }
+    };
+    page(&Form::new(language), "/", title, body)
+}
