@@ -12,6 +12,7 @@ use crate::{
     api::{Error, Exit, Label},
     client::{
         Client,
+        lifetimes::Kind,
         share::{LinkState, Portfolio, PortfolioDraft},
         wallet::File,
         writing::write_copy,
@@ -50,6 +51,12 @@ enum Action {
         id: String,
         #[command(flatten)]
         files: Files,
+    },
+    /// Keep a portfolio's link for 90 days from now
+    #[command(after_help = "Example:\n  knack credential portfolio renew 3f2a")]
+    Renew {
+        /// The portfolio's id, or the beginning of it
+        id: String,
     },
     /// End a portfolio's link; copies that readers have saved stay valid
     #[command(after_help = "Example:\n  knack credential portfolio end 3f2a")]
@@ -115,6 +122,12 @@ impl Args {
                 data!("{}", client.shares().portfolio_text(&id).await?);
             }
             Action::Export { id, files } => files.write(&client, &id, screen).await?,
+            Action::Renew { id } => {
+                let until = instant(client.lifetimes().renew(Kind::Portfolio, &id).await?);
+                screen.show(&serde_json::json!({ "id": id, "until": until }), || {
+                    data!("the link works until {until}")
+                });
+            }
             Action::End { id } => {
                 let is_ended = client.shares().end_portfolio(&id).await?;
                 screen.show(&serde_json::json!({ "id": id, "ended": is_ended }), || {});

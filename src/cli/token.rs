@@ -81,6 +81,7 @@ struct Row {
     name: String,
     may: Vec<Permission>,
     since: String,
+    last_used: Option<String>,
 }
 
 impl Args {
@@ -95,15 +96,21 @@ impl Args {
             Action::List => {
                 let row = |token: tokens::Token| Row {
                     may: token.permissions(),
+                    last_used: tokens::last_use(home, &token).map(instant),
                     name: token.name,
                     since: instant(token.since),
                 };
                 let rows: Vec<Row> = tokens::all(home)?.into_iter().map(row).collect();
                 screen.show(&rows, || {
-                    let mut lines = table(["name", "may", "since"]);
+                    let mut lines = table(["name", "may", "since", "last used"]);
                     for row in &rows {
                         let may: Vec<&str> = row.may.iter().map(|may| may.name()).collect();
-                        lines.add_row([row.name.clone(), may.join(", "), row.since.clone()]);
+                        lines.add_row([
+                            row.name.clone(),
+                            may.join(", "),
+                            row.since.clone(),
+                            row.last_used.clone().unwrap_or_default(),
+                        ]);
                     }
                     data!("{lines}");
                 });

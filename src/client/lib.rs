@@ -33,6 +33,8 @@ pub mod inquiry;
 pub mod invitation;
 pub mod issuer;
 pub mod jobs;
+#[doc(hidden)]
+pub mod lifetimes;
 mod mail_layout;
 pub mod openid4vp;
 pub mod privacy;

@@ -32,7 +32,7 @@ macro_rules! catalogue {
 }
 
 pub static DOCUMENTS: Catalogue =
-    catalogue!("words": "common" "certificate" "dossier" "notification" "association");
+    catalogue!("words": "common" "certificate" "dossier" "lifetimes" "notification" "association");
 
 #[doc(hidden)]
 impl Language {

@@ -149,6 +149,7 @@ const FORM: Form = Form {
             saved_jobs::scores::TABLES,
             saved_jobs::FURTHER,
             hub::routes::INDEXES,
+            shares::INDEXES,
             roll::TABLES,
             pickups::UPDATES,
             saved_jobs::applications::TABLES,

@@ -21,6 +21,9 @@ pub(super) const TABLES: &str = "
     create index shares_due on shares (hub) where is_due;
     create index shares_portfolio on shares (until) where is_portfolio;";
 
+pub(super) const INDEXES: &str =
+    "create index shares_check_links on shares (until) where not is_portfolio and not is_ended;";
+
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub struct ShareRecord {
     pub control: ControlKey,
@@ -84,6 +87,12 @@ impl Shares<'_> {
         let mut all = self.select(condition, [integer(now.unix_ms())])?;
         all.sort_by_key(|record| record.created);
         Ok(all)
+    }
+
+    /// The working links of certificates that end first.
+    pub fn check_links_after(&self, now: Timestamp, most: usize) -> Result<Vec<ShareRecord>, StoreError> {
+        let condition = "not is_portfolio and not is_ended and until > ?1 order by until limit ?2";
+        self.select(condition, [integer(now.unix_ms()), integer(most as u64)])
     }
 
     /// Deletes the portfolios that have expired.

@@ -1,4 +1,4 @@
-//! The pages of HTTP operations and of error codes, made from the program. `KNACK_BLESS=1` writes them.
+//! The pages of HTTP operations, error codes and lifetimes, made from the program. `KNACK_BLESS=1` writes them.
 
 use std::{
     collections::BTreeMap,
@@ -9,6 +9,8 @@ use std::{
     process::{Child, Command, Stdio},
 };
 
+use knackmesh_client::lifetimes::{Kind, LIFETIMES, Warning};
+use knackmesh_protocol::limits::STATUS_LIST_STALE_MS;
 use serde_json::Value;
 
 use crate::root;
@@ -120,6 +122,31 @@ fn add_codes(folder: &Path, codes: &mut BTreeMap<String, String>) {
             }
         }
     }
+}
+
+#[test]
+fn the_page_of_lifetimes_has_the_table() {
+    const FILE: &str = "docs/reference/lifetimes.md";
+    const RULE: &str = "|---|---|---|---|---|\n";
+    let days = |ms: u64| (ms / 86_400_000).to_string();
+    let warning = |one: &Warning| {
+        let whom = format!("{:?}", one.audience).to_lowercase();
+        match one.kind {
+            Kind::StatusList => {
+                format!("{whom}, after {} days without an upload", days(STATUS_LIST_STALE_MS))
+            }
+            _ => format!("{whom}, {} days before", days(one.before_ms)),
+        }
+    };
+    let page = fs::read_to_string(root().join(FILE)).expect("the page");
+    let mut text = page.split_once(RULE).expect("a table").0.to_owned() + RULE;
+    for row in LIFETIMES {
+        let lasts =
+            row.lasts.1.iter().fold(row.lasts.0.to_owned(), |text, ms| text.replacen("{}", &days(*ms), 1));
+        let warnings = Vec::from_iter(row.warnings.iter().map(warning)).join("; ");
+        text += &format!("| {} | {lasts} | {} | {} | {warnings} |\n", row.what, row.at_end, row.renewal);
+    }
+    is_current(FILE, &text);
 }
 
 #[test]

@@ -35,7 +35,7 @@ limits! {
     LICENCE_CHECKS_OWN_MAX: usize = 5;
     /// How long a licence check waits for a decision before its document is deleted.
     LICENCE_CHECK_TTL_MS: u64 = 1_209_600_000;
-    /// For how long before a licence check lapses the operator is reminded daily.
+    /// How long before a licence check lapses the operator is reminded.
     LICENCE_CHECK_REMINDER_MS: u64 = 259_200_000;
     /// How long before a confirmation ends its holder is warned.
     CONFIRMATION_WARNING_MS: u64 = 2_592_000_000;

@@ -7,6 +7,14 @@ limits! {
     SHARE_TTL_MAX_MS: u64 = 315_576_000_000;
     /// How long the link of a portfolio lasts, unless its holder says otherwise: 90 days.
     PORTFOLIO_TTL_MS: u64 = 7_776_000_000;
+    /// How long before a portfolio's link ends its holder is warned.
+    PORTFOLIO_WARNING_MS: u64 = 604_800_000;
+    /// How long before check links end their issuer is warned.
+    CHECK_LINK_WARNING_MS: u64 = 2_592_000_000;
+    /// The check links that end within this time are renewed together.
+    CHECK_LINK_RENEWAL_MS: u64 = 31_536_000_000;
+    /// The age of a status list at a hub from which its issuer is warned that uploads fail.
+    STATUS_LIST_STALE_MS: u64 = 259_200_000;
     /// The narrative of a portfolio.
     NARRATIVE_BYTES_MAX: usize = 8 * 1024;
     /// Portfolios of one home whose links work.

@@ -41,6 +41,18 @@ limits! {
     WORKSPACE_ACTIVITY_TTL_MS: u64 = 31_536_000_000;
     /// How long a hub keeps a workspace that is moving out.
     WORKSPACE_LEAVING_MS: u64 = 2_592_000_000;
+    /// How long before that ends its owners are warned.
+    WORKSPACE_LEAVING_WARNING_MS: u64 = 604_800_000;
+    /// How long a posting is open by default, and after a renewal.
+    POSTING_OPEN_MS: u64 = 2_592_000_000;
+    /// How long before a posting closes its owner is warned.
+    POSTING_WARNING_MS: u64 = 432_000_000;
+    /// How long a website's verification file is valid.
+    LINKAGE_TTL_MS: u64 = 31_536_000_000;
+    /// How long before that ends its owners are warned.
+    LINKAGE_WARNING_MS: u64 = 2_592_000_000;
+    /// Items that one warning e-mail lists.
+    WARNING_LINES_MAX: usize = 20;
     /// How long a session lasts without a request.
     SESSION_IDLE_MS: u64 = 1_209_600_000;
     /// How long a session lasts in all.

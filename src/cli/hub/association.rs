@@ -14,6 +14,7 @@ use crate::{
     client::{
         association::{CheckState, Choice, Complaint},
         console::decision_text,
+        lifetimes,
         wallet::File,
     },
     home::Home,
@@ -119,6 +120,12 @@ async fn warn_of_expiry(knack: &crate::client::Client, screen: &Screen) {
 /// Points to unread decisions, and to a directory that the owner has not decided about.
 pub(crate) async fn remind(home: &Home, screen: &Screen) {
     warn_of_expiry(&client(home), screen).await;
+    for one in client(home).lifetimes().ending_soon().await.unwrap_or_default() {
+        // Those two have reminders that name their commands.
+        if !matches!(one.kind, lifetimes::Kind::Confirmation | lifetimes::Kind::Retention) {
+            screen.say(&lifetimes::sentence(Language::English, &one));
+        }
+    }
     for (_, known) in client(home).associations().list().await.map(|(all, _)| all).unwrap_or_default() {
         if let Some(last) = known.unread().last() {
             screen.say(&format!(

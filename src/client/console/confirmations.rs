@@ -1,14 +1,11 @@
-//! The daily review of licence checks and their confirmations: reminders, warnings, and badges that have ended.
+//! The daily review of confirmations that were given on request, and of the badges behind them.
 
 use std::{collections::BTreeMap, time::Duration};
 
 use futures::{StreamExt, stream};
 use knackmesh_protocol::{
     credential::Check,
-    limits::{
-        BADGE_OUTAGE_MAX_MS, CONFIRMATION_WARNING_MS, FETCHES_AT_ONCE_MAX, LICENCE_CHECK_REMINDER_MS,
-        LICENCE_CHECK_TTL_MS,
-    },
+    limits::{BADGE_OUTAGE_MAX_MS, FETCHES_AT_ONCE_MAX},
     time::Timestamp,
     vault::APP_PATH,
 };
@@ -20,9 +17,7 @@ use crate::{
     api::{
         Code, Error,
         hub::{
-            confirmations::{
-                Confirmation, GetRequester, ListConfirmations, ListLicenceCases, SetConfirmation,
-            },
+            confirmations::{Confirmation, GetRequester, ListConfirmations, SetConfirmation},
             console::GetCase,
         },
         issuer::pickup::{PickupFilter, PickupState},
@@ -62,24 +57,11 @@ impl Console<'_> {
                     review.has_adopted = true;
                 }
                 self.review_all().await?;
-                self.remind_operator().await.unwrap_or_else(
-                    |error| warn!(%error, "the operator was not reminded of licence requests"),
-                );
             }
             review.due = Some(Instant::now() + EVERY);
         }
         pass.again_by(review.due);
         Ok(())
-    }
-
-    async fn remind_operator(&self) -> Result<(), Error> {
-        let cases = self.client.call(&ListLicenceCases {}).await?;
-        let first = cases.iter().map(|(_, at, _)| at.plus_ms(LICENCE_CHECK_TTL_MS)).min();
-        let Some(lapses) = first.filter(|at| *at <= now().plus_ms(LICENCE_CHECK_REMINDER_MS)) else {
-            return Ok(());
-        };
-        let link = self.settings()?.workspaces_url().map(|url| format!("{url}/console/licences"));
-        self.send_notice(self.settings()?.contact, "licence-reminder", ("", lapses), link).await
     }
 
     /// Earlier releases kept no record. The class of their pickups names the case, which knows the member.
@@ -168,18 +150,10 @@ impl Console<'_> {
                 return if is_renewed { Ok(()) } else { self.tell_holder(&one, "badge-ended", now()).await };
             }
         }
-        let mut told = Ok(());
-        if let Some(until) = one.until.filter(|until| *until <= now().plus_ms(CONFIRMATION_WARNING_MS))
-            && !one.is_warned
-            && !is_renewed
-        {
-            told = self.tell_holder(&one, "licence-expiry", until).await;
-            one.is_warned = told.is_ok();
-        }
         if one != *before {
             self.client.call(&SetConfirmation { pickup, kept: Some(one) }).await?;
         }
-        told
+        Ok(())
     }
 
     async fn tell_holder(&self, one: &Confirmation, message: &str, day: Timestamp) -> Result<(), Error> {

@@ -132,6 +132,17 @@ impl Hubs<'_> {
         Ok(admission.into())
     }
 
+    /// A hub forgets a guest that does not greet it, also one that is connected.
+    pub(crate) async fn renew_guests(&self) -> Result<(), Error> {
+        let mut outcome = Ok(());
+        for joined in self.admissions().await? {
+            if joined.is_guest {
+                outcome = outcome.and(self.greet_as_guest(&joined.hub).await);
+            }
+        }
+        outcome
+    }
+
     async fn greet_as_guest(&self, hub: &HubAddress) -> Result<(), Error> {
         self.order(hub, &self.client.home()?.keys()?.node, Action::Guest).await.map(drop)
     }

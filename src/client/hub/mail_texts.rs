@@ -7,6 +7,7 @@ use crate::{
     app_files::AppFiles,
     hub_settings::HubSettings,
     language::{Language, Translate},
+    lifetimes::{Ending, Kind, Warning, sentence},
     mail::Mail,
     mail_layout::{MailLayout, MailLink},
 };
@@ -95,6 +96,10 @@ impl Composer<'_> {
             }
             MailEvent::Expired(at) => self.renewal("notification-expired", *at),
             MailEvent::StillExpired(at) => self.renewal("notification-still-expired", *at),
+            MailEvent::ConfirmationEnds(label, at) => {
+                self.ending(&Ending::new(Kind::Confirmation, "", label, *at))
+            }
+            MailEvent::ShareEnds(at) => self.ending(&Ending::new(Kind::Portfolio, "", "", *at)),
             MailEvent::Deletion { mailbox, vault } => self.deletion(*mailbox, *vault),
             _ => self.message("notification-waiting"),
         }
@@ -106,6 +111,13 @@ impl Composer<'_> {
 
     fn renewal(&self, id: &str, end: Timestamp) -> MailLayout {
         self.with_button(id, self.dated(id, end), "notification-stay", "/stay")
+    }
+
+    fn ending(&self, one: &Ending) -> MailLayout {
+        let Warning { message, path, .. } = *Warning::of(one.kind);
+        let text =
+            [sentence(self.language, one), self.language.say(&format!("{message}-advice"))].join("\n\n");
+        self.with_button(message, text, &format!("{message}-renew"), path)
     }
 
     fn deletion(&self, mailbox: Option<Timestamp>, vault: Option<Timestamp>) -> MailLayout {

@@ -10,6 +10,7 @@ use knackmesh_protocol::{
     },
     jose::{Header, Jws},
     key::Did,
+    limits::LINKAGE_TTL_MS,
     text::shown,
 };
 use serde_json::Value;
@@ -29,9 +30,6 @@ use crate::{
     issuer::did::pretty,
     verify::{Asker, organisation},
 };
-
-/// How long a verification file is valid.
-const VALID_MS: u64 = 365 * 24 * 3600 * 1000;
 
 #[knackmesh_macros::boxed]
 impl Inquiries<'_> {
@@ -71,7 +69,7 @@ impl Inquiries<'_> {
     pub async fn verification_file(&self) -> Result<VerificationFile, Error> {
         let origin = origin_of(&self.own_website().await?)?;
         let signer = Signer::of_key(self.client.home()?.keys()?.root.into());
-        let (did, valid_until) = (signer.controller().clone(), now().plus_ms(VALID_MS));
+        let (did, valid_until) = (signer.controller().clone(), now().plus_ms(LINKAGE_TTL_MS));
         let statement = Statement { did, origin: origin.clone(), valid_from: now(), valid_until };
         let header = Header { kid: Some(signer.method().to_owned()), ..Header::default() };
         let claims = Value::Object(statement.claims()).to_string();

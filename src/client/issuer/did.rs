@@ -11,7 +11,7 @@ use knackmesh_protocol::{
     jose::{Header, Jws},
     json,
     key::{Algorithm, Did},
-    limits::DID_DOCUMENT_BYTES_MAX,
+    limits::{DID_DOCUMENT_BYTES_MAX, LINKAGE_TTL_MS},
     text::shown,
 };
 use serde::Serialize;
@@ -25,9 +25,6 @@ use crate::{
     node::signer,
     writing::{folder, write_whole},
 };
-
-/// How long the statement that a domain and a DID are in the same hands holds: a year.
-const LINKAGE_MS: u64 = 365 * 24 * 3600 * 1000;
 
 /// The DIDs of a home.
 #[derive(Serialize)]
@@ -236,7 +233,7 @@ fn documents(did: &Did, signers: &[Signer], is_configured: bool) -> Result<Web, 
         did: did.clone(),
         origin: origin.clone(),
         valid_from: now(),
-        valid_until: now().plus_ms(LINKAGE_MS),
+        valid_until: now().plus_ms(LINKAGE_TTL_MS),
     };
     let entries = signers.iter().take(1).map(|signer| {
         // The specification wants `alg` and `kid` in the header, and nothing else.

@@ -146,7 +146,7 @@ impl Jobs<'_> {
     }
 
     /// Tells the hubs of a change that succeeded. It is saved, so upkeep makes up for a failure.
-    pub(super) async fn delivered<T>(&self, change: Result<T, Error>) -> Result<T, Error> {
+    pub(crate) async fn delivered<T>(&self, change: Result<T, Error>) -> Result<T, Error> {
         let changed = change?;
         if let Err(error) = self.client.hub().deliver_postings().await {
             tracing::warn!(%error, "the hubs were not told of the postings");

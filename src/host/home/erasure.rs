@@ -49,6 +49,7 @@ const WRITTEN: &[&str] = &[
     "https.json",
     "wallet-server.json",
     "tokens.json",
+    "token-uses.json",
     "preferences.json",
     "page.json",
     "page.log",

@@ -233,21 +233,8 @@ pub(super) async fn licence_link(site: &Site, language: Language) -> Result<Mark
     )
 }
 
-fn licence_name(site: &Site, language: Language, id: &SkillId) -> String {
+pub(super) fn licence_name(site: &Site, language: Language, id: &SkillId) -> String {
     card::name(site, language, id, licence::credential_name(id).unwrap_or_else(|| id.to_string()))
-}
-
-/// The owner's confirmations that end soon, each with the way to renew it.
-pub(super) async fn expiring(site: &Site, language: Language) -> Result<Markup, Error> {
-    let all = site.client().associations().expiring().await?;
-    Ok(html! {
-        @for (id, until) in all {
-            form.note.care action="/licence" {
-                p { (language.with("licence-ends", [("licence", licence_name(site, language, &id).into()), ("day", dates::day(language, until).into())])) }
-                button.slim name="licence" value=(id) { (language.say("licence-renew")) }
-            }
-        }
-    })
 }
 
 async fn licence(site: &Site, mut form: Form) -> Outcome {

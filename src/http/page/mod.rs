@@ -29,6 +29,7 @@ pub(crate) mod inquiry;
 mod issuer;
 pub(crate) mod jobs;
 pub(crate) mod labels;
+mod lifetimes;
 #[cfg(not(target_os = "wasi"))]
 mod live;
 pub(crate) mod navigation;

@@ -116,6 +116,7 @@ pub(super) fn of_phone() -> Vec<Route> {
         issuer::screens,
         admin::screens,
         association::screens,
+        super::lifetimes::screens,
     ]
     .iter()
     .flat_map(|screens| screens())
@@ -236,7 +237,7 @@ pub(super) async fn framed(
             seat: Some(seat),
             state: state.as_ref(),
             name: site.client().inquiry().organisation_name().await.ok().flatten(),
-            banner: maud::html! { (super::workspace::gate::banner(seat, language)) (super::association::banner(site, language, here).await) (exports) },
+            banner: maud::html! { (super::workspace::gate::banner(seat, language)) (super::association::banner(site, language, here).await) (super::lifetimes::banner(site, language, here).await) (exports) },
             ..Frame::of_workspace(language, here)
         };
         return (status, frame.around(&screen)).into_response();
@@ -264,7 +265,7 @@ pub(super) async fn framed(
         role,
         here,
         name: site.client().inquiry().organisation_name().await.ok().flatten(),
-        banner: maud::html! { (site.0.sample.banner(language)) (replaced) (super::association::banner(site, language, here).await) (unpublished) (direct) (exports) },
+        banner: maud::html! { (site.0.sample.banner(language)) (replaced) (super::association::banner(site, language, here).await) (unpublished) (direct) (super::lifetimes::banner(site, language, here).await) (exports) },
     };
     (status, frame.around(&screen)).into_response()
 }

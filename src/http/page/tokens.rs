@@ -1,8 +1,8 @@
 //! Tokens by which scripts use the API: each has a name, and what it may do. The home keeps their hashes alone.
 
-use std::{fs, path::PathBuf};
+use std::{collections::BTreeMap, fs, path::PathBuf, sync::Mutex};
 
-use knackmesh_protocol::{time::Timestamp, wire::hex};
+use knackmesh_protocol::{terms::Availability, time::Timestamp, wire::hex};
 use serde::{Deserialize, Serialize};
 
 use crate::{
@@ -221,7 +221,33 @@ pub(super) fn find(home: &Home, text: &str) -> Option<Token> {
     let brought = hash(text);
     // The comparison of hashes takes the same time whatever they are.
     let is_it = |token: &Token| blake3::Hash::from_hex(&token.hash).is_ok_and(|known| known == brought);
-    all(home).ok()?.into_iter().find(is_it)
+    all(home).ok()?.into_iter().find(is_it).inspect(|token| note_use(home, token))
+}
+
+/// A token's first use on the last day on which it was used.
+pub fn last_use(home: &Home, token: &Token) -> Option<Timestamp> {
+    uses(home).remove(&token.hash)
+}
+
+/// They have a file of their own, so that recording one cannot bring back a token that is being removed.
+const USES: &str = "token-uses.json";
+
+fn uses(home: &Home) -> BTreeMap<String, Timestamp> {
+    serde_json::from_slice(&fs::read(home.dir().join(USES)).unwrap_or_default()).unwrap_or_default()
+}
+
+fn note_use(home: &Home, token: &Token) {
+    static WRITING: Mutex<()> = Mutex::new(());
+    if last_use(home, token).map(Availability::from_now) == Some(Availability::from_now(now())) {
+        return;
+    }
+    let _turn = WRITING.lock();
+    let (mut uses, tokens) = (uses(home), all(home).unwrap_or_default());
+    uses.retain(|hash, _| tokens.iter().any(|one| one.hash == *hash));
+    uses.insert(token.hash.clone(), now());
+    if let Err(error) = write_new(&home.dir().join(USES), &serde_json::to_vec(&uses).unwrap_or_default()) {
+        tracing::debug!(%error, "the use of a token was not recorded");
+    }
 }
 
 fn write(home: &Home, tokens: &[Token]) -> Result<(), HomeError> {

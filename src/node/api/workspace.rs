@@ -174,21 +174,17 @@ pub struct Notified {
 pub enum Waiting {
     /// An unread reply or application.
     Conversation(u64),
-    /// A week, counted from 1970, in which confirmations of the member roll lapse.
-    Lapse(u64),
     /// A report, or an organisation's request to be confirmed.
     Case(u64),
     /// A member's licence to be checked.
     Licence(u64),
-    /// A conversation that is erased soon.
-    Expiry(u64),
 }
 
 impl Waiting {
     pub fn concerns(self, roles: &Roles) -> bool {
         match self {
-            Waiting::Conversation(_) | Waiting::Expiry(_) => roles.recruits(),
-            Waiting::Case(_) | Waiting::Lapse(_) => roles.owner,
+            Waiting::Conversation(_) => roles.recruits(),
+            Waiting::Case(_) => roles.owner,
             Waiting::Licence(_) => roles.issues(),
         }
     }

@@ -9,7 +9,7 @@ use knackmesh_protocol::{
     message::Refusal,
     notice::{Announced, Notice, NoticeItem, TOPIC},
     peer::{Act, Contact, Failure, RequestId, Verdict},
-    posting::end_of,
+    posting::{Details, end_of},
     signed::Signed,
     summary::Tombstone,
     text::shown,
@@ -108,6 +108,30 @@ impl Node {
             .and_then(|()| self.publish_notices(&own, &signed, at))
             .inspect_err(|_| self.own.store.undo())?;
         Ok((signed.iter().map(|notice| Listing::new(notice, true)).collect(), self.network.is_some()))
+    }
+
+    /// Moves a posting's closing date to the default of a new one, and returns its end. Its terms stay, as in an edit.
+    pub(super) fn extend_posting(&mut self, key: &str) -> Result<Timestamp, Error> {
+        let (at, usual) = (now(), PostingOptions::usual_closing_date());
+        let mut own = self.open_notices(at)?;
+        let place = own.notices.iter().position(|own| own.key().to_string() == key).ok_or_else(|| {
+            Error::new(Exit::Usage, "this posting has closed", "post it again")
+                .with_code(Code::POSTING_NOT_FOUND)
+        })?;
+        let (key, content) = (own.notices[place].key(), own.notices[place].notice.body().content());
+        let (page, mut details) = Details::split(content.page().unwrap_or_default());
+        let closes = details.closes.map_or(usual, |day| day.max(usual));
+        details.closes = Some(closes);
+        let text = details.text.map(|digest| self.own.store.own_advert(digest, at)).transpose()?.flatten();
+        let content = content.clone().with_page(details.join(page)).map_err(|e| {
+            Error::new(Exit::Usage, e.to_string(), "edit the posting").with_code(Code::POSTING_URL_INVALID)
+        })?;
+        let signed = [self.sign_notice(&mut own, Some(place), content, LEASE_MAX_MS, at)?];
+        self.keep_advert(&own, &signed, &text.unwrap_or_default())
+            .and_then(|()| self.own.move_closing_date(&key, closes))
+            .and_then(|()| self.publish_notices(&own, &signed, at))
+            .inspect_err(|_| self.own.store.undo())?;
+        Ok(end_of(closes))
     }
 
     /// Stores the text and the closing date of the postings that were just signed, in their transaction.

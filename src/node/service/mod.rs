@@ -9,6 +9,7 @@ pub mod inquiry;
 pub mod issuer;
 pub mod jobs;
 pub(crate) mod knowledge;
+mod lifetimes;
 pub mod methods;
 pub mod names;
 pub(crate) mod open_home;

@@ -7,7 +7,10 @@ use std::collections::BTreeMap;
 use knackmesh_protocol::{
     hub::rules::{Hub, Settings},
     id::{Id, NodeId},
-    limits::{FOLDER_PAGE_MAX, SHARE_BYTES_MAX, UPLOADS_AT_ONCE_MAX},
+    limits::{
+        CHECK_LINK_RENEWAL_MS, FOLDER_PAGE_MAX, HOSTED_STATUS_LIST_VALID_MS, SHARE_BYTES_MAX,
+        SHARE_TTL_MAX_MS, STATUS_LIST_STALE_MS, STATUS_LIST_VALID_MS, UPLOADS_AT_ONCE_MAX,
+    },
     peer::Identity,
     share::{ControlKey, FolderKey, ShareKey, Upload, status_list_id},
     time::Timestamp,
@@ -191,6 +194,34 @@ impl OpenHome {
         };
         self.store.shares().put(&record)?;
         Ok(record)
+    }
+
+    /// Gives the check links that end next their whole lifetime again, and returns their new end.
+    pub(crate) fn extend_check_links(&self) -> Result<Timestamp, Error> {
+        let (shares, until) = (self.store.shares(), now().plus_ms(SHARE_TTL_MAX_MS));
+        let last = now().plus_ms(CHECK_LINK_RENEWAL_MS);
+        while let Some(record) = shares.check_links_after(now(), 1)?.pop().filter(|one| one.until <= last) {
+            shares.put(&ShareRecord { until, is_due: record.hub.is_some(), ..record })?;
+        }
+        Ok(until)
+    }
+
+    /// The roll's confirmations have no expiry, so their lists bound the error if this home stops.
+    pub(super) fn hosted_list_valid_ms(&self) -> Result<u64, StoreError> {
+        Ok(if self.store.roll().is_empty()? { HOSTED_STATUS_LIST_VALID_MS } else { STATUS_LIST_VALID_MS })
+    }
+
+    /// The sites that have missed several renewals of a status list, and when that list expires.
+    pub(super) fn stale_lists(&self) -> Result<Vec<(String, Timestamp)>, Error> {
+        let mut stale = Vec::new();
+        for FolderHub { hub, origin, .. } in self.folder_hubs()? {
+            let uploaded: UploadedLists = self.store.setting(&lists_setting(&hub.node))?.unwrap_or_default();
+            let oldest = uploaded.values().map(|(_, at)| *at).min();
+            if let Some(at) = oldest.filter(|at| now().since_ms(*at) >= STATUS_LIST_STALE_MS) {
+                stale.push((origin, at.plus_ms(self.hosted_list_valid_ms()?)));
+            }
+        }
+        Ok(stale)
     }
 
     /// Deletes the document of an own share.

@@ -35,6 +35,15 @@ fn whatever_is_checked_has_words_in_every_language() {
 }
 
 #[test]
+fn every_warning_has_its_e_mail_in_every_language() {
+    for warning in knackmesh_client::lifetimes::LIFETIMES.iter().flat_map(|row| row.warnings) {
+        for name in ["", "-subject", "-advice", "-renew"].map(|part| format!("{}{part}", warning.message)) {
+            assert!(Language::ALL.iter().all(|language| language.say(&name) != name), "{name}");
+        }
+    }
+}
+
+#[test]
 fn every_topic_has_a_heading_in_every_language() {
     for topic in TOPICS {
         let name = format!("sim-topic-{}", topic.name);

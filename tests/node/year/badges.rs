@@ -190,7 +190,7 @@ fn only_her_own_badge_of_an_accepted_issuer_needs_no_person() {
     assert_eq!(guild.obstacles()[0], json!(["issuer", "statutory"]));
 
     world::advance(15);
-    assert_eq!(guild.days_of(OFFICE, "lapse soon"), [11, 12, 13]);
+    assert_eq!(guild.days_of(OFFICE, "lapse soon"), [11]);
     assert_eq!(guild.obstacles(), json!([]));
 
     let review = |options: &[&str]| {

@@ -5,7 +5,9 @@
 use serde::{Deserialize, Serialize};
 
 use super::{
-    Failure, Hub, Result, node_key, require,
+    Failure, Hub, MailEvent, Result, mail,
+    mailboxes::Account,
+    node_key, require,
     restoration::{Replay, kind},
     tables::{ALL, Table},
 };
@@ -198,6 +200,46 @@ impl Hub {
         Ok(file.filter(|file| now < file.until && !file.bytes.is_empty()).map(|file| file.bytes))
     }
 
+    /// The owner and the end of each share that ends by `until`: of one member, or of all who have an address.
+    #[doc(hidden)]
+    pub fn ending_shares(
+        &self,
+        storage: &dyn Storage,
+        member: Option<PublicKey>,
+        until: Timestamp,
+    ) -> Result<Vec<(PublicKey, Timestamp)>> {
+        let (mut views, mut found) = (Vec::from_iter(member), Vec::new());
+        if member.is_none() {
+            let accounts = storage.rows::<Account>(&Table::Mailbox.key(&[]), ALL)?;
+            views.extend(accounts.iter().filter(|(_, one)| one.recipient.is_some()).map(|(_, one)| one.view));
+        }
+        for view in views {
+            let Some(folder) = storage.read::<String>(&owner_key(&NodeId::of(&view)))? else { continue };
+            for (_, entry) in
+                storage.rows::<Uploaded>(&Table::FolderEntry.key(&[folder.as_bytes()]), FOLDER_PAGE_MAX)?
+            {
+                let file = storage.read::<File>(&file_key(Kind::Share, entry.id))?;
+                found.extend(
+                    file.filter(|file| !entry.ended && file.until <= until).map(|file| (view, file.until)),
+                );
+            }
+        }
+        Ok(found)
+    }
+
+    /// Queues a warning that something of a member ends, and says whether she has an address.
+    #[doc(hidden)]
+    pub fn warn_member(
+        &self,
+        storage: &mut dyn Storage,
+        now: Timestamp,
+        view: &PublicKey,
+        digest: Id,
+        event: MailEvent,
+    ) -> Result<bool> {
+        mail::queue(storage, now, view, &format!("ending {}", digest.short()), event)
+    }
+
     /// The name of the folder that holds a share.
     pub fn folder_of_share(&self, storage: &dyn Storage, id: Id) -> Result<Option<String>> {
         Ok(storage.read::<File>(&file_key(Kind::Share, id))?.map(|file| file.folder))
@@ -285,14 +327,22 @@ impl Hub {
                 (None, _) if bytes.is_empty() => continue,
                 (Some(earlier), _) if earlier.folder != folder || earlier.bytes.is_empty() => continue,
                 (Some(earlier), Kind::Share) if bytes.is_empty() => earlier.until,
-                (Some(earlier), Kind::Share) if !replaces || earlier.bytes == bytes => continue,
+                (Some(earlier), Kind::Share) if !replaces || earlier.bytes == bytes => {
+                    if until <= earlier.until {
+                        continue;
+                    }
+                    bytes.clone_from(&earlier.bytes);
+                    until
+                }
                 _ => until,
             };
             // A revocation and an ending need neither a mailbox nor room.
             if earlier.is_none() || replaces {
                 (added, has_new) = (added + ROW_BYTES + bytes.len() as u64, true);
             }
-            let is_changed = earlier.as_ref().is_some_and(|earlier| !says_the_same(&earlier.bytes, &bytes));
+            let is_changed = earlier
+                .as_ref()
+                .is_some_and(|earlier| earlier.bytes != bytes && !says_the_same(&earlier.bytes, &bytes));
             if matches!(kind, Kind::Share) && self.recalled(storage, kind::SHARE, &id.0)?.is_some() {
                 bytes.clear();
             }

@@ -29,6 +29,10 @@ pub enum MailEvent {
     Expired(Timestamp),
     /// She has not published since.
     StillExpired(Timestamp),
+    /// The confirmation of her licence of this name ends at this instant.
+    ConfirmationEnds(String, Timestamp),
+    /// One of her shares ends at this instant.
+    ShareEnds(Timestamp),
     /// What is deleted when, unless she returns.
     Deletion {
         /// Her mailbox and her address.

@@ -85,7 +85,7 @@ pub(crate) async fn show(site: &Site, language: Language) -> Outcome {
         (collecting::arrived(site, language).await?)
         (waiting)
         (crate::page::jobs::enrolling::overview(site, language).await?)
-        (crate::page::association::expiring(site, language).await?)
+        (crate::page::lifetimes::notes(site, language).await?)
         (super::notifying::reminder(site, language).await?)
         (profiles::pointers(language, others.iter().map(|name| (name.clone(), language.with("profiles-visible", [("name", profiles::called(language, name).into())])))))
         @if let Some(name) = &publication.ends_with {

@@ -15,7 +15,7 @@ use super::{
 };
 use crate::{
     api::{Code, Error, Exit},
-    client::workspace::{self, Founding},
+    client::workspace::{self, AccountState, Founding},
     page::inquiry::conversation::limit,
     words::Translate,
 };
@@ -62,6 +62,28 @@ async fn invitation(entry: &Entry) -> Result<(std::sync::Arc<Workspace>, String,
     Ok((workspace, secret.to_owned(), email))
 }
 
+/// Who can replace the expired invitation in the path. Only its secret reveals that.
+async fn inviter(entry: &Entry) -> Option<String> {
+    let [id, secret] = [2, 3].map(|at| entry.path.split('/').nth(at).unwrap_or_default());
+    let team = entry.server.workspace(id)?.team().await.ok()?;
+    let by = team.accounts.iter().find_map(|one| match &one.state {
+        AccountState::Invited { digest, by, .. } if *digest == workspace::digest(secret) => Some(*by),
+        _ => None,
+    })?;
+    let owner = team.owners().max_by_key(|one| Some(one.number) == by).map(|one| one.email.clone());
+    owner.or_else(|| Some(entry.server.hub.as_ref()?.contact.clone()))
+}
+
+/// Says that an invitation has ended, and whom to ask.
+fn refuse(entry: &mut Entry, field: &str, contact: &str) {
+    if contact.is_empty() {
+        return entry.form.error(field, &ended());
+    }
+    let advice = entry.form.language.with("invitation-ask", [("contact", contact.into())]);
+    let sentence = format!("{} {advice}", entry.say("error-invitation-ended"));
+    entry.form.fault(field, sentence);
+}
+
 async fn personal_fields(entry: &Entry) -> Result<Markup, Error> {
     let has_mail = entry.server.mail().await?.is_some();
     Ok(html! {
@@ -70,8 +92,15 @@ async fn personal_fields(entry: &Entry) -> Result<Markup, Error> {
     })
 }
 
-pub(super) async fn show_invitation(entry: Entry) -> Step {
-    let (workspace, _, email) = invitation(&entry).await?;
+pub(super) async fn show_invitation(mut entry: Entry) -> Step {
+    let (workspace, _, email) = match invitation(&entry).await {
+        Err(error) if error.code == Code::INVITATION_ENDED => {
+            let contact = inviter(&entry).await.ok_or(error)?;
+            refuse(&mut entry, "", &contact);
+            return entry.page(entry.say("colleague-expired"), "", Markup::default());
+        }
+        found => found?,
+    };
     let language = entry.form.language;
     let body = html! {
         form.flow.job-form method="post" action=(entry.path) {
@@ -120,7 +149,8 @@ pub(super) async fn found(mut entry: Entry) -> Step {
     entry.server.hosting().ok_or_else(ended)?;
     let code = entry.form.sent.get("invitation").rsplit('#').next().unwrap_or_default().to_owned();
     if !entry.server.client.hosting().is_invited(&code).await? {
-        entry.form.error("invitation", &ended());
+        let contact = entry.server.hub.as_ref().map(|hub| hub.contact.clone()).unwrap_or_default();
+        refuse(&mut entry, "invitation", &contact);
     }
     let organisation = entry.form.required("organisation");
     limit(&mut entry.form, "organisation", HEADER_VALUE_BYTES_MAX);

@@ -16,7 +16,6 @@ use crate::{
     words::{Language, Translate},
 };
 
-const WEEK_MS: u64 = 7 * 86_400_000;
 const INTERVAL: Duration = Duration::from_secs(20);
 /// How soon an idle workspace notices that e-mail was set up.
 const SETTINGS_INTERVAL: Duration = Duration::from_secs(600);
@@ -41,12 +40,7 @@ pub(super) async fn run(server: &Server, workspace: &Workspace) {
 async fn waiting(server: &Server, workspace: &Workspace) -> Result<BTreeSet<Waiting>, Error> {
     let unread = workspace.client().workspace().unread().await?;
     let mut items: BTreeSet<Waiting> = unread.into_iter().map(Waiting::Conversation).collect();
-    items.extend(
-        workspace.client().inquiry().expiring().await?.iter().map(|one| Waiting::Expiry(one.inquiry)),
-    );
     if workspace.is_association {
-        let lapses = workspace.client().roll().await?.lapses().await?;
-        items.extend(lapses.iter().map(|(at, _)| Waiting::Lapse(at.unix_ms() / WEEK_MS)));
         let open =
             server.client.console("").desk().await?.cases.into_iter().filter(|case| case.closed.is_none());
         items.extend(open.map(|case| match case.kind {
@@ -103,8 +97,6 @@ fn mail(origin: &str, name: &str, account: &Account, items: &BTreeSet<Waiting>) 
         .filter(|item| item.concerns(&account.roles))
         .map(|item| match item {
             Waiting::Conversation(_) => ("waiting-mail-conversations", "/inbox"),
-            Waiting::Lapse(_) => ("waiting-mail-lapse", "/console/members"),
-            Waiting::Expiry(_) => ("waiting-mail-expiry", "/inbox"),
             Waiting::Case(_) => ("waiting-mail-cases", "/console"),
             Waiting::Licence(_) => ("waiting-mail-cases", "/console/licences"),
         })
@@ -112,12 +104,6 @@ fn mail(origin: &str, name: &str, account: &Account, items: &BTreeSet<Waiting>) 
     (!places.is_empty()).then(|| {
         let lines: Vec<String> =
             places.into_iter().chain([("waiting-mail-stop", "/account")]).map(line).collect();
-        let urgent = items.iter().filter(|item| item.concerns(&account.roles)).find_map(|item| match item {
-            Waiting::Lapse(_) => Some("waiting-mail-lapse-subject"),
-            Waiting::Expiry(_) => Some("waiting-mail-expiry-subject"),
-            _ => None,
-        });
-        let subject = urgent.unwrap_or("waiting-mail-subject");
-        (language.with(subject, [("name", name.into())]), lines.join("\n\n"))
+        (language.with("waiting-mail-subject", [("name", name.into())]), lines.join("\n\n"))
     })
 }

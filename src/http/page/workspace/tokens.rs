@@ -51,6 +51,9 @@ pub(super) fn show(site: &Site, form: &Form, made: Option<&str>) -> Outcome {
                             button.slim.grave name="remove" value=(token.name) { (language.say("remove")) span.quiet { ": " (token.name) } }
                         }
                         p.soft { (token.permissions().iter().map(|may| may.name()).collect::<Vec<_>>().join(", ")) " · " (dates::day(language, token.since)) }
+                        @if let Some(at) = tokens::last_use(site.home(), token) {
+                            p.soft { (language.with("tokens-used", [("day", language.day(at).into())])) }
+                        } @else { p.soft { (language.say("tokens-unused")) } }
                     }
                 }
             }

@@ -64,7 +64,6 @@ pub struct Confirmation {
     /// A badge that its issuer can revoke.
     pub badge: Option<String>,
     pub unverified_since: Option<Timestamp>,
-    pub is_warned: bool,
 }
 
 impl Confirmation {
@@ -78,7 +77,6 @@ impl Confirmation {
             until: row.valid_until,
             badge: None,
             unverified_since: None,
-            is_warned: false,
         }
     }
 }

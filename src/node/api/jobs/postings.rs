@@ -3,7 +3,7 @@
 use knackmesh_protocol::{
     id::Id,
     key::{Did, PublicKey},
-    limits::{KEEP_DAYS_MIN, RETENTION_DAYS_MAX},
+    limits::{KEEP_DAYS_MIN, POSTING_OPEN_MS, RETENTION_DAYS_MAX},
     notice::{Announced, Notice},
     place::{Hours, Town},
     posting::Details,
@@ -77,8 +77,7 @@ impl PostingOptions {
     /// Thirty days from today.
     #[doc(hidden)]
     pub fn usual_closing_date() -> Availability {
-        const OPEN_MS: u64 = 30 * 24 * 3600 * 1000;
-        Availability::from_now(crate::clock::now().plus_ms(OPEN_MS))
+        Availability::from_now(crate::clock::now().plus_ms(POSTING_OPEN_MS))
     }
 }
 

@@ -144,6 +144,18 @@ impl OpenHome {
         self.decide(&waiting.flat_map(|one| one.open).collect::<Vec<_>>(), Decision::Closed, "").map(drop)
     }
 
+    /// Keeps a saved job in step with its posting, so that an edit does not undo a renewal.
+    pub(crate) fn move_closing_date(
+        &self,
+        posting: &knackmesh_protocol::key::PublicKey,
+        closes: knackmesh_protocol::terms::Availability,
+    ) -> Result<(), Error> {
+        let Some(number) = self.store.saved_jobs().job_of_posting(posting)? else { return Ok(()) };
+        let mut record = self.job_record(number)?;
+        record.draft.advert.closes = Some(closes);
+        self.put_record(number, &record)
+    }
+
     /// Applications stay as they are, and no retention period changes.
     pub(crate) fn reopen_job(&self, number: u64) -> Result<(), Error> {
         let mut record = self.job_record(number)?;

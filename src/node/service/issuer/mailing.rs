@@ -1,11 +1,14 @@
 //! The outbox of an issuer's e-mails, and its relay.
 
-use knackmesh_protocol::time::Timestamp;
+use knackmesh_protocol::{pickup::Secret, time::Timestamp};
 
 use crate::{
     api::{
         Error,
-        issuer::mailing::{MailDelivery, MailState, QueueMails, SettlePickupMail},
+        issuer::{
+            mailing::{MailDelivery, MailState, QueueMails, SettlePickupMail},
+            pickup::ResendPickup,
+        },
     },
     clock::now,
     mail::MailSettings,
@@ -53,6 +56,23 @@ impl OpenHome {
         }
         mails.reschedule(now())?;
         Ok(queued)
+    }
+
+    /// Replaces an expired code that was e-mailed, and e-mails the new one to the same address. Whoever shows the old
+    /// code learns nothing, and can cause this only once.
+    pub(super) fn resend_expired(&mut self, secret: &Secret) -> Result<(), Error> {
+        let Some(record) = self.store.pickups().of_secret(secret)? else { return Ok(()) };
+        let (number, row) = (record.number, self.pickup_row(record)?);
+        let is_valid = row.standing.is_none() && row.valid_until.is_none_or(|until| now() < until);
+        let Some(mail) = self.store.mails().get(number)?.filter(|_| is_valid) else { return Ok(()) };
+        self.resend_pickup(ResendPickup {
+            number,
+            email: None,
+            code_valid_for_ms: None,
+            addresses: Vec::new(),
+        })?;
+        self.queue_mails(QueueMails { numbers: vec![number], is_german: mail.language, again: true })
+            .map(drop)
     }
 
     pub(crate) fn next_mail(&self) -> Result<Option<(u64, MailLanguage)>, Error> {

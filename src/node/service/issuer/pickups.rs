@@ -304,6 +304,7 @@ impl OpenHome {
             // Its link holds the same secret, and a collection code would get around the PIN.
             Ok(record) if record.pin.is_some() => return Ok(Handover::Unknown),
             Ok(record) => record,
+            Err(Handover::Expired) => return self.resend_expired(secret).map(|()| Handover::Expired),
             Err(refusal) => return Ok(refusal),
         };
         match &record.collected {

@@ -17,8 +17,8 @@ use knackmesh_protocol::{
     id::Id,
     key::{Algorithm, Did},
     limits::{
-        HOSTED_STATUS_LIST_BYTES_MAX, HOSTED_STATUS_LIST_VALID_MS, ISSUED_ROWS_MAX, STATUS_ENTRIES_MIN,
-        STATUS_LIST_TTL_MS, STATUS_LIST_VALID_MS, STATUS_REASON_BYTES_MAX,
+        HOSTED_STATUS_LIST_BYTES_MAX, ISSUED_ROWS_MAX, STATUS_ENTRIES_MIN, STATUS_LIST_TTL_MS,
+        STATUS_LIST_VALID_MS, STATUS_REASON_BYTES_MAX,
     },
     text::shown,
     time::Timestamp,
@@ -209,12 +209,7 @@ impl OpenHome {
             if issued.outdated()?.contains(&number) {
                 outdated.push((name.clone(), format!("{}/{name}", page.base)));
             } else if !is_current(&name, digest) {
-                // The roll's confirmations have no expiry, so their lists bound the error if this home stops.
-                let valid_ms = if self.store.roll().is_empty()? {
-                    HOSTED_STATUS_LIST_VALID_MS
-                } else {
-                    STATUS_LIST_VALID_MS
-                };
+                let valid_ms = self.hosted_list_valid_ms()?;
                 let list = self.sign_list_for(valid_ms, (number, &page, &purpose), Format::Rdfc)?;
                 // The hub's refusal would hold up every other upload.
                 if purpose != copy_purpose() || list.text.len() <= HOSTED_STATUS_LIST_BYTES_MAX {

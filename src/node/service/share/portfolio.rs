@@ -9,6 +9,7 @@ use knackmesh_protocol::{
     },
     share::ControlKey,
     text::shown,
+    time::Timestamp,
 };
 use serde_json::json;
 
@@ -88,6 +89,17 @@ impl OpenHome {
 
     pub(crate) fn portfolio_text(&self, id: &str) -> Result<String, Error> {
         self.portfolio_record(id)?.text.ok_or_else(|| not_found(id))
+    }
+
+    /// Extends a portfolio's link, records the consent, and returns the new end.
+    pub(crate) fn renew_portfolio(&self, id: &str) -> Result<Timestamp, Error> {
+        let record =
+            Some(self.portfolio_record(id)?).filter(|one| one.text.is_some()).ok_or_else(|| not_found(id))?;
+        let until = record.until.max(now().plus_ms(PORTFOLIO_TTL_MS));
+        let record = ShareRecord { until, is_due: record.hub.is_some(), ..record };
+        self.store.shares().put(&record)?;
+        self.note_portfolio(Act::Presented, &record)?;
+        Ok(until)
     }
 
     pub(crate) fn end_portfolio(&self, id: &str) -> Result<(), Error> {
