@@ -12,6 +12,7 @@ mod devices;
 mod first_steps;
 mod hiring;
 mod licensing;
+mod lifetimes;
 mod lists;
 mod mail;
 mod names;
