@@ -207,28 +207,37 @@ fn check_links_outlast_ten_years_with_one_press() {
 
 #[test]
 #[virtual_time]
-fn an_expired_collection_code_sends_one_new_code() {
+fn an_expired_link_to_a_certificate_sends_one_new_link() {
     let _app = phone::install_app();
     let (mut guild, mut console) = Association::found();
     guild.open_workspace(&mut console, "Sample College", TEACHER, true);
     let mut mail = guild.award_to(0);
-    let collect = |mail: &Mail| {
-        let code = mail.link("/app/").split_once('#').expect("a code").1;
-        let home = own_home(&address(0));
-        home.json(&["join", HUB]);
-        home.run(&["import", code])
-    };
     for day in [31, 400] {
         guild.skip_to(day);
-        let (first, second) = (collect(&mail), collect(&mail));
-        assert!(
-            first.stderr.contains("expired") && second.stderr.contains("replaced"),
-            "{first:?} {second:?}"
-        );
+        for answer in ["look for a new e-mail", "replaced"] {
+            guild.sign_in(mail.link("/app/"), 0).expect_refusal().proceed().sees(answer);
+        }
         mail = guild.mail.read(&address(0), "Modern Wound Care");
     }
-    collect(&mail).ok();
+    guild.sign_in(mail.link("/app/"), 0).proceed().sees("Modern Wound Care");
     assert_eq!(guild.days_of(&address(0), "Modern Wound Care"), [0, 31, 400]);
+}
+
+#[test]
+#[virtual_time]
+fn a_member_who_opens_her_invitation_late_learns_whom_to_ask_and_gets_a_new_one() {
+    let _app = phone::install_app();
+    let (guild, _) = Association::found();
+    guild.apply(&list(1..2), &["--membership"]);
+    let first = guild.mail.read(&address(1), "Member of");
+    wait_for(31);
+    let mut phone = Browser::open(first.link("~"));
+    phone.fill("Your e-mail address", &address(1)).proceed();
+    phone.fill("Code from the e-mail", guild.mail.read(&address(1), "sign-in code").code());
+    phone.expect_refusal().proceed().sees(&format!("write to {OFFICE}")).proceed();
+    phone.expect_refusal().proceed().sees("look for a new e-mail");
+    drop(phone);
+    guild.join(1);
 }
 
 #[test]

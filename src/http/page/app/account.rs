@@ -212,9 +212,14 @@ impl App {
                     }
                     false if !self.device.collection.is_empty() && code == self.device.invitation => {
                         form.fault("invitation", form.language.say("app-link-used"));
+                        // As a visitor she can show the expired code to its issuer, who e-mails a new link.
+                        if let Ok(found) = CollectionCode::find(&self.device.collection) {
+                            form.sent.set("visitor", format!("{VISITOR_CODE_PREFIX}{}", found.node()));
+                        }
                     }
                     false => form.error("invitation", &error),
                 }
+                form.sent.set("contact", self.gate.info().map(|info| info.contact).unwrap_or_default());
                 return Ok(Some(if is_new {
                     screens::welcome(&form)
                 } else {

@@ -61,12 +61,19 @@ fn invitation(form: &Form, arrival: Arrival) -> Markup {
 /// For somebody whose invitation is missing or was refused.
 pub(super) fn welcome(form: &Form) -> Response<Body> {
     let (language, title) = (form.language, form.language.say("app-welcome"));
+    let (visitor, contact) = (form.sent.get("visitor"), form.sent.get("contact"));
     let body = html! {
         div.head { h1 { (title) } }
         (form.summary())
+        @if !visitor.is_empty() {
+            form.actions method="post" action="/sign-in/new" {
+                button.main-action name="invitation" value=(visitor) { (language.say("app-link-renew")) }
+            }
+        }
+        @if !contact.is_empty() { p { (language.with("invitation-ask", [("contact", contact.into())])) } }
         form.flow.narrow method="post" action=(if form.has_faults() { "/sign-in/new" } else { "/start" }) {
             (invitation(form, Arrival { lacks_invitation: true }))
-            p.actions { button.main-action { (language.say("start-continue")) } }
+            p.actions { button.main-action[visitor.is_empty()] { (language.say("start-continue")) } }
         }
         p.actions { a href="/sign-in" { (language.say("app-have-key")) } a href="/restore" { (language.say("restore")) } }
     };

@@ -131,6 +131,7 @@ phone-collect-code-hint = Sie können die ganze E-Mail einfügen.
 app-trust-more = Mehr dazu
 app-key-file = Als Datei speichern
 app-visitor-refused = Mit diesem Link kommen Sie nicht hinein: Die Stelle ist vielleicht geschlossen, oder der Hub ist nur für Mitglieder. Melden Sie sich an oder fügen Sie eine Einladung ein.
+app-link-renew = Neuen Link anfordern
 app-link-used = Dieser Link wurde schon verwendet oder ist abgelaufen. Wenn Sie das waren, melden Sie sich an. Wenn Sie die E-Mail weitergeleitet haben, hat vielleicht jemand anderes Ihren Nachweis: Bitten Sie den Absender, ihn zu widerrufen und Ihnen einen neuen Link zu senden.
 app-passkey-use = Meinen Passkey verwenden
 app-passkey-unknown = Dieser Passkey öffnet hier kein Profil. Versuchen Sie einen anderen Weg.

@@ -131,6 +131,7 @@ phone-collect-code-hint = You can paste the whole e-mail.
 app-trust-more = Details
 app-key-file = Save it as a file
 app-visitor-refused = This link does not admit you: the job may have closed, or the hub is only for its members. Sign in, or paste an invitation.
+app-link-renew = Request a new link
 app-link-used = This link was already used, or has expired. If you used it, sign in. If you passed the e-mail on, someone else may have your certificate: ask the sender to revoke it and to send you a new link.
 app-passkey-use = Use my passkey
 app-passkey-unknown = This passkey opens no profile here. Try another way.
