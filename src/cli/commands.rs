@@ -214,6 +214,7 @@ commands! {
                 "matches" (matches::Args, async home),
                 "apply" (apply::Args, async home),
                 "applications" (applications::Args, async home),
+                "alert" = "job-alert" (hub::alert::Args, async home),
                 "checklist" = "job-checklist" (checklist::Args, async home),
                 "gap" (gap::Args, async home),
                 "path" (path::Args, async home),

@@ -1,5 +1,6 @@
 //! `knack hub`.
 
+pub(super) mod alert;
 pub(super) mod association;
 pub(super) mod employer;
 pub(super) mod jobs;

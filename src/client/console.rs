@@ -246,6 +246,7 @@ impl Console<'_> {
             "phone_app": phone_app,
             "last_visit": member.seen.to_rfc3339_seconds(),
             "profile_is_renewed": member.is_findable,
+            "job_alert": crate::api::jobs::alerts::AlertReport::from(member.job_alert.clone()),
             "sealed_messages_waiting": member.messages,
             "decisions": member.decisions.iter().map(decision).collect::<Vec<_>>(),
             "licence_confirmations": confirmations,

@@ -1,6 +1,7 @@
 //! Hubs: using one as a member, writing to its members, and running one.
 
 mod account_mails;
+mod alerts;
 mod backups;
 pub(crate) mod contacts;
 mod diagnosis;

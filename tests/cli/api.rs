@@ -222,6 +222,12 @@ fn answers_are_as_described_and_as_commands_print_them() {
     };
     let code = until("the code is sent", mailed_code);
     assert_eq!(own.call("post", "hubs/confirm", &json!({ "code": code }))["mail_confirmed"], true);
+    let alert =
+        own.post("job-alert", json!({ "active": true, "words": "welder", "town": "Leeds", "within_km": 40 }));
+    assert_eq!((&alert["words"], &alert["within_km"]), (&json!("welder"), &json!(40)));
+    assert_eq!([own.get("job-alert"), home.json(&["job", "alert"])], [alert.clone(), alert]);
+    home.json(&["job", "alert", "--off"]);
+    assert_eq!(own.get("job-alert")["active"], false);
     assert_eq!(own.get("hubs")["hubs"][0]["role"], "first");
     assert_eq!(own.call("post", "hubs/leave", &json!({}))["hub"]["role"], "left");
     let code = hub.json(&["hub", "invite", "--employer"])["code"].clone();

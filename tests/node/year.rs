@@ -4,6 +4,7 @@
 //! All people and organisations are samples.
 
 mod adverts;
+mod alerts;
 mod badges;
 mod browser;
 mod checklist;

@@ -184,6 +184,10 @@ impl<'a> Coverage<'a> {
 
     /// The credit for an occupation to which no claim has a relation, if it is in the field of a main one.
     pub(super) fn neighbouring(&self, asked: &SkillId) -> Option<Credit<'a>> {
+        // This credit meets no need, and would cost the phone app the download of all occupations' embeddings.
+        if cfg!(target_os = "wasi") {
+            return None;
+        }
         if self.main.is_empty() || !asked.is_occupation() || !self.credits_for(asked).is_empty() {
             return None;
         }

@@ -122,6 +122,8 @@ pub struct MemberRecord {
     pub address: Option<String>,
     pub messages: u64,
     pub is_findable: bool,
+    #[serde(default)]
+    pub job_alert: Option<super::alerts::Alert>,
     pub decisions: Vec<Decision>,
 }
 

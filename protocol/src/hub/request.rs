@@ -6,6 +6,7 @@ use serde::{Deserialize, Serialize};
 
 use super::{
     HubAddress,
+    alerts::{Alert, JobRequest},
     cases::{Decisions, Submission},
     directory::{Directory, Introduction},
     postings::{Hosted, Hosting, PostingPage},
@@ -225,6 +226,8 @@ pub enum Action {
     },
     /// Signed by any key: asks for the advert with a digest. Answered by [`Response::Advert`].
     Advert(Id),
+    /// Asks for a few jobs, or for e-mails about them.
+    Jobs(JobRequest),
     /// Changes a folder. Only a member or an employer's node may add to it; any key may replace a status list or end a share.
     Upload {
         /// The folder.
@@ -428,6 +431,7 @@ impl Action {
                 | Hosted
                 | Postings { .. }
                 | Advert(_)
+                | Action::Jobs(_)
                 | Folder { .. }
                 | StatusList { .. }
                 | Poll { .. }
@@ -458,6 +462,7 @@ impl Action {
                 Open { .. }
                     | Resume { .. }
                     | Join { .. }
+                    | Action::Jobs(_)
                     | Guest
                     | Notify { .. }
                     | Confirm { .. }
@@ -562,6 +567,8 @@ pub enum Response {
     Postings(PostingPage),
     /// The text, if the hub has it.
     Advert(Option<String>),
+    /// The signer's job alert.
+    Alert(Alert),
     /// A page of a folder, by ascending id. One that is not full is the last.
     Folder(Vec<Uploaded>),
     /// The list, if the hub has it.

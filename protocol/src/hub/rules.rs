@@ -6,6 +6,7 @@
 //! Specification: `spec/hub.md`.
 
 mod admission;
+mod alerts;
 mod cases;
 mod clock;
 mod copies;
@@ -117,6 +118,8 @@ pub enum Errand {
         /// Eight digits.
         code: String,
     },
+    /// Pick jobs for this member, and answer [`Response::Postings`].
+    SuggestJobs(PublicKey),
 }
 
 impl Outcome {
@@ -200,6 +203,8 @@ pub enum Work {
     Postings = 8,
     /// [`Hub::due_adverts`].
     Adverts = 9,
+    /// Job alerts.
+    Alerts = 12,
 }
 
 /// What a hub holds and has done.
@@ -590,6 +595,7 @@ impl Hub {
             Action::Hosted => self.hosted_for(storage, now, &signer)?.into(),
             Action::Postings { region, after } => listing::page(storage, region.as_ref(), after)?.into(),
             Action::Advert(digest) => Response::Advert(self.advert(storage, digest)?).into(),
+            Action::Jobs(request) => self.answer_jobs(storage, now, account, request)?,
             Action::Upload { folder, uploads } => {
                 Outcome { lists: self.upload(storage, now, (&signer, &folder), uploads)?, ..done(Vec::new()) }
             }

@@ -39,6 +39,20 @@ limits! {
     HUB_ADVERT_RETRY_MIN_MS: u64 = 5_000;
     /// Postings and tombstones that a hub looks at for one page of its list.
     HUB_POSTINGS_PAGE_MAX: usize = 256;
+    /// Jobs that a hub suggests to a member at once.
+    SUGGESTED_JOBS_MAX: usize = 24;
+    /// The words of a job alert.
+    ALERT_WORDS_BYTES_MAX: usize = 100;
+    /// The time until a new job alert is first due: one day.
+    ALERT_FIRST_MS: u64 = 86_400_000;
+    /// The time until it is due again: one week.
+    ALERT_EVERY_MS: u64 = 604_800_000;
+    /// The newest matching jobs that a hub looks at for one alert.
+    ALERT_MATCHES_MAX: usize = 200;
+    /// Jobs that one e-mail names.
+    ALERT_JOBS_MAX: usize = 10;
+    /// Reported jobs that a hub remembers for one alert.
+    ALERT_REPORTED_MAX: usize = 1000;
     /// Hosted postings together get 1/N of a hub's quota of bytes.
     HOSTED_POSTINGS_PART: u64 = 4;
 }

@@ -3,6 +3,7 @@
 mod audience;
 mod class;
 mod rules;
+mod rules_alerts;
 mod rules_directory;
 mod rules_fixture;
 mod rules_folders;

@@ -94,6 +94,7 @@ impl Composer<'_> {
                 let text = self.language.say("notification-decision");
                 self.with_button("notification-decision", text, "notification-app", "/home")
             }
+            MailEvent::Jobs(digest) => self.job_digest(digest),
             MailEvent::Expired(at) => self.renewal("notification-expired", *at),
             MailEvent::StillExpired(at) => self.renewal("notification-still-expired", *at),
             MailEvent::ConfirmationEnds(label, at) => {

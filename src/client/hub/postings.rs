@@ -7,11 +7,12 @@ use knackmesh_protocol::{
     advert::GetAdvert,
     hub::{
         HubAddress,
+        alerts::JobRequest,
         postings::Hosting,
         request::{Action, Response},
     },
     key::{PublicKey, SecretKey},
-    limits::{MESSAGE_BYTES_MAX, OWN_NOTICES_MAX},
+    limits::{MESSAGE_BYTES_MAX, OWN_NOTICES_MAX, SUGGESTED_JOBS_MAX},
     terms::Region,
     wire,
 };
@@ -33,6 +34,7 @@ use crate::{
             ListHostedPostings, ListHostingDuties, NoteHosting, RemoveHostedPosting, SignHostings,
             SignUnhosting, TakeListed, Version,
         },
+        jobs::{alerts::TakePostings, selection::Selection},
     },
     clock::now,
     duties::Pass,
@@ -78,6 +80,35 @@ impl Hubs<'_> {
             node.stop().await?;
         }
         delivered.into_iter().try_fold(false, |any, one| Ok(one? || any))
+    }
+
+    /// Fetches the postings that a selection needs. For Home and for one job, a phone does without the whole list.
+    pub(crate) async fn fetch_postings_for(self, selection: &Selection) -> Result<(), Error> {
+        let request = match selection {
+            Selection::Newest { .. } | Selection::Searched { .. } if is_browser() => JobRequest::Suggestions,
+            // The hub must not learn which job a discreet profile opens.
+            Selection::Key(key) if is_browser() && !self.client.privacy().is_discreet().await? => {
+                JobRequest::Posting(*key)
+            }
+            _ => {
+                self.catch_up_postings(selection.seeker().and_then(|seeker| seeker.region.clone())).await;
+                return Ok(());
+            }
+        };
+        for hub in self.listing_hubs().await? {
+            // Without an answer, the screen shows what the phone has.
+            let answer = self.order(&hub.address, &hub.key, Action::Jobs(request.clone())).await;
+            if let Ok(Response::Postings(page)) = answer {
+                let items = page
+                    .items
+                    .iter()
+                    .take(SUGGESTED_JOBS_MAX)
+                    .map(|item| wire::hex(&item.encode()))
+                    .collect();
+                return self.client.call(&TakePostings { items }).await;
+            }
+        }
+        Ok(())
     }
 
     /// Reads what is new in a hub's list before a command lists postings, unless libp2p brings them.

@@ -85,9 +85,16 @@ impl Jobs<'_> {
             self.client.hub().note_hub_of(vacancy.node.clone(), hub).await?;
         }
         let queued = self.client.call(&QueueApplication { vacancy, reply, seen }).await?;
-        if tokio::time::timeout(FIRST_ATTEMPT, self.attempt(posting)).await.is_err() {
-            debug!("the employer's node has not answered yet");
+        let mut attempt = Box::pin(self.attempt(posting));
+        while tokio::time::timeout(FIRST_ATTEMPT, &mut attempt).await.is_err() {
+            // A phone sends nothing in the background, so it finishes the upload of a large CV.
+            let is_unsent = |row: &ApplicationRow| row.posting == posting && !row.at_hub;
+            if !crate::system::is_browser() || !self.applications().await?.iter().any(is_unsent) {
+                debug!("the employer's node has not answered yet");
+                break;
+            }
         }
+        drop(attempt);
         Ok(self.applications().await?.into_iter().find(|row| row.posting == posting).unwrap_or(queued))
     }
 

@@ -4,6 +4,7 @@ use std::cmp::Reverse;
 
 use knackmesh_protocol::{
     growth::{Coverage, Holding, State},
+    hub::alerts::Alert,
     terms::{Region, WorkMode},
     vocabulary::Vocabulary,
 };
@@ -13,7 +14,10 @@ use crate::api::inquiry::details::Directory;
 use crate::{
     api::{
         Error,
-        jobs::selection::{Selection, Words},
+        jobs::{
+            alerts::radius,
+            selection::{Selection, Words},
+        },
         place::Place,
     },
     clock::now,
@@ -94,6 +98,30 @@ impl Jobs<'_> {
         Ok(market.newest(most, vocabulary))
     }
 
+    /// The newest jobs that have the words of an alert.
+    #[doc(hidden)]
+    pub async fn newest_for_alert(
+        &self,
+        alert: &Alert,
+        most: usize,
+        vocabulary: &Vocabulary,
+    ) -> Result<Vec<JobRow>, Error> {
+        let mut market = self.market().await?;
+        let selection = Selection::Searched { words: alert.words.clone(), within: radius(alert) };
+        self.select(&mut market.board, selection, 0, most.saturating_mul(20)).await?;
+        let mut rows = market.rows(None, vocabulary);
+        rows.retain(|row| !row.own && !row.party.is_apart);
+        rows.sort_by_key(|row| Reverse(row.posted));
+        rows.truncate(most);
+        Ok(rows)
+    }
+
+    /// The holder's side, with the postings of `board`.
+    #[doc(hidden)]
+    pub async fn market_of(&self, board: Board) -> Result<Market, Error> {
+        Ok(Market { board, ..self.market().await? })
+    }
+
     /// The holder's side, with an empty board.
     pub(crate) async fn market(&self) -> Result<Market, Error> {
         let (board, (holdings, _)) = (self.empty_board().await?, self.holdings().await?);
@@ -106,7 +134,7 @@ impl Jobs<'_> {
     #[doc(hidden)]
     pub async fn market_with(&self, mut board: Board) -> Result<Market, Error> {
         self.select(&mut board, Selection::Kind { are_jobs: false, only_own: false }, 0, usize::MAX).await?;
-        Ok(Market { board, ..self.market().await? })
+        self.market_of(board).await
     }
 }
 

@@ -74,10 +74,7 @@ impl Jobs<'_> {
         most: usize,
     ) -> Result<Option<usize>, Error> {
         if !self.is_home_missing() && !matches!(selection, Selection::Kind { only_own: true, .. }) {
-            self.client
-                .hub()
-                .catch_up_postings(selection.seeker().and_then(|seeker| seeker.region.clone()))
-                .await;
+            self.client.hub().fetch_postings_for(&selection).await?;
         }
         let mut asked = SelectPostings { selection, skip, most };
         while !self.is_home_missing() {

@@ -171,20 +171,31 @@ fn certificate(language: Language, one: &SharedCredential) -> Markup {
 fn portfolio(language: Language, report: &ShareReport, words: &OwnWords) -> Markup {
     html! {
         h1 { (language.say("link-portfolio")) ": " (words.name) }
-        p.note { (language.say("link-name-unconfirmed")) }
-        section #confirmed aria-labelledby="confirmed-title" {
-            h2 #confirmed-title { (language.say("link-confirmed")) }
-            @if report.confirmed.is_empty() { p { (language.say("link-nothing")) } }
-            @for one in &report.confirmed {
-                @let warning = licence_warning(language, one);
-                @let is_good = is_known(one) && warning.is_none();
-                article.credential.good[is_good].care[!is_good] {
-                    h3 { (one.title) }
-                    @if let Some(warning) = &warning { p { (warning) } }
-                    (facts(language, one))
-                    p.aside { (status(language, one)) }
+        @if !words.narrative.is_empty() || !words.claims.is_empty() {
+            section #own-words aria-labelledby="own-words-title" {
+                h2 #own-words-title { (language.say("link-own-words")) }
+                blockquote.own-words {
+                    @for line in &words.narrative { p { (line) } }
+                    @for claim in &words.claims { p { (language.say("link-own-claim")) " " (claim) } }
+                }
+                p.aside { (language.say("link-own-words-why")) }
+            }
+        }
+        @if !report.confirmed.is_empty() {
+            section #confirmed aria-labelledby="confirmed-title" {
+                h2 #confirmed-title { (language.say("link-confirmed")) }
+                @for one in &report.confirmed {
+                    @let warning = licence_warning(language, one);
+                    @let is_good = is_known(one) && warning.is_none();
+                    article.credential.good[is_good].care[!is_good] {
+                        h3 { (one.title) }
+                        @if let Some(warning) = &warning { p { (warning) } }
+                        (facts(language, one))
+                        p.aside { (status(language, one)) }
+                    }
                 }
             }
+            p.aside { (language.say("link-name-unconfirmed")) }
         }
         @if !report.unconfirmed.is_empty() {
             section #unconfirmed aria-labelledby="unconfirmed-title" {
@@ -195,15 +206,6 @@ fn portfolio(language: Language, report: &ShareReport, words: &OwnWords) -> Mark
                         p { (advice(language, one.validity)) }
                     }
                 }
-            }
-        }
-        section #own-words aria-labelledby="own-words-title" {
-            h2 #own-words-title { (language.say("link-own-words")) }
-            p { (language.say("link-own-words-why")) }
-            blockquote.own-words {
-                @for line in &words.narrative { p { (line) } }
-                @for claim in &words.claims { p { (language.say("link-own-claim")) " " (claim) } }
-                @if words.narrative.is_empty() && words.claims.is_empty() { p { (language.say("link-nothing")) } }
             }
         }
     }

@@ -93,7 +93,7 @@ async fn stop_certificates(
     show(&state, language, outcome)
 }
 
-fn show(state: &State, language: Language, (status, title, text, button): Outcome) -> Response {
+pub(super) fn show(state: &State, language: Language, (status, title, text, button): Outcome) -> Response {
     let body = html! {
         p { (language.say(text)) }
         @if let Some(button) = button { form method="post" { button.main-action { (language.say(button)) } } }

@@ -1,5 +1,6 @@
 //! A hub's public web site: requests of members, its description, and a few pages. Workspaces have a host name of their own.
 
+mod alert_links;
 mod app;
 mod board;
 mod forms;
@@ -164,6 +165,7 @@ fn router(client: Client, settings: Arc<HubSettings>, banner: Option<Banner>) ->
         .merge(board::routes())
         .merge(forms::routes())
         .merge(mail_links::routes())
+        .merge(alert_links::routes())
         .route_layer(axum::middleware::from_fn_with_state(state.clone(), look::refresh))
         .route(REQUEST_PATH, post(requests::answer))
         .route(WELL_KNOWN_PATH, get(requests::describe))

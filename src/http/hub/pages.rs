@@ -160,6 +160,7 @@ fn stored(settings: &HubSettings, language: Language) -> Markup {
             li { (language.with("policy-stored-messages", [("days", message.into()), ("erasure", erasure.into())])) }
             li { (language.say("policy-stored-postings")) }
             li { (language.say("policy-stored-links")) }
+            li { (language.say("policy-stored-alert")) }
             li { (language.with("policy-stored-cases", [("days", (DECISION_TTL_MS / DAY_MS).into()), ("checks", (LICENCE_CHECK_TTL_MS / DAY_MS).into())])) }
             @if settings.mail.is_some() {
                 li { (language.say("policy-stored-address")) }

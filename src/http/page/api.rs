@@ -14,6 +14,7 @@ mod hubs;
 pub(crate) mod input;
 pub(crate) mod inquiring;
 mod issuing;
+mod job_alert;
 mod jobs;
 mod joined_hubs;
 pub(crate) mod notes;
@@ -143,6 +144,8 @@ operations! {
     POST "/postings/withdraw", Publish, Recruiter [Ending, Logs("withdrew")] => jobs::withdraw, "Withdraw a posting, and list those that are left";
     POST "/applications", Publish, Local => jobs::apply, "Apply for a posted job, as `knack job apply --send`";
     POST "/applications/cancel", Publish, Local => jobs::cancel, "Cancel a waiting application, as `knack job apply --cancel`";
+    GET "/job-alert", Read, Local => job_alert::show, "The weekly e-mail about new jobs, as `knack job alert`";
+    POST "/job-alert", Publish, Local => job_alert::change, "Start, change or end that e-mail, as `knack job alert`";
 
     POST "/jobs/draft", Read, Recruiter => growth::draft, "Draft or change a job's requirements, as `knack job new`";
     POST "/jobs/show", Read, Local => growth::show, "The requirements of a job, as `knack job show`";

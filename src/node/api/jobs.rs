@@ -1,6 +1,7 @@
 //! What is announced: roles and offers, one's own and those of others.
 
 mod advert;
+pub mod alerts;
 pub mod applications;
 mod conditions;
 pub mod enrolments;

@@ -1,5 +1,6 @@
 //! What a running node does about hubs.
 
+mod alerts;
 pub(super) mod audience;
 pub(super) mod client_mode;
 mod console;

@@ -297,6 +297,11 @@ impl Node {
         &mut self,
         TakeListed { items, cursor }: TakeListed,
     ) -> Result<(), Error> {
+        self.take_postings(&items).await?;
+        self.own.set_list_cursor(cursor)
+    }
+
+    pub(super) async fn take_postings(&mut self, items: &[String]) -> Result<(), Error> {
         for item in items.iter().filter_map(|hex| NoticeItem::decode(&wire::unhex(hex)?).ok()) {
             self.notices.learn(now(), &item);
         }
@@ -304,7 +309,7 @@ impl Node {
             self.settle_notices().await?;
             self.shelf.items.flush()?;
         }
-        self.own.set_list_cursor(cursor)
+        Ok(())
     }
 
     /// What is announced, some at a time.

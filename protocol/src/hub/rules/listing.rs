@@ -106,13 +106,18 @@ pub(super) fn keep_advert(
     storage.write(&advert_key(digest, posting), &text, Some(until))
 }
 
-/// The listed lease of a posting.
-pub(super) fn lease_of(storage: &dyn Storage, posting: &PublicKey) -> Result<Option<Signed<Notice>>> {
+/// The listed lease or tombstone of a posting.
+pub(super) fn item_of(storage: &dyn Storage, posting: &PublicKey) -> Result<Option<NoticeItem>> {
     let Some(seen) = storage.read::<Seen>(&seen_key(posting))? else { return Ok(None) };
     let Some(entry) = storage.read::<Entry>(&entry_key(seen.number))? else { return Ok(None) };
-    match NoticeItem::decode_kept(&entry.item).map_err(damaged)? {
-        NoticeItem::Notice(lease) => Ok(Some(lease)),
-        NoticeItem::Tombstone(_) => Ok(None),
+    Ok(Some(NoticeItem::decode_kept(&entry.item).map_err(damaged)?))
+}
+
+/// The listed lease of a posting.
+pub(super) fn lease_of(storage: &dyn Storage, posting: &PublicKey) -> Result<Option<Signed<Notice>>> {
+    match item_of(storage, posting)? {
+        Some(NoticeItem::Notice(lease)) => Ok(Some(lease)),
+        _ => Ok(None),
     }
 }
 

@@ -25,6 +25,9 @@ pub enum MailEvent {
     Message,
     /// The operator has decided something that concerns her.
     Decision,
+    /// The weekly e-mail of a job alert.
+    #[doc(hidden)]
+    Jobs(Box<crate::hub::alerts::Digest>),
     /// Her series has ended at this instant.
     Expired(Timestamp),
     /// She has not published since.

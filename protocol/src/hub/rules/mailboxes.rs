@@ -83,6 +83,9 @@ impl Account {
     }
 
     pub fn save(&self, storage: &mut dyn Storage) -> Result<()> {
+        if self.recipient.is_none() {
+            super::alerts::delete(storage, &self.view)?;
+        }
         let key = if self.is_subscriber { subscribers::key(&self.view) } else { account_key(&self.view) };
         storage.write(&key, self, Some(self.end()))
     }
@@ -219,6 +222,7 @@ impl Hub {
                     address,
                     messages: messages::usage(storage, &view)?.0,
                     is_findable: deposits::load(storage, &view)?.is_some(),
+                    job_alert: self.job_alert(storage, &view)?.map(|one| one.alert),
                     decisions: super::cases::decisions_of(storage, &view)?,
                 });
             }
@@ -349,6 +353,7 @@ impl Hub {
         deposits::end(storage, view)?;
         hosting::end_all_of(storage, &NodeId::of(view))?;
         messages::clear(storage, view)?;
+        super::alerts::delete(storage, view)?;
         storage.remove(&admission::member_key(&account.node, view))?;
         storage.remove(&account_key(view))?;
         retention::release(storage, view)

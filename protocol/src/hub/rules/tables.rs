@@ -23,6 +23,8 @@ pub(super) const ALL: usize = 1 << 30;
 pub(super) enum Table {
     /// By digest and posting: an advert's text.
     Advert = b'A',
+    /// By view: a job alert. By token: its view.
+    Alert = b'%',
     /// By age and posting: the job board.
     Board = b'B',
     /// By name: the bytes of a folder.
@@ -157,6 +159,7 @@ fn timer(key: &[u8], at: u64) -> Vec<u8> {
         (Table::Posting, Work::Postings),
         (Table::PostingTombstone, Work::Postings),
         (Table::MissingAdvert, Work::Adverts),
+        (Table::Alert, Work::Alerts),
         (Table::First, Work::Probes),
         (Table::Queue, Work::Relays),
         (Table::Notification, Work::Mails),

@@ -72,7 +72,8 @@ fn address(row: &ApplicationRow) -> String {
 
 async fn screen(site: &Site, language: Language, key: PublicKey, form: Option<Form>) -> Outcome {
     let jobs = site.client().jobs();
-    let (rows, names) = (jobs.list(None, site.vocabulary()).await?, Names::read(site).await?);
+    let market = jobs.market_of(jobs.board_of_key(key).await?).await?;
+    let (rows, names) = (market.rows(None, site.vocabulary()), Names::read(site).await?);
     let Some(row) = rows.iter().find(|row| row.key == key) else {
         return job::gone(language, &Markup::default());
     };
@@ -134,12 +135,17 @@ async fn screen(site: &Site, language: Language, key: PublicKey, form: Option<Fo
                     button.main-action { (language.say("apply-send")) }
                     a href={ "/job?key=" (key) } { (language.say("apply-back")) }
                 }
-                (crate::page::app::newcomer(site, language))
             }
         }
     };
-    let is_new = site.profile().newcomer_at.is_some();
-    Screen::with_form(title, if is_new { Screen::NO_MENU } else { PLACE }, &form, body)
+    Screen::with_form(title, PLACE, &form, body)
+}
+
+/// Whether the job's page confirms it. The employer may have fetched it before that page is shown.
+pub(super) fn is_just_sent(row: &ApplicationRow) -> bool {
+    const RECENT_MS: u64 = 15 * 60 * 1000;
+    let is_recent = crate::clock::now().since_ms(row.at) < RECENT_MS;
+    (row.at_hub && row.complete) || (row.state == ApplicationState::Sent && is_recent && !row.is_over())
 }
 
 pub(crate) fn confirmation(language: Language) -> Markup {

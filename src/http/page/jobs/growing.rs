@@ -354,7 +354,7 @@ pub(super) fn asked_for(language: Language, labels: Labels<'_>, demand: &DemandR
                 @for row in rows.iter().take(ASKED) {
                     li {
                         div.row-head {
-                            h3 { (labels.named(&row.label)) }
+                            h3 { (labels.of(&row.skill)) }
                             @if row.opens > 0 { (tag("good", &language.with("grow-opens", [("jobs", row.opens.into())]))) }
                         }
                         p.soft {

@@ -57,7 +57,7 @@ struct Computed {
 pub(super) async fn show(site: &Site, mut form: Form) -> Outcome {
     let (language, asked) = (form.language, std::mem::take(&mut form.sent));
     let board = board(site, &asked).await?;
-    let (market, names) = (site.client().jobs().market_with(board).await?, Names::read(site).await?);
+    let (market, names) = (site.client().jobs().market_of(board).await?, Names::read(site).await?);
     let (text, wording) = match find(&market.board, &asked) {
         Some(job) => site.client().jobs().advert_and_wording(&market.board, job).await?,
         None => Default::default(),
@@ -195,7 +195,7 @@ fn compute(
         page: job.notice.page().map(shown),
         takes_applications,
         head: html! {
-            @if application.is_some_and(|one| one.at_hub && one.complete) { (applying::confirmation(language)) }
+            @if application.is_some_and(applying::is_just_sent) { (applying::confirmation(language)) }
             div.head { h1 { (shown(&row.title)) } p { (cards::employer_badge(language, &row, names)) } }
             div.panel {
                 (fact_list(language, &row, job.role, until))

@@ -3,7 +3,7 @@
 use maud::html;
 
 use super::{
-    applying,
+    alert, applying,
     cards::{self, AT_ONCE, Part},
     form::Form,
     growing, hosting,
@@ -50,6 +50,7 @@ pub(super) async fn show(site: &Site, language: Language, asked: Sent) -> Outcom
         (None, false) => language.say("jobs-all"),
     };
     let partial = hosting::partial(site, language).await?;
+    let alert = alert::link(site, language, form.sent.get("q")).await?;
     let title = language.say("jobs-title");
     let body = html! {
         div.head { h1 { (title) } p { (language.say("jobs-how")) } }
@@ -66,6 +67,7 @@ pub(super) async fn show(site: &Site, language: Language, asked: Sent) -> Outcom
             (places::country_field(&form, "region", "places-country"))
             button { (language.say("jobs-show")) }
         }
+        (alert)
         @if rows.is_empty() {
             div.empty {
                 h2 { (language.say("jobs-none")) }

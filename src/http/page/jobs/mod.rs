@@ -1,5 +1,6 @@
 //! Job and course postings: posting them, how a profile fits them, and applying.
 
+pub(super) mod alert;
 mod announcing;
 pub(super) mod applying;
 pub(super) mod cards;
@@ -31,6 +32,10 @@ screens! { v:
     post "/job/cancel" Local => applying::cancel(&v.site, v.language, &v.sent).await,
     get "/job/courses" Local => job::courses(&v.site, v.language, v.sent).await,
     get "/jobs" Local => list::show(&v.site, v.language, v.sent).await,
+    get "/jobs/alert" Local => alert::show(&v.site, v.language, &v.sent).await,
+    post "/jobs/alert" Local => alert::save(&v.site, form::Form::of(v.language, v.sent)).await,
+    post "/jobs/alert/start" Local => alert::start(&v.site).await,
+    post "/jobs/alert/stop" Local => alert::stop(&v.site).await,
     ; computer:
     get "/announce" Staff => announcing::show(&v.site, &form::Form::new(v.language), &maud::Markup::default()).await,
     post "/announce/board" Recruiter [Logs("postings")] => hosting::switch_board(&v.site, &v.sent).await,

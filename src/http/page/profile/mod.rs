@@ -1,5 +1,6 @@
 //! Find work: the profile, its publication, and who has seen it.
 
+mod activity;
 mod badges;
 pub(super) mod card;
 pub(super) mod changes;

@@ -6,6 +6,7 @@ use super::{
     super::{
         dates,
         form::Form,
+        labels::Labels,
         parts::{self, Names},
         sent::Sent,
         site::{Answer, Outcome, Screen, Site},
@@ -14,7 +15,7 @@ use super::{
     overview,
 };
 use crate::{
-    api::Label,
+    api::{Label, ProfileOrder},
     check,
     client::share::{LinkState, Portfolio, PortfolioDraft},
 };
@@ -25,6 +26,21 @@ const DAY_MS: u64 = 24 * 3600 * 1000;
 pub(super) async fn begin(site: &Site, language: Language) -> Outcome {
     let mut form = Form::new(language);
     form.sent.set("days", "90");
+    let client = site.client();
+    // A discreet profile starts with nothing that could give its owner away.
+    if !client.privacy().is_discreet().await? {
+        let claims = client.wallet().profile(ProfileOrder::default()).await?.claims;
+        let main = claims.iter().rev().filter(|row| row.skill.is_occupation()).max_by_key(|row| row.level);
+        let title = client.wallet().own_words().await?.titles().first().cloned();
+        let job = title.or_else(|| main.map(|row| Labels::new(site, language).everyday(&row.skill)));
+        if let Some(job) = job {
+            form.sent.set("narrative", language.with("portfolio-job", [("job", job.into())]));
+        }
+        form.sent.set("name", client.inquiry().kept_reply().await?.name);
+        for row in client.wallet().credentials().await? {
+            form.sent.push("credential", row.checks.id.as_str());
+        }
+    }
     draw(site, &form).await
 }
 

@@ -1,37 +1,27 @@
 //! Home: am I visible, who is waiting for me, and which jobs are new.
 
-use knackmesh_protocol::{interview::Step, limits::LEASE_MAX_MS, time::Timestamp};
+use knackmesh_protocol::{limits::LEASE_MAX_MS, time::Timestamp};
 use maud::{Markup, html};
 
 use super::{
+    activity::{jobs, waiting},
     dates,
-    parts::Names,
     site::{Answer, Outcome, Screen, Site},
     words::{Language, Translate},
 };
 use crate::{
     api::{
-        Code, DeletionRow, Error, InquiryState, ProfileOrder,
+        Code, DeletionRow, Error, ProfileOrder,
         publication::state::{Obstacle, PublicationState},
     },
-    client::{inquiry::Conversation, publication::WithdrawReport},
+    client::publication::WithdrawReport,
     clock::now,
-    page::{
-        admin::hubs,
-        inquiry::retention,
-        issuer::collecting,
-        jobs::{applying, cards::job_cards},
-        profiles,
-        tools::projects,
-    },
+    page::{admin::hubs, issuer::collecting, profiles, tools::projects},
     system::is_browser,
 };
 
 /// For how long the page looks again by itself who has confirmed.
 const FRESH_MS: u64 = 60_000;
-
-/// Requests, and jobs, that are listed.
-const LISTED: usize = 3;
 
 /// What became of a withdrawal.
 #[derive(Clone, Copy, Debug)]
@@ -110,11 +100,11 @@ pub(crate) async fn show(site: &Site, language: Language) -> Outcome {
         @if status.peers == 0 && status.published_until.is_none() && !has_hub {
             p.note.care { (language.say("home-alone")) " " a href="/settings#join" { (language.say("home-join")) } }
         }
+        (jobs)
         @if !is_removed { (hubs::overview(language, &hubs)) }
         (codes)
         @if let Some(until) = status.published_until.filter(|_| !is_browser()) { (next(language, until, has_hub)) }
         @if !is_browser() { (projects::overview(site, language).await?) }
-        (jobs)
         @if status.blank { p { a href="/restore" { (language.say("welcome-restore")) } } }
         @if status.credentials > 0 && status.backed_up.is_none() && !is_browser() {
             p.note { (language.say("home-backup-why")) " " a href="/settings#backup" { (language.say("home-backup")) } }
@@ -334,93 +324,6 @@ fn next(language: Language, until: Timestamp, has_hub: bool) -> Markup {
             }
         }
     }
-}
-
-/// Requests without an answer, conversations with something unread, and interviews that are to come; then her other applications.
-async fn waiting(site: &Site, language: Language) -> Result<Markup, Error> {
-    let mut rows = site.client().inquiry().conversations(false).await?;
-    for row in &mut rows {
-        row.interview.take_if(|one| one.state == Step::Cancelled || one.start < now());
-    }
-    let is_asked = |one: &Conversation| one.retention.is_some_and(|kept| kept.requested.is_some());
-    let is_due = |one: &Conversation| {
-        one.inquiry.news
-            || is_asked(one)
-            || one.inquiry.state == InquiryState::Waiting
-            || one.interview.is_some()
-    };
-    rows.retain(|one| one.status.is_some() || !one.party.as_ref().is_some_and(|party| party.is_apart));
-    let (rows, mut others): (Vec<_>, Vec<_>) = rows.into_iter().partition(is_due);
-    others.retain(|one| one.status.is_some());
-    let names = Names::read(site).await?;
-    let applications = applying::pending(site, language, &names).await?;
-    Ok(html! {
-        section #waiting data-live="news" {
-            h2 { (language.say("home-waiting")) }
-            (applications)
-            @if rows.is_empty() { @if applications.0.is_empty() { p.soft { (language.say("home-waiting-none")) } } } @else {
-                ul.panel.ruled-list {
-                    @for listed in rows.iter().take(LISTED) {
-                        @let (row, interview) = (&listed.inquiry, &listed.interview);
-                        li {
-                            h3 { a href={ "/inbox/" (row.number) } { (row.role) } }
-                            p {
-                                (names.of(language, &row.with)) " · "
-                                @match (row.state, interview) {
-                                    (_, Some(one)) => {
-                                        (language.say(&format!("interview-{}", one.state.as_str()))) ": " (dates::span(language, one.start, one.minutes).0)
-                                        @if row.news { " · " (language.say("home-new-message")) }
-                                    }
-                                    (InquiryState::Waiting, _) if row.reply_by <= now() => { (language.say("inbox-late")) }
-                                    (InquiryState::Waiting, _) => { (language.with("home-reply-by", [("day", dates::day(language, row.reply_by).into())])) }
-                                    _ => {
-                                        @let status = listed.status.map(|status| retention::status_text(language, status));
-                                        (Vec::from_iter(status.into_iter().chain(row.news.then(|| language.say("home-new-message")))).join(" · "))
-                                    }
-                                }
-                            }
-                            @if is_asked(listed) { p { (language.say("retention-is-asked")) } }
-                        }
-                    }
-                }
-                @if rows.len() > LISTED { p { a href="/inbox" { (language.with("home-waiting-all", [("n", rows.len().into())])) } } }
-            }
-            @if !others.is_empty() {
-                h2 { (language.say("application-latest")) }
-                ul.panel.ruled-list { @for one in others.iter().take(LISTED) { li {
-                    div.row-head {
-                        h3 { a href={ "/inbox/" (one.inquiry.number) } { (one.inquiry.role) } }
-                        @if let Some(status) = one.status { (retention::status(language, status)) }
-                    }
-                    p { (names.of(language, &one.inquiry.with)) }
-                } } }
-            }
-        }
-    })
-}
-
-async fn jobs(site: &Site, language: Language, has_profile: bool) -> Result<Markup, Error> {
-    // A phone downloads jobs only when she asks for them.
-    if is_browser() {
-        return Ok(html! { p { a.button href="/jobs" { (language.say("home-jobs-all")) } } });
-    }
-    let mut rows = Vec::new();
-    if has_profile {
-        // Reading all names takes a while the first time.
-        site.work(|site| site.vocabulary().skills().len()).await?;
-        rows = site.client().jobs().newest_fitting(LISTED, site.vocabulary()).await?;
-    }
-    let cards = if rows.is_empty() { None } else { Some(job_cards(site, language, &rows).await) };
-    Ok(html! {
-        section {
-            h2 { (language.say("home-jobs")) }
-            @match cards {
-                Some(cards) => { (cards) }
-                None => { p.soft { (language.say("home-jobs-none")) } }
-            }
-            p { a href="/jobs" { (language.say("home-jobs-all")) } }
-        }
-    })
 }
 
 /// Ends the publication. The node goes on with it when the browser does not wait.

@@ -34,6 +34,8 @@ pub enum Selection {
     Listed { seeker: Seeker, within: Option<Within>, words: Words },
     /// Others' jobs that fit and are not known to be too far, newest first.
     Newest { seeker: Seeker, within: Option<Within> },
+    /// Jobs whose title or organisation has each word, and that are not known to be too far, newest first.
+    Searched { words: String, within: Option<Within> },
 }
 
 /// The person whom jobs are scored for.
@@ -80,9 +82,11 @@ impl Selection {
             Selection::Readiest { seeker, .. }
             | Selection::Listed { seeker, .. }
             | Selection::Newest { seeker, .. } => Some(seeker),
-            Selection::Kind { .. } | Selection::Key(_) | Selection::Named(_) | Selection::Requiring(_) => {
-                None
-            }
+            Selection::Kind { .. }
+            | Selection::Key(_)
+            | Selection::Named(_)
+            | Selection::Requiring(_)
+            | Selection::Searched { .. } => None,
         }
     }
 }
@@ -102,7 +106,11 @@ impl DemandCounts {
 
 /// Identifies a job by its employer and title, which stay the same when it is posted again.
 pub fn job_digest(by: &Did, title: &str) -> u64 {
-    let hash = Id::of(format!("{by} {title}").as_bytes()).0;
+    text_digest(&format!("{by} {title}"))
+}
+
+pub(crate) fn text_digest(text: &str) -> u64 {
+    let hash = Id::of(text.as_bytes()).0;
     u64::from_le_bytes(std::array::from_fn(|at| hash[at]))
 }
 

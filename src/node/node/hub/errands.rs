@@ -30,6 +30,10 @@ impl Node {
                 }
                 self.respond_as_hub(requester, Response::Done).await;
             }
+            (Errand::SuggestJobs(member), requester) => {
+                let response = self.suggest_jobs(&member).unwrap_or(Response::Denied(Denial::Busy));
+                self.respond_as_hub(requester, response).await;
+            }
             (Errand::Fetch(url, kind), Requester::Http(sender)) => {
                 let Ok(permit) = server.fetches.clone().try_acquire_owned() else {
                     return self

@@ -34,6 +34,14 @@ pub(crate) struct PostingIndex {
     removed: usize,
 }
 
+/// A selected job that is not decoded.
+pub(crate) struct Hit {
+    pub key: PublicKey,
+    pub posted: Timestamp,
+    /// Of its key, which edits and renewals keep.
+    pub digest: u64,
+}
+
 struct Entry {
     key: PublicKey,
     id: Id,

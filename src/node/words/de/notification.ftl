@@ -69,6 +69,22 @@ applicant-mail-hired = Der Arbeitgeber hat sich für Sie entschieden.
 applicant-mail-not_selected = Sie wurden diesmal leider nicht ausgewählt. Vielen Dank für Ihre Bewerbung.
 applicant-mail-closed = Ihre Bewerbung wurde ohne Entscheidung geschlossen. Vielen Dank für Ihre Bewerbung.
 
+alert-mail-subject = Neue Stellen für Sie bei { $hub }
+alert-mail-endings-subject = Ihr Wochenüberblick von { $hub }
+alert-mail-profile = { $n ->
+        [one] Eine neue Stelle passt
+       *[other] { $n } neue Stellen passen
+    } zu Ihrem Profil.
+alert-mail-words = { $n ->
+        [one] Eine neue Stelle passt
+       *[other] { $n } neue Stellen passen
+    } zu „{ $words }“.
+alert-mail-newest = Dies sind die neuesten { $n }.
+alert-mail-closes = Bewerbung bis { $day }
+alert-mail-profile-ends = Arbeitgeber finden Ihr Profil noch bis { $day }.
+alert-mail-button = Alle Stellen ansehen
+alert-mail-stop = Sie können diese Job-Mail in Knack unter Stellen abbestellen.
+
 notification-sign-in-subject = Ihr Anmeldecode für { $hub }
 notification-sign-in =
     Mit diesem Code melden Sie sich in den nächsten 15 Minuten bei Knack an:

@@ -69,6 +69,22 @@ applicant-mail-hired = The employer has chosen you for this job.
 applicant-mail-not_selected = You were not selected this time. Thank you for applying.
 applicant-mail-closed = Your application was closed without a decision. Thank you for applying.
 
+alert-mail-subject = New jobs for you at { $hub }
+alert-mail-endings-subject = Your weekly update from { $hub }
+alert-mail-profile = { $n ->
+        [one] One new job fits
+       *[other] { $n } new jobs fit
+    } your profile.
+alert-mail-words = { $n ->
+        [one] One new job matches
+       *[other] { $n } new jobs match
+    } “{ $words }”.
+alert-mail-newest = These are the newest { $n }.
+alert-mail-closes = apply by { $day }
+alert-mail-profile-ends = Employers can find your profile until { $day }.
+alert-mail-button = See all jobs
+alert-mail-stop = You can stop this job alert in Knack, under Jobs.
+
 notification-sign-in-subject = Your sign-in code for { $hub }
 notification-sign-in =
     This code signs you in to Knack for the next 15 minutes:

@@ -9,6 +9,7 @@ policy-choices-leave = Der Hub verarbeitet Ihre Daten, weil Sie ihn darum gebete
 policy-choices-rights = Für Auskunft, Berichtigung oder sofortige Löschung schreiben Sie an den Kontakt oben. Sie können sich auch bei einer Datenschutzbehörde beschweren.
 policy-title = Datenschutzhinweise
 policy-stored-postings = Stellen und Kurse, die Sie ausschreiben, mit ihren Anzeigen, bis sie ablaufen oder Sie sie zurückziehen. Sie sind öffentlich.
+policy-stored-alert = Ihre Job-Mail, wenn Sie eine bestellen: Suchwörter, Ort, Entfernung und die schon genannten Stellen, bis Sie sie abbestellen oder Ihre Adresse entfernen. Für Stellenvorschläge nutzt der Hub nur dies und Ihr veröffentlichtes Profil.
 policy-stored-links = Zertifikate und Portfolios hinter Prüflinks, verschlüsselt, bis der Link beendet wird und höchstens zehn Jahre. Der Hub liest sie, wenn jemand den Link öffnet. Widerrufslisten der Aussteller nennen niemanden und sind öffentlich.
 policy-stored-address = Ihre E-Mail-Adresse, wenn Sie Benachrichtigungen wünschen. Sie zeigt dem Betreiber, wer hinter Ihrem Pseudonym steht, und sein E-Mail-Anbieter sieht sie. Benachrichtigungen nennen weder Inhalt noch Absender.
 policy-seen-connections = Er sieht Ihre IP-Adresse, wann Sie sich verbinden, Ihre Suchen, wer Ihrem Pseudonym schreibt und ob Sie antworten. Er nutzt IP-Adressen, um Missbrauch zu begrenzen, und protokolliert sie nicht. Diese Seiten setzen keine Cookies und laden nichts von Dritten.

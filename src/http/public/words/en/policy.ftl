@@ -9,6 +9,7 @@ policy-choices-leave = The hub processes your data because you asked it to. In K
 policy-choices-rights = For access, correction or immediate deletion, write to the contact above. You can also complain to a data protection authority.
 policy-title = Privacy notice
 policy-stored-postings = Jobs and courses that you post, with their adverts, until they close or you withdraw them. They are public.
+policy-stored-alert = Your job alert, if you ask for one: its words, town and distance, and which jobs it has named, until you stop it or remove your address. To suggest jobs, the hub uses only this and the profile that you publish.
 policy-stored-links = Certificates and portfolios behind check links, encrypted, until the link is ended and at most ten years. The hub reads one whenever somebody opens its link. An issuer’s revocation lists, which name nobody, are public.
 policy-stored-address = Your e-mail address, if you ask for notifications. It tells the operator who is behind your pseudonym, and the operator's mail provider sees it. Notifications contain no content and no sender.
 policy-seen-connections = It sees your IP address, when you connect, your searches, who writes to your pseudonym, and whether you reply. It uses IP addresses to limit abuse and does not log them. These pages set no cookies and load nothing from others.

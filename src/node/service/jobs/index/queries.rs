@@ -18,13 +18,16 @@ use knackmesh_protocol::{
     vocabulary::Vocabulary,
 };
 
-use super::{Entry, PostingIndex};
+use super::{Entry, Hit, PostingIndex};
 use crate::{
     api::{
         Error,
         jobs::{
             postings::Listing,
-            selection::{DemandCounts, PAGE, Seeker, SelectPostings, Selected, Selection, Words, job_digest},
+            selection::{
+                DemandCounts, PAGE, Seeker, SelectPostings, Selected, Selection, Words, job_digest,
+                text_digest,
+            },
         },
     },
     clock::now,
@@ -76,6 +79,15 @@ impl<'p> Postings<'p> {
         Ok(Some(Selected { listings, total }))
     }
 
+    /// The first of a selection that a hub makes for somebody else, so that its own jobs count too.
+    pub fn hits(&self, selection: &Selection, most: usize, vocabulary: &Vocabulary) -> Vec<Hit> {
+        let own = BTreeSet::new();
+        let (first, _) = self.first(most, selection, &own, vocabulary);
+        let hit =
+            |job: &Entry| Hit { key: job.key, posted: job.posted, digest: text_digest(&job.key.to_string()) };
+        first.into_iter().take(most).map(hit).collect()
+    }
+
     /// The demand of vouched jobs, and that of recognised organisations.
     pub fn demand(&self, home: &OpenHome, seeker: &Seeker) -> Result<Option<[DemandCounts; 2]>, Error> {
         let Some(vocabulary) = vocabulary(home, Some(seeker)) else { return Ok(None) };
@@ -124,6 +136,13 @@ impl<'p> Postings<'p> {
                 jobs.sort_by_key(|job| Reverse(job.posted));
                 (jobs, total)
             }
+            Selection::Searched { words, within } => {
+                let words = words.to_lowercase();
+                let (mut jobs, total) =
+                    by_key(&|entry| entry.is_job && entry.has_words(&words) && !entry.is_beyond(*within));
+                jobs.sort_by_key(|job| Reverse(job.posted));
+                (jobs, total)
+            }
             Selection::Readiest { seeker, least_percent } => {
                 let mut jobs = self.scored(self.scope(seeker, own), seeker, None, vocabulary);
                 jobs.retain(|one| one.totals.percent >= *least_percent);
@@ -136,10 +155,10 @@ impl<'p> Postings<'p> {
             }
             Selection::Newest { seeker, within } => {
                 let mut jobs = self.scored(self.scope(seeker, own), seeker, *within, vocabulary);
-                jobs.retain(|Scored { job, totals, is_near, .. }| {
+                jobs.retain(|Scored { job, totals, .. }| {
                     let fits =
                         totals.is_own_occupation || (totals.met > 0 && 2 * totals.met >= totals.required);
-                    fits && !own.contains(&job.id) && (*is_near || within.is_none() || job.town().is_none())
+                    fits && !own.contains(&job.id) && !job.is_beyond(*within)
                 });
                 least(most, jobs, |one| (Reverse(one.job.posted), one.list_position()))
             }
@@ -203,6 +222,16 @@ impl Scope<'_> {
 }
 
 impl Entry {
+    /// `words` are in lower case.
+    fn has_words(&self, words: &str) -> bool {
+        let texts = [&*self.title, self.organisation.as_deref().unwrap_or_default()];
+        words.split_whitespace().all(|word| texts.iter().any(|text| text.to_lowercase().contains(word)))
+    }
+
+    fn is_beyond(&self, within: Option<Within>) -> bool {
+        !self.is_remote && within.is_some_and(|within| self.town().is_some_and(|town| !within.contains(town)))
+    }
+
     fn town(&self) -> Option<Town> {
         self.town.and_then(Town::by_id)
     }

@@ -1,0 +1,99 @@
+//! Job alerts, and requests for a few jobs instead of a hub's whole list.
+//!
+//! Specification: `spec/hub-postings.md`, "Job alerts".
+
+use serde::{Deserialize, Serialize};
+
+use crate::{key::PublicKey, limits::ALERT_WORDS_BYTES_MAX, place::Within, time::Timestamp};
+
+/// A request about jobs. A member or a visitor signs it, unless a variant says otherwise.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case", deny_unknown_fields)]
+#[non_exhaustive]
+pub enum JobRequest {
+    /// Signed by any key: asks for the newest lease or tombstone of one posting. Answered by `Postings`.
+    Posting(PublicKey),
+    /// Asks for the newest jobs that fit the signer's published profile or alert. Answered by `Postings`.
+    Suggestions,
+    /// Asks for the signer's alert. Answered by `Alert` or `Absent`.
+    Alert,
+    /// Starts or replaces it. The signer needs a confirmed e-mail address.
+    Subscribe(Alert),
+    /// Ends it.
+    Unsubscribe,
+}
+
+/// Which jobs a weekly e-mail names.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+#[non_exhaustive]
+pub struct Alert {
+    /// Words of a job's title or employer. Without any, jobs are matched with the published profile.
+    pub words: String,
+    /// A GeoNames id. Without one, matches for a profile are measured from its published area.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub town: Option<u32>,
+    /// The greatest distance, if there is one.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub km: Option<u32>,
+}
+
+impl Alert {
+    /// An alert with these fields.
+    pub fn new(words: &str, town: Option<u32>, km: Option<u32>) -> Alert {
+        Alert { words: Vec::from_iter(words.split_whitespace()).join(" "), town, km }
+    }
+
+    /// Whether it is within its bounds.
+    pub fn is_legal(&self) -> bool {
+        self.words.len() <= ALERT_WORDS_BYTES_MAX
+            && self.words.trim() == self.words
+            && !self.words.contains(char::is_control)
+            && self.km.is_none_or(|km| km <= Within::KM_MAX)
+    }
+}
+
+/// An alert as its hub keeps it.
+#[doc(hidden)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Subscription {
+    pub view: PublicKey,
+    pub alert: Alert,
+    /// Ends the alert, and nothing else.
+    pub token: String,
+    /// Hashes of what its e-mails have reported, the latest first.
+    pub reported: Vec<u64>,
+    /// After a restore: jobs that were posted until then may have been reported.
+    pub reported_until: Timestamp,
+    pub due: Timestamp,
+}
+
+/// What a weekly e-mail reports.
+#[doc(hidden)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Digest {
+    /// As in its [`Alert`].
+    pub words: String,
+    pub jobs: Vec<DigestJob>,
+    /// How many further jobs are new.
+    pub more: usize,
+    /// Sentences about what ends soon, in the recipient's language.
+    pub endings: Vec<String>,
+    /// The end of the published profile, if that is near.
+    pub profile_ends: Option<Timestamp>,
+    /// As in its [`Subscription`].
+    pub token: String,
+}
+
+/// A job in a weekly e-mail.
+#[doc(hidden)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct DigestJob {
+    pub key: PublicKey,
+    pub title: String,
+    pub employer: Option<String>,
+    /// A GeoNames id.
+    pub town: Option<u32>,
+    pub closes: Option<crate::terms::Availability>,
+    pub is_on_board: bool,
+}
