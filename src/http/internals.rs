@@ -3,6 +3,7 @@
 pub use maud::Render;
 
 pub use crate::{
+    advert_markup::{folded as folded_advert, render as advert_markup},
     guard::Hosts,
     listener::{Capacity, Counted, lock},
     page::admin::recognising::issuer,

@@ -13,6 +13,7 @@
 #[macro_use(update)]
 extern crate knackmesh_node;
 
+mod advert_markup;
 mod keeper;
 pub mod page;
 mod words;

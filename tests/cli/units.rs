@@ -2,6 +2,7 @@
 
 #![allow(clippy::unwrap_used)]
 
+mod advert_markup;
 mod cli;
 mod lab;
 mod metrics;

@@ -27,7 +27,7 @@ fn is_icon(c: char) -> bool {
 }
 
 /// What follows the list marker, if the line starts with one.
-pub(super) fn item(line: &str) -> Option<&str> {
+pub fn item(line: &str) -> Option<&str> {
     let mut chars = line.trim_start().chars();
     let (marker, rest) = (chars.next()?, chars.as_str());
     let is_spaced = rest.is_empty() || rest.starts_with(char::is_whitespace);

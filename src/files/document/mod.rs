@@ -21,6 +21,8 @@ use knackmesh_protocol::{
     time::Timestamp,
 };
 
+#[doc(hidden)]
+pub use self::lines::item as list_item;
 use super::encoding;
 
 /// The text of a document.

@@ -35,9 +35,8 @@ use crate::{
     },
 };
 
-/// How much of a long advert is shown unfolded, in lines of a phone, and the characters in such a line.
-const OPENING_LINES: usize = 16;
-const LINE_CHARACTERS: usize = 36;
+/// A phone folds requirements that take more rows than this. A missing one takes two.
+const REQUIREMENT_ROWS: usize = 9;
 
 /// The parts of the screen that take computing.
 struct Computed {
@@ -128,9 +127,7 @@ fn advert(language: Language, key: PublicKey, text: Option<&str>) -> Markup {
         section.panel aria-labelledby="advert" {
             h2 #advert { (language.say("job-advert")) }
             @if let Some(text) = text {
-                @let (opening, rest) = fold(text);
-                p.job-advert dir="auto" { (opening) }
-                @if !rest.is_empty() { details { summary { (language.say("job-advert-rest")) } p.job-advert dir="auto" { (rest) } } }
+                (crate::advert_markup::folded(text, language))
             } @else {
                 form.flow method="post" action="/job/advert" {
                     p.soft { (language.say("job-advert-how")) }
@@ -139,22 +136,6 @@ fn advert(language: Language, key: PublicKey, text: Option<&str>) -> Markup {
             }
         }
     }
-}
-
-/// Splits an advert after the last line or sentence that fits into its opening.
-fn fold(text: &str) -> (&str, &str) {
-    let (mut filled, mut end) = (0, 0);
-    for part in text.split_inclusive('\n').flat_map(|line| line.split_inclusive(". ")) {
-        filled += part.chars().count();
-        if filled > OPENING_LINES * LINE_CHARACTERS && end > 0 {
-            break;
-        }
-        if part.ends_with('\n') {
-            filled = filled.next_multiple_of(LINE_CHARACTERS);
-        }
-        end += part.len();
-    }
-    (text[..end].trim(), text[end..].trim())
 }
 
 fn compute(
@@ -215,7 +196,10 @@ fn compute(
         gap: html! { @if !(has_applied && market.holdings.is_empty()) {
             div.flow #requirements {
                 (checklist::confirmation(language, asked))
-                (growing::lacking(labels, &language.say("job-asks"), &requirements, &actions))
+                @let compared = growing::lacking(labels, &language.say("job-asks"), &requirements, &actions);
+                @if job.role.must().len() + requirements.missing().len() > REQUIREMENT_ROWS && asked.get("saved").is_empty() {
+                    details data-wide { summary { (language.say("job-compare")) } (compared) }
+                } @else { (compared) }
             }
         } },
         file: site.client().jobs().application(job, &market.holdings, vocabulary).ok(),

@@ -48,6 +48,7 @@ job-advert = Stellenanzeige
 job-advert-how = Die Anzeige wird von einem Hub oder vom Computer des Arbeitgebers geladen. Dieser kann erkennen, dass Ihr Computer sie abruft.
 job-advert-rest = Rest der Anzeige zeigen
 job-courses-title = Kurse für { $job }
+job-compare = Anforderungen mit meinem Profil vergleichen
 job-advert-read = Anzeige lesen
 job-purpose-application = Bewerbung
 job-purpose-hiring = Stellenbesetzung

@@ -48,6 +48,7 @@ job-advert = Job advert
 job-advert-how = The advert is fetched from a hub or from the employer's computer, which can tell that yours asked for it.
 job-advert-rest = Show the rest of the advert
 job-courses-title = Courses for { $job }
+job-compare = Compare the requirements with my profile
 job-advert-read = Read the advert
 job-purpose-application = job application
 job-purpose-hiring = hiring
