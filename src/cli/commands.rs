@@ -108,6 +108,7 @@ commands! {
                 "set-up" = "set-up-hub" (hub::operator_set_up::Args, async home),
                 "invite" = "invite-to-hub" (hub::operator::Invite, async home),
                 "status" = "hub-status" (hub::operator::Status, async home),
+                "statistics" = "hub-statistics" (hub::statistics::Args, async home),
                 "console" = "hub-console" (hub::site::Console, async home),
                 "organisation" = "hub-organisation" (hub::moderation::Organisation, async home),
                 "reports" = "hub-reports" (hub::moderation::Reports, async home),

@@ -10,3 +10,4 @@ pub(super) mod operator;
 pub(super) mod operator_set_up;
 mod roll;
 pub(super) mod site;
+pub(super) mod statistics;

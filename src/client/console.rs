@@ -5,6 +5,7 @@ mod confirmations;
 mod licences;
 pub mod roll;
 mod site;
+pub mod statistics;
 
 use std::{net::IpAddr, time::Duration};
 

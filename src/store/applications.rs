@@ -78,7 +78,8 @@ impl Store {
             c.execute(tidy, [])?;
             c.execute(add, params![integer(inquiry), &posting.as_bytes()[..], &summary.0[..]]).map(drop)
         })?;
-        self.link_applicant(inquiry, posting)
+        self.link_applicant(inquiry, posting)?;
+        self.count_applicant(inquiry)
     }
 
     /// Adds an applicant to the saved job of the posting, if it has one.

@@ -19,6 +19,7 @@ mod database;
 mod disclosures;
 mod erasure;
 mod flusher;
+pub mod hiring_totals;
 pub mod hub;
 mod inquiries;
 mod issued;

@@ -435,7 +435,7 @@ test("the site shows the association's look, and a logo is never served as it ca
 
 test("every screen of the console and the site is accessible, and fits a phone", async () => {
   const screens = /** @type {const} */ ([
-    [pages.olga, ["", "/reports", "/organisations", "/jobs", "/members", "/licences", "/invitations", "/site", "/log"].map((path) => `/console${path}`)],
+    [pages.olga, ["", "/reports", "/organisations", "/jobs", "/members", "/licences", "/invitations", "/statistics", "/site", "/log"].map((path) => `/console${path}`)],
     [pages.visitor, ["/", "/jobs", "/check", "/about"]],
     [pages.maren, ["/association"]],
   ]);

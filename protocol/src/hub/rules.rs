@@ -8,6 +8,7 @@
 mod admission;
 mod alerts;
 mod cases;
+mod census;
 mod clock;
 mod copies;
 mod deposits;

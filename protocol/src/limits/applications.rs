@@ -28,7 +28,9 @@ limits! {
     /// Bytes of the pay as an advert words it.
     PAY_WORDING_BYTES_MAX: usize = 80;
     /// Bytes of an advert's distinct words that a job board searches.
-    BOARD_WORDS_BYTES_MAX: usize = 4096;
+    BOARD_WORDS_BYTES_MAX: usize = 16_384;
+    /// Views that a job board remembers, so that a reload does not count. It then forgets them all.
+    BOARD_VIEWS_REMEMBERED_MAX: usize = 100_000;
     /// Texts of others' postings that a home keeps. The oldest makes room.
     FETCHED_ADVERTS_MAX: usize = 200;
     /// Adverts at which a hub stops caching those of postings that it does not host.

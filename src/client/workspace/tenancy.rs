@@ -24,6 +24,7 @@ use crate::{
     api::{
         Error,
         hub::employer::{AddJoinedHub, Admission},
+        hub::statistics::{HiringTotals, ReportHiringTotals},
         workspace::{
             AnswerHosted, AwaitArrivals, BeginEndings, CountMail, HoldsEverybody, InviteWithPickup,
             ListUnread, MailPermit, PermitMail, RecallEndings, ReplayEndings, ReportEndings, TakeEndings,
@@ -184,6 +185,10 @@ impl Tenancy {
 
     pub async fn is_association(&self) -> Result<bool, Error> {
         Ok(self.host.hub.hosting().association().await?.as_ref() == Some(&self.id))
+    }
+
+    pub async fn report_totals(&self, totals: HiringTotals) -> Result<(), Error> {
+        self.host.hub.call(&ReportHiringTotals { id: self.id.clone(), totals }).await
     }
 
     pub async fn holds_everybody(&self) -> bool {

@@ -7,14 +7,15 @@ use std::sync::LazyLock;
 use axum::{
     Router,
     extract::{self, Path},
-    http::StatusCode,
+    http::{HeaderMap, Method, StatusCode},
     response::{IntoResponse, Response},
     routing::get,
 };
 use knackmesh_protocol::{
+    host_notice,
     notice::Announced,
     place::{Hours, region_name},
-    posting::Details,
+    posting::{Details, NO_REQUIREMENT},
     role::{Pay, Per, Role},
     terms::WorkMode,
     text::shown,
@@ -27,10 +28,11 @@ use serde_json::{Value, json};
 
 use super::{
     State,
-    frame::{Accepted, page},
+    frame::{Accepted, name, page, with_head},
     snapshot,
 };
 use crate::{
+    advert_markup,
     api::{
         hub::site::{JOBS_PATH, job_code},
         jobs::{hosting::BoardJob, postings::Listing},
@@ -39,8 +41,12 @@ use crate::{
     client::jobs::{Advert, PayBound, read_pay_bound},
     hub_settings::{Audience, HubSettings},
     page::{day_text, stated_pay},
+    public::ClientAddress,
     words::{Language, Translate},
 };
+
+/// The `rel` of a link that an employer chose.
+const OUTSIDE: &str = "nofollow ugc noopener noreferrer";
 
 static VOCABULARY: LazyLock<Vocabulary> = LazyLock::new(Vocabulary::standard);
 
@@ -50,6 +56,10 @@ pub(super) fn routes() -> Router<State> {
 
 pub(super) fn is_open(settings: &HubSettings) -> bool {
     settings.audience != Audience::Members
+}
+
+pub(super) fn origin(state: &State) -> &str {
+    state.settings.url.as_deref().unwrap_or_default()
 }
 
 /// A listing that is a job.
@@ -64,6 +74,9 @@ async fn job(
     extract::State(state): extract::State<State>,
     Accepted(language): Accepted,
     Path(key): Path<String>,
+    from: Result<ClientAddress, (StatusCode, &'static str)>,
+    method: Method,
+    headers: HeaderMap,
 ) -> Response {
     if !is_open(&state.settings) {
         return closed(&state, language);
@@ -79,21 +92,38 @@ async fn job(
     let Ok(found) = state.client.hub().board_job(key).await else { return unavailable(&state, language) };
     let Some(BoardJob { listing, text, party }) = &found else { return gone(&state, language) };
     let Some(job) = Job::of(listing, party) else { return gone(&state, language) };
-    let has_button = state.app.is_some() && job.details.application_terms().is_some();
-    let body = html! {
-        script type="application/ld+json" { (script_text(&job.structured(text))) }
-        (job.facts(language))
-        p.note { (language.say(if party.is_backed() { "vacancies-confirmed" } else { "vacancies-unchecked" })) }
-        div dir="auto" { (paragraphs(text)) }
-        h2 { (language.say(if has_button { "apply-otherwise" } else { "vacancies-apply" })) }
-        (job.ways_to_apply(language, has_button))
-        (all_jobs(language))
-        p { a href={ "/report?about=" (listing.key) } rel="nofollow" { (language.say("report-job")) } }
-        @if has_button {
-            p.dock { a.button href={ (APP_PATH) "/job/apply?key=" (listing.key) } rel="nofollow" { (language.say("apply-interested")) } }
+    if method == Method::GET && state.views.is_new(&key, from.ok().map(|from| from.0), &headers) {
+        // The page matters more than its count.
+        let _ = state.client.console("").count_job_view().await;
+    }
+    let (title, url) = (shown(job.role.title()), job.url(&state));
+    let button = job.apply_button(language, state.app.is_some());
+    let ways = job.ways_to_apply(language, button.is_some());
+    let host = job.details.contact.as_deref().and_then(|contact| host_notice::split(contact).1);
+    let hosted = html! {
+        @if let Some(host) = host.filter(|_| job.details.application_terms().is_some()) {
+            p.aside { (language.with("vacancies-hosted", [("host", host.into())])) }
         }
     };
-    page(&state, language, &shown(job.role.title()), body)
+    let body = html! {
+        div.text.job {
+            h1 dir="auto" { (title) }
+            script type="application/ld+json" { (script_text(&job.structured(text, &url))) }
+            (job.facts(language))
+            @if let Some(button) = &button { p.apply { (button) } } @else { (ways) }
+            (hosted)
+            h2 { (language.say("job-advert")) }
+            (advert_markup::folded(text, language))
+            @if button.is_some() { (ways) }
+            p.note.aside { (job.provenance(language)) }
+            p.aside { (language.say("vacancies-share")) " " a href=(url) { (url) } }
+            p.onward {
+                a href=(JOBS_PATH) { (language.say("job-all")) }
+                a href={ "/report?about=" (listing.key) } rel="nofollow" { (language.say("report-job")) }
+            }
+        }
+    };
+    with_head(&state, language, &title, job.link_preview(&state, language), body)
 }
 
 impl<'l> Job<'l> {
@@ -106,7 +136,8 @@ impl<'l> Job<'l> {
         html! {
             h3 { a href={ (JOBS_PATH) "/" (job_code(&self.listing.key)) } dir="auto" { (shown(self.role.title())) } }
             p { (self.employer(language)) }
-            p.aside { (self.location(language)) @if let Some(hours) = self.hours(language) { " · " (hours) } }
+            @let place = self.location(language);
+            p.aside { (place) @if let Some(hours) = self.hours(language) { @if !place.is_empty() { " · " } (hours) } }
             p.last {
                 @if let Some(pay) = self.pay(language) { b { (pay) } }
                 span.aside { (language.day(self.posted())) }
@@ -130,7 +161,8 @@ impl<'l> Job<'l> {
     /// What a search looks at: title, employer, and the names of its skills.
     pub fn searched(&self, language: Language) -> String {
         let skills = self.role.must().iter().chain(self.role.nice()).flat_map(|need| need.any_of());
-        let names = skills.map(|skill| VOCABULARY.label(skill));
+        let names =
+            skills.filter(|skill| skill.as_str() != NO_REQUIREMENT).map(|skill| VOCABULARY.label(skill));
         let own = [
             self.role.title().to_owned(),
             self.party.name.clone().unwrap_or_default(),
@@ -155,7 +187,11 @@ impl<'l> Job<'l> {
         let german = language.is_german();
         let region = || self.role.terms().region.as_ref().map(|region| region_name(region, german));
         let place = self.details.town.map(|town| town.label(german)).or_else(region).unwrap_or_default();
-        if self.is_remote() { language.with("vacancies-remote", [("place", place.into())]) } else { place }
+        match self.is_remote() {
+            true if place.is_empty() => language.say("vacancies-remote-anywhere"),
+            true => language.with("vacancies-remote", [("place", place.into())]),
+            false => place,
+        }
     }
 
     pub fn hours(&self, language: Language) -> Option<String> {
@@ -170,7 +206,10 @@ impl<'l> Job<'l> {
 
     fn facts(&self, language: Language) -> Markup {
         let facts = [
-            (language.say("vacancies-location"), Some(self.location(language))),
+            (
+                language.say("vacancies-location"),
+                Some(self.location(language)).filter(|place| !place.is_empty()),
+            ),
             (language.say("places-hours"), self.hours(language)),
             (language.say("job-pay-label"), self.pay(language)),
             (language.say("hire-closes"), self.details.closes.map(|day| day_text(day, language))),
@@ -178,39 +217,89 @@ impl<'l> Job<'l> {
         html! { dl { dt { (language.say("vacancies-employer")) } dd { (self.employer(language)) } @for (name, value) in facts { @if let Some(value) = value { dt { (name) } dd { bdi { (value) } } } } } }
     }
 
-    fn ways_to_apply(&self, language: Language, has_button: bool) -> Markup {
+    /// Its short URL, which edits keep.
+    pub fn url(&self, state: &State) -> String {
+        format!("{}{JOBS_PATH}/{}", origin(state), job_code(&self.listing.key))
+    }
+
+    /// Employer, place, hours and pay in one line.
+    pub fn summary(&self, language: Language) -> String {
+        let parts = [
+            Some(self.party.text(language)),
+            Some(self.location(language)),
+            self.hours(language),
+            self.pay(language),
+        ];
+        Vec::from_iter(parts.into_iter().flatten().filter(|part| !part.is_empty())).join(" · ")
+    }
+
+    /// The canonical link, and Open Graph data.
+    fn link_preview(&self, state: &State, language: Language) -> Markup {
+        let (url, summary) = (self.url(state), self.summary(language));
+        let has_logo = !state.looks.get().appearance.logo.is_empty();
         html! {
-            ul {
-                // The protocol allows only `https://` here.
-                @if let Some(url) = self.listing.row.page() {
-                    li {
-                        (language.say("vacancies-apply-page")) " "
-                        a href=(url) rel="nofollow ugc noopener noreferrer" { (url) }
-                    }
-                }
-                @if let Some(contact) = self.details.contact.as_deref().map(|contact| shown(knackmesh_protocol::host_notice::split(contact).0)) {
-                    li {
-                        (language.say("vacancies-apply-contact")) " "
-                        @if is_plain_address(&contact) { a href={ "mailto:" (contact) } { (contact) } } @else { bdi { (contact) } }
-                    }
-                }
-                @if self.details.application_terms().is_some() && !has_button {
-                    li {
-                        (language.say("vacancies-apply-with-profile")) " "
-                        a href="/about" { (language.say("vacancies-join")) }
-                        @if let Some(host) = self.details.contact.as_deref().and_then(|contact| knackmesh_protocol::host_notice::split(contact).1) {
-                            " " (language.with("vacancies-hosted", [("host", host.into())]))
-                        }
-                    }
-                }
-            }
+            link rel="canonical" href=(url);
+            meta name="description" content=(summary);
+            meta property="og:type" content="website";
+            meta property="og:url" content=(url);
+            meta property="og:title" content=(shown(self.role.title()));
+            meta property="og:description" content=(summary);
+            meta property="og:site_name" content=(name(state));
+            @if has_logo { meta property="og:image" content={ (origin(state)) "/logo.png" }; }
         }
     }
 
+    fn provenance(&self, language: Language) -> String {
+        match self.party.source.as_deref() {
+            Some(source) => language.with("vacancies-source", [("source", source.into())]),
+            None => language.say(if self.party.is_backed() {
+                "vacancies-confirmed"
+            } else {
+                "vacancies-unchecked"
+            }),
+        }
+    }
+
+    fn outside_link(&self) -> Option<&str> {
+        self.details.outside_link(self.listing.row.page())
+    }
+
+    fn apply_button(&self, language: Language, has_app: bool) -> Option<Markup> {
+        if let Some(url) = self.outside_link() {
+            return Some(
+                html! { a.button href=(url) rel=(OUTSIDE) { (language.say("vacancies-apply-outside")) } },
+            );
+        }
+        (has_app && self.details.application_terms().is_some()).then(|| html! {
+            a.button href={ (APP_PATH) "/job/apply?key=" (self.listing.key) } rel="nofollow" { (language.say("apply-interested")) }
+        })
+    }
+
+    /// Those besides the button, if there are any.
+    fn ways_to_apply(&self, language: Language, has_button: bool) -> Markup {
+        let contact = self.details.contact.as_deref().map(|contact| shown(host_notice::split(contact).0));
+        let ways = html! {
+            // The protocol allows only `https://` here.
+            @if let Some(url) = self.listing.row.page().filter(|_| self.outside_link().is_none()) {
+                li { (language.say("vacancies-apply-page")) " " a href=(url) rel=(OUTSIDE) { (url) } }
+            }
+            @if let Some(contact) = contact {
+                li {
+                    (language.say("vacancies-apply-contact")) " "
+                    @if is_plain_address(&contact) { a href={ "mailto:" (contact) } { (contact) } } @else { bdi { (contact) } }
+                }
+            }
+            @if self.details.application_terms().is_some() && !has_button {
+                li { (language.say("vacancies-apply-with-profile")) " " a href="/about" { (language.say("vacancies-join")) } }
+            }
+        };
+        let heading = language.say(if has_button { "apply-otherwise" } else { "vacancies-apply" });
+        html! { @if !ways.0.is_empty() { h2 { (heading) } ul { (ways) } } }
+    }
+
     /// A schema.org `JobPosting`.
-    fn structured(&self, text: &str) -> Value {
+    fn structured(&self, text: &str, url: &str) -> Value {
         let (details, terms, posted) = (&self.details, self.role.terms(), self.posted());
-        let ends: Timestamp = details.end().unwrap_or(self.listing.row.expires);
         let region = details.town.map(|town| town.region()).or_else(|| terms.region.clone());
         let country = region.as_ref().map(|region| region.country());
         let mut posting = json!({
@@ -218,13 +307,23 @@ impl<'l> Job<'l> {
             "@type": "JobPosting",
             "title": shown(self.role.title()),
             // Its readers take this as HTML.
-            "description": paragraphs(text).into_string(),
+            "description": advert_markup::render(text).into_string(),
+            "url": url,
             "datePosted": posted.to_rfc3339_seconds(),
-            "validThrough": ends.to_rfc3339_seconds(),
             "identifier": { "@type": "PropertyValue", "name": "Knack", "value": self.listing.key.to_string() },
             "hiringOrganization": { "@type": "Organization", "name": self.party.name },
-            "jobLocation": { "@type": "Place", "address": { "@type": "PostalAddress", "addressCountry": country } },
         });
+        // A feed's job is renewed for as long as the feed has it.
+        if let Some(ends) = details.end().or(details.source.is_none().then_some(self.listing.row.expires)) {
+            posting["validThrough"] = json!(ends.to_rfc3339_seconds());
+        }
+        if country.is_some() {
+            posting["jobLocation"] = json!({ "@type": "Place", "address": { "@type": "PostalAddress", "addressCountry": country } });
+        }
+        let stated = region.as_ref().and_then(|region| Some(region.as_str().split_once('-')?.1));
+        if let Some(state) = details.town.and_then(|town| town.state()).or(stated) {
+            posting["jobLocation"]["address"]["addressRegion"] = json!(state);
+        }
         if let Some(domain) = &self.party.domain {
             posting["hiringOrganization"]["sameAs"] = json!(format!("https://{domain}"));
         }
@@ -233,6 +332,8 @@ impl<'l> Job<'l> {
         }
         if self.is_remote() {
             posting["jobLocationType"] = json!("TELECOMMUTE");
+        }
+        if self.is_remote() && country.is_some() {
             posting["applicantLocationRequirements"] = json!({ "@type": "Country", "name": country });
         }
         if let Some(hours) = details.hours {
@@ -281,14 +382,6 @@ fn script_text(value: &Value) -> Markup {
     PreEscaped(value.to_string().replace('<', "\\u003c").replace('>', "\\u003e").replace('&', "\\u0026"))
 }
 
-pub(super) fn paragraphs(text: &str) -> Markup {
-    html! {
-        @for paragraph in text.split("\n\n") {
-            p { @for (at, line) in paragraph.lines().enumerate() { @if at > 0 { br; } (line) } }
-        }
-    }
-}
-
 /// Whether a contact is an e-mail address that adds nothing to a `mailto:` link, such as a subject or a second recipient.
 fn is_plain_address(contact: &str) -> bool {
     let is_plain = |part: &str| {
@@ -297,15 +390,11 @@ fn is_plain_address(contact: &str) -> bool {
     contact.split_once('@').is_some_and(|(name, domain)| is_plain(name) && is_plain(domain))
 }
 
-fn all_jobs(language: Language) -> Markup {
-    html! { p { a href=(JOBS_PATH) { (language.say("job-all")) } } }
-}
-
 fn gone(state: &State, language: Language) -> Response {
     let title = language.say("vacancies-gone");
     let body = html! {
         p { (language.say("vacancies-gone-why")) }
-        (all_jobs(language))
+        p { a href=(JOBS_PATH) { (language.say("job-all")) } }
     };
     (StatusCode::NOT_FOUND, page(state, language, &title, body)).into_response()
 }

@@ -30,6 +30,17 @@ pub(super) fn page(state: &State, language: Language, title: &str, body: Markup)
 
 /// A page whose body has its own heading.
 pub(super) fn wide_page(state: &State, language: Language, title: &str, body: Markup) -> Response {
+    with_head(state, language, title, Markup::default(), body)
+}
+
+/// The same with further elements in its `head`.
+pub(super) fn with_head(
+    state: &State,
+    language: Language,
+    title: &str,
+    head: Markup,
+    body: Markup,
+) -> Response {
     let (settings, look, name) = (&*state.settings, state.looks.get(), name(state));
     let links = [
         (JOBS_PATH, "vacancies-title", board::is_open(settings)),
@@ -52,7 +63,11 @@ pub(super) fn wide_page(state: &State, language: Language, title: &str, body: Ma
             }
         }
     };
-    let head = html! { link rel="stylesheet" href="/style.css"; };
+    let head = html! {
+        link rel="stylesheet" href="/style.css";
+        @if board::is_open(settings) { link rel="alternate" type="application/rss+xml" title=(name) href=(super::listing::FEED_PATH); }
+        (head)
+    };
     let document = markup::document(language, &format!("{title} – {name}"), head, body);
     ([(header::VARY, "Accept-Language")], Html(document)).into_response()
 }

@@ -1,4 +1,4 @@
-//! The front page and the list of jobs, with their search, and the sitemap.
+//! The front page and the list of jobs, with their search, the sitemap and the feed.
 
 use axum::{
     Router,
@@ -11,19 +11,20 @@ use knackmesh_protocol::{
     place::{self, Lookup, Town},
     text::shown,
 };
-use maud::{Markup, html};
+use maud::{Markup, Render, html};
 
 use super::{
     State, board,
     frame::{Accepted, name, wide_page},
-    snapshot::{Entry, all},
+    snapshot::{Entry, all, words_of},
 };
 use crate::{
-    api::hub::site::{JOBS_PATH, job_code},
+    api::hub::site::JOBS_PATH,
     page::sent::Sent,
     words::{Language, Translate},
 };
 
+pub(super) const FEED_PATH: &str = "/jobs.rss";
 /// Jobs on the front page, and on a page of the list.
 const FIRST: usize = 6;
 const AT_ONCE: usize = 50;
@@ -35,6 +36,7 @@ pub(super) fn routes() -> Router<State> {
         .route("/", get(front))
         .route(JOBS_PATH, get(list))
         .route("/sitemap.xml", get(sitemap))
+        .route(FEED_PATH, get(feed))
         .route("/robots.txt", get(robots))
 }
 
@@ -114,8 +116,7 @@ async fn list(
             _ => None,
         };
     let within = asked.get("within").parse().unwrap_or(DISTANCES[1].0);
-    let has_words =
-        |entry: &&Entry| words.split_whitespace().all(|word| entry.searched(language).contains(word));
+    let has_words = |entry: &&Entry| words_of(&words).all(|word| entry.searched(language).contains(word));
     // Jobs that only mention the words in their text come last.
     let (mut jobs, others): (Vec<&Entry>, Vec<&Entry>) = all.iter().partition(has_words);
     for entry in others {
@@ -164,25 +165,54 @@ async fn list(
 
 async fn sitemap(extract::State(state): extract::State<State>, Accepted(language): Accepted) -> Response {
     let Ok(all) = all(&state).await else { return board::unavailable(&state, language) };
-    let origin = state.settings.url.as_deref().unwrap_or_default();
+    let origin = board::origin(&state);
     let urls = html! {
         urlset xmlns="http://www.sitemaps.org/schemas/sitemap/0.9" {
             url { loc { (origin) "/" } }
-            @for job in all.iter().filter_map(Entry::job).take(49_999) {
-                url { loc { (origin) (JOBS_PATH) "/" (job_code(&job.listing.key)) } lastmod { (job.posted().to_rfc3339_seconds()) } }
+            @for entry in all.iter().take(49_999) {
+                url { loc { (origin) (JOBS_PATH) "/" (entry.code) } lastmod { (entry.edited.to_rfc3339_seconds()) } }
             }
         }
     };
-    (
-        [(header::CONTENT_TYPE, "application/xml")],
-        format!("<?xml version=\"1.0\" encoding=\"UTF-8\"?>{}", urls.0),
-    )
+    xml("application/xml", &urls)
+}
+
+/// The newest jobs as RSS, for newsletters and feed readers.
+async fn feed(extract::State(state): extract::State<State>, Accepted(language): Accepted) -> Response {
+    if !board::is_open(&state.settings) {
+        return board::closed(&state, language);
+    }
+    let Ok(all) = all(&state).await else { return board::unavailable(&state, language) };
+    let channel = html! {
+        rss version="2.0" xmlns:dc="http://purl.org/dc/elements/1.1/" {
+            channel {
+                title { (name(&state)) }
+                link { (board::origin(&state)) (JOBS_PATH) }
+                description { (language.say("vacancies-title")) }
+                @for job in all.iter().filter_map(Entry::job).take(AT_ONCE) {
+                    item {
+                        title { (shown(job.role.title())) }
+                        link { (job.url(&state)) }
+                        guid { (job.url(&state)) }
+                        dc:date { (job.posted().to_rfc3339_seconds()) }
+                        // Readers take this as HTML, so it is escaped twice.
+                        description { (job.summary(language).render().into_string()) }
+                    }
+                }
+            }
+        }
+    };
+    ([(header::VARY, "Accept-Language")], xml("application/rss+xml", &channel)).into_response()
+}
+
+fn xml(kind: &'static str, root: &Markup) -> Response {
+    ([(header::CONTENT_TYPE, kind)], format!("<?xml version=\"1.0\" encoding=\"UTF-8\"?>{}", root.0))
         .into_response()
 }
 
 async fn robots(extract::State(state): extract::State<State>) -> String {
     format!(
         "User-agent: *\nDisallow: /report\nDisallow: /jobs?\nSitemap: {}/sitemap.xml\n",
-        state.settings.url.as_deref().unwrap_or_default()
+        board::origin(&state)
     )
 }

@@ -11,6 +11,7 @@ mod mail_links;
 mod pages;
 mod requests;
 mod snapshot;
+mod views;
 
 use std::{future::pending, sync::Arc};
 
@@ -50,6 +51,7 @@ struct State {
     app: Option<Arc<app::Files>>,
     looks: look::Looks,
     board: snapshot::Cache,
+    views: views::Views,
     banner: Option<Banner>,
 }
 
@@ -150,6 +152,7 @@ fn router(client: Client, settings: Arc<HubSettings>, banner: Option<Banner>) ->
         app: app::Files::read().map(Arc::new),
         looks: Default::default(),
         board: Default::default(),
+        views: Default::default(),
         banner,
     };
     Router::new()

@@ -17,7 +17,6 @@ use maud::{Markup, html};
 
 use super::{
     State,
-    board::paragraphs,
     frame::{Accepted, name, page},
 };
 use crate::{
@@ -176,6 +175,7 @@ fn seen(settings: &HubSettings, language: Language) -> Markup {
             p { (language.say("policy-seen-proxy")) }
         }
         p { (language.say("policy-seen-messages")) }
+        p { (language.say("policy-seen-totals")) }
         @if settings.workspaces.is_some() { p { (language.say("policy-seen-workspaces")) } }
         @if settings.backup.is_some() { p { (language.with("policy-backups", [("days", HUB_BACKUPS_KEPT.into())])) } }
     }
@@ -201,6 +201,14 @@ pub(super) async fn rules(
     Accepted(language): Accepted,
 ) -> Response {
     page(&state, language, &language.say("site-rules"), paragraphs(&state.looks.get().appearance.rules))
+}
+
+fn paragraphs(text: &str) -> Markup {
+    html! {
+        @for paragraph in text.split("\n\n") {
+            p { @for (at, line) in paragraph.lines().enumerate() { @if at > 0 { br; } (line) } }
+        }
+    }
 }
 
 pub(super) async fn not_found(

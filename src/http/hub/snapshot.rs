@@ -9,6 +9,7 @@ use std::{
 use knackmesh_protocol::{
     key::PublicKey,
     limits::{BOARD_WORDS_BYTES_MAX, NOTICES_MAX},
+    time::Timestamp,
 };
 use maud::Markup;
 use tokio::time::Instant;
@@ -46,6 +47,7 @@ pub(super) struct Entry {
     pub listing: Listing,
     /// The end of its link.
     pub code: String,
+    pub edited: Timestamp,
     party: Party,
     cards: [OnceLock<Markup>; Language::ALL.len()],
     searched: [OnceLock<String>; Language::ALL.len()],
@@ -54,11 +56,12 @@ pub(super) struct Entry {
 }
 
 impl Entry {
-    fn new((listing, party): (Listing, Party)) -> Entry {
+    fn new(((listing, party), edited): ((Listing, Party), Timestamp)) -> Entry {
         let code = job_code(&listing.key);
         Entry {
             listing,
             code,
+            edited,
             party,
             cards: Default::default(),
             searched: Default::default(),
@@ -81,7 +84,9 @@ impl Entry {
             let job = state.client.hub().board_job(self.listing.key).await?;
             Ok::<_, Error>(distinct_words(&job.map(|job| job.text).unwrap_or_default()).into())
         };
-        for word in words.split_whitespace().filter(|word| !self.searched(language).contains(word)) {
+        let missing: Vec<&str> =
+            words_of(words).filter(|word| !self.searched(language).contains(word)).collect();
+        for word in missing {
             if !self.words.get_or_try_init(read).await?.contains(&format!(" {word}")) {
                 return Ok(false);
             }
@@ -96,15 +101,18 @@ impl Entry {
     }
 }
 
+/// The words of an advert or a search, without the punctuation around them.
+pub(super) fn words_of(text: &str) -> impl Iterator<Item = &str> {
+    text.split_whitespace()
+        .map(|piece| piece.trim_matches(|c: char| !c.is_alphanumeric() && !"+#".contains(c)))
+}
+
 fn distinct_words(text: &str) -> String {
     let text = text.to_lowercase();
     let (mut seen, mut all) = (BTreeSet::new(), String::new());
     // `month-end` is found as a whole, and by either part.
-    let pieces = text
-        .split_whitespace()
-        .map(|piece| piece.trim_matches(|c: char| !c.is_alphanumeric() && !"+#".contains(c)));
-    for word in
-        pieces.flat_map(|piece| [piece].into_iter().chain(piece.split(|c: char| !c.is_alphanumeric())))
+    for word in words_of(&text)
+        .flat_map(|piece| [piece].into_iter().chain(piece.split(|c: char| !c.is_alphanumeric())))
     {
         if all.len() + word.len() < BOARD_WORDS_BYTES_MAX && seen.insert(word) {
             all.extend([" ", word]);
@@ -138,7 +146,7 @@ async fn read(state: &State, is_enough: impl Fn(&Snapshot) -> bool) -> Result<Ar
     let (mut entries, mut after) = (Vec::new(), None);
     while board::is_open(&state.settings) {
         let part = state.client.hub().board_page(after).await?;
-        entries.extend(part.jobs.into_iter().zip(part.parties).map(Entry::new));
+        entries.extend(part.jobs.into_iter().zip(part.parties).zip(part.edited).map(Entry::new));
         after = part.next;
         if after.is_none() || entries.len() >= NOTICES_MAX {
             break;

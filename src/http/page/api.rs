@@ -25,6 +25,7 @@ mod privacy;
 mod publication;
 mod roll;
 mod search;
+mod statistics;
 mod trust;
 mod wallet;
 mod workforce;
@@ -69,6 +70,7 @@ macro_rules! operations {
 
 operations! {
     GET "/status", Read, Local => home::status, "The state of the node, as `knack status`";
+    GET "/statistics", Read, Owner => statistics::months, "A hub's totals by month, as `knack hub statistics`";
     GET "/peers", Read, Local => home::peers, "Connected nodes, as `knack node peers`";
     GET "/profile", Read, Local => home::profile, "The self-asserted profile, as `knack profile`";
     GET "/profile/words", Read, Local => wallet::own_words, "The own job titles and keywords, as in `knack profile`";

@@ -15,6 +15,7 @@ pub(crate) mod admin;
 pub(crate) mod api;
 pub mod app;
 mod association;
+mod chart;
 mod columns;
 #[cfg(not(target_os = "wasi"))]
 mod console;

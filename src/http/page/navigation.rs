@@ -21,6 +21,7 @@ pub(super) const CONSOLE: &[(&str, &str)] = &[
     ("/console/members", "console-members"),
     ("/console/licences", "console-licences"),
     ("/console/invitations", "console-invitations"),
+    ("/console/statistics", "console-statistics"),
     ("/console/site", "console-site"),
     ("/console/log", "console-log"),
 ];

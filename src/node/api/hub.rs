@@ -14,4 +14,5 @@ pub mod requests;
 pub mod search;
 pub mod series;
 pub mod site;
+pub mod statistics;
 mod vault;

@@ -18,6 +18,7 @@ mod requests;
 mod searching;
 mod series;
 pub(super) mod server;
+mod statistics;
 mod validity;
 pub(super) mod withdrawals;
 pub(super) mod workspaces;

@@ -475,6 +475,9 @@ impl Node {
         }
         let _ = std::fs::remove_file(self.own.home.socket());
         let kept = self.keep_own().map_err(NodeError::from);
+        if !is_browser() {
+            self.save_statistics(true);
+        }
         self.count_postings();
         self.workers.finish().await;
         self.commit_summaries();

@@ -49,6 +49,8 @@ pub struct Application {
     pub is_asked: bool,
     pub is_shortlisted: bool,
     pub milestone: Option<Milestone>,
+    /// When the hire was counted, so that undoing it corrects that month.
+    pub hired: Option<Timestamp>,
 }
 
 /// How far an application has come after the candidate's yes.
@@ -155,7 +157,15 @@ impl SavedJobs<'_> {
         change: impl FnOnce(&mut Application),
     ) -> Result<(), StoreError> {
         let mut one = self.application(job, view)?.unwrap_or_default();
+        let was_hired = one.milestone == Some(Milestone::Hired);
         change(&mut one);
+        let is_hired = one.milestone == Some(Milestone::Hired);
+        if is_hired && !was_hired {
+            one.hired = Some(one.at);
+            self.0.change_hiring_totals(one.at, |month| month.hires += 1)?;
+        } else if let Some(at) = one.hired.take_if(|_| !is_hired) {
+            self.0.change_hiring_totals(at, |month| month.hires = month.hires.saturating_sub(1))?;
+        }
         if !one.is_asked && one.is_good_fit.is_none() && one.note.is_empty() {
             return self.delete_application(job, &person(view));
         }

@@ -265,7 +265,7 @@ impl Story {
             | (["trust" | "issued" | "credentials", ..], "post") => Story::Certificates,
             (["courses", ..] | ["jobs", "draft" | "show" | "matches" | "gap" | "path"], _)
             | (["profile"], "post") => Story::Growth,
-            (["roll"], _) => Story::Roll,
+            (["roll" | "statistics"], _) => Story::Roll,
             (["contracts", ..], _) => Story::Contracts,
             (["maps" | "workforce", ..], _) => Story::Workforce,
             (["demand", ..], _) => Story::Demand,

@@ -85,3 +85,28 @@ test("from the member list to a confirmed licence on a published profile: one e-
   await marta.api("/saved-jobs", { advert: "Night Nurse\n\nRequirements:\n- Registered Nurse licence\n" });
   await eventually(async () => /verified by Sample Guild/i.test((await marta.post("/hire/2/search")).text));
 });
+
+test("a long advert takes at most three screens on the board and in the app, with Apply on the first", async () => {
+  const skills = ["Python", "SQL", "Java", "JavaScript", "PHP", "Perl", "Ruby", "Scala", "MySQL", "PostgreSQL", "TypeScript", "CSS", "Haskell", "Erlang"];
+  const about = "Sample advert. Our wards rely on the systems that this team keeps running by day and by night. ".repeat(60);
+  const advert = `Software Developer\nLocation: Leeds, United Kingdom\nFull time, 48,000 to 56,000 GBP a year\n\nAbout us\n${about}\n\nRequirements\n- ${skills.join("\n- ")}\n`;
+  const { number } = await marta.api("/saved-jobs", { advert });
+  await marta.post(`/hire/${number}/post`, { text: advert, board: "on" });
+  const url = found((await marta.get(`/hire/${number}`)).text, /(https:[^\s<"]+\/jobs\/\w+)/);
+  const phone = await Phone.open(chromium, link);
+  /** @param {string} name */
+  const read = async (name) => {
+    await phone.page.getByRole("heading", { name: "About us" }).waitFor();
+    await phone.look(name, 3);
+    const apply = await phone.page.getByRole("link", { name: "Apply", exact: true }).boundingBox();
+    assert.ok(apply && apply.y + apply.height < 740);
+    await phone.page.getByText("Show the rest of the advert").click();
+    await phone.page.locator(".job-advert li", { hasText: "Erlang" }).waitFor();
+  };
+  await phone.awaits("/jobs", /Software Developer/);
+  await phone.follow("Software Developer");
+  await read("long-job");
+  await phone.page.goto(url);
+  await read("long-job-board");
+  await phone.close();
+});

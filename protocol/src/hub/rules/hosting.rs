@@ -40,6 +40,8 @@ struct Record {
     issued: Vec<Timestamp>,
     ends: Timestamp,
     posted: Timestamp,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    edited: Option<Timestamp>,
     is_on_board: bool,
     /// What it counts for in the quotas.
     bytes: u64,
@@ -55,6 +57,8 @@ pub struct HostedPosting {
     pub owner: PublicKey,
     /// When its last lease ends.
     pub ends: Timestamp,
+    /// When it was posted or last edited. A renewal is no edit.
+    pub edited: Timestamp,
     /// Whether the job board shows it.
     pub is_on_board: bool,
 }
@@ -270,10 +274,14 @@ impl Hub {
         require(more == 0 || (has_share && self.has_room(storage, more as usize)?), Denial::Full)?;
 
         let details = details_of(first);
+        let mut edited = Some(first.issued());
         if let Some(earlier) = earlier {
             let old = earlier.lease_at(storage, now)?;
             let is_renewed = old.body().content() == first.content()
                 && (details_of(old.body()).text, earlier.hosted.board) == (details.text, mandate.board);
+            if is_renewed {
+                edited = earlier.edited;
+            }
             if is_renewed { earlier.delete(storage) } else { self.end_posting(storage, &posting) }?;
         }
         let record = Record {
@@ -283,6 +291,7 @@ impl Hub {
             issued: hosting.leases.iter().map(|lease| lease.body().issued()).collect(),
             ends: last.expires(),
             posted: details.posted.map_or(first.issued(), |posted| posted.min(first.issued())),
+            edited,
             is_on_board: mandate.board && suits_board(first.content()),
             bytes,
         };
@@ -388,7 +397,8 @@ impl Hub {
         }
         let is_on_board =
             record.is_on_board && !self.settings.members_only && self.is_approved(storage, lease.body())?;
-        Ok(Some(HostedPosting { lease, owner: record.owner, ends: record.ends, is_on_board }))
+        let edited = record.edited.unwrap_or(record.posted);
+        Ok(Some(HostedPosting { lease, owner: record.owner, ends: record.ends, edited, is_on_board }))
     }
 
     fn is_approved(&self, storage: &dyn Storage, notice: &Notice) -> Result<bool> {

@@ -106,6 +106,11 @@ impl Town {
         Region::known(self.0.country)
     }
 
+    /// Its state or province, where that is known: the second part of the ISO 3166-2 code, such as `IL`.
+    pub fn state(self) -> Option<&'static str> {
+        Some(self.0.state.trim_end_matches('!')).filter(|state| !state.is_empty())
+    }
+
     /// The area that it lies in.
     pub fn area(self) -> Area {
         Area::of(self.0.point)

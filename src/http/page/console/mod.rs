@@ -11,6 +11,7 @@ mod organisations;
 mod overview;
 mod roll;
 mod site;
+mod statistics;
 
 use maud::{Markup, html};
 
@@ -44,6 +45,8 @@ macro_rules! page {
 screens! { v:
     get "/console" Owner => page!(v, overview::show),
     post "/console/test-mail" Owner [Fetches] => page!(v, overview::test_mail),
+    get "/console/statistics" Owner => page!(v, statistics::show),
+    get "/console/statistics/csv" Owner => page!(v, statistics::download),
     get "/console/reports" Owner => page!(v, cases::list),
     get "/console/reports/{case}" Owner => page!(v, cases::show, v.number(2)),
     post "/console/reports/{case}" Owner [Ending] => page!(v, cases::decide, v.number(2)),

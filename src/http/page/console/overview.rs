@@ -28,8 +28,10 @@ pub(super) async fn show(page: Page, form: Form) -> Outcome {
     let confirmed = |kind| {
         desk.organisations.iter().filter(|one| one.status == Status::Confirmed && one.kind == kind).count()
     };
+    let month = page.console().statistics().await?.pop().unwrap_or_default();
     let figures = [
-        ("members", desk.members.into()),
+        ("members", month.members.into()),
+        ("visitors", month.visitors.into()),
         ("employers", confirmed(Kind::Employer).into()),
         ("schools", confirmed(Kind::School).into()),
         ("jobs", postings.iter().filter(|one| one.is_on_board).count().into()),
@@ -53,9 +55,9 @@ pub(super) async fn show(page: Page, form: Form) -> Outcome {
                     }
                 }
                 (super::licensing::question(&page, &desk))
-                (first_week(&page, &desk).await?)
+                (first_week(&page, &desk, month.members).await?)
             }
-            div.pile { (health(&page, &form).await?) }
+            div.pile { (health(&page, &form).await?) (super::statistics::this_month(page.language, &month)) }
         }
     };
     page.screen(title, "/console", &form, body).await
@@ -95,7 +97,7 @@ async fn health(page: &Page, form: &Form) -> Result<Markup, Error> {
 }
 
 /// The steps tick themselves, and the box goes when all are done.
-async fn first_week(page: &Page, desk: &Desk) -> Result<Markup, Error> {
+async fn first_week(page: &Page, desk: &Desk, members: u64) -> Result<Markup, Error> {
     let (look, settings) = (page.console().appearance().await?, page.console().settings()?);
     let has_confirmed =
         desk.organisations.iter().any(|one| one.status == Status::Confirmed && one.kind != Kind::Association);
@@ -103,7 +105,7 @@ async fn first_week(page: &Page, desk: &Desk) -> Result<Markup, Error> {
         ("look", "/console/site", !look.logo.is_empty() || !look.colour.is_empty()),
         ("imprint", "/console/site#imprint", !look.imprint.is_empty() && !look.rules.is_empty()),
         ("employer", "/console/invitations", has_confirmed),
-        ("members", "/console/members", desk.members > 0),
+        ("members", "/console/members", members > 0),
         ("backup", "#health", settings.backup.is_some()),
     ];
     steps.extend(page.site.seat().map(|seat| ("admin", "/team", seat.team.owners().count() > 1)));

@@ -3,13 +3,10 @@
 use maud::{Markup, html};
 
 use super::words::{Language, Translate};
-use crate::api::jobs::trends::{Trend, TrendPeriod, TrendRow};
-
-/// The plot inside a drawing of 300 by 150.
-const LEFT: f64 = 52.0;
-const RIGHT: f64 = 292.0;
-const TOP: f64 = 10.0;
-const BOTTOM: f64 = 124.0;
+use crate::{
+    api::jobs::trends::{Trend, TrendPeriod, TrendRow},
+    page::chart::LineChart,
+};
 
 /// The upper end of the axis, in percent. Its half is a whole number.
 pub(super) fn scale<'r>(rows: impl Iterator<Item = &'r TrendRow>) -> f64 {
@@ -24,15 +21,6 @@ pub(super) fn figure(
     intervals: &[TrendPeriod],
     scale: f64,
 ) -> Markup {
-    let x = |at: usize| {
-        (LEFT + 6.0 + (RIGHT - LEFT - 12.0) * at as f64 / (intervals.len().max(2) - 1) as f64).round()
-    };
-    let y = |share: f64| (BOTTOM - (BOTTOM - TOP) * share / scale).round();
-    let points: Vec<Option<(f64, f64)>> =
-        row.series.iter().enumerate().map(|(at, share)| share.map(|share| (x(at), y(share)))).collect();
-    let line = |run: &[Option<(f64, f64)>]| {
-        Vec::from_iter(run.iter().flatten().map(|(x, y)| format!("{x},{y}"))).join(" ")
-    };
     let values = Vec::from_iter(intervals.iter().zip(&row.series).map(|(period, share)| {
         let share = share.map_or_else(|| language.say("trends-little"), |share| percent(language, share));
         let size = [("postings", period.postings.into()), ("employers", period.employers.into())];
@@ -45,23 +33,20 @@ pub(super) fn figure(
     let change = language.with("trends-from-to", shares);
     let description =
         language.with("trends-chart", [("skill", name.into()), ("change", change.as_str().into())]);
+    let chart = LineChart {
+        description,
+        points: row.series.iter().copied().zip(values.clone()).collect(),
+        scale,
+        unit: " %",
+        ends: [
+            intervals.first().map(|first| day(language, &first.from)),
+            intervals.last().map(|last| day(language, &last.to)),
+        ],
+    };
     html! {
         figure.trend-chart.rising[row.trend == Trend::Rising].falling[row.trend == Trend::Falling] {
             figcaption { h3 { (name) } p.soft { (change) } }
-            svg viewBox="0 0 300 150" role="img" aria-label=(description) {
-                @for share in [0.0, scale / 2.0, scale] {
-                    line x1=(LEFT) x2=(RIGHT) y1=(y(share)) y2=(y(share)) {}
-                    text x=(LEFT - 6.0) y=(y(share) + 4.0) text-anchor="end" { (share) " %" }
-                }
-                @if let (Some(first), Some(last)) = (intervals.first(), intervals.last()) {
-                    text x=(LEFT) y="144" { (day(language, &first.from)) }
-                    text x=(RIGHT) y="144" text-anchor="end" { (day(language, &last.to)) }
-                }
-                @for run in points.split(Option::is_none).filter(|run| run.len() > 1) { polyline points=(line(run)) {} }
-                @for (point, value) in points.iter().zip(&values) {
-                    @if let Some((x, y)) = point { circle cx=(x) cy=(y) r="3.5" { title { (value) } } }
-                }
-            }
+            (chart)
         }
         details.small { summary { (language.say("trends-values")) } ul { @for value in &values { li { (value) } } } }
     }

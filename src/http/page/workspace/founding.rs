@@ -134,7 +134,7 @@ pub(super) async fn show_new(entry: Entry) -> Step {
                 button.main-action name="for" value="hiring" { (entry.say("role-hire")) }
                 button name="for" value="issuing" { (entry.say("role-issue")) }
             }
-            p.hint { (language.with("founding-trust", [("hub", hub.name.as_str().into())])) }
+            p.hint { (language.with("founding-trust", [("hub", hub.name.as_str().into())])) " " (language.say("workspace-totals")) }
             p.hint { (entry.say("founding-own")) }
         }
     };

@@ -69,7 +69,7 @@ pub(super) fn show(seat: &Seat, mut form: Form) -> Outcome {
     let is_leaving = *seat.place.workspace.is_leaving.borrow();
     let title = language.say("workspace-settings");
     let body = html! {
-        div.head { h1 { (title) } }
+        div.head { h1 { (title) } @if is_hosted { p { (language.say("workspace-totals")) } } }
         (form.summary())
         @if let Some(since) = seat.team.in_doubt_since {
             form.panel.flow.job-form #restored method="post" action={ (HERE) "/restored" } {

@@ -147,6 +147,9 @@ pub struct BoardPage {
     /// The employer of each.
     #[serde(default)]
     pub parties: Vec<Party>,
+    /// When each was posted or last edited.
+    #[serde(default)]
+    pub edited: Vec<Timestamp>,
     /// Where the next page begins, if there is one.
     pub next: Option<PublicKey>,
 }

@@ -39,7 +39,10 @@ impl Node {
     /// When the hub has work next.
     pub(in crate::node) fn hub_due_at(&self) -> Option<Instant> {
         let server = self.hub_server.as_ref().filter(|_| self.network.is_some())?;
-        [Some(server.due_at), server.scrub_at, server.mails.next_deadline()].into_iter().flatten().min()
+        [Some(server.due_at), server.scrub_at, server.mails.next_deadline(), server.statistics.due_at]
+            .into_iter()
+            .flatten()
+            .min()
     }
 
     /// Schedules a step for what changes unannounced.
@@ -68,6 +71,7 @@ impl Node {
         }
         // The server has logged why a step failed.
         let pause = self.hub_step().await.unwrap_or(PAUSE_MAX);
+        self.save_statistics(false);
         let pause = if self.own.tend_log() { pause.min(LOG_POLL) } else { pause };
         if let Some(server) = &mut self.hub_server {
             server.due_at = Instant::now() + pause;

@@ -155,16 +155,17 @@ impl Node {
 
     pub(in crate::node) fn board_page(&mut self, after: Option<PublicKey>) -> Result<BoardPage, Error> {
         let (server, store) = self.operated_hub()?;
-        let (table, mut jobs) = (store.mailboxes(), Vec::new());
+        let (table, mut jobs, mut edited) = (store.mailboxes(), Vec::new(), Vec::new());
         let keys = server.hub.board(&table, after.as_ref(), BOARD_PAGE + 1)?;
         for key in keys.iter().take(BOARD_PAGE) {
             let hosted = server.hub.hosted_posting(&table, now(), key)?;
-            jobs.extend(
-                hosted.filter(|hosted| hosted.is_on_board).map(|hosted| Listing::new(&hosted.lease, false)),
-            );
+            if let Some(hosted) = hosted.filter(|hosted| hosted.is_on_board) {
+                jobs.push(Listing::new(&hosted.lease, false));
+                edited.push(hosted.edited);
+            }
         }
         let parties = jobs.iter().map(|job| self.own.poster(job)).collect();
-        Ok(BoardPage { jobs, parties, next: (keys.len() > BOARD_PAGE).then(|| keys[BOARD_PAGE - 1]) })
+        Ok(BoardPage { jobs, parties, edited, next: (keys.len() > BOARD_PAGE).then(|| keys[BOARD_PAGE - 1]) })
     }
 
     pub(in crate::node) fn board_job(&mut self, posting: PublicKey) -> Result<Option<BoardJob>, Error> {

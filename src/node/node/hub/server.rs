@@ -79,6 +79,7 @@ pub(in crate::node) struct Server {
     pub(super) served: u64,
     /// How many uploads have changed the entries of a status list.
     pub(super) statuses: u64,
+    pub(super) statistics: super::statistics::Unsaved,
     /// Why the last transaction failed.
     disk_error: Option<String>,
     /// Requests that the node denied as busy, such as for that reason. The state machine counts its own denials.
@@ -117,6 +118,7 @@ impl Server {
             applied_directories: Vec::new(),
             served: 0,
             statuses: 0,
+            statistics: Default::default(),
             disk_error: None,
             unsaved: 0,
         };

@@ -40,6 +40,7 @@ signin-join-how = Sie melden sich künftig als { $email } an.
 founding = Eröffnen Sie Ihren Arbeitsbereich
 founding-how = { $hub } hat Ihre Organisation eingeladen. Sie brauchen nur diesen Browser.
 founding-invitation = Ihr Einladungslink
+workspace-totals = Die Zahl Ihrer Stellen, Bewerbungen und Einstellungen fließt in die Monatssummen des Hubs ein. Diese nennen weder Arbeitgeber noch Personen.
 founding-trust = { $hub } speichert Ihren Arbeitsbereich und kann ihn lesen. Bewerbende erfahren das.
 founding-own = Wenn Sie Knack selbst betreiben, fügen Sie den Einladungslink stattdessen in Knack ein.
 

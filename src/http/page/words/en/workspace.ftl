@@ -40,6 +40,7 @@ signin-join-how = You will sign in as { $email }.
 founding = Open your workspace
 founding-how = { $hub } has invited your organisation. You need only this browser.
 founding-invitation = Your invitation link
+workspace-totals = Your numbers of jobs, applications and hires count in the hub’s monthly totals, which name no employer or candidate.
 founding-trust = { $hub } stores your workspace and can read it. Candidates are told so.
 founding-own = If you run Knack yourself, paste the invitation link into Knack instead.
 
