@@ -4,9 +4,9 @@
 //! before anything that follows from it is sent (`gate`) or confirmed (`session`).
 
 mod account;
+mod devices;
 mod duplicates;
 mod entrance;
-mod devices;
 mod gate;
 mod parts;
 mod recovery;
