@@ -166,12 +166,18 @@ pub(super) fn fragment(source: &str) -> String {
     Page::parse(source).text
 }
 
+/// The texts of its headings, and those in bold type.
+pub(super) fn emphasised(source: &str) -> Vec<String> {
+    Page::parse(source).emphasised
+}
+
 #[derive(Default)]
 struct Page {
     text: String,
     title: String,
     /// The texts of the `h1` elements.
     headings: Vec<String>,
+    emphasised: Vec<String>,
     /// The sources of the JSON-LD scripts.
     linked_data: Vec<String>,
     open: Vec<Element>,
@@ -310,6 +316,11 @@ impl Page {
             && let Some(element) = self.open.pop()
         {
             self.sibling_class = element.class;
+            if matches!(element.name.as_str(), "h1" | "h2" | "h3" | "h4" | "h5" | "h6" | "b" | "strong") {
+                self.emphasised.extend(
+                    self.text.get(element.start..).filter(|text| text.len() < 200).map(str::to_owned),
+                );
+            }
             if !element.content.is_visible() || !BLOCKS.contains(&element.name.as_str()) {
                 continue;
             }

@@ -116,15 +116,13 @@ impl Listing {
     fn add_value(&mut self, value: &Value) {
         let mut objects = Vec::new();
         collect_objects(value, &mut objects);
-        let described = objects.iter().filter(|object| object.len() > 1);
-        let nodes =
-            Nodes(described.filter_map(|object| Some((object.get("@id")?.as_str()?, *object))).collect());
+        let nodes = Nodes::of(&objects);
         self.postings.extend(objects.iter().filter_map(|object| listed(object, &nodes)));
     }
 }
 
 /// One value, or several in a row.
-fn values(source: &str) -> Result<Vec<Value>, serde_json::Error> {
+pub(super) fn values(source: &str) -> Result<Vec<Value>, serde_json::Error> {
     let parse =
         |text: &str| serde_json::Deserializer::from_str(text).into_iter().collect::<Result<Vec<Value>, _>>();
     // Pages often have raw line breaks inside strings, and some wrap the script for old browsers.
@@ -133,7 +131,7 @@ fn values(source: &str) -> Result<Vec<Value>, serde_json::Error> {
 }
 
 /// The JSON parser bounds the depth.
-fn collect_objects<'v>(value: &'v Value, objects: &mut Vec<&'v Map<String, Value>>) {
+pub(super) fn collect_objects<'v>(value: &'v Value, objects: &mut Vec<&'v Map<String, Value>>) {
     match value {
         Value::Array(items) => items.iter().for_each(|item| collect_objects(item, objects)),
         Value::Object(members) => {
@@ -145,9 +143,14 @@ fn collect_objects<'v>(value: &'v Value, objects: &mut Vec<&'v Map<String, Value
 }
 
 /// The objects of a graph by their `@id`.
-struct Nodes<'v>(HashMap<&'v str, &'v Map<String, Value>>);
+pub(super) struct Nodes<'v>(HashMap<&'v str, &'v Map<String, Value>>);
 
 impl<'v> Nodes<'v> {
+    pub fn of(objects: &[&'v Map<String, Value>]) -> Self {
+        let described = objects.iter().copied().filter(|object| object.len() > 1);
+        Nodes(described.filter_map(|object| Some((object.get("@id")?.as_str()?, object))).collect())
+    }
+
     /// A property of an object, or of the object that it refers to.
     fn property(&self, of: &'v Value, name: &str) -> &'v Value {
         let referred = || property(self.0.get(of["@id"].as_str()?)?, name);
@@ -155,7 +158,7 @@ impl<'v> Nodes<'v> {
     }
 
     /// A text, or the name of a thing. It is cut, since any number of postings can refer to one long text.
-    fn name(&self, value: &'v Value) -> String {
+    pub fn name(&self, value: &'v Value) -> String {
         const CHARS_MAX: usize = 300;
         let value = each(value).first().unwrap_or(&Value::Null);
         let names = ["name", "legalName", "@value"].map(|name| self.property(value, name));

@@ -3,6 +3,7 @@
 //! The content decides the format, never the file name. A document that is damaged or exceeds a limit is refused, not cut.
 //! `docs/files.md` says what is read from each format, and `docs/dev/decisions/documents.md` why.
 
+pub mod feed;
 mod html;
 mod lines;
 pub mod listing;

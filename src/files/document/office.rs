@@ -179,7 +179,7 @@ fn assemble(mut headers: Vec<String>, body: String, mut footers: Vec<String>) ->
     [headers.concat(), body, footers.concat()].concat()
 }
 
-fn parse(xml: &str) -> Result<roxmltree::Document<'_>, DocumentError> {
+pub(super) fn parse(xml: &str) -> Result<roxmltree::Document<'_>, DocumentError> {
     if !knackmesh_protocol::credential::xml::is_within_limits(xml) {
         return Err(DocumentError::TooLarge);
     }

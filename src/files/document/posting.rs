@@ -19,27 +19,24 @@ const SECTIONS: [(&str, &[&str]); 2] = [
 #[derive(PartialEq, Eq)]
 pub(super) struct Posting {
     pub title: String,
-    /// Labelled lines.
-    pub facts: Vec<String>,
+    /// Labels and values.
+    pub facts: Vec<(&'static str, String)>,
     pub body: String,
 }
 
 impl Posting {
     /// The title and the facts.
     pub fn head(&self) -> String {
-        [std::slice::from_ref(&self.title), &self.facts].concat().join("\n")
+        self.facts.iter().fold(self.title.clone(), |head, (label, value)| format!("{head}\n{label}: {value}"))
     }
 
     pub fn text(&self) -> String {
         format!("{}\n{}", self.head(), self.body)
     }
 
-    fn with_facts<const N: usize>(self, facts: [(&str, String); N]) -> Posting {
+    fn with_facts<const N: usize>(self, facts: [(&'static str, String); N]) -> Posting {
         let stated = facts.into_iter().filter(|(_, value)| !value.is_empty());
-        Posting {
-            facts: stated.map(|(label, value)| format!("{label}: {}", value.replace('\n', " "))).collect(),
-            ..self
-        }
+        Posting { facts: stated.map(|(label, value)| (label, value.replace('\n', " "))).collect(), ..self }
     }
 }
 
@@ -79,7 +76,7 @@ fn collect(value: &Value, postings: &mut Vec<Posting>) {
     }
 }
 
-fn schema_org(job: &Value) -> Option<Posting> {
+pub(super) fn schema_org(job: &Value) -> Option<Posting> {
     let address = |place: &Value| {
         let address = place.get("address").unwrap_or(place);
         let parts = ["addressLocality", "addressRegion", "addressCountry"].map(|part| prose(&address[part]));
@@ -99,7 +96,7 @@ fn schema_org(job: &Value) -> Option<Posting> {
 }
 
 /// A `MonetaryAmount`: `GBP 38000 - 44000 per year`.
-fn salary(salary: &Value) -> Option<String> {
+pub(super) fn salary(salary: &Value) -> Option<String> {
     let amount = Some(&salary["value"]).filter(|value| value.is_object()).unwrap_or(salary);
     let number = |name: &str| match &amount[name] {
         Value::Number(number) => number
@@ -122,7 +119,7 @@ fn salary(salary: &Value) -> Option<String> {
     Some(format!("{bound}{} {range}{period}", prose(&salary["currency"])))
 }
 
-fn joined(parts: impl IntoIterator<Item = String>, separator: &str) -> String {
+pub(super) fn joined(parts: impl IntoIterator<Item = String>, separator: &str) -> String {
     parts.into_iter().filter(|part| !part.is_empty()).collect::<Vec<_>>().join(separator)
 }
 
@@ -161,7 +158,7 @@ pub(super) fn described<'v>(get: &dyn Fn(&str) -> &'v Value) -> Posting {
     posting(&title.unwrap_or_default(), parts)
 }
 
-fn greenhouse(job: &Value) -> Option<Posting> {
+pub(super) fn greenhouse(job: &Value) -> Option<Posting> {
     let is_one = job["title"].is_string() && (job["content"].is_string() || job["absolute_url"].is_string());
     (is_one && job.get("must").is_none()).then(|| {
         posting(&prose(&job["title"]), vec![prose(&job["content"])])
@@ -169,7 +166,7 @@ fn greenhouse(job: &Value) -> Option<Posting> {
     })
 }
 
-fn lever(job: &Value) -> Option<Posting> {
+pub(super) fn lever(job: &Value) -> Option<Posting> {
     job["text"].as_str()?;
     ["lists", "descriptionPlain", "hostedUrl"].iter().find_map(|member| job.get(member))?;
     let mut parts = vec![first(job, &["description", "descriptionPlain", "descriptionBody"])];
@@ -211,8 +208,11 @@ pub(super) fn prose(value: &Value) -> String {
     }
 }
 
-fn without_markup(text: &str) -> String {
-    let keeping_lines = |text: &str| html::fragment(&format!("<pre>{text}"));
+fn keeping_lines(text: &str) -> String {
+    html::fragment(&format!("<pre>{text}"))
+}
+
+pub(super) fn unescaped(text: &str) -> String {
     let mut text = text.to_owned();
     // Greenhouse escapes its HTML once, and some sites do so twice.
     for escaped in ["&amp;lt;", "&lt;"] {
@@ -220,6 +220,11 @@ fn without_markup(text: &str) -> String {
             text = keeping_lines(&text);
         }
     }
+    text
+}
+
+pub(super) fn without_markup(text: &str) -> String {
+    let text = unescaped(text);
     if html::is_fragment(&text) {
         html::fragment(&text)
     } else if markdown::is_one(&text) {
