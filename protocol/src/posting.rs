@@ -6,9 +6,12 @@
 
 use std::ops::Range;
 
+use base64::{Engine, engine::general_purpose::URL_SAFE_NO_PAD};
+
 use crate::{
     id::{Id, NodeId},
     inquiry::Undertaking,
+    key::{Did, SecretKey, Signature},
     limits::{PAY_WORDING_BYTES_MAX, ROLE_NEEDS_MAX, WORDING_BYTES_MAX},
     percent,
     place::{Hours, Town},
@@ -20,7 +23,11 @@ use crate::{
 pub const NO_PAGE: &str = "https://knack.invalid/";
 /// The purpose that an employer states for every application.
 pub const PURPOSE: &str = "job application";
+/// The only need of an outside job in which no requirement was recognised, since a role must have one.
+pub const NO_REQUIREMENT: &str = "urn:knackmesh:posting:see-the-advert";
 
+/// What a hub signs before the DID of an employer whose jobs it lists.
+const ENDORSEMENT: &[u8] = b"knackmesh/1 outside employer\0";
 const MARK: &str = "knack=1";
 /// The digits of a quotation: base64url.
 const DIGITS: &[u8; 64] = b"ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_";
@@ -58,6 +65,12 @@ pub struct Details {
     pub pay_wording: Option<String>,
     /// For the role's needs in order, required ones first: the bytes of the advert's text that name each. Empty where none do.
     pub quotations: Vec<Range<usize>>,
+    /// Whether people apply on the posting's page.
+    pub applies_outside: bool,
+    /// The domain from which a hub has the job.
+    pub source: Option<String>,
+    /// The signature by which `hub_node` says that it lists this employer's jobs itself. It confirms no name.
+    pub endorsement: Option<[u8; 64]>,
 }
 
 /// The details by which lists of postings are filtered and ordered. Reading them does not load the gazetteer.
@@ -110,6 +123,12 @@ impl Details {
                 "a" => details.text = value.parse().ok(),
                 "b" => details.hub_node = value.parse().ok(),
                 "e" => details.takes_enrolments = value == "1",
+                "x" => details.applies_outside = value == "1",
+                "f" => details.source = decode(value),
+                "g" => {
+                    details.endorsement =
+                        URL_SAFE_NO_PAD.decode(value).ok().and_then(|bytes| bytes.try_into().ok())
+                }
                 "w" => details.takes_complete = value == "1",
                 "s" => {
                     details.pay_wording = decode(value)
@@ -151,6 +170,9 @@ impl Details {
             ("b", self.hub_node.as_ref().map(ToString::to_string)),
             ("w", self.takes_complete.then(|| "1".to_owned())),
             ("e", self.takes_enrolments.then(|| "1".to_owned())),
+            ("x", self.applies_outside.then(|| "1".to_owned())),
+            ("f", self.source.as_deref().map(encode)),
+            ("g", self.endorsement.map(|bytes| URL_SAFE_NO_PAD.encode(bytes))),
             ("s", self.pay_wording.as_deref().map(encode)),
             (
                 "q",
@@ -165,6 +187,25 @@ impl Details {
             }
         }
         url
+    }
+
+    /// The posting's `page`, if Apply leads there.
+    pub fn outside_link<'p>(&self, page: Option<&'p str>) -> Option<&'p str> {
+        page.filter(|_| self.applies_outside && self.application_terms().is_none())
+    }
+
+    /// Names the hub whose node key is `hub`, with its endorsement of the DID that signs the posting.
+    pub fn endorse(&mut self, by: &Did, hub: &SecretKey) {
+        self.hub_node = Some(NodeId::of(&hub.public()));
+        self.endorsement = Some(hub.sign(&[ENDORSEMENT, by.as_str().as_bytes()].concat()).0);
+    }
+
+    /// Whether `hub_node` has endorsed the DID that signs the posting.
+    pub fn is_endorsed(&self, by: &Did) -> bool {
+        let signed = self.hub_node.as_ref().and_then(NodeId::key).zip(self.endorsement.map(Signature));
+        signed.is_some_and(|(hub, signature)| {
+            hub.verify(&[ENDORSEMENT, by.as_str().as_bytes()].concat(), &signature).is_ok()
+        })
     }
 
     /// The end of the closing day.
@@ -221,7 +262,16 @@ mod tests {
     use proptest::prelude::*;
 
     use super::*;
-    use crate::key::SecretKey;
+
+    #[test]
+    fn an_endorsement_holds_for_one_employer_and_one_hub() {
+        let [hub, employer, other] = [1, 2, 3].map(|seed| SecretKey::from_seed([seed; 32]));
+        let mut details = Details::default();
+        details.endorse(&employer.did(), &hub);
+        assert!(details.is_endorsed(&employer.did()) && !details.is_endorsed(&other.did()));
+        details.hub_node = Some(NodeId::of(&other.public()));
+        assert!(!details.is_endorsed(&employer.did()));
+    }
 
     proptest! {
         #![proptest_config(ProptestConfig { rng_seed: proptest::test_runner::RngSeed::Fixed(1), ..ProptestConfig::default() })]
@@ -236,6 +286,9 @@ mod tests {
                 pay_wording: Some("from £40,000 + 5%; #1 & more".to_owned()),
                 quotations: vec![0..0, 17..32, 32_700..32_760],
                 takes_complete: true,
+                applies_outside: true,
+                source: Some(name.clone()),
+                endorsement: Some([251; 64]),
                 takes_enrolments: true,
                 organisation: Some(name.clone()),
                 hours: Some(Hours::PartTime),
@@ -255,7 +308,7 @@ mod tests {
         }
 
         #[test]
-        fn any_fragment_is_read(fields in "(&[othpuncrabx]=[0-9A-F%+é-]{0,12}){0,8}") {
+        fn any_fragment_is_read(fields in "(&[othpuncrabxfg]=[0-9A-F%+é-]{0,12}){0,8}") {
             let url = format!("{NO_PAGE}#{MARK}{fields}");
             let (page, details) = Details::split(&url);
             prop_assert_eq!(page, NO_PAGE);

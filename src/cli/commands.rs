@@ -118,6 +118,8 @@ commands! {
                 "site" = "hub-site" (hub::site::Site, async home),
                 "partner" = "hub-partner" (hub::site::Partner, async home),
                 "jobs" = "hosted-postings" (hub::jobs::Hosted, async home),
+                "feed" = "hub-feed" (hub::feeds::Feeds, async home),
+                "post" = "hub-post" (hub::feeds::Post, async home),
                 "remove" = "remove-mailbox" (hub::operator::Remove, async home),
                 "end-link" (hub::operator::EndLink, async home),
                 "test-mail" (hub::operator::TestMail, async home),

@@ -67,6 +67,10 @@ pub struct Save {
     #[arg(long, value_name = "DAYS")]
     keep: Option<u32>,
 
+    /// Have Apply lead to this page of yours; the posted job then takes no applications here
+    #[arg(long, value_name = "URL")]
+    apply: Option<String>,
+
     /// Replace this saved job and its posting, and keep its candidates
     #[arg(long, value_name = "N")]
     replace: Option<u64>,
@@ -292,6 +296,8 @@ impl Save {
             JobDraft::new(client.jobs().read_advert_as(&file, self.occupation.as_deref(), &vocabulary)?);
         draft.advert.title = self.title.unwrap_or(draft.advert.title);
         draft.advert.keep_days = self.keep;
+        draft.advert.apply_url =
+            crate::client::jobs::PostingOptions::read_apply_url(&self.apply.unwrap_or_default())?;
         draft.advert.questions.retain(|one| !self.anywhere || one.doubt != Doubt::Town);
         self.corrections.review(&mut draft.advert, self.town.as_deref(), screen)?;
         draft.advert.check_searchable()?;

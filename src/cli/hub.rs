@@ -3,6 +3,7 @@
 pub(super) mod alert;
 pub(super) mod association;
 pub(super) mod employer;
+pub(super) mod feeds;
 pub(super) mod jobs;
 pub(super) mod member;
 pub(super) mod moderation;

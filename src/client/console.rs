@@ -2,6 +2,7 @@
 
 mod badges;
 mod confirmations;
+pub mod feeds;
 mod licences;
 pub mod roll;
 mod site;

@@ -82,6 +82,7 @@ const DUTIES: &[Duty] = &[
     duty!("badge checks" [Node] seconds(5), [Store, Served] => |pass, state| pass.client.console("").badges_pass(pass, state)),
     duty!("confirmations" [Node] seconds(3600), [Store] => |pass, state| pass.client.console("").confirmations_pass(pass, state)),
     duty!("hub backups" [Node] seconds(10 * 60), [Store] => |pass| pass.client.hub().backups_pass(pass)),
+    duty!("job feeds" [Node] seconds(5), [Store] => |pass, state| pass.client.console("").feeds_pass(pass, state)),
     duty!("hub directory" [Node] seconds(10), [Store, Served] => |pass, state| pass.client.console("").pass(pass, state)),
     duty!("hub mail" [Node] seconds(1), [Mail] => |pass, state| pass.client.hub().notifications_pass(pass, state)),
     duty!("job alerts" [Node] seconds(3600), [Served] => |pass| pass.client.hub().alerts_pass(pass)),

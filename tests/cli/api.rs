@@ -1,5 +1,6 @@
 //! The API for scripts: its answers are as its own description says, and as commands print them.
 
+mod board;
 mod certificates;
 mod contracts;
 mod demand;

@@ -11,6 +11,7 @@ mod browser;
 mod checklist;
 mod devices;
 mod entrance;
+mod feeds;
 mod first_steps;
 mod hiring;
 mod licensing;

@@ -25,6 +25,7 @@ mod marks;
 mod messages;
 mod nodes;
 mod organisations;
+mod outside_jobs;
 mod relays;
 mod restoration;
 mod retention;

@@ -57,4 +57,14 @@ limits! {
     ALERT_REPORTED_MAX: usize = 1000;
     /// Hosted postings together get 1/N of a hub's quota of bytes.
     HOSTED_POSTINGS_PART: u64 = 4;
+    /// Job feeds that a hub reads.
+    FEEDS_MAX: usize = 200;
+    /// Jobs that a hub lists from feeds and for its operator.
+    OUTSIDE_JOBS_MAX: usize = 5000;
+    /// The time between two readings of a feed.
+    FEED_EVERY_MS: u64 = 86_400_000;
+    /// How long fetching a feed may take.
+    FEED_TIMEOUT_MS: u64 = 45_000;
+    /// How long a feed must stay empty before its jobs close.
+    FEED_EMPTY_MS: u64 = 3 * 86_400_000;
 }

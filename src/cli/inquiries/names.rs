@@ -22,7 +22,7 @@ impl Names {
     }
 
     pub(crate) fn party_of(&self, row: &NoticeRow, board: &Board) -> Party {
-        self.0.poster(row.by.as_str(), board.details(row).organisation.as_deref(), row.vouched)
+        self.0.poster_of(row, &board.details(row))
     }
 
     /// Who posted. A posting that may be an impostor's does not get the name that its DID is known by.

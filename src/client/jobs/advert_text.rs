@@ -34,10 +34,11 @@ impl Jobs<'_> {
         let board = self.board_of_key(posting).await?;
         let job = board.job_by_key(posting).ok_or_else(closed)?;
         let (title, details) = (job.role.title().to_owned(), board.details(job.notice));
-        let (digest, node) = details.text.zip(details.node.clone()).ok_or_else(|| {
-            Error::new(Exit::Refused, "this job was posted without its advert", "ask the employer for it")
-                .with_code(Code::ADVERT_NOT_POSTED)
-        })?;
+        let (digest, node) =
+            details.text.zip(details.node.clone().or(details.hub_node.clone())).ok_or_else(|| {
+                Error::new(Exit::Refused, "this job was posted without its advert", "ask the employer for it")
+                    .with_code(Code::ADVERT_NOT_POSTED)
+            })?;
         if let Some(text) = self.stored_advert(digest).await? {
             return Ok(build!(PostedAdvert { title, text }));
         }

@@ -70,7 +70,7 @@ impl Answered {
             let mut credits = coverage.credits(need.any_of());
             credits.any(|one| one.can_meet() && (one.held.level >= level || !has_levels(&one.held.skill)))
         };
-        if reaches(need.level()) {
+        if reaches(need.level()) || need.skill().as_str() == knackmesh_protocol::posting::NO_REQUIREMENT {
             return Vec::new();
         }
         let question = |skill: &SkillId| Question {
@@ -167,8 +167,7 @@ fn most_required(market: &Market) -> Vec<(&Need, Job<'_>)> {
     let (board, mut found) = (&market.board, BTreeMap::new());
     for job in board.jobs(market.place.country().as_ref()) {
         let Job { notice, role } = job;
-        let name = board.details(notice).organisation;
-        if !notice.vouched || market.names.poster(notice.by.as_str(), name.as_deref(), true).is_apart {
+        if !notice.vouched || market.names.poster_of(notice, &board.details(notice)).is_apart {
             continue;
         }
         for need in role.must().iter().filter(|need| !need.is_occupation()) {

@@ -5,6 +5,8 @@ use std::cmp::Reverse;
 use knackmesh_protocol::{
     growth::{Coverage, Holding, State},
     hub::alerts::Alert,
+    posting::NO_REQUIREMENT,
+    role::Role,
     terms::{Region, WorkMode},
     vocabulary::Vocabulary,
 };
@@ -138,6 +140,11 @@ impl Jobs<'_> {
     }
 }
 
+/// False for an outside job in which nothing was recognised.
+pub fn states_requirements(role: &Role) -> bool {
+    role.must().iter().any(|need| need.skill().as_str() != NO_REQUIREMENT)
+}
+
 pub(super) fn has_words(job: &JobRow, words: &Words) -> bool {
     let town = job.town.map(|town| town.name(words.german));
     [Some(job.title.as_str()), job.organisation.as_deref(), town]
@@ -194,14 +201,14 @@ impl Market {
             pay_wording: details.pay_wording.clone(),
             hours: details.hours,
             met: count.met,
-            required: count.required,
+            required: if states_requirements(role) { count.required } else { 0 },
             unanswered: self.answered.unanswered(role.must(), coverage).len(),
             is_own_occupation: lines.iter().any(|line| line.need.is_occupation() && line.state == State::Met),
             posted,
             is_new: now().since_ms(posted) < NEW_MS && application.is_none() && !notice.own,
             application: application.filter(|row| !row.is_over()).map(|row| row.state),
             application_status: application.and_then(|row| row.status),
-            party: self.names.poster(notice.by.as_str(), details.organisation.as_deref(), notice.vouched),
+            party: self.names.poster_of(notice, &details),
         }))
     }
 }

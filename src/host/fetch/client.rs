@@ -94,12 +94,16 @@ impl Client {
                 status => Err(FetchError::Status { url: url.to_string(), status }),
             };
         }
+        self.download(url, kind.accept(), kind.bytes_max())
+    }
+
+    pub(super) fn download(&self, url: &Uri, accept: &str, max: usize) -> Result<Answer, FetchError> {
         let end = Instant::now() + self.timeout;
         let mut at = url.clone();
         for _ in 0..=FETCH_REDIRECTS_MAX {
-            let response = self.request(&at, kind, end)?;
+            let response = self.request(&at, accept, end)?;
             match response.status().as_u16() {
-                200 => return self.read(&at, kind, response),
+                200 => return self.read(&at, max, response),
                 status if REDIRECTS.contains(&status) => at = self.redirected(&at, &response)?,
                 status => return Err(FetchError::Status { url: at.to_string(), status }),
             }
@@ -107,10 +111,10 @@ impl Client {
         Err(FetchError::Redirects { url: url.to_string() })
     }
 
-    fn request(&self, url: &Uri, kind: Kind, end: Instant) -> Result<Response<Body>, FetchError> {
+    fn request(&self, url: &Uri, accept: &str, end: Instant) -> Result<Response<Body>, FetchError> {
         let called = self.trying(url, |agent| {
             let left = end.saturating_duration_since(Instant::now());
-            let request = agent.get(url).header(header::ACCEPT, kind.accept());
+            let request = agent.get(url).header(header::ACCEPT, accept);
             request.config().timeout_global(Some(left)).build().call()
         });
         called.map_err(|e| self.failure(url, e))
@@ -159,8 +163,7 @@ impl Client {
         url::follow(at, location, self.allow_loopback).map_err(refuse)
     }
 
-    fn read(&self, url: &Uri, kind: Kind, response: Response<Body>) -> Result<Answer, FetchError> {
-        let max = kind.bytes_max();
+    fn read(&self, url: &Uri, max: usize, response: Response<Body>) -> Result<Answer, FetchError> {
         let too_large = || FetchError::TooLarge { url: url.to_string(), max };
         let text = |name| response.headers().get(name).and_then(|v| v.to_str().ok());
         if let Some(encoding) = response.headers().get(header::CONTENT_ENCODING)

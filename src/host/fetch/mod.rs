@@ -15,6 +15,7 @@ pub mod browser;
 mod cache;
 mod client;
 mod error;
+mod feed;
 mod ledgers;
 #[doc(hidden)]
 pub mod memory;
@@ -329,13 +330,7 @@ impl Fetcher {
         kind: Kind,
         asking: impl FnOnce(),
     ) -> Result<Fetched, FetchError> {
-        if self.shared.offline {
-            return Err(FetchError::Offline { url: uri.to_string(), kept: false });
-        }
-        // Of an address it is known beforehand; of a name only its resolution tells.
-        if let Some((address, kind)) = self.shared.objection(&uri) {
-            return Err(FetchError::Address { url: uri.to_string(), address, kind });
-        }
+        self.shared.check_reachable(&uri)?;
         self.count(&uri.to_string())?;
         asking();
         let permit = self.at_once.clone().acquire_owned().await.map_err(|_| FetchError::Stopped)?;
@@ -350,6 +345,17 @@ impl Fetcher {
 }
 
 impl Shared {
+    fn check_reachable(&self, uri: &Uri) -> Result<(), FetchError> {
+        if self.offline {
+            return Err(FetchError::Offline { url: uri.to_string(), kept: false });
+        }
+        // Of an address it is known beforehand; of a name only its resolution tells.
+        if let Some((address, kind)) = self.objection(uri) {
+            return Err(FetchError::Address { url: uri.to_string(), address, kind });
+        }
+        Ok(())
+    }
+
     /// The address that a URL names and that is not connected to, and why.
     fn objection(&self, uri: &Uri) -> Option<(IpAddr, &'static str)> {
         let address = url::address_of(uri.host()?)?;

@@ -95,12 +95,7 @@ impl Fetcher {
     ) -> Result<Reply, FetchError> {
         let uri = url::parse(url, self.shared.allow_loopback)
             .map_err(|reason| FetchError::Url { url: error::shown(url), reason })?;
-        if self.shared.offline {
-            return Err(FetchError::Offline { url: uri.to_string(), kept: false });
-        }
-        if let Some((address, kind)) = self.shared.objection(&uri) {
-            return Err(FetchError::Address { url: uri.to_string(), address, kind });
-        }
+        self.shared.check_reachable(&uri)?;
         let permit = self.at_once.clone().acquire_owned().await.map_err(|_| FetchError::Stopped)?;
         let shared = self.shared.clone();
         blocking(move || {

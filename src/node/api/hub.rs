@@ -6,6 +6,7 @@ pub mod console;
 pub mod directory;
 pub mod employer;
 pub mod exchange;
+pub mod feeds;
 pub mod index;
 pub mod membership;
 pub mod observed;

@@ -5,7 +5,10 @@ use std::{
     fmt,
 };
 
-use knackmesh_protocol::{credential::TrustEntry, hub::directory::Directory, skill::SkillId, text::shown};
+use knackmesh_protocol::{
+    credential::TrustEntry, hub::directory::Directory, id::NodeId, key::Did, posting::Details,
+    skill::SkillId, text::shown,
+};
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 use unicode_normalization::UnicodeNormalization;
@@ -26,6 +29,9 @@ pub struct Party {
     pub resembles: Option<String>,
     /// Whether the owner's lists set it apart: it is barred, or her hub has confirmed employers and not this one.
     pub is_apart: bool,
+    /// The domain from which a hub that the owner follows has this employer's job.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub source: Option<String>,
 }
 
 /// What backs the name of a [`Party`].
@@ -54,6 +60,9 @@ pub struct Vouching {
     /// By DID, the directories' entries that decide about statutory licences.
     #[serde(default)]
     licensers: Vec<(String, TrustEntry)>,
+    /// The hubs that have signed these directories.
+    #[serde(default)]
+    hubs: Vec<NodeId>,
     /// The hub whose list of employers sets others apart, unless the owner hears from anybody.
     pub selecting: Option<String>,
 }
@@ -103,7 +112,8 @@ impl Vouching {
             let deciding = list.iter().filter(|(_, entry)| entry.skills != ordinary);
             licensers.extend(deciding.map(|(did, entry)| (did.to_string(), entry.clone())));
         }
-        Vouching { known, licensers, selecting: selecting.map(|directory| shown(&directory.name)) }
+        let hubs = own.iter().chain(partners).map(|directory| NodeId::of(&directory.hub)).collect();
+        Vouching { known, licensers, hubs, selecting: selecting.map(|directory| shown(&directory.name)) }
     }
 
     pub fn is_empty(&self) -> bool {
@@ -142,6 +152,15 @@ impl Vouching {
             party.is_apart |= is_unknown && self.selecting.is_some();
         }
         party
+    }
+
+    /// The employer of a job that one of these hubs lists itself is no stranger, although nobody has confirmed it.
+    pub fn with_source(&self, party: Party, by: &Did, details: &Details) -> Party {
+        let is_followed = details.hub_node.as_ref().is_some_and(|hub| self.hubs.contains(hub));
+        if party.standing != PartyStanding::Unconfirmed || !is_followed || !details.is_endorsed(by) {
+            return party;
+        }
+        Party { source: details.source.as_deref().map(shown), resembles: None, is_apart: false, ..party }
     }
 
     /// The confirmed organisation that a reader could take this name for.
@@ -195,6 +214,7 @@ impl Party {
             (PartyStanding::Confirmed, ..) if self.name == self.by => "party-listed",
             (PartyStanding::Confirmed, ..) => "party-confirmed",
             (PartyStanding::Barred, ..) => "party-barred",
+            _ if self.source.is_some() => "party-via",
             (_, Some(_), _) => "party-lookalike",
             (PartyStanding::Invited, ..) => "party-invited",
             (_, _, Some(_)) => "party-domain",
@@ -217,6 +237,7 @@ impl Party {
             ("name", text(&name)),
             ("by", by.into()),
             ("domain", text(&self.domain)),
+            ("source", text(&self.source)),
             ("other", text(&self.resembles)),
         ];
         language.with(self.wording(), values)

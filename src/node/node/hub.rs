@@ -7,6 +7,7 @@ mod console;
 mod directory;
 mod errands;
 pub(super) mod exchange;
+mod feeds;
 pub(super) mod forwarding;
 mod inbox;
 mod mails;

@@ -11,7 +11,7 @@ use serde_json::{Value, json};
 
 use crate::harness::Knack;
 
-pub const PERMISSIONS: [&str; 15] = [
+pub const PERMISSIONS: [&str; 16] = [
     "read",
     "query",
     "publish",
@@ -24,6 +24,7 @@ pub const PERMISSIONS: [&str; 15] = [
     "team",
     "workforce",
     "demand",
+    "board",
     "profiles",
     "export",
     "erase",
@@ -254,6 +255,7 @@ pub enum Story {
     Contracts,
     Workforce,
     Demand,
+    Board,
     Privacy,
     Roll,
 }
@@ -265,6 +267,7 @@ impl Story {
             | (["trust" | "issued" | "credentials", ..], "post") => Story::Certificates,
             (["courses", ..] | ["jobs", "draft" | "show" | "matches" | "gap" | "path"], _)
             | (["profile"], "post") => Story::Growth,
+            (["board", ..], _) => Story::Board,
             (["roll" | "statistics"], _) => Story::Roll,
             (["contracts", ..], _) => Story::Contracts,
             (["maps" | "workforce", ..], _) => Story::Workforce,

@@ -245,13 +245,27 @@ impl Hub {
         hosting: &Hosting,
     ) -> Result<Response, Failure> {
         self.require_owner(storage, &owner)?;
+        self.keep_hosting(storage, now, owner, hosting, false)
+    }
+
+    /// The employer of an outside job does not join the directory, and the board shows such a job without a place too.
+    pub(super) fn keep_hosting(
+        &self,
+        storage: &mut dyn Storage,
+        now: Timestamp,
+        owner: PublicKey,
+        hosting: &Hosting,
+        is_outside: bool,
+    ) -> Result<Response, Failure> {
         let mandate = hosting.mandate.body();
         require(mandate.owner == owner && hosting.is_legal(&self.id), Denial::Illegal)?;
         let (first, last) = hosting.leases.first().zip(hosting.leases.last()).ok_or(Denial::Illegal)?;
         let (first, last, posting) = (first.body(), last.body(), mandate.posting);
         require(first.issued() <= now.plus_ms(CLOCK_SKEW_MAX_MS) && now < last.expires(), Denial::Illegal)?;
         self.tend_directory(storage, now)?;
-        self.register_poster(storage, now, &owner, first)?;
+        if !is_outside {
+            self.register_poster(storage, now, &owner, first)?;
+        }
         let is_barred = organisations::is_barred(storage, &NodeId::of(&owner))?;
         require(!is_barred && !self.is_removed(storage, first)?, Denial::Unsupported)?;
         let earlier = load(storage, &posting)?;
@@ -292,7 +306,7 @@ impl Hub {
             ends: last.expires(),
             posted: details.posted.map_or(first.issued(), |posted| posted.min(first.issued())),
             edited,
-            is_on_board: mandate.board && suits_board(first.content()),
+            is_on_board: is_outside || (mandate.board && suits_board(first.content())),
             bytes,
         };
         for (position, lease) in leases.iter().enumerate() {

@@ -95,6 +95,11 @@ pub(super) fn supersedes(storage: &dyn Storage, posting: &PublicKey, first: u64,
     Ok(seen.is_some_and(|seen| if seen.is_withdrawn { seen.sequence >= first } else { seen.sequence > last }))
 }
 
+/// The sequence of a posting's newest lease or the ceiling of its tombstone, or 0.
+pub(super) fn sequence_of(storage: &dyn Storage, posting: &PublicKey) -> Result<u64> {
+    Ok(storage.read::<Seen>(&seen_key(posting))?.map_or(0, |seen| seen.sequence))
+}
+
 pub(super) fn keep_advert(
     storage: &mut dyn Storage,
     posting: &PublicKey,

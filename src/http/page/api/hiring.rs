@@ -41,6 +41,9 @@ pub(super) struct JobAdvert {
     anywhere: bool,
     /// For how many days applications are kept after the job closes, 30 to 365; by default as before, or 180.
     keep_days: Option<u32>,
+    /// The employer's own page, to which Apply leads. The posted job then takes no applications here.
+    #[serde(default)]
+    apply_url: String,
 }
 
 /// A decision about one of a job's `conditions`.
@@ -189,6 +192,7 @@ impl JobAdvert {
         draft.advert.town = self.town.as_deref().map(place::town).transpose()?.or(draft.advert.town);
         draft.distance_km = self.distance_km.or(draft.distance_km).filter(|_| !self.anywhere);
         draft.advert.keep_days = self.keep_days;
+        draft.advert.apply_url = crate::client::jobs::PostingOptions::read_apply_url(&self.apply_url)?;
         Ok(draft)
     }
 }

@@ -34,6 +34,9 @@ pub(super) struct NewPosting {
     board: Option<bool>,
     /// For how many days applications are kept after the job closes, 30 to 365; by default as before, or 180.
     keep_days: Option<u32>,
+    /// The employer's own page, to which Apply leads. The posted job then takes no applications here.
+    #[serde(default)]
+    apply_url: String,
 }
 
 #[derive(Debug, Deserialize, JsonSchema)]
@@ -90,6 +93,7 @@ pub(super) async fn post(client: Client, Body(new): Body<NewPosting>) -> Result<
     advert.check_searchable()?;
     advert.closes = until.or(advert.closes);
     advert.keep_days = new.keep_days;
+    advert.apply_url = crate::client::jobs::PostingOptions::read_apply_url(&new.apply_url)?;
     advert.text = new.text.unwrap_or(advert.text);
     client.jobs().post_advert_with(&advert, None, new.board).await
 }

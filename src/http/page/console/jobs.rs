@@ -6,10 +6,10 @@ use knackmesh_protocol::{
 };
 use maud::{Markup, html};
 
-use super::{Answer, Form, Outcome, Page, concluded, matches, organisations, part, quoted, search};
+use super::{Answer, Form, Outcome, Page, concluded, feeds, matches, organisations, part, quoted, search};
 use crate::client::console::PassedPosting;
 
-const PLACE: &str = "/console/jobs";
+pub(super) const PLACE: &str = "/console/jobs";
 
 fn state(page: &Page, one: &PassedPosting) -> String {
     page.say(match (one.awaits_approval, one.is_on_board, one.is_hosted) {
@@ -36,6 +36,7 @@ pub(super) async fn list(page: Page, form: Form) -> Outcome {
     all.retain(|one| matches(&form.sent, &format!("{} {}", one.listing.row.content.title(), one.party)));
     let (all, more) = part(&page, all, &form.sent, PLACE);
     let body = html! {
+        (feeds::actions(&page).await?)
         (search(&page, &form, PLACE))
         (page.list(("console-postings", "console-no-jobs"), all.iter().map(|one| row(&page, one)).collect()))
         (more)
@@ -50,6 +51,7 @@ pub(super) async fn show(page: Page, form: Form) -> Outcome {
     let actions: Vec<&str> =
         offered.into_iter().filter(|(_, is_offered)| *is_offered).map(|(name, _)| name).collect();
     let body = html! {
+        (feeds::own_job(&page, &one.listing).await?)
         div.cols {
             div.pile {
                 section.box {
@@ -62,7 +64,7 @@ pub(super) async fn show(page: Page, form: Form) -> Outcome {
                 section.box {
                     h2 { (page.say("console-sender")) }
                     div.pad.flow {
-                        @if row.vouched { (organisations::about(&page, &row.by, details.organisation.as_deref()).await?) }
+                        @if row.vouched && one.party.source.is_none() { (organisations::about(&page, &row.by, details.organisation.as_deref()).await?) }
                         @else { p { (one.party.text(page.language)) } }
                     }
                 }

@@ -1,6 +1,7 @@
 //! The operator's console: in the association's workspace, and in the web UI of the hub's own home.
 
 mod cases;
+mod feeds;
 mod invitations;
 mod jobs;
 mod licences;
@@ -60,6 +61,11 @@ screens! { v:
     get "/console/jobs" Owner => page!(v, jobs::list),
     get "/console/job" Owner => page!(v, jobs::show),
     post "/console/job" Owner [Ending] => page!(v, jobs::decide),
+    get "/console/feeds" Owner => page!(v, feeds::list),
+    post "/console/feeds" Owner [Fetches, NotInSample] => page!(v, feeds::change),
+    get "/console/post" Owner => page!(v, feeds::new_job),
+    post "/console/post" Owner => page!(v, feeds::post),
+    post "/console/post/close" Owner [Ending] => page!(v, feeds::close),
     get "/console/members" Owner => page!(v, members::show),
     post "/console/members" Owner [Ending] => page!(v, members::act),
     post "/console/members/list" Owner => page!(v, roll::upload),

@@ -29,7 +29,8 @@ use crate::{
 };
 
 /// The fields of a job's form, and of its posting's.
-const FIELDS: [&str; 13] = [
+const FIELDS: [&str; 14] = [
+    "apply",
     "title",
     "occupation",
     "town",
@@ -72,6 +73,7 @@ pub(super) fn filled(
         ("pay", facts::stated_pay(advert.pay.as_ref(), advert.pay_wording.as_deref(), language)),
         ("closes", advert.closes.map(|day| day.to_string())),
         ("period", Some(period(advert).to_string())),
+        ("apply", advert.apply_url.clone()),
         ("text", Some(advert.text.clone())),
     ];
     for (name, value) in values {
@@ -119,6 +121,7 @@ fn screen(site: &Site, number: u64, saved: &Advert, form: &Form) -> Outcome {
             (revision::hidden(form))
             (review::questions(site, form, saved))
             (fields(form, saved))
+            (link_field(form))
             (period_field(form))
             (form.field("text", "hire-advert").hint("hire-text-hint").lines(12))
             p.actions {
@@ -193,6 +196,7 @@ pub(super) async fn save(site: &Site, number: u64, mut form: Form) -> Outcome {
     let mut draft = edited(site, &mut form, &saved);
     draft.advert.text = form.sent.get("text").replace("\r\n", "\n");
     draft.advert.keep_days = form.sent.parsed("period")?;
+    read_link(&mut form, &mut draft.advert);
     if !form.has_faults() {
         match site.client().hiring().edit(number, draft).await {
             Ok(_) => return to_job(number),
@@ -200,6 +204,20 @@ pub(super) async fn save(site: &Site, number: u64, mut form: Form) -> Outcome {
         }
     }
     screen(site, number, &saved, &form)
+}
+
+fn link_field(form: &Form) -> Markup {
+    html! { (form.field("apply", "announce-apply").kind("url").hint("outside-link-hint")) }
+}
+
+/// A form without the field keeps the link.
+fn read_link(form: &mut Form, advert: &mut Advert) {
+    let typed = form.sent.all("apply").next().map(PostingOptions::read_apply_url);
+    match typed {
+        Some(Ok(url)) => advert.apply_url = url,
+        Some(Err(error)) => form.error("apply", &error),
+        None => form.sent.set("apply", advert.apply_url.clone().unwrap_or_default()),
+    }
 }
 
 fn period(advert: &Advert) -> u32 {
@@ -222,6 +240,7 @@ pub(super) async fn show_posting(site: &Site, language: Language, number: u64) -
     let (advert, mut form) = (site.client().hiring().draft(number).await?.advert, Form::new(language));
     form.sent.set("closes", advert.closes.map(|day| day.to_string()).unwrap_or_default());
     form.sent.set("text", advert.text.as_str());
+    form.sent.set("apply", advert.apply_url.clone().unwrap_or_default());
     form.sent.set("period", period(&advert).to_string());
     let hiring = site.client().hiring();
     let is_on_board = match hiring.posting(&hiring.job(number).await?).await? {
@@ -229,7 +248,7 @@ pub(super) async fn show_posting(site: &Site, language: Language, number: u64) -
         None => hosting::is_hosted_with_board(site)? && advert.town.is_some() && !advert.text.is_empty(),
     };
     form.sent.set("board", if is_on_board { "on" } else { "" });
-    revision::stamp(site, &mut form, &["closes", "period", "text"]);
+    revision::stamp(site, &mut form, &["apply", "closes", "period", "text"]);
     posting_screen(site, number, &advert, &form).await
 }
 
@@ -261,6 +280,7 @@ async fn posting_screen(site: &Site, number: u64, advert: &Advert, form: &Form) 
                 (form.field("text", "hire-advert").hint("announce-text-hint").lines(12))
             }
             (form.field("closes", "hire-closes").hint("hire-closes-hint").kind("date"))
+            (link_field(form))
             (period_field(form))
             @if has_hub { (hosting::board_checkbox(form)) }
             p.actions {
@@ -280,6 +300,7 @@ pub(super) async fn post(site: &Site, number: u64, mut form: Form) -> Outcome {
     let closes = closing_date(&mut form);
     let saved = draft.clone();
     draft.advert.closes = closes;
+    read_link(&mut form, &mut draft.advert);
     if let Some(days) = form.sent.parsed("period")?.filter(|days| *days != period(&saved.advert)) {
         draft.advert.keep_days = Some(days);
     }

@@ -65,7 +65,8 @@ pub(super) fn employer(language: Language, row: &JobRow, names: &Names) -> Strin
 pub(super) fn employer_badge(language: Language, row: &JobRow, names: &Names) -> Markup {
     match !row.own
         && (row.party.standing == crate::api::party::PartyStanding::Confirmed
-            || row.party.resembles.is_some())
+            || row.party.resembles.is_some()
+            || row.party.source.is_some())
     {
         true => crate::page::inquiry::names::badge(language, &row.party, row.by.as_str()),
         false => html! { (employer(language, row, names)) },

@@ -1,6 +1,6 @@
 //! One posted job: its advert, how to apply and its requirements; on a second screen, the courses that close the gap.
 //!
-//! Strangers wrote all of it, so their addresses are texts and no links.
+//! Strangers wrote all of it, so their addresses are texts. Only Apply may be a link, which names its domain.
 
 use std::collections::BTreeMap;
 
@@ -31,7 +31,8 @@ use super::{
 use crate::{
     api::{Code, Error, Exit},
     client::jobs::{
-        Application, ApplicationState, Board, Comparable, Job, JobRow, Offered, job_list::Market,
+        Application, ApplicationState, Board, Comparable, Job, JobRow, Offered,
+        job_list::{Market, states_requirements},
     },
 };
 
@@ -151,6 +152,7 @@ fn compute(
     let row = market.row(job, &Coverage::new(&market.holdings, vocabulary))?;
     let details = market.board.details(job.notice);
     let takes_applications = details.application_terms().is_some() && row.vouched && !row.own;
+    let outside = details.outside_link(job.notice.page());
     let application = market.applications.iter().find(|one| one.posting == row.key);
     let has_applied = matches!(row.application, Some(ApplicationState::Waiting | ApplicationState::Sent));
     let requirements = Requirements::new(site, job.role, &market.holdings, &market.answered, wording);
@@ -166,6 +168,7 @@ fn compute(
     };
     let until = match details.closes {
         Some(day) => facts::day_text(day, language),
+        None if details.source.is_some() => String::new(),
         None => dates::day(language, job.notice.expires),
     };
     Some(Computed {
@@ -173,8 +176,8 @@ fn compute(
         id: job.notice.id.to_string(),
         key: row.key,
         text: details.text,
-        page: job.notice.page().map(shown),
-        takes_applications,
+        page: job.notice.page().filter(|_| outside.is_none()).map(shown),
+        takes_applications: takes_applications || outside.is_some(),
         head: html! {
             @if application.is_some_and(applying::is_just_sent) { (applying::confirmation(language)) }
             div.head { h1 { (shown(&row.title)) } p { (cards::employer_badge(language, &row, names)) } }
@@ -187,13 +190,14 @@ fn compute(
                     }
                 }
                 @if let Some(application) = application { hr; (applying::standing(language, application)) }
+                @if let Some(url) = outside { (outside_button(language, url, row.party.source.is_some())) }
                 @if takes_applications && !has_applied {
                     p { a.button.main-action href={ "/job/apply?key=" (row.key) } { (language.say("apply-interested")) } }
                 }
             }
         },
         // Somebody who applied with a CV alone lacks nothing for want of a profile.
-        gap: html! { @if !(has_applied && market.holdings.is_empty()) {
+        gap: html! { @if !(has_applied && market.holdings.is_empty()) && states_requirements(job.role) {
             div.flow #requirements {
                 (checklist::confirmation(language, asked))
                 @let compared = growing::lacking(labels, &language.say("job-asks"), &requirements, &actions);
@@ -204,6 +208,19 @@ fn compute(
         } },
         file: site.client().jobs().application(job, &market.holdings, vocabulary).ok(),
     })
+}
+
+fn outside_button(language: Language, url: &str, is_imported: bool) -> Markup {
+    let uri = url.parse::<axum::http::Uri>().unwrap_or_default();
+    html! {
+        @if let Some(domain) = uri.host() {
+            p { a.button.main-action href=(url) target="_blank" rel="nofollow ugc noopener noreferrer" { (language.say("outside-apply")) } }
+            p.soft {
+                (language.with("outside-leaves", [("domain", domain.into())]))
+                @if is_imported { " " (language.say("outside-unchecked")) }
+            }
+        } @else { p { (language.say("apply-at")) " " code { (url) } } }
+    }
 }
 
 fn fact_list(language: Language, row: &JobRow, role: &Role, until: String) -> Markup {

@@ -372,6 +372,16 @@ impl Directory {
     pub fn poster(&self, did: &str, stated: Option<&str>, is_vouched: bool) -> Party {
         if is_vouched { self.party(did, stated) } else { self.vouching.party("", stated, None, None) }
     }
+
+    /// The same with the source of an outside job.
+    pub fn poster_of(
+        &self,
+        row: &crate::api::NoticeRow,
+        details: &knackmesh_protocol::posting::Details,
+    ) -> Party {
+        let party = self.poster(row.by.as_str(), details.organisation.as_deref(), row.vouched);
+        self.vouching.with_source(party, &row.by, details)
+    }
 }
 
 methods! {

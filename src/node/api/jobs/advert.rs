@@ -47,6 +47,9 @@ pub struct Advert {
     /// As [`PostingOptions::keep_days`]. It also covers people who are contacted.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub keep_days: Option<u32>,
+    /// As [`PostingOptions::apply_url`].
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub apply_url: Option<String>,
     /// The advert's text. It is public while the job is posted.
     pub text: String,
     /// What candidates must have.
@@ -172,8 +175,9 @@ impl Advert {
     /// `options` with what the advert says of its posting.
     #[doc(hidden)]
     pub fn posting_options(&self, options: PostingOptions) -> PostingOptions {
-        let Advert { town, hours, closes, text, keep_days, pay_wording, wordings, .. } = self.clone();
-        PostingOptions { town, hours, closes, text, keep_days, pay_wording, wordings, ..options }
+        let Advert { town, hours, closes, text, keep_days, pay_wording, wordings, apply_url, .. } =
+            self.clone();
+        PostingOptions { town, hours, closes, text, keep_days, pay_wording, wordings, apply_url, ..options }
     }
 
     /// Asks for the occupation if there is nothing to search for.

@@ -47,6 +47,9 @@ pub struct PostingOptions {
     /// keeps the posting's terms, and a new job has [`PostingOptions::KEEP_DAYS`].
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub keep_days: Option<u32>,
+    /// The employer's own page, to which Apply leads. Such a job takes no applications through the network.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub apply_url: Option<String>,
     /// Whether the posting of a saved job is replaced only if `replaces` names it.
     #[doc(hidden)]
     #[serde(default)]
@@ -72,6 +75,27 @@ impl PostingOptions {
             "applications are kept for {KEEP_DAYS_MIN} to {RETENTION_DAYS_MAX} days after a job closes"
         );
         Err(Error::new(Exit::Usage, message, "choose another period").with_code(Code::RETENTION_INVALID))
+    }
+
+    /// A typed [`PostingOptions::apply_url`]; none if it is blank.
+    #[doc(hidden)]
+    pub fn read_apply_url(text: &str) -> Result<Option<String>, Error> {
+        let url = text.trim();
+        let host = url
+            .strip_prefix("https://")
+            .and_then(|rest| rest.split(['/', '?', '#']).next())
+            .unwrap_or_default();
+        if url.is_empty()
+            || !host.is_empty() && !host.contains('@') && url.bytes().all(|byte| byte.is_ascii_graphic())
+        {
+            return Ok((!url.is_empty()).then(|| url.to_owned()));
+        }
+        let error = Error::new(
+            Exit::Usage,
+            "the application link is no https URL",
+            "copy it from the browser's address bar",
+        );
+        Err(error.with_code(Code::APPLY_LINK_INVALID))
     }
 
     /// Thirty days from today.

@@ -12,6 +12,7 @@ use knackmesh_protocol::{
     notice::{Announced, Notice},
     posting::{Details, NO_PAGE},
     retention,
+    role::Role,
     signed::Signed,
     text::shown,
     time::Timestamp,
@@ -139,6 +140,18 @@ pub(crate) fn naming_hub(content: &Announced, hub: Option<&NodeId>) -> Announced
     content.clone().with_page(url).unwrap_or_else(|_| content.clone())
 }
 
+/// Adds the advert's words for pay and needs, as far as the URL has room.
+pub(crate) fn add_wording(details: &mut Details, role: &Role, options: &PostingOptions, page: &str) {
+    details.pay_wording = options.pay_wording.clone().filter(|_| role.pay().is_none());
+    details.quotations = role
+        .must()
+        .iter()
+        .chain(role.nice())
+        .map(|need| quotation(need, options).unwrap_or_default())
+        .collect();
+    make_room(details, page);
+}
+
 /// Where the posted text has the advert's words for a need.
 fn quotation(need: &Need, options: &PostingOptions) -> Option<Range<usize>> {
     let (_, words) = options.wordings.iter().find(|(skills, _)| skills == need.any_of())?;
@@ -172,7 +185,8 @@ impl OpenHome {
         details.contact = stated(&self.signed_contact(organisation.map_or("", |own| &own.contact))?);
         (details.town, details.hours, details.closes) = (options.town, options.hours, options.closes);
         (details.posted, details.hub_node) = (Some(posted), self.posting_hub()?);
-        if content.is_role() && details.contact.is_some() {
+        details.applies_outside = options.apply_url.is_some();
+        if content.is_role() && details.contact.is_some() && !details.applies_outside {
             details.node = Some(self.identity.node_id.clone());
             (details.retention_days, details.takes_complete) = (Some(retention_days), true);
         }
@@ -190,7 +204,7 @@ impl OpenHome {
             && details.organisation.is_some()
             && (options.takes_enrolments || content.page().is_none_or(|page| Details::page(page) == NO_PAGE));
         let website = organisation.and_then(|own| stated(&own.website));
-        let page = content.page().map(str::to_owned).or(website);
+        let page = options.apply_url.as_deref().or(content.page()).map(str::to_owned).or(website);
         let Some(page) = page.or_else(|| details.contact.as_ref().map(|_| NO_PAGE.to_owned())) else {
             let hint = "give an application or registration URL, or set your organisation's name and contact";
             return Err(Error::new(Exit::Usage, format!("{title}: nobody could apply or register"), hint)
@@ -212,14 +226,7 @@ impl OpenHome {
             details.hub_node = None;
         }
         if let Announced::Role(role) = &content {
-            details.pay_wording = options.pay_wording.clone().filter(|_| role.pay().is_none());
-            details.quotations = role
-                .must()
-                .iter()
-                .chain(role.nice())
-                .map(|need| quotation(need, options).unwrap_or_default())
-                .collect();
-            make_room(&mut details, &page);
+            add_wording(&mut details, role, options, &page);
         }
         content.with_page(details.join(&page)).map_err(|e| {
             let hint = "correct the URL, or shorten it or your organisation's name and contact";
@@ -261,12 +268,7 @@ impl OpenHome {
 mod tests {
     #![allow(clippy::unwrap_used)]
 
-    use knackmesh_protocol::{
-        growth::Need,
-        limits::LEASE_MAX_MS,
-        role::{Role, RoleDraft},
-        terms::Availability,
-    };
+    use knackmesh_protocol::{growth::Need, limits::LEASE_MAX_MS, role::RoleDraft, terms::Availability};
 
     use super::*;
 

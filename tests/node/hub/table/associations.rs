@@ -1,7 +1,10 @@
 //! The rows of the delivery table between an operator and those who use the hub. A licence check needs the association's
 //! workspace, and is in `badges.rs`.
 
-use knackmesh_client::{association::Complaint, console::named};
+use knackmesh_client::{
+    association::Complaint,
+    console::{feeds::EmployerJob, named},
+};
 use knackmesh_protocol::hub::{
     cases::{Ground, Outcome},
     moderation::{Measure, Target},
@@ -9,7 +12,8 @@ use knackmesh_protocol::hub::{
 
 use super::*;
 
-const ROWS: [&str; 4] = ["directory", "report", "outcome of a report", "reason of a warning"];
+const ROWS: [&str; 5] =
+    ["directory", "report", "outcome of a report", "reason of a warning", "job for an employer"];
 
 async fn has_decision(client: &Client, outcome: Outcome, reason: &str) -> Result<bool, Error> {
     client.associations().refresh().await;
@@ -53,6 +57,15 @@ pub(super) async fn decisions_arrive(column: Column) -> Result<(), Error> {
     hub.console("Olga").decide_report(number, "bar", "Spam.").await?;
     arrives!(story, ROWS[2], has_decision(&person, Outcome::Upheld, "Spam.").await?);
     assert_eq!(person.associations().list().await?.0[0].1.reports, []);
+    let job = EmployerJob {
+        employer: "Sample Forge".to_owned(),
+        apply_url: "https://forge.example/7".to_owned(),
+        advert: knackmesh_client::jobs::Input::new("advert.txt", "Welder".as_bytes())?,
+        town: None,
+        closes: None,
+    };
+    let key = hub.console("Olga").post_for_employer(job).await?.key;
+    arrives!(story, ROWS[4], person.jobs().posted_advert(key).await?.text == "Welder");
     drop(person);
     story.parties[PERSON].stop().await;
 

@@ -107,6 +107,10 @@ console-did-licence_declined = Zulassung nicht bestätigt
 console-did-undo = Rückgängig gemacht
 console-did-export = Daten eines Mitglieds exportiert
 console-did-invite = Einladung erstellt
+console-did-add_feed = Stellen-Feed hinzugefügt
+console-did-remove_feed = Stellen-Feed entfernt
+console-did-post_job = Stelle für einen Arbeitgeber ausgeschrieben
+console-did-close_job = Stelle geschlossen
 console-did-add_partner = Partner hinzugefügt
 console-did-remove_partner = Partner entfernt
 console-did-site = Website geändert
@@ -166,6 +170,37 @@ console-job-held = Wartet auf Freigabe
 console-job-on-board = In der öffentlichen Stellenbörse
 console-job-hosted = Für Mitglieder bereitgestellt
 console-job-passed = Aus dem Netz weitergegeben
+feeds-title = Stellen-Feeds
+feeds-daily = Täglich abgerufen
+feeds-none = Noch keine Feeds.
+feeds-new = Neuer Feed
+feeds-url = Feed oder Karriereseite
+feeds-url-hint = Die Webadresse eines Feeds (Indeed-XML, RSS, Atom, JobPosting) oder einer Karriereseite bei Greenhouse, Lever oder Personio.
+feeds-employer = Arbeitgeber
+feeds-employer-hint = Optional. Gilt, wo der Feed keinen nennt.
+feeds-how = Die Stellen erscheinen ohne Ihre Freigabe und werden geschlossen, sobald sie im Feed fehlen. Holen Sie vorher die Erlaubnis des Anbieters ein.
+feeds-add = Feed hinzufügen
+feeds-read = Jetzt abrufen
+feeds-remove = Mit allen Stellen entfernen
+feeds-jobs = { $n ->
+    [one] 1 Stelle übernommen
+   *[other] { $n } Stellen übernommen
+}
+feeds-waiting = In den nächsten Minuten: { $n } weitere
+feeds-skipped = { $n } ausgelassen
+feeds-failed = Seit { $day } nicht aktualisiert; keine Stelle wurde geschlossen.
+feeds-failing = { $n ->
+    [one] 1 Stellen-Feed ist gestört
+   *[other] { $n } Stellen-Feeds sind gestört
+}
+feeds-post = Für einen Arbeitgeber ausschreiben
+feeds-link-hint = Die Seite des Arbeitgebers, auf der man sich bewirbt.
+feeds-advert-hint = Beginnen Sie mit dem Stellentitel. Die folgenden Felder werden aus dem Text gelesen, wenn Sie sie leer lassen.
+feeds-no-town = Kein Ort erkannt. Schreiben Sie die Stelle erneut mit Ort aus
+feeds-close = Stelle schließen
+error-feed-unreachable = Der Feed ließ sich nicht abrufen. Er braucht eine öffentliche Adresse, die mit https:// beginnt.
+error-feed-invalid = Diese Adresse liefert keinen vollständigen Stellen-Feed. Fragen Sie den Arbeitgeber nach der Adresse seines Feeds.
+error-feed-empty = Der Feed ist plötzlich leer. Bleibt er drei Tage leer, werden seine Stellen geschlossen.
 console-no-jobs = Keine Ausschreibung passt.
 console-no-advert = Der Hub hat den Text der Anzeige nicht.
 console-member-count = { $n ->

@@ -107,6 +107,10 @@ console-did-licence_declined = Licence not confirmed
 console-did-undo = Undone
 console-did-export = Member’s data exported
 console-did-invite = Invitation made
+console-did-add_feed = Job feed added
+console-did-remove_feed = Job feed removed
+console-did-post_job = Job posted for an employer
+console-did-close_job = Job closed
 console-did-add_partner = Partner added
 console-did-remove_partner = Partner removed
 console-did-site = Site changed
@@ -166,6 +170,37 @@ console-job-held = Waits for approval
 console-job-on-board = On the public board
 console-job-hosted = Hosted for members
 console-job-passed = Passed on from the network
+feeds-title = Job feeds
+feeds-daily = Read daily
+feeds-none = No feeds yet.
+feeds-new = New feed
+feeds-url = Feed or careers page
+feeds-url-hint = The web address of an Indeed XML, RSS, Atom or JobPosting feed, or of a careers page at Greenhouse, Lever or Personio.
+feeds-employer = Employer
+feeds-employer-hint = Optional. Used where the feed names none.
+feeds-how = Its jobs are published without your approval, and close when they leave the feed. Ask its owner for permission first.
+feeds-add = Add feed
+feeds-read = Read now
+feeds-remove = Remove with its jobs
+feeds-jobs = { $n ->
+    [one] 1 job listed
+   *[other] { $n } jobs listed
+}
+feeds-waiting = { $n } more to come in the next minutes
+feeds-skipped = { $n } left out
+feeds-failed = Not updated since { $day }; no job was closed.
+feeds-failing = { $n ->
+    [one] 1 job feed is failing
+   *[other] { $n } job feeds are failing
+}
+feeds-post = Post for an employer
+feeds-link-hint = The employer’s own page, to which Apply leads.
+feeds-advert-hint = Begin with the job title. The fields below are read from the text if you leave them empty.
+feeds-no-town = No town was recognised. Post the job again with its town
+feeds-close = Close this job
+error-feed-unreachable = The feed could not be fetched. It needs a public address that begins with https://.
+error-feed-invalid = This address gives no complete job feed. Ask the employer for the address of its feed.
+error-feed-empty = The feed is suddenly empty. Its jobs close if it stays empty for three days.
 console-no-jobs = No posting matches.
 console-no-advert = The hub does not have the advert’s text.
 console-member-count = { $n ->

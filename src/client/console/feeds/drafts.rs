@@ -1,0 +1,126 @@
+//! From a feed's entry to a job. Nobody answers the advert reader's questions, so what it doubts stays text.
+
+use std::collections::BTreeMap;
+
+use knackmesh_protocol::{
+    id::Id, limits::NOTICE_TEXT_BYTES_MAX, linking::Linker, place, terms::Region, text::shown,
+    vocabulary::Vocabulary,
+};
+use url::Url;
+
+use super::links;
+use crate::{
+    api::hub::feeds::{Feed, JobOrigin, OutsideDraft},
+    files::document::feed::FeedEntry,
+    readers::advert::Reading,
+};
+
+/// An entry with what tells it from others.
+pub(super) struct Identified {
+    pub origin: JobOrigin,
+    pub title: String,
+    pub link: Option<Url>,
+    employer: String,
+    source: String,
+    entry: FeedEntry,
+}
+
+pub(super) fn identify(feed: &Feed, url: &Url, entries: Vec<FeedEntry>) -> Vec<Identified> {
+    let mut uses = BTreeMap::<String, usize>::new();
+    for name in entries.iter().flat_map(|entry| [format!("id {}", entry.id), format!("link {}", entry.link)])
+    {
+        *uses.entry(name).or_default() += 1;
+    }
+    let identified = |entry: FeedEntry| {
+        let link =
+            url.join(&entry.link).ok().filter(|_| !entry.link.is_empty()).and_then(links::for_applying);
+        let page = link.as_ref().unwrap_or(url);
+        let account =
+            || links::public_list(url).or_else(|| links::public_list(page)).map(|(account, _)| account);
+        let stated = Some(shown(&entry.employer)).filter(|name| !name.is_empty());
+        let employer =
+            stated.or_else(|| feed.employer.clone()).or_else(account).unwrap_or_else(|| links::domain(page));
+        let mut title = shown(&entry.title);
+        while title.len() > NOTICE_TEXT_BYTES_MAX {
+            title.pop();
+        }
+        // Some feeds give all their jobs one id, or one link.
+        let names =
+            [("id", &entry.id), ("link", &entry.link)].into_iter().filter(|(_, value)| !value.is_empty());
+        let unique =
+            names.map(|(kind, value)| format!("{kind} {value}")).find(|name| uses.get(name) == Some(&1));
+        let name = unique.unwrap_or_else(|| format!("{employer}\n{title}\n{}", entry.places.join("\n")));
+        let origin = JobOrigin {
+            id: Id::of(format!("{url}\n{name}").as_bytes()),
+            feed: Some(feed.id.clone()),
+            digest: Id::of(serde_json::json!([entry, employer, feed.id]).to_string().as_bytes()),
+            fingerprints: fingerprints(
+                &title,
+                page,
+                &employer,
+                entry.places.first().map_or("", String::as_str),
+            ),
+        };
+        Identified { origin, title, link, employer, source: links::domain(url), entry }
+    };
+    entries.into_iter().map(identified).collect()
+}
+
+/// The title with the link, and with the employer and the town.
+pub(super) fn fingerprints(title: &str, link: &Url, employer: &str, place: &str) -> [Id; 2] {
+    let town = place.split(',').next().unwrap_or_default();
+    [format!("{title}\n{link}"), format!("{title}\n{employer}\n{town}")]
+        .map(|text| Id::of(text.to_lowercase().as_bytes()))
+}
+
+impl Identified {
+    pub fn read(self, linker: &mut Linker, vocabulary: &Vocabulary) -> OutsideDraft {
+        let Identified { origin, title, link, employer, source, entry } = self;
+        let main = entry.places.first().map_or("", String::as_str);
+        let facts = [
+            ("Location", main),
+            ("Workplace", entry.mode),
+            ("Salary", entry.pay.as_str()),
+            ("Job type", entry.hours.as_str()),
+            ("Closing date", entry.closes.as_str()),
+        ];
+        let head = format!("{title}\n{}", labelled(&facts));
+        let mut advert =
+            Reading::of_text(format!("{head}\n{}", entry.description), linker, vocabulary).advert;
+        // A date in the prose must not close a job that is still in its feed.
+        if advert.sources.closes.is_some_and(|line| line > head.lines().count()) {
+            advert.closes = None;
+        }
+        let places = entry.places.join("; ");
+        let unread = [
+            ("Location", if advert.town.is_none() || entry.places.len() > 1 { places.as_str() } else { "" }),
+            ("Salary", if advert.pay.is_none() { entry.pay.as_str() } else { "" }),
+        ];
+        let text = format!("{}\n{}", labelled(&unread), entry.formatted());
+        advert.text = if text.trim().is_empty() { title.clone() } else { text };
+        (advert.title, advert.apply_url) = (title, link.map(String::from));
+        OutsideDraft { origin, employer, source, region: region(&entry.places), advert }
+    }
+}
+
+fn labelled(facts: &[(&str, &str)]) -> String {
+    let stated = facts.iter().filter(|(_, value)| !value.is_empty());
+    stated.map(|(label, value)| [*label, ": ", shown(value).as_str(), "\n"].concat()).collect()
+}
+
+/// The one country or state that all places name.
+fn region(places: &[String]) -> Option<Region> {
+    let parts = places.iter().flat_map(|place| place.split([',', '(', ')', '-', '/', '|'])).map(str::trim);
+    // `CA` is California too.
+    let is_state = |code: &str| {
+        ["US", "CA", "AU"]
+            .iter()
+            .any(|country| place::country(&format!("{country}-{code}")).found().is_some())
+    };
+    let names = parts.filter(|part| part.len() > 3 || part.len() > 1 && !is_state(part));
+    let regions: Vec<Region> = names.filter_map(|name| place::country(name).found()).collect();
+    regions
+        .iter()
+        .find(|one| regions.len() >= places.len() && regions.iter().all(|other| one.contains(other)))
+        .cloned()
+}

@@ -1,0 +1,158 @@
+//! Job feeds, and posting a job for an employer.
+
+use knackmesh_protocol::hub::moderation::Objection;
+use maud::{Markup, html};
+
+use super::{Answer, Form, Outcome, Page, Translate, jobs::PLACE};
+use crate::{
+    api::{Code, Error, Exit, jobs::postings::Listing},
+    client::{
+        console::feeds::{EmployerJob, FIRST_JOBS, Feed},
+        jobs::Input,
+    },
+    page::{dates, frame, places},
+};
+
+const FEEDS: &str = "/console/feeds";
+const POST: &str = "/console/post";
+
+/// The ways to add jobs, and the feeds that fail.
+pub(super) async fn actions(page: &Page) -> Result<Markup, Error> {
+    let failures = failures(page).await?;
+    Ok(html! {
+        (failures)
+        p.actions {
+            a.button href=(FEEDS) { (page.say("feeds-title")) }
+            a.button href=(POST) { (page.say("feeds-post")) }
+        }
+    })
+}
+
+pub(super) async fn failures(page: &Page) -> Result<Markup, Error> {
+    let failing = page.console().feeds().await?.iter().filter(|feed| feed.failure.is_some()).count();
+    Ok(html! {
+        @if failing > 0 { p.note.care { a href=(FEEDS) { (page.language.with("feeds-failing", [("n", failing.into())])) } } }
+    })
+}
+
+pub(super) async fn list(page: Page, form: Form) -> Outcome {
+    let feeds = page.console().feeds().await?;
+    let body = html! {
+        div.cols {
+            (page.list(("feeds-daily", "feeds-none"), feeds.iter().map(|feed| row(&page, feed)).collect()))
+            form.box method="post" action=(FEEDS) {
+                h2 { (page.say("feeds-new")) }
+                div.pad.flow {
+                    (form.field("url", "feeds-url").hint("feeds-url-hint").required())
+                    (form.field("employer", "feeds-employer").hint("feeds-employer-hint"))
+                    p.soft { (page.say("feeds-how")) }
+                    button.main-action { (page.say("feeds-add")) }
+                }
+            }
+        }
+    };
+    page.screen(page.say("feeds-title"), PLACE, &form, body).await
+}
+
+fn row(page: &Page, feed: &Feed) -> Markup {
+    let language = page.language;
+    let count = |id: &str, n: usize| language.with(id, [("n", n.into())]);
+    html! {
+        div.grow.flow {
+            p {
+                @if let Some(name) = &feed.employer { b { bdi { (name) } } br; }
+                code { (feed.url) }
+                small { (count("feeds-jobs", feed.jobs)) " · " (dates::ago(language, feed.checked)) }
+                @if feed.waiting > 0 { small { (count("feeds-waiting", feed.waiting)) } }
+            }
+            @if let Some(failure) = &feed.failure {
+                @let error = Error::new(Exit::Failed, failure.message.clone(), "").with_code(failure.code.clone());
+                @let (sentence, detail) = frame::explained(language, &error);
+                p.note.care { (language.with("feeds-failed", [("day", dates::day(language, failure.since).into())])) " " (sentence) }
+                (frame::technical(language, detail.as_deref()))
+            }
+            @if feed.skipped > 0 {
+                details {
+                    summary { (count("feeds-skipped", feed.skipped)) }
+                    @for job in &feed.skipped_jobs { p { bdi { (job.title) } ": " (page.say(job.reason.wording())) } }
+                }
+            }
+            form.actions method="post" action=(FEEDS) {
+                button.slim name="read" value=(feed.id) { (page.say("feeds-read")) span.quiet { ": " (feed.url) } }
+                button.slim.grave name="remove" value=(feed.id) { (page.say("feeds-remove")) span.quiet { ": " (feed.url) } }
+            }
+        }
+    }
+}
+
+pub(super) async fn change(page: Page, mut form: Form) -> Outcome {
+    let (console, sent) = (page.console(), &form.sent);
+    let (field, changed) = match (sent.get("read"), sent.get("remove")) {
+        ("", "") => {
+            ("url", console.add_feed(sent.get("url"), sent.get("employer"), FIRST_JOBS).await.map(drop))
+        }
+        ("", id) => ("", console.remove_feed(id).await),
+        (id, _) => ("", console.read_feed(id, FIRST_JOBS).await.map(drop)),
+    };
+    let Err(error) = changed else { return Ok(Answer::Go(FEEDS.to_owned())) };
+    form.error(field, &error);
+    list(page, form).await
+}
+
+pub(super) async fn new_job(page: Page, form: Form) -> Outcome {
+    let body = html! {
+        form.box method="post" action=(POST) {
+            div.pad.flow {
+                (form.field("employer", "feeds-employer").required())
+                (form.field("apply", "announce-apply").hint("feeds-link-hint").required())
+                (form.field("text", "hire-advert").hint("feeds-advert-hint").lines(12).required())
+                (places::town_field(&form, "town", "places-town"))
+                (form.field("closes", "hire-closes").kind("date"))
+                button.main-action { (page.say("hire-post")) }
+            }
+        }
+    };
+    page.screen(page.say("feeds-post"), PLACE, &form, body).await
+}
+
+pub(super) async fn post(page: Page, mut form: Form) -> Outcome {
+    let job = EmployerJob {
+        employer: form.required("employer"),
+        apply_url: form.required("apply"),
+        advert: Input::new("advert.txt", form.required("text").as_bytes())?,
+        town: places::read_town(&mut form, "town"),
+        closes: form.sent.parsed("closes")?,
+    };
+    if !form.has_faults() {
+        match page.console().post_for_employer(job).await {
+            Ok(posted) => return Ok(Answer::Go(format!("/console/job?key={}", posted.key))),
+            Err(error) if error.code == Code::APPLY_LINK_INVALID => form.error("apply", &error),
+            Err(error) if error.code == Code::CLOSING_DATE_PASSED => form.error("closes", &error),
+            Err(error) => form.error("", &error),
+        }
+    }
+    new_job(page, form).await
+}
+
+/// For a job that the operator has posted: its town and closing date, and the button that closes it.
+pub(super) async fn own_job(page: &Page, listing: &Listing) -> Result<Markup, Error> {
+    let details = listing.details();
+    if details.source.is_none() || page.console().posted_job(listing.key).await?.is_none() {
+        return Ok(Markup::default());
+    }
+    let until = details.closes.map(|day| crate::page::day_text(day, page.language)).unwrap_or_default();
+    Ok(html! {
+        form.actions method="post" action="/console/post/close" {
+            span {
+                (details.town.map_or_else(|| page.say("feeds-no-town"), |town| places::town(page.language, town)))
+                " · " (page.language.with("announce-until", [("day", until.into())]))
+            }
+            button.slim name="key" value=(listing.key) { (page.say("feeds-close")) }
+        }
+    })
+}
+
+pub(super) async fn close(page: Page, form: Form) -> Outcome {
+    page.console().close_posted_job(form.sent.parsed("key")?.ok_or(Objection::Unknown)?).await?;
+    Ok(Answer::Go(PLACE.to_owned()))
+}
