@@ -22,6 +22,8 @@ pub struct FeedEntry {
     pub id: String,
     pub title: String,
     pub employer: String,
+    /// The name of the feed or its owner.
+    pub publisher: String,
     /// It may be relative to the feed's URL, and of any scheme.
     pub link: String,
     /// The main one first.
@@ -61,7 +63,7 @@ impl FeedEntry {
     /// The description with `## ` before each heading, and a blank line between paragraphs.
     pub fn formatted(&self) -> String {
         let (mut text, mut is_in_list) = (String::new(), false);
-        for line in self.description.lines().filter(|line| !line.is_empty()) {
+        for line in self.description.lines().filter(|line| line.contains(char::is_alphanumeric)) {
             let is_item = line.starts_with("- ");
             text.push_str(if is_item && is_in_list { "\n" } else { "\n\n" });
             text.extend([if self.headings.contains(line) && !is_item { "## " } else { "" }, line]);

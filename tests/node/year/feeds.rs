@@ -178,3 +178,25 @@ fn the_hub_finishes_a_long_feed_by_itself() {
     console.press("Remove with its jobs").sees("No feeds yet");
     Browser::open(BOARD).sees("0 open jobs");
 }
+
+#[test]
+#[virtual_time]
+fn a_restore_keeps_the_links_and_brings_back_nothing_that_the_operator_removed() {
+    let (mut guild, _) = Association::found();
+    let kept = FeedSite::start(9444, feed(&[&job(1, "Cook", "Leeds", ""), &job(2, "Baker", "Leeds", "")]));
+    let removed = FeedSite::start(9445, feed(&[&job(3, "Welder", "Leeds", "")]));
+    for site in [&kept, &removed] {
+        guild.hub.json(&["hub", "feed", "--add", &site.url]);
+    }
+    let link = Browser::open(BOARD).target("Cook");
+    world::sleep(world::DAY * 3 / 2);
+    let key = text(&listed(&guild.hub).iter().find(|job| job["title"] == "Baker").expect("listed")["key"]);
+    guild.hub.json(&["hub", "jobs", "--remove", &key]);
+    guild.hub.json(&["hub", "feed", "--remove", &removed.url]);
+    let _lost = super::roll::restore(&mut guild);
+    settle();
+    assert_eq!(titles(&guild.hub), ["Cook"]);
+    world::advance(8);
+    assert_eq!(titles(&guild.hub), ["Cook"]);
+    Browser::open(&link).sees("Cook");
+}

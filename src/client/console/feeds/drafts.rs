@@ -37,9 +37,13 @@ pub(super) fn identify(feed: &Feed, url: &Url, entries: Vec<FeedEntry>) -> Vec<I
         let page = link.as_ref().unwrap_or(url);
         let account =
             || links::public_list(url).or_else(|| links::public_list(page)).map(|(account, _)| account);
+        let publisher = Some(entry.publisher.clone()).filter(|name| !name.is_empty());
         let stated = Some(shown(&entry.employer)).filter(|name| !name.is_empty());
-        let employer =
-            stated.or_else(|| feed.employer.clone()).or_else(account).unwrap_or_else(|| links::domain(page));
+        let employer = stated
+            .or_else(|| feed.employer.clone())
+            .or_else(account)
+            .or(publisher)
+            .unwrap_or_else(|| links::domain(page));
         let mut title = shown(&entry.title);
         while title.len() > NOTICE_TEXT_BYTES_MAX {
             title.pop();

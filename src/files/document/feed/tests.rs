@@ -45,7 +45,13 @@ fn a_truncated_feed_or_an_error_page_is_not_an_empty_feed() {
     {
         assert_eq!(read(page.as_bytes()), Err(NO_FEED), "{page}");
     }
-    for empty in ["[]", r#"{"jobs":[]}"#, "<source/>", "<rss><channel/></rss>"] {
+    for empty in [
+        "[]",
+        r#"{"jobs":[]}"#,
+        "<source/>",
+        "<jobs><job><status>Closed</status></job></jobs>",
+        "<rss><channel/></rss>",
+    ] {
         assert_eq!(read(empty.as_bytes()), Ok(Vec::new()), "{empty}");
     }
 }

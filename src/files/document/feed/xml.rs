@@ -26,7 +26,12 @@ pub(super) fn entries(source: &str) -> Result<Vec<FeedEntry>, DocumentError> {
     let (_, job) = FORMATS.into_iter().find(|(name, _)| is_named(root, name)).ok_or(NO_FEED)?;
     // Jobs may be wrapped once, as in the `channel` of RSS.
     let wrapped = root.children().filter(|node| !is_named(*node, job)).flat_map(|node| node.children());
-    Ok(root.children().chain(wrapped).filter(|node| is_named(*node, job)).map(entry).collect())
+    let jobs = root.children().chain(wrapped).filter(|node| is_named(*node, job));
+    let open = jobs.filter(|job| !field(*job, &["status"]).eq_ignore_ascii_case("closed"));
+    let publisher =
+        plain(&field(named(root, "channel").next().unwrap_or(root), &["company", "publisher", "title"]));
+    let publisher = knackmesh_protocol::text::shown(&publisher);
+    Ok(open.map(|job| FeedEntry { publisher: publisher.clone(), ..entry(job) }).collect())
 }
 
 fn entry(job: Node<'_, '_>) -> FeedEntry {
@@ -39,7 +44,7 @@ fn entry(job: Node<'_, '_>) -> FeedEntry {
         places: vec![address(job)],
         mode: mode(&text(&["remotetype", "remotestatus", "remote"])),
         pay: text(&["salary"]),
-        hours: text(&["jobtype", "job_type", "schedule"])
+        hours: text(&["jobtype", "job_type", "type", "schedule"])
             .replace("ltime", "l time")
             .replace("ttime", "t time"),
         closes: text(&["expirationdate", "expiration_date"]),
