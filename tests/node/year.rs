@@ -280,8 +280,10 @@ fn an_associations_first_year() {
     assert!(backups.iter().any(|name| name.contains(&yesterday[..10])), "{backups:?}");
     assert_eq!(backups.len(), HUB_BACKUPS_KEPT);
     guild.check_reminders_and_deletions();
-    // Erasures are due on days 190, 250 and 380. Warnings begin at midnight, and the test's days at 9:00.
-    assert_eq!(guild.days_of(RECRUITER, "deleted soon"), [175, 235, 366]);
+    // Erasures are due on days 190, 250 and 380. The daily duty warns of them.
+    assert_eq!(guild.days_of(RECRUITER, "deleted soon"), [176, 236, 367]);
+    assert_eq!(guild.days_of(RECRUITER, "closes soon"), [66]);
     assert_eq!(guild.days_of(RECRUITER, "waits for you"), [0, 0, 10, 55, 55, 400]);
-    assert_eq!(guild.mail.sent().len(), 201, "no e-mail is sent twice");
+    let sent = Vec::from_iter(guild.mail.sent().into_iter().map(|mail| (mail.day, mail.to, mail.subject)));
+    assert_eq!(sent.len(), 201, "no e-mail is sent twice: {sent:?}");
 }

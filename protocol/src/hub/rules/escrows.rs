@@ -110,14 +110,6 @@ pub(super) fn forget_plain(storage: &mut dyn Storage) -> Result<()> {
     Ok(())
 }
 
-/// The address that recovers a vault.
-pub(super) fn address_of(storage: &dyn Storage, vault: Id) -> Result<Option<String>> {
-    Ok(match storage.read::<Row>(&row_key(vault))?.map(|row| row.secret) {
-        Some(Secret::Plain { address, .. }) => Some(address),
-        _ => None,
-    })
-}
-
 pub(super) fn delete_if_plain(storage: &mut dyn Storage, vault: Id) -> Result<bool> {
     let row = storage.read::<Row>(&row_key(vault))?;
     Ok(row.is_some_and(|row| matches!(row.secret, Secret::Plain { .. })) && delete(storage, vault)?)

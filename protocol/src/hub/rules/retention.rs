@@ -10,7 +10,7 @@ use super::{
     mailboxes::Account,
     marks::DAY_MS,
     restoration::kind,
-    tables::{ALL, Table},
+    tables::Table,
     vaults,
 };
 use crate::{
@@ -115,7 +115,8 @@ fn check(storage: &mut dyn Storage, now: Timestamp, timer: Timer) -> Result<()> 
 }
 
 fn recovery_address(storage: &dyn Storage, view: &PublicKey) -> Result<Option<String>> {
-    vaults::end_of(storage, view)?.map_or(Ok(None), |(vault, _)| escrows::address_of(storage, vault))
+    let Some((vault, _)) = vaults::end_of(storage, view)? else { return Ok(None) };
+    Ok(escrows::plain(storage, vault)?.map(|(_, address)| address))
 }
 
 impl Hub {
@@ -126,8 +127,7 @@ impl Hub {
         if storage.contains(&done)? {
             return Ok(());
         }
-        let accounts = storage.rows::<Account>(&Table::Mailbox.key(&[]), ALL)?;
-        for view in accounts.into_iter().map(|(_, account)| account.view).chain(vaults::owners(storage)?) {
+        for Account { view, .. } in self.accounts_and_owners(storage)? {
             if storage.contains(&key(&view))? {
                 continue;
             }

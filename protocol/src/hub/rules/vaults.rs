@@ -158,14 +158,6 @@ pub(super) fn end_of(storage: &dyn Storage, owner: &PublicKey) -> Result<Option<
     Ok(storage.read::<Vault>(&vault_key(id))?.filter(|vault| !vault.moved).map(|vault| (id, vault.until)))
 }
 
-pub(super) fn owners(storage: &dyn Storage) -> Result<Vec<PublicKey>> {
-    Ok(storage
-        .rows::<Vault>(&Table::Vault.key(&[]), ALL)?
-        .into_iter()
-        .map(|(_, vault)| vault.owner)
-        .collect())
-}
-
 pub(super) fn mark_restored(storage: &mut dyn Storage) -> Result<()> {
     escrows::forget_plain(storage)?;
     let all = storage.rows::<Vault>(&Table::Vault.key(&[]), ALL)?;

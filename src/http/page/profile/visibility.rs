@@ -11,7 +11,7 @@ use super::{
 };
 use crate::{
     api::{
-        Code, DeletionRow, Error, ProfileOrder,
+        Code, DeletionRow, Error, ProfileOrder, StatusReport,
         publication::state::{Obstacle, PublicationState},
     },
     client::publication::WithdrawReport,
@@ -114,10 +114,7 @@ pub(crate) async fn show(site: &Site, language: Language) -> Outcome {
 }
 
 /// The status without a publication that no search would find.
-pub(crate) async fn for_header(
-    site: &Site,
-    status: Option<crate::api::StatusReport>,
-) -> Option<crate::api::StatusReport> {
+pub(crate) async fn for_header(site: &Site, status: Option<StatusReport>) -> Option<StatusReport> {
     let mut status = status?;
     if status.published_until.is_some() {
         let obstacle = site.client().publication().state().await.ok().and_then(|state| state.obstacle);
