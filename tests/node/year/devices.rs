@@ -127,7 +127,10 @@ fn a_restored_hub_keeps_lost_phones_out_and_lets_their_owners_in() {
     for phone in &mut lost {
         open(phone, "/key").sees("This device was signed out");
     }
-    assert_eq!(link_of(&mut by_code(&guild, 1)), links[0]);
+    // The first visit must not end recovery by e-mail.
+    for _ in 0..2 {
+        assert_eq!(link_of(&mut by_code(&guild, 1)), links[0]);
+    }
     new[1].go(guild.mail.read(&address(2), "to keep your profile").link("/app/"));
     open(&mut Browser::open(&links[1]), "/home").sees("You can be found until");
 }

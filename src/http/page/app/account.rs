@@ -330,7 +330,12 @@ impl App {
         self.gate.set_vault(Some(vault));
         (self.device.stage, self.device.key, self.device.profile) =
             (Stage::SignedIn, Some(key), String::new());
-        (self.device.draft, self.escrow) = (None, None);
+        (self.device.draft, self.device.next_key, self.escrow) = (None, None, None);
+        self.came_by_code = self
+            .device
+            .entrance
+            .found()
+            .is_some_and(|found| found.keys.contains(&key) && found.unlocked != Some(key));
         let first_step = std::mem::take(&mut self.device.entrance).first_step;
         match form.sent.local_path("next") {
             Some(next) if stage == Stage::New => Ok(go(next)),

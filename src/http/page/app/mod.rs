@@ -98,6 +98,8 @@ pub struct App {
     restored: Option<knackmesh_protocol::time::Timestamp>,
     /// What the hub has confirmed in this visit that it keeps for recovery.
     escrow: Option<Escrow>,
+    /// Whether an e-mailed code has just yielded the key, until the home is opened.
+    came_by_code: bool,
 }
 
 /// A request that can be run more than once.
@@ -145,6 +147,7 @@ impl App {
             session: None,
             restored: None,
             escrow: None,
+            came_by_code: false,
         };
         if let Some(key) = app.device.key {
             let copy =

@@ -130,6 +130,7 @@ impl App {
     pub(super) async fn open_copy(&mut self, loaded: Loaded) -> Result<(), Error> {
         let memory = self.site().ok().map(|site| std::mem::take(&mut *site.profile()));
         let is_first = memory.is_none();
+        let hub_keeps_key = std::mem::take(&mut self.came_by_code);
         let unconfirmed = self.session.as_mut().and_then(|session| session.unconfirmed.take());
         self.empty_home().await?;
         self.home.write_snapshot(&self.gate.files()?)?;
@@ -138,7 +139,7 @@ impl App {
             self.home.profiles()?.iter().try_for_each(|profile| Admin::mark_as_old(profile, made))?;
             self.restored = made;
             // She may have had the hub delete her key since.
-            if Preferences::read(&self.home).recovery == Recovery::Mail {
+            if !hub_keeps_key && Preferences::read(&self.home).recovery == Recovery::Mail {
                 Preferences::change(&self.home, |preferences| preferences.recovery = Recovery::Unchosen)?;
             }
         }
