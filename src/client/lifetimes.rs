@@ -19,7 +19,10 @@ use crate::{
         Code, Error, Exit,
         hub::confirmations::{Confirmation, ListConfirmations, ListLicenceCases},
         issuer::pickup::PickupState,
-        lifetimes::{ExtendPosting, ListEndingShares, ListEndings, RenewCheckLinks, RenewPortfolio},
+        lifetimes::{
+            ExtendOperatorJob, ExtendPosting, ListEndingShares, ListEndings, ListOperatorJobEndings,
+            RenewCheckLinks, RenewPortfolio,
+        },
     },
     clock::now,
     language::{Language, Translate},
@@ -60,10 +63,9 @@ impl Lifetimes<'_> {
     pub async fn ending_soon(&self) -> Result<Vec<Ending>, Error> {
         let mut all = self.client.call_if_known(&ListEndings {}).await?;
         if !is_browser()
-            && let Some(tenancy) = &self.client.tenancy
-            && tenancy.is_association().await?
+            && let Some(hub) = self.association_hub().await?
         {
-            all.extend(self.of_association(tenancy.hub()).await?);
+            all.extend(self.of_association(&hub).await?);
         }
         all.retain(|one| is_soon(one.kind, one.at));
         for (licence, until) in self.client.associations().expiring().await? {
@@ -81,6 +83,10 @@ impl Lifetimes<'_> {
             Kind::Job | Kind::Course if !is_browser() => {
                 let extended = self.client.call(&ExtendPosting { key: id.to_owned() }).await;
                 return self.client.jobs().delivered(extended).await;
+            }
+            Kind::OperatorJob if !is_browser() => {
+                let hub = self.association_hub().await?.unwrap_or_else(|| self.client.clone());
+                return hub.call(&ExtendOperatorJob { id: id.to_owned() }).await;
             }
             _ => return Err(Error::new(Exit::Usage, "this is not renewed here", "follow its link")),
         };
@@ -116,8 +122,14 @@ impl Lifetimes<'_> {
         Ok(dated.filter(|(_, until)| is_soon(Kind::Confirmation, *until)).collect())
     }
 
+    /// The hub, if this home is its association's workspace.
+    async fn association_hub(&self) -> Result<Option<Client>, Error> {
+        let Some(tenancy) = &self.client.tenancy else { return Ok(None) };
+        Ok(tenancy.is_association().await?.then(|| tenancy.hub().clone()))
+    }
+
     async fn of_association(&self, hub: &Client) -> Result<Vec<Ending>, Error> {
-        let mut all = Vec::new();
+        let mut all = hub.call(&ListOperatorJobEndings {}).await?;
         for (number, at, _) in hub.call(&ListLicenceCases {}).await? {
             all.push(Ending::new(Kind::LicenceRequest, number, "", at.plus_ms(LICENCE_CHECK_TTL_MS)));
         }

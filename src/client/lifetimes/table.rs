@@ -153,6 +153,13 @@ pub const LIFETIMES: &[Lifetime] = &[
         ],
     },
     Lifetime {
+        what: "Job that the operator posts",
+        lasts: ("{}, or until its closing date", &[POSTING_OPEN_MS]),
+        at_end: "It closes.",
+        renewal: "The same. A job of a feed lasts while the feed lists it.",
+        warnings: &[warn(Kind::OperatorJob, Owners, POSTING_WARNING_MS, "ending-job", PAGE)],
+    },
+    Lifetime {
         what: "Confirmation on request",
         lasts: ("as the operator chooses", &[]),
         at_end: "She is not verified.",

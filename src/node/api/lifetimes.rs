@@ -16,6 +16,8 @@ pub enum Kind {
     Portfolio,
     Job,
     Course,
+    /// A job that the operator has posted for an employer.
+    OperatorJob,
     /// The retention period of an application.
     Retention,
     /// Status lists whose uploads fail.
@@ -57,6 +59,10 @@ methods! {
     RenewCheckLinks "lifetimes.renew_check_links" {} -> Timestamp where Computer => |home, _| home.extend_check_links();
     ExtendPosting "lifetimes.extend_posting" { key: String } -> Timestamp where Computer, WithoutIndex
         => |node, p| node.extend_posting(&p.key);
+    ListOperatorJobEndings "lifetimes.operator_jobs" {} -> Vec<Ending> where Computer, WithoutIndex, Internal
+        => |node, _| node.operator_job_endings();
+    ExtendOperatorJob "lifetimes.extend_operator_job" { id: String } -> Timestamp where Computer, WithoutIndex
+        => |node, p| node.extend_operator_job(&p.id);
     /// Records the domain that has the home's verification file, and the file's expiry.
     SetLinkage "lifetimes.set_linkage" { found: Option<(String, Timestamp)> } -> () where Computer, Internal
         => |home, p| home.set_linkage(p.found);

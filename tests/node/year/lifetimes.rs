@@ -338,3 +338,27 @@ fn a_running_node_keeps_its_address_at_a_hub_for_400_days() {
     world::sleep(HOUR / 6);
     guild.mail.read(RECRUITER, "News from candidates");
 }
+
+#[test]
+#[virtual_time]
+fn the_operator_keeps_a_job_open_that_she_posted_for_an_employer() {
+    let (guild, mut console) = Association::found();
+    let advert = guild.hub.file("advert.txt");
+    fs::write(&advert, COOK).expect("written");
+    guild.hub.json(&[
+        "hub",
+        "post",
+        &advert,
+        "--employer",
+        "Sample Foods",
+        "--apply",
+        "https://foods.example/1",
+    ]);
+    for day in [10, 20] {
+        wait_for(day);
+        console.follow("Overview");
+    }
+    console.go(guild.warning(OFFICE, "closes soon", (26, 30)).link("/ending")).proceed().sees(&date(58));
+    guild.warning(OFFICE, "closes soon", (54, 58));
+    Browser::open(&format!("{HUB}/jobs")).sees("Canteen Cook");
+}

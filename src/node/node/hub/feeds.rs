@@ -7,17 +7,19 @@ use knackmesh_protocol::{
     key::{PublicKey, SecretKey},
     limits::{ADVERT_TEXT_BYTES_MAX, LEASE_MAX_MS, NOTICE_URL_BYTES_MAX},
     notice::Announced,
-    posting::{Details, NO_REQUIREMENT},
+    posting::{Details, NO_REQUIREMENT, end_of},
     role::Role,
+    text::shown,
     time::Timestamp,
 };
 use serde::{Deserialize, Serialize};
 
 use crate::{
     api::{
-        Error,
+        Code, Error, Exit,
         hub::feeds::{Feed, JobOrigin, OutsideDraft, OutsideJob, SkipReason},
         jobs::{Advert, PostingOptions},
+        lifetimes::{Ending, Kind},
     },
     clock::now,
     node::Node,
@@ -127,6 +129,40 @@ impl Node {
             tracing::debug!(?reason, "an outside job was not renewed");
         }
         Ok(())
+    }
+
+    /// When the listed jobs that the operator has posted close. A feed decides that for its own.
+    pub(in crate::node) fn operator_job_endings(&mut self) -> Result<Vec<Ending>, Error> {
+        let mut all = Vec::new();
+        for (_, JobOrigin { id, feed, .. }) in self.own.store.settings_under::<JobOrigin>(ORIGINS)? {
+            if feed.is_none()
+                && self.hosted_until(&self.outside_job_key(id).public())?.is_some()
+                && let Some(content) = self.own.store.setting::<Content>(&format!("{CONTENTS}{id}"))?
+                && let Some(end) = content.details().end()
+            {
+                all.push(Ending::new(Kind::OperatorJob, id, shown(content.posting.title()), end));
+            }
+        }
+        Ok(all)
+    }
+
+    /// Moves such a job's closing date to the default of a new one, and returns its end.
+    pub(in crate::node) fn extend_operator_job(&mut self, id: &str) -> Result<Timestamp, Error> {
+        let closed = || {
+            Error::new(Exit::Usage, "this job is not listed", "post it again")
+                .with_code(Code::POSTING_NOT_FOUND)
+        };
+        let (row, usual) = (format!("{CONTENTS}{id}"), PostingOptions::usual_closing_date());
+        let origin: JobOrigin = self.own.store.setting(&format!("{ORIGINS}{id}"))?.ok_or_else(closed)?;
+        let Content { posting, text } = self.own.store.setting::<Content>(&row)?.ok_or_else(closed)?;
+        let (page, mut details) = Details::split(posting.page().unwrap_or_default());
+        let closes = details.closes.map_or(usual, |day| day.max(usual));
+        details.closes = Some(closes);
+        let content =
+            Content { posting: posting.clone().with_page(details.join(page)).map_err(|_| closed())?, text };
+        self.host_outside_job(origin.id, &content)?.map_err(|_| closed())?;
+        self.write_feed_rows(|store| store.set(&row, &content))?;
+        Ok(end_of(closes))
     }
 
     pub(in crate::node) fn close_outside_job(&mut self, id: Id) -> Result<(), Error> {

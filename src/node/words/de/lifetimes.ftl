@@ -18,7 +18,7 @@ ending-portfolio-renew = Link 90 Tage behalten
 
 ending-job-subject = Eine Stellenanzeige von { $hub } läuft bald ab
 ending-job = Die Stelle „{ $label }“ ist bis zum { $day } ausgeschrieben.
-ending-job-advice = Danach kann sich niemand mehr bewerben. Eingegangene Bewerbungen bleiben erhalten.
+ending-job-advice = Danach kann sich niemand mehr bewerben.
 ending-job-renew = Noch 30 Tage anzeigen
 
 ending-course-subject = Ein Kursangebot von { $hub } läuft bald ab

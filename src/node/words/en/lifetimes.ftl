@@ -18,7 +18,7 @@ ending-portfolio-renew = Keep the link for 90 days
 
 ending-job-subject = A job at { $hub } closes soon
 ending-job = The job “{ $label }” is open until { $day }.
-ending-job-advice = After that, nobody can apply. You keep the applications that you have.
+ending-job-advice = After that, nobody can apply.
 ending-job-renew = Keep it open for 30 days
 
 ending-course-subject = A course at { $hub } closes soon
