@@ -4,7 +4,7 @@
 
 use serde::{Deserialize, Serialize};
 
-use crate::{key::PublicKey, limits::ALERT_WORDS_BYTES_MAX, place::Within, time::Timestamp};
+use crate::{key::PublicKey, limits::ALERT_WORDS_BYTES_MAX, place::Within, skill::SkillId, time::Timestamp};
 
 /// A request about jobs. A member or a visitor signs it, unless a variant says otherwise.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -13,6 +13,8 @@ use crate::{key::PublicKey, limits::ALERT_WORDS_BYTES_MAX, place::Within, time::
 pub enum JobRequest {
     /// Signed by any key: asks for the newest lease or tombstone of one posting. Answered by `Postings`.
     Posting(PublicKey),
+    /// Asks for the newest jobs that require one of these occupations. Answered by `Postings`.
+    Requiring(Vec<SkillId>),
     /// Asks for the newest jobs that fit the signer's published profile or alert. Answered by `Postings`.
     Suggestions,
     /// Asks for the signer's alert. Answered by `Alert` or `Absent`.

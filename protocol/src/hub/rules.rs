@@ -122,6 +122,8 @@ pub enum Errand {
     },
     /// Pick jobs for this member, and answer [`Response::Postings`].
     SuggestJobs(PublicKey),
+    /// The same for the jobs that require one of these occupations.
+    ListJobs(Vec<crate::skill::SkillId>),
 }
 
 impl Outcome {

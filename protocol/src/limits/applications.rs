@@ -43,6 +43,8 @@ limits! {
     HUB_POSTINGS_PAGE_MAX: usize = 256;
     /// Jobs that a hub suggests to a member at once.
     SUGGESTED_JOBS_MAX: usize = 24;
+    /// Occupations whose jobs a member asks for at once.
+    SUGGESTED_OCCUPATIONS_MAX: usize = 64;
     /// The words of a job alert.
     ALERT_WORDS_BYTES_MAX: usize = 100;
     /// The time until a new job alert is first due: one day.

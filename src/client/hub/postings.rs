@@ -12,7 +12,7 @@ use knackmesh_protocol::{
         request::{Action, Response},
     },
     key::{PublicKey, SecretKey},
-    limits::{MESSAGE_BYTES_MAX, OWN_NOTICES_MAX, SUGGESTED_JOBS_MAX},
+    limits::{MESSAGE_BYTES_MAX, OWN_NOTICES_MAX, SUGGESTED_JOBS_MAX, SUGGESTED_OCCUPATIONS_MAX},
     terms::Region,
     wire,
 };
@@ -82,14 +82,16 @@ impl Hubs<'_> {
         delivered.into_iter().try_fold(false, |any, one| Ok(one? || any))
     }
 
-    /// Fetches the postings that a selection needs. For Home and for one job, a phone does without the whole list.
+    /// Fetches the postings that a selection needs. A phone reads the whole list only where it shows that.
     pub(crate) async fn fetch_postings_for(self, selection: &Selection) -> Result<(), Error> {
+        // The hub must not learn what a discreet profile looks at.
+        let may_tell = is_browser() && !self.client.privacy().is_discreet().await?;
         let request = match selection {
             Selection::Newest { .. } | Selection::Searched { .. } if is_browser() => JobRequest::Suggestions,
-            // The hub must not learn which job a discreet profile opens.
-            Selection::Key(key) if is_browser() && !self.client.privacy().is_discreet().await? => {
-                JobRequest::Posting(*key)
+            Selection::Requiring(ids) if may_tell && ids.len() <= SUGGESTED_OCCUPATIONS_MAX => {
+                JobRequest::Requiring(ids.clone())
             }
+            Selection::Key(key) if may_tell => JobRequest::Posting(*key),
             _ => {
                 self.catch_up_postings(selection.seeker().and_then(|seeker| seeker.region.clone())).await;
                 return Ok(());

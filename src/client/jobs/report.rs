@@ -331,7 +331,8 @@ impl DemandReport {
             recognised: None,
             skill,
         };
-        let DemandCounts { roles, organisations, skills } = counts;
+        let DemandCounts { roles, organisations, mut skills } = counts;
+        skills.retain(|(skill, ..)| skill.as_str() != knackmesh_protocol::posting::NO_REQUIREMENT);
         DemandReport { roles, organisations, skills: skills.into_iter().map(row).collect() }
     }
 }

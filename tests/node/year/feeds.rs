@@ -106,6 +106,22 @@ fn outside_jobs_reach_the_board_and_the_phone_and_lead_to_their_employers() {
 
 #[test]
 #[virtual_time]
+fn an_alert_names_ten_jobs_of_a_feed_and_counts_the_others() {
+    let _app = super::phone::install_app();
+    let (guild, _console) = Association::found();
+    guild.join(4).press("E-mail me new jobs");
+    let jobs = String::from_iter((0..12).map(|id| job(id, &format!("Welder (shift {id})"), "Leeds", "")));
+    let site = FeedSite::start(9444, feed(&[&jobs, &job(12, "Baker", "Leeds", "")]));
+    guild.hub.json(&["hub", "feed", "--add", &site.url]);
+    world::advance(9);
+    let mail = guild.mail.read(&super::address(4), "New jobs");
+    assert!(mail.text.contains("12 new jobs fit"), "{mail:?}");
+    assert_eq!(mail.text.matches("Sample Foods · Leeds").count(), 10);
+    assert_eq!(guild.days_of(&mail.to, "New jobs"), [1], "neither readings nor renewals make a job new");
+}
+
+#[test]
+#[virtual_time]
 fn the_board_follows_a_feed_and_a_failure_closes_nothing() {
     let (guild, mut console) = Association::found();
     let (hub, [cook, baker]) = (&guild.hub, [job(2, "Cook", "Leeds", ""), job(3, "Baker", "Leeds", "")]);

@@ -18,7 +18,7 @@ use crate::{
     },
     id::Id,
     key::PublicKey,
-    limits::{ALERT_EVERY_MS, ALERT_FIRST_MS, ALERT_REPORTED_MAX},
+    limits::{ALERT_EVERY_MS, ALERT_FIRST_MS, ALERT_REPORTED_MAX, SUGGESTED_OCCUPATIONS_MAX},
     time::Timestamp,
     wire,
 };
@@ -121,12 +121,16 @@ impl Hub {
         account: Result<Account, Denial>,
         request: JobRequest,
     ) -> Result<Outcome, Failure> {
+        let by_node =
+            |errand| Outcome { errand: Some(errand), ..Outcome::from(Response::Denied(Denial::Unsupported)) };
         Ok(match request {
             JobRequest::Posting(posting) => self.page_of_postings(storage, &[posting])?.into(),
-            JobRequest::Suggestions => Outcome {
-                errand: Some(Errand::SuggestJobs(account?.view)),
-                ..Outcome::from(Response::Denied(Denial::Unsupported))
-            },
+            JobRequest::Requiring(occupations) => {
+                account?;
+                require(occupations.len() <= SUGGESTED_OCCUPATIONS_MAX, Denial::Illegal)?;
+                by_node(Errand::ListJobs(occupations))
+            }
+            JobRequest::Suggestions => by_node(Errand::SuggestJobs(account?.view)),
             JobRequest::Alert => {
                 let found = self.job_alert(storage, &account?.view)?;
                 found.map_or(Response::Absent, |one| Response::Alert(one.alert)).into()

@@ -109,8 +109,13 @@ impl Node {
         if profile.is_none() {
             selections.push(Selection::Searched { words: String::new(), within: None });
         }
+        self.first_jobs(&selections)
+    }
+
+    /// The first jobs of each selection, in equal shares.
+    pub(super) fn first_jobs(&mut self, selections: &[Selection]) -> Result<Response, Error> {
         let mut keys = BTreeSet::new();
-        for selection in &selections {
+        for selection in selections {
             let enough = keys.len() + SUGGESTED_JOBS_MAX / selections.len();
             for hit in self.job_hits(selection) {
                 if keys.len() == enough {

@@ -11,7 +11,7 @@ use tracing::debug;
 
 use super::server::Requester;
 use crate::{
-    api::method::encode,
+    api::{jobs::selection::Selection, method::encode},
     fetch::{FetchConfig, FetchError, Fetcher, Freshness, Kind},
     network::Command,
     node::Node,
@@ -32,6 +32,12 @@ impl Node {
             }
             (Errand::SuggestJobs(member), requester) => {
                 let response = self.suggest_jobs(&member).unwrap_or(Response::Denied(Denial::Busy));
+                self.respond_as_hub(requester, response).await;
+            }
+            (Errand::ListJobs(occupations), requester) => {
+                let response = self
+                    .first_jobs(&[Selection::Requiring(occupations)])
+                    .unwrap_or(Response::Denied(Denial::Busy));
                 self.respond_as_hub(requester, response).await;
             }
             (Errand::Fetch(url, kind), Requester::Http(sender)) => {
