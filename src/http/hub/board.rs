@@ -7,7 +7,7 @@ use std::sync::LazyLock;
 use axum::{
     Router,
     extract::{self, Path},
-    http::{HeaderMap, Method, StatusCode},
+    http::{HeaderMap, Method, StatusCode, Uri},
     response::{IntoResponse, Response},
     routing::get,
 };
@@ -100,7 +100,11 @@ async fn job(
     let button = job.apply_button(language, state.app.is_some());
     let ways = job.ways_to_apply(language, button.is_some());
     let host = job.details.contact.as_deref().and_then(|contact| host_notice::split(contact).1);
-    let hosted = html! {
+    let outside = job.outside_link().and_then(|url| url.parse::<Uri>().ok());
+    let recipient = html! {
+        @if let Some(domain) = outside.as_ref().and_then(Uri::host) {
+            p.aside { (language.with("outside-leaves", [("domain", domain.into())])) }
+        }
         @if let Some(host) = host.filter(|_| job.details.application_terms().is_some()) {
             p.aside { (language.with("vacancies-hosted", [("host", host.into())])) }
         }
@@ -111,7 +115,7 @@ async fn job(
             script type="application/ld+json" { (script_text(&job.structured(text, &url))) }
             (job.facts(language))
             @if let Some(button) = &button { p.apply { (button) } } @else { (ways) }
-            (hosted)
+            (recipient)
             h2 { (language.say("job-advert")) }
             (advert_markup::folded(text, language))
             @if button.is_some() { (ways) }
@@ -266,9 +270,7 @@ impl<'l> Job<'l> {
 
     fn apply_button(&self, language: Language, has_app: bool) -> Option<Markup> {
         if let Some(url) = self.outside_link() {
-            return Some(
-                html! { a.button href=(url) rel=(OUTSIDE) { (language.say("vacancies-apply-outside")) } },
-            );
+            return Some(html! { a.button href=(url) rel=(OUTSIDE) { (language.say("outside-apply")) } });
         }
         (has_app && self.details.application_terms().is_some()).then(|| html! {
             a.button href={ (APP_PATH) "/job/apply?key=" (self.listing.key) } rel="nofollow" { (language.say("apply-interested")) }

@@ -9,7 +9,6 @@ vacancies-location = Ort
 vacancies-apply-page = Auf der Seite des Arbeitgebers:
 vacancies-apply-contact = Kontakt zum Arbeitgeber:
 vacancies-apply-with-profile = In Knack, mit Profil und Zertifikaten: Suchen Sie in der Stellenliste nach diesem Titel und öffnen Sie die Stelle.
-vacancies-apply-outside = Beim Arbeitgeber bewerben
 vacancies-source = Quelle: { $source }. Dieser Hub hat den Arbeitgeber nicht bestätigt.
 vacancies-share = Diese Stelle teilen:
 vacancies-remote-anywhere = Ortsunabhängig

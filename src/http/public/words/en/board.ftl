@@ -9,7 +9,6 @@ vacancies-location = Location
 vacancies-apply-page = On the employer's page:
 vacancies-apply-contact = Contact the employer:
 vacancies-apply-with-profile = In Knack, with your profile and certificates: search the list of jobs for this title, and open it.
-vacancies-apply-outside = Apply on the employer’s site
 vacancies-source = Source: { $source }. This hub has not confirmed the employer.
 vacancies-share = Share this job:
 vacancies-remote-anywhere = Remote
