@@ -107,7 +107,7 @@ impl Node {
         let hubs = publishing_hubs(self.own.used_hubs()?);
         let previous_end = self.live_publication().map(|one| one.summary.body().expires());
         let series = self.sign_series(content, openings, &hubs, now().plus_ms(lease_ms))?;
-        let noted = self.own.note_period(lease_ms, previous_end).map_err(Error::from);
+        let noted = self.own.note_visible_period(lease_ms, previous_end).map_err(Error::from);
         let confirm =
             |hub: &Membership| self.own.change_membership(&hub.hub.node, membership::Change::Published);
         let confirmed = noted.and(hubs.iter().try_for_each(confirm));

@@ -75,7 +75,7 @@ impl OpenHome {
     }
 
     /// Records a period that begins now. A publication that keeps the `previous_end` begins none.
-    pub(crate) fn note_period(
+    pub(crate) fn note_visible_period(
         &self,
         length_ms: u64,
         previous_end: Option<Timestamp>,
