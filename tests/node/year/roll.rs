@@ -233,7 +233,6 @@ fn a_first_grade_keeps_an_offline_member_verified_and_another_grade_is_fetched()
 <<<<<<< Updated upstream
 pub fn restore(guild: &mut Association) -> Knack {
 =======
-pub(super) fn restore(guild: &mut Association) -> Knack {
 >>>>>>> Stashed changes
     world::sleep(Duration::from_secs(60));
     guild.hub.stop();

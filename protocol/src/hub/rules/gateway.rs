@@ -128,7 +128,7 @@ impl Hub {
         let is_legal = match &errand {
             Errand::Fetch(url, _) => url.len() <= FETCH_URL_BYTES_MAX,
             Errand::Dial(node) => node.is_legal(),
-            Errand::SendSignInCode { .. } | Errand::SuggestJobs(_) => false,
+            Errand::SendSignInCode { .. } | Errand::SuggestJobs(_) | Errand::ListJobs(_) => false,
         };
         require(is_legal, Denial::Illegal)?;
         require(
