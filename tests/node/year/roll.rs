@@ -230,10 +230,7 @@ fn a_first_grade_keeps_an_offline_member_verified_and_another_grade_is_fetched()
 }
 
 /// Replaces the hub by its last backup and log. Returns the lost one.
-<<<<<<< Updated upstream
 pub fn restore(guild: &mut Association) -> Knack {
-=======
->>>>>>> Stashed changes
     world::sleep(Duration::from_secs(60));
     guild.hub.stop();
 
