@@ -132,8 +132,10 @@ impl Composer<'_> {
         if let Some(end) = digest.profile_ends {
             paragraphs.push(language.with("alert-mail-profile-ends", [("day", language.day(end).into())]));
         }
-        if count > 0 {
-            let id = if digest.words.is_empty() { "alert-mail-profile" } else { "alert-mail-words" };
+        if count == 0 {
+            paragraphs.push(language.say("alert-mail-endings"));
+        } else {
+            let id = if digest.words.is_empty() { "alert-mail" } else { "alert-mail-words" };
             paragraphs
                 .push(language.with(id, [("n", count.into()), ("words", digest.words.as_str().into())]));
         }

@@ -97,6 +97,23 @@ fn a_hidden_member_is_matched_only_by_the_words_and_the_place_that_she_asks_for(
 
 #[test]
 #[virtual_time]
+fn a_visitor_asks_for_jobs_by_words() {
+    let _app = phone::install_app();
+    let (guild, mut console) = Association::found();
+    let mut desk = guild.open_workspace(&mut console, "Sample Works", RECRUITER, false);
+    post(&mut desk, "Canteen Cook", "Leeds");
+    let mut phone =
+        Browser::open(&Browser::open("https://localhost:8443/jobs").follow("Canteen Cook").target("Apply"));
+    phone.sign_in(&guild.mail, &address(COOK)).follow("Home").follow("Get new jobs by e-mail");
+    phone.fill("Job title or employer", "sample cook").proceed().sees("alert is on");
+    drop(phone);
+    post(&mut desk, "Site Electrician", "Leeds");
+    world::advance(2);
+    assert_eq!(named(&guild.mail.read(&address(COOK), SUBJECT).text), ["Canteen"]);
+}
+
+#[test]
+#[virtual_time]
 fn home_lists_her_applications_and_a_large_cv_leaves_the_kept_one() {
     let _app = phone::install_app();
     let (guild, mut console) = Association::found();

@@ -27,6 +27,10 @@ before(async () => {
   await phone.signIn("maren@example.org", setting.codes("maren@example.org"));
   await phone.publishAs("nurse");
   assert.ok(phone.actions.count <= 10, `${phone.actions.count} actions from an invitation to findable`);
+  await phone.press("E-mail me new jobs every week");
+  await phone.follow("Edit alert");
+  await phone.sees(/Your job alert is on/);
+  await phone.look("job-alert");
   await phone.go("/key");
   link = await phone.saveKey();
   await phone.close();

@@ -71,7 +71,8 @@ applicant-mail-closed = Ihre Bewerbung wurde ohne Entscheidung geschlossen. Viel
 
 alert-mail-subject = Neue Stellen für Sie bei { $hub }
 alert-mail-endings-subject = Ihr Wochenüberblick von { $hub }
-alert-mail-profile = { $n ->
+alert-mail-endings = Diese Woche gibt es keine neuen Stellen für Sie.
+alert-mail = { $n ->
         [one] Eine neue Stelle passt
        *[other] { $n } neue Stellen passen
     } zu Ihrem Profil.

@@ -71,7 +71,8 @@ applicant-mail-closed = Your application was closed without a decision. Thank yo
 
 alert-mail-subject = New jobs for you at { $hub }
 alert-mail-endings-subject = Your weekly update from { $hub }
-alert-mail-profile = { $n ->
+alert-mail-endings = There are no new jobs for you this week.
+alert-mail = { $n ->
         [one] One new job fits
        *[other] { $n } new jobs fit
     } your profile.
