@@ -60,8 +60,7 @@ fn list(members: impl Iterator<Item = usize>) -> String {
 struct Association {
     hub: Knack,
     mail: Relay,
-    /// The desk of a recruiter who searches every day.
-    searcher: RefCell<Option<Browser>>,
+    daily_search: RefCell<Option<renewal::DailySearch>>,
 }
 
 impl Association {
@@ -103,7 +102,7 @@ impl Association {
             totp_rs::Secret::try_from_base32(console.text_of("secret").replace(' ', "")).expect("a secret");
         let authenticator = totp_rs::Builder::new().with_secret(secret).build().expect("an authenticator");
         console.fill("Code", &authenticator.generate(now().unix_ms() / 1000).to_string()).press("Add");
-        (Association { hub, mail, searcher: RefCell::default() }, console)
+        (Association { hub, mail, daily_search: RefCell::default() }, console)
     }
 
     fn open_workspace(
@@ -284,6 +283,5 @@ fn an_associations_first_year() {
     assert_eq!(guild.days_of(RECRUITER, "deleted soon"), [176, 236, 367]);
     assert_eq!(guild.days_of(RECRUITER, "closes soon"), [66]);
     assert_eq!(guild.days_of(RECRUITER, "waits for you"), [0, 0, 10, 55, 55, 400]);
-    let sent = Vec::from_iter(guild.mail.sent().into_iter().map(|mail| (mail.day, mail.to, mail.subject)));
-    assert_eq!(sent.len(), 201, "no e-mail is sent twice: {sent:?}");
+    assert_eq!(guild.mail.sent().len(), 201, "no e-mail is sent twice");
 }

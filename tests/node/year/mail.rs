@@ -70,10 +70,12 @@ impl Relay {
                 let raw = Vec::from_iter(data.map(|line| line.strip_prefix('.').unwrap_or(&line).to_owned()))
                     .join("\r\n");
                 let message = MessageParser::default().parse(&raw).expect("an e-mail");
+                let (day, subject) = (world::day_of(simulation.now()), message.subject().unwrap_or_default());
+                println!("day {day}: to {to}: {subject}");
                 self.sent.lock().expect("no panic").push(Mail {
-                    day: world::day_of(simulation.now()),
+                    day,
                     to: to.clone(),
-                    subject: message.subject().unwrap_or_default().to_owned(),
+                    subject: subject.to_owned(),
                     text: message.body_text(0).unwrap_or_default().into_owned(),
                     is_read: false,
                 });

@@ -17,31 +17,31 @@ const ABSENT: [usize; 3] = [2, 3, 4];
 /// A cook for whom [`Association::advance_to`] reads no e-mail.
 const COOK: usize = 3;
 
+/// A recruiter who searches for nurses on every day.
+pub struct DailySearch {
+    desk: Browser,
+    /// The days on which the number of verified results changed, with that number.
+    changes: Vec<(u32, usize)>,
+}
+
 impl Association {
     pub fn begin_daily_search(&self) {
-        self.searcher.replace(Some(self.sign_in_at_work(&format!("{WORK}/find"), RECRUITER)));
+        let desk = self.sign_in_at_work(&format!("{WORK}/find"), RECRUITER);
+        self.daily_search.replace(Some(DailySearch { desk, changes: Vec::new() }));
     }
 
-    /// Of the four nurses, one acts on her reminders.
     pub fn search_for_nurses(&self) {
-        let day = world::day_of(now());
+        let Some(DailySearch { desk, changes }) = &mut *self.daily_search.borrow_mut() else { return };
+        let (day, form) = (world::day_of(now()), format!("{WORK}/find"));
         // A session lasts 30 days.
-        if day.is_multiple_of(29) && self.searcher.borrow().is_some() {
-            self.begin_daily_search();
+        if day.is_multiple_of(29) {
+            *desk = self.sign_in_at_work(&form, RECRUITER);
         }
-        let Some(desk) = &mut *self.searcher.borrow_mut() else { return };
-        let expected = match day {
-            ..90 => 4,
-            90..=367 => 1,
-            _ => 2,
-        };
-        let results = desk.fill("skill", "RN").proceed();
-        assert_eq!(
-            results.results_with("Verified by Sample Guild"),
-            expected,
-            "day {day}: {}",
-            results.text()
-        );
+        let verified = desk.go(&form).fill("skill", "RN").proceed().results_with("Verified by Sample Guild");
+        if changes.last().is_none_or(|(_, before)| *before != verified) {
+            println!("day {day}: {verified} verified nurses");
+            changes.push((day, verified));
+        }
     }
 
     /// Days 367 to 372.
@@ -70,14 +70,16 @@ impl Association {
         }
         assert_eq!(ABSENT.map(|member| days(member, WARNING)), [vec![370, 393], vec![370, 393], vec![370]]);
         assert!(FAITHFUL.into_iter().chain([RETURNS]).all(|member| days(member, WARNING).is_empty()));
-        assert_eq!(ABSENT.map(|member| self.has_mailbox(member)), [true; 3]);
+        assert_eq!(self.mailboxes(), MEMBERS as u64 + 1, "with the visitor's");
         self.advance_to(403);
-        assert_eq!(ABSENT.map(|member| self.has_mailbox(member)), [false, false, true]);
+        assert_eq!(self.mailboxes(), 7, "of those who came after day 2");
         self.visit(ABSENT[2], "/stay").proceed().sees(VISIBLE);
+        // Of the four nurses, one acts on her reminders, and one returns.
+        assert_eq!(self.daily_search.take().expect("begun").changes, [(1, 4), (90, 1), (368, 2)]);
     }
 
-    fn has_mailbox(&self, member: usize) -> bool {
-        self.hub.json(&["hub", "member", &address(member)])["last_visit"].is_string()
+    fn mailboxes(&self) -> u64 {
+        self.hub.json(&["hub", "status"])["mailboxes"].as_u64().expect("a count")
     }
 
     fn visit(&self, member: usize, path: &str) -> Browser {
@@ -165,7 +167,7 @@ fn a_member_whose_mailbox_was_closed_needs_no_invitation_and_gets_e_mails_again(
 
     guild.advance_to(125);
     assert_eq!(guild.days_of(&address(COOK), WARNING), [90, 113]);
-    assert_eq!(guild.hub.json(&["hub", "status"])["mailboxes"], 0);
+    assert_eq!(guild.mailboxes(), 0);
     let mut phone = guild.visit(COOK, "/home");
     assert!(!phone.text().contains("invitation"), "{}", phone.text());
     phone.follow("Review and publish").proceed().sees("Visible until");
