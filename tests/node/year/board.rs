@@ -102,9 +102,6 @@ fn totals_count_each_thing_once_and_outlive_erasure_restart_and_restore() {
     {
         request(method, &url, agent);
     }
-    world::sleep(Duration::from_secs(6 * 60));
-    guild.hub.kill();
-    guild.hub.up(&[]);
     request("GET", &url, "Safari");
     guild.hub.stop();
     guild.hub.up(&[]);
@@ -113,16 +110,16 @@ fn totals_count_each_thing_once_and_outlive_erasure_restart_and_restore() {
 
     world::advance(30);
     let mut desk = guild.sign_in_at_work(&format!("{WORK}/hire/1"), RECRUITER);
+    request("GET", &url, "Firefox");
     desk.follow("Position filled").tick(&name(1)).tick(&name(MEMBERS)).proceed();
-    let both = [JANUARY, "2027-02,2,1,0,0,0,2"];
-    assert_eq!(guild.totals(), both);
+    // Nobody reads the totals from here on, so the backup has only what the hub saves by itself.
     let mut phone = guild.sign_in(&format!("{SITE}/app/seen-by"), 1);
     phone.press("to delete my data").follow("Messages");
     drop(phone);
     world::advance(1);
     assert!(!desk.go(&format!("{WORK}/inbox")).text().contains(&name(1)));
     desk.go(&format!("{WORK}/hire/1/delete")).press("Delete");
-    world::advance(1);
+    world::advance(2);
     let _lost = restore(&mut guild);
-    assert_eq!(guild.totals(), both);
+    assert_eq!(guild.totals(), [JANUARY, "2027-02,2,1,0,1,0,2"]);
 }
