@@ -188,3 +188,20 @@ fn duplicates_are_told_apart_and_their_certificates_are_collected_into_one() {
         .sees("Everything is erased");
     guild.sign_in(&format!("{APP}/profile"), 1).sees(COURSE);
 }
+
+#[test]
+#[virtual_time]
+fn a_hub_without_mail_asks_for_her_link_before_it_creates_an_account() {
+    let (_app, mut hub) = (phone::install_app(), Knack::new("hub"));
+    hub.json(&["node", "config", "set", "network.upnp", "false"]);
+    let site = "hub set-up localhost:8443 --behind-proxy --listen 127.0.0.1:8443 --name Sample --contact";
+    hub.json(&Vec::from_iter(site.split(' ').chain([OFFICE])));
+    hub.up(&[]);
+    let guild = Association { hub, mail: Relay::start() };
+    let mut phone = invited(&guild, "cook");
+    assert!(!phone.text().contains("Your e-mail address"));
+    assert_eq!(mailboxes(&guild), 0);
+    let link = phone.press("I am new here").press("Save and continue").proceed().link_in("sign-in-link");
+    invited(&guild, "cook").fill("Sign-in key", &link).press("Sign in").sees("You can be found until");
+    assert_eq!(mailboxes(&guild), 1);
+}

@@ -8,7 +8,7 @@ use axum::{
 };
 use knackmesh_node::vault::VaultError;
 use knackmesh_protocol::{
-    hub::request::{Action, Denial, Response as Reply},
+    hub::request::{Action, Denial, Response as HubResponse},
     id::Id,
     limits::SIGN_IN_CODE_TTL_MS,
     recovery::Recovery as Asked,
@@ -108,12 +108,14 @@ impl App {
                 address: address.clone(),
                 language: language.tag().to_owned(),
             })?,
-            _ => Reply::Done,
+            _ => HubResponse::Done,
         };
         match reply {
-            Reply::Denied(Denial::Busy) => form.fault("address", language.say("app-code-too-many")),
-            Reply::Denied(Denial::Illegal) => form.fault("address", language.say("app-code-no-address")),
-            Reply::Denied(denial) => form.error("address", &denial.into()),
+            HubResponse::Denied(Denial::Busy) => form.fault("address", language.say("app-code-too-many")),
+            HubResponse::Denied(Denial::Illegal) => {
+                form.fault("address", language.say("app-code-no-address"))
+            }
+            HubResponse::Denied(denial) => form.error("address", &denial.into()),
             _ => {
                 let (withholds_key, first_step) =
                     (!form.sent.get("withhold").is_empty(), self.device.entrance.first_step.take());
@@ -144,7 +146,7 @@ impl App {
         if self.device.entrance.found().is_none() {
             let code = form.sent.get("code").split_whitespace().collect();
             match self.recover(Asked::EntryCode { address: address.clone(), code })? {
-                Reply::Accounts(accounts) => {
+                HubResponse::Accounts(accounts) => {
                     let keys = accounts.keys.iter().map(|one| one.key).collect();
                     self.device.entrance.found = Some(Found {
                         keys,
@@ -154,7 +156,7 @@ impl App {
                     });
                     self.device.entrance.since = Some(now());
                 }
-                Reply::Denied(denial) if denial != Denial::Code => form.error("code", &denial.into()),
+                HubResponse::Denied(denial) if denial != Denial::Code => form.error("code", &denial.into()),
                 _ => form.fault("code", form.language.say("notify-wrong")),
             }
         }
