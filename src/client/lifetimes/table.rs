@@ -193,7 +193,7 @@ pub const LIFETIMES: &[Lifetime] = &[
             Issuers,
             HOSTED_STATUS_LIST_VALID_MS,
             "ending-status",
-            "/awarded",
+            "/recipients",
         )],
     },
     Lifetime {

@@ -69,7 +69,7 @@ pub(super) async fn notes(site: &Site, language: Language) -> Result<Markup, Err
 
 /// A link above an organisation's main screens, to what has no reminder of its own there.
 pub(super) async fn banner(site: &Site, language: Language, here: &str) -> Markup {
-    if is_browser() || !["/hire", "/award", "/console", "/console/members"].contains(&here) {
+    if is_browser() || !["/hire", "/certificates", "/console", "/console/members"].contains(&here) {
         return Markup::default();
     }
     let all = endings(site, language).await.unwrap_or_default();

@@ -32,7 +32,7 @@ fn own_home(contact: &str) -> Knack {
     let home = Knack::new("own");
     home.json(&["node", "config", "set", "network.upnp", "false"]);
     home.json(&["node", "config", "set", "fetch.allow_loopback", "true"]);
-    home.json(&["inquiry", "organisation", "--name", "Sample Works", "--contact", contact]);
+    home.json(&["inquiry", "organisation", "--name", "Example Clinic", "--contact", contact]);
     home
 }
 
@@ -58,7 +58,7 @@ impl Association {
     }
 
     fn award_to(&self, member: usize) -> Mail {
-        let mut school = self.sign_in_at_work(&format!("{WORK}/award"), TEACHER);
+        let mut school = self.sign_in_at_work(&format!("{WORK}/certificates/new"), TEACHER);
         school.fill("Title", "Modern Wound Care").fill("Skills", "wound care");
         school.attach("Upload your class list", "class.csv", &list(member..=member)).press("Preview");
         school.press("Issue ").press("Send ");
@@ -75,7 +75,7 @@ impl Association {
 
 #[test]
 #[virtual_time]
-fn a_job_and_a_portfolio_last_while_their_owners_press_the_main_button() {
+fn a_job_a_portfolio_and_an_employers_address_are_renewed_for_400_days() {
     let _app = phone::install_app();
     let (guild, mut console) = Association::found();
     let mut desk = guild.open_workspace(&mut console, "Sample Works", RECRUITER, false);
@@ -88,6 +88,11 @@ fn a_job_and_a_portfolio_last_while_their_owners_press_the_main_button() {
         phone.text().split(' ').find(|word| word.contains("/c/")).expect("a link").to_owned()
     };
     let [kept, ignored] = [3, 4].map(share);
+    let (mut employer, mut guest) = (own_home(TEACHER), own_home(&address(0)));
+    let invitation = text(&guild.hub.json(&["hub", "invite", "--employer"])["link"]);
+    employer.json(&["hub", "join", &invitation, "--mail", TEACHER]);
+    employer.json(&["hub", "confirm", guild.mail.read(TEACHER, "code").code()]);
+    guest.json(&["join", HUB]);
 
     for day in 1..=400 {
         wait_for(day);
@@ -102,14 +107,30 @@ fn a_job_and_a_portfolio_last_while_their_owners_press_the_main_button() {
             assert!(mail.text.contains(&date(day + 6)), "{mail:?}");
             guild.sign_in(mail.link("/ending"), 3).proceed().sees(&date(day + 90));
         }
+        if day % 100 == 0 {
+            run_for(&mut employer, HOUR / 60);
+        }
         if day % 20 == 0 {
             assert_eq!(
                 [&kept, &ignored].map(|link| status(link, "")),
                 [200, if day < 90 { 200 } else { 404 }]
             );
-            Browser::open(&job).sees("use cooking techniques").sees("confirmed by Sample Guild");
+            Browser::open(&job).sees("use cooking techniques").sees("Confirmed by Sample Guild");
         }
     }
+
+    // The visits of the employer's node have kept its address.
+    let advert = employer.file("advert.txt");
+    fs::write(&advert, WARD_NURSE).expect("written");
+    employer.json(&["job", "publish", &advert, "--until", &hiring::date(420)]);
+    guest.up(&[]);
+    world::sleep(HOUR / 6);
+    guest.json(&["job", "apply", "Ward Nurse", "--send", "--name", "Ada", "--contact", &address(0)]);
+    world::sleep(HOUR / 6);
+    guest.stop();
+    guild.mail.read(TEACHER, "News from candidates");
+
+    // Posting it again keeps the renewed date. Nobody acts on the last warning.
     guild.desk_at("/hire/1/post").proceed();
     wait_for(410);
     assert!(!Browser::open(&format!("{HUB}/jobs")).text().contains("Canteen Cook"));
@@ -254,7 +275,7 @@ fn a_school_hears_once_of_each_outage_of_its_status_lists() {
     school.json(&["issuer", "pickup", "send", "--smtp", &guild.mail.url, "--from", TEACHER]);
     for start in [0, 400] {
         wait_for(start);
-        run_for(&mut school, 2 * HOUR);
+        run_for(&mut school, HOUR / 12);
         guild.hub.stop();
         for day in [2, 4, 5] {
             wait_for(start + day);
@@ -295,7 +316,7 @@ fn invitations_and_sessions_end_and_a_token_shows_its_last_use() {
 
 #[test]
 #[virtual_time]
-fn an_unread_request_shows_as_not_delivered_and_a_read_one_cannot_be_accepted_for_ever() {
+fn an_unanswered_request_ends_for_both_sides() {
     let _app = phone::install_app();
     let (guild, mut console) = Association::found();
     let mut desk = guild.open_workspace(&mut console, "Sample Works", RECRUITER, false);
@@ -312,31 +333,8 @@ fn an_unread_request_shows_as_not_delivered_and_a_read_one_cannot_be_accepted_fo
         phone.go(&format!("{HUB}/app/inbox/1")).sees("Canteen Cook").text().contains("I'm interested")
     };
     assert_eq!([1, 36, 38].map(can_accept), [true, true, false]);
-    let mut desk = guild.desk_at("/inbox");
-    assert_eq!(desk.follow("Not delivered").text().matches("Canteen Cook").count(), 1, "{}", desk.text());
-}
-
-#[test]
-#[virtual_time]
-fn a_running_node_keeps_its_address_at_a_hub_for_400_days() {
-    let (guild, _) = Association::found();
-    let (mut employer, mut guest) = (own_home(RECRUITER), own_home(TEACHER));
-    let invitation = text(&guild.hub.json(&["hub", "invite", "--employer"])["link"]);
-    employer.json(&["hub", "join", &invitation, "--mail", RECRUITER]);
-    employer.json(&["hub", "confirm", guild.mail.read(RECRUITER, "code").code()]);
-    guest.json(&["join", HUB]);
-    for day in [100, 200, 300, 400] {
-        wait_for(day);
-        run_for(&mut employer, HOUR / 60);
-    }
-    let advert = employer.file("advert.txt");
-    fs::write(&advert, COOK).expect("written");
-    employer.json(&["job", "publish", &advert, "--until", &hiring::date(420)]);
-    guest.up(&[]);
-    world::sleep(HOUR * 5 / 4);
-    guest.json(&["job", "apply", "Canteen Cook", "--send", "--name", "Ada", "--contact", TEACHER]);
-    world::sleep(HOUR / 6);
-    guild.mail.read(RECRUITER, "News from candidates");
+    // The employer must not learn who has read it.
+    guild.desk_at("/inbox").sees("Not delivered 2").sees("No reply in time");
 }
 
 #[test]
