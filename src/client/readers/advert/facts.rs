@@ -285,6 +285,12 @@ mod tests {
     }
 
     #[test]
+    fn pesos_without_a_period_are_not_taken_for_annual_pay() {
+        let pay = |place: &str| facts(&format!("Cook\nLocation: {place}\nSalary: $22,000")).pay;
+        assert!(pay("Dayton, OH").is_some() && pay("Monterrey, Mexico").is_none());
+    }
+
+    #[test]
     fn any_text_is_read_or_passed_over() {
         let pieces = Vec::from_iter("€|1|31|.|,|’| |\n|-|EUR|k|month|apply by |may|/|(m/f)|ß|٣|$|İ|Pay:|Location:|Leeds| in |PA|99999999999999999".split('|'));
         let mut state = 36_u64;

@@ -107,6 +107,8 @@ pub(super) struct Amount {
     /// The codes that its sign may mean.
     currencies: &'static str,
     period: Option<Period>,
+    /// Whether only its size suggests the period.
+    is_period_assumed: bool,
     ground: Ground,
     form: Form,
     /// The words that state it.
@@ -245,6 +247,8 @@ pub(super) fn settle(amounts: &[Amount], countries: &[String]) -> (Found<Pay>, O
             Doubt::Pay
         }
         _ if first.period == Some(Period::Week) => Doubt::Week,
+        // `$22,000` is a month's pay in Mexico.
+        [only] if first.is_period_assumed && !has(HARD_CURRENCIES, only.currency.as_str()) => Doubt::Pay,
         [only] => return (Found::Value(only.clone(), first.line), None),
         _ => Doubt::Currency,
     };
@@ -547,6 +551,7 @@ impl<'t> Tokens<'t> {
             to,
             currencies,
             period: stated.map(|(period, _)| period).or_else(stated_before),
+            is_period_assumed: false,
             ground: Ground::None,
             form: Form::Exact,
             wording: String::new(),
@@ -607,6 +612,7 @@ impl<'t> Tokens<'t> {
             Ground::None
         };
         if amount.period.is_none() && amount.ground < Ground::None && has(HARD_CURRENCIES, &currencies[..3]) {
+            amount.is_period_assumed = true;
             let is_monthly =
                 from < to && near.take(2).any(|at| self.is(at, "brutto")) && amount.is_within(&MONTHLY_GROSS);
             amount.period =
