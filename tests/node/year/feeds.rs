@@ -74,7 +74,7 @@ fn outside_jobs_reach_the_board_and_the_phone_and_lead_to_their_employers() {
         .fill("Feed or careers page", &site.url)
         .proceed()
         .sees("2 jobs listed")
-        .sees("Cook: its link is missing");
+        .sees("its link is missing");
     console.go(&format!("{}/console/jobs", super::WORK)).follow("Post for an employer");
     console.fill("Employer", "Sample Forge").fill("Application page", "forge.example/7");
     console

@@ -56,6 +56,12 @@ fn a_truncated_feed_or_an_error_page_is_not_an_empty_feed() {
     }
 }
 
+#[test]
+fn a_country_code_is_spelled_out() {
+    let jobs = read(b"<source><job><country>DE</country></job></source>").expect("a feed");
+    assert_eq!(jobs[0].places, ["Germany"]);
+}
+
 proptest! {
     #[test]
     fn a_damaged_feed_is_refused_or_has_at_most_its_job(which in 0..FEEDS.len(), at in 0..400_usize, noise in "[<>&#;\\]\"é\u{1}x]{1,6}") {

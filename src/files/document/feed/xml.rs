@@ -1,5 +1,6 @@
 //! Feeds in XML. Their formats differ mostly in the names of the elements, so one reader takes them all.
 
+use knackmesh_protocol::{place, text::shown};
 use roxmltree::Node;
 
 use super::{DAMAGED, DocumentError, FeedEntry, NO_FEED, lines, mode};
@@ -30,7 +31,7 @@ pub(super) fn entries(source: &str) -> Result<Vec<FeedEntry>, DocumentError> {
     let open = jobs.filter(|job| !field(*job, &["status"]).eq_ignore_ascii_case("closed"));
     let publisher =
         plain(&field(named(root, "channel").next().unwrap_or(root), &["company", "publisher", "title"]));
-    let publisher = knackmesh_protocol::text::shown(&publisher);
+    let publisher = shown(&publisher);
     Ok(open.map(|job| FeedEntry { publisher: publisher.clone(), ..entry(job) }).collect())
 }
 
@@ -73,7 +74,10 @@ fn entry(job: Node<'_, '_>) -> FeedEntry {
 }
 
 fn address(of: Node<'_, '_>) -> String {
-    joined(["city", "state", "country"].map(|name| plain(&field(of, &[name]))), ", ")
+    let [city, state, country] = ["city", "state", "country"].map(|name| plain(&field(of, &[name])));
+    // Without its element, `DE` could be Delaware.
+    let name = place::country(&country).found().map(|region| place::region_name(&region, false));
+    joined([city, state, name.unwrap_or(country)], ", ")
 }
 
 fn link(job: Node<'_, '_>) -> String {
@@ -110,16 +114,26 @@ fn field(parent: Node<'_, '_>, names: &[&str]) -> String {
         .unwrap_or_default()
 }
 
-/// Its text, or its source if it has elements of XHTML.
+/// Its text, as HTML if it has elements of XHTML.
 fn content(element: Node<'_, '_>) -> String {
-    if element.first_element_child().is_some() {
-        let source = &element.document().input_text()[element.range()];
-        let inner = source.split_once('>').and_then(|(_, rest)| rest.rsplit_once("</"));
-        return inner.unwrap_or_default().0.replace("<![CDATA[", "").replace("]]>", "");
+    let (has_elements, mut markup) = (element.first_element_child().is_some(), String::new());
+    for node in element.descendants().skip(1) {
+        match node.text().filter(|_| node.is_text()) {
+            Some(text) if has_elements => markup += &text.replace('<', "&lt;"),
+            Some(text) => markup += text,
+            None if node.is_element() => markup.extend(["<", node.tag_name().name(), ">"]),
+            None => {}
+        }
+        for ended in node.ancestors().take_while(|one| !node.has_children() && *one != element) {
+            if ended.is_element() {
+                markup.extend(["</", ended.tag_name().name(), ">"]);
+            }
+            if ended.next_sibling().is_some() {
+                break;
+            }
+        }
     }
-    let text: String =
-        element.children().filter(|node| node.is_text()).filter_map(|node| node.text()).collect();
-    text.trim().to_owned()
+    markup.trim().to_owned()
 }
 
 fn plain(markup: &str) -> String {

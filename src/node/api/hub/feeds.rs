@@ -69,6 +69,7 @@ pub struct SkippedJob {
 /// Why a job is not listed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "snake_case")]
+#[schemars(rename = "JobSkipReason")]
 pub enum SkipReason {
     /// It has no title, or exceeds the bounds of a posting.
     Invalid,
