@@ -38,7 +38,7 @@ fn a_member_publishes_for_ninety_days_shows_less_and_withdraws() {
         "{preview:?}"
     );
 
-    let published = member.json(&["publish", "--for", "90d"]);
+    let published = member.json(&["publish"]);
     assert_eq!(
         (days_until(&published["published_until"]), &published["hubs"][0]["confirmed"]),
         (90, &json!(true))
@@ -49,7 +49,10 @@ fn a_member_publishes_for_ninety_days_shows_less_and_withdraws() {
     assert!(member.run(&["consent", "show", "1"]).ok().stdout.contains(&text(&hub.status()["peer_id"])));
 
     fixture::start_member(&mut member);
-    assert_eq!(days_until(&member.json(&["publish", "--show", "rust"])["published_until"]), 30);
+    assert_eq!(
+        days_until(&member.json(&["publish", "--show", "rust", "--for", "30d"])["published_until"]),
+        30
+    );
     finds(&employer, "python", 0);
     finds(&employer, "rust", 1);
 
