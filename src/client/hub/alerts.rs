@@ -32,8 +32,11 @@ impl Hubs<'_> {
     /// The job alert that the home's first hub keeps.
     ///
     /// # Errors
-    /// [`Code::HUB_NONE`]; [`Code::HUB_UNSUPPORTED`] from a hub without job alerts; when the hub is not reached.
+    /// [`Code::HUB_UNSUPPORTED`] from a hub without job alerts; when the hub is not reached.
     pub async fn job_alert(&self) -> Result<Option<Alert>, Error> {
+        if !self.is_member().await? {
+            return Ok(None);
+        }
         match self.ask_about_alert(JobRequest::Alert).await? {
             Response::Alert(alert) if alert.is_legal() => Ok(Some(alert)),
             Response::Absent => Ok(None),
@@ -44,7 +47,7 @@ impl Hubs<'_> {
     /// Asks that hub for a weekly e-mail about new jobs, in place of any earlier alert.
     ///
     /// # Errors
-    /// Without a confirmed e-mail address; without words while no profile is published; as for [`Hubs::job_alert`].
+    /// Without a confirmed e-mail address; without words while no profile is published; as for [`Hubs::end_job_alert`].
     pub async fn set_job_alert(&self, alert: &Alert) -> Result<(), Error> {
         if !alert.is_legal() {
             let message = format!(
@@ -67,7 +70,7 @@ impl Hubs<'_> {
     /// Ends the job alert. Other e-mails go on.
     ///
     /// # Errors
-    /// As for [`Hubs::job_alert`].
+    /// [`Code::HUB_NONE`], and as for [`Hubs::job_alert`].
     pub async fn end_job_alert(&self) -> Result<(), Error> {
         self.ask_about_alert(JobRequest::Unsubscribe).await.map(drop)
     }
