@@ -111,12 +111,12 @@ pub(super) async fn jobs(site: &Site, language: Language, has_profile: bool) -> 
     Ok(html! {
         section #new-jobs {
             h2 { (language.say("home-jobs")) }
+            (offer)
             @match cards {
                 Some(cards) => { (cards) }
                 None => { p.soft { (language.say("home-jobs-none")) } }
             }
             p { a href="/jobs" { (language.say("home-jobs-all")) } }
-            (offer)
         }
     })
 }
