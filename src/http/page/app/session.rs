@@ -42,7 +42,7 @@ use crate::{
 /// How often a request is run, while other devices save first.
 const ATTEMPTS: usize = 4;
 /// Changes that are run again even if a part of them was saved.
-const REPEATABLE: [&str; 3] = ["/collect", "/hide", "/stay"];
+const REPEATABLE: [&str; 4] = ["/collect", "/hide", "/others-see", "/stay"];
 /// A screen that only reads may show what was loaded, or fetched, this long ago.
 const FRESH: Duration = Duration::from_secs(5);
 /// Between two passes while an erasure waits for confirmations.
