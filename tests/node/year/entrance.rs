@@ -72,12 +72,13 @@ fn a_certificate_a_job_and_another_invitation_all_lead_to_her_account() {
 
     // She opens the link again after reading the code, and reloads the next screen.
     let mut phone = Browser::open(&link);
+    phone.sees("Your certificate goes into your account at Sample Guild");
     phone.fill("Your e-mail address", &address(1).to_uppercase()).proceed();
     guild.enter_code(phone.go(&link), 1);
     phone.go(&format!("{APP}/")).proceed().sees(COURSE).follow("Review and publish").proceed();
 
     // The browser that asked for the code is gone.
-    Browser::open(&job).fill("Your e-mail address", &address(1)).proceed();
+    Browser::open(&job).sees("To apply for this job").fill("Your e-mail address", &address(1)).proceed();
     let mut phone = Browser::open(&job);
     guild.enter_code(phone.fill("Your e-mail address", &address(1)).press("I have a code"), 1);
     phone.fill("Your name", &name(1)).proceed().sees("Your application is sent");

@@ -284,12 +284,21 @@ impl App {
     }
 
     pub(super) fn sign_in_screen(&self, form: &Form) -> Response<Body> {
-        let offers_mail = self.gate.info().is_none_or(|info| info.mail);
+        let (info, origin) = (self.gate.info(), self.gate.origin());
+        let offers_mail = info.as_ref().is_none_or(|info| info.mail);
+        let name = info.as_ref().map(|info| info.name.as_str()).filter(|name| !name.is_empty());
+        let purpose = match (self.device.collection.is_empty(), self.device.next.starts_with("/job/apply")) {
+            (false, _) => "app-purpose-collect",
+            (true, true) => "app-purpose-apply",
+            (true, false) => "app-purpose-profile",
+        };
+        let purpose = form.language.with(purpose, [("hub", name.unwrap_or(screens::host(origin)).into())]);
         screens::sign_in(
             form,
             self.device.stage,
             offers_mail,
-            self.may_register().then(|| self.gate.origin()),
+            self.may_register().then_some(origin),
+            &purpose,
         )
     }
 

@@ -40,7 +40,7 @@ pub(super) fn page(form: &Form, here: &str, title: String, body: Markup) -> Resp
     (status, frame.around(&Screen { title, place: Screen::NO_MENU, body })).into_response()
 }
 
-fn host(origin: &str) -> &str {
+pub(super) fn host(origin: &str) -> &str {
     origin.split_once("://").map_or(origin, |(_, host)| host)
 }
 
@@ -163,6 +163,7 @@ pub(super) fn sign_in(
     stage: Stage,
     offers_mail: bool,
     registers_at: Option<&str>,
+    purpose: &str,
 ) -> Response<Body> {
     let (language, may_register) = (form.language, registers_at.is_some());
     let title = language.say(if may_register { "app-sign-in-or-register" } else { "app-sign-in" });
@@ -178,7 +179,7 @@ pub(super) fn sign_in(
     let body = html! {
         div.head {
             h1 { (title) }
-            @if may_register { p { (language.say(if offers_mail { "app-register-how" } else { "app-register-without-mail" })) } }
+            @if may_register { p { b { (purpose) } } p { (language.say(if offers_mail { "app-register-how" } else { "app-register-without-mail" })) } }
         }
         (form.summary())
         @if offers_mail { (address_form(form, may_register)) }
@@ -271,7 +272,7 @@ pub(super) fn without_key(language: Language, address: &str, has_locked: bool) -
                 a.button.main-action[!has_locked] href="/sign-in" { (language.say("app-other-address")) }
                 button { (language.say("app-register")) }
             }
-            p.hint { (language.say("recovery-mail-what")) }
+            p.hint { (language.say("app-register-key")) }
         }
     };
     page(&form, "/sign-in/code", title, body)
