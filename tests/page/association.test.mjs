@@ -3,6 +3,7 @@ import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
 import { once } from "node:events";
 import { readFileSync, writeFileSync } from "node:fs";
+import http from "node:http";
 import { createServer } from "node:https";
 import { join } from "node:path";
 import { after, before, test } from "node:test";
@@ -433,9 +434,34 @@ test("the site shows the association's look, and a logo is never served as it ca
   assert.doesNotMatch((await reader.get("/jobs?q=welder")).text, /Ward Nurse/);
 });
 
+test("a feed fills the board in five actions, and its markup stays text", async (t) => {
+  const description = `<p>Type ${MARKUP.replace("<", "&lt;")}</p>${MARKUP}`;
+  const jobs = [{ id: "1", text: "Pastry Cook", hostedUrl: "https://inn.example/1", description }];
+  const server = http.createServer((_, response) => response.end(JSON.stringify(jobs))).listen(0, "127.0.0.1");
+  t.after(() => server.close());
+  await once(server, "listening");
+  const { port } = /** @type {import("node:net").AddressInfo} */ (server.address());
+  const { olga, visitor } = pages;
+  await task(
+    "Jobs",
+    () => olga.getByRole("link", { name: "Job feeds" }).click(),
+    () => olga.getByLabel("Feed or careers page").fill(`http://127.0.0.1:${port}/v0/postings/sampleinnandbakery?mode=json`),
+    () => olga.getByLabel("Employer").fill("Sample Inn"),
+    () => press(olga, "Add feed"),
+  );
+  await olga.getByText("1 job listed").waitFor();
+  await look(olga, "feeds");
+  await visit(visitor, "/jobs");
+  await visitor.getByRole("link", { name: "Pastry Cook" }).click();
+  await visitor.getByText(`Type ${MARKUP}`).waitFor();
+  assert.equal(await visitor.locator("main img").count(), 0);
+  assert.equal(await visitor.getByRole("link", { name: "Apply" }).getAttribute("href"), jobs[0]?.hostedUrl);
+  await sheSees("/jobs", /Sample Inn \(via 127/);
+});
+
 test("every screen of the console and the site is accessible, and fits a phone", async () => {
   const screens = /** @type {const} */ ([
-    [pages.olga, ["", "/reports", "/organisations", "/jobs", "/members", "/licences", "/invitations", "/statistics", "/site", "/log"].map((path) => `/console${path}`)],
+    [pages.olga, ["", "/reports", "/organisations", "/jobs", "/feeds", "/post", "/members", "/licences", "/invitations", "/statistics", "/site", "/log"].map((path) => `/console${path}`)],
     [pages.visitor, ["/", "/jobs", "/check", "/about"]],
     [pages.maren, ["/association"]],
   ]);
