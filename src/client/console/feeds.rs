@@ -105,17 +105,8 @@ impl Console<'_> {
                 "remove one",
             ));
         }
-        let mut feed = known.unwrap_or(Feed {
-            id: Id(random()?).to_string()[..12].to_owned(),
-            url: url.to_string(),
-            employer: None,
-            checked: now(),
-            jobs: 0,
-            waiting: 0,
-            skipped: 0,
-            skipped_jobs: Vec::new(),
-            failure: None,
-        });
+        let mut feed =
+            known.unwrap_or(Feed::new(Id(random()?).to_string()[..12].to_owned(), url.to_string()));
         feed.employer = Some(shown(employer)).filter(|name| !name.is_empty()).or(feed.employer);
         let entries = self.fetch_feed(feed.clone()).await?;
         // First, so that an interruption leaves no job without its feed.
@@ -247,7 +238,8 @@ impl Console<'_> {
         // The hub does not know its operator's language.
         let texts = Language::ALL.map(|language| language.with(id, [("url", feed.url.as_str().into())]));
         let layout = MailLayout {
-            subject: Language::English.with("feed-mail-subject", [("source", source.as_str().into())]),
+            subject: Language::English
+                .with("feed-mail-subject", [("source", feed.employer.clone().unwrap_or(source).into())]),
             text: format!("{}\n\n{}", texts.join("\n\n"), failure.message),
             ..MailLayout::default()
         };

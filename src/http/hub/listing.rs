@@ -128,8 +128,12 @@ async fn list(
     let anywhere = jobs.len();
     if let Some(towns) = &towns {
         let is_near = |at: Town| towns.iter().any(|town| town.km_to(at) <= within);
+        // A feed's job has an ambiguous town in its title.
+        let is_named = |title: &str| towns.iter().any(|town| title.contains(town.name(false)));
         jobs.retain(|entry| {
-            entry.job().is_some_and(|job| job.is_remote() || job.details.town.is_some_and(is_near))
+            entry.job().is_some_and(|job| {
+                job.is_remote() || job.details.town.map_or_else(|| is_named(job.role.title()), is_near)
+            })
         });
     }
     let after = asked.get("after").parse().ok();

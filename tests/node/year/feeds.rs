@@ -99,9 +99,10 @@ fn outside_jobs_reach_the_board_and_the_phone_and_lead_to_their_employers() {
             assert!(!page.text().contains("see-the-advert"), "{}", page.text());
         }
     }
+    Browser::open(&format!("{BOARD}?town=Springfield")).sees("Zyx");
     console.press("Close this job");
     settle();
-    assert_eq!(titles(&guild.hub), ["Accountant", "Ward Nurse", "Zyx"]);
+    assert_eq!(titles(&guild.hub), ["Accountant", "Ward Nurse", "Zyx (Springfield)"]);
 }
 
 #[test]

@@ -3,7 +3,12 @@
 use std::collections::BTreeMap;
 
 use knackmesh_protocol::{
-    id::Id, limits::NOTICE_TEXT_BYTES_MAX, linking::Linker, place, terms::Region, text::shown,
+    id::Id,
+    limits::NOTICE_TEXT_BYTES_MAX,
+    linking::Linker,
+    place,
+    terms::{Region, WorkMode},
+    text::shown,
     vocabulary::Vocabulary,
 };
 use url::Url;
@@ -12,8 +17,12 @@ use super::links;
 use crate::{
     api::hub::feeds::{Feed, JobOrigin, OutsideDraft},
     files::document::feed::FeedEntry,
+    jobs::Advert,
     readers::advert::Reading,
 };
+
+/// A longer line about pay is prose.
+const PAY_LINE_CHARS_MAX: usize = 80;
 
 /// An entry with what tells it from others.
 pub(super) struct Identified {
@@ -25,7 +34,10 @@ pub(super) struct Identified {
     entry: FeedEntry,
 }
 
-pub(super) fn identify(feed: &Feed, url: &Url, entries: Vec<FeedEntry>) -> Vec<Identified> {
+pub(super) fn identify(feed: &Feed, url: &Url, mut entries: Vec<FeedEntry>) -> Vec<Identified> {
+    if feed.employer.is_none() {
+        split_titles(&mut entries);
+    }
     let mut uses = BTreeMap::<String, usize>::new();
     for name in entries.iter().flat_map(|entry| [format!("id {}", entry.id), format!("link {}", entry.link)])
     {
@@ -70,6 +82,26 @@ pub(super) fn identify(feed: &Feed, url: &Url, entries: Vec<FeedEntry>) -> Vec<I
     entries.into_iter().map(identified).collect()
 }
 
+/// RSS has no element for the employer, so job boards write `Employer: Title` throughout.
+fn split_titles(entries: &mut [FeedEntry]) {
+    let parts = |entry: &FeedEntry| {
+        let (employer, title) = entry
+            .title
+            .split_once(": ")
+            .filter(|_| entry.employer.is_empty() && !entry.publisher.is_empty())?;
+        Some((employer.to_owned(), title.to_owned()))
+    };
+    let names: Vec<String> = entries.iter().filter_map(parts).map(|(employer, _)| employer).collect();
+    if 10 * names.len() < 9 * entries.len() || names.iter().all(|name| *name == names[0]) {
+        return;
+    }
+    for entry in entries {
+        if let Some(split) = parts(entry) {
+            (entry.employer, entry.title) = split;
+        }
+    }
+}
+
 /// The title with the link, and with the employer and the town.
 pub(super) fn fingerprints(title: &str, link: &Url, employer: &str, place: &str) -> [Id; 2] {
     let town = place.split(',').next().unwrap_or_default();
@@ -91,10 +123,8 @@ impl Identified {
         let head = format!("{title}\n{}", labelled(&facts));
         let mut advert =
             Reading::of_text(format!("{head}\n{}", entry.description), linker, vocabulary).advert;
-        // A date in the prose must not close a job that is still in its feed.
-        if advert.sources.closes.is_some_and(|line| line > head.lines().count()) {
-            advert.closes = None;
-        }
+        drop_guesses(&mut advert, head.lines().count(), main);
+        let title = with_unknown_town(title, &advert, main);
         let places = entry.places.join("; ");
         let unread = [
             ("Location", if advert.town.is_none() || entry.places.len() > 1 { places.as_str() } else { "" }),
@@ -105,6 +135,34 @@ impl Identified {
         (advert.title, advert.apply_url) = (title, link.map(String::from));
         OutsideDraft { origin, employer, source, region: region(&entry.places), advert }
     }
+}
+
+/// The prose also names head offices, other people's salaries and past dates. The first `stated` lines are the feed's fields.
+fn drop_guesses(advert: &mut Advert, stated: usize, main: &str) {
+    let in_prose = |line: Option<usize>| line.filter(|line| *line > stated);
+    if in_prose(advert.sources.closes).is_some() {
+        advert.closes = None;
+    }
+    let is_labelled = |line: &str| line.contains(':') && line.chars().count() <= PAY_LINE_CHARS_MAX;
+    if in_prose(advert.sources.pay).is_some_and(|line| !advert.line(line).is_some_and(is_labelled)) {
+        (advert.pay, advert.pay_wording) = (None, None);
+    }
+    if !main.is_empty() && (advert.town.is_none() || in_prose(advert.sources.town).is_some()) {
+        advert.town = place::find(main)
+            .found()
+            .filter(|_| advert.modes != [WorkMode::Remote] && place::country(main).found().is_none());
+    }
+}
+
+/// Lists show only towns of the gazetteer, so any other place goes into the title.
+fn with_unknown_town(title: String, advert: &Advert, main: &str) -> String {
+    let name = shown(main.split([',', '(']).next().unwrap_or_default());
+    let is_shown = advert.town.is_some()
+        || advert.modes == [WorkMode::Remote]
+        || title.contains(name.as_str())
+        || place::country(&name).found().is_some();
+    let longer = format!("{title} ({name})");
+    if is_shown || longer.len() > NOTICE_TEXT_BYTES_MAX { title } else { longer }
 }
 
 fn labelled(facts: &[(&str, &str)]) -> String {
@@ -127,4 +185,35 @@ fn region(places: &[String]) -> Option<Region> {
         .iter()
         .find(|one| regions.len() >= places.len() && regions.iter().all(|other| one.contains(other)))
         .cloned()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn drafts(items: &[(&str, &str, &str)]) -> Vec<OutsideDraft> {
+        let items: Vec<String> = items.iter().map(|(title, region, text)| {
+            format!("<item><title>{title}</title><region>{region}</region><description>{text}</description></item>")
+        }).collect();
+        let rss = format!("<rss><channel><title>Sample Board</title>{}</channel></rss>", items.concat());
+        let url = Url::parse("https://board.example/rss").expect("a URL");
+        let entries = crate::files::document::feed::read(rss.as_bytes()).expect("a feed");
+        let all = identify(&Feed::new("1".to_owned(), url.to_string()), &url, entries).into_iter();
+        all.map(|one| one.read(&mut Linker::new(), &Vocabulary::standard())).collect()
+    }
+
+    #[test]
+    fn the_fields_of_a_feed_count_and_its_prose_does_not() {
+        let prose = "Headquarters: Dayton, OH\nOur graduates go on to kitchens all over the country, with an average salary of USD 55,000 a year.";
+        let jobs = drafts(&[
+            ("Sample School: Teacher", "Europe Only", prose),
+            ("Sample Inn: Cook", "Leeds", "Salary: £30,000 a year"),
+        ]);
+        let facts = |OutsideDraft { employer, advert, .. }: &OutsideDraft| {
+            (format!("{employer}/{}", advert.title), advert.town.is_some(), advert.pay_text().is_some())
+        };
+        assert_eq!(facts(&jobs[0]), ("Sample School/Teacher (Europe Only)".to_owned(), false, false));
+        assert_eq!(facts(&jobs[1]), ("Sample Inn/Cook".to_owned(), true, true));
+        assert_eq!(drafts(&[("Cook: Nights", "", ""), ("Baker", "", "")])[0].employer, "Sample Board");
+    }
 }

@@ -144,7 +144,8 @@ fn select_changed(feed: &mut Feed, entries: Vec<Identified>, known: &[OutsideJob
 
 fn skip(feed: &mut Feed, title: String, reason: SkipReason) {
     feed.skipped += 1;
-    if feed.skipped <= SKIPPED_NAMED {
+    let is_named = feed.skipped_jobs.iter().any(|job| job.title == title && job.reason == reason);
+    if !is_named && feed.skipped_jobs.len() < SKIPPED_NAMED {
         feed.skipped_jobs.push(SkippedJob { title, reason });
     }
 }

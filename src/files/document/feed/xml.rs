@@ -61,6 +61,9 @@ fn entry(job: Node<'_, '_>) -> FeedEntry {
             plain(&content(place))
         });
     }
+    if entry.places.iter().all(String::is_empty) {
+        entry.places.push(text(&["region"]));
+    }
     let mut sections = vec![(String::new(), field(job, &["encoded", "content", "description", "summary"]))];
     for section in named(job, "jobDescriptions").flat_map(|list| list.children()) {
         sections.push((plain(&field(section, &["name"])), field(section, &["value"])));

@@ -1,6 +1,6 @@
 //! Job feeds, and posting a job for an employer.
 
-use knackmesh_protocol::hub::moderation::Objection;
+use knackmesh_protocol::{hub::moderation::Objection, notice::Announced};
 use maud::{Markup, html};
 
 use super::{Answer, Form, Outcome, Page, Translate, jobs::PLACE};
@@ -61,9 +61,9 @@ fn row(page: &Page, feed: &Feed) -> Markup {
         div.grow.flow {
             p {
                 @if let Some(name) = &feed.employer { b { bdi { (name) } } br; }
-                code { (feed.url) }
+                code { (feed.url) } br;
                 small { (count("feeds-jobs", feed.jobs)) " · " (dates::ago(language, feed.checked)) }
-                @if feed.waiting > 0 { small { (count("feeds-waiting", feed.waiting)) } }
+                @if feed.waiting > 0 { br; small { (count("feeds-waiting", feed.waiting)) } }
             }
             @if let Some(failure) = &feed.failure {
                 @let error = Error::new(Exit::Failed, failure.message.clone(), "").with_code(failure.code.clone());
@@ -140,8 +140,11 @@ pub(super) async fn own_job(page: &Page, listing: &Listing) -> Result<Markup, Er
     if details.source.is_none() || page.console().posted_job(listing.key).await?.is_none() {
         return Ok(Markup::default());
     }
+    let has_pay = details.pay_wording.is_some()
+        || matches!(&listing.row.content, Announced::Role(role) if role.pay().is_some());
     let until = details.closes.map(|day| crate::page::day_text(day, page.language)).unwrap_or_default();
     Ok(html! {
+        @if !has_pay { p.note { (page.say("feeds-no-pay")) } }
         form.actions method="post" action="/console/post/close" {
             span {
                 (details.town.map_or_else(|| page.say("feeds-no-town"), |town| places::town(page.language, town)))

@@ -45,7 +45,7 @@ pub(super) async fn show(page: Page, form: Form) -> Outcome {
             a.button href="/console/invitations" { (page.say("console-invite")) }
         }
         (recipients::stopped_codes(&page.site, page.language).await?)
-        (super::feeds::failures(&page).await?)
+        @if postings.is_empty() { (super::feeds::actions(&page).await?) } @else { (super::feeds::failures(&page).await?) }
         (super::roll::notices(&page, &form).await?)
         div.cols {
             div.pile {

@@ -42,6 +42,22 @@ pub struct Feed {
     pub failure: Option<FeedFailure>,
 }
 
+impl Feed {
+    pub fn new(id: String, url: String) -> Feed {
+        Feed {
+            id,
+            url,
+            employer: None,
+            checked: crate::clock::now(),
+            jobs: 0,
+            waiting: 0,
+            skipped: 0,
+            skipped_jobs: Vec::new(),
+            failure: None,
+        }
+    }
+}
+
 /// Why a feed was not read.
 #[derive(Clone, Debug, Serialize, Deserialize, JsonSchema)]
 pub struct FeedFailure {
