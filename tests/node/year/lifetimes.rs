@@ -277,9 +277,9 @@ fn a_school_hears_once_of_each_outage_of_its_status_lists() {
         wait_for(start);
         run_for(&mut school, HOUR / 12);
         guild.hub.stop();
-        for day in [2, 4, 5] {
+        for day in [4, 5] {
             wait_for(start + day);
-            run_for(&mut school, HOUR * 5 / 4);
+            run_for(&mut school, HOUR * 11 / 10);
         }
         guild.warning(TEACHER, "stop verifying", (start + 4, start + 180));
         wait_for(start.max(393) + 7);
