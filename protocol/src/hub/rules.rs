@@ -44,6 +44,7 @@ pub use self::{
     admission::{EMPLOYER_CODE_PREFIX, Invited},
     clock::{ClockJump, clock_jump},
     copies::forget_consents,
+    gateway::Errand,
     hosting::HostedPosting,
     listing::AdvertFetch,
     mail::{Hiding, Mail, MailKind},
@@ -57,8 +58,7 @@ pub use self::{
 };
 use self::{deposits::Announcing, marks::MARK_BYTES, messages::Incoming, tables::Table};
 use super::{
-    HubAddress,
-    request::{Action, Challenge, Denial, DocumentKind, Info, Order, Request, Response, Search},
+    request::{Action, Challenge, Denial, Info, Order, Request, Response, Search},
     series::Tombstones,
     storage::{Storage, StorageError},
 };
@@ -101,29 +101,6 @@ pub struct Outcome {
     /// For the hub's workspaces, likewise.
     #[doc(hidden)]
     pub lists: Vec<folders::StoredList>,
-}
-
-/// What a browser cannot do itself. The node applies its own rules for addresses.
-#[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
-pub enum Errand {
-    /// Fetch a document, and answer with it.
-    Fetch(String, DocumentKind),
-    /// Connect to a node, and answer [`Response::Done`] at once.
-    Dial(HubAddress),
-    /// Send a sign-in code by e-mail, and answer [`Response::Done`] at once.
-    SendSignInCode {
-        /// To whom.
-        address: String,
-        /// `en` or `de`.
-        language: String,
-        /// Eight digits.
-        code: String,
-    },
-    /// Pick jobs for this member, and answer [`Response::Postings`].
-    SuggestJobs(PublicKey),
-    /// The same for the jobs that require one of these occupations.
-    ListJobs(Vec<crate::skill::SkillId>),
 }
 
 impl Outcome {

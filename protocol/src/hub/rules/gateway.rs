@@ -1,10 +1,11 @@
 //! A hub as the gateway of clients that reach nobody else: it searches for them, and passes their requests on to other hubs.
 
-use super::{Errand, Failure, Hub, Next, Outcome, Result, admission, mailboxes::Account, require};
+use super::{Failure, Hub, Next, Outcome, Result, admission, mailboxes::Account, require};
 use crate::{
     extension,
     hub::{
-        request::{Action, Denial, Request, Response, Search},
+        HubAddress,
+        request::{Action, Denial, DocumentKind, Request, Response, Search},
         storage::Storage,
     },
     id::NodeId,
@@ -22,6 +23,29 @@ use crate::{
 };
 
 const RATE: Rate = Rate { burst: HUB_GATEWAY_BURST, every_ms: HUB_GATEWAY_EVERY_MS };
+
+/// What a browser cannot do itself. The node applies its own rules for addresses.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum Errand {
+    /// Fetch a document, and answer with it.
+    Fetch(String, DocumentKind),
+    /// Connect to a node, and answer [`Response::Done`] at once.
+    Dial(HubAddress),
+    /// Send a sign-in code by e-mail, and answer [`Response::Done`] at once.
+    SendSignInCode {
+        /// To whom.
+        address: String,
+        /// `en` or `de`.
+        language: String,
+        /// Eight digits.
+        code: String,
+    },
+    /// Pick jobs for this member, and answer [`Response::Postings`].
+    SuggestJobs(PublicKey),
+    /// The same for the jobs that require one of these occupations.
+    ListJobs(Vec<crate::skill::SkillId>),
+}
 
 /// The rate limits of requests that make the hub ask other nodes.
 #[derive(Default)]
