@@ -48,6 +48,14 @@ export function save(files) {
 }
 
 /**
+ * Frees a buffer at once, where the browser can. The garbage collector would wait for tens of megabytes.
+ * @param {Uint8Array} bytes
+ */
+export function release({ buffer }) {
+  Reflect.get(buffer, "transfer")?.call(buffer, 0);
+}
+
+/**
  * Lengthens a file, doubling its buffer when that is full. The shim truncates by copying, so the spare bytes are zero.
  * @param {{data: Uint8Array}} file
  * @param {number} length
@@ -57,7 +65,9 @@ function extend(file, length) {
   if (length <= old.length) return;
   const fits = length <= old.buffer.byteLength;
   file.data = new Uint8Array(fits ? old.buffer : new ArrayBuffer(Math.max(length, 2 * old.length)), 0, length);
-  if (!fits) file.data.set(old);
+  if (fits) return;
+  file.data.set(old);
+  release(old);
 }
 
 /**

@@ -1,7 +1,7 @@
 // Runs the app's WebAssembly on files in memory. Requests to the hub block, which a worker may do.
 
 import { FILES } from "./files.js";
-import { avoidCopies, DEVICE, load, save } from "./storage.js";
+import { avoidCopies, DEVICE, load, release, save } from "./storage.js";
 
 /** @typedef {{method?: string, path?: string, status?: number, headers?: Record<string, string>}} Head */
 /** @typedef {{head: Head, body: Uint8Array<ArrayBuffer>}} Message */
@@ -112,13 +112,14 @@ function request(method, path, body) {
   return { head: { status: http.status, headers: retry ? { "retry-after": retry } : {} }, body: new Uint8Array(http.response ?? 0) };
 }
 
-/** @param {Uint8Array[]} parts */
+/** @param {Uint8Array[]} parts which are used up */
 function joined(parts) {
   const whole = new Uint8Array(parts.reduce((length, part) => length + part.length, 0));
   let at = 0;
   for (const part of parts) {
     whole.set(part, at);
     at += part.length;
+    release(part);
   }
   return whole;
 }
@@ -182,6 +183,7 @@ async function start() {
   /** @type {(name: string) => Message} */
   const read = (name) => {
     const [head, body] = [name, `${name}.body`].map((file) => io.contents.get(file).data);
+    for (const { data } of io.contents.values()) if (data !== head && data !== body) release(data);
     io.contents.clear();
     return { head: JSON.parse(new TextDecoder().decode(head)), body };
   };
@@ -195,6 +197,7 @@ async function start() {
     const [method, path] = [head.method ?? "", head.path ?? ""];
     if (method === "TABLE") return write("answer", { status: 200 }, ...table(path));
     const answer = request(method, path, method === "POST" ? body : undefined);
+    release(body);
     write("answer", answer.head, answer.body);
   };
 

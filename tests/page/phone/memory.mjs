@@ -27,7 +27,7 @@ try {
   const guild = await (await setting.hub()).up();
   const marta = await founded(setting, guild, "Sample Hospital", "Marta");
   await marta.api("/saved-jobs", { advert: ADVERT });
-  await marta.api("/saved-jobs/1/posting", { board: true });
+  await marta.post("/hire/1/post", { text: ADVERT, board: "on" });
   const [board, file] = [new URL("/jobs", guild.run("hub", "invite").link).href, join(setting.folder, "cv.jpg")];
   for (const [run, size] of Array.from({ length: RUNS }, () => SIZES).flat().entries()) {
     // Like a photo, it cannot be compressed.
@@ -40,7 +40,7 @@ try {
       await eventually(() => phone.page.reload().then(() => job.count()));
       await job.click();
       await phone.follow(/^Apply$/);
-      await phone.skip?.();
+      await phone.skip();
       await phone.fill("Your name", "Nora Sample");
       await phone.page.getByLabel("CV", { exact: true }).setInputFiles(file);
       const before = await usage(chromium);
