@@ -72,6 +72,11 @@ fn an_edit_keeps_the_short_url_and_moves_the_sitemaps_date() {
         [true, true, true, false]
     );
     assert_eq!(guild.totals(), ["2027-01,0,0,1,2,0,0"]);
+
+    desk.go(&format!("{WORK}/hire/new")).fill("Job advert", WELDER).press("Read the advert");
+    desk.press("Save and find matches").follow("Post this job").proceed();
+    desk.go(&format!("{WORK}/hire/2/delete")).press("Delete");
+    assert_eq!(guild.totals(), ["2027-01,0,0,2,2,0,0"], "a job counts however soon it is gone");
 }
 
 impl Association {

@@ -73,6 +73,10 @@ impl Node {
         })?;
         for (owner, item) in &decision.value {
             notices.announce_for(now(), item, owner);
+            let hosted = server.hub.hosted_posting(&store.mailboxes(), now(), &item.view());
+            if matches!(hosted, Ok(Some(job)) if job.is_on_board) {
+                server.statistics.note_job(&item.view());
+            }
         }
         decision.saved?;
         for posting in &changed {

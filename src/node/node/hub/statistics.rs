@@ -1,7 +1,11 @@
 //! A hub's totals by month. Views wait in memory, and all totals are saved together some minutes after a change.
 
-use std::{collections::BTreeMap, time::Duration};
+use std::{
+    collections::{BTreeMap, BTreeSet},
+    time::Duration,
+};
 
+use knackmesh_protocol::key::PublicKey;
 use serde::{Deserialize, Serialize};
 use tokio::time::Instant;
 use tracing::debug;
@@ -31,11 +35,18 @@ pub(super) struct Unsaved {
     pub due_at: Option<Instant>,
     /// By month.
     views: BTreeMap<String, u64>,
+    /// The short codes of jobs that were on the board, and may be gone before the next count.
+    jobs: BTreeSet<String>,
     /// The server's count of changes, as last seen.
     served: u64,
 }
 
 impl Unsaved {
+    pub fn note_job(&mut self, posting: &PublicKey) {
+        self.jobs.insert(job_code(posting));
+        self.schedule();
+    }
+
     fn schedule(&mut self) {
         self.due_at.get_or_insert_with(|| Instant::now() + SAVE_AFTER);
     }
@@ -118,7 +129,8 @@ impl Node {
         let is_saved = self.own.commit(saved.map_err(Error::from)).is_ok();
         let (server, _) = self.operated_hub()?;
         if is_saved {
-            server.statistics.views.clear()
+            server.statistics.views.clear();
+            server.statistics.jobs.clear();
         } else {
             server.statistics.schedule()
         }
@@ -134,6 +146,7 @@ impl Node {
         let (table, month) = (store.mailboxes(), month_of(now()));
         let present = record.months.entry(month.clone()).or_default();
         present.people = Some(server.hub.census(&table)?);
+        let mut shown = server.statistics.jobs.clone();
         let mut keys = server.hub.hosted_postings(&table, None, PAGE)?;
         while let Some(last) = keys.last().copied() {
             for key in &keys {
@@ -141,10 +154,13 @@ impl Node {
                 if record.jobs.contains_key(&code)
                     || server.hub.hosted_posting(&table, now(), key)?.is_some_and(|job| job.is_on_board)
                 {
-                    present.jobs += u64::from(record.jobs.insert(code, month.clone()).is_none());
+                    shown.insert(code);
                 }
             }
             keys = server.hub.hosted_postings(&table, Some(&last), PAGE)?;
+        }
+        for code in shown {
+            present.jobs += u64::from(record.jobs.insert(code, month.clone()).is_none());
         }
         let oldest = month_of(now().minus_ms(JOB_REMEMBERED_MS));
         record.jobs.retain(|_, seen| *seen >= oldest);
