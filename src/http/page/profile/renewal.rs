@@ -42,8 +42,8 @@ pub(super) async fn show(site: &Site, form: &Form) -> Outcome {
         @if let Some((content, period_ms)) = &offer {
             form.flow.narrow method="post" action="/stay" {
                 p { (period(language, *period_ms)) }
-                p.actions { button.main-action { (title) } a href="/home" { (language.say("not-now")) } }
                 (every_visit(form, renewal))
+                p.actions { button.main-action { (title) } a href="/home" { (language.say("not-now")) } }
                 (retention(language))
                 section.shown aria-labelledby="shown" {
                     h2 #shown { (language.say("review-card")) }

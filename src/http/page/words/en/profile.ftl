@@ -236,10 +236,10 @@ home-create = Create my profile
 home-hide = Hide my profile
 home-switch = Visible
 stay-title = Stay findable
-stay-period = Show employers the profile that you last published for { $days ->
+stay-period = Renew your profile for { $days ->
         [one] one day
        *[other] { $days } days
-    }, until { $until }.
+    }. Employers will find it, as you last published it, until { $until }.
 stay-every-visit = While my profile is visible, renew it whenever I open Knack
 stay-retention = Your hub keeps your account and e-mail address for { $days } days after your last visit.
 stay-change = Change my profile or the period
