@@ -563,9 +563,15 @@ impl<'t> Tokens<'t> {
         // `Leeds. £38,000 a year`
         let is_sentence =
             at > 0 && self.is(at - 1, ". |") && stated.is_some() && self.lower.len() <= rest + 1;
+        // `Leeds, £38-44k, full time`
+        let is_listed = line.zone == Zone::Head
+            && from < to
+            && at > 0
+            && self.is(at - 1, ", | ·")
+            && (self.lower.len() <= rest || self.is(rest, ", | ·"));
         let opens = start == 0 && (0..at).all(|at| is_plain(at) || self.is(at, "up to time"))
             || start == 0
-                && is_sentence
+                && (is_sentence || is_listed)
                 && !self.lower[..at].iter().any(|word| *word != "bonus" && has(EXTRAS, word));
         let closes = after.clone().all(|at| at < rest || is_plain(at) || self.is(at, "on time experience"));
         let sentence = sentence(line, low.digits);
@@ -633,6 +639,7 @@ mod tests {
             ("3.900 bis 4.600 € brutto im Monat", Some(("EUR", 390_000, 460_000, Per::Month))),
             ("Stundenlohn: 18,50 Euro", Some(("EUR", 1850, 1850, Per::Hour))),
             ("A €50 voucher a month\nSalary: £35-42k", Some(("GBP", 3_500_000, 4_200_000, Per::Year))),
+            ("Leeds, £38-44k, full time", Some(("GBP", 3_800_000, 4_400_000, Per::Year))),
             ("$25/hr", Some(("USD", 2500, 2500, Per::Hour))),
             ("all 30 days a year", None),
             ("EUR 4,600 to 3,900", None),
