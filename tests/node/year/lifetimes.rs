@@ -235,8 +235,8 @@ fn an_expired_link_to_a_certificate_sends_one_new_link() {
     let mut mail = guild.award_to(0);
     for day in [31, 400] {
         guild.skip_to(day);
-        for answer in ["look for a new e-mail", "replaced"] {
-            guild.sign_in(mail.link("/app/"), 0).expect_refusal().proceed().sees(answer);
+        for (member, answer) in [(0, "look for a new e-mail"), (1, "replaced")] {
+            guild.sign_in(mail.link("/app/"), member).expect_refusal().proceed().sees(answer);
         }
         mail = guild.mail.read(&address(0), "Modern Wound Care");
     }
