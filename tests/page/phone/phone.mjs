@@ -108,7 +108,7 @@ export class Phone {
   }
 
   async #enterIfAsked() {
-    if (this.page.url().endsWith("/app/sign-in")) await this.#enter();
+    if (await this.page.locator('form[action="/sign-in"] #key').count()) await this.#enter();
   }
 
   /**
