@@ -66,8 +66,17 @@ impl Inquiries<'_> {
 
     /// Keeps those of a reply.
     #[doc(hidden)]
-    pub async fn keep_reply(&self, reply: Acceptance) -> Result<(), Error> {
-        self.client.call_if_known(&KeepReply(reply)).await
+    pub async fn keep_reply(&self, mut reply: Acceptance) -> Result<(), Error> {
+        self.keep_reply_in_place(&mut reply).await
+    }
+
+    /// The same without a copy of its CV, for a caller who goes on to send it.
+    #[doc(hidden)]
+    pub async fn keep_reply_in_place(&self, reply: &mut Acceptance) -> Result<(), Error> {
+        let order = KeepReply(std::mem::take(reply));
+        let kept = self.client.call_if_known(&order).await;
+        *reply = order.0;
+        kept
     }
 
     /// Deletes them.

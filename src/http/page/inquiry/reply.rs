@@ -201,9 +201,10 @@ pub(crate) async fn read(site: &Site, form: &mut Form) -> Result<Acceptance, Err
     Ok(reply)
 }
 
-/// Keeps the details of a reply that was sent. It is sent even if that fails.
-pub(crate) async fn keep(site: &Site, reply: Acceptance) {
-    if let Err(error) = site.client().inquiry().keep_reply(reply).await {
+/// Keeps the details of a reply for the next form. It is sent even if that fails.
+pub(crate) async fn keep(site: &Site, mut reply: Acceptance) -> Acceptance {
+    if let Err(error) = site.client().inquiry().keep_reply_in_place(&mut reply).await {
         tracing::debug!(%error, "the details of a reply are not kept");
     }
+    reply
 }

@@ -35,9 +35,9 @@ pub(super) async fn send(site: &Site, language: Language, sent: Sent) -> Outcome
         form.required("name");
     }
     if !form.has_faults() {
-        match site.client().jobs().send_application(key, reply.clone(), Some(seen), site.vocabulary()).await {
+        let reply = reply::keep(site, reply).await;
+        match site.client().jobs().send_application(key, reply, Some(seen), site.vocabulary()).await {
             Ok(row) => {
-                reply::keep(site, reply).await;
                 let is_sent = row.state == ApplicationState::Sent || (row.at_hub && row.complete);
                 return notifying::after(site, if is_sent { "applied" } else { "" }, &address(&row));
             }
