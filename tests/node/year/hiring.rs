@@ -4,8 +4,8 @@ use std::ops::Range;
 
 use knackmesh_protocol::terms::Availability;
 
-use super::{Association, MEMBERS, RECRUITER, WORK, address, browser::Browser, mail::Mail, name};
-use crate::harness::{until, world};
+use super::{Association, MEMBERS, RECRUITER, WORK, address, browser::Browser, name};
+use crate::harness::world;
 
 pub const APPLICANTS: Range<usize> = 6..MEMBERS;
 /// She confirms no address, and never opens the app again.
@@ -46,17 +46,9 @@ impl Association {
         self.sign_in_at_work(&format!("{WORK}/inbox"), RECRUITER)
     }
 
-    /// The hub knows a conversation only once the applicant's phone has answered in it.
-    fn news(&self, member: usize) -> Mail {
-        let unread = |subject| self.mail.unread(&address(member), subject);
-        until("an e-mail about an application", || {
-            unread("has contacted you").or_else(|| unread("new message"))
-        })
-    }
-
     fn opens_news(&self, member: usize) -> Browser {
         world::sleep(world::DAY / 24);
-        self.sign_in(self.news(member).link("/app/"), member)
+        self.sign_in(self.mail.read(&address(member), "new message").link("/app/"), member)
     }
 
     /// The applicants whose names the recruiter can still read.
@@ -105,7 +97,7 @@ impl Association {
         self.opens_news(HIRED).sees("Hired").follow("Home").sees("Hired");
         self.opens_news(STAYS).sees("Not selected");
         for member in APPLICANTS.filter(|one| ![HIRED, STAYS, WITHDRAWS].contains(one)) {
-            assert_eq!(self.news(member).day, 70);
+            assert_eq!(self.mail.read(&address(member), "new message").day, 70);
         }
     }
 
