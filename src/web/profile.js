@@ -6,8 +6,8 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { DEFERRED, DEFERRED_BYTES_MIN, readFunctions } from "./functions.js";
 
-const HEAD = `# Written by \`node src/web/profile.js\`: the functions that answering an inquiry does not call, by their keys in functions.js.
-# [profile] are those that a first profile without a CV calls. A function that is not listed is in the first download.`;
+const HEAD = `# Written by \`node src/web/profile.js\`: deferred functions, by their keys in functions.js. [profile] are called only for a first
+# profile without a CV, and [inquiry] only to answer and apply. A function that is not listed is in the first download.`;
 /** Gives the test a way to the instrumented module's counters. */
 const PROBE = `const instantiate = WebAssembly.instantiate;
 WebAssembly.instantiate = async (...args) => {
@@ -27,7 +27,7 @@ const files = join(app, "files", JSON.parse(readFileSync(join(app, "app.json"), 
 for (const name of ["knack.wasm.br", "worker.js.br"]) rmSync(join(files, name), { force: true });
 writeFileSync(join(files, "worker.js"), PROBE + readFileSync("src/web/worker.js", "utf8"));
 execFileSync(join(web, "toolchain/bin/wasm-split"), ["--instrument", linked, "-o", join(files, "knack.wasm")]);
-execFileSync("tests/page/run", ["--test-name-pattern=without a CV she|from an invitation and a PDF|she answers with|she collects a|in German, a first", "phone/first-visit.mjs", "phone/journey.mjs"], { env: { ...process.env, KNACK_APP_DIR: app, CALLS: folder }, stdio: "inherit" });
+execFileSync("tests/page/run", ["--test-name-pattern=without a CV she|from an invitation and a PDF|she answers with|she collects a|in German, a first", "phone/budget.mjs", "phone/first-visit.mjs", "phone/journey.mjs"], { env: { ...process.env, KNACK_APP_DIR: app, CALLS: folder }, stdio: "inherit" });
 
 const { functions } = readFunctions(readFileSync(linked));
 /** @param {string} purpose */
@@ -36,7 +36,8 @@ function called(purpose) {
   return new Set(functions.filter((_, index) => runs.some((calls) => calls[index])).map(({ key }) => key));
 }
 const [inquiry, profile] = [called("inquiry"), called("first")];
-const keys = [...new Set(functions.filter(({ key, bytes }) => bytes >= DEFERRED_BYTES_MIN && !inquiry.has(key)).map(({ key }) => key))].sort();
-const lines = (/** @type {boolean} */ isCalled) => keys.filter((key) => profile.has(key) === isCalled).join(" ").replace(/(.{125}) /g, "$1\n");
-writeFileSync(DEFERRED, `${HEAD}\n[profile]\n${lines(true)}\n[seldom]\n${lines(false)}\n`);
+const keys = [...new Set(functions.filter(({ key, bytes }) => bytes >= DEFERRED_BYTES_MIN).map(({ key }) => key))].sort();
+const lines = (/** @type {boolean} */ isFirst, /** @type {boolean} */ isLater) =>
+  keys.filter((key) => profile.has(key) === isFirst && inquiry.has(key) === isLater).join(" ").replace(/(.{125}) /g, "$1\n");
+writeFileSync(DEFERRED, `${HEAD}\n[profile]\n${lines(true, false)}\n[inquiry]\n${lines(false, true)}\n[seldom]\n${lines(false, false)}\n`);
 rmSync(folder, { recursive: true });

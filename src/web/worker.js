@@ -10,7 +10,7 @@ const REQUEST_TIMEOUT_MS = 60_000;
 /** How long after the first sync the rest of the code is cached. */
 const CACHE_AFTER_MS = 60_000;
 /** The tables of any profile, those of a new one, and those with which a CV is read. */
-const FOR_PROFILE = /\/(names|taxonomy|towns)\./;
+const FOR_PROFILE = /^chunk-1\.|\/(names|taxonomy|towns)\./;
 const FOR_NEW = /^chunk-0\.|\/(names|taxonomy|towns|spellings|regions)\./;
 const FOR_CV = /^(?!chunk-[1-9]|occupations\/titles\/(?!en))/;
 const READS_CV = ["/prepare", "/start/cv", "/profile/upload"];

@@ -1,24 +1,27 @@
 // What a large CV costs the phone app: `KNACK=target/debug/knack node tests/page/phone/memory.mjs`, on Linux.
 // A newcomer applies from the board to a hosted employer, in a new browser for each run. Everybody is sample data.
+import { spawn } from "node:child_process";
 import { randomBytes } from "node:crypto";
+import { once } from "node:events";
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { browser } from "../visit.mjs";
-import { ADVERT, founded, Setting } from "../workspace.mjs";
+import { setTimeout } from "node:timers/promises";
+import { chromium } from "playwright-core";
+import { ADVERT, founded, freePort, Setting } from "../workspace.mjs";
 import { eventually, Phone } from "./phone.mjs";
 
 const RUNS = Number(process.env.RUNS ?? 3);
 const SIZES = [30_000, 4_000_000];
 
 /**
- * The peak resident memory and the CPU time of the process that runs the page and its worker.
- * @param {import("playwright-core").Browser} chromium
+ * A process's resident memory, now and at its peak, in MB; and its CPU time.
+ * @param {number} id
  */
-async function usage(chromium) {
-  const { processInfo } = await (await chromium.newBrowserCDPSession()).send("SystemInfo.getProcessInfo");
-  const [{ id, cpuTime }] = processInfo.filter(({ type }) => type === "renderer").sort((a, b) => b.cpuTime - a.cpuTime);
-  const kibibytes = Number(/VmHWM:\s*(\d+)/.exec(readFileSync(`/proc/${id}/status`, "utf8"))?.[1]);
-  return { peak: Math.round((kibibytes * 1024) / 1e6), seconds: cpuTime };
+function usage(id) {
+  const [status, stat] = ["status", "stat"].map((name) => readFileSync(`/proc/${id}/${name}`, "utf8"));
+  const [now, peak] = [/VmRSS:\s*(\d+)/, /VmHWM:\s*(\d+)/].map((line) => Math.round((Number(line.exec(status)?.[1]) * 1024) / 1e6));
+  const [user, system] = stat.split(") ")[1].split(" ").slice(11).map(Number);
+  return { now, peak, seconds: (user + system) / 100 };
 }
 
 const setting = new Setting();
@@ -33,24 +36,39 @@ try {
     // Like a photo, it cannot be compressed.
     const bytes = Buffer.concat([Buffer.from([0xff, 0xd8, 0xff]), randomBytes(size - 3)]);
     writeFileSync(file, bytes);
-    const chromium = await browser("--ignore-certificate-errors");
+    const [port, profile] = [await freePort(), join(setting.folder, `browser-${run}`)];
+    const options = ["--headless", "--no-sandbox", "--ignore-certificate-errors", `--remote-debugging-port=${port}`, `--user-data-dir=${profile}`];
+    const browser = spawn(process.env.CHROMIUM ?? "chromium", [...options, "about:blank"], { stdio: "ignore" });
     try {
-      const phone = await Phone.open(chromium, board);
+      const driver = await eventually(() => chromium.connectOverCDP(`http://127.0.0.1:${port}`).catch(() => null));
+      const phone = new Phone(driver.contexts()[0].pages()[0]);
+      await phone.page.goto(board);
       const job = phone.page.locator('main a[href*="/jobs/"]').first();
       await eventually(() => phone.page.reload().then(() => job.count()));
       await job.click();
       await phone.follow(/^Apply$/);
       await phone.skip();
       await phone.fill("Your name", "Nora Sample");
-      await phone.page.getByLabel("CV", { exact: true }).setInputFiles(file);
-      const before = await usage(chromium);
-      await phone.press("Send my application");
+      const { processInfo } = await (await driver.newBrowserCDPSession()).send("SystemInfo.getProcessInfo");
+      const [{ id }] = processInfo.filter(({ type }) => type === "renderer").sort((a, b) => b.cpuTime - a.cpuTime);
+      const session = await phone.page.context().newCDPSession(phone.page);
+      const { result } = await session.send("Runtime.evaluate", { expression: 'document.querySelector("input[name=cv]")' });
+      await session.send("DOM.setFileInputFiles", { objectId: result.objectId, files: [file] });
+      await phone.page.evaluate('setTimeout(() => document.querySelector("button.main-action").click(), 20000)');
+      // While a driver is attached, the browser keeps several copies of each request for it.
+      await driver.close();
+      await setTimeout(17_000);
+      // Resets the peak of the process that runs the page and its worker.
+      writeFileSync(`/proc/${id}/clear_refs`, "5");
+      const before = usage(id);
       await eventually(async () => (await marta.get(`/inbox/${run + 1}/cv`)).bytes.equals(bytes));
-      await phone.go("/inbox");
-      const [after, module] = [await usage(chromium), Number(await phone.page.locator("html").getAttribute("data-memory"))];
-      console.log(`${size} bytes: peak ${before.peak} MB, then ${after.peak} MB; module ${Math.round(module / 1e6)} MB; ${(after.seconds - before.seconds).toFixed(1)} CPU seconds`);
+      // Until she has the answer, and has saved it.
+      for (let seen = 0; usage(id).seconds - seen > 0.02; await setTimeout(3000)) seen = usage(id).seconds;
+      const after = usage(id);
+      console.log(`${size} bytes: ${before.now} MB, and at most ${after.peak - before.now} MB more; ${(after.seconds - before.seconds).toFixed(1)} CPU seconds`);
     } finally {
-      await chromium.close();
+      browser.kill();
+      await once(browser, "exit");
     }
   }
 } finally {
