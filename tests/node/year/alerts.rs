@@ -138,3 +138,25 @@ fn home_lists_her_applications_and_a_large_cv_leaves_the_kept_one() {
     assert!(page.contains(&format!("{} In their own words Occupation: cook", name(COOK))), "{page}");
     assert!(!page.contains("Nothing") && !page.contains("No issuer confirms"), "{page}");
 }
+
+#[test]
+#[virtual_time]
+fn an_alert_survives_a_restore_and_names_what_is_about_to_end() {
+    let _app = phone::install_app();
+    let (mut guild, _) = Association::found();
+    let mut phone = guild.join(COOK);
+    phone
+        .press(START)
+        .go(&format!("{APP}/portfolio"))
+        .fill("Your name", &name(COOK))
+        .press("Create portfolio");
+    drop(phone);
+    world::advance(3);
+    let _lost = roll::restore(&mut guild);
+    world::advance(84);
+    let weekly = std::iter::from_fn(|| guild.mail.unread(&address(COOK), "Your weekly update"));
+    let text = String::from_iter(weekly.map(|mail| mail.text));
+    for words in ["find your profile until 4 April 2027", "portfolio works until 4 April 2027"] {
+        assert!(text.contains(words), "no `{words}` in: {text}");
+    }
+}
