@@ -124,7 +124,7 @@ test("no screen speaks of the reader's computer, and a job in Ohio has miles and
   assert.match(job, /Columbus \+ 20 miles/);
   assert.doesNotMatch(job + (await as.owner.get("/hire/3/edit")).text, /\d km/);
   const link = new URL(found(job, /(https:[^\s"<>]+\/jobs\/\w{11})</));
-  assert.match((await new Visitor(setting, link.origin).get(link.pathname)).text, /<h1>Tax Accountant/);
+  assert.match((await new Visitor(setting, link.origin).get(link.pathname)).text, /<h1 dir="auto">Tax Accountant/);
 
   const screens = ROUTES.filter(({ method, path, access }) => method === "GET" && access !== "Local" && !path.startsWith("/api/"));
   const paths = new Set(screens.flatMap(({ path }) => ["1", "2", "3"].map((number) => path.replace(/\{\w+\}/g, number))));
