@@ -4,7 +4,7 @@ import { createHash } from "node:crypto";
 
 export const DEFERRED = "src/web/deferred.txt";
 /** Deferring a smaller function saves less than its import costs. */
-export const DEFERRED_BYTES_MIN = 80;
+export const DEFERRED_BYTES_MIN = 40;
 
 /** The mangled names of the protocol's crates. They count as one, so that a module can move between them. */
 const PROTOCOL_PARTS = /14knackmesh_(base|text)|21knackmesh_credentials/g;

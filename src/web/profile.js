@@ -7,7 +7,7 @@ import { join } from "node:path";
 import { DEFERRED, DEFERRED_BYTES_MIN, readFunctions } from "./functions.js";
 
 const HEAD = `# Written by \`node src/web/profile.js\`: deferred functions, by their keys in functions.js. [profile] are called only for a first
-# profile without a CV, and [inquiry] only to answer and apply. A function that is not listed is in the first download.`;
+# profile, [inquiry] to answer and apply, and [cv] to read a CV. A function that is not listed is in the first download.`;
 /** Gives the test a way to the instrumented module's counters. */
 const PROBE = `const instantiate = WebAssembly.instantiate;
 WebAssembly.instantiate = async (...args) => {
@@ -35,9 +35,13 @@ function called(purpose) {
   const runs = readdirSync(folder).filter((name) => name.startsWith(purpose)).map((name) => JSON.parse(readFileSync(join(folder, name), "utf8")));
   return new Set(functions.filter((_, index) => runs.some((calls) => calls[index])).map(({ key }) => key));
 }
-const [inquiry, profile] = [called("inquiry"), called("first")];
-const keys = [...new Set(functions.filter(({ key, bytes }) => bytes >= DEFERRED_BYTES_MIN).map(({ key }) => key))].sort();
-const lines = (/** @type {boolean} */ isFirst, /** @type {boolean} */ isLater) =>
-  keys.filter((key) => profile.has(key) === isFirst && inquiry.has(key) === isLater).join(" ").replace(/(.{125}) /g, "$1\n");
-writeFileSync(DEFERRED, `${HEAD}\n[profile]\n${lines(true, false)}\n[inquiry]\n${lines(false, true)}\n[seldom]\n${lines(false, false)}\n`);
+const [first, inquiry, cv] = ["first", "inquiry", "profile"].map(called);
+/** @param {string} key */
+function groupOf(key) {
+  if (first.has(key)) return inquiry.has(key) ? "" : "profile";
+  return inquiry.has(key) ? "inquiry" : cv.has(key) ? "cv" : "seldom";
+}
+const keys = [...new Set(functions.filter(({ bytes }) => bytes >= DEFERRED_BYTES_MIN).map(({ key }) => key))].sort();
+const lines = (/** @type {string} */ group) => keys.filter((key) => groupOf(key) === group).join(" ").replace(/(.{125}) /g, "$1\n");
+writeFileSync(DEFERRED, `${HEAD}\n${["profile", "inquiry", "cv", "seldom"].map((group) => `[${group}]\n${lines(group)}\n`).join("")}`);
 rmSync(folder, { recursive: true });

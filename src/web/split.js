@@ -13,10 +13,10 @@ const [linked, code] = [join(web, "wasm32-wasip1/web/knackmesh_web.wasm"), join(
 const [main, list] = [join(code, "knack.wasm"), join(web, "chunk.txt")];
 const binaryen = (/** @type {string} */ tool, /** @type {string[]} */ ...args) => execFileSync(join(web, "toolchain/bin", tool), args, { stdio: "inherit" });
 
-const [, forProfile, forInquiry, seldom] = readFileSync(DEFERRED, "utf8").split(/^\[\w+\]$/m).map((keys) => new Set(keys.split(/\s+/)));
+const [, forProfile, forInquiry, forCv, seldom] = readFileSync(DEFERRED, "utf8").split(/^\[\w+\]$/m).map((keys) => new Set(keys.split(/\s+/)));
 const { functions, renamed } = readFunctions(readFileSync(linked));
 const large = functions.filter(({ bytes }) => bytes >= DEFERRED_BYTES_MIN);
-const chunks = [forProfile, forInquiry].map((keys) => large.filter(({ key }) => keys.has(key)));
+const chunks = [forProfile, forInquiry, forCv].map((keys) => large.filter(({ key }) => keys.has(key)));
 // What belongs to one module is likely to be called together.
 const subject = (/** @type {string} */ name) => name.replace(/Cs[0-9A-Za-z]*_/g, "").replace(/^.*?(?=knackmesh_)/, "");
 let room = 0;

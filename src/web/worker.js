@@ -12,7 +12,7 @@ const CACHE_AFTER_MS = 60_000;
 /** The tables of any profile, those of a new one, and those with which a CV is read. */
 const FOR_PROFILE = /^chunk-1\.|\/(names|taxonomy|towns)\./;
 const FOR_NEW = /^chunk-0\.|\/(names|taxonomy|towns|spellings|regions)\./;
-const FOR_CV = /^(?!chunk-[1-9]|occupations\/titles\/(?!en))/;
+const FOR_CV = /^chunk-[0-2]\.|^(?!chunk-|occupations\/titles\/(?!en))/;
 const READS_CV = ["/prepare", "/start/cv", "/profile/upload"];
 
 /** A download has failed. */
