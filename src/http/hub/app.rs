@@ -1,15 +1,21 @@
 //! Serving the phone app: its page, and the files that `src/web/build` wrote.
 
-use std::{collections::BTreeMap, fs, io, path::Path};
+use std::{
+    collections::BTreeMap,
+    fs,
+    io::{self, Read},
+    path::Path,
+};
 
 use axum::{
     Json, Router,
-    body::Bytes,
+    body::{Bytes, to_bytes},
     extract,
     http::{HeaderMap, HeaderValue, StatusCode, header},
     response::{Html, IntoResponse, Response},
     routing::get,
 };
+use flate2::{Compression, read::GzEncoder};
 use knackmesh_protocol::{id::Id, vault::APP_PATH};
 use maud::{Markup, html};
 use serde_json::{Value, json};
@@ -129,6 +135,10 @@ async fn file(
     let Some(app) = &state.app else { return StatusCode::NOT_FOUND.into_response() };
     // The style sheet and the script are the web UI's own.
     let shared = path.strip_prefix(&app.build).and_then(|name| asset(name.strip_prefix('/')?));
+    let shared = match shared {
+        Some(plain) if accepts(&headers, "gzip") => gzipped(plain).await,
+        other => other,
+    };
     let Some(mut response) = shared.or_else(|| built(app, &path, &headers)) else {
         return StatusCode::NOT_FOUND.into_response();
     };
@@ -138,11 +148,22 @@ async fn file(
     response
 }
 
+fn accepts(request: &HeaderMap, encoding: &str) -> bool {
+    let accepted = request.get(header::ACCEPT_ENCODING).and_then(|value| value.to_str().ok());
+    accepted.unwrap_or_default().split(',').any(|one| one.trim() == encoding)
+}
+
+async fn gzipped(plain: Response) -> Option<Response> {
+    let ((parts, body), mut packed) = (plain.into_parts(), Vec::new());
+    let text = to_bytes(body, usize::MAX).await.ok()?;
+    GzEncoder::new(&text[..], Compression::default()).read_to_end(&mut packed).ok()?;
+    let headers = [(header::CONTENT_ENCODING, "gzip"), (header::VARY, "Accept-Encoding")];
+    Some((parts, headers, packed).into_response())
+}
+
 /// A built file in the best encoding that the browser accepts. Large ones exist only compressed.
 fn built(app: &Files, path: &str, request: &HeaderMap) -> Option<Response> {
-    let accepted =
-        request.get(header::ACCEPT_ENCODING).and_then(|value| value.to_str().ok()).unwrap_or_default();
-    let takes_brotli = accepted.split(',').any(|one| one.trim() == "br");
+    let takes_brotli = accepts(request, "br");
     let stored = [("br", ".br"), ("", ""), ("gzip", ".gz")]
         .into_iter()
         .filter(|(encoding, _)| takes_brotli || *encoding != "br");
