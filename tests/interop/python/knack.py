@@ -49,10 +49,11 @@ class Home:
         self.succeed("issue", "--to", subject, "--out", file, *args)
         return file.read_text().strip()
 
-    def up(self, *bootstrap):
+    def up(self, *bootstrap, hub=False):
         """Runs this home's node on loopback until the process ends; the `bootstrap` are addresses of others."""
         dialled = [part for address in bootstrap for part in ("--bootstrap", address)]
-        return Node([PROGRAM, "--home", self._folder / "home", "up", "--listen", "/ip4/127.0.0.1/tcp/0", *dialled])
+        role = ["--hub"] if hub else []
+        return Node([PROGRAM, "--home", self._folder / "home", "up", "--listen", "/ip4/127.0.0.1/tcp/0", *dialled, *role])
 
     def verify(self, document, *args):
         """`knack verify` of a text, or of a value written as JSON, asking nobody: its exit code and what it printed."""

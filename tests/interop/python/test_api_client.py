@@ -30,7 +30,8 @@ NAME = "=1+1 <b>Sam</b>; Example, Jr"
 NOTE = '@SUM(A1) "calm" <script>alert(1)</script>'
 PLACE = "Ward 3; ask at the desk, \\n is no line break " + "ü" * 40
 CV = "Sam Example\nExperience\nNurse, 2019 - present\nSkills\nWound care, <img src=x>\n"
-MAY = "read,query,publish,inquire,issue,profile,verify,trust,team,workforce,demand,profiles,export,erase"
+MAY = "read,query,publish,inquire,issue,profile,verify,trust,team,workforce,demand,profiles,export,erase,board"
+OF_HUBS = ("/statistics", "/board/feeds")
 
 
 def upload(name: str, text: str) -> dict[str, str]:
@@ -53,10 +54,10 @@ def until(look: Callable[[], Any]) -> Any:  # noqa: ANN401
 class Party:
     """A running node, asked through the generated client."""
 
-    def __init__(self, *bootstrap: str) -> None:
+    def __init__(self, *bootstrap: str, hub: bool = False) -> None:
         self.home = Home()
         self.home.succeed("node", "config", "set", "network.upnp", "false")
-        self.node = self.home.up(*bootstrap)
+        self.node = self.home.up(*bootstrap, hub=hub)
         self.url = self.home.succeed("open", "--print")["url"].split("/open")[0] + "/api/v1"
         self.token = self.home.succeed("node", "token", "new", "--for", "tests", "--may", MAY)["token"]
 
@@ -94,12 +95,14 @@ class GeneratedClient(unittest.TestCase):
         self.hire()
         self.check_calendars()
         self.check_exports()
+        hub = Party(hub=True)
+        self.addCleanup(hub.node.stop)
         for path, methods in self.description.json()["paths"].items():
             for operation in methods.values():
                 importlib.import_module(f"generated.api.default.{operation['operationId']}")
             if "get" in methods and "{" not in path and path not in ("/workforce/map", "/demand/trends"):
                 with self.subTest(path):
-                    self.nurse(methods["get"]["operationId"])
+                    (hub if path in OF_HUBS else self.nurse)(methods["get"]["operationId"])
                     if path in ("/shortlist", "/shortlist/exports", "/conversations", "/inquiries", "/saved-jobs"):
                         self.assertTrue(self.clinic(methods["get"]["operationId"]))
 
