@@ -38,7 +38,7 @@ try {
     writeFileSync(file, bytes);
     const [port, profile] = [await freePort(), join(setting.folder, `browser-${run}`)];
     const options = ["--headless", "--no-sandbox", "--ignore-certificate-errors", `--remote-debugging-port=${port}`, `--user-data-dir=${profile}`];
-    const browser = spawn(process.env.CHROMIUM ?? "chromium", [...options, "about:blank"], { stdio: "ignore" });
+    const browser = spawn(process.env.CHROMIUM ?? "chromium", [...options, "about:blank"], { stdio: "ignore", detached: true });
     try {
       const driver = await eventually(() => chromium.connectOverCDP(`http://127.0.0.1:${port}`).catch(() => null));
       const phone = new Phone(driver.contexts()[0].pages()[0]);
@@ -67,7 +67,8 @@ try {
       const after = usage(id);
       console.log(`${size} bytes: ${before.now} MB, and at most ${after.peak - before.now} MB more; ${(after.seconds - before.seconds).toFixed(1)} CPU seconds`);
     } finally {
-      browser.kill();
+      // The whole group: Debian starts Chromium from a script.
+      process.kill(-Number(browser.pid), "SIGKILL");
       await once(browser, "exit");
     }
   }
