@@ -49,6 +49,7 @@ try {
       await phone.follow(/^Apply$/);
       await phone.skip();
       await phone.fill("Your name", "Nora Sample");
+      /** @type {{ processInfo: { type: string, id: number, cpuTime: number }[] }} */
       const { processInfo } = await (await driver.newBrowserCDPSession()).send("SystemInfo.getProcessInfo");
       const [{ id }] = processInfo.filter(({ type }) => type === "renderer").sort((a, b) => b.cpuTime - a.cpuTime);
       const session = await phone.page.context().newCDPSession(phone.page);
