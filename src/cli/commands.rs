@@ -109,6 +109,7 @@ commands! {
                 "invite" = "invite-to-hub" (hub::operator::Invite, async home),
                 "status" = "hub-status" (hub::operator::Status, async home),
                 "statistics" = "hub-statistics" (hub::statistics::Args, async home),
+                "replica" = "hub-replica" (hub::replica::Args, async home),
                 "console" = "hub-console" (hub::site::Console, async home),
                 "organisation" = "hub-organisation" (hub::moderation::Organisation, async home),
                 "reports" = "hub-reports" (hub::moderation::Reports, async home),

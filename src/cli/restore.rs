@@ -6,12 +6,12 @@ use knackmesh_protocol::text::counted;
 
 use super::{
     Outcome, Screen, client,
-    screen::{agrees, instant},
+    screen::instant,
     secret::{passphrase, words},
 };
 use crate::{
     api::{Error, Exit},
-    client::admin::Admin,
+    client::admin::HubRestore,
     home::Home,
     hub_settings::HubSettings,
 };
@@ -20,7 +20,10 @@ use crate::{
 ///
 /// The home has the same DID and the same credentials. Nothing is published from it until you publish again. An
 /// issuer's home continues in new status lists, and exports the earlier ones only after reading their published
-/// copies. A hub replays its log of endings, and its members stay. Without that log it hides them, and tells each by e-mail.
+/// copies.
+///
+/// A hub is restored from its replica, and goes on from the last second in its journal. A backup without a journal
+/// returns it to that date, except for what its log of endings says has ended.
 ///
 /// With the phone app's sign-in link it is a move: the profile stays published, and the app no longer opens it.
 #[derive(Debug, clap::Args)]
@@ -28,10 +31,12 @@ use crate::{
 Examples:
   knack node restore /media/stick/knack.age
   knack --home ~/other node restore knack.age --passphrase-file ~/.knack-passphrase
+  knack node restore /mnt/backup
+  knack node restore s3://guild-backups/hub
   knack node restore --recovery-words
   knack node restore 'https://guild.example/app/#KEY'")]
 pub struct Args {
-    /// A file written by `knack node backup`, or the phone app's sign-in link
+    /// A file written by `knack node backup`, a hub's replica (a folder or s3://BUCKET/PREFIX), or the phone app's sign-in link
     #[arg(value_name = "FILE", required_unless_present = "recovery_words")]
     file: Option<PathBuf>,
 
@@ -43,13 +48,17 @@ pub struct Args {
     #[arg(long, conflicts_with = "file")]
     recovery_words: bool,
 
-    /// A hub's log of endings, which it wrote until it stopped [default: the one beside the backup, after a question]
+    /// A hub's log of endings, which it wrote until it stopped [default: the one beside the backup]
     #[arg(long, value_name = "FILE", requires = "file")]
     log: Option<PathBuf>,
 
-    /// Restore a hub without its log, such as one that ends before the hub stopped
+    /// Restore a hub's backup alone, without journal and log; it hides all members, and tells each by e-mail
     #[arg(long, conflicts_with = "log")]
     without_log: bool,
+
+    /// For a journal that is damaged or had stopped: apply its good part, and have owners review their workspaces
+    #[arg(long, requires = "file")]
+    cautious: bool,
 }
 
 impl Args {
@@ -70,21 +79,9 @@ impl Args {
                         "name the hub's log of endings",
                     ));
                 }
-                let (bar, is_named, is_unwanted) =
-                    (screen.progress("decrypting"), self.log.is_some(), self.without_log);
-                let paused = bar.clone();
-                let is_complete = Box::new(move |written| {
-                    let question = format!(
-                        "the hub's log of endings ends at {}. Did the hub stop within five minutes of that?",
-                        instant(written)
-                    );
-                    !is_unwanted
-                        && (is_named
-                            || Admin::is_log_current(written)
-                            || paused.suspend(|| agrees(&question)))
-                });
-                let report =
-                    client.admin().restore_with_log(file, &phrase, self.log.clone(), is_complete).await;
+                let bar = screen.progress("decrypting");
+                let how = HubRestore::new(self.log.clone(), self.cautious, self.without_log);
+                let report = client.admin().restore_as(file, &phrase, how).await;
                 bar.finish_and_clear();
                 report?
             }
@@ -95,6 +92,13 @@ impl Args {
             screen.say(&format!("{} has {} and {} issued", report.home, counted(report.credentials, "credential"), report.issued));
             if HubSettings::path(home).exists() {
                 screen.say("it is a hub: `knack hub set-up DOMAIN` writes its service file for this machine, and `knack up` serves it");
+                if let Some(until) = report.journal_until {
+                    screen.say(&format!("the hub and its workspaces are restored up to their last replicated change, at {}", until.to_rfc3339_seconds()));
+                    return screen.say("if its replica had stopped long before the hub did, restore into an empty home with --cautious instead");
+                }
+                if let Some(made) = report.made {
+                    screen.say(&format!("without a whole journal it returns to {}, and owners must review their workspaces", instant(made)));
+                }
                 match report.log_until {
                     Some(until) => screen.say(&format!("its log of endings was replayed up to {}: members, postings and links stay; make invitations from after the backup again", instant(until))),
                     None => {

@@ -3,6 +3,7 @@
 mod autostart;
 mod backup;
 pub mod diagnosis;
+mod hub_restore;
 mod network;
 mod vault;
 
@@ -11,6 +12,8 @@ use std::{path::PathBuf, time::Duration};
 use tokio::time::Instant;
 
 pub(super) use self::backup::{partial_file, reserve};
+#[doc(hidden)]
+pub use self::hub_restore::HubRestore;
 use super::{Client, Connection, PATIENCE};
 pub use crate::api::admin::outcome::{
     AutostartReport, BackupReport, InviteReport, JoinReport, RestoreReport,

@@ -1,6 +1,8 @@
 //! What leaves the home to be kept elsewhere: files encrypted with a passphrase (age, <https://age-encryption.org/v1>), and the root key
 //! as 24 words (BIP-39). The only place that knows age and bip39.
 
+mod key;
+
 use std::{
     collections::BTreeSet,
     fs::File,
@@ -16,6 +18,8 @@ use knackmesh_protocol::{
     text::counted,
 };
 use unicode_normalization::UnicodeNormalization;
+
+pub use self::key::BackupKey;
 
 /// Why a backup cannot be read.
 #[derive(Debug, thiserror::Error)]
@@ -82,19 +86,25 @@ fn work_factor(passphrase: &str) -> u8 {
 
 fn encrypt(
     write: impl FnOnce(&mut dyn Write) -> io::Result<()>,
-    sealed: &mut File,
+    sealed: &mut dyn Write,
     passphrase: &str,
     work_factor: u8,
 ) -> Result<(), BackupError> {
     let mut recipient = age::scrypt::Recipient::new(SecretString::from(passphrase.to_owned()));
     recipient.set_work_factor(work_factor);
     check_cost(work_factor)?;
-    let encryptor = Encryptor::with_recipients(std::iter::once(&recipient as &dyn age::Recipient))
-        .map_err(io::Error::other)?;
+    Ok(encrypt_to(&recipient, write, sealed)?)
+}
+
+fn encrypt_to(
+    recipient: &dyn age::Recipient,
+    write: impl FnOnce(&mut dyn Write) -> io::Result<()>,
+    sealed: &mut dyn Write,
+) -> io::Result<()> {
+    let encryptor = Encryptor::with_recipients(std::iter::once(recipient)).map_err(io::Error::other)?;
     let mut to = encryptor.wrap_output(BufWriter::new(sealed))?;
     write(&mut to)?;
-    to.finish()?.flush()?;
-    Ok(())
+    to.finish()?.flush()
 }
 
 /// Decrypts the file `sealed` into `plain`.
@@ -108,10 +118,20 @@ pub fn open(sealed: &Path, plain: &mut File, passphrase: String) -> Result<(), B
 /// The same into any writer.
 #[doc(hidden)]
 pub fn open_to(sealed: &Path, plain: &mut dyn Write, passphrase: String) -> Result<(), BackupError> {
+    open_from(&mut File::open(sealed)?, plain, &passphrase)
+}
+
+/// The same from any reader.
+#[doc(hidden)]
+pub fn open_from(sealed: &mut dyn Read, plain: &mut dyn Write, passphrase: &str) -> Result<(), BackupError> {
     // Each attempt reads the header, which is some 200 bytes, and a pipe cannot be rewound.
-    let (mut file, mut head) = (BufReader::new(File::open(sealed)?), Vec::new());
+    let (mut file, mut head) = (BufReader::new(sealed), Vec::new());
     file.by_ref().take(4096).read_to_end(&mut head)?;
-    let identities = spellings(&passphrase).into_iter().map(|phrase| {
+    if let Some(key) = BackupKey::of_header(&head[..], passphrase)? {
+        let mut from = key.open(Box::new(head.as_slice().chain(file)))?;
+        return Ok(io::copy(&mut from, plain).map(drop)?);
+    }
+    let identities = spellings(passphrase).into_iter().map(|phrase| {
         let mut identity = age::scrypt::Identity::new(SecretString::from(phrase));
         identity.set_max_work_factor(BACKUP_WORK_FACTOR_MAX);
         identity

@@ -8,10 +8,12 @@
 //! network/      what other nodes publish   index/   made of it   cache/   what was fetched: all of it comes back by itself
 //! profiles/     further profiles, each a home with the same root key, and with the settings and cache of this one
 //! workspaces/   the homes that a hub hosts, each with its own keys
+//! journal/      a hub's commits on their way to its replica
 //! control.sock  the running node's socket, open to the owner only; on Windows the name and secret of its pipe
 //! ```
 
 mod config;
+mod durable_files;
 mod erasure;
 mod hosted;
 mod profiles;
@@ -54,6 +56,12 @@ pub const WORKSPACE_SETTINGS: &str = "workspace.toml";
 /// The folder of the backup that a hub writes before it migrates.
 #[doc(hidden)]
 pub const UPGRADE_BACKUP: &str = "upgrade-backup";
+/// The folder of a hub's segments that wait for its replica.
+#[doc(hidden)]
+pub const JOURNAL: &str = "journal";
+/// The key of the licence documents that members send to a hub.
+#[doc(hidden)]
+pub const LICENCE_DOCUMENTS_KEY: &str = "licence-documents.key";
 /// What a backup holds besides the keys, where a home has it.
 const OPTIONAL_FILES: [&str; 8] = [
     CONFIG,

@@ -21,6 +21,7 @@ use crate::{
     },
     home::Home,
     shared_index::SharedIndex,
+    store::replica::Receipts,
     system::control::{self, Incoming, Listener},
 };
 
@@ -48,7 +49,7 @@ enum Response<T> {
 
 /// A node in this process, or the address of one.
 #[derive(Clone, Debug)]
-pub struct Handle(Channel);
+pub struct Handle(Channel, Option<Receipts>);
 
 #[derive(Clone, Debug)]
 enum Channel {
@@ -65,13 +66,16 @@ impl Handle {
     /// A handle and the errands that it sends.
     pub fn new() -> (Self, mpsc::Receiver<Errand>) {
         let (sender, receiver) = mpsc::channel(QUEUE);
-        (Handle(Channel::Errands(sender)), receiver)
+        (Handle(Channel::Errands(sender), None), receiver)
     }
 
     /// The handle of a node, and the node's end of it.
-    pub(crate) fn of_node() -> (Self, mpsc::Receiver<Pending>) {
+    pub(crate) fn of_node(receipts: Option<Receipts>) -> (Self, mpsc::Receiver<Pending>) {
         let (sender, receiver) = mpsc::channel(QUEUE);
-        (Handle(Channel::Node(sender, watch::Sender::new((Signals::default(), Instant::now())))), receiver)
+        (
+            Handle(Channel::Node(sender, watch::Sender::new((Signals::default(), Instant::now()))), receipts),
+            receiver,
+        )
     }
 
     /// Has every duty work out anew what is due, as after a jump of the wall clock.
@@ -125,7 +129,9 @@ impl Handle {
     #[doc(hidden)]
     pub async fn request(&self, request: Request) -> Result<Reply, Error> {
         match &self.0 {
-            Channel::Node(node, _) => round_trip(node, |sender| Pending::Request(request, sender)).await?,
+            Channel::Node(node, _) => {
+                self.replicated(node, |sender| Pending::Request(request, sender)).await?
+            }
             Channel::Errands(errands) => Ok(round_trip(errands, |sender| (request, sender)).await??),
         }
     }
@@ -133,9 +139,23 @@ impl Handle {
     #[doc(hidden)]
     pub async fn call(&self, call: Call) -> Result<Value, Error> {
         match &self.0 {
-            Channel::Node(node, _) => round_trip(node, |sender| Pending::Call(call, sender)).await?,
+            Channel::Node(node, _) => self.replicated(node, |sender| Pending::Call(call, sender)).await?,
             Channel::Errands(_) => Err(not_understood(call.method)),
         }
+    }
+
+    /// Asks the node. If that ends something, the answer waits briefly for the hub's replica.
+    async fn replicated<T>(
+        &self,
+        node: &mpsc::Sender<Pending>,
+        message: impl FnOnce(oneshot::Sender<T>) -> Pending,
+    ) -> Result<T, Error> {
+        let before = self.1.as_ref().map(|receipts| (receipts, receipts.endings()));
+        let answer = round_trip(node, message).await;
+        if let Some((receipts, before)) = before {
+            Box::pin(receipts.wait(before)).await;
+        }
+        answer
     }
 }
 

@@ -5,6 +5,7 @@
 
 use std::{
     fs, io,
+    ops::{Deref, DerefMut},
     path::{Path, PathBuf},
     sync::{
         Mutex, MutexGuard, OnceLock, PoisonError,
@@ -14,10 +15,13 @@ use std::{
 };
 
 use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, percent_encode};
-use rusqlite::{Connection, ErrorCode, OpenFlags, ffi};
+use rusqlite::{Connection, ErrorCode, OpenFlags, config::DbConfig, ffi};
 use tempfile::{NamedTempFile, TempDir};
 
-use super::StoreError;
+use super::{
+    StoreError,
+    replica::{Checkpoint, Tap},
+};
 use crate::system;
 
 const ESCAPED_IN_PATHS: &AsciiSet = &NON_ALPHANUMERIC.remove(b'/');
@@ -79,13 +83,70 @@ pub(super) struct Database {
     _copy: Option<TempDir>,
     /// It stays open, since closing any descriptor of a file ends the process's locks on it.
     file: OnceLock<fs::File>,
-    is_frozen: AtomicBool,
+    /// Of a home's `own.db`. It is dropped after the connection.
+    tap: Option<Tap>,
+    /// The next commit ends something.
+    is_expedited: AtomicBool,
+    /// A backup has delayed a checkpoint that erases something.
+    owes_checkpoint: AtomicBool,
     /// Changed rows that wake no duty.
     pub muted: AtomicU64,
     /// Changed rows of temporary tables, which are no change to the home.
     pub temporary: AtomicU64,
     /// Transactions that may have changed a hub's job board.
     pub board_changes: AtomicU64,
+}
+
+/// The locked connection. When it is released, the tap learns what was committed.
+struct Session<'a>(MutexGuard<'a, Connection>, &'a Database);
+
+impl Deref for Session<'_> {
+    type Target = Connection;
+
+    fn deref(&self) -> &Connection {
+        &self.0
+    }
+}
+
+impl DerefMut for Session<'_> {
+    fn deref_mut(&mut self) -> &mut Connection {
+        &mut self.0
+    }
+}
+
+impl Drop for Session<'_> {
+    fn drop(&mut self) {
+        let Session(connection, database) = self;
+        let Some(tap) = database.tap() else { return };
+        let is_due = tap.note_commit();
+        if is_due.is_some() && database.is_expedited.swap(false, Ordering::Relaxed) {
+            tap.note_ending();
+        }
+        let is_owed = database.owes_checkpoint.load(Ordering::Relaxed);
+        if (is_owed || is_due == Some(true)) && connection.is_autocommit() {
+            // A log that keeps its length syncs faster. After a failure, the next commit tries again.
+            let run = || database.run_checkpoint(connection, if is_owed { "truncate" } else { "restart" });
+            if tap.checkpoint(Checkpoint::Optional, run).is_some() {
+                database.owes_checkpoint.store(false, Ordering::Relaxed);
+            }
+        }
+    }
+}
+
+/// SQLite's own checkpoint at closing would bypass the journal.
+impl Drop for Database {
+    fn drop(&mut self) {
+        let Some(tap) = self.tap() else { return };
+        self.undo();
+        let connection = self.connection.lock().unwrap_or_else(PoisonError::into_inner);
+        if !matches!(
+            tap.checkpoint(Checkpoint::Required, || self.run_checkpoint(&connection, "truncate")),
+            Some(Ok(()))
+        ) {
+            let _ = connection.set_db_config(DbConfig::SQLITE_DBCONFIG_NO_CKPT_ON_CLOSE, true);
+        }
+        tap.detach();
+    }
 }
 
 impl Database {
@@ -117,6 +178,7 @@ impl Database {
     pub fn unmigrated(path: &Path) -> Result<Self, StoreError> {
         let refused = |e: rusqlite::Error| refusal(path, &e);
         let flags = OpenFlags::SQLITE_OPEN_READ_WRITE | OpenFlags::SQLITE_OPEN_NO_MUTEX;
+        let mut tap = Tap::of(path);
         let connection = Connection::open_with_flags(path, flags).map_err(refused)?;
         // SQLite falls back to reading, and would then fail to take the lock.
         if connection.is_readonly(rusqlite::MAIN_DB).map_err(refused)? {
@@ -130,7 +192,14 @@ impl Database {
                 refused => refused,
             },
         )?;
-        Ok(Self::over(connection, path, false))
+        if let Some(tap) = &mut tap {
+            // The first read takes the lock of a new file.
+            connection.pragma_query_value(None, "user_version", |_| Ok(())).map_err(refused)?;
+            tap.attach(&connection).map_err(|e| StoreError::of_file(path, &e))?;
+        }
+        let mut database = Self::over(connection, path, false);
+        database.tap = tap;
+        Ok(database)
     }
 
     /// Brings the file to the present format, in one transaction.
@@ -152,8 +221,9 @@ impl Database {
 
     /// Opens a copy in `dir`, which goes with it, of what belongs at `path`: to be read alone.
     pub fn elsewhere(dir: TempDir, name: &str, path: &Path, form: &Form) -> Result<Self, StoreError> {
-        let open = Self::writable(&dir.path().join(name), form)?;
-        Ok(Database { path: path.to_owned(), read_only: true, _copy: Some(dir), ..open })
+        let mut open = Self::writable(&dir.path().join(name), form)?;
+        (open.path, open.read_only, open._copy) = (path.to_owned(), true, Some(dir));
+        Ok(open)
     }
 
     /// On a disk that cannot be written to, a copy is read of what a killed process left in the log, or an earlier version wrote.
@@ -189,14 +259,16 @@ impl Database {
     fn over(connection: Connection, path: &Path, read_only: bool) -> Self {
         connection.set_prepared_statement_cache_capacity(128);
         // Otherwise SQLite compiles a statement again whenever its `limit` or a bound of its range is set. A failure costs only time.
-        let _ = connection.set_db_config(rusqlite::config::DbConfig::SQLITE_DBCONFIG_ENABLE_QPSG, true);
+        let _ = connection.set_db_config(DbConfig::SQLITE_DBCONFIG_ENABLE_QPSG, true);
         Database {
             connection: Mutex::new(connection),
             path: path.to_owned(),
             read_only,
             _copy: None,
             file: OnceLock::new(),
-            is_frozen: AtomicBool::new(false),
+            tap: None,
+            is_expedited: AtomicBool::new(false),
+            owes_checkpoint: AtomicBool::new(false),
             muted: AtomicU64::new(0),
             temporary: AtomicU64::new(0),
             board_changes: AtomicU64::new(0),
@@ -208,8 +280,18 @@ impl Database {
         version.map_err(|e| self.refusal(&e))
     }
 
-    fn connection(&self) -> MutexGuard<'_, Connection> {
-        self.connection.lock().unwrap_or_else(PoisonError::into_inner)
+    fn connection(&self) -> Session<'_> {
+        Session(self.connection.lock().unwrap_or_else(PoisonError::into_inner), self)
+    }
+
+    /// The condition keeps the journal's code out of the phone app.
+    fn tap(&self) -> Option<&Tap> {
+        self.tap.as_ref().filter(|_| cfg!(not(target_os = "wasi")))
+    }
+
+    /// Has the next commit replicated at once.
+    pub fn expedite(&self) {
+        self.is_expedited.store(true, Ordering::Relaxed);
     }
 
     /// Reads something.
@@ -253,42 +335,25 @@ impl Database {
     }
 
     /// Brings all that was kept from the log into the file itself, so that the file alone can be moved.
+    /// While a backup reads the file, that happens at its next use afterwards.
     pub fn checkpoint(&self) -> Result<(), StoreError> {
-        if self.is_frozen.load(Ordering::Acquire) {
-            return Err(StoreError::Locked(self.path.clone()));
-        }
-        let busy: i64 =
-            self.read(|c| c.query_row("pragma wal_checkpoint(truncate)", [], |row| row.get(0)))?;
-        match busy {
-            0 => Ok(()),
-            _ => Err(StoreError::Locked(self.path.clone())),
+        let connection = self.connection();
+        let run = || self.run_checkpoint(&connection, "truncate");
+        let Some(tap) = self.tap() else { return run() };
+        let done = tap.checkpoint(Checkpoint::Required, run);
+        self.owes_checkpoint.store(done.is_none(), Ordering::Relaxed);
+        done.unwrap_or(Ok(()))
+    }
+
+    fn run_checkpoint(&self, connection: &Connection, mode: &str) -> Result<(), StoreError> {
+        match connection.query_row(&format!("pragma wal_checkpoint({mode})"), [], |row| row.get(0)) {
+            Ok(0_i64) => Ok(()),
+            Ok(_) => Err(StoreError::Locked(self.path.clone())),
+            Err(e) => Err(self.refusal(&e)),
         }
     }
 
-    /// Keeps the file as it is until [`Database::thaw`], and returns the log that belongs to it.
-    pub fn freeze(&self) -> Result<Vec<u8>, StoreError> {
-        if let Err(locked @ StoreError::Locked(_)) = self.checkpoint() {
-            return Err(locked);
-        }
-        let log = beside(&self.path, "-wal");
-        let bytes = if log.exists() {
-            fs::read(&log).map_err(|e| StoreError::of_file(&log, &e))?
-        } else {
-            Vec::new()
-        };
-        self.read(|c| c.execute_batch("pragma wal_autocheckpoint = 0"))?;
-        self.is_frozen.store(true, Ordering::Release);
-        Ok(bytes)
-    }
-
-    pub fn thaw(&self) {
-        if let Err(error) = self.read(|c| c.execute_batch("pragma wal_autocheckpoint = 1000")) {
-            tracing::warn!(%error, "the write-ahead log is no longer emptied by itself");
-        }
-        self.is_frozen.store(false, Ordering::Release);
-    }
-
-    /// The file, to be read while it is frozen.
+    /// The file, to be read after a checkpoint.
     pub fn file(&self) -> io::Result<&fs::File> {
         match self.file.get() {
             Some(file) => Ok(file),

@@ -36,6 +36,7 @@ mod names;
 mod own_files;
 pub mod pickups;
 mod postings;
+pub mod replica;
 mod retention;
 pub mod roll;
 #[cfg(test)]
@@ -320,8 +321,17 @@ impl Store {
     /// # Errors
     /// When the disk refuses.
     pub fn flush_erased(&self) -> Result<(), StoreError> {
+        if !self.database.read(|c| Ok(c.is_autocommit()))? {
+            self.expedite();
+        }
         self.flush()?;
         self.database.checkpoint()
+    }
+
+    /// Marks the next commit as one that must not be lost with a hub's disk: its answer waits briefly for the replica.
+    #[doc(hidden)]
+    pub fn expedite(&self) {
+        self.database.expedite();
     }
 
     /// Undoes what was changed since the last flush.

@@ -1,4 +1,4 @@
-//! A home's file as it is, read while the home goes on. Unlike a copy, it needs no room in the home.
+//! The format in which earlier releases backed up a hub. It is still written before an upgrade, so that they can open that backup.
 //!
 //! Its bytes are `own.db`, the archives of its workspaces, then a [`Tail`], the tail's length in eight bytes, and [`MARK`].
 
@@ -7,18 +7,12 @@ use std::{
     fs::{self, File},
     io::{self, Read, Seek, SeekFrom, Write},
     path::{Path, PathBuf},
-    sync::Arc,
 };
 
 use knackmesh_protocol::{time::Timestamp, wire};
 use serde::{Deserialize, Serialize};
 
-use super::{
-    Store, StoreError,
-    archive::pack,
-    database::{Database, beside},
-    decode,
-};
+use super::{Store, StoreError, archive::pack, database::beside, decode};
 
 const MARK: &[u8; 16] = b"knack snapshot 1";
 
@@ -34,44 +28,26 @@ struct Tail {
     parts: Vec<(String, u64)>,
 }
 
-/// While it exists, changes stay in the write-ahead log.
-pub struct Snapshot {
-    database: Arc<Database>,
-    tail: Tail,
-}
-
 impl Store {
-    /// All that is kept here, with the home's other `files`. There is one at a time.
-    #[doc(hidden)]
-    pub fn snapshot(
+    /// Writes all that is kept here, with the home's other `files` and the archives of its workspaces. Nothing may commit meanwhile.
+    #[cfg_attr(target_os = "wasi", expect(dead_code, reason = "a phone is no hub"))]
+    pub(super) fn write_snapshot(
         &self,
         files: BTreeMap<String, Vec<u8>>,
         made: Timestamp,
-    ) -> Result<Snapshot, StoreError> {
-        self.flush()?;
-        Ok(Snapshot {
-            tail: Tail { log: self.database.freeze()?, files, made, parts: Vec::new() },
-            database: self.database.clone(),
-        })
-    }
-}
-
-impl Snapshot {
-    pub fn write(&mut self, parts: &[(String, PathBuf)], to: &mut dyn Write) -> io::Result<()> {
-        let mut file = self.database.file()?;
+        parts: &[(String, PathBuf)],
+        to: &mut dyn Write,
+    ) -> io::Result<()> {
+        self.database.checkpoint().map_err(io::Error::other)?;
+        let (mut file, mut tail) =
+            (self.database.file()?, Tail { log: Vec::new(), files, made, parts: Vec::new() });
         file.rewind()?;
         io::copy(&mut file, to)?;
         for (id, part) in parts {
-            self.tail.parts.push((id.clone(), io::copy(&mut File::open(part)?, to)?));
+            tail.parts.push((id.clone(), io::copy(&mut File::open(part)?, to)?));
         }
-        let tail = wire::encode(&self.tail);
+        let tail = wire::encode(&tail);
         to.write_all(&[&tail, &(tail.len() as u64).to_be_bytes()[..], MARK].concat())
-    }
-}
-
-impl Drop for Snapshot {
-    fn drop(&mut self) {
-        self.database.thaw();
     }
 }
 
@@ -118,30 +94,4 @@ fn cut_part(path: &Path, id: &str, length: u64) -> io::Result<()> {
         &mut crate::system::private_file().truncate(true).open(parts_folder(path).join(id))?,
     )?;
     file.set_len(start)
-}
-
-#[cfg(test)]
-mod tests {
-    #![allow(clippy::unwrap_used)]
-
-    use super::*;
-
-    #[test]
-    fn a_snapshot_has_nothing_that_was_written_while_it_was_read() {
-        let (dir, store) = crate::tests::open();
-        store.set("name", &"before").unwrap();
-        let files = BTreeMap::from([("config.toml".to_owned(), b"sample".to_vec())]);
-        let mut snapshot = store.snapshot(files.clone(), Timestamp::EPOCH).unwrap();
-        // More than a write-ahead log takes before a checkpoint.
-        store.set("name", &"after".repeat(1 << 20)).unwrap();
-        assert!(store.flush_erased().is_err() && store.snapshot(files.clone(), Timestamp::EPOCH).is_err());
-        let path = dir.path().join("copy");
-        snapshot.write(&[], &mut File::create(&path).unwrap()).unwrap();
-        drop(snapshot);
-        store.flush_erased().unwrap();
-
-        assert_eq!(crate::unpack(&path, Timestamp::EPOCH, 1).unwrap(), files);
-        let copy = Store::over(Database::open(&path, &crate::FORM).unwrap());
-        assert_eq!(copy.setting::<String>("name").unwrap().unwrap(), "before");
-    }
 }

@@ -127,8 +127,7 @@ fn write_backup(hub: &Home, store: &Store, folder: &Path) -> Result<(), StoreErr
             &mut sealed,
         )
     } else {
-        let mut snapshot = store.snapshot(files, made)?;
-        backup::seal_with_random_passphrase(|to| snapshot.write(&parts, to), &mut sealed)
+        backup::seal_with_random_passphrase(|to| store.write_snapshot(files, made, &parts, to), &mut sealed)
     };
     let passphrase = passphrase.map_err(|e| refused(format!("{}: {e}", folder.display())))?;
     sealed.sync_all().and_then(|()| trees::remove_folder(&scratch)).map_err(at(folder))?;

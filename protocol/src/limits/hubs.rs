@@ -97,8 +97,14 @@ limits! {
     ENDINGS_WAITING_MAX: usize = 1_000_000;
     /// The time between two automatic backups of a hub.
     HUB_BACKUP_EVERY_MS: u64 = 86_400_000;
-    /// Automatic backups that are kept.
+    /// Days for which an automatic backup is kept.
     HUB_BACKUPS_KEPT: usize = 14;
+    /// The time between two segments of a busy hub's journal.
+    JOURNAL_SEGMENT_MS: u64 = 1000;
+    /// How long the answer to a revocation, erasure or other ending waits for its segment.
+    JOURNAL_ENDING_WAIT_MS: u64 = 2000;
+    /// Segments that wait on a hub's disk while its replica is down. Beyond that, changed files are later sent whole.
+    JOURNAL_SPOOL_BYTES_MAX: u64 = 1 << 30;
     /// Such messages of one party that never give way in a full mailbox.
     STRANGER_MESSAGES_KEPT: usize = 3;
     /// A sealed erasure request.

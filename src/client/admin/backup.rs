@@ -2,20 +2,15 @@
 
 use std::{
     fs,
-    io::{self, Write},
-    path::{Path, PathBuf},
+    io::{self, Read, Write},
+    path::Path,
     time::Instant,
 };
 
-use knackmesh_protocol::{
-    hub::endings::EndingLog,
-    key::SecretKey,
-    limits::{ENDINGS_CHECKPOINT_MS, PAGE_BODY_BYTES_MAX},
-    time::Timestamp,
-};
+use knackmesh_protocol::{key::SecretKey, limits::PAGE_BODY_BYTES_MAX, time::Timestamp};
 use tempfile::{NamedTempFile, TempPath};
 
-use super::{Admin, BackupReport, LOCK_POLL, RestoreReport, did};
+use super::{Admin, BackupReport, LOCK_POLL, RestoreReport, did, hub_restore::HubRestore};
 use crate::{
     PATIENCE,
     api::{Code, Error, Exit, Reply, Request},
@@ -26,10 +21,18 @@ use crate::{
     hub_settings::HubSettings,
     mismatch,
     node::random_number,
-    store::{FindLog, Store, StoreError, add_to_archive, parts_folder, unpack_with},
+    store::{FindLog, Store, StoreError, add_to_archive, parts_folder, replica, unpack_with},
     system::{self, control},
     writing::PARTIAL,
 };
+
+/// How far a hub's restore reaches.
+#[derive(Default)]
+pub(super) struct Reach {
+    pub made: Option<Timestamp>,
+    pub log_until: Option<Timestamp>,
+    pub journal_until: Option<Timestamp>,
+}
 
 #[knackmesh_macros::boxed]
 impl Admin<'_> {
@@ -121,7 +124,7 @@ impl Admin<'_> {
     }
 
     /// The archive of each further profile, with its name in the main one's.
-    pub(crate) async fn profile_archives(&self) -> Result<Vec<(String, TempPath)>, Error> {
+    async fn profile_archives(&self) -> Result<Vec<(String, TempPath)>, Error> {
         let mut parts = Vec::new();
         for home in self.client.home()?.profiles()?.iter().skip(1) {
             let profile = self.client.profiles().switch_to(home).await?;
@@ -136,67 +139,54 @@ impl Admin<'_> {
     }
 
     /// Replaces an unused home, such as that of [`Client::init`](crate::Client::init), with a backup. Nothing is published from it
-    /// until its owner publishes again. A hub replays its log of endings if it wrote to that in the last ten minutes.
+    /// until its owner publishes again. A hub goes on from the end of its journal, or else replays its log of endings. For a hub, `file` may
+    /// also be its replica: a folder, or `s3://BUCKET/PREFIX`.
     ///
     /// # Errors
     /// [`Code::WRONG_PASSPHRASE`], [`Code::NOT_A_BACKUP`], [`Code::BACKUP_UNREADABLE`], [`Code::HOME_NOT_BLANK`]; or when a node runs.
     pub async fn restore(&self, file: impl AsRef<Path>, passphrase: &str) -> Result<RestoreReport, Error> {
-        self.restore_with_log(file.as_ref(), passphrase, None, Box::new(Self::is_log_current)).await
+        self.restore_as(file.as_ref(), passphrase, HubRestore::default()).await
     }
 
-    /// Whether a hub cannot have run for long after it last wrote to its log of endings.
+    /// The same with a say in how a hub is restored.
     #[doc(hidden)]
-    pub fn is_log_current(written: Timestamp) -> bool {
-        now().since_ms(written) <= 2 * ENDINGS_CHECKPOINT_MS
-    }
-
-    /// The same with a say in a hub's log: the file, and whether one that was last written at some time is complete.
-    /// Unless it is named, the log is beside the backup or where the hub wrote it.
-    #[doc(hidden)]
-    pub async fn restore_with_log(
+    pub async fn restore_as(
         &self,
-        file: &Path,
+        source: &Path,
         passphrase: &str,
-        log: Option<PathBuf>,
-        is_complete: Box<dyn Fn(Timestamp) -> bool + Send>,
+        how: HubRestore,
     ) -> Result<RestoreReport, Error> {
-        let (file, beside, phrase) = (file.to_owned(), file.to_owned(), passphrase.to_owned());
-        let read = move |home: &Home| {
-            decrypt(home, &file, phrase)
-                .map_err(|e| update!(Error { message: format!("{}: {}", file.display(), e.message), ..e }))
-        };
-        let find_log = move |name: &str, written_at: Option<PathBuf>| {
-            let usual = [beside.with_file_name(name)].into_iter().chain(written_at).filter(|_| log.is_none());
-            let logs = log.clone().into_iter().chain(usual).flat_map(fs::read);
-            let logs = logs.map(|bytes| EndingLog::parse(&String::from_utf8_lossy(&bytes)));
-            logs.max_by_key(|log| log.written).filter(|log| is_complete(log.written))
-        };
-        self.restore_from(read, find_log).await
+        let (source, phrase) = (source.to_owned(), passphrase.to_owned());
+        self.restore_by(move |home| how.restore(home, &source, &phrase)).await
     }
 
     /// Replaces an unused home with the archive that `read` writes into its folder.
     pub(super) async fn restore_from(
         &self,
         read: impl FnOnce(&Home) -> Result<NamedTempFile, Error> + Send + 'static,
-        find_log: impl Fn(&str, Option<PathBuf>) -> Option<EndingLog> + Send + 'static,
+    ) -> Result<RestoreReport, Error> {
+        self.restore_by(|home| adopt(home, read(home)?, &mut |_, _| None).map(|_| Reach::default())).await
+    }
+
+    async fn restore_by(
+        &self,
+        fill: impl FnOnce(&Home) -> Result<Reach, Error> + Send + 'static,
     ) -> Result<RestoreReport, Error> {
         self.client.release().await;
         self.blocking(move |home| {
             home.make()?;
             let _lock = reserve(home)?;
             vacate(home)?;
-            let mut written = None;
-            let is_replayed = adopt(home, read(home)?, &mut |name, path| {
-                find_log(name, path).inspect(|log| written = Some(log.written))
-            })?;
+            let Reach { made, log_until, journal_until } = fill(home)?;
             let store = Store::open(home)?;
             Ok(update!(RestoreReport {
-                made: store.restored()?.map(|restored| restored.made),
+                made: made.or(store.restored()?.map(|restored| restored.made)),
                 credentials: store.credential_count()?,
                 issued: store.issued.count()?,
                 has_candidates: !store.inquiries.all(true)?.is_empty()
                     || !store.shortlist.all(now())?.is_empty(),
-                log_until: written.filter(|_| is_replayed),
+                log_until,
+                journal_until,
                 ..empty(home)?
             }))
         })
@@ -226,12 +216,7 @@ impl Admin<'_> {
     ) -> Result<NamedTempFile, Error> {
         self.require_blank().await?;
         let phrase = passphrase.to_owned();
-        self.blocking(move |home| {
-            let mut file = NamedTempFile::new_in(home.dir()).map_err(no_room)?;
-            file.write_all(sealed.as_ref()).map_err(no_room)?;
-            decrypt(home, file.path(), phrase)
-        })
-        .await
+        self.blocking(move |home| decrypt(home, Ok(Box::new(sealed.as_ref())), &phrase)).await
     }
 
     pub(super) async fn require_blank(&self) -> Result<(), Error> {
@@ -249,6 +234,11 @@ impl Admin<'_> {
         let home = self.client.home()?;
         let _lock = reserve(home)?;
         vacate(home)?;
+        if !system::is_browser() && replica::is_base(staged.path()) {
+            return HubRestore { is_backup_only: true, ..HubRestore::default() }
+                .adopt(home, staged, None, false)
+                .map(drop);
+        }
         adopt(home, staged, &mut |_, _| None).map(drop)
     }
 }
@@ -334,9 +324,16 @@ fn vacate(home: &Home) -> Result<(), Error> {
 }
 
 /// Decrypts a backup into the home's folder.
-fn decrypt(home: &Home, file: &Path, phrase: String) -> Result<NamedTempFile, Error> {
+pub(super) fn decrypt(
+    home: &Home,
+    sealed: io::Result<Box<dyn Read + '_>>,
+    phrase: &str,
+) -> Result<NamedTempFile, Error> {
     let mut plain = tempfile::Builder::new().prefix("restoring-").tempfile_in(home.dir()).map_err(no_room)?;
-    backup::open(file, plain.as_file_mut(), phrase).map_err(|e| {
+    let opened = sealed
+        .map_err(BackupError::from)
+        .and_then(|mut sealed| backup::open_from(&mut sealed, plain.as_file_mut(), phrase));
+    opened.map_err(|e| {
         let (code, hint) = match &e {
             BackupError::Passphrase => {
                 (Code::WRONG_PASSPHRASE, "try again; without the passphrase nobody can read it")
@@ -353,7 +350,7 @@ fn decrypt(home: &Home, file: &Path, phrase: String) -> Result<NamedTempFile, Er
 }
 
 /// Makes a home of an archive that lies in its folder, decrypted. Says whether a hub's log was replayed.
-fn adopt(home: &Home, plain: NamedTempFile, find_log: FindLog<'_>) -> Result<bool, Error> {
+pub(super) fn adopt(home: &Home, plain: NamedTempFile, find_log: FindLog<'_>) -> Result<bool, Error> {
     let (files, is_replayed) = unpack_with(plain.path(), now(), random_number()?, find_log)?;
     home.put(&files)?;
     // A profile's own archive holds no further ones.
@@ -411,7 +408,8 @@ fn empty(home: &Home) -> Result<RestoreReport, Error> {
         credentials: 0,
         issued: 0,
         has_candidates: false,
-        log_until: None
+        log_until: None,
+        journal_until: None
     }))
 }
 

@@ -20,7 +20,7 @@ impl Admin<'_> {
     /// Replaces an unused home with that of the phone app, by its sign-in link. What is published stays published, and the app refuses
     /// to open it from then on. An interrupted move can be repeated for a day.
     pub async fn move_from_phone(&self, link: &str) -> Result<RestoreReport, Error> {
-        self.restore_from(self.vault_reader(link)?, |_, _| None).await
+        self.restore_from(self.vault_reader(link)?).await
     }
 
     /// [`Admin::stage`] for a sign-in link.

@@ -1,17 +1,15 @@
-//! A hub's backups: writing one, the daily ones with their rotation, and what `knack doctor` says of them.
+//! A hub's backups and its replica: when a backup is written, and what `knack doctor` says of them.
 
 use std::{
-    fs, io,
+    collections::BTreeMap,
+    io,
     path::{self, Path, PathBuf},
-    time::Duration,
+    sync::{Mutex, PoisonError},
+    time::{Duration, SystemTime},
 };
 
-use knackmesh_protocol::{
-    limits::{HUB_BACKUP_EVERY_MS, HUB_BACKUPS_KEPT},
-    text::counted,
-    time::Timestamp,
-};
-use tracing::{debug, info, warn};
+use knackmesh_protocol::{limits::HUB_BACKUP_EVERY_MS, text::counted, time::Timestamp};
+use tracing::{debug, info};
 
 use super::Hubs;
 use crate::{
@@ -22,59 +20,57 @@ use crate::{
     },
     api::{
         CheckRow, Error, Exit, Request, State,
-        hub::backups::{BeginBackup, GetEndingsState, IsBackupDone},
+        hub::backups::{
+            BeginBackup, BeginDailyBackup, ConfigureReplica, GetEndingsState, GetReplica, IsBackupDone,
+            ReplicaStatus,
+        },
     },
-    backup,
+    backup::BackupKey,
     clock::now,
     duties::Pass,
-    hub_settings::{BackupSettings, HubSettings},
+    hub_settings::HubSettings,
+    storage::Destination,
+    store::replica::{self, DailyBackup, Occasion, Target},
     system,
-    writing::PARTIAL,
 };
 
 const POLL: Duration = Duration::from_millis(100);
-const HINT: &str = "name a folder on another disk: `knack hub set-up DOMAIN --backup-to FOLDER`";
+/// A shorter outage of the replica is not worth the operator's attention.
+const OUTAGE_MS: u64 = 30_000;
+const HINT: &str = "name a folder on another disk, or a bucket: `knack hub set-up DOMAIN --backup-to FOLDER`";
+const UNREACHABLE: &str = "check that the storage is mounted or reachable, and has room";
 
-/// A file name has no colon.
-fn name_of(prefix: &str, at: Timestamp) -> String {
-    format!("{prefix}-{}.age", at.to_rfc3339_seconds().replace(':', "."))
-}
-
-/// The automatic backups in a folder, the newest first.
-async fn listed(folder: &Path, prefix: &str) -> Result<Vec<(Timestamp, PathBuf)>, Error> {
-    let (dir, prefix) = (folder.to_owned(), format!("{prefix}-"));
-    let list = move || {
-        let dated = |path: PathBuf| {
-            let name = path.file_name()?.to_str()?.strip_prefix(&prefix)?.strip_suffix(".age")?;
-            Some((name.replace('.', ":").parse().ok()?, path))
-        };
-        let mut all = Vec::from_iter(fs::read_dir(dir)?.flatten().filter_map(|entry| dated(entry.path())));
-        all.sort_by(|a, b| b.cmp(a));
-        Ok(all)
-    };
-    in_folder(folder, list).await
-}
-
-async fn in_folder<T: Send + 'static>(
-    folder: &Path,
+async fn blocking<T: Send + 'static>(
     work: impl FnOnce() -> io::Result<T> + Send + 'static,
 ) -> Result<T, Error> {
     let done = system::spawn_blocking(work).await.map_err(io::Error::other).and_then(|done| done);
-    let hint = "check that the folder is mounted and has room";
-    done.map_err(|e| Error::new(Exit::Failed, format!("{}: {e}", folder.display()), hint))
+    done.map_err(|e| Error::new(Exit::Failed, e.to_string(), UNREACHABLE))
 }
 
-/// What a kill left of a backup a day ago.
-fn remove_partial(folder: &Path) -> io::Result<()> {
-    for entry in fs::read_dir(folder)?.flatten() {
-        let age = entry.metadata().and_then(|found| found.modified()).ok().and_then(|at| at.elapsed().ok());
-        if entry.file_name().to_string_lossy().starts_with(PARTIAL)
-            && age > Some(Duration::from_millis(HUB_BACKUP_EVERY_MS))
-        {
-            fs::remove_file(entry.path())?;
-        }
-    }
-    Ok(())
+async fn new_key(passphrase: String) -> Result<BackupKey, Error> {
+    blocking(move || BackupKey::generate(&passphrase).map_err(io::Error::other)).await
+}
+
+/// The newest daily backup that is not dated in the future.
+fn latest(destination: &Destination, prefix: &str) -> io::Result<Option<DailyBackup>> {
+    Ok(replica::daily_backups(&destination.open()?)?
+        .into_iter()
+        .find(|one| one.prefix == prefix && one.made <= now()))
+}
+
+/// Reads a backup to its end, unless this process has done so since the file changed.
+fn check_once(target: &Target, folder: &Path, name: &str) -> io::Result<()> {
+    type Checked = BTreeMap<PathBuf, ((SystemTime, u64), Result<(), String>)>;
+    static CHECKED: Mutex<Checked> = Mutex::new(BTreeMap::new());
+    let checked = || CHECKED.lock().unwrap_or_else(PoisonError::into_inner);
+    let stamp = folder.join(name).metadata().and_then(|file| Ok((file.modified()?, file.len())))?;
+    let known = checked().get(folder).filter(|(seen, _)| *seen == stamp).cloned();
+    let result = match known {
+        Some((_, result)) => result,
+        None => replica::check(&target.destination.open()?, name, &target.key).map_err(|e| e.to_string()),
+    };
+    checked().insert(folder.to_owned(), (stamp, result.clone()));
+    result.map_err(io::Error::other)
 }
 
 impl Hubs<'_> {
@@ -85,28 +81,37 @@ impl Hubs<'_> {
         passphrase: &str,
     ) -> Result<Option<BackupReport>, Error> {
         let file = path::absolute(file).unwrap_or_else(|_| file.to_owned());
-        let (beside, sealed) = (file.parent().unwrap_or(&file).to_owned(), partial_file(&file)?);
-        let named = HubSettings::load(self.client.home()?)?.and_then(|hub| hub.backup);
-        let (partial, folder) =
-            (sealed.path().to_owned(), named.map_or(beside.clone(), |named| named.folder));
-        let parts = self.client.admin().profile_archives().await?;
-        let profiles = parts.iter().map(|(name, part)| (name.clone(), part.to_path_buf())).collect();
-        let hosted = self.client.hosting().archives().await?;
-        let workspaces = hosted.iter().map(|(id, part)| (id.clone(), part.to_path_buf())).collect();
-        let begin = BeginBackup {
-            file: partial.clone(),
-            passphrase: passphrase.to_owned(),
-            folder,
-            profiles,
-            workspaces,
+        let sealed = partial_file(&file)?;
+        let folder = match HubSettings::load(self.client.home()?)?.and_then(|hub| hub.backup) {
+            Some(named) => named.destination().folder().map(Path::to_owned),
+            None => file.parent().map(Path::to_owned),
         };
-        let Some((credentials, issued)) = self.client.call_if_known(&begin).await? else { return Ok(None) };
-        while !self.client.call(&IsBackupDone { file: partial.clone() }).await? {
-            tokio::time::sleep(POLL).await;
-        }
+        let key = Some(new_key(passphrase.to_owned()).await?);
+        let begin =
+            BeginBackup { file: sealed.path().to_owned(), passphrase: passphrase.to_owned(), key, folder };
+        let Some((credentials, issued)) = self.client.call_if_known(&begin).await? else {
+            if self.client.home()?.workspaces()?.is_empty() {
+                return Ok(None);
+            }
+            let message = "the running hub is of an earlier release, so its workspaces cannot be backed up";
+            return Err(Error::new(Exit::Failed, message, "restart the hub, and try again"));
+        };
+        self.await_backup(begin.file).await?;
         let keep =
             move || sealed.as_file().sync_all().and_then(|()| Ok(sealed.persist(file)?.metadata()?.len()));
-        let bytes = in_folder(&beside, keep).await?;
+        let bytes = blocking(keep).await?;
+        self.note_backup().await?;
+        Ok(Some(build!(BackupReport { bytes, credentials, issued })))
+    }
+
+    async fn await_backup(&self, file: PathBuf) -> Result<(), Error> {
+        while !self.client.call(&IsBackupDone { file: file.clone() }).await? {
+            tokio::time::sleep(POLL).await;
+        }
+        Ok(())
+    }
+
+    async fn note_backup(&self) -> Result<(), Error> {
         for home in self.client.home()?.profiles()? {
             if let Err(error) =
                 self.client.profiles().switch_to(&home).await?.request(Request::BackedUp).await
@@ -114,7 +119,7 @@ impl Hubs<'_> {
                 debug!(%error, "the time of the backup was not recorded");
             }
         }
-        Ok(Some(build!(BackupReport { bytes, credentials, issued })))
+        Ok(())
     }
 
     /// The log of endings that a restore of this hub needs, once it has been backed up.
@@ -123,53 +128,68 @@ impl Hubs<'_> {
         Ok(self.client.call_if_known(&GetEndingsState {}).await?.file)
     }
 
-    /// Writes the day's backup if it is due, and deletes the oldest.
-    pub(crate) async fn backups_pass(self, pass: &mut Pass<'_>) -> Result<(), Error> {
-        let Some(settings) = HubSettings::load(self.client.home()?)?.and_then(|hub| hub.backup) else {
-            return Ok(());
-        };
-        let made = self.back_up_daily(&settings).await;
-        let made = made.inspect_err(|error| warn!(%error, "the daily backup was not written"))?;
-        pass.again_at(Some(made.plus_ms(HUB_BACKUP_EVERY_MS)));
+    /// How far the hub's replica is; `None` if it has none.
+    #[doc(hidden)]
+    pub async fn replica(&self) -> Result<Option<ReplicaStatus>, Error> {
+        self.client.call_if_known(&GetReplica {}).await
+    }
+
+    /// Makes the journal follow `[backup]` in `hub.toml`.
+    pub(crate) async fn configure_replica(&self) -> Result<(), Error> {
+        if let Some(passphrase) = self.client.call_if_known(&ConfigureReplica { key: None }).await? {
+            self.client.call(&ConfigureReplica { key: Some(new_key(passphrase).await?) }).await?;
+        }
         Ok(())
     }
 
-    /// Returns when the day's backup was made.
-    async fn back_up_daily(
-        &self,
-        BackupSettings { folder, passphrase, .. }: &BackupSettings,
-    ) -> Result<Timestamp, Error> {
-        let log = self.client.call(&GetEndingsState {}).await?;
-        let earlier = listed(folder, &log.prefix).await?;
-        let is_recent = |(at, _): &&(Timestamp, PathBuf)| {
-            log.restored < Some(*at) && *at <= now() && now().since_ms(*at) < HUB_BACKUP_EVERY_MS
-        };
-        if let Some((made, _)) = earlier.iter().find(is_recent)
-            && log.file.is_some_and(|file| file.parent() == Some(folder))
-        {
-            return Ok(*made);
-        }
-        let made = now();
-        let (file, dir) = (folder.join(name_of(&log.prefix, made)), folder.clone());
-        self.write_backup(&file, passphrase).await?;
-        info!(file = %file.display(), "the hub is backed up");
-        let rotate = move || {
-            earlier.iter().skip(HUB_BACKUPS_KEPT - 1).try_for_each(|(_, old)| fs::remove_file(old))?;
-            remove_partial(&dir)
-        };
-        in_folder(folder, rotate).await.map(|()| made)
+    /// Begins the replica anew from this copy of the hub, with a new backup. Any other copy stops replicating.
+    #[doc(hidden)]
+    pub async fn restart_replica(&self) -> Result<(), Error> {
+        self.configure_replica().await?;
+        self.back_up(Occasion::Restart).await
     }
 
-    /// The checks `hub-backup` and `hub-log`.
+    async fn back_up(&self, occasion: Occasion) -> Result<(), Error> {
+        self.await_backup(self.client.call(&BeginDailyBackup { occasion }).await?).await?;
+        info!("the hub is backed up");
+        self.note_backup().await
+    }
+
+    /// Writes a backup when the last is a day old, or the journal needs one.
+    pub(crate) async fn backups_pass(self, pass: &mut Pass<'_>) -> Result<(), Error> {
+        if !HubSettings::path(self.client.home()?).exists() {
+            return Ok(());
+        }
+        self.configure_replica().await?;
+        let Some((status, target)) = self.replica().await?.zip(Target::of(self.client.home()?)) else {
+            return Ok(());
+        };
+        let is_recent = |made: &Timestamp| now().since_ms(*made) < HUB_BACKUP_EVERY_MS;
+        // If the storage is down the backup fails too, and the checks report that.
+        let made = blocking(move || latest(&target.destination, &target.prefix)).await;
+        let made = made.map_or(status.backed_up, |one| one.map(|one| one.made)).filter(is_recent);
+        pass.again_at(Some(made.unwrap_or(now()).plus_ms(HUB_BACKUP_EVERY_MS)));
+        match made {
+            None => self.back_up(Occasion::Due).await,
+            Some(_) if status.needs_backup || status.backup_failure.is_some() => {
+                self.back_up(Occasion::Repair).await
+            }
+            Some(_) => Ok(()),
+        }
+    }
+
+    /// The checks `hub-backup`, `hub-replica` and `hub-log`. They send no request to a bucket.
     pub(super) async fn diagnose_backups(&self, settings: &HubSettings) -> Result<Vec<CheckRow>, Error> {
         let log = self.client.call_if_known(&GetEndingsState {}).await?;
+        let status = self.replica().await?.unwrap_or_default();
         let mut checks = vec![match &settings.backup {
             Some(settings) => self
-                .latest_backup(settings, &log.prefix)
+                .backup_check(settings.destination(), log.prefix.clone(), &status)
                 .await
                 .unwrap_or_else(|error| row("hub-backup", State::Wrong, error.message, error.hint)),
             None => row("hub-backup", State::Weak, "the hub does not back itself up", HINT),
         }];
+        checks.extend(settings.backup.as_ref().map(|_| replica_check(&status)));
         checks.extend(log.file.map(|file| match log.failure {
             Some((since, cause)) => {
                 let (lacking, since) = (counted(log.waiting, "ending"), since.to_rfc3339_seconds());
@@ -193,35 +213,87 @@ impl Hubs<'_> {
         Ok(checks)
     }
 
-    async fn latest_backup(&self, settings: &BackupSettings, prefix: &str) -> Result<CheckRow, Error> {
+    async fn backup_check(
+        &self,
+        destination: Destination,
+        prefix: String,
+        status: &ReplicaStatus,
+    ) -> Result<CheckRow, Error> {
         const CHECK: &str = "hub-backup";
-        let BackupSettings { folder, passphrase, .. } = settings.clone();
-        let Some((made, file)) = listed(&folder, prefix).await?.into_iter().next() else {
-            return Ok(row(CHECK, State::Weak, "there is none yet", "the hub writes one when it starts"));
-        };
-        let opened = file.clone();
-        let open = move || backup::open_to(&opened, &mut io::sink(), passphrase).map_err(io::Error::other);
-        if let Err(error) = in_folder(&file, open).await {
+        if let Some(cause) = &status.backup_failure {
             return Ok(row(
                 CHECK,
                 State::Wrong,
-                error.message,
-                "move it away and restart the hub, which writes another",
+                format!("the daily backup failed: {cause}"),
+                "remove the cause; the hub tries again by itself",
             ));
         }
-        let found = format!("{} opens", file.display());
-        let home = self.client.home()?.dir();
-        Ok(if now().since_ms(made) > 2 * HUB_BACKUP_EVERY_MS {
-            row(
+        let (home, folder) = (self.client.home()?, destination.folder().map(Path::to_owned));
+        let mut newest = status
+            .backed_up
+            .map(|made| (made, format!("the backup of {} is in {destination}", made.to_rfc3339_seconds())));
+        if let Some(folder) = folder.clone() {
+            // An earlier backup may have another key.
+            let target = status.backed_up.and(Target::of(home));
+            let check = move || {
+                let Some(DailyBackup { name, made, .. }) = latest(&destination, &prefix)? else {
+                    return Ok(None);
+                };
+                Ok(Some((made, folder.join(&name), target.map(|target| check_once(&target, &folder, &name)))))
+            };
+            newest = match blocking(check).await? {
+                Some((_, _, Some(Err(error)))) => {
+                    return Ok(row(
+                        CHECK,
+                        State::Wrong,
+                        error.to_string(),
+                        "write another: `knack hub replica --restart`",
+                    ));
+                }
+                Some((made, file, Some(Ok(())))) => Some((made, format!("{} opens", file.display()))),
+                Some((made, file, None)) => Some((made, format!("{} exists", file.display()))),
+                None => None,
+            };
+        }
+        Ok(match newest {
+            None => row(CHECK, State::Weak, "there is none yet", "the hub writes one when it starts"),
+            Some((made, found)) if now().since_ms(made) > 2 * HUB_BACKUP_EVERY_MS => row(
                 CHECK,
                 State::Wrong,
                 format!("{found}, but is over two days old"),
-                "the hub's output says why",
-            )
-        } else if system::is_same_disk(&folder, home) {
-            row(CHECK, State::Weak, format!("{found}, but is on the hub's own disk"), HINT)
-        } else {
-            good(CHECK, found)
+                "a running hub writes one every day",
+            ),
+            Some((_, found)) if folder.is_some_and(|folder| system::is_same_disk(&folder, home.dir())) => {
+                row(CHECK, State::Weak, format!("{found}, but is on the hub's own disk"), HINT)
+            }
+            Some((_, found)) => good(CHECK, found),
         })
+    }
+}
+
+fn replica_check(status: &ReplicaStatus) -> CheckRow {
+    const CHECK: &str = "hub-replica";
+    let place = &status.destination;
+    let behind = |since: Timestamp, cause: &str| {
+        let state = if now().since_ms(since) > OUTAGE_MS { State::Wrong } else { State::Weak };
+        let found = format!("{place} lacks the changes since {}: {cause}", since.to_rfc3339_seconds());
+        row(CHECK, state, found, format!("{UNREACHABLE}; the hub then catches up by itself"))
+    };
+    match (&status.failure, status.busy_since) {
+        _ if status.has_second_copy => row(
+            CHECK,
+            State::Wrong,
+            format!("a second copy of this hub has used {place}"),
+            "stop one copy for good, and run `knack hub replica --restart` on the other",
+        ),
+        (Some((since, cause)), _) => behind(*since, cause),
+        (None, Some(since)) if now().since_ms(since) > OUTAGE_MS => behind(since, "a write has not ended"),
+        _ if status.needs_backup => row(
+            CHECK,
+            State::Weak,
+            "the journal begins with the next backup",
+            "the hub writes one when it starts",
+        ),
+        _ => good(CHECK, format!("changes go to {place} every second")),
     }
 }

@@ -1,4 +1,4 @@
-//! Creating, listing, closing and archiving the workspaces of a hub.
+//! Creating, listing and closing the workspaces of a hub.
 
 use std::{fs, time::Duration};
 
@@ -10,14 +10,13 @@ use knackmesh_protocol::{
     wire,
 };
 use serde::Serialize;
-use tempfile::TempPath;
 use tracing::warn;
 
 use super::{Hosted, HostedChange, Roles, invitation_link};
 use crate::{
     Client,
     api::{
-        Error, Exit, Reply, Request,
+        Error, Exit,
         inquiry::details::OrganisationProfile,
         rfc3339,
         workspace::{AddHosted, ChangeHosted, IsEmployerCode, ListHosted, StopMails},
@@ -25,16 +24,12 @@ use crate::{
     clock::now,
     home::{Home, HomeError},
     hub_settings::HubSettings,
-    mismatch, random,
+    random,
     system::control,
 };
 
 const CLOSE_ATTEMPTS: usize = 50;
 const CLOSE_PAUSE: Duration = Duration::from_millis(200);
-
-/// How often a workspace is asked for its archive, and the pause between the rounds.
-const ARCHIVE_ROUNDS: usize = 4;
-const ARCHIVE_PAUSE: Duration = Duration::from_secs(5);
 
 /// The workspaces that this home's hub hosts.
 #[derive(Clone, Copy, Debug)]
@@ -229,39 +224,10 @@ impl Hosting<'_> {
         Ok(open)
     }
 
-    /// The archive of each workspace, by its id. One that fails does not keep the others from being backed up.
-    pub(crate) async fn archives(&self) -> Result<Vec<(String, TempPath)>, Error> {
-        let (mut parts, mut missing) = (Vec::new(), self.all().await?);
-        missing.retain(|one| !one.is_closed);
-        // A backup that is due when the hub starts can meet a workspace that is just starting.
-        for round in 1..=ARCHIVE_ROUNDS {
-            for hosted in std::mem::take(&mut missing) {
-                match archive(&self.home_of(&hosted.id)?).await {
-                    Ok(part) => parts.push((hosted.id, part)),
-                    Err(_) if round < ARCHIVE_ROUNDS => missing.push(hosted),
-                    Err(error) => warn!(%error, id = hosted.id, "the hub's backup lacks a workspace"),
-                }
-            }
-            if !missing.is_empty() {
-                tokio::time::sleep(ARCHIVE_PAUSE).await;
-            }
-        }
-        Ok(parts)
-    }
-
     /// Whether the token of an unsubscribe link is genuine. With `acts`, its e-mails end.
     pub async fn stop_mails(&self, token: &str, acts: bool) -> Result<bool, Error> {
         self.client.call(&StopMails { token: token.to_owned(), acts }).await
     }
-}
-
-async fn archive(home: &Home) -> Result<TempPath, Error> {
-    let own = Client::lazy(home, |repair| warn!(repair));
-    let Reply::Archived { path, .. } = own.request(Request::Archive).await? else { return Err(mismatch()) };
-    // Its owner may ask for a backup while the hub's is being written.
-    let kept = home.dir().join("restoring-hub-backup");
-    let moved = fs::rename(&path, &kept).and_then(|()| TempPath::try_from_path(kept));
-    Ok(moved.map_err(|e| HomeError::Io(path, e))?)
 }
 
 async fn stop_and_delete(home: &Home) -> Result<(), Error> {

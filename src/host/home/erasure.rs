@@ -14,7 +14,7 @@ use super::{
 const ERASED: &str = "keys.erased";
 
 /// What Knack writes into a home, besides its keys and further profiles.
-const WRITTEN: &[&str] = &[
+pub(super) const WRITTEN: &[&str] = &[
     "own.db",
     "own.db-wal",
     "own.db-shm",
@@ -38,7 +38,8 @@ const WRITTEN: &[&str] = &[
     "config.toml",
     "config.toml.kept",
     "hub.toml",
-    "licence-documents.key",
+    super::JOURNAL,
+    super::LICENCE_DOCUMENTS_KEY,
     "wallets.toml",
     "workspace.toml",
     "knackmesh-workspace.service",

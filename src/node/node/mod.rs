@@ -307,7 +307,7 @@ impl Node {
         self.network = Some(network.clone());
         self.review_capacity().await;
         self.refresh = config.fetch.refresh_status.map(Refresh::new);
-        let (handle, pending) = Handle::of_node();
+        let (handle, pending) = Handle::of_node(self.own.receipts());
         socket::listen_in_memory(&self.own.home, &handle);
         let (stop, stopped) = watch::channel(false);
         let (summaries, news) = (self.summaries.subscribe(), self.news.subscribe());
@@ -330,7 +330,7 @@ impl Node {
     /// When the control socket cannot be opened.
     pub fn start_alone(self) -> Result<Running, NodeError> {
         let listener = socket::listen(&self.own.home)?;
-        let (handle, pending) = Handle::of_node();
+        let (handle, pending) = Handle::of_node(self.own.receipts());
         socket::listen_in_memory(&self.own.home, &handle);
         let (stop, stopped) = watch::channel(false);
         let (summaries, news) = (self.summaries.subscribe(), self.news.subscribe());
@@ -361,6 +361,7 @@ impl Node {
         mut events: mpsc::Receiver<network::Event>,
         mut stopped: watch::Receiver<bool>,
     ) -> Result<(), NodeError> {
+        let _replication = self.own.replicate(self.network.is_some());
         self.own.recall_kept().await;
         if !is_browser() && self.shelf.has_index() {
             self.peer.defer_nominations();

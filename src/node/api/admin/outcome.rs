@@ -64,6 +64,9 @@ pub struct RestoreReport {
     /// For a hub whose log of endings was replayed: until when that reaches.
     #[serde(with = "rfc3339::optional", skip_serializing_if = "Option::is_none")]
     pub log_until: Option<Timestamp>,
+    /// For a hub that goes on from its journal: the time of the last segment.
+    #[serde(with = "rfc3339::optional", skip_serializing_if = "Option::is_none")]
+    pub journal_until: Option<Timestamp>,
 }
 
 /// A network that was joined.

@@ -455,7 +455,7 @@ impl Node {
 
 /// The key of licence documents, in a file that no backup holds. If that cannot be written, they last as long as the process.
 fn document_key(own: &OpenHome) -> [u8; 32] {
-    let file = own.home.dir().join("licence-documents.key");
+    let file = own.home.dir().join(crate::home::LICENCE_DOCUMENTS_KEY);
     std::fs::read(&file).ok().and_then(|bytes| bytes.try_into().ok()).unwrap_or_else(|| {
         let mut key = [0; 32];
         if let Err(error) = crate::system::random::fill(&mut key)

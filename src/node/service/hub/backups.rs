@@ -1,6 +1,7 @@
 //! Writing a hub's backup and its log of endings. Threads do that, so that a slow second place holds up no request.
 
 use std::{
+    collections::BTreeMap,
     fs::{self, File},
     io::{self, Write},
     path::{Path, PathBuf},
@@ -19,18 +20,23 @@ use knackmesh_protocol::{
     limits::{ENDINGS_CHECKPOINT_MS, ENDINGS_KEPT_MS, HUB_BACKUP_EVERY_MS},
     time::Timestamp,
 };
-use tracing::{debug, warn};
+use tokio::task::JoinSet;
+use tracing::{debug, info};
 
 use crate::{
     api::{
         Error, Exit,
-        hub::backups::{BeginBackup, EndingsState},
+        hub::backups::{BeginBackup, EndingsState, ReplicaStatus},
     },
-    backup,
+    backup::BackupKey,
     clock::now,
-    home::write_new,
+    home::{Home, write_new},
+    hub_settings::HubSettings,
     service::OpenHome,
-    store::{ENDINGS_FILE, Mailboxes, StoreError},
+    store::{
+        ENDINGS_FILE, Mailboxes, StoreError,
+        replica::{Occasion, Receipts, Replica, Target},
+    },
     system,
 };
 
@@ -44,7 +50,7 @@ const LAST_WRITE: Duration = Duration::from_secs(2);
 /// What a hub is writing to its second place.
 #[derive(Default)]
 pub(crate) struct Backups {
-    backup: Option<(PathBuf, Writing)>,
+    writing: BTreeMap<PathBuf, Writing>,
     log: Option<LogWriter>,
 }
 
@@ -155,7 +161,7 @@ impl OpenHome {
             let since = log.failure.take().map(|(since, _)| since);
             if let Err(error) = noted {
                 if since.is_none() {
-                    warn!(%error, file = %log.file.display(), "the log of endings falls behind");
+                    info!(%error, file = %log.file.display(), "the log of endings falls behind");
                 }
                 log.failure = Some((since.unwrap_or(now()), error.to_string()));
             }
@@ -187,37 +193,95 @@ impl OpenHome {
         })
     }
 
-    pub(crate) fn begin_backup(&mut self, params: BeginBackup) -> Result<(usize, u64), Error> {
-        let BeginBackup { file, passphrase, folder, profiles, workspaces } = params;
-        let mut files = self.home.files()?;
-        for (name, archive) in profiles {
-            files.insert(name, fs::read(&archive).map_err(|e| unwritten(&archive, &e))?);
-        }
-        // A full disk must not keep the backup from being written.
-        if let Err(error) = self.keep_log_in(&folder) {
-            self.store.undo();
-            warn!(%error, "the log of endings was not begun");
-        }
-        let mut snapshot = self.store.snapshot(files, now()).map_err(|error| match error {
-            StoreError::Locked(_) => {
-                Error::new(Exit::Refused, "another backup is being written", "wait for it")
+    pub(crate) fn receipts(&self) -> Option<Receipts> {
+        (!system::is_browser()).then(|| Replica::of(&self.home).receipts())
+    }
+
+    /// Runs the journal of a main home until the result is dropped.
+    pub(crate) fn replicate(&self, serves: bool) -> Option<JoinSet<()>> {
+        (!system::is_browser() && self.home.host().is_none() && !self.home.is_profile())
+            .then(|| JoinSet::from_iter([Replica::of(&self.home).run(serves)]))
+    }
+
+    pub(crate) fn replica_status(&self) -> Result<Option<ReplicaStatus>, Error> {
+        let Some(settings) = HubSettings::load(&self.home)?.and_then(|hub| hub.backup) else {
+            return Ok(None);
+        };
+        let progress = Replica::of(&self.home).progress();
+        Ok(Some(ReplicaStatus {
+            destination: settings.destination().to_string(),
+            backed_up: progress.based,
+            replicated: progress.replicated,
+            waiting_bytes: progress.waiting_bytes,
+            failure: progress.failure,
+            busy_since: progress.busy_since,
+            backup_failure: progress.backup_failure,
+            has_second_copy: progress.has_second_copy,
+            needs_backup: progress.based.is_none() || progress.is_broken,
+        }))
+    }
+
+    pub(crate) fn configure_replica(&self, key: Option<BackupKey>) -> Result<Option<String>, Error> {
+        let target = match (HubSettings::load(&self.home)?.and_then(|hub| hub.backup), Target::of(&self.home))
+        {
+            (None, None) => return Ok(None),
+            (None, Some(_)) => None,
+            (Some(settings), present) => {
+                let (destination, passphrase) = (settings.destination(), settings.passphrase);
+                Some(match (present.filter(|present| present.passphrase == passphrase), key) {
+                    (Some(present), _) if present.destination == destination => return Ok(None),
+                    (Some(present), _) => Target { destination, ..present },
+                    (None, Some(key)) => {
+                        Target { destination, prefix: self.hub_rules().file_prefix(), passphrase, key }
+                    }
+                    (None, None) => return Ok(Some(passphrase)),
+                })
             }
-            other => other.into(),
-        })?;
+        };
+        Replica::of(&self.home).configure(target).map(|()| None).map_err(|e| failed(&e))
+    }
+
+    pub(crate) fn begin_backup(&mut self, params: BeginBackup) -> Result<(usize, u64), Error> {
+        let BeginBackup { file, passphrase, key, folder } = params;
+        let (workspaces, replica) = (self.prepare_backup(folder.as_deref())?, Replica::of(&self.home));
         let mut sealed = File::options().write(true).open(&file).map_err(|e| unwritten(&file, &e))?;
-        let mut seal =
-            move || backup::seal_with(|to| snapshot.write(&workspaces, to), &mut sealed, &passphrase);
-        self.backups.backup = Some((file, in_thread(move || seal().map_err(io::Error::other))));
+        let write = move || {
+            let key = key.map_or_else(|| BackupKey::generate(&passphrase), Ok).map_err(io::Error::other)?;
+            replica.write_backup(&workspaces, &key, &mut sealed)
+        };
+        self.backups.writing.insert(file, in_thread(write));
         Ok((self.store.credential_count()?, self.store.issued.count()?))
     }
 
-    pub(crate) fn is_backup_done(&mut self, file: &Path) -> Result<bool, Error> {
-        let own = self.backups.backup.as_ref().filter(|(own, _)| own == file);
-        let Some((_, result)) = own else { return Err(unwritten(file, &"the hub has stopped")) };
-        match result.result_within(Duration::ZERO) {
-            Some(written) => written.map(|()| true).map_err(|e| unwritten(file, &e)),
-            None => Ok(false),
+    pub(crate) fn begin_daily_backup(&mut self, occasion: Occasion) -> Result<PathBuf, Error> {
+        let target = Target::of(&self.home).ok_or_else(|| failed(&"the hub has no replica"))?;
+        let (workspaces, replica) =
+            (self.prepare_backup(target.destination.folder())?, Replica::of(&self.home));
+        let file = Path::new(&target.destination.to_string()).join(format!("{occasion:?}"));
+        let write = move || replica.write_daily_backup(&workspaces, &target, occasion);
+        self.backups.writing.insert(file.clone(), in_thread(write));
+        Ok(file)
+    }
+
+    /// Returns the workspaces that a backup must hold.
+    fn prepare_backup(&mut self, log_folder: Option<&Path>) -> Result<Vec<Home>, Error> {
+        // A full disk must not keep the backup from being written.
+        if let Some(Err(error)) = log_folder.map(|folder| self.keep_log_in(folder)) {
+            self.store.undo();
+            info!(%error, "the log of endings was not begun");
         }
+        let open = self.hosted_workspaces()?.into_values().filter(|one| !one.is_closed);
+        Ok(open.filter_map(|one| self.home.workspace(&one.id)).collect())
+    }
+
+    pub(crate) fn is_backup_done(&mut self, file: &Path) -> Result<bool, Error> {
+        let writing = self.backups.writing.get(file).ok_or_else(|| failed(&"the hub has stopped"))?;
+        let Some(written) = writing.result_within(Duration::ZERO) else { return Ok(false) };
+        self.backups.writing.remove(file);
+        written.map(|()| true).map_err(|e| match e.raw_os_error() {
+            Some(_) => unwritten(file, &e),
+            None => failed(&e),
+        })
     }
 
     fn keep_log_in(&mut self, folder: &Path) -> Result<(), Error> {
@@ -231,6 +295,14 @@ impl OpenHome {
         self.tend_log();
         Ok(())
     }
+}
+
+fn failed(cause: &dyn std::fmt::Display) -> Error {
+    Error::new(
+        Exit::Failed,
+        format!("no backup was written: {cause}"),
+        "earlier backups are kept; `knack doctor` checks the hub",
+    )
 }
 
 fn unwritten(file: &Path, cause: &dyn std::fmt::Display) -> Error {

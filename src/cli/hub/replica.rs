@@ -1,0 +1,53 @@
+//! `knack hub replica`.
+
+use std::process::ExitCode;
+
+use knackmesh_protocol::time::Timestamp;
+
+use crate::{
+    Outcome, Screen,
+    api::{Error, Exit},
+    client,
+    home::Home,
+};
+
+/// Show how far your hub's replica is, or begin it anew
+///
+/// The replica is a daily backup and a journal of every change since, in the folder or bucket of `--backup-to`.
+#[derive(Debug, clap::Args)]
+#[command(after_help = "Examples:\n  knack hub replica\n  knack hub replica --restart")]
+pub struct Args {
+    /// Write a new backup and begin a new journal from this copy of the hub; stop any other copy first
+    #[arg(long)]
+    restart: bool,
+}
+
+impl Args {
+    pub async fn run(self, home: &Home, screen: &Screen) -> Outcome {
+        let knack = client(home);
+        if self.restart && knack.hub().replica().await?.is_some() {
+            knack.hub().restart_replica().await?;
+        }
+        let status = knack.hub().replica().await?.ok_or_else(|| {
+            let hint = "give a hub one: `knack hub set-up DOMAIN --backup-to FOLDER`";
+            Error::new(Exit::Usage, "this home has no replica", hint)
+        })?;
+        screen.show(&status, || {
+            let time = |at: Option<Timestamp>, otherwise: &str| at.map_or(otherwise.to_owned(), |at| at.to_rfc3339_seconds());
+            data!("replica     {}", status.destination);
+            data!("backup      {}", time(status.backed_up, "none yet"));
+            data!("replicated  {}", time(status.replicated, "unknown until the running hub has reached the replica"));
+            data!("waiting     {} kB", status.waiting_bytes.div_ceil(1000));
+            if let Some((since, cause)) = &status.failure {
+                data!("failing     since {}: {cause}", since.to_rfc3339_seconds());
+            }
+            if let Some(cause) = &status.backup_failure {
+                data!("failing     the daily backup: {cause}");
+            }
+            if status.has_second_copy {
+                screen.say("a second copy of this hub has used it: stop one for good, and use --restart on the other");
+            }
+        });
+        Ok(ExitCode::SUCCESS)
+    }
+}

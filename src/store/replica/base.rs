@@ -1,0 +1,192 @@
+//! A hub's backups, each a base for the journal after it, and their rotation.
+
+use std::{
+    io::{self, Write},
+    sync::Arc,
+};
+
+use knackmesh_host::{backup::BackupKey, clock::now, storage::Storage};
+use knackmesh_protocol::{
+    limits::{HUB_BACKUP_EVERY_MS, HUB_BACKUPS_KEPT},
+    time::Timestamp,
+};
+use serde::{Deserialize, Serialize};
+use tracing::warn;
+
+use super::{
+    Replica, Target, at,
+    entries::{Entry, Position, Writer},
+    lock,
+    sources::{Stamp, files},
+};
+use crate::home::{Home, LICENCE_DOCUMENTS_KEY};
+
+/// Why a daily backup is written.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum Occasion {
+    /// It is written even if no journal can continue it, as on a full disk.
+    Due,
+    /// The journal has no base.
+    Repair,
+    /// The operator has said that this copy is the hub.
+    Restart,
+}
+
+#[derive(Clone, Debug)]
+pub struct DailyBackup {
+    pub name: String,
+    /// Which hub wrote it.
+    pub prefix: String,
+    pub made: Timestamp,
+}
+
+/// The daily backups of all hubs in a storage, the newest first.
+pub fn daily_backups(storage: &Storage) -> io::Result<Vec<DailyBackup>> {
+    let parse = |name: String| {
+        let (id, date) = name.strip_prefix("hub-")?.strip_suffix(".age")?.split_once('-')?;
+        Some(DailyBackup { prefix: format!("hub-{id}"), made: date.replace('.', ":").parse().ok()?, name })
+    };
+    let mut all = Vec::from_iter(storage.list("")?.into_iter().filter_map(parse));
+    all.sort_by_key(|one| std::cmp::Reverse(one.made));
+    Ok(all)
+}
+
+/// Reads a backup to its end.
+pub fn check(storage: &Storage, name: &str, key: &BackupKey) -> io::Result<()> {
+    let read = || io::copy(&mut key.open(storage.read(name)?)?, &mut io::sink());
+    read().map(drop).map_err(at(name))
+}
+
+impl Replica {
+    /// Writes a backup while the hub goes on. It needs no room in the home, and fails if one of `workspaces` is not whole.
+    pub fn write_backup(
+        self: &Arc<Self>,
+        workspaces: &[Home],
+        key: &BackupKey,
+        to: &mut dyn Write,
+    ) -> io::Result<()> {
+        let _basing = lock(&self.basing);
+        self.check_homes(workspaces)?;
+        if self.write_base(now(), key, to)?.is_some() {
+            // The checks report a failing replica, and this backup is whole without it.
+            let _ = self.replicate(false);
+        }
+        Ok(())
+    }
+
+    /// Writes a backup into the replica, reads it back, and only then deletes what it supersedes.
+    pub fn write_daily_backup(
+        self: &Arc<Self>,
+        workspaces: &[Home],
+        target: &Target,
+        occasion: Occasion,
+    ) -> io::Result<()> {
+        let _basing = lock(&self.basing);
+        let done = self.renew_base(workspaces, target, occasion);
+        self.progress
+            .send_modify(|progress| progress.backup_failure = done.as_ref().err().map(ToString::to_string));
+        done
+    }
+
+    fn renew_base(
+        self: &Arc<Self>,
+        workspaces: &[Home],
+        target: &Target,
+        occasion: Occasion,
+    ) -> io::Result<()> {
+        let (storage, made) = (target.destination.open()?, now());
+        self.check_homes(workspaces)?;
+        self.prepare_journal(target, &storage, occasion)?;
+        // A file name has no colon.
+        let name = format!("{}-{}.age", target.prefix, made.to_rfc3339_seconds().replace(':', "."));
+        // One of the same second is superseded.
+        storage.remove(std::slice::from_ref(&name))?;
+        let mut before = None;
+        storage.create(&name, &mut |to| {
+            before = self.write_base(made, &target.key, to)?;
+            // It appears only after the segments that make its files agree.
+            before.map_or(Ok(()), |_| self.ship(&mut lock(&self.connection)))
+        })?;
+        check(&storage, &name, &target.key)
+            .inspect_err(|_| drop(storage.remove(std::slice::from_ref(&name))))?;
+
+        let is_expired = |old: &DailyBackup| {
+            old.prefix == target.prefix
+                && made.since_ms(old.made) >= HUB_BACKUPS_KEPT as u64 * HUB_BACKUP_EVERY_MS
+        };
+        let mut old =
+            Vec::from_iter(daily_backups(&storage)?.into_iter().filter(is_expired).map(|old| old.name));
+        let is_superseded = |number: &u64| before.is_none_or(|before| *number <= before.number);
+        old.extend(
+            target.segments(&storage)?.into_iter().filter(is_superseded).map(|number| target.segment(number)),
+        );
+        if before.is_some() {
+            self.with_spool(|spool| spool.set_based(Some(made)))?;
+            let _ = self.replicate(false);
+        }
+        storage.remove(&old).and_then(|()| storage.remove_partial())
+    }
+
+    fn check_homes(self: &Arc<Self>, workspaces: &[Home]) -> io::Result<()> {
+        for home in workspaces.iter().chain([&self.root]) {
+            home.keys().map_err(io::Error::other)?;
+            self.check_file(&home.own())?;
+        }
+        Ok(())
+    }
+
+    /// Begins a new journal where the present one cannot go on.
+    fn prepare_journal(
+        self: &Arc<Self>,
+        target: &Target,
+        storage: &Storage,
+        occasion: Occasion,
+    ) -> io::Result<()> {
+        let mut connection = lock(&self.connection);
+        *connection = None;
+        let head = self.with_spool(|spool| spool.set_held(false).map(|()| spool.head())).unwrap_or(None);
+        if occasion != Occasion::Restart && head.is_some() {
+            match self.ship(&mut connection) {
+                Ok(()) if self.with_spool(|spool| spool.cut(self, false)).is_ok() => return Ok(()),
+                Err(error) if !self.progress.borrow().is_broken => return Err(error),
+                _ => {}
+            }
+        }
+        *connection = None;
+        storage.remove(&[target.conflict_marker()])?;
+        let number = target.segments(storage)?.pop().max(head.map(|head| head.number)).unwrap_or(0);
+        match self.with_spool(|spool| {
+            spool.begin(self, Position { number, id: 0 }).and_then(|()| spool.cut(self, true))
+        }) {
+            Err(error) if occasion == Occasion::Due => warn!(%error, "no journal continues this backup"),
+            begun => drop(begun?),
+        }
+        Ok(())
+    }
+
+    /// Returns the last segment before the base, if a journal continues it.
+    fn write_base(
+        self: &Arc<Self>,
+        made: Timestamp,
+        key: &BackupKey,
+        to: &mut dyn Write,
+    ) -> io::Result<Option<Position>> {
+        let journal = self.with_spool(|spool| {
+            // Only the journal has this key, so that no backup by itself opens a member's licence document.
+            spool.restamp(LICENCE_DOCUMENTS_KEY.to_owned(), Stamp::default());
+            Ok(spool.head().map(|head| (Box::new(spool.target.clone()), head)))
+        });
+        let (journal, mut consistent) = (journal.unwrap_or(None), None);
+        key.seal(to, &mut |to| {
+            let mut to = Writer::new(to, &Entry::Base { made, journal: journal.clone() })?;
+            for (path, _) in
+                files(&self.root)?.iter().filter(|(path, _)| !path.ends_with(LICENCE_DOCUMENTS_KEY))
+            {
+                self.copy_frozen(path, &mut to)?;
+            }
+            consistent = self.with_spool(|spool| spool.cut(self, true)).ok();
+            to.entry(&Entry::End(consistent))
+        })?;
+        Ok(consistent.and(journal).map(|(_, before)| before))
+    }
+}

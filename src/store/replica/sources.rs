@@ -1,0 +1,300 @@
+//! The files that are replicated, and how open databases report their commits and checkpoints.
+
+use std::{
+    cell::Cell,
+    collections::BTreeMap,
+    fs::{self, File},
+    io::{self, Read, Seek, SeekFrom},
+    path::{Path, PathBuf},
+    sync::{Arc, Mutex, atomic::Ordering},
+    time::UNIX_EPOCH,
+};
+
+use rusqlite::Connection;
+use serde::{Deserialize, Serialize};
+use tracing::debug;
+
+use super::{
+    Replica, at,
+    entries::{BLOCK, Entry, Writer},
+    invalid, lock, wal,
+};
+use crate::{home::Home, system};
+
+const DATABASE: &str = "own.db";
+/// The length of a write-ahead log at which it is checkpointed: SQLite's default.
+const CHECKPOINT_FRAMES: u32 = 1000;
+
+thread_local! {
+    /// The length of the log after this thread's last commit. The hook is a plain function, and cannot hold its tap.
+    static COMMITTED: Cell<Option<u32>> = const { Cell::new(None) };
+}
+
+/// A file's length and modification time, by which a change is noticed.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Stamp(u64, u64);
+
+impl Stamp {
+    pub fn of(file: &fs::Metadata) -> Self {
+        let modified = file.modified().ok().and_then(|at| at.duration_since(UNIX_EPOCH).ok());
+        Stamp(file.len(), modified.map_or(0, |since| since.as_nanos() as u64))
+    }
+}
+
+/// A database that this process uses.
+#[derive(Default)]
+pub(super) struct Source {
+    users: usize,
+    /// The committed frames in its log, while it is open here.
+    frames: Option<u32>,
+    /// A backup reads it, so checkpoints wait.
+    is_frozen: bool,
+    /// Open until the last user leaves, since closing any descriptor of a file ends the process's locks on it.
+    file: Arc<Mutex<Option<File>>>,
+}
+
+/// One use of a database.
+pub(crate) struct Tap {
+    replica: Arc<Replica>,
+    path: PathBuf,
+    is_attached: bool,
+}
+
+/// Whether a checkpoint waits for a cut that is under way.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Checkpoint {
+    Required,
+    Optional,
+}
+
+impl Tap {
+    /// The tap of a home's `own.db`, taken before it is opened. `None` for any other file.
+    pub fn of(path: &Path) -> Option<Tap> {
+        if system::is_browser() || !is_database(path) {
+            return None;
+        }
+        let home = Home::find(Some(path.parent()?.to_owned())).ok()?;
+        Some(Replica::of(&home).tap(&home.own()))
+    }
+
+    /// Follows the connection that has locked the database, and takes over its automatic checkpoints.
+    pub fn attach(&mut self, connection: &Connection) -> io::Result<()> {
+        self.set_frames(Some(wal::committed_frames(&self.path)?));
+        self.is_attached = true;
+        connection.wal_hook(Some(|_, frames| {
+            COMMITTED.set(Some(frames.unsigned_abs()));
+            Ok(())
+        }));
+        Ok(())
+    }
+
+    /// Call it after each use of the connection. After a commit, it returns whether a checkpoint is due.
+    pub fn note_commit(&self) -> Option<bool> {
+        let frames = COMMITTED.take()?;
+        self.set_frames(Some(frames));
+        self.replica.has_committed.store(true, Ordering::Relaxed);
+        self.replica.committed.notify_one();
+        Some(frames >= CHECKPOINT_FRAMES)
+    }
+
+    /// Has what was committed shipped at once.
+    pub fn note_ending(&self) {
+        self.replica.progress.send_modify(|progress| progress.endings += 1);
+        self.replica.urgent.notify_one();
+    }
+
+    /// Journals the log and runs a checkpoint that restarts it. `None` if that has to wait.
+    pub fn checkpoint<E>(
+        &self,
+        kind: Checkpoint,
+        run: impl FnOnce() -> Result<(), E>,
+    ) -> Option<Result<(), E>> {
+        let replica = &self.replica;
+        let mut spool = match kind {
+            Checkpoint::Required => lock(&replica.spool),
+            Checkpoint::Optional => replica.spool.try_lock().ok()?,
+        };
+        let (is_frozen, frames) = self.source(|source| (source.is_frozen, source.frames.unwrap_or(0)));
+        if is_frozen {
+            return None;
+        }
+        let (mut spool, name) = (replica.loaded(&mut spool).ok(), name_in(&replica.root, &self.path));
+        let is_journaled = spool.as_mut().is_some_and(|spool| {
+            let stamp = self.stamp();
+            if !spool.has(&name, stamp, frames)
+                && let Err(error) = spool.cut(replica, false)
+            {
+                debug!(%error, "a database will be journaled whole");
+            }
+            spool.has(&name, stamp, frames)
+        });
+        let done = run();
+        self.set_frames(if done.is_ok() { Some(0) } else { wal::committed_frames(&self.path).ok() });
+        if let Some(spool) = spool {
+            spool.restamp(name, if is_journaled { self.stamp() } else { Stamp::default() });
+        }
+        Some(done)
+    }
+
+    fn stamp(&self) -> Stamp {
+        fs::metadata(&self.path).map(|file| Stamp::of(&file)).unwrap_or_default()
+    }
+
+    fn set_frames(&self, frames: Option<u32>) {
+        self.source(|source| source.frames = frames);
+    }
+
+    fn source<T>(&self, work: impl FnOnce(&mut Source) -> T) -> T {
+        work(lock(&self.replica.sources).entry(self.path.clone()).or_default())
+    }
+
+    /// Call it before the connection closes, since another may open the database as soon as it has.
+    pub fn detach(&self) {
+        self.set_frames(None);
+    }
+}
+
+impl Drop for Tap {
+    fn drop(&mut self) {
+        let mut sources = lock(&self.replica.sources);
+        sources.entry(self.path.clone()).and_modify(|source| source.users -= 1);
+        sources.retain(|_, source| source.users > 0);
+        let is_last = self.is_attached && sources.values().all(|source| source.frames.is_none());
+        drop(sources);
+        if is_last && !system::is_browser() {
+            self.replica.finish();
+        }
+    }
+}
+
+/// A file as a cut or a backup finds it.
+pub(super) struct Version {
+    pub name: String,
+    pub stamp: Stamp,
+    /// The committed frames of a database's log.
+    pub frames: u32,
+}
+
+impl Replica {
+    fn tap(self: &Arc<Self>, path: &Path) -> Tap {
+        lock(&self.sources).entry(path.to_owned()).or_default().users += 1;
+        Tap { replica: self.clone(), path: path.to_owned(), is_attached: false }
+    }
+
+    /// All files, with the open databases as they were at one instant. The caller holds the spool's lock.
+    pub(super) fn versions(&self) -> io::Result<Vec<Version>> {
+        let open: BTreeMap<PathBuf, u32> =
+            lock(&self.sources).iter().filter_map(|(path, one)| Some((path.clone(), one.frames?))).collect();
+        let version = |(path, file): (PathBuf, fs::Metadata)| {
+            let frames = match open.get(&path) {
+                None if is_database(&path) => wal::committed_frames(&path).map_err(at(&path))?,
+                frames => frames.copied().unwrap_or(0),
+            };
+            Ok(Version { name: name_in(&self.root, &path), stamp: Stamp::of(&file), frames })
+        };
+        files(&self.root)?.into_iter().map(version).collect()
+    }
+
+    /// Writes a file whole, or only the frames after the first `known`. No checkpoint of this process may run meanwhile.
+    pub(super) fn copy(
+        self: &Arc<Self>,
+        version: &Version,
+        known: Option<u32>,
+        to: &mut Writer<'_>,
+    ) -> io::Result<()> {
+        let path = self.root.dir().join(&version.name);
+        to.entry(&Entry::File(version.name.clone()))?;
+        if !is_database(&path) {
+            return copy_whole(&path, &Mutex::default(), to);
+        }
+        let tap = self.tap(&path);
+        if known.is_none() {
+            self.check_file(&path)?;
+            copy_whole(&path, &tap.source(|source| source.file.clone()), to)?;
+        }
+        wal::copy(&path, known.unwrap_or(0)..version.frames, to)?;
+        if tap.stamp() != version.stamp {
+            return Err(at(&path)(io::Error::other("another process changed it while it was read")));
+        }
+        Ok(())
+    }
+
+    /// Fails for a file that cannot be read, and for a database that was emptied or overwritten.
+    pub(super) fn check_file(self: &Arc<Self>, path: &Path) -> io::Result<()> {
+        let tap = self.tap(path);
+        let head = read_block(path, &tap.source(|source| source.file.clone()), 0)?;
+        if is_database(path) && !head.starts_with(b"SQLite format 3\0") {
+            return Err(at(path)(invalid("it is not a database")));
+        }
+        Ok(())
+    }
+
+    /// Writes a file whole while commits and cuts go on.
+    pub(super) fn copy_frozen(self: &Arc<Self>, path: &Path, to: &mut Writer<'_>) -> io::Result<()> {
+        let (tap, name) = (self.tap(path), name_in(&self.root, path));
+        let spool = lock(&self.spool);
+        let frames = tap.source(|source| {
+            source.is_frozen = true;
+            source.frames
+        });
+        let frames = frames.map_or_else(|| wal::committed_frames(path).map_err(at(path)), Ok);
+        drop(spool);
+        let done =
+            frames.and_then(|frames| self.copy(&Version { name, stamp: tap.stamp(), frames }, None, to));
+        tap.source(|source| source.is_frozen = false);
+        done
+    }
+}
+
+fn read_block(path: &Path, shared: &Mutex<Option<File>>, offset: u64) -> io::Result<Vec<u8>> {
+    let (mut slot, mut block) = (lock(shared), Vec::with_capacity(BLOCK));
+    let file = slot.take().map_or_else(|| File::open(path), Ok).map_err(at(path))?;
+    let file = slot.insert(file);
+    file.seek(SeekFrom::Start(offset))
+        .and_then(|_| file.take(BLOCK as u64).read_to_end(&mut block))
+        .map_err(at(path))?;
+    Ok(block)
+}
+
+fn copy_whole(path: &Path, shared: &Mutex<Option<File>>, to: &mut Writer<'_>) -> io::Result<()> {
+    let mut offset = 0;
+    loop {
+        let block = read_block(path, shared, offset)?;
+        if block.is_empty() {
+            return to.length(offset);
+        }
+        to.bytes(offset, &block)?;
+        offset += block.len() as u64;
+    }
+}
+
+/// A main home, its profiles and its workspaces, in that order.
+pub(super) fn homes(root: &Home) -> io::Result<Vec<Home>> {
+    let all = root.profiles().and_then(|profiles| Ok([profiles, root.workspaces()?].concat()));
+    Ok(all
+        .map_err(io::Error::other)?
+        .into_iter()
+        .filter(|home| home.own().metadata().is_ok_and(|file| file.len() > 0) && !home.is_erased())
+        .collect())
+}
+
+pub(super) fn files(root: &Home) -> io::Result<Vec<(PathBuf, fs::Metadata)>> {
+    let mut files = Vec::new();
+    for home in homes(root)? {
+        files.extend(home.durable_files().map_err(at(home.dir()))?);
+    }
+    // The loss of the home must not be replicated.
+    for needed in [root.own(), root.dir().join("keys").join("root"), root.dir().join("hub.toml")] {
+        fs::metadata(&needed).map_err(at(&needed))?;
+    }
+    Ok(files)
+}
+
+fn is_database(path: &Path) -> bool {
+    path.ends_with(DATABASE)
+}
+
+fn name_in(root: &Home, path: &Path) -> String {
+    let parts = path.strip_prefix(root.dir()).unwrap_or(path).iter().map(|part| part.to_string_lossy());
+    Vec::from_iter(parts).join("/")
+}

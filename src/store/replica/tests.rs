@@ -1,0 +1,332 @@
+#![allow(clippy::unwrap_used)]
+
+use std::fs;
+
+use knackmesh_host::backup;
+use tempfile::{NamedTempFile, TempDir};
+
+use super::{entries::Reader, *};
+use crate::{Store, database::beside};
+
+const PHRASE: &str = "insecure passphrase for tests";
+
+/// A seeded stream of numbers.
+struct Dice(blake3::OutputReader);
+
+impl Dice {
+    fn new(seed: u8) -> Self {
+        Dice(blake3::Hasher::new().update(&[seed]).finalize_xof())
+    }
+
+    fn below(&mut self, bound: usize) -> usize {
+        let mut bytes = [0; 4];
+        self.0.fill(&mut bytes);
+        u32::from_le_bytes(bytes) as usize % bound
+    }
+}
+
+/// A hub and one workspace.
+struct Hub {
+    stores: [Store; 2],
+    replica: Arc<Replica>,
+    _dir: TempDir,
+}
+
+fn homes(dir: &Path) -> [Home; 2] {
+    let hub = Home::find(Some(dir.to_owned())).unwrap();
+    [hub.clone(), hub.workspace("ab").unwrap()]
+}
+
+fn copy(from: &Path, to: &Path) {
+    fs::create_dir_all(to).unwrap();
+    for entry in fs::read_dir(from).unwrap().map(Result::unwrap) {
+        let (file, to) = (entry.metadata().unwrap(), to.join(entry.file_name()));
+        if file.is_dir() {
+            copy(&entry.path(), &to);
+        } else {
+            fs::copy(entry.path(), &to).unwrap();
+            fs::File::options().write(true).open(to).unwrap().set_modified(file.modified().unwrap()).unwrap();
+        }
+    }
+}
+
+fn sql(store: &Store, statements: &str) {
+    store.database.write(|c| c.execute_batch(statements)).unwrap();
+}
+
+impl Hub {
+    fn new(folder: &Path) -> Self {
+        let dir = TempDir::new().unwrap();
+        fs::write(dir.path().join("hub.toml"), "").unwrap();
+        homes(dir.path()).iter().for_each(|home| assert!(home.init().unwrap()));
+        let hub = Hub::open(dir);
+        for store in &hub.stores {
+            sql(store, "create table sample (number integer primary key, bytes blob)");
+            store.flush().unwrap();
+        }
+        let (destination, key) =
+            (Destination::Folder(folder.to_owned()), BackupKey::generate(PHRASE).unwrap());
+        hub.replica
+            .configure(Some(Target { destination, prefix: "hub-01".into(), passphrase: PHRASE.into(), key }))
+            .unwrap();
+        hub.back_up(Occasion::Due).unwrap();
+        hub
+    }
+
+    fn open(dir: TempDir) -> Self {
+        let homes = homes(dir.path());
+        Hub {
+            replica: Replica::of(&homes[0]),
+            stores: homes.map(|home| Store::open(&home).unwrap()),
+            _dir: dir,
+        }
+    }
+
+    fn dir(&self) -> &Path {
+        self.replica.root.dir()
+    }
+
+    fn back_up(&self, occasion: Occasion) -> io::Result<()> {
+        self.replica.write_daily_backup(
+            &homes(self.dir())[1..],
+            &Target::of(&self.replica.root).unwrap(),
+            occasion,
+        )
+    }
+
+    fn write(&self, home: usize, number: usize, bytes: usize) {
+        sql(&self.stores[home], &format!("replace into sample values ({number}, randomblob({bytes}))"));
+        self.stores[home].flush().unwrap();
+    }
+
+    /// Its files as a kill would leave them.
+    fn image(&self) -> TempDir {
+        let dir = TempDir::new().unwrap();
+        copy(self.dir(), dir.path());
+        dir
+    }
+
+    fn kill(self) -> TempDir {
+        let image = self.image();
+        fs::remove_dir_all(self.dir()).unwrap();
+        image
+    }
+
+    fn contents(&self) -> Vec<Vec<blake3::Hash>> {
+        let read = |c: &rusqlite::Connection| {
+            assert_eq!(c.query_row("pragma integrity_check", [], |row| row.get::<_, String>(0))?, "ok");
+            let mut rows = c.prepare("select bytes from sample order by number")?;
+            rows.query_map([], |row| Ok(blake3::hash(&row.get::<_, Vec<u8>>(0)?)))?.collect()
+        };
+        self.stores.iter().map(|store| store.database.read(read).unwrap()).collect()
+    }
+}
+
+fn restore_backup(mut sealed: &[u8]) -> io::Result<Hub> {
+    let (dir, mut plain) = (TempDir::new()?, NamedTempFile::new()?);
+    backup::open_from(&mut sealed, &mut plain, PHRASE).unwrap();
+    let [home, _] = homes(dir.path());
+    let mut recovery = Recovery::unpack(plain, &home)?;
+    recovery.roll_forward(&recovery.find_journal(None).unwrap())??;
+    recovery.install(&home, 1)?;
+    Ok(Hub::open(dir))
+}
+
+fn restore(folder: &Path) -> io::Result<Hub> {
+    let newest = daily_backups(&Destination::Folder(folder.to_owned()).open()?)?.remove(0);
+    restore_backup(&fs::read(folder.join(newest.name))?)
+}
+
+#[test]
+fn a_restore_equals_the_hub_after_any_history() {
+    for seed in 0..4 {
+        let (folder, mut dice) = (TempDir::new().unwrap(), Dice::new(seed));
+        let mut hub = Hub::new(folder.path());
+        for step in 0..60 {
+            let home = dice.below(2);
+            match dice.below(16) {
+                0 => hub = Hub::open(hub.kill()),
+                1 => hub.stores[home].compact().unwrap(),
+                2 => hub.stores[home].flush_erased().unwrap(),
+                3 => hub.back_up(Occasion::Due).unwrap(),
+                4 | 5 => hub.replica.replicate(true).unwrap(),
+                6 => {
+                    // More than a write-ahead log takes before a checkpoint.
+                    sql(&hub.stores[home], "replace into sample values (0, zeroblob(4200000))");
+                    hub.stores[home].flush().unwrap();
+                    hub.write(home, 0, 1);
+                }
+                7 => {
+                    sql(&hub.stores[home], "delete from sample");
+                    hub.stores[home].database.read(|c| c.cache_flush()).unwrap();
+                    hub.replica.replicate(true).unwrap();
+                    hub.stores[home].undo();
+                }
+                8 => {
+                    let image = hub.kill();
+                    let other_program = rusqlite::Connection::open(homes(image.path())[home].own()).unwrap();
+                    other_program.execute_batch("replace into sample values (1, randomblob(9000))").unwrap();
+                    drop(other_program);
+                    hub = Hub::open(image);
+                }
+                9 => {
+                    hub.replica.replicate(true).unwrap();
+                    let expected = hub.contents();
+                    drop(hub.kill());
+                    hub = restore(folder.path()).unwrap();
+                    assert_eq!(hub.contents(), expected, "seed {seed}, step {step}");
+                }
+                _ => hub.write(home, dice.below(8), dice.below(30_000)),
+            }
+        }
+        let expected = hub.contents();
+        hub.replica.replicate(true).unwrap();
+        assert_eq!(restore(folder.path()).unwrap().contents(), expected, "seed {seed}");
+    }
+}
+
+#[test]
+fn a_kill_costs_no_copy_of_a_database_and_closing_ships_the_rest() {
+    let folder = TempDir::new().unwrap();
+    let hub = Hub::new(folder.path());
+    hub.write(0, 0, 1_000_000);
+    hub.stores.iter().for_each(|store| store.flush_erased().unwrap());
+    hub.replica.replicate(true).unwrap();
+    hub.write(0, 1, 10);
+    let hub = Hub::open(hub.kill());
+    assert!((1..100_000).contains(&hub.replica.progress().waiting_bytes));
+    hub.write(1, 1, 10);
+    fs::write(hub.dir().join("workspaces/ab/tokens.json"), "[]").unwrap();
+    let expected = hub.contents();
+    drop(hub);
+    let restored = restore(folder.path()).unwrap();
+    assert_eq!(restored.contents(), expected);
+    assert_eq!(fs::read(restored.dir().join("workspaces/ab/tokens.json")).unwrap(), b"[]");
+}
+
+#[test]
+fn commits_and_erasures_go_on_while_a_backup_is_read() {
+    struct Busy<'a>(&'a Hub, Vec<u8>, usize);
+    impl io::Write for Busy<'_> {
+        fn write(&mut self, bytes: &[u8]) -> io::Result<usize> {
+            self.2 += 1;
+            for home in 0..2 {
+                self.0.write(home, self.2 % 3, 50_000);
+                self.0.stores[home].compact().and_then(|()| self.0.stores[home].flush_erased()).unwrap();
+            }
+            self.1.write(bytes)
+        }
+
+        fn flush(&mut self) -> io::Result<()> {
+            Ok(())
+        }
+    }
+    let folder = TempDir::new().unwrap();
+    let hub = Hub::new(folder.path());
+    (0..2).for_each(|home| hub.write(home, 0, 300_000));
+    let mut busy = Busy(&hub, Vec::new(), 0);
+    hub.replica.write_backup(&[], &BackupKey::generate(PHRASE).unwrap(), &mut busy).unwrap();
+    assert!(busy.2 > 5);
+    assert_eq!(restore_backup(&busy.1).unwrap().contents(), hub.contents());
+}
+
+#[test]
+fn a_bad_segment_is_named() {
+    let (folder, mut dice) = (TempDir::new().unwrap(), Dice::new(0));
+    let hub = Hub::new(folder.path());
+    for number in 0..3 {
+        hub.write(1, number, 100_000);
+        hub.replica.replicate(true).unwrap();
+    }
+    let target = Target::of(&hub.replica.root).unwrap();
+    let (name, later) = (target.segment(4), fs::read(folder.path().join(target.segment(5))).unwrap());
+    let (file, error) = (folder.path().join(&name), || restore(folder.path()).err().unwrap().to_string());
+    let good = fs::read(&file).unwrap();
+    for bound in [1, 100, 600, good.len(), good.len()] {
+        let (mut altered, at) = (good.clone(), dice.below(bound));
+        altered[at] ^= 1;
+        for bad in [&altered, &good[..at]] {
+            fs::write(&file, bad).unwrap();
+            assert_eq!(error(), format!("{name} is truncated or altered"), "byte {at}");
+        }
+    }
+    fs::write(&file, later).unwrap();
+    assert_eq!(error(), format!("{name} does not continue the segment before it"));
+    fs::remove_file(&file).unwrap();
+    assert_eq!(error(), format!("{name} is missing"));
+}
+
+#[test]
+fn a_second_copy_is_refused_until_the_operator_chooses_it() {
+    let folder = TempDir::new().unwrap();
+    let first = Hub::new(folder.path());
+    let second = restore(folder.path()).unwrap();
+    second.write(0, 0, 10);
+    second.replica.replicate(false).unwrap();
+    first.write(0, 0, 10);
+    first.replica.replicate(true).expect("a restore drill ships nothing");
+    for _ in ["the next segment exists", "a backup has pruned it"] {
+        assert!(second.replica.replicate(true).is_err() && second.back_up(Occasion::Due).is_err());
+        first.back_up(Occasion::Due).unwrap();
+        assert!(first.replica.progress().has_second_copy && second.replica.progress().has_second_copy);
+        assert_eq!(restore(folder.path()).unwrap().contents(), first.contents());
+    }
+    second.back_up(Occasion::Restart).unwrap();
+    assert!(!second.replica.progress().has_second_copy);
+    assert_eq!(restore(folder.path()).unwrap().contents(), second.contents());
+    first.write(0, 0, 10);
+    assert!(first.replica.replicate(true).is_err());
+}
+
+#[test]
+fn a_lost_or_overwritten_workspace_fails_the_backup_and_stays_in_the_replica() {
+    let folder = TempDir::new().unwrap();
+    let hub = Hub::new(folder.path());
+    hub.write(1, 0, 10);
+    hub.replica.replicate(true).unwrap();
+    let (expected, [_, workspace]) = (hub.contents(), homes(hub.dir()));
+    let damages: [fn(&Home) -> io::Result<()>; 2] =
+        [|home| fs::write(home.own(), "sample"), |home| fs::remove_dir_all(home.dir())];
+    for damage in damages {
+        damage(&workspace).unwrap();
+        hub.replica.replicate(true).unwrap();
+        assert!(hub.back_up(Occasion::Due).unwrap_err().to_string().contains("workspaces"));
+        assert_eq!(restore(folder.path()).unwrap().contents(), expected);
+    }
+}
+
+#[test]
+fn a_damaged_write_ahead_log_is_read_as_sqlite_reads_it() {
+    let (folder, mut dice) = (TempDir::new().unwrap(), Dice::new(0));
+    let hub = Hub::new(folder.path());
+    hub.stores[0].flush_erased().unwrap();
+    (0..6).for_each(|number| hub.write(0, number, 9000));
+    for round in 0..30 {
+        let image = hub.image();
+        let database = image.path().join("own.db");
+        let mut log = fs::read(beside(&database, "-wal")).unwrap();
+        let at = dice.below(if round < 6 { 56 } else { log.len() });
+        log[at] ^= 1;
+        fs::write(beside(&database, "-wal"), if round % 2 == 0 { &log } else { &log[..at] }).unwrap();
+        let ours = wal::committed_frames(&database).unwrap();
+        let sqlite = rusqlite::Connection::open(&database).unwrap();
+        assert_eq!(sqlite.query_row("pragma wal_checkpoint", [], |row| row.get(1)), Ok(ours), "byte {at}");
+    }
+}
+
+#[test]
+fn damaged_entries_never_panic_and_truncated_ones_never_end() {
+    let (mut good, mut dice) = (Vec::new(), Dice::new(0));
+    let mut writer = entries::Writer::new(&mut good, &entries::Entry::File("sample".into())).unwrap();
+    writer.bytes(7, &b"sample".repeat(50)).and_then(|()| writer.entry(&entries::Entry::End(None))).unwrap();
+    let read = |bytes: &[u8]| {
+        let (mut reader, _) = Reader::new(bytes)?;
+        reader.entry().and_then(|(_, bytes)| reader.entry().map(|_| bytes))
+    };
+    assert_eq!(read(&good).unwrap(), b"sample".repeat(50));
+    for _ in 0..2000 {
+        let (mut bad, at) = (good.clone(), dice.below(good.len()));
+        bad[at] = dice.below(256) as u8;
+        assert!(read(&bad).unwrap_or_default().len() <= entries::BLOCK && read(&good[..at]).is_err());
+    }
+}
