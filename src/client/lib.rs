@@ -61,8 +61,8 @@ use std::path::PathBuf;
 
 use knackmesh_node::{
     api, app_files, backoff, backup, batch, certificates, clock, compat, fetch, files, home, hub_settings,
-    language, mail, markup, model, network, node, openid, qr, service, settings, socket, store, system,
-    taxonomies, vault, verify, wallet_settings, workspace_settings,
+    language, mail, markup, model, network, node, openid, qr, service, settings, socket, storage, store,
+    system, taxonomies, vault, verify, wallet_settings, workspace_settings,
 };
 use knackmesh_protocol::{
     extension::{self, Extension},

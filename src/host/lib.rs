@@ -21,6 +21,7 @@ pub mod app_files;
 pub mod certificates;
 pub mod model;
 pub mod settings;
+pub mod storage;
 pub mod vault;
 
 pub mod mail;

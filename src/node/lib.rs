@@ -7,7 +7,7 @@
 pub use knackmesh_files as files;
 pub use knackmesh_host::{
     app_files, backup, certificates, clock, descriptors, fetch, home, mail, model, panics, settings,
-    simulation, system, vault,
+    simulation, storage, system, vault,
 };
 #[cfg(not(target_os = "wasi"))]
 pub use knackmesh_index as index;

@@ -89,6 +89,18 @@ limits! {
     HUB_HTTP_TIMEOUT_MS: u64 = 120_000;
     /// That rate.
     HTTP_BYTES_PER_SECOND_MIN: u64 = 2000;
+    /// How long a request to a hub's S3 storage may make no progress.
+    STORAGE_STALL_MS: u64 = 20_000;
+    /// How long that storage may take to join the parts of an object.
+    STORAGE_ASSEMBLY_MS: u64 = 120_000;
+    /// One part of an upload to it. S3 takes 10,000 parts.
+    STORAGE_PART_BYTES: usize = 8_388_608;
+    /// Pages of one listing of its objects.
+    STORAGE_LIST_PAGES_MAX: usize = 10_000;
+    /// One of its XML responses.
+    STORAGE_XML_BYTES_MAX: usize = 4_194_304;
+    /// Nested elements in such a response.
+    STORAGE_XML_DEPTH_MAX: usize = 16;
     /// The time between two checkpoints in a hub's log of endings, while nothing ends.
     ENDINGS_CHECKPOINT_MS: u64 = 300_000;
     /// How long that log keeps an ending.

@@ -16,8 +16,10 @@ use knackmesh_protocol::limits::{
 };
 use ureq::{
     Agent, Body, Proxy,
+    config::ConfigBuilder,
     http::{Response, Uri, header},
     tls::{Certificate, PemItem, RootCerts, TlsConfig, parse_pem},
+    typestate::AgentScope,
     unversioned::transport::DefaultConnector,
 };
 
@@ -42,7 +44,7 @@ pub(super) const REDIRECTS: [u16; 5] = [301, 302, 303, 307, 308];
 pub(super) struct Client {
     /// The authorities of the settings.
     configured: Vec<Certificate<'static>>,
-    proxy: ProxyRules,
+    pub(super) proxy: ProxyRules,
     /// Whether a name must resolve here, to public addresses, before a proxy gets it.
     pub(super) checks_proxied_names: bool,
     allow_loopback: bool,
@@ -147,7 +149,7 @@ impl Client {
     }
 
     /// The authorities of the settings and of the system.
-    fn local_roots(&self) -> RootCerts {
+    pub(super) fn local_roots(&self) -> RootCerts {
         let system = system_authorities().iter().map(|der| Certificate::from_der(der));
         RootCerts::Specific(Arc::new(self.configured.iter().cloned().chain(system).collect()))
     }
@@ -214,26 +216,28 @@ impl Client {
 ///
 /// Without a guard it resolves only a name that the owner chose: that of the proxy, or of their own server.
 fn agent(roots: RootCerts, proxy: Option<&Proxy>, guard: Option<GuardedResolver>) -> Agent {
+    let settings = agent_settings(roots, proxy).max_idle_connections(0).build();
+    match guard {
+        Some(guard) => Agent::with_parts(settings, DefaultConnector::default(), guard),
+        None => Agent::new_with_config(settings),
+    }
+}
+
+pub(super) fn agent_settings(roots: RootCerts, proxy: Option<&Proxy>) -> ConfigBuilder<AgentScope> {
     let tls = TlsConfig::builder()
         .root_certs(roots)
         .unversioned_rustls_crypto_provider(Arc::new(rustls::crypto::ring::default_provider()))
         .build();
-    let settings = Agent::config_builder()
+    Agent::config_builder()
         .tls_config(tls)
         .proxy(proxy.cloned())
         .max_redirects(0)
         .http_status_as_error(false)
-        .max_idle_connections(0)
         .max_response_header_size(FETCH_HEAD_BYTES_MAX)
         .timeout_connect(Some(Duration::from_millis(FETCH_CONNECT_TIMEOUT_MS)))
         .user_agent(concat!("knackmesh/", env!("CARGO_PKG_VERSION")))
         .accept_encoding("identity")
         .middleware(super::memory::intercept)
-        .build();
-    match guard {
-        Some(guard) => Agent::with_parts(settings, DefaultConnector::default(), guard),
-        None => Agent::new_with_config(settings),
-    }
 }
 
 fn authorities(config: &FetchConfig) -> Result<Vec<Certificate<'static>>, FetchError> {
@@ -261,7 +265,7 @@ fn tls_error(error: &ureq::Error) -> Option<&rustls::Error> {
     }
 }
 
-fn is_of_unknown_authority(error: &ureq::Error) -> bool {
+pub(super) fn is_of_unknown_authority(error: &ureq::Error) -> bool {
     let unknown = rustls::Error::InvalidCertificate(rustls::CertificateError::UnknownIssuer);
     tls_error(error) == Some(&unknown)
 }

@@ -25,6 +25,7 @@ mod proxy;
 mod redaction;
 mod resolver;
 mod rpc;
+mod session;
 #[cfg(test)]
 mod tests;
 mod url;
@@ -49,6 +50,7 @@ use knackmesh_protocol::{
 use tokio::sync::Semaphore;
 use ureq::http::Uri;
 
+pub(crate) use self::session::{Session, Streamed};
 use self::{
     cache::{Cache, Entry, Naming},
     client::Client,

@@ -33,24 +33,10 @@ impl OwnServer {
         timeout: Duration,
         cache: PathBuf,
     ) -> Result<Self, FetchError> {
-        let refuse = |reason| FetchError::Url { url: error::shown(&super::redacted(url)), reason };
-        let secured = url.strip_prefix("http://").map(|rest| format!("https://{rest}"));
-        let checked = url::parse(secured.as_deref().unwrap_or(url), false).map_err(refuse)?;
-        let is_near = match checked.host().and_then(url::address_of).map(Place::of) {
-            Some(Place::Loopback | Place::PRIVATE | Place::SHARED) => true,
-            Some(Place::Closed(_)) => return Err(refuse("its address is neither public nor private")),
-            Some(Place::Public) | None => false,
-        };
-        if secured.is_some() && !is_near {
-            return Err(refuse("http is only for this machine or a private IP address; use https"));
-        }
+        let (url, is_near) = locate(url)?;
         let mut client = Client::new(config)?;
         client.trust_host(is_near, timeout);
-        Ok(OwnServer {
-            url: url.parse().map_err(|_| refuse("it is not a URL"))?,
-            client,
-            cache: Cache::new(cache),
-        })
+        Ok(OwnServer { url, client, cache: Cache::new(cache) })
     }
 
     /// Its host, unless that is this machine.
@@ -78,4 +64,20 @@ impl OwnServer {
     fn key(&self, request: &[u8]) -> String {
         format!("{}#{}", self.url, Id::of(request))
     }
+}
+
+/// The checked URL of such a server, and whether that is on this machine or at a private address.
+pub(super) fn locate(url: &str) -> Result<(Uri, bool), FetchError> {
+    let refuse = |reason| FetchError::Url { url: error::shown(&super::redacted(url)), reason };
+    let secured = url.strip_prefix("http://").map(|rest| format!("https://{rest}"));
+    let checked = url::parse(secured.as_deref().unwrap_or(url), false).map_err(refuse)?;
+    let is_near = match checked.host().and_then(url::address_of).map(Place::of) {
+        Some(Place::Loopback | Place::PRIVATE | Place::SHARED) => true,
+        Some(Place::Closed(_)) => return Err(refuse("its address is neither public nor private")),
+        Some(Place::Public) | None => false,
+    };
+    if secured.is_some() && !is_near {
+        return Err(refuse("http is only for this machine or a private IP address; use https"));
+    }
+    Ok((url.parse().map_err(|_| refuse("it is not a URL"))?, is_near))
 }
