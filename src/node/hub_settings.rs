@@ -4,7 +4,7 @@ use std::{
     collections::BTreeMap,
     fs, io,
     net::{Ipv6Addr, SocketAddr},
-    path::PathBuf,
+    path::{Path, PathBuf},
 };
 
 use knackmesh_protocol::hub::moderation::Approval;
@@ -21,6 +21,7 @@ use crate::{
     mail::MailSettings,
     network::node_at,
     settings::{SettingError, SettingsFile},
+    storage::{Bucket, Destination},
 };
 
 /// What `hub.toml` says.
@@ -167,17 +168,53 @@ impl Default for HostingSettings {
 #[serde(deny_unknown_fields)]
 #[non_exhaustive]
 pub struct BackupSettings {
-    /// The absolute path of a folder on another disk, for the daily backups and the log of endings.
+    /// The absolute path of a folder on another disk, for the replica. It is empty if that is in a bucket.
+    #[serde(default, skip_serializing_if = "is_unset")]
     pub folder: PathBuf,
     /// What the backups are encrypted with.
     pub passphrase: String,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    s3: Option<Bucket>,
 }
 
 impl BackupSettings {
     /// Backups into a folder.
     pub fn new(folder: PathBuf, passphrase: String) -> Self {
-        BackupSettings { folder, passphrase }
+        BackupSettings { folder, passphrase, s3: None }
     }
+
+    /// Backups into a folder or a bucket.
+    #[doc(hidden)]
+    pub fn at(destination: Destination, passphrase: String) -> Self {
+        match destination {
+            Destination::Folder(folder) => Self::new(folder, passphrase),
+            Destination::Bucket(bucket) => {
+                BackupSettings { folder: PathBuf::new(), passphrase, s3: Some(bucket) }
+            }
+        }
+    }
+
+    /// Where the replica is.
+    #[doc(hidden)]
+    pub fn destination(&self) -> Destination {
+        self.s3.clone().map_or_else(|| Destination::Folder(self.folder.clone()), Destination::Bucket)
+    }
+
+    fn check(&self) -> Result<(), String> {
+        let has_one_place =
+            if self.s3.is_some() { is_unset(&self.folder) } else { self.folder.is_absolute() };
+        if !has_one_place || backup::normalised(&self.passphrase).chars().count() < PASSPHRASE_CHARACTERS_MIN
+        {
+            return Err(format!(
+                "[backup] needs an absolute `folder` or else [backup.s3], and a `passphrase` of {PASSPHRASE_CHARACTERS_MIN} characters"
+            ));
+        }
+        self.s3.iter().try_for_each(Bucket::check).map_err(|error| format!("[backup.s3]: {error}"))
+    }
+}
+
+fn is_unset(folder: &Path) -> bool {
+    folder.as_os_str().is_empty()
 }
 
 /// Who gets a mailbox.
@@ -313,7 +350,7 @@ impl HubSettings {
         Some(url.replacen(&format!("//{domain}"), &format!("//{}", self.workspaces.as_ref()?.domain), 1))
     }
 
-    /// The same settings without the login at the mail relay and the passphrase, for showing.
+    /// The same settings without the login at the mail relay, the passphrase and the bucket's secret, for showing.
     #[doc(hidden)]
     pub fn redacted(mut self) -> Self {
         if let Some(url) = self.mail.as_mut().and_then(|mail| mail.smtp.as_mut())
@@ -322,7 +359,10 @@ impl HubSettings {
         {
             *url = format!("{scheme}://***@{host}");
         }
-        self.backup.iter_mut().for_each(|backup| "***".clone_into(&mut backup.passphrase));
+        if let Some(backup) = &mut self.backup {
+            "***".clone_into(&mut backup.passphrase);
+            backup.s3.iter_mut().for_each(Bucket::redact);
+        }
         self
     }
 
@@ -344,16 +384,7 @@ impl HubSettings {
             }
         }
         self.index.check(self.audience)?;
-        let is_short = |phrase: &str| backup::normalised(phrase).chars().count() < PASSPHRASE_CHARACTERS_MIN;
-        if self
-            .backup
-            .as_ref()
-            .is_some_and(|backup| !backup.folder.is_absolute() || is_short(&backup.passphrase))
-        {
-            return Err(format!(
-                "[backup] needs an absolute `folder`, and a `passphrase` of {PASSPHRASE_CHARACTERS_MIN} characters"
-            ));
-        }
+        self.backup.iter().try_for_each(BackupSettings::check)?;
         if let Some(hosting) = &self.workspaces
             && (hosting.domain.is_empty()
                 || self.domain() == Some(&hosting.domain)
@@ -392,6 +423,23 @@ mod tests {
     use proptest::prelude::*;
 
     use super::*;
+
+    #[test]
+    fn backups_go_to_either_a_folder_or_a_bucket() {
+        let folder = format!("folder = '{}'\n", std::env::temp_dir().display());
+        let bucket = "[backup.s3]\nendpoint = 'https://s3.example'\nregion = 'r'\nbucket = 'guild'\n\
+                      access_key_id = 'sample-id'\nsecret_access_key = 'sample-secret'";
+        let parse = |place: &str| {
+            HubSettings::parse(&format!("[backup]\npassphrase = 'a sample passphrase'\n{place}"))
+        };
+        assert!(parse("").is_err() && parse(&format!("{folder}{bucket}")).is_err());
+        for (place, is_folder) in [(folder.as_str(), true), (bucket, false)] {
+            let settings = parse(place).unwrap();
+            assert_eq!(settings.backup.as_ref().unwrap().destination().folder().is_some(), is_folder);
+            assert_eq!(HubSettings::parse(&toml::to_string(&settings).unwrap()).unwrap(), settings);
+            assert!(!toml::to_string(&settings.redacted()).unwrap().contains("sample-secret"));
+        }
+    }
 
     proptest! {
         #![proptest_config(ProptestConfig { rng_seed: proptest::test_runner::RngSeed::Fixed(1), ..ProptestConfig::default() })]

@@ -24,6 +24,7 @@ use crate::{
 Examples:
   knack hub set-up guild.example --contact office@guild.example
   knack hub set-up guild.example --backup-to /mnt/backup
+  knack hub set-up guild.example --backup-to s3://guild-backup/hub
   knack hub set-up guild.example --members-only
   knack hub set-up guild.example --workspaces work.guild.example
   knack hub set-up guild.example --smtp smtps://USER:PASSWORD@mail.example --mail-from hub@guild.example
@@ -57,8 +58,11 @@ pub struct Args {
     #[arg(long, value_name = "DOMAIN")]
     workspaces: Option<String>,
 
-    /// Back the hub up daily into this folder, which should be on another disk
-    #[arg(long, value_name = "FOLDER")]
+    /// Back up every change to a folder on another disk, or to s3://BUCKET/PREFIX
+    ///
+    /// A bucket needs AWS_ACCESS_KEY_ID, AWS_SECRET_ACCESS_KEY, and AWS_ENDPOINT_URL or AWS_REGION. They are saved in
+    /// hub.toml.
+    #[arg(long, value_name = "DESTINATION")]
     backup_to: Option<std::path::PathBuf>,
 
     #[command(flatten)]

@@ -16,7 +16,9 @@ use crate::{
     clock::now,
     home::{self, Home, HomeError, write_new},
     hub_settings::{BackupSettings, HttpsSettings, HubSettings, Members},
-    settings, system,
+    settings,
+    storage::Destination,
+    system,
 };
 
 const HTTPS_PORT: u16 = 443;
@@ -36,8 +38,10 @@ const SERVICE_TEMPLATE: &str = include_str!("knackmesh-hub.service.in");
 
 #[knackmesh_macros::boxed]
 impl Hubs<'_> {
-    /// Makes this home a hub with a web site, creating the home if need be. It contacts nobody: the certificate is ordered when
-    /// `knack up` runs. A second call changes only the options that it names, and keeps keys, mailboxes and invitations.
+    /// Makes this home a hub with a web site, creating the home if need be. It contacts only a destination for backups, to
+    /// test it: the certificate is ordered when `knack up` runs.
+    ///
+    /// A second call changes only the options that it names, and keeps keys, mailboxes and invitations.
     ///
     /// # Errors
     /// When an option is invalid, in which case nothing was changed; or when the home cannot be written.
@@ -54,12 +58,17 @@ impl Hubs<'_> {
             return Err(usage(message, "name another with --port"));
         }
 
+        if let Some(backup) = hub.backup.as_ref().filter(|_| options.backup_folder.is_some()) {
+            probe(backup.destination()).await?;
+        }
+
         home.init()?;
         let owner = service_user(home)?;
         self.check_ready(earlier.as_ref(), &hub).await?;
         self.serve(&hub).await?;
         let earlier_domain = earlier.as_ref().and_then(HubSettings::domain);
         configure_node(home, &origin, earlier_domain, port, earlier_port != Some(port))?;
+        self.configure_replica().await?;
         let service_file = write_service(home, "hub", options.program.as_deref())?;
         let invitation = match earlier_domain {
             None => Some(self.invite_by_link(FIRST_INVITATION_USES, FIRST_INVITATION_TIME, false).await?),
@@ -76,6 +85,17 @@ impl Hubs<'_> {
         warnings.extend(
             crate::app_files::AppFiles::find().err().map(|why| format!("{why}: {}", crate::app_files::HINT)),
         );
+        let place = |hub: &HubSettings| {
+            hub.backup
+                .as_ref()
+                .map(|backup| backup.destination().to_string().trim_end_matches('/').to_owned())
+        };
+        if let Some(left) = earlier.as_ref().and_then(place).filter(|left| Some(left) != place(&hub).as_ref())
+        {
+            warnings.push(format!(
+                "erasures do not reach the backups in {left}; delete them once the hub has written a new one"
+            ));
+        }
         if let Some(earlier) = earlier.filter(|_| status.mailboxes > 0) {
             warnings.extend(effects_on_members(&earlier, &hub));
         }
@@ -231,18 +251,19 @@ fn plan(
         }
         hub.mail = Some(mail);
     }
-    if let Some(folder) = &options.backup_folder {
-        let absolute = path::absolute(folder).ok().filter(|folder| tempfile::tempfile_in(folder).is_ok());
-        let unfit = || {
-            usage(
-                format!("{} is no folder that can be written", folder.display()),
-                "mount or create it first",
-            )
-        };
+    if let Some(name) = &options.backup_folder {
+        let destination = Destination::named(name)
+            .map_err(|e| usage(e.to_string(), "correct --backup-to or the AWS_* variables"))?;
+        if matches!(&destination, Destination::Bucket(bucket) if bucket.is_temporary()) {
+            return Err(usage(
+                "a hub cannot renew temporary credentials",
+                "create an access key for the bucket, and unset AWS_SESSION_TOKEN",
+            ));
+        }
         let words = crate::backup::words(&knackmesh_protocol::key::SecretKey::from_seed(crate::random()?));
         let new = || words.split(' ').take(PASSPHRASE_WORDS).collect::<Vec<_>>().join(" ");
         let passphrase = hub.backup.take().map_or_else(new, |earlier| earlier.passphrase);
-        hub.backup = Some(BackupSettings::new(absolute.ok_or_else(unfit)?, passphrase));
+        hub.backup = Some(BackupSettings::at(destination, passphrase));
     }
 
     let kept = hub.https.as_ref().map(|https| (https, hub.url == Some(origin.url())));
@@ -261,6 +282,20 @@ fn plan(
     let listen = https.listen;
     (hub.url, hub.https) = (Some(origin.url()), Some(https));
     Ok((hub, certificate, listen))
+}
+
+/// Refuses a destination that the hub could not use.
+async fn probe(destination: Destination) -> Result<(), Error> {
+    let tested = destination.clone();
+    let probed = system::spawn_blocking(move || tested.open()?.probe()).await;
+    probed.map_err(std::io::Error::other).and_then(|probed| probed).map_err(|e| match destination.folder() {
+        Some(_) => {
+            usage(format!("{destination} is no folder that can be written: {e}"), "mount or create it first")
+        }
+        None => {
+            usage(format!("{destination} cannot be used: {e}"), "check the bucket and the AWS_* variables")
+        }
+    })
 }
 
 /// The certificate source and the settings of a public server. `earlier` are its settings so far, and whether they were for this origin.

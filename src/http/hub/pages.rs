@@ -177,7 +177,7 @@ fn seen(settings: &HubSettings, language: Language) -> Markup {
         p { (language.say("policy-seen-messages")) }
         p { (language.say("policy-seen-totals")) }
         @if settings.workspaces.is_some() { p { (language.say("policy-seen-workspaces")) } }
-        @if settings.backup.is_some() { p { (language.with("policy-backups", [("days", HUB_BACKUPS_KEPT.into())])) } }
+        @if settings.backup.is_some() { p { (language.with("policy-backups", [("days", (HUB_BACKUPS_KEPT + 1).into())])) } }
     }
 }
 

@@ -160,7 +160,7 @@ pub struct SetUp {
     pub audience: Option<Audience>,
     /// How notifications are sent; by default they are not.
     pub mail: Option<MailSettings>,
-    /// An existing folder for daily backups; by default there are none.
+    /// Where the replica goes: an existing folder, or `s3://BUCKET/PREFIX` with the `AWS_*` variables. By default there is none.
     pub backup_folder: Option<PathBuf>,
     /// A second host name, at which the hub hosts workspaces; by default it hosts none.
     pub workspaces: Option<String>,
