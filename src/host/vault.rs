@@ -11,7 +11,7 @@ use knackmesh_protocol::{
     hub::request::{Action, Denial, Info, Order, Request, Response},
     id::{Id, NodeId},
     key::SecretKey,
-    limits::MESSAGE_BYTES_MAX,
+    limits::{LOST_TAIL_NUMBERS_MAX, MESSAGE_BYTES_MAX},
     recovery::Escrow,
     time::Timestamp,
     vault::{EscrowedKey, KeyError, Operation, Sealed, SignInKey, State},
@@ -166,7 +166,14 @@ impl Vault {
         }
         self.remote = Some(remote);
         Ok(Some(match state.restored.then(|| self.recover()).transpose()? {
-            None | Some(Some((_, true))) => Loaded::Changed,
+            None => Loaded::Changed,
+            Some(Some((_, true))) => {
+                // Another device may have lost versions, and must not refuse the next save as older.
+                if let Some(remote) = &mut self.remote {
+                    remote.version += LOST_TAIL_NUMBERS_MAX;
+                }
+                Loaded::Changed
+            }
             Some(recovered) => Loaded::Restored(recovered.map(|(made, _)| made)),
         }))
     }

@@ -203,6 +203,17 @@ pub fn mark_restored(store: &Store, now: Timestamp, series: u64) -> Result<(), S
     if let Some(Item::Summary(_)) = store.item()? {
         store.remove("item")?;
     }
+    skip_given_keys(store, now)?;
+    store.remove_between(SESSIONS, &format!("{SESSIONS}~"))?;
+    store.issued.begin_anew(series)?;
+    store.pickups().restored()?;
+    store.mails().restored()?;
+    store.set("restored", &Restored { at: now, made })?;
+    store.set("backed_up", &made)
+}
+
+/// Skips the keys, copies and check-in tokens that the home may have used after this state.
+pub(super) fn skip_given_keys(store: &Store, now: Timestamp) -> Result<(), StoreError> {
     if let Some(keys) = store.setting::<u32>("single_use_keys")? {
         store.set("single_use_keys", &keys.saturating_add(KEYS_SINCE).min(SINGLE_USE_KEYS_MAX))?;
     }
@@ -213,14 +224,8 @@ pub fn mark_restored(store: &Store, now: Timestamp, series: u64) -> Result<(), S
         }
     }
     store.remove(CHECK_INS)?;
-    store.remove_between(SESSIONS, &format!("{SESSIONS}~"))?;
     let ProfileNumbers { next, lost_from } = store.setting(PROFILE_NUMBERS)?.unwrap_or_default();
     let numbers =
         ProfileNumbers { next: next.saturating_add(PROFILES_LOST_MAX), lost_from: lost_from.or(Some(next)) };
-    store.set(PROFILE_NUMBERS, &numbers)?;
-    store.issued.begin_anew(series)?;
-    store.pickups().restored()?;
-    store.mails().restored()?;
-    store.set("restored", &Restored { at: now, made })?;
-    store.set("backed_up", &made)
+    store.set(PROFILE_NUMBERS, &numbers)
 }

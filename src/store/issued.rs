@@ -344,20 +344,9 @@ impl Issued {
     /// # Errors
     /// When the disk refuses.
     pub fn set_mark(&self, purpose: &Purpose, place: Place, mark: Option<&Mark>) -> Result<(), StoreError> {
-        if let Some(ending) = crate::workspace::Ending::of_status(purpose, place, mark.is_some()) {
-            self.database.note_ending(ending)?;
+        if mark.is_some() {
+            self.database.expedite();
         }
-        self.set_unlogged_mark(purpose, place, mark)
-    }
-
-    /// The same for a change that a restore undoes.
-    #[doc(hidden)]
-    pub fn set_unlogged_mark(
-        &self,
-        purpose: &Purpose,
-        place: Place,
-        mark: Option<&Mark>,
-    ) -> Result<(), StoreError> {
         let (name, index) = (purpose.name(), integer(place.index));
         let set = "insert or replace into status_marks (purpose, page, place, value) values (?1, ?2, ?3, ?4)";
         let clear = "delete from status_marks where purpose = ?1 and page = ?2 and place = ?3";

@@ -29,6 +29,7 @@ mod journal;
 mod last_query;
 pub mod listing;
 mod log;
+mod lost_tail;
 pub mod mails;
 #[cfg(not(target_os = "wasi"))]
 mod migration;

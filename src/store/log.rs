@@ -234,6 +234,8 @@ impl Log {
     /// # Errors
     /// When the disk refuses.
     pub fn put_state(&self, log: u32, size: u64, state: &str) -> Result<(), StoreError> {
+        // A log that forgets a checkpoint could sign a split view.
+        self.database.expedite();
         let sql = "insert or replace into log_states (log, size, value) values (?1, ?2, ?3)";
         self.database.execute(sql, params![log, integer(size), state])
     }

@@ -165,7 +165,7 @@ impl Store {
 impl Pickups<'_> {
     /// Stores a record and its code. A new one gets its number.
     pub fn put(&self, record: &mut PickupRecord) -> Result<(), StoreError> {
-        let number = (record.number > 0).then(|| integer(record.number));
+        let number = integer(if record.number > 0 { record.number } else { self.0.last_pickup()? + 1 });
         let credential = record.collected.as_ref().map(|one| Id::of(one.credential.as_bytes()).0);
         let search = format!("{}\n{}\n{}", record.name, record.email, record.achievement).to_lowercase();
         let number = self.0.write(|c| {

@@ -116,11 +116,6 @@ impl Roll<'_> {
         Ok(self.0.scalar::<Option<i64>>("select min(due) from roll", [])?.map(instant))
     }
 
-    /// Makes every lapsed entry due.
-    pub fn recheck(&self, now: Timestamp) -> Result<(), StoreError> {
-        self.0.execute("update roll set due = ?1 where lapses <= ?1", [ms(now)])
-    }
-
     /// The instants within a period at which entries lapse, in order, and how many do. Revoked ones do not count.
     pub fn lapses(&self, after: Timestamp, until: Timestamp) -> Result<Vec<(Timestamp, u64)>, StoreError> {
         let sql = "select lapses, count(*) from roll left join pickups on pickups.number = pickup

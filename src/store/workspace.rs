@@ -1,14 +1,14 @@
-//! The rows of workspaces in `settings`: named ranges, and the endings that a hosted one reports to its hub.
+//! The rows of workspaces in `settings`: named ranges, and the endings that earlier releases reported to the hub.
 
-use knackmesh_protocol::{credential::status::Purpose, id::Id, wire};
+use knackmesh_protocol::{id::Id, wire};
 use rusqlite::params;
 use serde::de::DeserializeOwned;
 
-use super::{Place, Store, StoreError, database::Database, integer};
+use super::{Store, StoreError, database::Database, integer};
 
-/// The prefix of browser sessions, which no restore brings back.
+/// The prefix of browser sessions, which no backup brings back.
 pub const SESSIONS: &str = "workspace/session/";
-/// The number of the next ending. Only a hosted home has it.
+/// The number of the next ending. A hosted home has it until this release first starts it.
 const NEXT_ENDING: &str = "workspace/next_ending";
 const ENDINGS: &str = "workspace/ending/";
 
@@ -38,25 +38,7 @@ pub enum Ending {
 }
 
 impl Ending {
-    pub(super) fn of_status(purpose: &Purpose, place: Place, is_set: bool) -> Option<Ending> {
-        let (is_revocation, index) = (*purpose == Purpose::Revocation, u32::try_from(place.index).ok()?);
-        Some(Ending::Status { is_revocation, is_set, page: place.page, index })
-    }
-
     /// Four bits of kind, 28 of a detail, and 32 of a number.
-    pub fn encode(self) -> u64 {
-        let (kind, detail, number) = match self {
-            Ending::Status { is_revocation, is_set, page, index } => {
-                (u8::from(is_revocation) << 1 | u8::from(is_set), page, index)
-            }
-            Ending::Pickup(number) => (4, 0, number),
-            Ending::Recipient(number) => (4, 1, number),
-            Ending::Inquiry(number) => (5, 0, number),
-            Ending::Account { number, roles } => (6, roles.into(), number),
-        };
-        u64::from(kind) << 60 | u64::from(detail & 0x0fff_ffff) << 32 | u64::from(number)
-    }
-
     pub fn decode(value: u64) -> Option<Ending> {
         let (detail, number) = ((value >> 32) as u32 & 0x0fff_ffff, value as u32);
         Some(match value >> 60 {
@@ -76,19 +58,9 @@ impl Ending {
 }
 
 impl Database {
-    pub(super) fn note_ending(&self, ending: Ending) -> Result<(), StoreError> {
-        let Some(number) = self.setting::<u64>(NEXT_ENDING)? else { return Ok(()) };
-        self.set(NEXT_ENDING, &(number + 1))?;
-        self.set(&ending_name(number), &(number, ending.encode()))
-    }
-
     pub(super) fn remove_between(&self, from: &str, to: &str) -> Result<(), StoreError> {
         self.execute("delete from settings where name >= ?1 and name < ?2", [from, to])
     }
-}
-
-fn ending_name(number: u64) -> String {
-    format!("{ENDINGS}{number:016x}")
 }
 
 #[doc(hidden)]
@@ -113,33 +85,13 @@ impl Store {
         self.database.remove_between(from, to)
     }
 
-    /// Records an ending, if this home reports them.
-    pub fn note_ending(&self, ending: Ending) -> Result<(), StoreError> {
-        self.database.note_ending(ending)
-    }
-
     pub fn next_ending(&self) -> Result<Option<u64>, StoreError> {
         self.setting(NEXT_ENDING)
     }
 
-    /// Has endings recorded from this number on.
-    pub fn set_next_ending(&self, number: u64) -> Result<(), StoreError> {
-        self.remove_between(&ending_name(number), &ending_name(u64::MAX))?;
-        self.set(NEXT_ENDING, &number)
-    }
-
     pub fn stop_noting_endings(&self) -> Result<(), StoreError> {
-        self.remove_between(ENDINGS, &ending_name(u64::MAX))?;
+        self.remove_between(ENDINGS, &format!("{ENDINGS}~"))?;
         self.remove(NEXT_ENDING)
-    }
-
-    /// The numbers and values of the endings that the hub lacks.
-    pub fn unreported_endings(&self) -> Result<Vec<(u64, u64)>, StoreError> {
-        Ok(self.settings_under(ENDINGS)?.into_iter().rev().map(|(_, ending)| ending).collect())
-    }
-
-    pub fn note_reported(&self, last: u64) -> Result<(), StoreError> {
-        self.remove_between(ENDINGS, &ending_name(last + 1))
     }
 }
 
@@ -148,14 +100,18 @@ mod tests {
     use super::*;
 
     #[test]
-    fn every_kind_of_ending_survives_its_encoding() {
-        let status =
-            |is_revocation, is_set| Ending::Status { is_revocation, is_set, page: 70_000, index: u32::MAX };
-        let others = [Ending::Pickup(7), Ending::Inquiry(8), Ending::Account { number: 9, roles: 5 }];
-        for ending in
-            [status(true, true), status(false, true), status(false, false)].into_iter().chain(others)
-        {
-            assert_eq!(Ending::decode(ending.encode()), Some(ending));
+    fn every_released_kind_of_ending_is_decoded() {
+        let status = |is_revocation, is_set| Ending::Status { is_revocation, is_set, page: 2, index: 7 };
+        for (value, ending) in [
+            (0x0000_0002_0000_0007, status(false, false)),
+            (0x1000_0002_0000_0007, status(false, true)),
+            (0x3000_0002_0000_0007, status(true, true)),
+            (0x4000_0000_0000_0007, Ending::Pickup(7)),
+            (0x4000_0001_0000_0007, Ending::Recipient(7)),
+            (0x5000_0000_0000_0008, Ending::Inquiry(8)),
+            (0x6000_0005_0000_0009, Ending::Account { number: 9, roles: 5 }),
+        ] {
+            assert_eq!(Ending::decode(value), Some(ending));
         }
     }
 }

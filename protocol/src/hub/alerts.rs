@@ -65,8 +65,6 @@ pub struct Subscription {
     pub token: String,
     /// Hashes of what its e-mails have reported, the latest first.
     pub reported: Vec<u64>,
-    /// After a restore: jobs that were posted until then may have been reported.
-    pub reported_until: Timestamp,
     pub due: Timestamp,
 }
 

@@ -18,6 +18,7 @@ mod gateway;
 mod hosting;
 mod issuers;
 mod listing;
+mod lost_tail;
 mod mail;
 mod mail_events;
 mod mailboxes;

@@ -24,4 +24,8 @@ pub trait Storage {
 
     /// The first `limit` rows with `from <= key < to`, in the order of their keys' bytes.
     fn range(&self, from: &[u8], to: &[u8], limit: usize) -> Result<Vec<Row>, StorageError>;
+
+    /// Asks that this transaction be replicated before its request is answered.
+    #[doc(hidden)]
+    fn expedite(&mut self) {}
 }

@@ -101,6 +101,8 @@ limits! {
     STORAGE_XML_BYTES_MAX: usize = 4_194_304;
     /// Nested elements in such a response.
     STORAGE_XML_DEPTH_MAX: usize = 16;
+    /// How far counters advance after a restore from the journal, past the numbers that its last seconds may have used.
+    LOST_TAIL_NUMBERS_MAX: u64 = 10_000;
     /// The time between two checkpoints in a hub's log of endings, while nothing ends.
     ENDINGS_CHECKPOINT_MS: u64 = 300_000;
     /// How long that log keeps an ending.

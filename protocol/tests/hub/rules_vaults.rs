@@ -79,6 +79,21 @@ fn of_two_saves_of_one_version_the_first_wins_and_may_be_repeated() {
 }
 
 #[test]
+fn after_a_lost_tail_a_device_is_trusted_until_the_next_save_unless_a_backup_was_restored() {
+    let (mut bench, owner) = with_vault();
+    let recover = |bench: &mut Bench| ask(bench, &key(9), Operation::Recover { known: head(2).id() });
+    bench.hub.skip_lost_tail(&mut bench.storage, bench.now).unwrap();
+    assert!(load(&mut bench).unwrap().restored);
+    assert!(matches!(recover(&mut bench), Response::Restored { is_latest: true, .. }));
+    assert_eq!(ask(&mut bench, &owner, save(Some(1), 3, &[])), DONE);
+    assert!(!load(&mut bench).unwrap().restored);
+
+    bench.hub.restore(&mut bench.storage, bench.now, bench.now, None).unwrap();
+    bench.hub.skip_lost_tail(&mut bench.storage, bench.now).unwrap();
+    assert!(matches!(recover(&mut bench), Response::Restored { is_latest: false, .. }));
+}
+
+#[test]
 fn a_save_needs_its_parts_and_deletes_the_others() {
     let ((mut bench, owner), cv) = (with_vault(), part(5, 50_000));
     let small = bytes(&bench);

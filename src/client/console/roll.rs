@@ -225,7 +225,7 @@ impl Client {
         if let (None, Some(tenancy)) = (*has_roll, &self.tenancy) {
             let is_association = tenancy.is_association().await?;
             if is_association {
-                self.call(&AdoptConfirmations { recheck: true }).await?;
+                self.call(&AdoptConfirmations {}).await?;
             }
             *has_roll = Some(is_association);
         }
@@ -271,7 +271,7 @@ impl Roll {
         let subject = options.subject().to_owned();
         options.choices = self.office.table_choices(options.choices).await?;
         options.choices.subject.clone_from(&subject);
-        self.office.call(&AdoptConfirmations { recheck: false }).await?;
+        self.office.call(&AdoptConfirmations {}).await?;
         let RollSummary { revision, grace_days, .. } = self.summary().await?;
         let (mut entries, mut next) = (Vec::new(), Some(0));
         while let Some(after) = next {

@@ -205,7 +205,7 @@ impl Workspace<'_> {
         self.client.call(&PutSession { digest, row }).await
     }
 
-    /// Lets colleagues sign in and status lists be served again, after a restore without the log of endings.
+    /// Lets colleagues sign in and status lists be served again, after a restore from a backup.
     pub async fn confirm_restore(&self) -> Result<(), Error> {
         self.client.call(&ConfirmRestore {}).await
     }

@@ -26,9 +26,8 @@ use crate::{
         hub::employer::{AddJoinedHub, Admission},
         hub::statistics::{HiringTotals, ReportHiringTotals},
         workspace::{
-            AnswerHosted, AwaitArrivals, BeginEndings, CountMail, HoldsEverybody, InviteWithPickup,
-            ListUnread, MailPermit, PermitMail, RecallEndings, ReplayEndings, ReportEndings, TakeEndings,
-            Wake,
+            AnswerHosted, AwaitArrivals, CountMail, GetNextEnding, HoldsEverybody, InviteWithPickup,
+            ListUnread, MailPermit, PermitMail, RecallEndings, ReplayEndings, Wake,
         },
     },
     clock::now,
@@ -122,10 +121,11 @@ impl Host {
     }
 
     async fn prepare(&self, id: &str, client: &Client) -> Result<(), Error> {
-        if let Some(from) = client.call(&BeginEndings {}).await? {
-            let (endings, is_complete) = self.hub.call(&RecallEndings { id: id.to_owned(), from }).await?;
-            client.call(&ReplayEndings { endings, is_complete }).await?;
-        }
+        let (endings, is_complete) = match client.call(&GetNextEnding {}).await? {
+            Some(from) => self.hub.call(&RecallEndings { id: id.to_owned(), from }).await?,
+            None => (Vec::new(), false),
+        };
+        client.call(&ReplayEndings { endings, is_complete }).await?;
         // The hub's domain may have changed.
         let info = client.hub().info(&HubAddress::of(self.node.clone())).await?;
         if !client
@@ -241,19 +241,5 @@ impl Workspace<'_> {
     /// The numbers of the conversations with candidates that have news.
     pub async fn unread(&self) -> Result<Vec<u64>, Error> {
         self.client.call(&ListUnread {}).await
-    }
-
-    /// Enters the workspace's endings in its hub's log.
-    pub async fn report_endings(self) -> Result<(), Error> {
-        let Some(tenancy) = &self.client.tenancy else { return Ok(()) };
-        let mut reported = None;
-        loop {
-            let endings = self.client.call(&TakeEndings { reported }).await?;
-            reported = endings.last().map(|(number, _)| *number);
-            if reported.is_none() {
-                return Ok(());
-            }
-            tenancy.host.hub.call(&ReportEndings { id: tenancy.id.clone(), endings }).await?;
-        }
     }
 }

@@ -60,12 +60,6 @@ impl Roles {
         self.recruits() || (self.reviewer && job.is_some_and(|job| self.jobs.contains(&job)))
     }
 
-    pub(crate) fn bits(&self) -> u8 {
-        [self.owner, self.recruiter, self.issuer, self.reviewer]
-            .iter()
-            .fold(0, |bits, has| bits << 1 | u8::from(*has))
-    }
-
     /// Without jobs.
     pub(crate) fn of_bits(bits: u8) -> Roles {
         let [owner, recruiter, issuer, reviewer] = [8, 4, 2, 1].map(|bit| bits & bit != 0);
@@ -328,16 +322,14 @@ methods! {
     PutSession "workspace.put_session" { digest: String, row: Option<SessionRow> } -> () where Computer, Internal
         => |home, p| home.put_browser_session(&p.digest, p.row.as_ref());
 
-    /// Has endings recorded. After a restore, returns the number from which on they must be replayed.
-    BeginEndings "workspace.begin_endings" {} -> Option<u64> where Computer, Internal => |home, _| home.begin_endings();
+    /// The number of the next ending, if an earlier release ran the workspace last.
+    GetNextEnding "workspace.next_ending" {} -> Option<u64> where Computer, Internal => |home, _| home.store.next_ending();
     BeginWithoutHost "workspace.begin_without_host" {} -> () where Computer, Internal => |home, _| home.begin_without_host();
+    /// Acts once after a restore from a backup. Unless the endings are complete, an owner must check the workspace.
     ReplayEndings "workspace.replay" { endings: Vec<u64>, is_complete: bool } -> () where Computer, Internal
         => |home, p| home.replay_endings(&p.endings, p.is_complete);
     /// An owner has repeated what came after the backup.
     ConfirmRestore "workspace.confirm_restore" {} -> () where Computer, Internal => |home, _| home.confirm_restore();
-    /// Forgets the endings up to `reported`, and returns the others by their numbers.
-    TakeEndings "workspace.take_endings" { reported: Option<u64> } -> Vec<(u64, u64)> where Computer, Internal
-        => |home, p| home.take_endings(p.reported);
     /// Has a hosted node fetch these conversations. With `is_for_node` it also asks for requests and decisions.
     Wake "workspace.wake" { conversations: Vec<knackmesh_protocol::id::Id>, is_for_node: bool } -> () where Computer, Internal
         => |node, p| { node.wake_duties(p.conversations, p.is_for_node); Ok(()) };
@@ -357,8 +349,6 @@ methods! {
     /// The hub's response to a request of one of its workspaces.
     AnswerHosted "hosting.answer" { request_hex: String, node: NodeId } -> String where Computer, Internal
         => |node, p, sender| node.answer_hosted(p, sender).await;
-    ReportEndings "hosting.report_endings" { id: String, endings: Vec<(u64, u64)> } -> () where Computer, Internal
-        => |home, p| home.report_endings(&p.id, &p.endings);
     /// The endings from a number on, and whether those are all.
     RecallEndings "hosting.recall_endings" { id: String, from: u64 } -> (Vec<u64>, bool) where Computer, Internal
         => |home, p| home.recall_endings(&p.id, p.from);

@@ -31,6 +31,8 @@ impl Node {
             Some(complete) => self.own.take_application(complete),
             None => self.own.answer_application(&apply),
         };
+        // The applicant does not repeat what was answered.
+        self.own.store.expedite();
         let answer = self.own.commit(answer).map_err(|error| {
             warn!(%error, "an application was not stored; the applicant will try again");
             Refusal::Busy

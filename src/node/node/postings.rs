@@ -220,6 +220,10 @@ impl Node {
     ) -> Result<Signed<Notice>, Error> {
         crate::service::profiles::require_main(&self.own.home, "post jobs and courses")?;
         let title = shown(content.title());
+        // Applications for a posting that a restore has lost must not reach another under the same key.
+        let lost_tails = self.own.store.lost_tail()?.count;
+        own.next += lost_tails.saturating_sub(own.lost_tails) * OWN_NOTICES_MAX as u32;
+        own.lost_tails = lost_tails;
         let number = earlier.map_or(own.next, |place| own.notices[place].number);
         own.next = own.next.max(number.saturating_add(1));
         let view = self.own.notice_key(number);
@@ -277,6 +281,7 @@ impl Node {
             })
         }));
         if !ended.is_empty() {
+            self.own.store.expedite();
             ended.iter().try_for_each(|own| self.own.set_closing(&own.key(), own.ends().min(at)))?;
             self.keep_notices(&own)?;
         }

@@ -227,6 +227,7 @@ impl OpenHome {
     /// Deletes the document of an own share.
     pub(super) fn end_own_share(&self, record: ShareRecord) -> Result<(), StoreError> {
         let is_due = record.hub.is_some() && (record.is_due || record.text.is_some());
+        self.store.expedite();
         self.store.shares().put(&ShareRecord { text: None, is_due, ..record })
     }
 

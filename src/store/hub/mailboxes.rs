@@ -24,12 +24,13 @@ pub struct Mailboxes {
     database: Arc<Database>,
     /// `None` deletes a row.
     changes: BTreeMap<Vec<u8>, Option<Vec<u8>>>,
+    is_expedited: bool,
 }
 
 impl Store {
     /// Begins a transaction on the table of the hub that this home runs.
     pub fn mailboxes(&self) -> Mailboxes {
-        Mailboxes { database: self.database.clone(), changes: BTreeMap::new() }
+        Mailboxes { database: self.database.clone(), changes: BTreeMap::new(), is_expedited: false }
     }
 
     /// Grows with each transaction that may change the hub's job board.
@@ -73,6 +74,9 @@ impl Mailboxes {
             }
             Ok(())
         });
+        if self.is_expedited {
+            self.database.expedite();
+        }
         written.and_then(|()| self.database.commit()).inspect_err(|_| self.database.undo())
     }
 
@@ -116,6 +120,10 @@ impl Storage for Mailboxes {
             };
         }
         Ok(rows.into_iter().take(limit).collect())
+    }
+
+    fn expedite(&mut self) {
+        self.is_expedited = true;
     }
 }
 

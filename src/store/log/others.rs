@@ -87,6 +87,7 @@ impl Log {
     /// # Errors
     /// When the disk refuses.
     pub fn set_cosigned(&self, name: &str, cosigned: &Cosigned) -> Result<(), StoreError> {
+        self.database.expedite();
         let sql = "insert or replace into log_cosigned (name, key, state) values (?1, ?2, ?3)";
         let row = params![name, cosigned.key, cosigned.state];
         self.database.execute(sql, row)

@@ -26,8 +26,6 @@ use crate::{
 const MAIL_SLOT: &str = "jobs";
 /// In the log of endings: an alert was ended or changed.
 const ENDED: &str = "ended alert";
-/// In the same log: when its last e-mail was queued.
-const SENT: &str = "sent alert";
 
 fn key(view: &PublicKey) -> Vec<u8> {
     Table::Alert.key(&[b"v", view.as_bytes()])
@@ -87,7 +85,6 @@ impl Hub {
             digest.token.clone_from(&subscription.token);
             digest.words.clone_from(&subscription.alert.words);
             mail::queue(storage, now, view, MAIL_SLOT, MailEvent::Jobs(Box::new(digest)))?;
-            self.note(storage, SENT, &[view.as_bytes()], now.unix_ms())?;
             subscription.reported.retain(|hash| !current.contains(hash));
             current.append(&mut subscription.reported);
             current.truncate(ALERT_REPORTED_MAX);
@@ -165,18 +162,14 @@ impl Hub {
         }
         let token = wire::hex(&self.keyed("alert token", &[view.as_bytes()]).0[..16]);
         storage.write(&token_key(&token), &view, None)?;
-        let (reported_until, due) = (Timestamp::EPOCH, now.plus_ms(ALERT_FIRST_MS));
-        save(storage, &Subscription { view, alert, token, reported: Vec::new(), reported_until, due })
+        let due = now.plus_ms(ALERT_FIRST_MS);
+        save(storage, &Subscription { view, alert, token, reported: Vec::new(), due })
     }
 
     pub(super) fn replay_alerts(&self, storage: &mut dyn Storage, replay: &Replay) -> Result<()> {
         for (_, one) in storage.rows::<Subscription>(&Table::Alert.key(&[b"v"]), ALL)? {
-            let [ended, sent] =
-                [ENDED, SENT].map(|kind| replay.get(&self.mark(kind, &[one.view.as_bytes()])).copied());
-            if ended.is_some() {
+            if replay.contains_key(&self.mark(ENDED, &[one.view.as_bytes()])) {
                 delete(storage, &one.view)?;
-            } else if let Some(at) = sent.map(Timestamp::from_unix_ms) {
-                save(storage, &Subscription { reported_until: at, due: at.plus_ms(ALERT_EVERY_MS), ..one })?;
             }
         }
         Ok(())

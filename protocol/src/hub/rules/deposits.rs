@@ -7,7 +7,7 @@ use super::{
     mailboxes::Account,
     marks::DAY_MS,
     node_key, require,
-    restoration::kind,
+    restoration::{self, kind},
     tables::{ALL, Table, damaged},
 };
 use crate::{
@@ -352,7 +352,12 @@ impl Hub {
                 storage.write(&key, &first, Some(now.plus_ms(STANDBY_PROBE_MS)))?;
             }
         }
-        self.note(storage, kind::SERIES, &[view.as_bytes()], deposit.sequence)?;
+        restoration::record_routine(
+            storage,
+            &self.mark(kind::SERIES, &[view.as_bytes()]),
+            deposit.sequence,
+            0,
+        )?;
         account.series = deposit.sequence;
         account.save(storage)?;
         Ok(mail::schedule_ending(storage, now, &account)?)

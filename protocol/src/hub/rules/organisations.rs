@@ -351,6 +351,11 @@ impl Hub {
         if !directory.organisations.is_empty() || directory.blocklist != Blocklist::default() || has_earlier {
             self.note(storage, kind::DIRECTORY, &[], 0)?;
         }
+        self.sign_directory(storage, directory)
+    }
+
+    pub(super) fn sign_directory(&self, storage: &mut dyn Storage, directory: Directory) -> Result<()> {
+        let hub = directory.hub;
         storage.write(
             &heading_key(),
             &(directory.issued, &directory.name, directory.has_employers()),

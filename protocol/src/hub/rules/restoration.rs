@@ -103,8 +103,14 @@ pub(super) fn last(storage: &dyn Storage) -> Result<Option<Restoration>> {
     storage.read(&restoration_key())
 }
 
-/// Records an ending, if the hub keeps a log. A restore makes it a mark for `keep_ms`.
+/// Expedites an ending, and records it if the hub keeps a log. A restore makes it a mark for `keep_ms`.
 pub(super) fn record(storage: &mut dyn Storage, mark: &[u8], value: u64, keep_ms: u64) -> Result<()> {
+    storage.expedite();
+    record_routine(storage, mark, value, keep_ms)
+}
+
+/// The same without expediting, for a frequent change that its client repeats if the hub loses it.
+pub(super) fn record_routine(storage: &mut dyn Storage, mark: &[u8], value: u64, keep_ms: u64) -> Result<()> {
     let Some(number) = storage.read::<u64>(&counter_key())? else { return Ok(()) };
     storage.write(&counter_key(), &(number + 1), None)?;
     storage.remove(&waiting_key(number.saturating_sub(ENDINGS_WAITING_MAX as u64)))?;

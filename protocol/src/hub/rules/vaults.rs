@@ -50,6 +50,9 @@ struct Vault {
     staged: Vec<(Id, usize)>,
     moved: bool,
     restored: bool,
+    /// When the hub was restored from its journal, until the next save. A device may be a few seconds ahead.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    lost_tail: Option<Timestamp>,
     until: Timestamp,
 }
 
@@ -80,6 +83,10 @@ fn check_part(part: &Part) -> Result<(), Denial> {
 impl Vault {
     fn part_key(&self, part: Id) -> Vec<u8> {
         Table::VaultPart.key(&[&self.id.0, &part.0])
+    }
+
+    fn may_be_old(&self) -> bool {
+        self.restored || self.lost_tail.is_some()
     }
 
     fn held(&self, part: Id) -> Option<(Id, usize)> {
@@ -136,7 +143,7 @@ impl Vault {
         Ok(Response::Vault(State {
             head: head.unwrap_or_default(),
             moved: self.moved,
-            restored: self.restored,
+            restored: self.may_be_old(),
         }))
     }
 }
@@ -162,6 +169,11 @@ pub(super) fn mark_restored(storage: &mut dyn Storage) -> Result<()> {
     escrows::forget_plain(storage)?;
     let all = storage.rows::<Vault>(&Table::Vault.key(&[]), ALL)?;
     all.into_iter().try_for_each(|(_, vault)| Vault { restored: true, ..vault }.write(storage))
+}
+
+pub(super) fn mark_lost_tail(storage: &mut dyn Storage, now: Timestamp) -> Result<()> {
+    let all = storage.rows::<Vault>(&Table::Vault.key(&[]), ALL)?;
+    all.into_iter().try_for_each(|(_, vault)| Vault { lost_tail: Some(now), ..vault }.write(storage))
 }
 
 impl Hub {
@@ -220,9 +232,13 @@ impl Hub {
     }
 
     fn recover(&self, storage: &dyn Storage, now: Timestamp, id: Id, known: Id) -> Result<Response> {
+        let vault = storage.read::<Vault>(&vault_key(id))?;
+        if let Some(Vault { restored: false, lost_tail: Some(made), .. }) = vault {
+            return Ok(Response::Restored { made, is_latest: true });
+        }
         let Some(last) = restoration::last(storage)? else { return Ok(Response::Absent) };
         let (logged, is_in_doubt) = (self.recalled(storage, kind::VAULT, &id.0)?, now < last.doubts_until);
-        let is_restored = storage.read::<Vault>(&vault_key(id))?.map(|vault| vault.restored);
+        let is_restored = vault.map(|vault| vault.restored);
         if !is_restored.unwrap_or(logged.map_or(is_in_doubt, |state| state > MOVED)) {
             return Ok(Response::Absent);
         }
@@ -261,6 +277,7 @@ impl Hub {
                     staged,
                     moved: false,
                     restored: false,
+                    lost_tail: None,
                     until: now,
                 }
             }
@@ -283,7 +300,7 @@ impl Hub {
                 return Ok(vault.write(storage).map(|()| Response::Done)?);
             }
             _ if vault.moved => return Ok(vault.state(storage)?),
-            Operation::Load { known } if known.is_some() && known == vault.head && !vault.restored => {
+            Operation::Load { known } if known.is_some() && known == vault.head && !vault.may_be_old() => {
                 Response::Done
             }
             Operation::Stage(part) => {
@@ -347,8 +364,14 @@ impl Hub {
         let is_small = vault.head.is_some() && total(&saved) <= VAULT_SMALL_BYTES;
         require(growth == 0 || is_small || self.has_room_in_vaults(storage, growth)?, Denial::Full)?;
         vault.stage(storage, head)?;
-        (vault.head, vault.restored) = (Some(head.id()), false);
-        self.note_lasting(storage, kind::VAULT, &vault.id.0, number_of(head.id()))?;
+        // A device takes a missing vault for an erased one.
+        if vault.head.is_none() {
+            storage.expedite();
+        }
+        (vault.head, vault.restored, vault.lost_tail) = (Some(head.id()), false, None);
+        let mark = self.mark(kind::VAULT, &[&vault.id.0]);
+        storage.remove(&mark)?;
+        restoration::record_routine(storage, &mark, number_of(head.id()), VAULT_IDLE_MS)?;
         Ok(vault.keep(storage, saved)?)
     }
 

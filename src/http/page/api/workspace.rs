@@ -98,13 +98,9 @@ async fn call(
             .marks
             .iter()
             .find_map(|mark| if let Mark::Logs(action) = mark { Some(*action) } else { None });
-        gate::conclude(
-            seat,
-            action.filter(|_| response.status().is_success()),
-            asked.subject,
-            operation.method == Method::POST,
-        )
-        .await;
+        if let Some(action) = action.filter(|_| response.status().is_success()) {
+            seat.client.workspace().record(action, asked.subject, Vec::new()).await;
+        }
         Ok(response)
     });
     run.await.unwrap_or_else(|_| {

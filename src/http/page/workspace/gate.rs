@@ -253,7 +253,9 @@ async fn run(route: Route, asked: Asked, visit: Visit) -> Outcome {
         (Mark::LogsAt(action, start), Answer::Go(to)) if to.starts_with(start) => Some(*action),
         _ => None,
     });
-    conclude(seat, action, asked.subject, asked.is_change).await;
+    if let Some(action) = action {
+        seat.client.workspace().record(action, asked.subject, Vec::new()).await;
+    }
     answer
 }
 
@@ -272,21 +274,6 @@ pub(in crate::page) async fn take_turn<'s>(
             .ok_or_else(not_allowed)?;
     }
     Ok(turn)
-}
-
-/// Logs an action, and has the hub log what a change has ended before that is confirmed.
-pub(in crate::page) async fn conclude(
-    seat: &Seat,
-    action: Option<&str>,
-    subject: Option<Subject>,
-    is_change: bool,
-) {
-    if let Some(action) = action {
-        seat.client.workspace().record(action, subject, Vec::new()).await;
-    }
-    if is_change && let Err(error) = seat.client.workspace().report_endings().await {
-        tracing::debug!(%error, "a workspace's endings are logged later");
-    }
 }
 
 /// Whose request to the API this is, and what its token may do. A browser that is signed in has every permission of its roles.

@@ -89,8 +89,8 @@ methods! {
     /// Signs nothing. It is refused unless the roll has this revision, which it raises by one.
     WriteRoll "roll.write" { subject: String, revision: u64, terms: RollTerms, members: Vec<(RollTarget, Member)> }
         -> () where Computer, Capacity => |home, p| home.write_roll(p);
-    /// Enters the confirmations that earlier releases made from lists. `recheck` also makes lapsed entries due.
-    AdoptConfirmations "roll.adopt" { recheck: bool } -> () where Computer => |home, p| home.adopt_confirmations(p.recheck);
+    /// Enters the confirmations that earlier releases made from lists.
+    AdoptConfirmations "roll.adopt" {} -> () where Computer => |home, _| home.adopt_confirmations();
     /// Brings some due pickups in line with their entries, and returns when the next is due.
     ReconcileRoll "roll.reconcile" {} -> Option<Timestamp> where Computer => |home, _| home.reconcile_roll();
 }

@@ -69,7 +69,7 @@ impl Node {
         let mut current = Vec::from_iter(endings.iter().map(|line| text_digest(line)));
         let mut digest = Digest { endings, ..Digest::default() };
         for hit in hits {
-            if hit.posted <= subscription.reported_until || current.contains(&hit.digest) {
+            if current.contains(&hit.digest) {
                 continue;
             }
             if !subscription.reported.contains(&hit.digest) {

@@ -20,7 +20,7 @@ use crate::{
     api::{ResultRow, inquiry::retention::Retention, search::candidate::SearchReport},
     clock::now,
     service::{OpenHome, publication::consent::kept_until},
-    store::{Erasure, Listed, StoreError, workspace::Ending},
+    store::{Erasure, Listed, StoreError},
 };
 
 /// How often a running node checks whether a retention period has ended.
@@ -62,9 +62,6 @@ impl OpenHome {
             listed.holder == did.as_str() || listed.view == holder
         })?;
         self.store.inquiries.erase_holder(holder, &mut erasure)?;
-        for number in erasure.inquiries.iter().filter_map(|number| u32::try_from(*number).ok()) {
-            self.store.note_ending(Ending::Inquiry(number))?;
-        }
         // Entries without the DID are known to be this person's only now.
         let views = erasure.views.clone();
         self.erase_results(&mut erasure, |row| view_of(row).is_some_and(|view| views.contains(&view)))?;

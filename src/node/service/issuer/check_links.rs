@@ -21,11 +21,6 @@ fn suspension_setting(record: &PickupRecord) -> String {
     format!("suspended_pickup {}", record.number)
 }
 
-/// The setting with the status indices of a pickup's documents that have an earlier name.
-fn renamed_setting(record: &PickupRecord) -> String {
-    format!("renamed_pickup {}", record.number)
-}
-
 impl OpenHome {
     /// Gives pickups a link that have none. With `renew`, it replaces one that was ended.
     pub(crate) fn add_check_links(&mut self, numbers: &[u64], renew: bool) -> Result<(), Error> {
@@ -80,17 +75,9 @@ impl OpenHome {
         let (order, number) = (order(record, self.identity.root.did()), share.control.key().to_string());
         let kept = record.places.last().copied().filter(|_| are_true && !is_renamed);
         let (text, place) = self.issue_to_name(&order, &extras, &number, kept)?;
-        if !are_true {
+        if !are_true || is_renamed {
             self.mark_check_links(record, &Purpose::Revocation, Some(&Mark { at: now(), reason: None }))?;
             record.places.clear();
-        } else if is_renamed {
-            // A restore brings the earlier document back, and must not revoke the pickup with it.
-            let (mut renamed, mark) = (self.renamed_places(record)?, Mark { at: now(), reason: None });
-            for earlier in record.places.drain(..) {
-                self.store.issued.set_unlogged_mark(&Purpose::Revocation, earlier, Some(&mark))?;
-                renamed.push(earlier);
-            }
-            self.store.set(&renamed_setting(record), &renamed)?;
         }
         if kept != Some(place) {
             self.store.issued.set_mark(&Purpose::Suspension, place, suspension.as_ref())?;
@@ -119,13 +106,7 @@ impl OpenHome {
         }
         Ok(places
             .into_iter()
-            .chain(self.renamed_places(record)?)
             .try_for_each(|place| self.store.issued.set_mark(&Purpose::Suspension, place, mark))?)
-    }
-
-    /// They are revoked, but get every later mark too, so that a restore replays it on them.
-    fn renamed_places(&self, record: &PickupRecord) -> Result<Vec<Place>, Error> {
-        Ok(self.store.setting(&renamed_setting(record))?.unwrap_or_default())
     }
 
     fn pickup_places(&self, record: &PickupRecord) -> Result<Vec<Place>, Error> {
@@ -155,8 +136,7 @@ impl OpenHome {
         purpose: &Purpose,
         mark: Option<&Mark>,
     ) -> Result<(), Error> {
-        let mut places = record.places.iter().copied().chain(self.renamed_places(record)?);
-        Ok(places.try_for_each(|place| self.store.issued.set_mark(purpose, place, mark))?)
+        Ok(record.places.iter().try_for_each(|place| self.store.issued.set_mark(purpose, *place, mark))?)
     }
 
     /// The link, and the personal one that can end it.

@@ -241,6 +241,7 @@ impl OpenHome {
             }
         }
         self.store.mails().remove(record.number)?;
+        self.store.expedite();
         record.expires = code_expiry(params.code_valid_for_ms, record.valid_until)?;
         (record.stage, record.secret) = (Stage::Waiting, Secret::new(random_id()?));
         record.pin = record.pin.map(|_| self.new_pin()).transpose()?;
@@ -258,9 +259,7 @@ impl OpenHome {
         let mut record = self.pickup_record(number)?;
         if record.stage != Stage::Revoked {
             (record.stage, record.revocation_reason) = (Stage::Revoked, reason.clone());
-            if let Ok(number) = u32::try_from(number) {
-                self.store.note_ending(crate::store::workspace::Ending::Pickup(number))?;
-            }
+            self.store.expedite();
             self.store.pickups().put(&mut record)?;
             self.mark_check_links(
                 &record,
@@ -279,9 +278,6 @@ impl OpenHome {
     pub(crate) fn erase_pickup(&mut self, number: u64) -> Result<PickupRow, Error> {
         self.revoke_pickup(RevokePickup { number, reason: None })?;
         let mut record = self.pickup_record(number)?;
-        if let Ok(number) = u32::try_from(number) {
-            self.store.note_ending(crate::store::workspace::Ending::Recipient(number))?;
-        }
         if let Some(share) = record.share.take().map(|id| self.store.shares().get(id)).transpose()?.flatten()
         {
             self.end_own_share(share)?;
@@ -347,6 +343,8 @@ impl OpenHome {
         record.status |= status_url.is_some() || suspension.is_some();
         let extras = Extras::of(&record, status_url);
         let issued = self.issue_listed_at(&order(&record, holder.clone()), false, &extras, wallet)?;
+        // Without its record, the credential could not be revoked.
+        self.store.expedite();
         record.stage = Stage::Collected;
         record.collected = Some(Collected { at: now(), holder, credential: issued.id, channel });
         self.store.pickups().put(&mut record)?;

@@ -130,7 +130,7 @@ impl OpenHome {
     }
 
     /// Each keeps its end, which the roll enforces from now on. Of one person's confirmations, the newest is entered.
-    pub(crate) fn adopt_confirmations(&self, recheck: bool) -> Result<(), Error> {
+    pub(crate) fn adopt_confirmations(&self) -> Result<(), Error> {
         let roll = self.store.roll();
         let methods =
             [Language::English, Language::German].map(|one| Some(one.say("licence-method-members")));
@@ -145,10 +145,6 @@ impl OpenHome {
             if !is_over {
                 roll.put(&record, Some(now()))?;
             }
-        }
-        // A restore replays the reinstatements that followed its backup, but not the list that caused them.
-        if recheck {
-            roll.recheck(now())?;
         }
         Ok(())
     }

@@ -37,7 +37,6 @@ pub(crate) struct PostingIndex {
 /// A selected job that is not decoded.
 pub(crate) struct Hit {
     pub key: PublicKey,
-    pub posted: Timestamp,
     /// Of its key, which edits and renewals keep.
     pub digest: u64,
 }

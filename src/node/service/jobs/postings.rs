@@ -38,6 +38,9 @@ use crate::{
 pub(crate) struct Own {
     /// The number of the next key.
     pub next: u32,
+    /// How many restores from the journal `next` has skipped keys for.
+    #[serde(default)]
+    pub lost_tails: u32,
     /// What is announced now.
     pub notices: Vec<OwnNotice>,
     #[serde(default, skip_serializing_if = "Vec::is_empty")]

@@ -408,7 +408,7 @@ impl OpenHome {
             // A home that was restored may have signed others since the backup, and no two may have one number.
             let restored = self.store.restored()?.map_or(0, |restored| restored.at.unix_ms());
             let last = held.roster().map_or(0, |roster| roster.body().sequence());
-            let sequence = last.max(restored) + 1;
+            let sequence = last.max(restored).max(self.store.lost_tail()?.at.unix_ms()) + 1;
             let roster = Roster::new(held.contract(), sequence, joins)
                 .map_err(|e| Error::new(Exit::Failed, e.to_string(), "report this"))?;
             self.say(contract, &[Part::Roster(Signed::sign(roster, &self.identity.root))])?;

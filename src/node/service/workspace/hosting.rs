@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use knackmesh_protocol::{
     hub::{moderation::Named, request::Denial},
-    limits::{ENDINGS_KEPT_MS, WORKSPACE_MAILS_PER_PICKUP, WORKSPACE_MAILS_REFUSED_MIN},
+    limits::{WORKSPACE_MAILS_PER_PICKUP, WORKSPACE_MAILS_REFUSED_MIN},
     time::Timestamp,
 };
 use serde::{Deserialize, Serialize};
@@ -139,19 +139,17 @@ impl OpenHome {
         Ok(self.store.set(&row, &hosted)?)
     }
 
-    pub(crate) fn report_endings(&mut self, id: &str, endings: &[(u64, u64)]) -> Result<(), Error> {
-        self.remember(
-            endings.iter().map(|(number, value)| (format!("ending {id} {number}"), *value)),
-            ENDINGS_KEPT_MS,
-        )
-    }
-
-    pub(crate) fn recall_endings(&self, id: &str, from: u64) -> Result<(Vec<u64>, bool), Error> {
+    /// This release reports no endings. The log says so from now on, or a later restore would take these for all.
+    pub(crate) fn recall_endings(&mut self, id: &str, from: u64) -> Result<(Vec<u64>, bool), Error> {
         let mut endings = Vec::new();
         while let Some(value) = self.remembered(&format!("ending {id} {}", from + endings.len() as u64))? {
             endings.push(value);
         }
-        Ok((endings, self.hub_rules().knows_all_endings(&self.store.mailboxes(), now())?))
+        let unlogged = format!("unlogged {id}");
+        let is_complete = self.remembered(&unlogged)?.is_none()
+            && self.hub_rules().knows_all_endings(&self.store.mailboxes(), now())?;
+        self.remember([(unlogged, 1)], u64::MAX)?;
+        Ok((endings, is_complete))
     }
 
     fn mail_day(&self, id: &str) -> Result<MailDay, Error> {

@@ -1,4 +1,4 @@
-//! A workspace's team, activity log and sessions, and the replay of its endings after a restore.
+//! A workspace's team, activity log and sessions, and its checks after a restore from a backup.
 
 mod hosting;
 
@@ -7,6 +7,7 @@ use knackmesh_protocol::{
     host_notice,
     limits::{WORKSPACE_ACCOUNTS_MAX, WORKSPACE_ACTIVITY_TTL_MS},
     time::Timestamp,
+    wire,
 };
 
 use super::OpenHome;
@@ -14,7 +15,7 @@ use crate::{
     api::{
         Code, Error, Exit,
         issuer::pickup::RevokePickup,
-        workspace::{Account, AccountState, Activity, Roles, SessionRow, Team, Topic},
+        workspace::{Account, Activity, Roles, SessionRow, Team, Topic},
     },
     clock::now,
     hub_settings::HubSettings,
@@ -42,13 +43,15 @@ fn activity_row(at: Timestamp) -> String {
     format!("{ACTIVITY}{:016x}", at.unix_ms())
 }
 
-/// The ending of an account that has lost a role, a job or its access.
-fn loss(before: &Account, after: &Account) -> Option<Ending> {
-    let roles = if after.epoch != before.epoch && !after.is_active() { 0 } else { after.roles.bits() };
-    let has_lost_job = before.roles.jobs.iter().any(|job| !after.roles.jobs.contains(job));
-    let has_lost =
-        before.state != AccountState::Removed && (before.roles.bits() & !roles != 0 || has_lost_job);
-    Some(Ending::Account { number: u32::try_from(after.number).ok()?, roles }).filter(|_| has_lost)
+/// Whether a change touches who may sign in, how, or with which roles.
+fn changes_access(before: &Team, after: &Team) -> bool {
+    let account = |one: &Account| {
+        let secret = one.authenticator.clone().map(|(secret, _)| secret);
+        (one.epoch, one.state.clone(), one.roles.clone(), one.password.clone(), secret, one.identity.clone())
+    };
+    let rules = |team: &Team| (team.requires_authenticator, wire::encode(&team.provider));
+    rules(before) != rules(after)
+        || before.accounts.iter().map(account).ne(after.accounts.iter().map(account))
 }
 
 impl OpenHome {
@@ -74,10 +77,8 @@ impl OpenHome {
             return Err(Error::new(Exit::Refused, message, "invite a former colleague again")
                 .with_code(Code::WORKSPACE_FULL));
         }
-        for ending in
-            before.accounts.iter().zip(&team.accounts).filter_map(|(before, after)| loss(before, after))
-        {
-            self.store.note_ending(ending)?;
+        if changes_access(&before, &team) {
+            self.store.expedite();
         }
         team.revision += 1;
         self.store.set(TEAM, &team)?;
@@ -85,6 +86,10 @@ impl OpenHome {
     }
 
     pub(crate) fn record_activity(&self, activity: &Activity, topics: &[Topic]) -> Result<(), Error> {
+        // API tokens are in a file, which is replicated with this entry.
+        if activity.action == "tokens" {
+            self.store.expedite();
+        }
         self.store.remove_between(ACTIVITY, &activity_row(now().minus_ms(WORKSPACE_ACTIVITY_TTL_MS)))?;
         self.store.set(&format!("{}-{:08x}", activity_row(activity.at), self.store.changes()), activity)?;
         Ok(topics.iter().try_for_each(|topic| self.store.set(&author_row(topic), &activity.account))?)
@@ -117,31 +122,29 @@ impl OpenHome {
                 self.store.remove(&name)?;
             }
         }
+        if row.is_none() {
+            self.store.expedite();
+        }
         let name = format!("{SESSIONS}{digest}");
         Ok(row.map_or_else(|| self.store.remove(&name), |row| self.store.set(&name, row))?)
     }
 
-    pub(crate) fn begin_endings(&self) -> Result<Option<u64>, Error> {
-        let Some(next) = self.store.next_ending()? else {
-            return Ok(self.store.set_next_ending(0).map(|()| None)?);
-        };
-        let restored = self.store.restored()?.map(|restored| restored.at);
-        Ok((restored != self.workspace_team()?.restored).then_some(next))
-    }
-
     pub(crate) fn replay_endings(&mut self, endings: &[u64], is_complete: bool) -> Result<(), Error> {
-        let (first, mut team) = (self.store.next_ending()?.unwrap_or(0), self.workspace_team()?);
+        let (restored, mut team) = (self.store.restored()?, self.workspace_team()?);
+        if self.store.next_ending()?.is_some() {
+            self.store.stop_noting_endings()?;
+        }
+        if restored.map(|restored| restored.at) == team.restored {
+            return Ok(());
+        }
         for ending in endings.iter().copied().filter_map(Ending::decode) {
             self.replay(ending, &mut team)?;
         }
-        let restored = self.store.restored()?;
         (team.restored, team.restored_to) = restored.map(|restored| (restored.at, restored.made)).unzip();
         if !is_complete {
             team.in_doubt_since = team.in_doubt_since.or(restored.map(|restored| restored.made));
         }
         self.store.set(TEAM, &team)?;
-        // The replay has recorded the same endings again.
-        self.store.set_next_ending(first + endings.len() as u64)?;
         if team.in_doubt_since.is_none() {
             self.confirm_restore()?;
         }
@@ -206,10 +209,5 @@ impl OpenHome {
         }
         let team = self.workspace_team()?;
         self.put_team(Team { in_doubt_since: None, ..team }).map(drop)
-    }
-
-    pub(crate) fn take_endings(&self, reported: Option<u64>) -> Result<Vec<(u64, u64)>, Error> {
-        reported.map_or(Ok(()), |last| self.store.note_reported(last))?;
-        Ok(self.store.unreported_endings()?)
     }
 }

@@ -83,8 +83,7 @@ impl<'p> Postings<'p> {
     pub fn hits(&self, selection: &Selection, most: usize, vocabulary: &Vocabulary) -> Vec<Hit> {
         let own = BTreeSet::new();
         let (first, _) = self.first(most, selection, &own, vocabulary);
-        let hit =
-            |job: &Entry| Hit { key: job.key, posted: job.posted, digest: text_digest(&job.key.to_string()) };
+        let hit = |job: &Entry| Hit { key: job.key, digest: text_digest(&job.key.to_string()) };
         first.into_iter().take(most).map(hit).collect()
     }
 
