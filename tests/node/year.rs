@@ -21,6 +21,7 @@ mod mail;
 mod names;
 mod phone;
 mod renewal;
+mod replica;
 mod roll;
 mod titles;
 

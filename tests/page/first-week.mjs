@@ -12,6 +12,7 @@ import { CV, found, restored, Setting, totp } from "./workspace.mjs";
 
 const HOSPITAL = "Sample Lakeside Hospital";
 const ADVERT = "Ward Nurse\nLocation: Leeds, United Kingdom\n\nRequirements:\n- Registered Nurse licence\n- carry out wound care\n";
+let bensLink = "";
 const setting = new Setting();
 const backups = join(setting.folder, "second-disk");
 /** @type {import("playwright-core").Browser} */
@@ -106,13 +107,10 @@ async function findMatch(page) {
   });
 }
 
-/** @param {string} name */
-async function signIn(name, email = `${name.toLowerCase()}@example.org`) {
+/** Opens the workspace again in a browser that is signed in. @param {string} name */
+async function reopen(name) {
   const page = pages[name];
-  await eventually(async () => (await page.goto(guild.work).catch(() => undefined))?.ok());
-  await page.getByLabel(/e-mail/i).fill(email);
-  await page.locator("button.main-action").click();
-  await enterCode(page, email);
+  await eventually(async () => (await page.goto(guild.work).catch(() => undefined))?.ok() && !page.url().includes("/sign-in"));
   return page;
 }
 
@@ -158,7 +156,7 @@ step("the operator sets up a hub, imports a member list, and confirms a hospital
   await press(olga, "Preview");
   await press(olga, "Apply the list");
   // He leaves it unused.
-  await invitationOf("ben@example.org");
+  bensLink = await invitationOf("ben@example.org");
 
   await invite(HOSPITAL, "Marta", "Hire people");
   await invite("Sample College", "Sven", "Issue certificates");
@@ -298,16 +296,16 @@ step("the hub loses its disk and is restored, and everybody goes on", async () =
   await maren.awaits("/inbox/1", /I accept your offer\.\s+Delivered/);
 
   const { report, origin, work } = guild;
+  // The replica has all that was confirmed five seconds ago.
+  await maren.page.waitForTimeout(5000);
   guild.node?.kill("SIGKILL");
   await guild.down();
   rmSync(guild.folder, { recursive: true });
-  const latest = readdirSync(backups).filter((name) => name.endsWith(".age")).sort().at(-1) ?? "";
-  const home = restored(setting, join(backups, latest), report.backup_passphrase);
+  const home = restored(setting, backups, report.backup_passphrase);
   home.run("hub", "set-up", new URL(origin).host);
   guild = Object.assign(await home.up(), { report, origin, work });
 
-  const priya = await signIn("Priya");
-  await priya.getByText("This workspace is back at its backup").waitFor();
+  const priya = await reopen("Priya");
   await menu(priya, "Messages");
   await follow(priya, /Maren Sample/);
   const [download] = await Promise.all([priya.waitForEvent("download"), follow(priya, "Download CV")]);
@@ -319,24 +317,18 @@ step("the hub loses its disk and is restored, and everybody goes on", async () =
   await maren.press(/^Send$/);
   for (const text of ["I accept your offer.", "Yes, gladly."]) await until(priya, priya.locator("#letters").getByText(text));
 
-  const marta = await signIn("Marta");
+  const marta = await reopen("Marta");
   await marta.goto(new URL("/hire/new", work).href);
   await saveJob(marta, ADVERT.replace("Ward Nurse", "Night Nurse"));
   await findMatch(marta);
   await verifiedBy(marta, "Sample Guild").first().waitFor();
 
-  await (await signIn("Sven")).getByText("1 issued, 1 collected").waitFor();
+  await (await reopen("Sven")).getByText("1 issued, 1 collected").waitFor();
   await pages.Visitor.goto(checkLink);
   await until(pages.Visitor, pages.Visitor.getByText("Not revoked"));
 
-  const olga = await signIn("Olga", "office@guild.example");
-  await olga.getByRole("textbox", { name: "Code" }).fill(totp(secret, 1));
-  await press(olga, "Continue");
-  await olga.getByText("1 person’s code does not work").waitFor();
-  await follow(olga, "Send new codes");
-  await press(olga, "Create a new code for 1 person");
-  await press(olga, /^Send /);
-  const ben = await Phone.open(chromium, await invitationOf("ben@example.org"));
+  const olga = await reopen("Olga");
+  const ben = await Phone.open(chromium, bensLink);
   pages.Ben = ben.page;
   await ben.signIn("ben@example.org", setting.codes("ben@example.org"));
   await ben.press("Collect my certificate");

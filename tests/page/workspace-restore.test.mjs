@@ -35,7 +35,11 @@ async function replaceHub(file, ...options) {
 
 before(async () => {
   await setting.start();
-  guild = await (await setting.hub()).up();
+  mkdirSync(join(backup, ".."));
+  guild = await setting.hub("--backup-to", join(backup, ".."));
+  const settings = join(guild.folder, "hub.toml");
+  writeFileSync(settings, readFileSync(settings, "utf8").replace(guild.report.backup_passphrase, PHRASE));
+  await guild.up();
   nurses = [await setting.nurse(guild), await setting.nurse(guild)];
   marta = await founded(setting, guild, "Sample Hospital", "Marta");
   priya = await marta.colleague("Priya", "recruiter");
@@ -62,9 +66,8 @@ test("an unread reply is e-mailed to recruiters, unless they have stopped such e
   assert.match((await marta.get("/account")).text, /You get no e-mail/);
 });
 
-test("after a restore with the log, no revocation, erasure, removal or closing is undone", async () => {
+test("after a restore from the journal, sessions go on, and no revocation, erasure, removal or closing is undone", async () => {
   const closed = await guild.ask("hub", "workspace", "new", "Closed Clinic", "--owner", "carl@example.org");
-  mkdirSync(join(backup, ".."));
   writeFileSync(join(setting.folder, "passphrase"), PHRASE);
   await guild.ask("node", "backup", backup, "--passphrase-file", join(setting.folder, "passphrase"));
   await nurses[0].ask("inquiry", "message", "1", "Written after the backup");
@@ -76,11 +79,11 @@ test("after a restore with the log, no revocation, erasure, removal or closing i
   await eventually(async () => !(await marta.get("/inbox")).text.includes("Erased Sample"));
   await marta.post("/hire/1/search");
 
-  await replaceHub(backup, "--log", join(backup, "..", readdirSync(join(backup, "..")).find((name) => name.endsWith("-endings.log")) ?? ""));
-  assert.match((await marta.get("/hire")).path, /^\/sign-in/);
-  const first = (await marta.signIn("marta@example.org")).text;
-  assert.ok(first.includes("back at its backup") && !first.includes("was restored"));
-  await eventually(async () => (await nurses[0].ask("inquiry", "inbox")) && (await marta.get("/inbox/1")).text.includes("Written after the backup"));
+  await replaceHub(backup);
+  const first = await marta.get("/hire");
+  assert.equal(first.path, "/hire");
+  assert.doesNotMatch(first.text, /back at its backup|was restored/);
+  assert.match((await marta.get("/inbox/1")).text, /Written after the backup/);
   const [inbox, team] = [await marta.get("/inbox"), await marta.get("/team")];
   assert.ok(inbox.text.includes("Maren Sample") && !inbox.text.includes("Erased Sample"));
   assert.notEqual((await marta.get("/inbox/2/cv")).status, 200);
@@ -95,6 +98,7 @@ test("without the log only owners sign in, and no old status list is served", as
   copyFileSync(backup, alone);
   await guild.down();
   rmSync(join(backup, ".."), { recursive: true });
+  mkdirSync(join(backup, ".."));
   await replaceHub(alone, "--without-log");
   assert.match((await priya.signIn("priya@example.org")).text, /cannot sign in at present/);
   assert.match((await marta.signIn("marta@example.org")).text, /This workspace was restored/);
@@ -103,12 +107,13 @@ test("without the log only owners sign in, and no old status list is served", as
   await marta.post("/workspace/restored");
   await eventually(async () => /Not revoked/.test(await check(links[0])) && /Revoked/.test(await check(links[1])));
   assert.equal((await priya.signIn("priya@example.org")).path, "/hire");
+  assert.match((await priya.get("/hire")).text, /back at its backup/);
+  await eventually(async () => (await nurses[0].ask("inquiry", "inbox")) && (await marta.get("/inbox/1")).text.includes("Written after the backup"));
 });
 
 test("moved to its own server, it keeps its identity, its links and its conversations, and names no host", async () => {
   const identity = (/** @type {string} */ folder) => readFileSync(join(folder, "keys/public"), "utf8");
   const [before, file] = [identity(join(guild.folder, "workspaces", marta.id)), join(setting.folder, "moved.age")];
-  mkdirSync(join(backup, ".."), { recursive: true });
   await guild.ask("node", "backup", backup, "--passphrase-file", join(setting.folder, "passphrase"));
   assert.match((await marta.post("/workspace/move")).text, /paused for its move/);
   writeFileSync(file, (await marta.post("/workspace/backup", { phrase: PHRASE, again: PHRASE })).bytes);
@@ -143,6 +148,7 @@ test("moved to its own server, it keeps its identity, its links and its conversa
 
 test("a backup from before the move does not bring the workspace back, or end its links", async () => {
   await guild.down();
+  for (const name of readdirSync(join(backup, "..")).filter((one) => one.endsWith("-journal"))) rmSync(join(backup, "..", name), { recursive: true });
   const log = join(backup, "..", readdirSync(join(backup, "..")).find((name) => name.endsWith("-endings.log")) ?? "");
   guild = Object.assign(await restored(setting, backup, PHRASE, "--log", log).up(), { report: guild.report, origin: guild.origin, work: guild.work });
   await eventually(() => !existsSync(join(guild.folder, "workspaces", marta.id)));

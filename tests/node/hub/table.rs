@@ -145,6 +145,8 @@ enum Column {
     Restored,
     /// The same with its log of endings.
     Replayed,
+    /// After every turn the hub is restored from its journal.
+    Journaled,
 }
 
 const ORGANISATION: usize = 0;
@@ -163,7 +165,7 @@ impl Story {
     }
 
     async fn with_sites(column: Column, has_sites: bool) -> Story {
-        let mut hubs = vec![Party::hub(None).await];
+        let mut hubs = vec![Party::hub_with(None, column == Column::Journaled).await];
         let address = hubs[0].address.clone().expect("an address");
         let mut parties = [Party::new(), Party::new()];
         let first = if has_sites { hubs[0].url_alone().await } else { address.clone() };
@@ -204,21 +206,29 @@ impl Story {
         drop(client);
         self.parties[who].stop().await;
         self.catch_up(who).await;
-        if matches!(self.column, Column::Restored | Column::Replayed) {
+        if matches!(self.column, Column::Restored | Column::Replayed | Column::Journaled) {
             let hub = &mut self.hubs[0];
             hub.stop().await;
             let (home, address) = (hub.dir.path().join("home"), hub.address.clone().expect("an address"));
             fs::remove_dir_all(&home).expect("removed");
             let empty = Client::lazy(&knackmesh::home::Home::find(Some(home)).expect("a path"), |_| {});
-            let (backup, has_log) = (hub.dir.path().join("hub.age"), self.column == Column::Replayed);
-            let report =
-                empty.admin().restore_with_log(&backup, PHRASE, None, Box::new(move |_| has_log)).await;
-            assert_eq!(report.expect("restored").log_until.is_some(), has_log);
+            if self.column == Column::Journaled {
+                let report = empty.admin().restore(hub.dir.path().join("replica"), PHRASE).await;
+                assert!(report.expect("restored").journal_until.is_some());
+            } else {
+                let (backup, has_log) = (hub.dir.path().join("hub.age"), self.column == Column::Replayed);
+                let report =
+                    empty.admin().restore_with_log(&backup, PHRASE, None, Box::new(move |_| has_log)).await;
+                assert_eq!(report.expect("restored").log_until.is_some(), has_log);
+            }
             drop(empty);
             let client = hub.client();
             let mut config = client.home().expect("a home").config().expect("settings");
             config.listen = vec![address.split("/p2p/").next().expect("an address").to_owned()];
             hub.node = Some(Box::pin(client.run(&config)).await.expect("a node"));
+            if self.column == Column::Journaled {
+                return;
+            }
             // The other one repeats what was not answered, and this one what it has written and answered.
             self.catch_up(1 - who).await;
             self.catch_up(who).await;
@@ -582,6 +592,7 @@ columns! {
     links::links_arrive,
     links_at_one_hub: BothMembers,
     links_at_two_hubs: TwoHubs,
+    links_at_a_hub_that_is_restored_from_its_journal: Journaled,
     links_at_a_hub_that_is_restored_after_every_turn: Restored,
     links_at_a_hub_that_replays_its_log_after_every_turn: Replayed,
 }
@@ -627,6 +638,7 @@ columns! {
     a_move_and_an_organisation_without_a_hub: OrganisationWithoutHub,
     a_move_at_one_hub: BothMembers,
     a_move_at_two_hubs: TwoHubs,
+    a_move_at_a_hub_that_is_restored_from_its_journal: Journaled,
     a_move_at_a_hub_that_is_restored_after_every_turn: Restored,
 }
 
@@ -650,4 +662,5 @@ columns! {
     https_only: HttpsOnly,
     the_hub_is_restored_after_every_turn: Restored,
     the_hub_replays_its_log_after_every_turn: Replayed,
+    the_hub_is_restored_from_its_journal_after_every_turn: Journaled,
 }

@@ -101,7 +101,7 @@ fn a_hub_backs_itself_up_and_catches_up_with_a_log_that_was_not_mounted() {
             check(&hub, name)["found"].as_str().is_some_and(|found| found.contains(part)).then_some(())
         });
     };
-    says("hub-backup", "opens");
+    says("hub-backup", ".age");
     let member = fixture::member("withdraws", &hub);
     member.json(&["publish"]);
     fs::rename(&folder, &away).expect("moved");
@@ -116,7 +116,7 @@ fn a_hub_backs_itself_up_and_catches_up_with_a_log_that_was_not_mounted() {
 
 #[test]
 #[virtual_time]
-fn a_daily_backup_has_the_hubs_further_profiles_and_replaces_the_oldest() {
+fn a_daily_backup_has_the_hubs_further_profiles_and_replaces_the_expired_ones() {
     let (other, mut hub) = (fixture::hub("other"), Knack::new("hub"));
     let second = hub.json(&["profile", "new", "second", "--hub", &fixture::address(&other)])["view"].clone();
     let folder = hub.file("backups");
@@ -140,22 +140,26 @@ fn a_daily_backup_has_the_hubs_further_profiles_and_replaces_the_oldest() {
     old.iter().chain([&foreign]).for_each(|file| fs::write(file, "sample").expect("written"));
 
     fixture::start_hub(&mut hub);
-    let mut kept = until("the oldest is deleted", || Some(backups()).filter(|all| !all.contains(&old[0])));
-    assert!(old[1..].iter().chain([&foreign]).all(|file| kept.remove(file)) && kept.len() == 1, "{kept:?}");
+    let mut kept = until("they are deleted", || {
+        Some(backups()).filter(|all| !old.iter().any(|file| all.contains(file)))
+    });
+    assert!(kept.remove(&foreign) && kept.len() == 1, "{kept:?}");
     hub.stop();
     fs::rename(kept.first().expect("the new one"), hub.file("backup")).expect("moved");
     fs::write(hub.file("phrase"), "insecure passphrase for tests").expect("written");
-    assert!(restore(&hub, &hub, &[]).contains("its log of endings was replayed"));
+    restore(&hub, &hub, &[]);
     assert_eq!(hub.json(&["profile", "list"])[1]["view"], second);
 }
 
 #[test]
-fn a_log_that_ended_long_ago_is_replayed_only_at_the_operators_word() {
+fn a_log_that_ended_long_ago_keeps_the_members() {
     let mut hub = fixture::hub("hub");
+    fixture::member("stays", &hub).json(&["publish"]);
     back_up(&hub, "backup");
     hub.stop();
     hub.environment.extend(shifted_clock("+2h"));
-    assert!(restore(&hub, &hub, &[]).contains("without a complete log of endings"));
+    assert!(restore(&hub, &hub, &[]).contains("its log of endings was replayed"));
+    assert_eq!(hub.json(&["hub", "status"])["series"], 1);
     let beside =
         fs::read_dir(hub.file("")).expect("a folder").flatten().map(|one| one.path().display().to_string());
     let log = beside.into_iter().find(|name| name.contains("endings")).expect("the log");

@@ -152,7 +152,7 @@ fn an_alert_survives_a_restore_and_names_what_is_about_to_end() {
         .press("Create portfolio");
     drop(phone);
     world::advance(3);
-    let _lost = roll::restore(&mut guild);
+    let _lost = replica::restore(&mut guild);
     world::advance(84);
     let weekly = std::iter::from_fn(|| guild.mail.unread(&address(COOK), "Your weekly update"));
     let text = String::from_iter(weekly.map(|mail| mail.text));

@@ -39,7 +39,7 @@ impl Association {
         desk.fill("Job advert", &advert).press("Read the advert").press("Save and find matches").text()
     }
 
-    fn member_at_home(&self, code: &str) -> Knack {
+    pub(super) fn member_at_home(&self, code: &str) -> Knack {
         let home = Knack::new("member");
         home.json(&["node", "config", "set", "network.upnp", "false"]);
         home.json(&["node", "config", "set", "fetch.allow_loopback", "true"]);
@@ -55,28 +55,6 @@ impl Association {
     pub(super) fn confirm_address(&self, home: &Knack, member: usize) {
         home.json(&["hub", "use", "https://localhost:8443", "--mail", &address(member)]);
         home.json(&["hub", "confirm", self.mail.read(&address(member), "code").code()]);
-    }
-
-    /// Replaces the hub, with its workspaces, by tomorrow's backup.
-    fn restore_hub(&mut self) {
-        world::advance(1);
-        let files =
-            fs::read_dir(self.hub.file("backups")).expect("a folder").flatten().map(|file| file.path());
-        let backup =
-            files.filter(|path| path.extension().is_some_and(|kind| kind == "age")).max().expect("a backup");
-        self.hub.stop();
-        fs::remove_dir_all(self.hub.home()).expect("removed");
-        let empty =
-            knackmesh::Client::lazy(&Home::find(Some(self.hub.home().into())).expect("a path"), |_| {});
-        world::block_on(empty.admin().restore_with_log(
-            &backup,
-            "insecure passphrase for tests",
-            None,
-            Box::new(|_| true),
-        ))
-        .expect("restored");
-        drop(empty);
-        self.hub.up(&[]);
     }
 
     /// Why each waiting request waits.
@@ -246,7 +224,8 @@ fn a_confirmation_ends_with_its_badge_and_survives_an_outage_and_a_restore() {
     };
     assert_eq!(verified().len(), 3);
 
-    guild.restore_hub();
+    world::advance(1);
+    let _lost = replica::restore(&mut guild);
     let assertion = site.text(&down);
     site.serve(&deleted, 404, "");
     site.serve(&down, 200, "<html><body>Back soon</body></html>");

@@ -6,7 +6,7 @@ use axum::http::{Request, header};
 use knackmesh_node::clock::now;
 use serde_json::{Value, json};
 
-use super::{Association, MEMBERS, RECRUITER, WORK, browser::Browser, hiring, name, phone, roll::restore};
+use super::{Association, MEMBERS, RECRUITER, WORK, browser::Browser, hiring, name, phone, replica::restore};
 use crate::harness::{text, world};
 
 const SITE: &str = "https://localhost:8443";

@@ -123,7 +123,7 @@ fn a_restored_hub_keeps_lost_phones_out_and_lets_their_owners_in() {
     let links = [link_of(&mut new[0]), ask_to_sign_out(&mut new[1]).link_in("sign-in-link")];
     new[1].proceed();
 
-    let _former = roll::restore(&mut guild);
+    let _former = replica::restore_without_journal(&mut guild);
     for phone in &mut lost {
         open(phone, "/key").sees("This device was signed out");
     }

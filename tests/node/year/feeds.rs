@@ -210,7 +210,7 @@ fn a_restore_keeps_the_links_and_brings_back_nothing_that_the_operator_removed()
     let key = text(&listed(&guild.hub).iter().find(|job| job["title"] == "Baker").expect("listed")["key"]);
     guild.hub.json(&["hub", "jobs", "--remove", &key]);
     guild.hub.json(&["hub", "feed", "--remove", &removed.url]);
-    let _lost = super::roll::restore(&mut guild);
+    let _lost = super::replica::restore(&mut guild);
     settle();
     assert_eq!(titles(&guild.hub), ["Cook"]);
     world::advance(8);

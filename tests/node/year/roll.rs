@@ -11,9 +11,9 @@ use serde_json::{Value, json};
 
 use super::{
     Association, MEMBERS, OFFICE, RECRUITER, TRADES, WORK, address, browser::Browser, hiring::date, name,
-    phone,
+    phone, replica::restore,
 };
-use crate::harness::{Knack, text, world};
+use crate::harness::{text, world};
 
 /// None of them is a nurse.
 const LISTED: [usize; 11] = [1, 2, 3, 4, 6, 7, 8, 9, 11, 12, 13];
@@ -190,7 +190,7 @@ fn a_doubt_waits_for_its_answer_and_an_outdated_preview_applies_nothing() {
 
 #[test]
 #[virtual_time]
-fn a_restore_confirms_nobody_who_has_left_and_the_last_list_repairs_the_rest() {
+fn a_restore_confirms_nobody_who_has_left_and_keeps_the_last_list() {
     let (mut guild, _) = Association::found();
     let options = ["--membership", "--complete"];
     guild.apply(&paid_until(&[1, 2], 100), &options);
@@ -198,11 +198,9 @@ fn a_restore_confirms_nobody_who_has_left_and_the_last_list_repairs_the_rest() {
     world::sleep(world::DAY * 3 / 2);
     assert_eq!(guild.apply(&paid_until(&[2], 100), &options), json!({ "ended": 1, "renewed": 1 }));
     let _lost = restore(&mut guild);
-    for member in [1, 2] {
-        guild.check_page(&address(member)).sees("Not currently confirmed");
-    }
-    assert_eq!(guild.apply(&paid_until(&[2], 100), &options), json!({ "ended": 1, "renewed": 1 }));
+    guild.check_page(&address(1)).sees("Not currently confirmed");
     guild.check_page(&address(2)).sees("Valid certificate");
+    assert_eq!(guild.apply(&paid_until(&[2], 100), &options), json!({ "unchanged": 1 }));
 }
 
 #[test]
@@ -229,30 +227,9 @@ fn a_first_grade_keeps_an_offline_member_verified_and_another_grade_is_fetched()
     guild.check_page(&address(1)).sees("Member of Sample Guild (Fellow)");
 }
 
-/// Replaces the hub by its last backup and log. Returns the lost one.
-pub fn restore(guild: &mut Association) -> Knack {
-    world::sleep(Duration::from_secs(60));
-    guild.hub.stop();
-
-    let latest = |ending: &str| {
-        let files = fs::read_dir(guild.hub.file("backups")).expect("a folder").flatten();
-        files
-            .map(|file| file.path().display().to_string())
-            .filter(|name| name.ends_with(ending))
-            .max()
-            .expect(ending)
-    };
-    let (mut hub, phrase) = (Knack::new("restored"), guild.hub.file("phrase"));
-    fs::remove_dir_all(hub.home()).expect("emptied");
-    fs::write(&phrase, "insecure passphrase for tests").expect("written");
-    hub.json(&["node", "restore", &latest(".age"), "--log", &latest(".log"), "--passphrase-file", &phrase]);
-    hub.up(&[]);
-    std::mem::replace(&mut guild.hub, hub)
-}
-
 #[test]
 #[virtual_time]
-fn a_restore_from_before_a_corrected_name_keeps_the_certificate_and_a_later_ending() {
+fn a_restore_keeps_a_corrected_name_and_a_later_ending() {
     let (mut guild, _) = Association::found();
     let (ada, ben) = ("ada@example.org", "ben@example.org");
     let apply = |rows: String, more: &[&str]| {
@@ -266,6 +243,6 @@ fn a_restore_from_before_a_corrected_name_keeps_the_certificate_and_a_later_endi
     );
     assert_eq!(apply(format!("Ada Other,{ada}"), &[])["ended"], 1);
     let _lost = restore(&mut guild);
-    guild.check_page(ada).sees("Valid certificate").sees("Ada Sample");
+    guild.check_page(ada).sees("Valid certificate").sees("Ada Other");
     guild.check_page(ben).sees("Not currently confirmed");
 }

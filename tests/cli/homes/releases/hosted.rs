@@ -3,6 +3,8 @@
 //! Sample Works has a job and Eva's application, Sample School has issued certificates, and Sample Agency is barred. The bar, a
 //! revocation, Ben's withdrawal and the removal of the colleague Rene came after the daily backup, so only its log has them.
 
+use std::fs;
+
 use serde_json::json;
 
 use super::{LATEST, Site, holds, use_again};
@@ -25,11 +27,15 @@ pub fn assert_barred(hub: &Knack) {
     assert!(holds(agency, &json!({"name": "Sample Agency", "status": "barred"})), "{agency:#}");
 }
 
+fn await_workspaces(hub: &Knack) {
+    let running = json!([{"state": "running"}, {"state": "running"}, {"state": "running"}]);
+    until("the workspaces run", || holds(&hub.json(&["hub", "workspace", "list"]), &running).then_some(()));
+}
+
 /// Waits for the workspaces, and checks what the hub shows to everybody.
 fn site_of(hub: &Knack) -> Site {
     let site = Site::of(hub);
-    let running = json!([{"state": "running"}, {"state": "running"}, {"state": "running"}]);
-    until("the workspaces run", || holds(&hub.json(&["hub", "workspace", "list"]), &running).then_some(()));
+    await_workspaces(hub);
     assert_barred(hub);
     for (path, words) in [
         ("/jobs", "Sample Works"),
@@ -84,15 +90,38 @@ fn its_workspaces_keep_their_colleagues_sessions_tokens_and_conversations() {
     assert_eq!(until("the reply arrives", reply)["text"], "This waited at the hub.");
 }
 
-#[test]
-fn its_daily_backup_is_restored_with_what_only_the_log_has() {
+fn restored_with(log: &str) -> Knack {
     let mut hub = LATEST.fresh("association");
-    let [backup, log] = ["association.age", "association-endings.log"].map(|name| LATEST.fixture(name));
-    let mut restore = hub.command(&["node", "restore", &backup, "--log", &log]);
+    let mut restore = hub.command(&["node", "restore", &LATEST.fixture("association.age"), "--log", log]);
     finish(restore.env("KNACK_PASSPHRASE", "square guide office paper frown canvas wagon")).ok();
     LATEST.start(&mut hub, &[]);
+    hub
+}
+
+#[test]
+fn its_daily_backup_is_restored_with_what_only_the_log_has_and_in_doubt_once_that_log_was_continued() {
+    const DOUBT: &str = "This workspace was restored";
+    let mut hub = restored_with(&LATEST.fixture("association-endings.log"));
     let site = site_of(&hub);
     assert_sample_works(&site);
+    assert!(!assert_shows(&site, &sign_in(&site, "marta@example.org"), "/hire", "Nurse").contains(DOUBT));
+
+    // A backup moves the log into a folder that exists here.
+    let mut backup = hub.command(&["node", "backup", &hub.file("later.age")]);
+    finish(backup.env("KNACK_PASSPHRASE", "insecure passphrase for tests")).ok();
+    hub.stop();
+    let mut files =
+        fs::read_dir(hub.file("")).expect("a folder").flatten().map(|one| one.path().display().to_string());
+    let log = files.find(|name| name.ends_with("-endings.log")).expect("the log");
+    let parts = [&LATEST.fixture("association-endings.log"), &log].map(|file| fs::read(file).expect("a log"));
+    fs::write(&log, parts.concat()).expect("written");
+
+    let again = restored_with(&log);
+    let site = Site::of(&again);
+    assert_barred(&again);
+    until("the log is replayed", || site.page("/jobs", &[]).contains("Sample Works").then_some(()));
+    await_workspaces(&again);
+    assert_shows(&site, &sign_in(&site, "marta@example.org"), "/hire", DOUBT);
 }
 
 #[test]

@@ -40,9 +40,23 @@ impl Party {
     }
 
     pub async fn hub(bootstrap: Option<String>) -> Party {
+        Party::hub_with(bootstrap, false).await
+    }
+
+    pub async fn hub_with(bootstrap: Option<String>, has_replica: bool) -> Party {
         let mut hub = Party::new();
         hub.client().hub().serve(&HubSettings::default()).await.expect("a hub");
+        if has_replica {
+            let [file, folder] = ["home/hub.toml", "replica"].map(|name| hub.dir.path().join(name));
+            fs::create_dir(&folder).expect("a folder");
+            let settings = fs::read_to_string(&file).expect("settings");
+            fs::write(file, format!("{settings}\n[backup]\nfolder = {folder:?}\npassphrase = {PHRASE:?}\n"))
+                .expect("written");
+        }
         hub.start(ANY_PORT, bootstrap).await;
+        if has_replica {
+            until!("the first backup", hub.client().hub().replica().await?.and_then(|one| one.backed_up));
+        }
         hub.address = hub.node.as_ref().map(|node| node.listen[0].clone());
         hub
     }

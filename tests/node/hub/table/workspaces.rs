@@ -1,5 +1,5 @@
 //! The rows of the delivery table for a workspace, which runs in its hub while the person comes and goes. Restores of its hub are
-//! in `tests/page/workspace-restore.test.mjs`.
+//! in `tests/node/year/replica.rs`.
 
 use knackmesh_client::workspace::{Founding, Host};
 
