@@ -57,7 +57,8 @@ class Association:
         assert "Sign out" in browser.post("/sign-in", email="owner0@example.org", password=PASSWORD)
         return browser
 
-    def build(self) -> None:
+    def set_up(self) -> str:
+        """Makes the hub's home, and returns an invitation link."""
         size, keys = self.size, self.folder.parent
         self.hub.init(self.authority, size.port + 1).run(
             *("hub", "set-up", f"localhost:{size.port}", "--contact", "office@guild.example", "--name", "Sample Guild"),
@@ -65,10 +66,13 @@ class Association:
             *("--cert", keys / "cert.pem", "--key", keys / "key.pem"),
         )
         self.hub.run("config", "set", "hub.quotas.mailboxes", 2 * size.members)
-        link = re.findall(r"https://\S*join#\S+", self.hub.run("hub", "invite", "--uses", 2 * size.members))[0]
+        return str(re.findall(r"https://\S*join#\S+", self.hub.run("hub", "invite", "--uses", 2 * size.members))[0])
+
+    def build(self) -> list[members.Member]:
+        size, link = self.size, self.set_up()
         trades, own = members.occupations(self.hub), len(members.TITLES)
         with self.hub.up() as node:
-            members.join(self.site, link.split("#")[1], size.members, trades)
+            joined = members.join(self.site, link.split("#")[1], size.members, trades)
             node.settle()
             employer = self.workspace(0)
             for trade in trades[:own]:
@@ -85,6 +89,7 @@ class Association:
                 others[first // 1000].api("/pickups", certificates=[row | course for row in rows])
             until("all jobs are on the board", lambda: f"{size.jobs} open jobs" in self.site.page("/"), 2)
             node.settle()
+        return joined
 
     def workspace(self, number: int) -> Browser:
         made = self.hub.json("hub", "workspace", "new", f"Sample Employer {number}", "--owner", f"owner{number}@example.org")

@@ -41,27 +41,51 @@ def sign(key: Ed25519PrivateKey, domain: str, statement: Record) -> Record:
     return {"body": body, "signature": key.sign(f"knackmesh/1 {domain}\0".encode() + body)}
 
 
+def exchange(site: Browser, request: object) -> Record:
+    """The hub's response. One without fields, such as `done`, is a key without a value."""
+    answer = cbor2.loads(site.send("/hub/1", cbor2.dumps(request, canonical=True), "application/cbor")[1])
+    return {answer: None} if isinstance(answer, str) else dict(answer)
+
+
 def ask(site: Browser, request: object) -> Record:
     while True:
-        answer = dict(cbor2.loads(site.send("/hub/1", cbor2.dumps(request, canonical=True), "application/cbor")[1]))
+        answer = exchange(site, request)
         if answer != {"denied": "busy"}:
             assert "denied" not in answer, answer
             return answer
         time.sleep(1)
 
 
-def join(site: Browser, code: str, count: int, trades: list[Record]) -> None:
-    draw = random.Random(7)
+class Member:
+    """Signs a member's orders. `info` is the hub's answer to `info`, whose challenge lasts ten minutes."""
+
+    def __init__(self, seed: bytes) -> None:
+        self.key = Ed25519PrivateKey.from_private_bytes(seed)
+        self.view: bytes = self.key.public_key().public_bytes_raw()
+
+    def order(self, info: Record, action: object) -> Record:
+        order = {"signer": self.view, "hub": info["address"]["node"], "challenge": info["challenge"], "action": action}
+        return {"order": sign(self.key, "hub", order)}
+
+    def opening(self, info: Record, code: str) -> Record:
+        return {"open": {"code": code, "node": info["address"]["node"][:-32] + self.view}}
+
+    def deposit(self, info: Record, profile: Record) -> Record:
+        now, reach = int(time.time() * 1000), {"direct": info["address"]["node"]}
+        lease = {"view": self.view, "sequence": now - 1, "issued": now, "expires": now + LEASE_MS, "reach": reach}
+        lease |= {"content": profile, "present": "ask", "consent": bytes(32)}
+        return {"deposit": {"leases": [sign(self.key, "summary", lease)], "tombstones": [self.tombstone(now)]}}
+
+    def tombstone(self, now_ms: int) -> Record:
+        return sign(self.key, "tombstone", {"view": self.view, "ceiling": now_ms, "issued": now_ms, "until": now_ms + LEASE_MS})
+
+
+def join(site: Browser, code: str, count: int, trades: list[Record]) -> list[Member]:
+    draw, joined = random.Random(7), []
     for number in range(count):
         if number % 500 == 0:
             info = ask(site, "info")["info"]
-        key = Ed25519PrivateKey.from_private_bytes(draw.randbytes(32))
-        view, hub, now = key.public_key().public_bytes_raw(), info["address"]["node"], int(time.time() * 1000)
-        lease = {"view": view, "sequence": now - 1, "issued": now, "expires": now + LEASE_MS, "reach": {"direct": hub}}
-        lease |= {"content": content(draw, trades), "present": "ask", "consent": bytes(32)}
-        tombstone = {"view": view, "ceiling": now, "issued": now, "until": now + LEASE_MS}
-        for action in (
-            {"open": {"code": code, "node": hub[:-32] + view}},
-            {"deposit": {"leases": [sign(key, "summary", lease)], "tombstones": [sign(key, "tombstone", tombstone)]}},
-        ):
-            ask(site, {"order": sign(key, "hub", {"signer": view, "hub": hub, "challenge": info["challenge"], "action": action})})
+        joined.append(member := Member(draw.randbytes(32)))
+        for action in (member.opening(info, code), member.deposit(info, content(draw, trades))):
+            ask(site, member.order(info, action))
+    return joined
