@@ -33,7 +33,7 @@ def free_port() -> int:
             return port
 
 
-def until(what: str, attempt: Callable[[], T | None]) -> T:
+def until(what: str, attempt: Callable[[], T | None], pause_s: float = 0.1) -> T:
     """The first true result. A connection that fails counts as none."""
     end = time.monotonic() + PATIENCE_S
     last: object = None
@@ -43,7 +43,7 @@ def until(what: str, attempt: Callable[[], T | None]) -> T:
                 return result
         except OSError as error:
             last = error
-        time.sleep(0.1)
+        time.sleep(pause_s)
     raise AssertionError(f"never happened: {what} ({last})")
 
 
