@@ -58,7 +58,7 @@ use crate::{
     hub::transport::unexpected,
     hub_settings::HubSettings,
     language::{Language, Translate},
-    mail::{Mail, Sessions},
+    mail::Mail,
     random,
 };
 
@@ -339,8 +339,7 @@ impl Console<'_> {
             .client
             .call(&Rule { ruling: Ruling { measure, by, reason, subject: subject.to_owned(), case } })
             .await?;
-        let hub = self.settings()?;
-        let Some(relay) = hub.mail.clone() else {
+        let Some((hub, mailer)) = self.client.hub().mailer()? else {
             return Ok(Decided { entry: ruled.entry, unsent: ruled.letters.len(), link });
         };
         let text = |decision: &Decision| {
@@ -354,23 +353,19 @@ impl Console<'_> {
             languages.join("\n\n--\n\n") + "\n"
         };
         let subject = Language::English.with("decision-subject", [("hub", hub.name.as_str().into())]);
-        let mail = |(to, decision): &(String, Decision)| Mail {
-            to: to.clone(),
-            subject: subject.clone(),
-            text: text(decision),
-            html: None,
-            unsubscribe: None,
-        };
+        let mail = |(to, decision): &(String, Decision)| Mail::plain(to, subject.clone(), text(decision));
         let mails: Vec<Mail> = ruled.letters.iter().map(mail).collect();
         if mails.is_empty() {
             return Ok(Decided { entry: ruled.entry, unsent: 0, link });
         }
         self.client.release().await;
-        let sending = crate::system::spawn_blocking(move || {
-            let sessions = Sessions::default();
-            mails.iter().filter(|mail| relay.send(&sessions, hub.domain(), mail).is_err()).count()
-        });
-        Ok(Decided { entry: ruled.entry, unsent: sending.await.unwrap_or(ruled.letters.len()), link })
+        let sending: Vec<_> = mails.iter().map(|mail| mailer.send(mail)).collect();
+        let results = futures::future::join_all(sending).await;
+        Ok(Decided {
+            entry: ruled.entry,
+            unsent: results.iter().filter(|result| result.is_err()).count(),
+            link,
+        })
     }
 
     /// What can be done about a report, the mildest first.

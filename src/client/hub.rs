@@ -9,7 +9,7 @@ pub(crate) mod employer;
 mod exchange;
 pub(crate) mod gateway;
 pub(crate) mod location;
-mod mail_texts;
+pub(crate) mod mail_texts;
 mod membership;
 mod notifications;
 mod observing;

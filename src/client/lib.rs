@@ -36,6 +36,8 @@ pub mod jobs;
 #[doc(hidden)]
 pub mod lifetimes;
 mod mail_layout;
+#[doc(hidden)]
+pub mod mail_sender;
 pub mod openid4vp;
 pub mod privacy;
 pub mod profiles;

@@ -1,5 +1,8 @@
 //! Sending e-mail through the operator's SMTP relay or a command: the only place that knows lettre.
 
+mod mailer;
+mod message;
+mod outbox;
 #[cfg_attr(target_os = "wasi", path = "mail/no_relay.rs")]
 mod relay;
 
@@ -12,13 +15,16 @@ use std::{
 
 use knackmesh_protocol::limits::MAIL_DATA_TIMEOUT_MS;
 use lettre::Address;
-use mail_builder::{MessageBuilder, headers::raw::Raw};
 use rustls::pki_types::CertificateDer;
 use serde::{Deserialize, Serialize};
 use url::Host;
 
-use self::relay::Relay;
-pub use self::relay::{Sessions, Transaction};
+use self::relay::{Relay, Sessions};
+pub use self::{
+    mailer::{ACCOUNT_RETRY, Handover, KeepAlive, Mailer},
+    message::{Mail, encoded, mailbox},
+    outbox::{MailCounters, Outbox},
+};
 use crate::{certificates, fetch::system_authorities};
 
 /// Between two looks at whether a command has ended.
@@ -82,17 +88,19 @@ pub enum MailError {
     Unconfirmed(String),
     #[error("the mail relay was not reached: {0}")]
     Unreachable(String),
+    /// It takes no message now, whoever the recipient is.
+    #[error("the mail relay is busy: {0}")]
+    Busy(String),
+    #[error("the e-mail expired before the mail relay took it")]
+    Expired,
 }
 
-/// A message.
-pub struct Mail {
-    pub to: String,
-    pub subject: String,
-    pub text: String,
-    /// The same as HTML.
-    pub html: Option<String>,
-    /// Where a POST ends these e-mails.
-    pub unsubscribe: Option<String>,
+impl MailError {
+    /// Whether the relay lacks the message, and a later attempt may succeed.
+    pub fn is_temporary(&self) -> bool {
+        use MailError::{Account, Busy, Deferred, NeedsToken, Settings, Unreachable};
+        matches!(self, Settings(_) | Account(_) | NeedsToken(_) | Deferred(_) | Unreachable(_) | Busy(_))
+    }
 }
 
 /// How the hub presents itself to a relay, and whom it trusts besides the built-in authorities.
@@ -143,56 +151,6 @@ impl MailSettings {
         self.sender()?;
         self.private_authorities()?;
         self.relay().map(drop)
-    }
-
-    /// Connects to the relay as the hub at `domain` and logs in, without sending. Blocks.
-    #[doc(hidden)]
-    pub fn probe(&self, domain: Option<&str>) -> Result<(), MailError> {
-        let caller = self.caller(domain)?;
-        self.relay()?.map_or(Ok(()), |relay| relay.probe(&caller))
-    }
-
-    /// Hands a message over, as the hub at `domain`. Blocks, for minutes if the relay is slow.
-    #[doc(hidden)]
-    pub fn send(&self, sessions: &Sessions, domain: Option<&str>, mail: &Mail) -> Result<(), MailError> {
-        let (from, to) = (self.sender()?, address(&mail.to).ok_or(MailError::Recipient)?);
-        let unique = crate::system::random::u64().map_err(|e| MailError::Unreachable(e.to_string()))?;
-        let mut message = MessageBuilder::new()
-            .from(from.to_string())
-            .to(to.to_string())
-            .message_id(format!("{unique:016x}@{}", from.domain()))
-            .subject(mail.subject.as_str())
-            // Keeps out-of-office replies away (RFC 3834).
-            .header("Auto-Submitted", Raw::new("auto-generated"))
-            .text_body(mail.text.as_str());
-        if let Some(html) = &mail.html {
-            message = message.html_body(html.as_str());
-        }
-        if let Some(url) = &mail.unsubscribe {
-            message = message.header("List-Unsubscribe", Raw::new(format!("<{url}>")));
-            // RFC 8058 asks for HTTPS.
-            if url.starts_with("https:") {
-                message = message.header("List-Unsubscribe-Post", Raw::new("List-Unsubscribe=One-Click"));
-            }
-        }
-        let message = message.write_to_vec().map_err(|e| MailError::Settings(e.to_string()))?;
-        match self.relay()? {
-            Some(relay) => relay.begin(sessions, &self.caller(domain)?, from, to, message)?.finish(),
-            None => self.pipe(&message),
-        }
-    }
-
-    /// Has the relay accept the sender and the recipient of a finished message. Nothing is sent before [`Transaction::finish`].
-    #[doc(hidden)]
-    pub fn begin(&self, sessions: &Sessions, to: &str, message: Vec<u8>) -> Result<Transaction, MailError> {
-        let relay = self.relay()?.ok_or_else(|| MailError::Settings("`smtp` is not set".to_owned()))?;
-        relay.begin(
-            sessions,
-            &self.caller(None)?,
-            self.sender()?,
-            address(to).ok_or(MailError::Recipient)?,
-            message,
-        )
     }
 
     fn sender(&self) -> Result<Address, MailError> {
@@ -321,11 +279,7 @@ mod tests {
     fn a_recipient_cannot_add_a_header() {
         let settings = MailSettings::smtp("smtp://127.0.0.1:1".to_owned(), "hub@guild.example".to_owned());
         let to = "a@example.org\r\nBcc: b@example.org".to_owned();
-        let sent = settings.send(
-            &Sessions::default(),
-            None,
-            &Mail { to, subject: String::new(), text: String::new(), html: None, unsubscribe: None },
-        );
+        let sent = message::write(&settings, "", &Mail::plain(&to, String::new(), String::new()));
         assert!(matches!(sent, Err(MailError::Recipient)), "{sent:?}");
     }
 }

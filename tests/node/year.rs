@@ -19,6 +19,7 @@ mod lifetimes;
 mod lists;
 mod mail;
 mod names;
+mod outbox;
 mod phone;
 mod renewal;
 mod replica;

@@ -236,7 +236,7 @@ test("a school issues to 24 through the hub's relay, and revokes one", async () 
   await look(office, "class");
   await press(office, /^Send 24/);
   const mails = await Promise.all(rows.map((_, at) => setting.mail(`student${at}@example.org`)));
-  assert.match(mails[0], /^From: "Sample School via Sample Guild" <hub@guild.example>$/m);
+  assert.match(mails[0], /^From: "Sample School \(unconfirmed\) via Sample Guild" <hub@guild.example>$/m);
   assert.match(mails[0], /^Reply-To: .*<office@example.org>$/m);
   assert.match(mails[0], /The people who run localhost can read yours/);
   assert.doesNotMatch(mails[0], /attach/i);

@@ -165,6 +165,10 @@ impl Status {
                 .iter()
                 .chain(&status.turned_away)
                 .for_each(|(reason, count)| line("turned away", &format!("{count} {reason}")));
+            if status.mails_sent + status.mails_waiting > 0 {
+                line("e-mails", &format!("{} sent, {} waiting", status.mails_sent, status.mails_waiting));
+            }
+            status.mail_outage.iter().for_each(|outage| line("mail error", outage));
             status
                 .mail_failures
                 .iter()

@@ -26,8 +26,7 @@ use crate::{
     duties::Pass,
     hub_settings::HubSettings,
     language::{Language, Translate},
-    mail::{Mail, Sessions},
-    mismatch,
+    mail::Mail,
 };
 
 /// The first review waits until the hub and its workspaces have started.
@@ -160,19 +159,20 @@ impl Console<'_> {
         let address = self.client.call(&GetRequester { view: one.view }).await?.and_then(|her| her.address);
         let app = self.settings()?.url.filter(|_| crate::app_files::AppFiles::find().is_ok());
         let link = app.map(|url| format!("{url}{APP_PATH}/home"));
-        self.send_notice(address.unwrap_or_default(), message, (&one.label, day), link).await
+        self.send_notice(address.unwrap_or_default(), message, (&one.label, day), link)
     }
 
     /// Sends an e-mail in both languages, if there are a relay and an address.
-    async fn send_notice(
+    fn send_notice(
         &self,
         to: String,
         message: &str,
         (licence, day): (&str, Timestamp),
         link: Option<String>,
     ) -> Result<(), Error> {
-        let hub = self.settings()?;
-        let Some(relay) = hub.mail.clone().filter(|_| to.contains('@')) else { return Ok(()) };
+        let Some((hub, mailer)) = self.client.hub().mailer()?.filter(|_| to.contains('@')) else {
+            return Ok(());
+        };
         let say = |language: Language, id: &str| {
             language.with(
                 id,
@@ -185,15 +185,7 @@ impl Console<'_> {
         };
         let parts = [say(Language::English, message), say(Language::German, message)].into_iter().chain(link);
         let text = Vec::from_iter(parts).join("\n\n") + "\n";
-        let mail = Mail {
-            to,
-            subject: say(Language::English, &format!("{message}-subject")),
-            text,
-            html: None,
-            unsubscribe: None,
-        };
-        let sent =
-            crate::system::spawn_blocking(move || relay.send(&Sessions::default(), hub.domain(), &mail));
-        Ok(sent.await.map_err(|_| mismatch())??)
+        mailer.submit(Mail::plain(&to, say(Language::English, &format!("{message}-subject")), text));
+        Ok(())
     }
 }

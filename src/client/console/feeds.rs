@@ -38,7 +38,6 @@ use crate::{
     hub_settings::{Audience, HubSettings},
     jobs::{AdvertAnswer, Input, PostingOptions},
     language::{Language, Translate},
-    mail::Sessions,
     mail_layout::MailLayout,
     mismatch, random,
     readers::advert::Reading,
@@ -231,9 +230,9 @@ impl Console<'_> {
         let Some(failure) = feed.failure.as_mut().filter(|failure| !failure.is_reported) else {
             return Ok(());
         };
-        let (hub, source) = (self.settings()?, links::domain(&list_url(&feed.url)?));
+        let source = links::domain(&list_url(&feed.url)?);
         warn!(source, code = failure.code.as_str(), "a job feed was not read");
-        let Some(relay) = hub.mail.clone() else { return Ok(()) };
+        let Some((hub, mailer)) = self.client.hub().mailer()? else { return Ok(()) };
         let id = if failure.code == Code::FEED_EMPTY { "feed-mail-empty" } else { "feed-mail-failed" };
         // The hub does not know its operator's language.
         let texts = Language::ALL.map(|language| language.with(id, [("url", feed.url.as_str().into())]));
@@ -244,8 +243,7 @@ impl Console<'_> {
             ..MailLayout::default()
         };
         let mail = layout.into_mail(Language::English, &hub.contact);
-        failure.is_reported =
-            blocking(move || relay.send(&Sessions::default(), hub.domain(), &mail).is_ok()).await?;
+        failure.is_reported = mailer.send(&mail).await.is_ok();
         self.client.call(&SaveFeed { feed }).await
     }
 

@@ -12,7 +12,7 @@ use crate::{
     mail_layout::{MailLayout, MailLink},
 };
 
-pub(super) fn label(hub: &HubSettings) -> String {
+pub(crate) fn label(hub: &HubSettings) -> String {
     let name = Some(hub.name.as_str()).filter(|name| !name.is_empty());
     knackmesh_protocol::text::shown(name.or(hub.domain()).unwrap_or("Knack"))
 }

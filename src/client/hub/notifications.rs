@@ -3,25 +3,23 @@
 use std::{collections::BTreeSet, time::Duration};
 
 use futures::{StreamExt, stream::FuturesUnordered};
-use knackmesh_protocol::limits::{MAIL_CONNECTIONS_MAX, MAIL_DATA_TIMEOUT_MS};
-use tokio::{
-    sync::oneshot,
-    time::{Instant, sleep, timeout},
-};
-use tracing::{debug, warn};
+use knackmesh_protocol::limits::MAIL_CONNECTIONS_MAX;
+use tokio::time::{Instant, sleep};
+use tracing::debug;
 
 use super::{
-    Hubs,
+    Hubs, is_mail_address,
     mail_texts::{compose, label},
 };
 use crate::{
     api::{
         Error, Exit,
-        hub::operation::{DueMail, MailOutcome},
+        hub::operation::{DueMail, MailKind, MailOutcome},
     },
     duties::Pass,
     hub_settings::HubSettings,
-    mail::{Mail, MailError, MailSettings, Sessions},
+    mail::{ACCOUNT_RETRY, Mail, MailError, Mailer},
+    mail_sender::hub_mailer,
 };
 
 /// How often a hub looks for due e-mails while it sends others. The node takes that as a sign that the relay is merely slow.
@@ -30,14 +28,11 @@ const POLL: Duration = Duration::from_secs(1);
 /// How often it tries a relay that does not answer.
 const RETRY: Duration = Duration::from_secs(5);
 
-/// How often it tries one that refuses its account. Repeated logins could get that locked.
-const ACCOUNT_RETRY: Duration = Duration::from_secs(5 * 60);
+/// How often it tries one that defers all e-mails.
+const BUSY_RETRY: Duration = Duration::from_secs(20);
 
 /// How often e-mails that wait look for settings that were damaged or removed by hand.
 const SETTINGS_RETRY: Duration = Duration::from_secs(30);
-
-/// How long one e-mail may take in all, so that a relay that answers byte by byte keeps no connection for ever.
-const SESSION_TIMEOUT: Duration = Duration::from_millis(3 * MAIL_DATA_TIMEOUT_MS);
 
 #[knackmesh_macros::boxed]
 impl Hubs<'_> {
@@ -46,15 +41,19 @@ impl Hubs<'_> {
     /// # Errors
     /// When mail is not set up, or the relay refuses.
     pub async fn test_mail(&self, address: &str) -> Result<(), Error> {
-        let (hub, settings) = self.mail_settings()?;
-        let mail = Mail {
-            to: address.to_owned(),
-            subject: format!("Test message from {}", label(&hub)),
-            text: "This hub can send e-mail notifications.\n".to_owned(),
-            html: None,
-            unsubscribe: None,
+        let (hub, mailer) = self.require_mailer()?;
+        let (subject, text) =
+            (format!("Test message from {}", label(&hub)), "This hub can send e-mail notifications.\n");
+        Ok(mailer.urgent().attempt(&Mail::plain(address, subject, text.to_owned())).await?)
+    }
+
+    /// One attempt to e-mail the hub's contact, if that is an address and mail is set up. It writes nothing to the disk.
+    #[doc(hidden)]
+    pub async fn mail_operator(&self, subject: String, text: String) -> Result<(), Error> {
+        let Some((hub, mailer)) = self.mailer()?.filter(|(hub, _)| is_mail_address(&hub.contact)) else {
+            return Ok(());
         };
-        Ok(blocking(move || settings.send(&Sessions::default(), hub.domain(), &mail)).await?)
+        Ok(mailer.urgent().attempt(&Mail::plain(&hub.contact, subject, text)).await?)
     }
 
     /// Connects to the mail relay, without sending.
@@ -62,11 +61,11 @@ impl Hubs<'_> {
     /// # Errors
     /// When mail is not set up, or the relay refuses.
     pub async fn check_mail(&self) -> Result<(), Error> {
-        let (hub, settings) = self.mail_settings()?;
-        Ok(blocking(move || settings.probe(hub.domain())).await?)
+        let (_, mailer) = self.require_mailer()?;
+        Ok(mailer.probe().await?)
     }
 
-    /// Sends e-mails as they become due, a few at once, so that a slow one holds up no other.
+    /// Passes due e-mails to the outbox: all codes, and a few notifications at once, so that a slow one holds up no other.
     ///
     /// `paused_until` is set from a failure of the relay or the account until the next e-mail that is taken.
     pub(crate) async fn notifications_pass(
@@ -75,29 +74,22 @@ impl Hubs<'_> {
         paused_until: &mut Option<Instant>,
     ) -> Result<(), Error> {
         let (mut sending, mut numbers) = (FuturesUnordered::new(), BTreeSet::new());
-        let sessions = Sessions::default();
+        let mut keep_alive = None;
         loop {
-            let settings = self.mail_settings();
-            if let Ok((hub, settings)) = &settings {
-                let is_pausing = paused_until.is_some_and(|until| Instant::now() < until);
+            let settings = self.require_mailer();
+            if let Ok((hub, mailer)) = &settings {
+                let at_once = match *paused_until {
+                    Some(until) if Instant::now() < until => 0,
+                    Some(_) => 1,
+                    None => MAIL_CONNECTIONS_MAX - 1,
+                };
                 let listed = self.due_mails().await;
                 for due in pass.or_retry(listed) {
-                    let connections = match due.kind {
-                        _ if due.kind.is_code() => MAIL_CONNECTIONS_MAX,
-                        _ if is_pausing => 0,
-                        _ if paused_until.is_some() => 1,
-                        _ => MAIL_CONNECTIONS_MAX - 1,
-                    };
-                    if numbers.len() < connections && numbers.insert(due.number) {
-                        sending.push(deliver(
-                            hub.clone(),
-                            settings.clone(),
-                            sessions.clone(),
-                            due,
-                            paused_until.is_some(),
-                        ));
+                    if due.kind.is_code() || (numbers.len() < at_once && numbers.insert(due.number)) {
+                        sending.push(deliver(mailer.clone(), compose(hub, &due), due));
                     }
                 }
+                keep_alive = keep_alive.or_else(|| Some(mailer.keep_alive())).filter(|_| !numbers.is_empty());
             }
             if sending.is_empty() {
                 let next = pass.events.borrow().node.mail_at;
@@ -122,55 +114,36 @@ impl Hubs<'_> {
         }
     }
 
-    fn mail_settings(&self) -> Result<(HubSettings, MailSettings), Error> {
-        let found = HubSettings::load(self.client.home()?)?.and_then(|hub| Some((hub.mail.clone()?, hub)));
+    pub(crate) fn mailer(&self) -> Result<Option<(HubSettings, Mailer)>, Error> {
+        let home = self.client.home()?;
+        Ok(HubSettings::load(home)?.and_then(|hub| hub_mailer(home, &hub).map(|mailer| (hub, mailer))))
+    }
+
+    fn require_mailer(&self) -> Result<(HubSettings, Mailer), Error> {
         let hint = "add --smtp URL --mail-from ADDRESS to `knack hub set-up`";
-        found
-            .map(|(mail, hub)| (hub, mail))
-            .ok_or_else(|| Error::new(Exit::Usage, "e-mail is not set up", hint))
+        self.mailer()?.ok_or_else(|| Error::new(Exit::Usage, "e-mail is not set up", hint))
     }
 }
 
-/// In a thread of its own: the runtime would wait for one of its pool, and a slow relay keep the hub from stopping.
-async fn blocking(work: impl FnOnce() -> Result<(), MailError> + Send + 'static) -> Result<(), MailError> {
-    let (sender, result) = oneshot::channel();
-    crate::system::spawn_detached(move || drop(sender.send(work())))
-        .map_err(|e| MailError::Unreachable(e.to_string()))?;
-    let result = timeout(SESSION_TIMEOUT, result).await.ok().and_then(Result::ok);
-    result.unwrap_or_else(|| Err(MailError::Deferred("it did not answer in time".to_owned())))
-}
-
-/// Sends an e-mail, and logs a failure without what the relay said of the recipient. Also says for how long all others wait.
-async fn deliver(
-    hub: HubSettings,
-    settings: MailSettings,
-    sessions: Sessions,
-    due: DueMail,
-    is_failing: bool,
-) -> (u64, MailOutcome, Option<Duration>) {
-    const WHY: &str = "`knack hub test-mail` shows its reasons";
-    let mail = compose(&hub, &due);
-    let outcome = match blocking(move || settings.send(&sessions, hub.domain(), &mail)).await {
-        Ok(()) => MailOutcome::Sent,
-        Err(MailError::Recipient | MailError::Address(_)) => MailOutcome::AddressRefused,
-        Err(MailError::Mailbox(_)) if due.kind.is_code() => MailOutcome::AddressRefused,
-        Err(MailError::Mailbox(_) | MailError::Refused(_)) => MailOutcome::Refused,
-        Err(MailError::Deferred(_) | MailError::Unconfirmed(_)) => MailOutcome::Deferred,
-        Err(MailError::Account(_) | MailError::NeedsToken(_)) => {
-            if !is_failing {
-                warn!("the mail relay refuses the hub's account, so e-mails wait; {WHY}");
-            }
-            return (due.number, MailOutcome::Deferred, Some(ACCOUNT_RETRY));
-        }
-        Err(error @ (MailError::Settings(_) | MailError::Unreachable(_))) => {
-            if !is_failing {
-                warn!(%error, "e-mail notifications are delayed");
-            }
-            return (due.number, MailOutcome::Unreachable, Some(RETRY));
-        }
+/// Sends an e-mail. Also says for how long notifications wait.
+async fn deliver(mailer: Mailer, mail: Mail, due: DueMail) -> (u64, MailOutcome, Option<Duration>) {
+    let result = match (&due.kind, due.expires) {
+        // Its member waits for the response, which reports an outage.
+        (MailKind::Confirmation { .. }, Some(expires)) => mailer.for_code(expires).send(&mail).await,
+        (_, Some(expires)) => mailer.for_code(expires).deliver(&mail).await,
+        (_, None) => mailer.attempt(&mail).await,
     };
-    if outcome != MailOutcome::Sent {
-        warn!(?outcome, "the mail relay did not take an e-mail; {WHY}");
-    }
-    (due.number, outcome, None)
+    let (outcome, pause) = match result {
+        Ok(()) => (MailOutcome::Sent, None),
+        Err(MailError::Recipient | MailError::Address(_)) => (MailOutcome::AddressRefused, None),
+        Err(MailError::Mailbox(_)) if due.kind.is_code() => (MailOutcome::AddressRefused, None),
+        Err(MailError::Mailbox(_) | MailError::Refused(_)) => (MailOutcome::Refused, None),
+        Err(MailError::Deferred(_) | MailError::Unconfirmed(_) | MailError::Expired) => {
+            (MailOutcome::Deferred, None)
+        }
+        Err(MailError::Account(_) | MailError::NeedsToken(_)) => (MailOutcome::Deferred, Some(ACCOUNT_RETRY)),
+        Err(MailError::Busy(_)) => (MailOutcome::Unreachable, Some(BUSY_RETRY)),
+        Err(MailError::Settings(_) | MailError::Unreachable(_)) => (MailOutcome::Unreachable, Some(RETRY)),
+    };
+    (due.number, outcome, pause)
 }

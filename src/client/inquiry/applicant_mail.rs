@@ -20,7 +20,7 @@ use crate::{
     hub_settings::HubSettings,
     issuer::papers::{UNSUBSCRIBE_PATH, is_unfit_to_relay},
     language::{Language, Translate},
-    mail::{Mail, MailError, Sessions},
+    mail::{KeepAlive, Mail},
 };
 
 /// The pause after the relay or the quota has put an e-mail off.
@@ -35,9 +35,9 @@ impl Inquiries<'_> {
     }
 
     pub(crate) async fn applicant_mail_pass(self, pass: &mut Pass<'_>) -> Result<(), Error> {
-        let sessions = Sessions::default();
+        let mut keep_alive = None;
         for one in self.unreached().await?.iter().filter(|one| one.mail == ApplicantMail::Due) {
-            match self.mail_applicant(one, sessions.clone()).await? {
+            match self.mail_applicant(one, &mut keep_alive).await? {
                 ApplicantMail::Due => pass.again_in(RETRY),
                 mail => {
                     self.client
@@ -49,7 +49,11 @@ impl Inquiries<'_> {
         Ok(())
     }
 
-    async fn mail_applicant(&self, one: &Unreached, sessions: Sessions) -> Result<ApplicantMail, Error> {
+    async fn mail_applicant(
+        &self,
+        one: &Unreached,
+        keep_alive: &mut Option<KeepAlive>,
+    ) -> Result<ApplicantMail, Error> {
         let (Some(tenancy), Some(hub)) = (&self.client.tenancy, HubSettings::of_host(self.client.home()?)?)
         else {
             return Ok(ApplicantMail::Impossible);
@@ -60,38 +64,40 @@ impl Inquiries<'_> {
             _ => return Ok(ApplicantMail::Needless),
         }
         let address = one.contact.split([' ', ',', ';', '<', '>', '(', ')']).find(|word| word.contains('@'));
-        let (Some(address), Some(relay), Some(url)) = (address, hub.mail.clone(), &hub.url) else {
+        let (Some(address), Some(sender), Some(url)) = (address, self.client.mail_sender().await?, &hub.url)
+        else {
             return Ok(ApplicantMail::Impossible);
         };
-        let own = self.organisation().await?.unwrap_or_default();
+        let team = self.client.workspace().team().await?;
+        let language = team.owners().find_map(|owner| Language::of_tag(&owner.language)).unwrap_or_default();
+        let Some(mailer) = sender.mailer(language) else { return Ok(ApplicantMail::Due) };
+        *keep_alive = Some(mailer.keep_alive());
+        let mut own = self.organisation().await?.unwrap_or_default();
+        own.name = sender.name;
         if [&own.name, &own.contact, &one.role].iter().any(|text| is_unfit_to_relay(text)) {
             return Ok(ApplicantMail::Impossible);
         }
         let mail = match tenancy.permit_mail(None, address).await? {
-            MailPermit::Granted(token) => self.applicant_mail(one, &own, address, url, &token).await?,
+            MailPermit::Granted(token) => Self::applicant_mail(language, one, &own, address, url, &token),
             MailPermit::Later(_) => return Ok(ApplicantMail::Due),
             MailPermit::Never(_) => return Ok(ApplicantMail::Impossible),
         };
-        let outcome =
-            match crate::system::spawn_blocking(move || relay.send(&sessions, hub.domain(), &mail)).await {
-                Ok(Ok(())) => ApplicantMail::Sent,
-                Ok(Err(MailError::Deferred(_) | MailError::Unreachable(_))) => return Ok(ApplicantMail::Due),
-                _ => ApplicantMail::Impossible,
-            };
+        let outcome = match mailer.attempt(&mail).await {
+            Ok(()) => ApplicantMail::Sent,
+            Err(error) if error.is_temporary() => return Ok(ApplicantMail::Due),
+            Err(_) => ApplicantMail::Impossible,
+        };
         tenancy.count_mail(None, outcome != ApplicantMail::Sent).await.map(|()| outcome)
     }
 
-    /// In the language of the workspace's owner.
-    async fn applicant_mail(
-        &self,
+    fn applicant_mail(
+        language: Language,
         one: &Unreached,
         own: &OrganisationProfile,
         to: &str,
         url: &str,
         token: &str,
-    ) -> Result<Mail, Error> {
-        let team = self.client.workspace().team().await?;
-        let language = team.owners().find_map(|owner| Language::of_tag(&owner.language)).unwrap_or_default();
+    ) -> Mail {
         let news = match &one.news {
             News::Message => language.say("applicant-mail-message"),
             News::Interview(step, time) => {
@@ -114,6 +120,6 @@ impl Inquiries<'_> {
             ],
         );
         let subject = language.with("applicant-mail-subject", [("employer", employer.as_str().into())]);
-        Ok(Mail { to: to.to_owned(), subject, text: text + "\n", html: None, unsubscribe: Some(unsubscribe) })
+        Mail { to: to.to_owned(), subject, text: text + "\n", html: None, unsubscribe: Some(unsubscribe) }
     }
 }

@@ -1,4 +1,4 @@
-//! Sending the e-mails of pickups through the issuer's own SMTP relay. No e-mail is sent twice unasked.
+//! Sending the e-mails of pickups through the issuer's SMTP relay or its hub's. No e-mail is sent twice unasked.
 
 use std::time::Duration;
 
@@ -10,13 +10,14 @@ use crate::{
         Code, Error, Exit,
         issuer::mailing::{GetMailDue, GetRelay, NextMail, QueueMails, SetRelay, SettlePickupMail},
         share::LinkState,
-        workspace::MailPermit,
+        workspace::{MailPermit, MailStanding},
     },
     clock::now,
     duties::Pass,
     hub_settings::HubSettings,
     language::Language,
-    mail::{MailError, MailSettings, Sessions, TOKEN_HINT},
+    mail::{MailError, MailSettings, TOKEN_HINT},
+    mail_sender::{MailSender, own_mailer},
     store::mails::{MailLanguage, MailStage},
 };
 
@@ -52,7 +53,7 @@ impl Issuer<'_> {
                 return Err(invalid("certificates are sent through SMTP, not through a command"));
             }
             self.client.release().await;
-            blocking(move || relay.probe(None)).await.map_err(|error| {
+            own_mailer(self.client.home()?, relay).probe().await.map_err(|error| {
                 let (code, hint) = match error {
                     MailError::NeedsToken(_) => (Code::RELAY_NEEDS_TOKEN, TOKEN_HINT),
                     _ => (
@@ -86,11 +87,12 @@ impl Issuer<'_> {
     /// # Errors
     /// When the home cannot be written.
     pub async fn send_queued(&self) -> Result<(), Error> {
-        let sessions = Sessions::default();
+        let mut keep_alive = None;
         while let Some((number, language)) = self.client.call_if_known(&NextMail {}).await? {
-            let Some(relay) = self.relay().await? else { break };
+            let Some(sender) = self.client.mail_sender().await? else { break };
+            keep_alive.get_or_insert_with(|| sender.owner.keep_alive());
             let language = Language::of_tag(language.tag()).unwrap_or_default();
-            self.client.call(&self.send_one(relay, sessions.clone(), number, language).await?).await?;
+            self.client.call(&self.send_one(sender, number, language).await?).await?;
         }
         Ok(())
     }
@@ -115,8 +117,7 @@ impl Issuer<'_> {
     /// Sends one e-mail, and returns what to record of it.
     async fn send_one(
         &self,
-        relay: MailSettings,
-        sessions: Sessions,
+        sender: MailSender,
         number: u64,
         language: Language,
     ) -> Result<SettlePickupMail, Error> {
@@ -128,13 +129,19 @@ impl Issuer<'_> {
             problem: problem.map(shown),
             alone: None,
         };
-        let pickup = match self.pickup(number).await {
+        let Some(mailer) = sender.mailer(language) else {
+            return Ok(moved(Queued, Queued, Some("the hub's operator has barred this organisation")));
+        };
+        let mut pickup = match self.pickup(number).await {
             Ok(pickup) if pickup.row.check.as_ref().is_some_and(|link| link.state == LinkState::Pending) => {
                 return Ok(moved(Queued, Queued, Some("the hub does not have its link yet")));
             }
             Ok(pickup) => pickup,
             Err(error) => return Ok(moved(Queued, Queued, Some(&error.message))),
         };
+        if sender.standing != MailStanding::Owner {
+            pickup.row.issuer_name = sender.name;
+        }
         let (mut papers, tenancy) = (self.papers(language).await?, self.client.tenancy.as_ref());
         if papers.host.is_some() {
             let Some(tenancy) = tenancy else {
@@ -155,18 +162,15 @@ impl Issuer<'_> {
             Some(tenancy) => tenancy.count_mail(Some(number), settled.to == Failed).await.map(|()| settled),
             None => Ok(settled),
         };
-        let message = match papers.message(&pickup, Some(&relay.from)) {
+        let message = match papers.message(&pickup, Some(&mailer)) {
             Ok(message) => message,
             Err(error) => return Ok(moved(Queued, Failed, Some(&error.message))),
         };
         let after = |from, error: MailError| {
             let to = match error {
-                MailError::Recipient
-                | MailError::Address(_)
-                | MailError::Mailbox(_)
-                | MailError::Refused(_) => Failed,
                 MailError::Unconfirmed(_) => HandedOver,
-                _ => Queued,
+                _ if error.is_temporary() => Queued,
+                _ => Failed,
             };
             SettlePickupMail {
                 alone: Some(matches!(error, MailError::Deferred(_))),
@@ -174,17 +178,16 @@ impl Issuer<'_> {
             }
         };
         self.client.release().await;
-        let transaction =
-            match blocking(move || relay.begin(&sessions, &pickup.row.email, message.into_bytes())).await {
-                Ok(transaction) => transaction,
-                Err(error) => return count(after(Queued, error)).await,
-            };
+        let transaction = match mailer.begin(&pickup.row.email, message.into_bytes()).await {
+            Ok(transaction) => transaction,
+            Err(error) => return count(after(Queued, error)).await,
+        };
         if !self.client.call(&moved(Queued, HandedOver, None)).await? {
             // Another process has taken it. From `Sent` to `Sent` changes nothing of what that one records.
-            _ = crate::system::spawn_blocking(move || transaction.abandon()).await;
+            transaction.abandon().await;
             return Ok(moved(Sent, Sent, None));
         }
-        let finished = blocking(move || transaction.finish()).await;
+        let finished = transaction.finish().await;
         count(finished.map_or_else(|error| after(HandedOver, error), |()| moved(HandedOver, Sent, None)))
             .await
     }
@@ -198,12 +201,6 @@ impl Issuer<'_> {
             .find(|one| one.is_active() && one.email.eq_ignore_ascii_case(&papers.organisation.contact));
         Ok(contact.or(team.owners().next()).map(|account| account.email.clone()))
     }
-}
-
-async fn blocking<T: Send + 'static>(
-    work: impl FnOnce() -> Result<T, MailError> + Send + 'static,
-) -> Result<T, MailError> {
-    crate::system::spawn_blocking(work).await.map_err(|e| MailError::Unconfirmed(e.to_string()))?
 }
 
 fn invalid(message: impl Into<String>) -> Error {

@@ -18,6 +18,7 @@ use crate::{
     files::table::writer,
     home::private_dir,
     language::{Language, Translate},
+    mail::{Mailer, encoded, mailbox},
     markup, qr, random,
     writing::write_copy,
 };
@@ -168,8 +169,8 @@ impl Papers {
         self.message(pickup, None)
     }
 
-    /// The e-mail as it is sent from an address; without one, as a draft.
-    pub(super) fn message(&self, pickup: &Pickup, from: Option<&str>) -> Result<String, Error> {
+    /// The e-mail as it is sent by a mailer; without one, as a draft.
+    pub(super) fn message(&self, pickup: &Pickup, mailer: Option<&Mailer>) -> Result<String, Error> {
         let PickupRow { number, name, email, achievement, issuer_name, employment, .. } = &pickup.row;
         if !pickup.is_mailed() {
             let message = format!("pickup {number} has no valid code or no e-mail address");
@@ -190,16 +191,15 @@ impl Papers {
             .header("To", mailbox(name, email))
             .header("Subject", Raw::new(encoded(&subject).unwrap_or(subject)))
             .text_body(self.letter(pickup));
-        if let (Some(from), Some((hub, _)), Some((_, reply_to))) = (from, &self.host, &self.relayed) {
+        if let (Some(mailer), Some((_, reply_to))) = (mailer, &self.relayed) {
+            let from = mailer.address();
             if [name, achievement, issuer_name].iter().any(|text| is_unfit_to_relay(text)) {
                 let why = "the hub sends no name or title that is very long or holds a web address";
                 return Err(Error::new(Exit::Refused, why, "download the e-mail, and send it yourself"));
             }
             let unique =
                 format!("{}@{}", wire::hex(&random::<16>()?), from.rsplit('@').next().unwrap_or_default());
-            let sender =
-                if *hub == *issuer_name { hub.to_string() } else { format!("{issuer_name} via {hub}") };
-            message = message.message_id(unique).header("From", mailbox(&sender, from));
+            message = message.message_id(unique).header("From", mailbox(mailer.name(), from));
             if let Some(address) = reply_to {
                 message = message.header("Reply-To", mailbox(issuer_name, address));
             }
@@ -217,6 +217,7 @@ impl Papers {
         if let Some(image) = link.and_then(|link| qr::png(&link.url)) {
             message = message.attachment("image/png", self.language.say("email-qr-file"), image);
         }
+        let from = mailer.map(Mailer::address);
         message = match from.and_then(|from| from.rsplit_once('@')) {
             Some((_, domain)) => message.message_id(format!("{}@{domain}", wire::hex(&random::<16>()?))),
             None => message.header("X-Unsent", Raw::new("1")),
@@ -390,38 +391,6 @@ fn table(heads: &[&str], rows: impl Iterator<Item = Vec<String>>) -> String {
     writer::marked(writer::csv(
         std::iter::once(heads.iter().map(|head| (*head).to_owned()).collect()).chain(rows),
     ))
-}
-
-/// `mail_builder` puts encoded words inside quotation marks, which RFC 2047 forbids, so names are encoded here.
-fn mailbox(name: &str, address: &str) -> Raw<'static> {
-    let quoted = || format!("\"{}\"", name.replace('\\', "\\\\").replace('"', "\\\""));
-    Raw::new(format!("{} <{address}>", encoded(name).unwrap_or_else(quoted)))
-}
-
-/// A header's text as encoded words (RFC 2047), unless it is short, printable ASCII that no reader would decode.
-fn encoded(text: &str) -> Option<String> {
-    // Its base64 and the delimiters stay within the 75 characters of a word.
-    const WORD_BYTES_MAX: usize = 45;
-    // Folding a longer text would put a tab into it.
-    const PLAIN_BYTES_MAX: usize = 60;
-    let is_printable = text.bytes().all(|byte| byte == b' ' || byte.is_ascii_graphic());
-    if is_printable && text.len() <= PLAIN_BYTES_MAX && !text.contains("=?") {
-        return None;
-    }
-    let mut parts: Vec<String> = Vec::new();
-    for letter in text.chars() {
-        match parts.last_mut().filter(|part| part.len() + letter.len_utf8() <= WORD_BYTES_MAX) {
-            Some(part) => part.push(letter),
-            None => parts.push(letter.to_string()),
-        }
-    }
-    Some(
-        parts
-            .iter()
-            .map(|part| format!("=?utf-8?B?{}?=", STANDARD.encode(part)))
-            .collect::<Vec<_>>()
-            .join(" "),
-    )
 }
 
 /// The name of a recipient's files without the extension, safe in any file system and header.

@@ -26,9 +26,8 @@ use crate::{
     hub::is_mail_address,
     hub_settings::HubSettings,
     language::{Language, Translate},
-    mail::{MailError, Sessions},
+    mail::MailError,
     mail_layout::{MailLayout, MailLink},
-    mismatch,
     verify::Asker,
     workspace::{Account, Roles},
     workspace_settings::WorkspaceSettings,
@@ -140,14 +139,15 @@ impl Lifetimes<'_> {
     /// Sends each colleague one e-mail for each kind that has something new for her.
     async fn warn_team(&self, endings: &[Ending], ledger: &mut Ledger) -> Result<(), Error> {
         let (home, kinds) = (self.client.home()?, BTreeSet::from_iter(endings.iter().map(|one| one.kind)));
-        let (relay, origin, domain) = match HubSettings::of_host(home)? {
-            Some(hub) => (hub.mail.clone(), hub.workspaces_url(), hub.domain().map(str::to_owned)),
-            None => {
-                (self.client.issuer().relay().await?, WorkspaceSettings::load(home)?.map(|own| own.url), None)
-            }
+        if kinds.is_empty() {
+            return Ok(());
+        }
+        let Some(sender) = self.client.mail_sender().await? else { return Ok(()) };
+        let origin = match HubSettings::of_host(home)? {
+            Some(hub) => hub.workspaces_url(),
+            None => WorkspaceSettings::load(home)?.map(|own| own.url),
         };
-        let Some(relay) = relay.filter(|_| !kinds.is_empty()) else { return Ok(()) };
-        let ((name, readers), mut outcome) = (self.readers().await?, Ok(()));
+        let (readers, mut outcome) = (self.readers().await?, Ok(()));
         for kind in kinds {
             let warning = Warning::of(kind);
             for reader in &readers {
@@ -163,11 +163,13 @@ impl Lifetimes<'_> {
                     continue;
                 }
                 let language = Language::of_tag(&reader.language).unwrap_or_default();
-                let mail = layout(language, warning, &name, origin.as_deref(), &new)
+                // The hub itself warns before it deletes a workspace, even a barred one.
+                let mailer =
+                    if kind == Kind::Move { Some(sender.owner.clone()) } else { sender.mailer(language) };
+                let Some(mailer) = mailer else { continue };
+                let mail = layout(language, warning, &sender.name, origin.as_deref(), &new)
                     .into_mail(language, &reader.email);
-                let (relay, domain) = (relay.clone(), domain.clone());
-                let send = move || relay.send(&Sessions::default(), domain.as_deref(), &mail);
-                match crate::system::spawn_blocking(send).await.map_err(|_| mismatch())? {
+                match mailer.attempt(&mail).await {
                     Ok(()) | Err(MailError::Recipient | MailError::Address(_)) => ledger.sent.extend(digests),
                     // What a relay says may name the recipient.
                     Err(_) => {
@@ -180,8 +182,8 @@ impl Lifetimes<'_> {
         outcome
     }
 
-    /// The organisation's name, and who is warned. Without a team, that is its contact.
-    async fn readers(&self) -> Result<(String, Vec<Account>), Error> {
+    /// Who is warned. Without a team, that is its contact.
+    async fn readers(&self) -> Result<Vec<Account>, Error> {
         let own = self.client.call(&GetOrganisation { with_logo: false }).await?.unwrap_or_default();
         let mut readers = self.client.workspace().team().await?.accounts;
         readers.retain(|one| one.is_active() && (one.roles.owner || !one.is_quiet));
@@ -189,7 +191,7 @@ impl Lifetimes<'_> {
             let roles = Roles { owner: true, ..Roles::default() };
             readers.push(Account { email: own.contact, roles, ..Account::default() });
         }
-        Ok((own.name, readers))
+        Ok(readers)
     }
 }
 

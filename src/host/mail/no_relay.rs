@@ -16,7 +16,7 @@ impl Relay {
         Err(MailError::Settings("a browser sends no e-mail".to_owned()))
     }
 
-    pub fn probe(&self, _caller: &Caller) -> Result<(), MailError> {
+    pub fn probe(&self, _: &Sessions, _caller: &Caller) -> Result<(), MailError> {
         match *self {}
     }
 

@@ -121,8 +121,10 @@ impl Relay {
         Ok(relay)
     }
 
-    /// Connects and logs in.
-    pub fn probe(&self, caller: &Caller) -> Result<(), MailError> {
+    /// Connects and logs in, in place of an idle connection.
+    pub fn probe(&self, sessions: &Sessions, caller: &Caller) -> Result<(), MailError> {
+        let idle = sessions.idle().pop();
+        drop(idle);
         match self.connect(caller, PROBE_TIMEOUT)?.0.test_connected() {
             true => Ok(()),
             false => Err(MailError::Unreachable("it closed the connection".to_owned())),
@@ -224,15 +226,20 @@ impl Session {
 
     /// Most relays refuse an account only here, in any words. So a refusal is tried again with the sender as the recipient.
     fn name_recipient(&mut self, from: Address, to: Address) -> Result<(), MailError> {
-        let Err(error) = self.0.command(Rcpt::new(to, Vec::new())) else { return Ok(()) };
+        let Err(error) = self.0.command(Rcpt::new(to.clone(), Vec::new())) else { return Ok(()) };
         let reply = error.to_string();
         if error.status().is_none() {
             return Err(of_session(error));
-        } else if is_unknown_address(&reply) {
+        }
+        let is_about_address = matches!(status(&reply), Some([5, 1, 0])) || is_unknown_address(&reply);
+        if is_about_address && blames_sender(&reply, from.as_ref(), to.as_ref()) {
+            return Err(MailError::Account(reply));
+        } else if is_unknown_address(&reply) || (is_about_address && reply.contains(&format!("<{to}>"))) {
             return Err(MailError::Address(reply));
         }
         match self.0.command(Rcpt::new(from, Vec::new())) {
             Err(own) if !is_unknown_address(&own.to_string()) => Err(of_session(own)),
+            _ if is_about_address => Err(MailError::Address(reply)),
             // A relay that takes only its own domain.
             _ if matches!(status(&reply), Some([5, 7, _] | [5, 1, 7 | 8])) => Err(MailError::Account(reply)),
             _ if error.is_permanent() => Err(MailError::Mailbox(reply)),
@@ -284,6 +291,7 @@ fn client_id(name: &str) -> ClientId {
 /// A failure that no recipient and no message has caused.
 fn of_session(error: smtp::Error) -> MailError {
     match error.status() {
+        Some(_) if error.is_transient() => MailError::Busy(error.to_string()),
         Some(_) => MailError::Account(error.to_string()),
         None => MailError::Unreachable(error.to_string()),
     }
@@ -307,9 +315,15 @@ fn status(reply: &str) -> Option<[u16; 3]> {
     code.split('.').map(|part| part.parse().ok()).collect::<Option<Vec<_>>>()?.try_into().ok()
 }
 
-/// 5.1.7 and 5.1.8 are about the sender, and so is Microsoft's 5.1.90.
+/// 5.1.7 and 5.1.8 are about the sender, and so is Microsoft's 5.1.90. 5.1.0 can be about either address.
 fn is_unknown_address(reply: &str) -> bool {
-    matches!(status(reply), Some([5, 1, 0..=6 | 10]))
+    matches!(status(reply), Some([5, 1, 1..=6 | 10]))
+}
+
+/// Postfix reports a refused sender only in its reply to `RCPT`.
+fn blames_sender(reply: &str, from: &str, to: &str) -> bool {
+    let rest = reply.to_lowercase().replace(&to.to_lowercase(), "");
+    rest.contains(&from.to_lowercase()) || rest.split_whitespace().any(|word| word == "sender")
 }
 
 #[cfg(test)]

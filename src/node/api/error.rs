@@ -142,6 +142,8 @@ impl From<MailError> for Error {
             MailError::Account(_)
             | MailError::Refused(_)
             | MailError::Deferred(_)
+            | MailError::Busy(_)
+            | MailError::Expired
             | MailError::Unconfirmed(_) => {
                 (Exit::Refused, "check the login and the sender under [mail] in hub.toml")
             }

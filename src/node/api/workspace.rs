@@ -296,6 +296,17 @@ pub struct Arrivals {
     pub has_register_changed: bool,
 }
 
+/// What a sender is to the owner of its mail relay.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum MailStanding {
+    /// The association at its hub, or an organisation with its own relay.
+    Owner,
+    Confirmed,
+    Unconfirmed,
+    Barred,
+}
+
 /// Whether a hub sends an e-mail for a workspace.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
@@ -357,6 +368,9 @@ methods! {
     /// The member's invitation that goes with a pickup, if the workspace is the association's.
     InviteWithPickup "hosting.invite" { id: String, pickup: u64, until: Timestamp } -> Option<String> where Computer, Internal
         => |home, p| home.invite_with_pickup(&p.id, p.pickup, p.until);
+    /// A workspace's name and standing in the directory.
+    GetMailStanding "hosting.mail_standing" { id: String } -> (String, MailStanding) where Computer, Internal
+        => |home, p| home.mail_standing(&p.id);
     CountMail "hosting.count_mail" { id: String, pickup: Option<u64>, is_refused: bool } -> () where Computer, Internal
         => |home, p| home.count_mail(&p);
     /// Whether a token is genuine. With `acts`, its address gets no more of that workspace's e-mails.

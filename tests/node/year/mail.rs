@@ -3,7 +3,10 @@
 use std::{
     io::{self, BufRead, BufReader, Write},
     net::{TcpListener, TcpStream},
-    sync::{Arc, Mutex},
+    sync::{
+        Arc, Mutex,
+        atomic::{AtomicUsize, Ordering},
+    },
     thread,
 };
 
@@ -15,6 +18,8 @@ use crate::harness::{until, world};
 #[derive(Clone, Debug)]
 pub struct Mail {
     pub day: u32,
+    /// The display name in `From`.
+    pub sender: String,
     pub to: String,
     pub subject: String,
     pub text: String,
@@ -41,13 +46,19 @@ impl Mail {
 pub struct Relay {
     pub url: String,
     sent: Arc<Mutex<Vec<Mail>>>,
+    refusals: Arc<Mutex<Vec<(&'static str, &'static str)>>>,
+    connections: Arc<AtomicUsize>,
 }
 
 impl Relay {
     pub fn start() -> Relay {
         let listener = TcpListener::bind("127.0.0.1:0").expect("a port");
-        let relay =
-            Relay { url: format!("smtp://{}", listener.local_addr().expect("bound")), sent: Arc::default() };
+        let relay = Relay {
+            url: format!("smtp://{}", listener.local_addr().expect("bound")),
+            sent: Arc::default(),
+            refusals: Arc::default(),
+            connections: Arc::default(),
+        };
         let shared = (relay.clone(), world::simulation());
         thread::spawn(move || {
             for stream in listener.incoming().flatten() {
@@ -60,8 +71,14 @@ impl Relay {
 
     fn serve(&self, mut stream: &TcpStream, simulation: &Simulation) -> io::Result<()> {
         let (mut lines, mut to) = (BufReader::new(stream).lines().map_while(Result::ok), String::new());
+        self.connections.fetch_add(1, Ordering::SeqCst);
         stream.write_all(b"220 localhost\r\n")?;
         while let Some(line) = lines.next() {
+            let refusals = self.refusals.lock().expect("no panic").clone();
+            if let Some((_, reply)) = refusals.iter().find(|(start, _)| line.starts_with(*start)) {
+                stream.write_all(format!("{reply}\r\n").as_bytes())?;
+                continue;
+            }
             if let Some(address) = line.strip_prefix("RCPT TO:") {
                 to = address.trim_matches(['<', '>']).to_owned();
             } else if line == "DATA" {
@@ -74,6 +91,11 @@ impl Relay {
                 println!("day {day}: to {to}: {subject}");
                 self.sent.lock().expect("no panic").push(Mail {
                     day,
+                    sender: message
+                        .from()
+                        .and_then(|from| from.first()?.name())
+                        .unwrap_or_default()
+                        .to_owned(),
                     to: to.clone(),
                     subject: subject.to_owned(),
                     text: message.body_text(0).unwrap_or_default().into_owned(),
@@ -83,6 +105,16 @@ impl Relay {
             stream.write_all(b"250 ok\r\n")?;
         }
         Ok(())
+    }
+
+    /// From now on, gives these replies to the commands that begin so.
+    pub fn refuse(&self, refusals: &[(&'static str, &'static str)]) {
+        *self.refusals.lock().expect("no panic") = refusals.to_vec();
+    }
+
+    /// How many were opened in all.
+    pub fn connections(&self) -> usize {
+        self.connections.load(Ordering::SeqCst)
     }
 
     pub fn sent(&self) -> Vec<Mail> {

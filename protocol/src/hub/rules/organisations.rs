@@ -103,6 +103,16 @@ impl Hub {
         Ok(storage.rows(&Table::Organisation.key(&[]), ALL)?.into_iter().map(|(_, record)| record).collect())
     }
 
+    /// The organisation for which a node acts.
+    #[doc(hidden)]
+    pub fn organisation_of_node(
+        &self,
+        storage: &dyn Storage,
+        node: &NodeId,
+    ) -> Result<Option<OrganisationRecord>> {
+        of_node(storage, node)
+    }
+
     /// Whether a node's organisation is barred.
     #[doc(hidden)]
     pub fn has_barred(&self, storage: &dyn Storage, node: &NodeId) -> Result<bool> {

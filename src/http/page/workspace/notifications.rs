@@ -13,6 +13,7 @@ use crate::{
         workspace::{Account, Notified, Waiting},
     },
     clock::now,
+    mail::Mail,
     words::{Language, Translate},
 };
 
@@ -61,10 +62,13 @@ async fn notify(server: &Server, workspace: &Workspace) -> Result<bool, Error> {
         items.iter().partition(|item| team.notified.items.contains(item));
     let mut notified = Notified { at: team.notified.at, items: old };
     if !new.is_empty() && notified.at.is_none_or(|at| now().since_ms(at) >= EMPLOYER_MAIL_EVERY_MS) {
-        let (name, mut outcomes) = (workspace.name().await?, Vec::new());
+        let Some(sender) = workspace.client().mail_sender().await? else { return Ok(true) };
+        let mut outcomes = Vec::new();
         for account in team.accounts.iter().filter(|one| one.is_active() && !one.is_quiet) {
-            if let Some((subject, text)) = mail(&server.origin, &name, account, &new) {
-                outcomes.push(server.send(&account.email, subject, text).await.is_ok());
+            let language = Language::of_tag(&account.language).unwrap_or_default();
+            let Some(mailer) = sender.mailer(language) else { return Ok(true) };
+            if let Some((subject, text)) = mail(&server.origin, &sender.name, account, &new) {
+                outcomes.push(mailer.send(&Mail::plain(&account.email, subject, text)).await.is_ok());
             }
         }
         notified.at = Some(now());

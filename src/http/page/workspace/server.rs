@@ -6,25 +6,27 @@ use std::{
 };
 
 use knackmesh_protocol::limits::{
-    WORKSPACE_BODY_BYTES_MAX, WORKSPACE_OWN_REQUESTS_MAX, WORKSPACE_REQUESTS_MAX, WORKSPACE_UPLOADS_MAX,
+    SIGN_IN_TTL_MS, WORKSPACE_BODY_BYTES_MAX, WORKSPACE_OWN_REQUESTS_MAX, WORKSPACE_REQUESTS_MAX,
+    WORKSPACE_UPLOADS_MAX,
 };
 use tokio::sync::{Notify, OwnedSemaphorePermit, Semaphore, watch};
 use tower_sessions::Session;
 
 use super::{sign_in::Attempt, throttle::Throttle};
 use crate::{
-    api::{Error, Exit},
+    api::Error,
     client::{
         Client,
+        mail_sender::hub_mailer,
         workspace::{Account, Team},
     },
+    clock::now,
     hub_settings::{HostingSettings, HubSettings},
-    mail::{Mail, MailSettings, Sessions},
+    mail::{Mail, MailSettings},
     page::{
         seat::{Drafts, Seat},
         site::Site,
     },
-    system,
 };
 
 /// Request bodies of the greatest size that are in memory at once.
@@ -184,21 +186,21 @@ impl Server {
         }
     }
 
-    /// Sends on a connection of its own, so that it waits behind no other e-mail.
-    pub(super) async fn send(&self, to: &str, subject: String, text: String) -> Result<(), Error> {
-        let failed =
-            || Error::new(Exit::Network, "the e-mail was not sent", "tell the people who run this server");
-        let settings = self.mail().await?.ok_or_else(failed)?;
-        let mail = Mail { to: to.to_owned(), subject, text, html: None, unsubscribe: None };
-        let domain = self.hub.as_ref().and_then(|hub| hub.domain().map(str::to_owned));
-        let sent =
-            system::spawn_blocking(move || settings.send(&Sessions::default(), domain.as_deref(), &mail))
-                .await;
-        // What a relay says may name the recipient.
-        sent.ok()
-            .and_then(Result::ok)
-            .ok_or_else(failed)
-            .inspect_err(|_| tracing::warn!("the mail relay did not take an e-mail to a colleague"))
+    /// Sends in the server's own name, so that the owner of a barred workspace can still export or erase it.
+    pub(super) async fn submit_code(&self, mail: Mail) -> Result<(), Error> {
+        let expires = now().plus_ms(SIGN_IN_TTL_MS);
+        let mailer = match &self.hub {
+            Some(at_start) => {
+                let home = self.client.home()?;
+                let current = HubSettings::load(home).ok().flatten().filter(|hub| hub.mail.is_some());
+                hub_mailer(home, current.as_ref().unwrap_or(at_start))
+            }
+            None => self.client.mail_sender().await?.and_then(|own| own.mailer(Default::default())),
+        };
+        if let Some(mailer) = mailer {
+            mailer.for_code(expires).submit(mail);
+        }
+        Ok(())
     }
 }
 

@@ -30,6 +30,7 @@ use crate::{
         random,
         workspace::{self, Account, Team},
     },
+    mail::Mail,
     page::routes::go,
     words::Translate,
 };
@@ -176,7 +177,7 @@ impl Entry {
             let name = name.unwrap_or_else(|| server.origin.replace("https://", ""));
             let subject = language.with("signin-mail-subject", [("name", name.into())]);
             // Waiting for the relay would tell which addresses have an account.
-            tokio::spawn(async move { server.send(&to, subject, text).await });
+            tokio::spawn(async move { server.submit_code(Mail::plain(&to, subject, text)).await });
         }
         let stage = Stage::Code { email: email.to_owned(), digest: blake3::hash(code.as_bytes()), goal };
         await_stage(&self.server, stage, go(CODE_PATH)).map(Some)

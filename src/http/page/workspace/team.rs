@@ -8,9 +8,11 @@ use crate::{
     api::{Code, Error, Exit},
     client::{
         hiring::SavedJob,
+        mail_sender::without_links,
         workspace::{self, Account, AccountState, Roles, Subject, invitation_link},
     },
     clock::now,
+    mail::Mail,
     page::{
         dates,
         form::Form,
@@ -146,6 +148,8 @@ pub(super) async fn invite(seat: &Seat, mut form: Form) -> Outcome {
         form.fault("email", form.language.say("signin-no-address"));
     } else if seat.team.accounts.iter().any(|one| one.email == email && one.is_active()) {
         form.fault("email", form.language.say("colleague-already"));
+    } else if seat.client.mail_sender().await?.is_some_and(|sender| sender.is_barred()) {
+        form.fault("email", form.language.say("colleague-barred"));
     }
     if !form.has_faults() {
         match send_invitation(seat, form.language, &email, &roles).await {
@@ -172,14 +176,16 @@ async fn send_invitation(
     let (account, secret) = seat.client.workspace().invite(email, roles).await?;
     seat.client.workspace().record("invited", Some(Subject::Account(account)), Vec::new()).await;
     let link = invitation_link(&server.origin, &workspace.id, &secret);
-    // The e-mail is in the server's name, so a name must not make a link in it.
-    let [who, organisation] = [seat.account.label().to_owned(), workspace.name().await?]
-        .map(|name| name.replace("://", " ").replace("www.", ""));
-    let text = language
-        .with("colleague-mail", [("who", who.into()), ("organisation", organisation.as_str().into())]);
-    let subject = language.with("signin-join", [("organisation", organisation.into())]);
-    let is_sent = server.mail().await?.is_some()
-        && server.send(email, subject, format!("{text}\n\n{link}\n")).await.is_ok();
+    let mut is_sent = false;
+    if let Some(sender) = seat.client.mail_sender().await?
+        && let Some(mailer) = sender.mailer(language)
+    {
+        let (who, organisation) = (without_links(seat.account.label()), sender.name);
+        let text = language
+            .with("colleague-mail", [("who", who.into()), ("organisation", organisation.as_str().into())]);
+        let subject = language.with("signin-join", [("organisation", organisation.into())]);
+        is_sent = mailer.send(&Mail::plain(email, subject, format!("{text}\n\n{link}\n"))).await.is_ok();
+    }
     Ok(html! {
         div.done role="status" {
             p { (language.with(if is_sent { "colleague-sent" } else { "colleague-pass-on" }, [("email", email.into())])) }

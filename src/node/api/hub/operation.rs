@@ -49,9 +49,19 @@ pub struct HubStatus {
     /// `overloaded` and `rate_limited` at its web server.
     #[serde(default)]
     pub turned_away: BTreeMap<String, u64>,
-    /// E-mails that were not sent since the node started, by reason: `address_refused`, `refused` or `deferred`.
+    /// Failed attempts to send an e-mail since the node started, its workspaces' included, by reason: `address_refused`,
+    /// `refused`, `deferred`, `account_refused`, `unreachable` or `expired`.
     #[serde(default)]
     pub mail_failures: BTreeMap<String, u64>,
+    /// E-mails that the relay has taken since then.
+    #[serde(default)]
+    pub mails_sent: u64,
+    /// E-mails in the outbox. Notifications and certificates enter it a few at a time.
+    #[serde(default)]
+    pub mails_waiting: u64,
+    /// Why no e-mail can leave, as of the last attempt.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub mail_outage: Option<String>,
     /// Why the disk takes no more messages.
     pub disk_error: Option<String>,
     /// A step of the clock that the hub does not trust yet. Meanwhile nothing expires because of it.
@@ -127,6 +137,9 @@ pub struct DueMail {
     pub hide_token: String,
     #[serde(default)]
     pub is_for_employer: bool,
+    /// Until when a code is worth sending.
+    #[serde(default)]
+    pub expires: Option<Timestamp>,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]

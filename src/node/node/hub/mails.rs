@@ -1,13 +1,13 @@
 //! The node's side of a hub's e-mails: which are due, and the tokens of "Hide me". The client's mail loop sends them.
 
-use std::{collections::BTreeMap, time::Duration};
+use std::{collections::BTreeMap, sync::Arc, time::Duration};
 
 use knackmesh_protocol::{
     hub::{
         request::{Denial, Response},
         rules::{self, Mail},
     },
-    limits::{MAIL_CODES_WAITING_MAX, REQUEST_TIMEOUT_MS},
+    limits::{MAIL_CODES_WAITING_MAX, REQUEST_TIMEOUT_MS, SIGN_IN_CODE_TTL_MS},
 };
 use tokio::time::Instant;
 
@@ -18,13 +18,16 @@ use crate::{
         hub::operation::{DueMail, HideState, MailKind, MailOutcome, SettleMail},
     },
     clock::now,
+    home::Home,
+    hub_settings::HubSettings,
+    mail::Outbox,
     node::Node,
 };
 
 /// How long a member waits for the relay to take a confirmation code: less than a request may take.
 const CONFIRMATION_TIMEOUT: Duration = Duration::from_millis(REQUEST_TIMEOUT_MS - 2000);
 
-/// E-mails of each kind in one list: more than are sent at once.
+/// Notifications in one list: more than are sent at once.
 const LISTED_MAX: usize = 10;
 
 /// How long a notification that the relay deferred is put off.
@@ -33,7 +36,6 @@ const POSTPONE_MS: u64 = 3_600_000;
 const REFUSED_MS: u64 = 24 * POSTPONE_MS;
 
 /// E-mails on their way to the relay, by number.
-#[derive(Default)]
 pub(super) struct Mails {
     confirmations: BTreeMap<u64, Confirmation>,
     /// Those of the last list.
@@ -45,17 +47,31 @@ pub(super) struct Mails {
     listed_at: Option<Instant>,
     /// Whether the last attempt did not reach the relay.
     is_unreachable: bool,
-    pub failures: BTreeMap<String, u64>,
+    /// Held so that its counters last as long as the node.
+    pub outbox: Arc<Outbox>,
 }
 
 struct Confirmation {
-    mail: DueMail,
+    /// `None` once it was listed: the outbox retries it.
+    mail: Option<DueMail>,
     /// `None` once the member was told that the code is on its way.
     requester: Option<Requester>,
     deadline: Instant,
 }
 
 impl Mails {
+    pub fn new(home: &Home) -> Self {
+        Mails {
+            confirmations: BTreeMap::new(),
+            notifications: BTreeMap::new(),
+            next_number: 0,
+            codes: 0,
+            listed_at: None,
+            is_unreachable: false,
+            outbox: Outbox::of(&HubSettings::path(home)),
+        }
+    }
+
     pub fn next_deadline(&self) -> Option<Instant> {
         self.confirmations.values().find(|one| one.requester.is_some()).map(|one| one.deadline)
     }
@@ -66,10 +82,17 @@ impl Mails {
 
     fn queue(&mut self, address: String, language: String, kind: MailKind, requester: Option<Requester>) {
         let (number, deadline) = (self.number(), Instant::now() + CONFIRMATION_TIMEOUT);
-        let mail =
-            DueMail { number, address, language, kind, hide_token: String::new(), is_for_employer: false };
+        let mail = DueMail {
+            number,
+            address,
+            language,
+            kind,
+            hide_token: String::new(),
+            is_for_employer: false,
+            expires: Some(now().plus_ms(SIGN_IN_CODE_TTL_MS)),
+        };
         self.codes += 1;
-        self.confirmations.insert(number, Confirmation { mail, requester, deadline });
+        self.confirmations.insert(number, Confirmation { mail: Some(mail), requester, deadline });
     }
 
     fn number(&mut self) -> u64 {
@@ -87,18 +110,6 @@ impl Mails {
         }
         self.confirmations.remove(&number);
         Some((requester, Response::Denied(Denial::Unreachable)))
-    }
-
-    fn note(&mut self, outcome: MailOutcome) {
-        self.is_unreachable = outcome == MailOutcome::Unreachable;
-        let reason = match outcome {
-            // `knack doctor` tries the relay itself.
-            MailOutcome::Sent | MailOutcome::Unreachable => return,
-            MailOutcome::AddressRefused => "address_refused",
-            MailOutcome::Refused => "refused",
-            MailOutcome::Deferred => "deferred",
-        };
-        *self.failures.entry(reason.to_owned()).or_default() += 1;
     }
 }
 
@@ -144,11 +155,12 @@ impl Node {
         // What cannot be recorded as sent would be sent again and again.
         let limit = if server.has_disk_error() { 0 } else { LISTED_MAX };
         let mails = &mut server.mails;
+        let notifications = server.hub.due_mails(&store.mailboxes(), now(), limit)?;
         let mut due: Vec<_> =
-            mails.confirmations.values().take(LISTED_MAX).map(|waiting| waiting.mail.clone()).collect();
+            mails.confirmations.values_mut().filter_map(|waiting| waiting.mail.take()).collect();
         mails.listed_at = Some(Instant::now());
         let earlier = std::mem::take(&mut mails.notifications);
-        for mail in server.hub.due_mails(&store.mailboxes(), now(), limit)? {
+        for mail in notifications {
             let known = earlier.iter().find(|(_, one)| **one == mail);
             let number = known.map_or_else(|| mails.number(), |(number, _)| *number);
             due.push(DueMail {
@@ -163,6 +175,7 @@ impl Node {
                 },
                 hide_token: mail.token.clone(),
                 is_for_employer: mail.is_for_employer,
+                expires: None,
             });
             mails.notifications.insert(number, mail);
         }
@@ -173,7 +186,7 @@ impl Node {
         let (server, store) = self.operated_hub()?;
         let SettleMail { number, is_sent, outcome } = params;
         let outcome = outcome.unwrap_or(if is_sent { MailOutcome::Sent } else { MailOutcome::Deferred });
-        server.mails.note(outcome);
+        server.mails.is_unreachable = outcome == MailOutcome::Unreachable;
         if let Some(mail) = server.mails.notifications.remove(&number) {
             server.transact(store, |hub, table| match outcome {
                 MailOutcome::Sent => hub.mail_sent(table, now(), &mail),

@@ -105,7 +105,7 @@ impl Server {
             hub: Hub::new(own.identity.node.clone(), Settings::new(address)),
             settings: HubSettings::default(),
             outgoing: Outgoing::default(),
-            mails: Mails::default(),
+            mails: Mails::new(&own.home),
             fetches: Arc::new(Semaphore::new(HUB_DOCUMENTS_AT_ONCE_MAX)),
             unlisted: BTreeSet::new(),
             searches: BTreeMap::new(),
@@ -238,6 +238,7 @@ impl Server {
 
     pub(in crate::node) fn status(&self, store: &Store, running: bool) -> Result<HubStatus, Error> {
         let (counted, rules) = (self.hub.statistics(&store.mailboxes())?, self.hub.settings());
+        let mail = self.mails.outbox.counters();
         let mut status = HubStatus {
             peer_id: rules.address.node.to_string(),
             running,
@@ -253,7 +254,10 @@ impl Server {
             requests: counted.requests,
             denials: counted.denials.iter().map(|(reason, count)| ((*reason).to_owned(), *count)).collect(),
             turned_away: Default::default(),
-            mail_failures: self.mails.failures.clone(),
+            mail_failures: mail.failures,
+            mails_sent: mail.sent,
+            mails_waiting: self.mails.outbox.waiting() as u64,
+            mail_outage: mail.outage,
             disk_error: self.disk_error.clone(),
             clock_jump: clock_jump(&store.mailboxes(), now())?,
             has_moved: self.has_moved,

@@ -1,6 +1,7 @@
 //! A workspace's team, activity log and sessions, and its checks after a restore from a backup.
 
 mod hosting;
+mod standing;
 
 use knackmesh_protocol::{
     credential::status::Purpose,

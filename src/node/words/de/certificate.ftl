@@ -44,5 +44,6 @@ email-personal-link = Der nächste Link ist nur für Sie; leiten Sie diese E-Mai
 email-digital-copy = Wenn Sie möchten, können Sie auch eine digitale Fassung behalten, die Arbeitgeber prüfen können. Wir stellen sie mit Knack aus, einem kostenlosen Programm, das Ihre Zertifikate aufbewahrt und mit dem Arbeitgeber Sie anhand Ihrer Kenntnisse finden. Für Ihren Computer erhalten Sie es von uns.
 email-closing = Mit freundlichen Grüßen
 email-certificate-linked = { $issuer } hat Ihnen das Zertifikat „{ $achievement }“ ausgestellt.
+email-unconfirmed = nicht bestätigt
 email-unsubscribe = Wenn Sie keine E-Mails mehr von diesem Absender möchten:
 certificate-hosted = { $issuer } stellt Zertifikate über { $host } aus. Die Betreiber von { $host } können Ihres lesen und sehen, wer es abholt.

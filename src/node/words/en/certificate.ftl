@@ -44,5 +44,6 @@ email-personal-link = The next link is for you alone, so do not forward this e-m
 email-digital-copy = If you like, you can also keep a digital copy, which employers can verify. We issue it with Knack, a free program that keeps your certificates and lets employers find you by your skills. If you want it on a computer, ask us for it.
 email-closing = Kind regards
 email-certificate-linked = { $issuer } has issued you the certificate "{ $achievement }".
+email-unconfirmed = unconfirmed
 email-unsubscribe = To get no more e-mails from this sender:
 certificate-hosted = { $issuer } uses { $host } to issue certificates. The people who run { $host } can read yours, and see who collects it.

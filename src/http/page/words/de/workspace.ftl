@@ -70,6 +70,7 @@ colleague-invite-send = Einladen
 colleague-already = Diese Person ist schon im Team.
 colleague-sent = Wir haben { $email } eine Einladung geschickt. Sie gilt einmal, für 7 Tage.
 colleague-pass-on = Geben Sie diesen Link an { $email } weiter. Er gilt einmal, für 7 Tage, und wird nur jetzt gezeigt.
+colleague-barred = Der Hub hat Ihre Organisation gesperrt, daher können Sie niemanden einladen. Ihre Daten können Sie weiterhin herunterladen oder löschen.
 colleague-copy = Link kopieren
 colleague-mail = { $who } hat Sie in den Knack-Arbeitsbereich von { $organisation } eingeladen. Dieser Link gilt 7 Tage:
 colleague-save = Rollen speichern

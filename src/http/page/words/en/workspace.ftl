@@ -70,6 +70,7 @@ colleague-invite-send = Invite
 colleague-already = This colleague is in the team already.
 colleague-sent = We have sent { $email } an invitation. It works once, for 7 days.
 colleague-pass-on = Give this link to { $email }. It works once, for 7 days, and is shown only now.
+colleague-barred = The hub has barred your organisation, so you cannot invite anybody. You can still download or delete your data.
 colleague-copy = Copy link
 colleague-mail = { $who } has invited you to the Knack workspace of { $organisation }. This link works for 7 days:
 colleague-save = Save roles
