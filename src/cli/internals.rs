@@ -7,4 +7,5 @@ pub use crate::{
     serve::of_this_machine,
     sim::fault,
     terminal::Terminal,
+    warnings::warning_log,
 };

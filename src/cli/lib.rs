@@ -116,6 +116,7 @@ mod trust;
 mod up;
 mod verify;
 mod wallet_link;
+mod warnings;
 mod whatif;
 mod why;
 mod withdraw;
@@ -220,8 +221,9 @@ fn execute(arguments: Vec<OsString>) -> ExitCode {
         Ok(parsed) => parsed,
         Err(code) => return code,
     };
-    let filter = log_filter::from_environment();
-    tracing_subscriber::fmt().with_env_filter(filter).with_writer(std::io::stderr).init();
+    if let Some(filter) = log_filter::from_environment() {
+        tracing_subscriber::fmt().with_env_filter(filter).with_writer(std::io::stderr).init();
+    }
     knackmesh_node::panics::log_caught();
     // Before anything is opened; what it comes to matters to a node alone, which asks again.
     descriptors::raise();

@@ -2,13 +2,12 @@
 
 use tracing_subscriber::EnvFilter;
 
-/// The filter that the variable states. Without a valid one, nothing is logged.
-pub(crate) fn from_environment() -> EnvFilter {
-    let stated = std::env::var(EnvFilter::DEFAULT_ENV).ok();
+/// The filter that the variable states, if it is valid.
+pub(crate) fn from_environment() -> Option<EnvFilter> {
+    let stated = std::env::var(EnvFilter::DEFAULT_ENV).ok().filter(|text| !text.is_empty());
     stated
         // ureq traces whole URLs and messages, with their API keys and access tokens.
         .and_then(|text| EnvFilter::try_new(format!("{},ureq=off", translated(&text))).ok())
-        .unwrap_or_else(|| EnvFilter::new("off"))
 }
 
 /// Targets match by prefix, so `knackmesh` alone already covers every crate.

@@ -166,6 +166,7 @@ impl Wallets {
             );
         }
         client.release().await;
+        crate::warnings::enable();
         let mut ending = Ending::new()?;
         let mut server = WalletServer::start(home, client, settings, Scope::All).await?;
         server.settings.save(home)?;
@@ -226,6 +227,7 @@ impl VcApi {
             fetcher.transpose().map(|one| one.map(|one| one.with_ledgers(ledgers))).map_err(|e| {
                 Error::new(Exit::Failed, e.to_string(), "fix `ca` under [fetch] in the home's config.toml")
             })?;
+        crate::warnings::enable();
         let mut ending = Ending::new()?;
         let (keeper, node) = keeper(home).await?;
         let config = vc_api::Config {

@@ -2,6 +2,7 @@
 
 use std::{net::SocketAddr, process::ExitCode, time::Duration};
 
+use knackmesh_node::workspace_settings::WorkspaceSettings;
 use knackmesh_protocol::text::counted;
 use serde::Serialize;
 use tempfile::NamedTempFile;
@@ -18,6 +19,7 @@ use crate::{
         hub::HubSite,
         page::{Door, Page},
     },
+    hub_settings::HubSettings,
     metrics,
     network::Network,
     node::{Node, Running},
@@ -68,7 +70,14 @@ pub struct Args {
     /// Do not serve the web UI
     #[arg(long)]
     no_page: bool,
+
+    /// For a service manager: exit with 75 instead of 1 if the settings are valid, so that a restart may help
+    #[arg(long)]
+    supervised: bool,
 }
+
+/// `EX_TEMPFAIL` of `sysexits.h`.
+const EXIT_TEMPORARY: u8 = 75;
 
 /// For how long a node that knows nobody to dial is alone before it says so.
 const ALONE: Duration = Duration::from_secs(3);
@@ -155,6 +164,19 @@ pub(super) async fn tell(
 
 impl Args {
     pub async fn run(self, home: &Home, screen: &Screen) -> Outcome {
+        let has_valid_settings = || {
+            home.config().is_ok() && HubSettings::load(home).is_ok() && WorkspaceSettings::load(home).is_ok()
+        };
+        match self.run_until_stopped(home, screen).await {
+            Err(error) if self.supervised && error.exit == Exit::Failed && has_valid_settings() => {
+                screen.refuse(&error);
+                Ok(ExitCode::from(EXIT_TEMPORARY))
+            }
+            outcome => outcome,
+        }
+    }
+
+    async fn run_until_stopped(&self, home: &Home, screen: &Screen) -> Outcome {
         if let Some(at) = self.metrics.filter(|at| !at.ip().is_loopback() && !self.metrics_public) {
             return Err(Error::new(
                 Exit::Usage,
@@ -167,6 +189,7 @@ impl Args {
             client.hub().serve_by_default().await?;
             client.release().await;
         }
+        crate::warnings::enable();
         let mut ending = Ending::new()?;
         let mut door = None;
         // A backup that its owner chose on the page takes the place of a home in which nothing was done.

@@ -32,6 +32,7 @@ impl Args {
             let message = format!("cannot listen on {}: {e}", self.listen);
             Error::new(Exit::Failed, message, "name another address and port with --listen")
         };
+        crate::warnings::enable();
         let mut ending = Ending::new()?;
         let (keeper, node) = keeper(home).await?;
         let server = match cosigner::start(self.listen, keeper) {
