@@ -20,12 +20,14 @@ pub use crate::api::admin::outcome::{
 };
 use crate::{
     api::{
-        Code, ConditionReport, DoctorReport, Error, Exit, IndexReport, Reply, Request, State, StatusReport,
+        CheckRow, Code, ConditionReport, DoctorReport, Error, Exit, IndexReport, Reply, Request, State,
+        StatusReport,
         admin::{Stop, outcome::InitReport},
         publication::state::PublicationState,
     },
     clock::now,
     home::Home,
+    hub::diagnosis::Diagnosis,
     node::Node,
     store::{Store, StoreError},
     taxonomies::german_pack,
@@ -93,11 +95,7 @@ impl Admin<'_> {
     /// # Errors
     /// Only when the checks cannot run. Faults are in the report.
     pub async fn doctor(&self) -> Result<DoctorReport, Error> {
-        let mut checks = self.blocking(|home| Ok(diagnosis::of_home(home))).await?;
-        if checks[0].state != State::Wrong {
-            checks.extend(diagnosis::of_node(&self.condition().await.map_err(Into::into)));
-            Box::pin(self.client.hub().diagnose(&mut checks)).await?;
-        }
+        let mut checks = self.checks(&mut Diagnosis::default()).await?;
         if checks[0].state != State::Wrong && self.client.hub().is_member().await.unwrap_or(false) {
             // A member's node listens nowhere by design.
             checks.retain(|row| {
@@ -107,6 +105,16 @@ impl Admin<'_> {
         }
         let healthy = checks.iter().all(|check| check.state != State::Wrong);
         Ok(DoctorReport { healthy, checks })
+    }
+
+    /// The checks of the home, its node, and the hub that it runs.
+    pub(crate) async fn checks(&self, state: &mut Diagnosis) -> Result<Vec<CheckRow>, Error> {
+        let mut checks = self.blocking(|home| Ok(diagnosis::of_home(home))).await?;
+        if checks[0].state != State::Wrong {
+            checks.extend(diagnosis::of_node(&self.condition().await.map_err(Into::into)));
+            Box::pin(self.client.hub().diagnose(&mut checks, state)).await?;
+        }
+        Ok(checks)
     }
 
     /// Stops the home's running node gracefully, and waits until it has released the home. Returns whether one was running.

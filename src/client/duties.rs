@@ -79,6 +79,7 @@ const DUTIES: &[Duty] = &[
     duty!("moved hubs" [Node] seconds(3), [Store, Peers] => |pass, state| pass.client.hub().moves_pass(pass, state)),
     duty!("survey consents" [Node] seconds(60), [Store, Asked] => |pass| pass.client.workforce().refresh_consents(pass)),
     duty!("lost profiles" [Node] seconds(3600), [Store] => |pass| pass.client.profiles().recovery_pass()),
+    duty!("hub health" [Node] seconds(60), [Store] => |pass| pass.client.hub().health_pass()),
     duty!("badge checks" [Node] seconds(5), [Store, Served] => |pass, state| pass.client.console("").badges_pass(pass, state)),
     duty!("confirmations" [Node] seconds(3600), [Store] => |pass, state| pass.client.console("").confirmations_pass(pass, state)),
     duty!("hub backups" [Node] seconds(10 * 60), [Store] => |pass| pass.client.hub().backups_pass(pass)),

@@ -131,7 +131,10 @@ impl PublicServer {
                 }
             }
             tokio::select! {
-                event = second.next() => say(&format!("workspaces: {}", event.map_or_else(|why| format!("no new certificate: {why}"), str::to_owned))),
+                event = second.next() => {
+                    condition.workspaces_certificate_error = event.clone().err();
+                    say(&format!("workspaces: {}", event.map_or_else(|why| format!("no new certificate: {why}"), str::to_owned)));
+                }
                 event = own.next() => match event {
                     Ok(news) => {
                         say(news);

@@ -183,6 +183,20 @@ class Hub(Case):
         self.assertEqual((found["certificate"]["state"], found["https"]["state"]), ("wrong", "wrong"))
         self.assertIn("refused", found["certificate"]["found"])
 
+    def test_doctor_checks_the_certificate_of_the_workspaces(self) -> None:
+        cert, key = self.certify("own", "localhost,DNS:work.localhost")
+        self.set_up("--cert", str(cert), "--key", str(key), "--workspaces", "work.localhost")
+        self.hub.trust(self.ca)
+        node, site = self.hub.up(), Site(self.port, self.ca)
+        until("the hub is healthy", lambda: site.ask("/healthz").status == 200)
+        self.assertIn("work.localhost", checks(self.hub)["https"]["found"])
+        self.certify("own")
+        node.wait_for("reloaded the certificate")
+        found = checks(self.hub, code=1)
+        for name in ("certificate", "https"):
+            self.assertEqual(found[name]["state"], "wrong", name)
+            self.assertIn("work.localhost", found[name]["found"])
+
     def test_invalid_options_change_nothing(self) -> None:
         (cert, _), (other_cert, other_key) = self.certify("own"), self.certify("other", "other.localhost")
         contact = ["--contact", CONTACT]

@@ -78,6 +78,7 @@ class Notifications(Case):
             *["hub", "set-up", f"localhost:{self.port}", "--contact", "office@guild.example", "--port", str(free_port())],
             *["--cert", str(cert), "--key", str(key), "--smtp", f"smtp://127.0.0.1:{self.smtp_port}", "--mail-from", SENDER],
         )
+        self.hub.trust(self.ca)
         self.link = str(report["invitation"]["link"])
 
     def relay(self, *options: str) -> Process:

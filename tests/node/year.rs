@@ -13,6 +13,7 @@ mod devices;
 mod entrance;
 mod feeds;
 mod first_steps;
+mod health;
 mod hiring;
 mod licensing;
 mod lifetimes;

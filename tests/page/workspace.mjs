@@ -57,7 +57,7 @@ export class Setting {
 
   async start() {
     const openssl = (/** @type {string} */ line) => execFileSync("openssl", line.split(" "), { cwd: this.folder, stdio: "ignore" });
-    const key = "req -x509 -days 2 -nodes -newkey ec -pkeyopt ec_paramgen_curve:prime256v1";
+    const key = "req -x509 -days 90 -nodes -newkey ec -pkeyopt ec_paramgen_curve:prime256v1";
     openssl(`${key} -subj /CN=authority -keyout ca.key -out ca.pem`);
     const names = "subjectAltName=DNS:localhost,DNS:work.localhost,DNS:own.localhost";
     openssl(`${key} -subj /CN=localhost -CA ca.pem -CAkey ca.key -addext ${names} -addext basicConstraints=CA:FALSE -keyout key.pem -out cert.pem`);

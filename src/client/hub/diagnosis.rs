@@ -1,18 +1,20 @@
 //! What `knack doctor` checks on a hub: one check a function, each with a stable name.
 
-use std::{collections::BTreeMap, time::Duration};
+use std::{cmp::Ordering, collections::BTreeMap, io, time::Duration};
 
 use knackmesh_protocol::{limits::SERIES_MAX_MS, text::counted};
-use tokio::time::timeout;
+use tokio::time::{Instant, timeout};
 
-use super::Hubs;
+use super::{Hubs, is_mail_address};
 use crate::api::hub::index::IndexHubState;
 use crate::{
+    Client,
     admin::diagnosis::{free_bytes, good, row},
     api::{
         CheckRow, Error, State,
         admin::GetTurnedAway,
         hub::{
+            health::{Figures, WORKSPACES_PROBE_PATH},
             operation::HubStatus,
             site::{CertificateSource, Site, SiteCondition, WELL_KNOWN_PATH, WellKnown},
         },
@@ -26,17 +28,57 @@ use crate::{
 
 /// How long a name or a port may take to answer.
 const PROBE_TIMEOUT: Duration = Duration::from_secs(5);
+/// The same for a mail relay, or a workspace that is busy.
+const SLOW_PROBE_TIMEOUT: Duration = Duration::from_secs(20);
+const SITE_PROBE_EVERY: Duration = Duration::from_secs(60);
+const RELAY_PROBE_EVERY: Duration = Duration::from_secs(5 * 60);
 /// A certificate that expires sooner should have been renewed.
-const CERTIFICATE_DAYS_LOW: u64 = 10;
+pub(super) const CERTIFICATE_LOW_MS: u64 = 10 * DAY_MS;
 /// The share of a quota from which it is time to raise it.
 const QUOTA_PERCENT_HIGH: u64 = 90;
 const DAY_MS: u64 = 86_400_000;
 const MIB: u64 = 1024 * 1024;
 
+/// What one run of the checks leaves for the next, and for the metrics.
+#[derive(Default)]
+pub(crate) struct Diagnosis {
+    pub figures: Figures,
+    site: Probe,
+    relay: Probe,
+}
+
+/// The result of checks that use the network, and so run less often.
+#[derive(Default)]
+struct Probe {
+    rows: Vec<CheckRow>,
+    due: Option<Instant>,
+    failing_since: Option<Instant>,
+}
+
+impl Probe {
+    fn is_due(&self) -> bool {
+        self.due.is_none_or(|due| due <= Instant::now())
+    }
+
+    /// A new failure is checked again soon, so that a short one raises no alert.
+    fn record(&mut self, rows: Vec<CheckRow>, every: Duration) {
+        let (now, fails) = (Instant::now(), rows.iter().any(|row| row.state == State::Wrong));
+        self.failing_since = self.failing_since.or(Some(now)).filter(|_| fails);
+        self.due = Some(now + self.failing_since.map_or(every, |since| every.min((now - since) / 2)));
+        self.rows = rows;
+    }
+}
+
 impl Hubs<'_> {
     /// Adds the checks of a hub to those of its node. Another home only learns whom it turned away, if anybody.
-    pub(crate) async fn diagnose(&self, checks: &mut Vec<CheckRow>) -> Result<(), Error> {
+    pub(crate) async fn diagnose(
+        &self,
+        checks: &mut Vec<CheckRow>,
+        diagnosis: &mut Diagnosis,
+    ) -> Result<(), Error> {
         let home = self.client.home()?;
+        let Diagnosis { figures, site, relay } = diagnosis;
+        *figures = Figures { disk_free_bytes: free_bytes(home.dir()), ..Figures::default() };
         let found = match HubSettings::load(home) {
             Ok(None) => {
                 // The check `store` says why a home does not answer.
@@ -59,31 +101,48 @@ impl Hubs<'_> {
         if config.bootstrap.is_empty() {
             allow_no_peers(checks, &settings);
         }
-        let condition = SiteCondition::load(home, Site::Hub).unwrap_or_default();
         checks.extend([quotas(&status), disk(home, &status)]);
         checks.extend(clock_jump(&status));
         checks.extend(index_hubs(&status));
         checks.extend(self.diagnose_backups(&settings).await?);
         checks.extend(settings.https.is_some().then(phone_app));
+        if status.running && settings.https.is_some() && settings.workspaces.is_some() {
+            checks.push(
+                self.workspaces_check(figures).await.unwrap_or_else(|error| wrong("workspaces", error)),
+            );
+        }
         if let Some(domain) = settings.domain() {
-            let resolved = name(domain).await;
-            let can_probe = status.running && resolved.state != State::Wrong;
-            checks.push(resolved);
-            checks.extend(settings.https.as_ref().map(|https| certificate(home, domain, https, &condition)));
-            if can_probe {
-                let (web, node) = tokio::join!(
-                    web_site(&config, &settings, &status),
-                    node_port(domain, &config.network.announce)
-                );
-                checks.extend([web, node]);
-            } else {
-                let skipped =
-                    |check: &str| row(check, State::Skipped, "needs a running hub whose name resolves", "");
-                checks.extend(["https", "node-port"].map(skipped));
+            checks.extend(certificates(home, &settings, figures));
+            if site.is_due() {
+                site.record(probe_site(domain, &config, &settings, &status).await, SITE_PROBE_EVERY);
+            }
+            checks.extend_from_slice(&site.rows);
+        }
+        checks.extend([
+            self.mail_check(&settings, &status, relay).await,
+            alerts(&settings),
+            turned_away(&status),
+        ]);
+        Ok(())
+    }
+
+    async fn workspaces_check(&self, figures: &mut Figures) -> Result<CheckRow, Error> {
+        let (hosting, mut asked) = (self.client.hosting(), Vec::new());
+        for hosted in hosting.all().await? {
+            if !hosted.is_closed {
+                let workspace = Client::of_socket(&hosting.home_of(&hosted.id)?);
+                asked.push(async move {
+                    let answer = timeout(SLOW_PROBE_TIMEOUT, workspace.call(&GetTurnedAway {})).await;
+                    (!matches!(answer, Ok(Ok(_)))).then_some(hosted.id)
+                });
             }
         }
-        checks.extend([self.mail_check(&settings, &status).await, turned_away(&status)]);
-        Ok(())
+        let count = asked.len();
+        let stopped = Vec::from_iter(futures::future::join_all(asked).await.into_iter().flatten());
+        (figures.workspaces, figures.workspaces_stopped) = (Some(count as u64), Some(stopped.len() as u64));
+        let Some(first) = stopped.first() else { return Ok(good("workspaces", format!("{count} running"))) };
+        let hint = format!("knack --home {} doctor", hosting.home_of(first)?.dir().display());
+        Ok(row("workspaces", State::Wrong, format!("not running: {}", stopped.join(", ")), hint))
     }
 
     /// A node without peers is in order while its hub answers over HTTPS.
@@ -102,20 +161,60 @@ impl Hubs<'_> {
         }
     }
 
-    async fn mail_check(&self, settings: &HubSettings, status: &HubStatus) -> CheckRow {
+    async fn mail_check(&self, settings: &HubSettings, status: &HubStatus, relay: &mut Probe) -> CheckRow {
         let Some(mail) = &settings.mail else {
             let hint = "knack hub set-up DOMAIN --smtp URL --mail-from ADDRESS";
             return row("mail", State::Skipped, "members get no notifications", hint);
         };
-        match self.check_mail().await {
-            Ok(()) if !status.mail_failures.is_empty() => {
-                let found = format!("not sent since the start: {}", listed(&status.mail_failures).join(", "));
-                row("mail", State::Weak, found, "`knack hub test-mail ADDRESS` shows the relay's reasons")
-            }
-            Ok(()) if mail.smtp.is_some() => good("mail", "the relay accepts a connection"),
-            Ok(()) => row("mail", State::Skipped, "a command sends it", "knack hub test-mail ADDRESS"),
-            Err(error) => wrong("mail", error),
+        let hint = "`knack hub test-mail ADDRESS` shows the relay's reasons";
+        if relay.is_due() {
+            let fault = match timeout(SLOW_PROBE_TIMEOUT, self.check_mail()).await {
+                Ok(probed) => probed.err().map(|error| wrong("mail", error)),
+                Err(_) => Some(row("mail", State::Wrong, "the relay does not answer", hint)),
+            };
+            relay.record(Vec::from_iter(fault), RELAY_PROBE_EVERY);
         }
+        match relay.rows.first() {
+            Some(fault) => fault.clone(),
+            // What the relay said may name a recipient.
+            None if status.mail_outage.is_some() => {
+                let found = format!("the relay takes no e-mail; waiting: {}", status.mails_waiting);
+                row("mail", State::Wrong, found, hint)
+            }
+            None if !status.mail_failures.is_empty() => {
+                let found = format!("not sent since the start: {}", listed(&status.mail_failures).join(", "));
+                row("mail", State::Weak, found, hint)
+            }
+            None if mail.smtp.is_some() => good("mail", "the relay accepts a connection"),
+            None => row("mail", State::Skipped, "a command sends it", "knack hub test-mail ADDRESS"),
+        }
+    }
+}
+
+/// Whether the operator can be e-mailed.
+pub(super) fn alerts(settings: &HubSettings) -> CheckRow {
+    let (lacking, hint) = match (is_mail_address(&settings.contact), &settings.mail) {
+        (true, Some(_)) => return good("alerts", "the hub's contact is e-mailed when a check fails"),
+        (true, None) => ("mail relay", "knack hub set-up DOMAIN --smtp URL --mail-from ADDRESS"),
+        (false, _) => ("contact address", "knack node config set hub.contact ADDRESS"),
+    };
+    row(
+        "alerts",
+        State::Weak,
+        format!("nobody is e-mailed when a check fails: the hub has no {lacking}"),
+        hint,
+    )
+}
+
+/// One row for the hub's name and for that of its workspaces: the worse, or both.
+fn of_both(own: CheckRow, workspaces: CheckRow) -> CheckRow {
+    let rank = |state| [State::Good, State::Weak, State::Wrong].iter().position(|one| *one == state);
+    match rank(own.state).cmp(&rank(workspaces.state)) {
+        Ordering::Less => workspaces,
+        Ordering::Equal if own != workspaces => {
+            CheckRow { found: format!("{}; {}", own.found, workspaces.found), ..own }
+        }
+        Ordering::Equal | Ordering::Greater => own,
     }
 }
 
@@ -219,13 +318,48 @@ async fn name(domain: &str) -> CheckRow {
     }
 }
 
-/// Whether this very hub answers at its URL, as it would to a member.
-async fn web_site(config: &Config, settings: &HubSettings, status: &HubStatus) -> CheckRow {
-    const CHECK: &str = "https";
+/// The checks `name`, `https` and `node-port`.
+async fn probe_site(
+    domain: &str,
+    config: &Config,
+    settings: &HubSettings,
+    status: &HubStatus,
+) -> Vec<CheckRow> {
+    let mut resolved = name(domain).await;
+    let can_probe = status.running && resolved.state != State::Wrong;
+    if let Some(hosting) = &settings.workspaces {
+        resolved = of_both(resolved, name(&hosting.domain).await);
+    }
+    if !can_probe {
+        let skipped = |check: &str| row(check, State::Skipped, "needs a running hub whose name resolves", "");
+        return vec![resolved, skipped("https"), skipped("node-port")];
+    }
+    let is_hub = |body: &[u8]| {
+        serde_json::from_slice::<WellKnown>(body).is_ok_and(|hub| hub.peer_id == status.peer_id)
+    };
     let url = settings.url.as_deref().unwrap_or_default();
+    let mut web = web_site(config, settings, (url, WELL_KNOWN_PATH), &is_hub).await;
+    if let Some(url) = settings.workspaces_url() {
+        let is_own = |body: &[u8]| body == url.as_bytes();
+        web = of_both(web, web_site(config, settings, (url.as_str(), WORKSPACES_PROBE_PATH), &is_own).await);
+    }
+    vec![resolved, web, node_port(domain, &config.network.announce).await]
+}
+
+/// Whether this very hub answers at a URL, as it would to a visitor.
+async fn web_site(
+    config: &Config,
+    settings: &HubSettings,
+    (url, path): (&str, &str),
+    is_own: &(dyn Fn(&[u8]) -> bool + Sync),
+) -> CheckRow {
+    const CHECK: &str = "https";
     let hint = match &settings.https {
         Some(https) if https.behind_proxy => {
-            format!("have the proxy pass {url} to http://{} and add X-Forwarded-For", https.listen)
+            format!(
+                "have the proxy pass {url} to http://{}, keep the Host header and add X-Forwarded-For",
+                https.listen
+            )
         }
         _ => "check the certificate, the DNS records and the firewall; restart the hub after a set-up"
             .to_owned(),
@@ -234,16 +368,14 @@ async fn web_site(config: &Config, settings: &HubSettings, status: &HubStatus) -
         // Many servers resolve their own name to loopback.
         let fetcher =
             Fetcher::new(&FetchConfig { allow_loopback: true, ..FetchConfig::from(&config.fetch) }, None)?;
-        fetcher
-            .get(&format!("{url}{WELL_KNOWN_PATH}"), Kind::DidConfiguration, Freshness { max_age_ms: 0 })
-            .await
+        fetcher.get(&format!("{url}{path}"), Kind::DidConfiguration, Freshness { max_age_ms: 0 }).await
     };
-    match fetched.await.map(|fetched| serde_json::from_slice::<WellKnown>(&fetched.bytes)) {
-        Ok(Ok(hub)) if hub.peer_id == status.peer_id => {
+    match fetched.await {
+        Ok(fetched) if is_own(&fetched.bytes) => {
             good(CHECK, format!("{url} answers, seen from this machine"))
         }
         Ok(_) => row(CHECK, State::Wrong, format!("another server answers at {url}"), hint),
-        Err(error @ FetchError::Address { .. }) => {
+        Err(error @ (FetchError::Address { .. } | FetchError::Offline { .. })) => {
             row(CHECK, State::Skipped, error.to_string(), format!("open {url} on another computer"))
         }
         Err(error) => row(CHECK, State::Wrong, error.to_string(), hint),
@@ -260,12 +392,40 @@ async fn node_port(domain: &str, announce: &[String]) -> CheckRow {
     let hint = format!("open port {port} for TCP and UDP in the firewall; restart the hub after a set-up");
     match timeout(PROBE_TIMEOUT, crate::system::probe_port(domain, port)).await {
         Ok(Ok(())) => good("node-port", format!("{domain}:{port} accepts TCP, seen from this machine")),
+        Ok(Err(error)) if error.kind() == io::ErrorKind::Unsupported => {
+            row("node-port", State::Skipped, "this system has no TCP", "")
+        }
         Ok(Err(error)) => row("node-port", State::Wrong, format!("{domain}:{port}: {error}"), hint),
         Err(_) => row("node-port", State::Wrong, format!("{domain}:{port} does not answer"), hint),
     }
 }
 
-fn certificate(home: &Home, domain: &str, https: &HttpsSettings, condition: &SiteCondition) -> CheckRow {
+fn certificates(home: &Home, settings: &HubSettings, figures: &mut Figures) -> Option<CheckRow> {
+    let (https, condition) =
+        (settings.https.as_ref()?, SiteCondition::load(home, Site::Hub).unwrap_or_default());
+    let own = certificate(home, https, (settings.domain()?, false), condition.certificate_error, figures);
+    let Some(hosting) = &settings.workspaces else { return Some(own) };
+    let mut second = certificate(
+        home,
+        https,
+        (hosting.domain.as_str(), true),
+        condition.workspaces_certificate_error,
+        figures,
+    );
+    if second != own {
+        second.found = format!("{}: {}", hosting.domain, second.found);
+    }
+    Some(of_both(own, second))
+}
+
+/// `failure` is that of the last order or reload.
+fn certificate(
+    home: &Home,
+    https: &HttpsSettings,
+    (domain, is_of_workspaces): (&str, bool),
+    failure: Option<String>,
+    figures: &mut Figures,
+) -> CheckRow {
     const CHECK: &str = "certificate";
     let (read, hint) = match CertificateSource::of(https) {
         Err(error) => return wrong(CHECK, error),
@@ -274,12 +434,15 @@ fn certificate(home: &Home, domain: &str, https: &HttpsSettings, condition: &Sit
             "renew the files; the hub reloads them by itself",
         ),
         Ok(CertificateSource::Acme { directory, .. }) => (
-            AcmeFiles::new(home, domain, &directory).certificate(),
+            match AcmeFiles::new(home, domain, &directory) {
+                files if is_of_workspaces => files.of_workspaces().certificate(),
+                files => files.certificate(),
+            },
             "the running hub orders it, and the authority must reach port 443 of the domain; a restart orders at once",
         ),
         Ok(_) => return row(CHECK, State::Skipped, "the proxy has it", ""),
     };
-    let expires = match (read, &condition.certificate_error) {
+    let expires = match (read, &failure) {
         (Ok(Some(certificate)), _) => certificate.expires,
         (Ok(None), None) => return row(CHECK, State::Weak, "there is none yet", hint),
         (Ok(None), Some(reason)) => {
@@ -287,13 +450,15 @@ fn certificate(home: &Home, domain: &str, https: &HttpsSettings, condition: &Sit
         }
         (Err(error), _) => return row(CHECK, State::Wrong, error.to_string(), hint),
     };
+    figures.certificate_expires =
+        Some(figures.certificate_expires.map_or(expires, |other| other.min(expires)));
     let until = expires.to_rfc3339_seconds();
-    match (expires.since_ms(now()), &condition.certificate_error) {
+    match (expires.since_ms(now()), &failure) {
         (0, _) => row(CHECK, State::Wrong, format!("expired at {until}"), hint),
         (_, Some(reason)) => {
             row(CHECK, State::Weak, format!("valid until {until}, and not renewed: {reason}"), hint)
         }
-        (left, None) if left < CERTIFICATE_DAYS_LOW * DAY_MS => {
+        (left, None) if left < CERTIFICATE_LOW_MS => {
             row(CHECK, State::Weak, format!("expires at {until}"), hint)
         }
         (_, None) => good(CHECK, format!("valid until {until}")),

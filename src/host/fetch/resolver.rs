@@ -82,8 +82,13 @@ impl Resolver for GuardedResolver {
         config: &Config,
         timeout: NextTimeout,
     ) -> Result<ResolvedSocketAddrs, ureq::Error> {
-        let found = self.system.resolve(uri, config, timeout)?;
         let plain = uri.scheme_str() != Some("https");
+        // Not every system resolves the names below `localhost` (RFC 6761).
+        let local = uri.host().filter(|host| host.ends_with(".localhost")).and_then(|_| {
+            let port = uri.port_u16().unwrap_or(if plain { 80 } else { 443 });
+            format!("http://localhost:{port}").parse::<Uri>().ok()
+        });
+        let found = self.system.resolve(local.as_ref().unwrap_or(uri), config, timeout)?;
         let mut kept = self.empty();
         let mut refused = None;
         for address in &found {

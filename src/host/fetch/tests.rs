@@ -75,7 +75,7 @@ async fn a_server_that_no_trusted_authority_vouches_for_is_refused() {
     // Trusted, but for another name.
     let url = server.url("/").replace("localhost", "wrong.localhost");
     let error = get(&fetcher(&server), &url).await.unwrap_err();
-    assert!(matches!(error.code(), "certificate" | "unreachable"), "{error}");
+    assert_eq!(error.code(), "certificate", "{error}");
     assert!(server.requests().is_empty());
 }
 

@@ -48,6 +48,7 @@ pub(super) const WRITTEN: &[&str] = &[
     "wallets.lock",
     "knackmesh-hub.service",
     "https.json",
+    "health.json",
     "wallet-server.json",
     "tokens.json",
     "token-uses.json",

@@ -45,10 +45,21 @@ pub fn disk_space(path: &Path) -> Option<(u64, u64)> {
 }
 
 pub async fn resolve(domain: &str) -> io::Result<Vec<IpAddr>> {
+    if domain == "localhost" || domain.ends_with(".localhost") {
+        return Ok(vec![IpAddr::from([127, 0, 0, 1])]);
+    }
+    // A simulation has no DNS.
+    if simulation::current().is_some() {
+        return domain.parse().map(|address| vec![address]).map_err(|_| io::ErrorKind::NotFound.into());
+    }
     Ok(tokio::net::lookup_host((domain, 0)).await?.map(|address| address.ip()).collect())
 }
 
 /// Whether a TCP connection is accepted.
 pub async fn probe_port(domain: &str, port: u16) -> io::Result<()> {
-    tokio::net::TcpStream::connect((domain, port)).await.map(drop)
+    if simulation::current().is_some() {
+        return Err(io::ErrorKind::Unsupported.into());
+    }
+    let host = if domain.ends_with(".localhost") { "localhost" } else { domain };
+    tokio::net::TcpStream::connect((host, port)).await.map(drop)
 }

@@ -5,6 +5,7 @@ mod app;
 mod board;
 mod forms;
 mod frame;
+mod health;
 mod listing;
 mod look;
 mod mail_links;
@@ -172,6 +173,7 @@ fn router(client: Client, settings: Arc<HubSettings>, banner: Option<Banner>) ->
         .route_layer(axum::middleware::from_fn_with_state(state.clone(), look::refresh))
         .route(REQUEST_PATH, post(requests::answer))
         .route(WELL_KNOWN_PATH, get(requests::describe))
+        .route("/healthz", get(health::answer))
         .merge(app::routes())
         .fallback(pages::not_found)
         .with_state(state)

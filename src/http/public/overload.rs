@@ -36,6 +36,10 @@ pub(super) struct Refusals {
     pub rate_limited: Arc<AtomicU64>,
 }
 
+/// Marks a response whose status is the answer that was asked for.
+#[derive(Clone, Copy)]
+pub struct NoRefusal;
+
 /// Counts and completes every response that turns somebody away.
 pub(super) async fn explain(
     State(refusals): State<Refusals>,
@@ -49,6 +53,7 @@ pub(super) async fn explain(
 
 fn explained(refusals: &Refusals, reader: Option<Language>, mut response: Response) -> Response {
     let counter = match response.status() {
+        _ if response.extensions().get::<NoRefusal>().is_some() => return response,
         StatusCode::TOO_MANY_REQUESTS => &refusals.rate_limited,
         StatusCode::SERVICE_UNAVAILABLE => &refusals.overloaded,
         _ => return response,

@@ -7,6 +7,7 @@ pub mod directory;
 pub mod employer;
 pub mod exchange;
 pub mod feeds;
+pub mod health;
 pub mod index;
 pub mod membership;
 pub mod observed;

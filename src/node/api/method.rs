@@ -101,7 +101,7 @@ macro_rules! for_each_method {
         // Every module that declares methods. For one that is missing, the compiler reports an unused macro.
         $crate::api::method::for_each_method! { $then:
             admin, admin::turned_away, exports, hiring::methods, hub::backups, hub::console, hub::directory, hub::employer, hub::exchange,
-            hub::confirmations, hub::membership, hub::observed, hub::operation, hub::requests, hub::search, hub::series,
+            hub::confirmations, hub::health, hub::membership, hub::observed, hub::operation, hub::requests, hub::search, hub::series,
             inquiry::delivery, inquiry::details, inquiry::inbox, inquiry::interview, inquiry::retention,
             inquiry::kept_reply, issuer::batch,
             issuer::mailing, issuer::once, issuer::pickup, issuer::roll, jobs::applications, jobs::enrolments, jobs::hosting, jobs::postings,

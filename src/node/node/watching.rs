@@ -2,13 +2,14 @@
 
 use std::{collections::BTreeMap, fmt::Write};
 
-use knackmesh_protocol::peer::ClockDifference;
+use knackmesh_protocol::{peer::ClockDifference, time::Timestamp};
 
 use super::{Node, requests::Wait};
 use crate::{
     api::{
-        BootstrapRow, ClockRow, ConditionReport, ConnectionsRow, NetworkReport, PeerRow, ReachabilityRow,
-        Reply, hub::operation::HubStatus,
+        BootstrapRow, ClockRow, ConditionReport, ConnectionsRow, Error, NetworkReport, PeerRow,
+        ReachabilityRow, Reply, State,
+        hub::{health::Health, operation::HubStatus},
     },
     network::{self, Snapshot},
     service::Answer,
@@ -46,9 +47,21 @@ impl Node {
         write_reasons(&mut text, "turned_away", help, &self.turned_away().await.0);
         if let Some(server) = &self.hub_server {
             write_hub_metrics(&mut text, &server.status(&self.own.store, self.network.is_some())?);
+            server.health.iter().for_each(|health| write_health_metrics(&mut text, health));
         }
         text.push_str(END);
         Ok(Reply::Metrics(text))
+    }
+
+    pub(super) fn note_health(&mut self, health: Health) -> Result<(), Error> {
+        if let Some(server) = &mut self.hub_server {
+            server.health = Some(health);
+        }
+        Ok(())
+    }
+
+    pub(super) fn health(&self) -> Option<Health> {
+        self.hub_server.as_ref()?.health.clone()
     }
 
     pub(super) async fn looked_at(&self) -> Option<Snapshot> {
@@ -144,6 +157,7 @@ fn write_hub_metrics(text: &mut String, hub: &HubStatus) {
         ("hub_messages", "Stored messages", hub.messages),
         ("hub_bytes", "Bytes of stored messages", hub.bytes),
         ("hub_bytes_max", "The quota of bytes", hub.bytes_max),
+        ("hub_mails_waiting", "E-mails in the outbox", hub.mails_waiting),
         ("hub_disk_error", "Whether the disk is full or refuses writes", u64::from(hub.disk_error.is_some())),
         (
             "hub_clock_jump",
@@ -156,6 +170,37 @@ fn write_hub_metrics(text: &mut String, hub: &HubStatus) {
     write_figure(text, "hub_requests", "counter", "Requests to the hub", &[("", hub.requests)]);
     write_reasons(text, "hub_denials", "Requests that the hub denied", &hub.denials);
     write_reasons(text, "hub_mail_failures", "E-mails that the relay did not take", &hub.mail_failures);
+    write_figure(text, "hub_mails_sent", "counter", "E-mails that the relay took", &[("", hub.mails_sent)]);
+}
+
+fn write_health_metrics(text: &mut String, health: &Health) {
+    let (figures, seconds) = (health.figures, |at: Timestamp| at.unix_ms() / 1000);
+    for (name, help, value) in [
+        ("hub_healthy", "Whether no check fails", Some(u64::from(health.is_healthy()))),
+        ("hub_disk_free_bytes", "Free space on the home's disk", figures.disk_free_bytes),
+        ("hub_backup_timestamp_seconds", "Time of the latest backup", figures.backed_up.map(seconds)),
+        (
+            "hub_replica_lag_seconds",
+            "How long the replica has been failing",
+            figures.replica_lag_ms.map(|ms| ms / 1000),
+        ),
+        ("hub_replica_waiting_bytes", "Bytes that the replica lacks", figures.replica_waiting_bytes),
+        (
+            "hub_certificate_expiry_timestamp_seconds",
+            "When the first certificate expires",
+            figures.certificate_expires.map(seconds),
+        ),
+        ("hub_workspaces", "Open workspaces", figures.workspaces),
+        ("hub_workspaces_stopped", "Workspaces that do not answer", figures.workspaces_stopped),
+    ] {
+        if let Some(value) = value {
+            write_figure(text, name, "gauge", help, &[("", value)]);
+        }
+    }
+    let labels: Vec<_> = health.checks.iter().map(|row| format!("{{check=\"{}\"}}", row.check)).collect();
+    let failing = health.checks.iter().map(|row| u64::from(row.state == State::Wrong));
+    let values: Vec<_> = labels.iter().map(String::as_str).zip(failing).collect();
+    write_figure(text, "hub_check_failing", "gauge", "Whether a check fails", &values);
 }
 
 fn write_reasons(text: &mut String, name: &str, help: &str, counts: &BTreeMap<String, u64>) {

@@ -84,6 +84,31 @@ fn a_node_on_a_full_disk_goes_on_and_keeps_things_again_once_there_is_room() {
 }
 
 #[test]
+fn a_hub_on_a_full_disk_tells_its_operator_and_records_that() {
+    on_a_small_disk(
+        r#"
+        out=$(mktemp -d); node=
+        trap 'cat "$out/log" >&2; rm -r "$out"; [ -z "$node" ] || kill -9 $node' EXIT
+        mount -o remount,size=100m "$D"
+        knack() { "$K" --home "$D/home" "$@"; }
+        up() { "$K" --home "$D/home" up --no-page --listen /ip4/127.0.0.1/tcp/0 >>"$out/log" 2>&1 & node=$!; }
+        down() { kill $node; wait $node || true; node=; }
+        await() { n=0; until "$@" >/dev/null 2>&1; do [ $((n += 1)) -lt 600 ]; sleep 0.2; done; }
+        knack init; knack node config set network.upnp false
+        printf 'contact = "office@guild.example"\n[mail]\nfrom = "hub@guild.example"\ncommand = ["tee", "-a", "%s"]\n' \
+            "$out/mails" >"$D/home/hub.toml"
+        up; await test -s "$D/home/health.json"
+        dd if=/dev/zero of="$D/fill" bs=64k 2>/dev/null || true
+        await grep '"mailed":[^n]' "$D/home/health.json"
+        down
+        grep 'disk: 0 MiB free' "$out/mails"
+        [ "$(grep -c '^Subject: Your hub needs attention' "$out/mails")" = 1 ]
+        [ "$(grep -c 'the hub needs attention' "$out/log")" = 1 ]
+        "#,
+    );
+}
+
+#[test]
 fn nothing_is_issued_that_cannot_be_written() {
     on_a_small_disk(
         r#"

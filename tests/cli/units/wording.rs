@@ -24,6 +24,9 @@ fn whatever_is_checked_has_words_in_every_language() {
         "reachability",
         "time",
         "network",
+        "hub-replica",
+        "workspaces",
+        "alerts",
     ];
     for (check, ending) in checks.iter().flat_map(|check| ["", "-why", "-good"].map(|ending| (check, ending)))
     {

@@ -12,9 +12,21 @@ use crate::{
 
 /// Rows of each kind that the overview shows.
 const SHOWN: usize = 5;
-/// The checks of `knack doctor` that an operator looks at.
-const HEALTH: [&str; 9] =
-    ["mail", "hub-backup", "hub-log", "certificate", "https", "hub-disk", "disk", "turned-away", "phone-app"];
+/// The checks of `knack doctor` that an operator looks at. Others appear when they fail.
+const HEALTH: [&str; 12] = [
+    "mail",
+    "alerts",
+    "hub-backup",
+    "hub-replica",
+    "hub-log",
+    "workspaces",
+    "certificate",
+    "https",
+    "hub-disk",
+    "disk",
+    "turned-away",
+    "phone-app",
+];
 
 pub(super) async fn show(page: Page, form: Form) -> Outcome {
     let (desk, postings) = (page.console().desk().await?, page.console().postings().await?);
@@ -65,8 +77,13 @@ pub(super) async fn show(page: Page, form: Form) -> Outcome {
 }
 
 async fn health(page: &Page, form: &Form) -> Result<Markup, Error> {
-    let mut checks = page.hub.admin().doctor().await?.checks;
-    checks.retain(|one| HEALTH.contains(&one.check.as_str()) && one.state != State::Skipped);
+    let (mut checks, recovered) = match page.hub.hub().health().await? {
+        Some(health) => (health.checks.clone(), health.recovered.filter(|_| health.is_healthy())),
+        None => (page.hub.admin().doctor().await?.checks, None),
+    };
+    checks.retain(|one| {
+        one.state == State::Wrong || (HEALTH.contains(&one.check.as_str()) && one.state != State::Skipped)
+    });
     checks.sort_by_key(|one| one.state == State::Good);
     let has_mail = page.console().settings()?.mail.is_some();
     Ok(html! {
@@ -86,6 +103,9 @@ async fn health(page: &Page, form: &Form) -> Result<Markup, Error> {
                         @if is_good { (tag("good", "OK")) }
                     }
                 }
+            }
+            @if let Some(at) = recovered {
+                p.pad.soft { (page.language.with("console-recovered", [("day", page.language.day(at).into())])) }
             }
             @if has_mail {
                 form.pad method="post" action="/console/test-mail" {

@@ -9,7 +9,7 @@ use axum::{
     http::{HeaderValue, Method, StatusCode, header},
     middleware::{self, Next},
     response::{IntoResponse, Response},
-    routing::on,
+    routing::{get, on},
 };
 use jiff::tz::TimeZone;
 use knackmesh_protocol::limits::{WORKSPACE_BODY_BYTES_MAX, WORKSPACE_FETCHES_PER_MINUTE};
@@ -26,7 +26,7 @@ use super::{
     uploads,
 };
 use crate::{
-    api::{Code, Error, Exit},
+    api::{Code, Error, Exit, hub::health::WORKSPACES_PROBE_PATH},
     client::workspace::{AccountState, Hosting, Subject},
     page::{
         access::{Access, Mark},
@@ -67,7 +67,12 @@ pub(super) fn router(server: &Arc<Server>) -> Router {
         .fallback(nothing)
         .method_not_allowed_fallback(nothing)
         .layer(middleware::from_fn_with_state(server.clone(), sealed))
+        .route(WORKSPACES_PROBE_PATH, get(own_origin))
         .with_state(server.clone())
+}
+
+async fn own_origin(State(server): State<Arc<Server>>) -> String {
+    server.origin.clone()
 }
 
 async fn nothing(request: Request) -> Response {

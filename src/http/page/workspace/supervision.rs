@@ -14,7 +14,7 @@ use tokio::{
     task::JoinHandle,
 };
 use tower_service::Service;
-use tracing::warn;
+use tracing::{info, warn};
 
 use super::{gate, notifications, server::Server};
 use crate::{
@@ -197,7 +197,8 @@ async fn keep(
         .await;
         server.close(&id);
         if let Err(error) = served {
-            warn!(%error, id, "a workspace is not running");
+            // The check `workspaces` tells the operator.
+            info!(%error, id, "a workspace is not running");
         }
         if !stop.retries().await {
             return;
@@ -230,5 +231,8 @@ async fn serve(
             }
         }
     });
-    Ok(running.run_until(stop.asked()).await?)
+    Ok(running
+        .run_until(stop.asked())
+        .await
+        .inspect_err(|error| warn!(%error, "workspace {id} has failed"))?)
 }

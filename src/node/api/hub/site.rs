@@ -230,6 +230,8 @@ pub struct InvitationLink {
 pub struct SiteCondition {
     /// Why the last order or reload of the certificate failed.
     pub certificate_error: Option<String>,
+    /// The same for the host name of workspaces.
+    pub workspaces_certificate_error: Option<String>,
     /// Connections and requests that found no room since the start.
     pub turned_away: u64,
     /// Requests that were over a rate limit since the start.

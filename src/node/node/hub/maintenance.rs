@@ -11,7 +11,7 @@ use knackmesh_protocol::{
     limits::ADDRESSES_MAX,
 };
 use tokio::time::Instant;
-use tracing::{debug, info, warn};
+use tracing::{debug, info};
 
 use crate::{
     api::{Error, hub::operation::HubStatus},
@@ -125,7 +125,7 @@ impl Node {
             // Without a disk the same jump is found at each step, and has grown.
             jump if ahead_ms(jump) == ahead_ms(before) || (before.is_some() && decision.saved.is_err()) => {}
             Some(jump) => {
-                warn!("{}", HubStatus::clock_notice(&jump));
+                info!("{}", HubStatus::clock_notice(&jump));
                 self.peer.forget_clocks();
             }
             None => {

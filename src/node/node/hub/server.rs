@@ -80,6 +80,7 @@ pub(in crate::node) struct Server {
     /// How many uploads have changed the entries of a status list.
     pub(super) statuses: u64,
     pub(super) statistics: super::statistics::Unsaved,
+    pub(in crate::node) health: Option<crate::api::hub::health::Health>,
     /// Why the last transaction failed.
     disk_error: Option<String>,
     /// Requests that the node denied as busy, such as for that reason. The state machine counts its own denials.
@@ -119,6 +120,7 @@ impl Server {
             served: 0,
             statuses: 0,
             statistics: Default::default(),
+            health: None,
             disk_error: None,
             unsaved: 0,
         };
@@ -220,7 +222,7 @@ impl Server {
 
     fn note_disk_error(&mut self, error: &StorageError) {
         if self.disk_error.replace(error.to_string()).is_none() {
-            warn!(%error, "the hub denies what it cannot store");
+            info!(%error, "the hub denies what it cannot store");
         }
     }
 

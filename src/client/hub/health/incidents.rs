@@ -1,0 +1,218 @@
+//! Failed checks as incidents: which share a cause, when one begins and ends, and when an e-mail is due.
+
+use std::{collections::BTreeMap, fs, io::Write, path::PathBuf};
+
+use knackmesh_protocol::time::Timestamp;
+use serde::{Deserialize, Serialize};
+
+use crate::{
+    api::{CheckRow, State, hub::health::Health},
+    home::Home,
+    hub::diagnosis::CERTIFICATE_LOW_MS,
+    system,
+};
+
+/// Outlasts a workspace's restart, and the order of a certificate.
+const BEGINS_AFTER_MS: u64 = 40_000;
+/// For disk and storage, whose checks already allow for a short failure.
+const BEGINS_SOON_AFTER_MS: u64 = 10_000;
+/// After a restart, some checks need half of this to fail again.
+const ENDS_AFTER_MS: u64 = 60_000;
+/// A fault that returns sooner causes no further e-mail.
+const REMEMBERED_MS: u64 = 30 * 60_000;
+const REMINDER_MS: u64 = 7 * 86_400_000;
+/// One block, which holds an incident of every cause.
+const LEDGER_BYTES: usize = 4096;
+
+const DISK: &str = "disk";
+const STORAGE: &str = "backup storage";
+const MAIL: &str = "mail";
+/// What fails because the disk is full.
+const NEEDS_DISK: [&str; 3] = [STORAGE, "workspaces", "index"];
+
+/// The checks that the operator is told of, each with its cause.
+pub(super) fn faults(health: &Health, now: Timestamp) -> Vec<(String, CheckRow)> {
+    let expires_soon =
+        health.figures.certificate_expires.is_some_and(|end| end.since_ms(now) < CERTIFICATE_LOW_MS);
+    let with_cause = |row: &CheckRow| {
+        let cause = match (row.state, row.check.as_str()) {
+            (State::Wrong, "disk" | "hub-disk" | "store") => DISK,
+            (State::Wrong, "hub-backup" | "hub-log" | "hub-replica" | "checks") => STORAGE,
+            (State::Wrong, "name" | "certificate" | "https" | "node-port") => "web site",
+            (State::Wrong, "peers" | "bootstrap") => "network",
+            (State::Wrong, "clock" | "time" | "hub-clock") => "clock",
+            (State::Wrong, other) => other,
+            (State::Weak, "certificate") if expires_soon => "certificate renewal",
+            _ => return None,
+        };
+        Some((cause.to_owned(), row.clone()))
+    };
+    health.checks.iter().filter_map(with_cause).collect()
+}
+
+#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+pub(super) struct Incidents {
+    by_cause: BTreeMap<String, Incident>,
+    /// When the latest one ended.
+    pub recovered: Option<Timestamp>,
+}
+
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+struct Incident {
+    /// What the checks say, and since when.
+    is_failing: bool,
+    since: Timestamp,
+    /// What the operator was told. It follows `is_failing` after a delay.
+    is_open: bool,
+    mailed: Option<Timestamp>,
+}
+
+/// Causes.
+#[derive(Default)]
+pub(super) struct Changes {
+    pub begun: Vec<String>,
+    pub ended: Vec<String>,
+}
+
+/// A clock that was set back must not postpone an alert.
+fn apart_ms(a: Timestamp, b: Timestamp) -> u64 {
+    a.unix_ms().abs_diff(b.unix_ms())
+}
+
+impl Incidents {
+    pub fn observe(&mut self, faults: &[(String, CheckRow)], now: Timestamp) -> Changes {
+        let fails = |wanted: &str| faults.iter().any(|(cause, _)| cause == wanted);
+        self.by_cause
+            .retain(|_, one| one.is_open || one.is_failing || apart_ms(now, one.since) < REMEMBERED_MS);
+        for (cause, _) in faults {
+            let new = Incident { is_failing: true, since: now, is_open: false, mailed: None };
+            self.by_cause.entry(cause.clone()).or_insert(new);
+        }
+        if self.by_cause.contains_key(DISK) {
+            self.by_cause.retain(|cause, one| one.is_open || !NEEDS_DISK.contains(&cause.as_str()));
+        }
+        let mut changes = Changes::default();
+        for (cause, one) in &mut self.by_cause {
+            if one.is_failing != fails(cause) {
+                (one.is_failing, one.since) = (fails(cause), now);
+            }
+            let (delay_ms, list) = match (one.is_failing, cause.as_str()) {
+                (true, DISK | STORAGE) => (BEGINS_SOON_AFTER_MS, &mut changes.begun),
+                (true, _) => (BEGINS_AFTER_MS, &mut changes.begun),
+                (false, _) => (ENDS_AFTER_MS, &mut changes.ended),
+            };
+            if one.is_open != one.is_failing && apart_ms(now, one.since) >= delay_ms {
+                one.is_open = one.is_failing;
+                list.push(cause.clone());
+            }
+        }
+        if !changes.ended.is_empty() {
+            self.recovered = Some(now);
+        }
+        changes
+    }
+
+    /// Whether one is about to begin or to end.
+    pub fn is_changing(&self) -> bool {
+        self.by_cause.values().any(|one| one.is_open != one.is_failing)
+    }
+
+    /// An e-mail about the relay could only arrive once it is untrue.
+    pub fn is_mail_due(&self, now: Timestamp) -> bool {
+        self.by_cause.iter().any(|(cause, one)| {
+            let is_due = one.mailed.is_none_or(|at| apart_ms(now, at) >= REMINDER_MS);
+            cause != MAIL && one.is_open && one.is_failing && is_due
+        })
+    }
+
+    /// Each e-mail lists all that fails.
+    pub fn note_mailed(&mut self, now: Timestamp) {
+        self.by_cause.values_mut().filter(|one| one.is_failing).for_each(|one| one.mailed = Some(now));
+    }
+}
+
+/// `health.json`. It has a fixed size and is overwritten in place, which a full disk allows.
+pub(super) struct Ledger {
+    file: PathBuf,
+    saved: Option<Incidents>,
+}
+
+impl Ledger {
+    /// A damaged file counts as empty, which at worst repeats an e-mail.
+    pub fn open(home: &Home) -> (Ledger, Incidents) {
+        let file = home.dir().join("health.json");
+        let saved: Option<Incidents> =
+            fs::read(&file).ok().and_then(|json| serde_json::from_slice(&json).ok());
+        let mut incidents = saved.clone().unwrap_or_default();
+        // While the hub was stopped, nobody saw these faults last.
+        incidents.by_cause.values_mut().for_each(|one| one.is_failing &= one.is_open);
+        let mut ledger = Ledger { file, saved };
+        ledger.save(&incidents);
+        (ledger, incidents)
+    }
+
+    pub fn save(&mut self, incidents: &Incidents) {
+        if self.saved.as_ref() == Some(incidents) {
+            return;
+        }
+        let write = || -> std::io::Result<()> {
+            let json = format!("{:LEDGER_BYTES$}", serde_json::to_string(incidents)?);
+            let mut file = system::private_file().truncate(false).open(&self.file)?;
+            file.write_all(json.as_bytes())?;
+            file.set_len(json.len() as u64)
+        };
+        match write() {
+            Ok(()) => self.saved = Some(incidents.clone()),
+            Err(error) => tracing::debug!(%error, "the incidents were not saved"),
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::admin::diagnosis::row;
+
+    /// The minutes in which an e-mail leaves, if the named checks fail for so many minutes each.
+    fn mails(phases: &[(&str, u64)]) -> Vec<u64> {
+        let (mut incidents, mut now, mut sent) =
+            (Incidents::default(), Timestamp::from_unix_ms(0), Vec::new());
+        for (names, minutes) in phases {
+            let checks = names.split_whitespace().map(|name| row(name, State::Wrong, "", "")).collect();
+            let faults = faults(&Health { checks, ..Health::default() }, now);
+            for _ in 0..minutes * 6 {
+                incidents.observe(&faults, now);
+                if incidents.is_mail_due(now) {
+                    incidents.note_mailed(now);
+                    sent.push(now.unix_ms() / 60_000);
+                }
+                now = now.plus_ms(10_000);
+            }
+        }
+        sent
+    }
+
+    #[test]
+    fn one_cause_is_one_e_mail_and_hides_no_other() {
+        assert_eq!(
+            mails(&[("hub-replica", 5), ("hub-replica hub-log", 50), ("hub-backup", 9), ("", 60)]),
+            [0]
+        );
+        assert_eq!(mails(&[("https", 2), ("", 5), ("https", 2), ("", 40), ("https", 2)]), [0, 49]);
+        assert_eq!(mails(&[("https", 5), ("https hub-log", 5)]), [0, 5]);
+        assert_eq!(mails(&[("hub-disk", 5), ("disk hub-replica workspaces", 5), ("hub-backup", 10)]), [0]);
+        assert_eq!(mails(&[("disk workspaces", 5), ("workspaces", 60)]), [0, 35]);
+        assert!(mails(&[("mail", 60), ("", 5)]).is_empty());
+    }
+
+    #[test]
+    fn a_certificate_is_a_fault_before_it_expires() {
+        let now = Timestamp::from_unix_ms(0);
+        let mut health =
+            Health { checks: vec![row("certificate", State::Weak, "", "")], ..Health::default() };
+        for (days, count) in [(29, 0), (9, 1)] {
+            health.figures.certificate_expires = Some(now.plus_ms(days * 86_400_000));
+            assert_eq!(faults(&health, now).len(), count);
+        }
+    }
+}
