@@ -6,12 +6,13 @@ use std::{
     path::{Path, PathBuf},
 };
 
-use knackmesh_protocol::hub::endings::EndingLog;
+use knackmesh_protocol::{hub::endings::EndingLog, limits::HUB_BACKUP_EVERY_MS};
 use tempfile::NamedTempFile;
 
 use super::backup::{Reach, adopt, decrypt, no_room};
 use crate::{
     api::{Code, Error, Exit},
+    clock::now,
     home::Home,
     node::random_number,
     storage::Destination,
@@ -66,8 +67,9 @@ impl HubRestore {
         }
         let mut recovery = Recovery::unpack(plain, home).map_err(unreadable)?;
         let rolled = match (!self.is_backup_only).then(|| recovery.find_journal(place)) {
-            Some(Some(storage)) => recovery.roll_forward(&storage).map_err(unreadable)?,
-            Some(None) if needs_journal => recovery
+            Some(Err(error)) => Err(error),
+            Some(Ok(Some(storage))) => recovery.roll_forward(&storage).map_err(unreadable)?,
+            Some(Ok(None)) if needs_journal => recovery
                 .next_segment()
                 .map_or(Ok(()), |name| Err(io::Error::other(format!("{name} is missing")))),
             _ => Ok(()),
@@ -75,7 +77,7 @@ impl HubRestore {
         if let (Err(error), false) = (rolled, self.is_cautious) {
             let reached = recovery.until.unwrap_or(recovery.made).to_rfc3339_seconds();
             let hint = format!(
-                "nothing was restored; put that file back, or restore the hub as of {reached} with --cautious"
+                "nothing was restored; make the journal whole and readable, or restore the hub as of {reached} with --cautious"
             );
             return Err(Error::new(Exit::Failed, error.to_string(), hint).with_code(Code::BACKUP_UNREADABLE));
         }
@@ -107,8 +109,16 @@ impl HubRestore {
 
 /// The name of the newest backup in a replica.
 fn newest(place: &Destination) -> Result<String, Error> {
-    let all = place.open().and_then(|storage| daily_backups(&storage)).map_err(unreadable)?;
-    let first = all.first().ok_or_else(|| unreadable(format!("{place} holds no daily backup of a hub")))?;
+    let all = place
+        .open()
+        .and_then(|storage| daily_backups(&storage))
+        .map_err(|e| unreadable(format!("{place}: {e}")))?;
+    // One from a clock that was ahead has been superseded.
+    let first = all
+        .iter()
+        .find(|one| one.made <= now().plus_ms(HUB_BACKUP_EVERY_MS))
+        .or(all.first())
+        .ok_or_else(|| unreadable(format!("{place} holds no daily backup of a hub")))?;
     match all.iter().find(|other| other.prefix != first.prefix) {
         Some(other) => {
             Err(unreadable(format!("{place} holds several hubs: {} and {}", first.name, other.name)))

@@ -11,7 +11,7 @@ use knackmesh_protocol::{
     time::Timestamp,
 };
 use serde::{Deserialize, Serialize};
-use tracing::warn;
+use tracing::info;
 
 use super::{
     Replica, Target, at,
@@ -149,6 +149,9 @@ impl Replica {
             match self.ship(&mut connection) {
                 Ok(()) if self.with_spool(|spool| spool.cut(self, false)).is_ok() => return Ok(()),
                 Err(error) if !self.progress.borrow().is_broken => return Err(error),
+                Err(_) if self.with_spool(|spool| Ok(spool.is_unmounted()))? => {
+                    return Err(io::Error::other(format!("{} is not mounted", target.destination)));
+                }
                 _ => {}
             }
         }
@@ -158,7 +161,7 @@ impl Replica {
         match self.with_spool(|spool| {
             spool.begin(self, Position { number, id: 0 }).and_then(|()| spool.cut(self, true))
         }) {
-            Err(error) if occasion == Occasion::Due => warn!(%error, "no journal continues this backup"),
+            Err(error) if occasion == Occasion::Due => info!(%error, "no journal continues this backup"),
             begun => drop(begun?),
         }
         Ok(())

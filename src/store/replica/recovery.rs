@@ -15,7 +15,7 @@ use knackmesh_protocol::time::Timestamp;
 use tempfile::{NamedTempFile, SpooledTempFile, TempDir, TempPath};
 
 use super::{
-    Replica, Target, at, daily_backups,
+    DailyBackup, Replica, Target, at, daily_backups,
     entries::{Entry, MAGIC, Position, Reader},
     invalid,
     sources::{files, homes},
@@ -69,18 +69,23 @@ impl Recovery {
     }
 
     /// The storage with this base's journal: `beside` it, or where the hub wrote it. `None` once a later base has superseded it.
-    pub fn find_journal(&self, beside: Option<&Destination>) -> Option<Storage> {
-        let Journal { target, applied, .. } = self.journal.as_ref()?;
-        beside.into_iter().chain([&target.destination]).find_map(|place| {
-            let storage = place.open().ok()?;
-            let first = *target.segments(&storage).ok()?.first()?;
-            let second = self.made.minus_ms(self.made.unix_ms() % 1000);
-            let has_later = daily_backups(&storage)
-                .ok()?
-                .iter()
-                .any(|one| one.prefix == target.prefix && one.made > second);
-            (first <= applied.number + 1 || !has_later).then_some(storage)
-        })
+    pub fn find_journal(&self, beside: Option<&Destination>) -> io::Result<Option<Storage>> {
+        let Some(Journal { target, applied, .. }) = &self.journal else { return Ok(None) };
+        let is_absent = |folder: &Path| matches!(folder.join(target.journal()).try_exists(), Ok(false));
+        for place in beside
+            .into_iter()
+            .chain([&target.destination])
+            .filter(|place| !place.folder().is_some_and(is_absent))
+        {
+            let (storage, name) = (place.open()?, place.to_string());
+            let first = target.segments(&storage).map_err(at(&name))?.first().copied();
+            let is_later = |one: &DailyBackup| one.prefix == target.prefix && one.made > self.made;
+            let has_later = daily_backups(&storage).map_err(at(&name))?.iter().any(is_later);
+            if first.is_some_and(|first| first <= applied.number + 1 || !has_later) {
+                return Ok(Some(storage));
+            }
+        }
+        Ok(None)
     }
 
     /// Applies the journal up to its first bad segment, which the inner error names.

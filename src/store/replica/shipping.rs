@@ -17,7 +17,7 @@ use knackmesh_protocol::{
     time::Timestamp,
 };
 use tokio::{
-    sync::watch,
+    sync::{oneshot, watch},
     time::{sleep, timeout},
 };
 use tracing::{debug, warn};
@@ -66,7 +66,10 @@ impl Replica {
                 continue;
             }
             let (replica, pause) = (self.clone(), sleep(PAUSE));
-            let _ = system::spawn_blocking(move || replica.replicate(serves)).await;
+            // Detached, so that a mount that hangs does not keep the process from ending.
+            let (sender, done) = oneshot::channel();
+            let _ = system::spawn_detached(move || drop(sender.send(replica.replicate(serves))));
+            let _ = done.await;
             let failing = self.progress.borrow().failure.as_ref().map(|(since, _)| now().since_ms(*since));
             if let Some(ms) = failing {
                 sleep(Duration::from_millis(ms / 10).clamp(PAUSE, RETRY_MAX)).await;

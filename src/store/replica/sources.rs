@@ -183,16 +183,24 @@ impl Replica {
 
     /// All files, with the open databases as they were at one instant. The caller holds the spool's lock.
     pub(super) fn versions(&self) -> io::Result<Vec<Version>> {
-        let open: BTreeMap<PathBuf, u32> =
-            lock(&self.sources).iter().filter_map(|(path, one)| Some((path.clone(), one.frames?))).collect();
-        let version = |(path, file): (PathBuf, fs::Metadata)| {
-            let frames = match open.get(&path) {
-                None if is_database(&path) => wal::committed_frames(&path).map_err(at(&path))?,
-                frames => frames.copied().unwrap_or(0),
-            };
-            Ok(Version { name: name_in(&self.root, &path), stamp: Stamp::of(&file), frames })
+        let open = || -> BTreeMap<PathBuf, u32> {
+            lock(&self.sources).iter().filter_map(|(path, one)| Some((path.clone(), one.frames?))).collect()
         };
-        files(&self.root)?.into_iter().map(version).collect()
+        loop {
+            let before = open();
+            let version = |(path, file): (PathBuf, fs::Metadata)| {
+                let frames = match before.get(&path) {
+                    None if is_database(&path) => wal::committed_frames(&path).map_err(at(&path))?,
+                    frames => frames.copied().unwrap_or(0),
+                };
+                Ok(Version { name: name_in(&self.root, &path), stamp: Stamp::of(&file), frames })
+            };
+            let versions = files(&self.root)?.into_iter().map(version).collect();
+            // One that was opened meanwhile may be ahead of the others. None can close, so this ends.
+            if open().keys().all(|path| before.contains_key(path)) {
+                return versions;
+            }
+        }
     }
 
     /// Writes a file whole, or only the frames after the first `known`. No checkpoint of this process may run meanwhile.

@@ -38,6 +38,8 @@ struct State {
     /// The journal has each file as it was with this stamp.
     stamps: BTreeMap<String, Stamp>,
     based: Option<Timestamp>,
+    /// The folder of the last base, if that was on another disk.
+    mounted: Option<PathBuf>,
 }
 
 pub(super) struct Spool {
@@ -131,6 +133,14 @@ impl Spool {
 
     /// Writes all changes since the last cut into a segment, and returns the head. With `always`, even an empty segment.
     pub fn cut(&mut self, replica: &Arc<Replica>, always: bool) -> io::Result<Position> {
+        match self.try_cut(replica, always) {
+            // A file was deleted after it was listed.
+            Err(e) if e.kind() == io::ErrorKind::NotFound => self.try_cut(replica, always),
+            done => done,
+        }
+    }
+
+    fn try_cut(&mut self, replica: &Arc<Replica>, always: bool) -> io::Result<Position> {
         let previous =
             self.head().ok_or_else(|| io::Error::other("the journal waits for its first backup"))?;
         let (made, mut versions) = (now(), replica.versions()?);
@@ -207,7 +217,18 @@ impl Spool {
         self.shipped.and(self.state.based)
     }
 
+    /// Whether the replica's folder was on another disk, and is now on the hub's own.
+    pub fn is_unmounted(&self) -> bool {
+        let folder =
+            self.target.destination.folder().filter(|folder| Some(*folder) == self.state.mounted.as_deref());
+        folder.is_some_and(|folder| system::is_same_disk(folder, &self.dir))
+    }
+
     pub fn set_based(&mut self, made: Option<Timestamp>) -> io::Result<()> {
+        let folder = self.target.destination.folder();
+        self.state.mounted = folder
+            .filter(|folder| folder.exists() && !system::is_same_disk(folder, &self.dir))
+            .map(Path::to_owned);
         let before = std::mem::replace(&mut self.state.based, made);
         self.save().inspect_err(|_| self.state.based = before.max(made))
     }
