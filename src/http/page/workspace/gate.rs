@@ -49,6 +49,14 @@ fn served() -> impl Iterator<Item = Route> {
     routes::of_computer().into_iter().chain(super::screens()).filter(|route| route.access != Access::Local)
 }
 
+/// Whether an address without parameters in its path is that of a screen which needs a recent sign-in.
+pub(super) fn needs_recent_sign_in(address: &str) -> bool {
+    let path = address.split(['?', '#']).next();
+    served().any(|route| {
+        route.method == Method::GET && Some(route.path) == path && route.marks.contains(&Mark::Recent)
+    })
+}
+
 pub(super) fn router(server: &Arc<Server>) -> Router {
     let screens = served().fold(Router::new(), |router, route| {
         let (path, method) = (route.path, routes::filter(&route.method));

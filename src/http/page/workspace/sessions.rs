@@ -22,7 +22,10 @@ use tower_sessions::{
     session_store::{self, Error as StoreError},
 };
 
-use super::server::{Place, Server};
+use super::{
+    server::{Place, Server},
+    sign_in::Progress,
+};
 use crate::{
     api::{Error, Exit},
     client::{
@@ -54,6 +57,9 @@ struct SignedIn {
     who: Who,
     since: Timestamp,
     seen: Timestamp,
+    /// Emergency access lasts only while it is recent.
+    #[serde(default)]
+    is_emergency: bool,
 }
 
 #[derive(Clone, Debug)]
@@ -114,11 +120,12 @@ fn failed(error: impl ToString) -> Error {
 }
 
 /// Signs a browser in, under a new id.
-pub(super) async fn begin(session: &Session, who: Who, is_stale: bool) -> Result<(), Error> {
+pub(super) async fn begin(session: &Session, progress: &Progress) -> Result<(), Error> {
     session.flush().await.map_err(failed)?;
     session.cycle_id().await.map_err(failed)?;
-    let since = now().minus_ms(if is_stale { SESSION_RECENT_MS } else { 0 });
-    session.insert(KEY, SignedIn { who, since, seen: Timestamp::EPOCH }).await.map_err(failed)
+    let since = now().minus_ms(if progress.is_stale { SESSION_RECENT_MS } else { 0 });
+    let (who, is_emergency) = (progress.who.clone(), progress.is_emergency);
+    session.insert(KEY, SignedIn { who, since, seen: Timestamp::EPOCH, is_emergency }).await.map_err(failed)
 }
 
 /// The screens of the account that a browser is signed in to, and whether its sign-in is recent.
@@ -127,8 +134,9 @@ pub(super) async fn resume(server: &Arc<Server>, session: &Session) -> Result<Op
     let (who, age_ms) = (&signed_in.who, now().since_ms(signed_in.since));
     let Some(workspace) = server.workspace(&who.workspace) else { return Ok(None) };
     let team = workspace.team().await?;
+    let ttl_ms = if signed_in.is_emergency { SESSION_RECENT_MS } else { SESSION_TTL_MS };
     let Some(account) =
-        team.admitted(who.account).filter(|one| one.epoch == who.epoch && age_ms < SESSION_TTL_MS).cloned()
+        team.admitted(who.account).filter(|one| one.epoch == who.epoch && age_ms < ttl_ms).cloned()
     else {
         return session.flush().await.map(|()| None).map_err(failed);
     };

@@ -23,7 +23,7 @@ use crate::{
     words::Translate,
 };
 
-const HERE: &str = "/workspace";
+pub(super) const HERE: &str = "/workspace";
 const CHUNK_BYTES: u64 = 256 * 1024;
 
 fn tick(form: &Form, name: &str, label: &str) -> Markup {
@@ -127,10 +127,12 @@ pub(super) async fn set_sign_in(seat: &Seat, mut form: Form) -> Outcome {
     if requires_authenticator && seat.account.authenticator.is_none() {
         form.fault("authenticator", language.say("workspace-own-authenticator"));
     }
+    // A provider that is out of service can still be made optional.
+    let needs_check = is_required || same.is_none();
     if let Some(provider) = &provider {
         if provider.client_id.is_empty() || provider.secret.is_empty() {
             form.fault("issuer", language.say("workspace-provider-incomplete"));
-        } else if let Err(error) = provider::check(&seat.place.server, provider).await {
+        } else if needs_check && let Err(error) = provider::check(&seat.place.server, provider).await {
             form.error("issuer", &error);
         } else if is_required && (same.is_none() || seat.account.identity.is_none()) {
             form.fault("required", language.say("workspace-own-link"));

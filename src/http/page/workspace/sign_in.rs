@@ -22,6 +22,7 @@ use super::{
     provider, secrets,
     server::{Server, Workspace, lock},
     sessions::{self, Who},
+    settings,
     throttle::{DAY, HOUR, QUARTER},
 };
 use crate::{
@@ -53,6 +54,8 @@ pub(super) enum Stage {
         digest: blake3::Hash,
         goal: Option<Goal>,
     },
+    /// In place of a code, after the provider.
+    Password(Progress),
     Authenticator(Progress),
     Provider(Progress, provider::Pending),
 }
@@ -71,6 +74,8 @@ pub(super) struct Progress {
     pub has_provider: bool,
     /// Whether the only proof is a sign-in at the provider that is not recent.
     pub is_stale: bool,
+    /// Whether an owner signs in without the required provider, which is out of service.
+    pub is_emergency: bool,
     /// The address to go on to.
     pub next: String,
 }
@@ -83,8 +88,14 @@ impl Progress {
             has_authenticator: false,
             has_provider: false,
             is_stale: false,
+            is_emergency: false,
             next: next.to_owned(),
         }
+    }
+
+    /// The same without the provider, leading to its settings.
+    pub fn in_emergency(self) -> Progress {
+        Progress { is_emergency: true, next: settings::HERE.to_owned(), ..self }
     }
 
     /// The account as it is now, unless it was reset or removed meanwhile.
@@ -183,24 +194,67 @@ impl Entry {
         await_stage(&self.server, stage, go(CODE_PATH)).map(Some)
     }
 
+    /// Asks for an e-mailed code or the password, where the provider has not proven who is at the browser now.
+    pub async fn confirm(mut self, email: &str, progress: Progress) -> Step {
+        let progress = Progress { is_stale: false, ..progress };
+        if self.server.mail().await?.is_none() {
+            return await_stage(&self.server, Stage::Password(progress), go(CODE_PATH));
+        }
+        if let Some(response) = self.send_code(email, Some(Goal::SignIn(progress)))? {
+            return Ok(response);
+        }
+        show(self).await
+    }
+
+    /// Checks the form's password against a stored hash. False, with a fault, if it is wrong or was tried too often.
+    async fn check_password(
+        &mut self,
+        email: &str,
+        stored: Option<String>,
+        progress: Option<&Progress>,
+    ) -> Result<bool, Error> {
+        if !self.spend("password", email, SIGN_IN_FAILURES_MAX, QUARTER) {
+            self.fault("", "signin-too-many");
+            return Ok(false);
+        }
+        match (
+            secrets::is_password(&self.server, self.form.sent.verbatim("password"), stored).await?,
+            progress,
+        ) {
+            (true, Some(_)) => {
+                self.refund("password", email);
+                return Ok(true);
+            }
+            (_, Some(progress)) => self.note_failure(progress).await,
+            (_, None) => {}
+        }
+        self.fault("password", "signin-wrong");
+        Ok(false)
+    }
+
     /// Asks for what the account still has to prove, or signs it in.
-    pub async fn advance(&self, progress: Progress) -> Step {
+    pub async fn advance(&self, mut progress: Progress) -> Step {
         let (workspace, team, account) = progress.account(&self.server).await?;
         if account.authenticator.is_some() && !progress.has_authenticator {
             return await_stage(&self.server, Stage::Authenticator(progress), go(CODE_PATH));
         }
-        if let Some(required) =
-            team.provider.filter(|provider| provider.is_required && !progress.has_provider)
-        {
-            return provider::leave(&self.server, self.form.language, &required, progress, true).await;
+        progress.is_emergency &= account.roles.owner;
+        let lacks_provider = !progress.has_provider && !progress.is_emergency;
+        if let Some(required) = team.provider.filter(|provider| provider.is_required && lacks_provider) {
+            if let Some(page) = provider::leave_if_working(self, &account, &required, &progress, true).await?
+            {
+                return Ok(page);
+            }
+            progress = progress.in_emergency();
         }
         let language = self.form.language;
         if crate::words::Language::of_tag(&account.language).unwrap_or_default() != language {
             let note = |own: &mut Account| language.tag().clone_into(&mut own.language);
             workspace.client().workspace().change(|team| team.account_mut(account.number).map(note)).await?;
         }
-        sessions::begin(&self.session, progress.who, progress.is_stale).await?;
-        workspace.client().acting_as(account.number).workspace().record("signed-in", None, Vec::new()).await;
+        sessions::begin(&self.session, &progress).await?;
+        let action = if progress.is_emergency { "signed-in-emergency" } else { "signed-in" };
+        workspace.client().acting_as(account.number).workspace().record(action, None, Vec::new()).await;
         Ok(go(&progress.next))
     }
 
@@ -248,12 +302,14 @@ pub(super) async fn begin(mut entry: Entry) -> Step {
     let next = entry.form.sent.local_path("next").unwrap_or("/");
     let progress = found.as_ref().map(|(workspace, _, account)| Progress::of(&workspace.id, account, next));
     let wants_provider = entry.form.sent.get("by") == "provider";
-    let linked =
-        found.as_ref().and_then(|(_, team, account)| account.identity.as_ref().and(team.provider.as_ref()));
-    if let Some((provider, progress)) =
-        linked.filter(|provider| provider.is_required || wants_provider).zip(progress.clone())
+    if let (Some((_, team, account)), Some(progress)) = (&found, &progress)
+        && let Some(provider) = account.identity.as_ref().and(team.provider.as_ref())
+        && (provider.is_required || wants_provider)
     {
-        return provider::leave(&server, entry.form.language, provider, progress, false).await;
+        if let Some(page) = provider::leave_if_working(&entry, account, provider, progress, false).await? {
+            return Ok(page);
+        }
+        return entry.confirm(&email, progress.clone().in_emergency()).await;
     }
     if wants_provider {
         entry.fault("email", "signin-not-linked");
@@ -261,25 +317,27 @@ pub(super) async fn begin(mut entry: Entry) -> Step {
         if let Some(response) = entry.send_code(&email, progress.map(Goal::SignIn))? {
             return Ok(response);
         }
-    } else if !entry.spend("password", &email, SIGN_IN_FAILURES_MAX, QUARTER) {
-        entry.fault("", "signin-too-many");
     } else {
         let stored = found.and_then(|(_, _, account)| account.password);
-        match (secrets::is_password(&server, entry.form.sent.verbatim("password"), stored).await?, progress) {
-            (true, Some(progress)) => {
-                entry.refund("password", &email);
-                return entry.advance(progress).await;
-            }
-            (_, Some(progress)) => entry.note_failure(&progress).await,
-            (_, None) => {}
+        if entry.check_password(&email, stored, progress.as_ref()).await?
+            && let Some(progress) = progress
+        {
+            return entry.advance(progress).await;
         }
-        entry.fault("password", "signin-wrong");
     }
     show(entry).await
 }
 
 pub(super) async fn show_code(mut entry: Entry) -> Step {
-    let sentence = match entry.stage(false) {
+    let stage = entry.stage(false);
+    let asks_password = matches!(stage, Some(Stage::Password(_)));
+    let is_emergency = match &stage {
+        Some(Stage::Code { goal: Some(Goal::SignIn(progress)), .. } | Stage::Password(progress)) => {
+            progress.is_emergency
+        }
+        _ => false,
+    };
+    let sentence = match stage {
         Some(Stage::Code { email, goal, .. }) => {
             let is_invited = matches!(goal, Some(Goal::Join(_)));
             entry.form.language.with(
@@ -287,6 +345,7 @@ pub(super) async fn show_code(mut entry: Entry) -> Step {
                 [("email", email.into())],
             )
         }
+        Some(Stage::Password(_)) => entry.say("signin-recent"),
         Some(Stage::Authenticator(_)) => entry.say("signin-authenticator-how"),
         _ => {
             let body = html! { p { a.button.main-action href="/sign-in" { (entry.say("signin-restart")) } } };
@@ -297,11 +356,16 @@ pub(super) async fn show_code(mut entry: Entry) -> Step {
     entry.form.sent.remove("code");
     let body = html! {
         form.flow.job-form method="post" action=(CODE_PATH) {
-            (entry.form.field("code", "signin-code").complete("one-time-code").required())
+            @if is_emergency { p.note.care { (entry.say("signin-emergency")) } }
+            @if asks_password {
+                (entry.form.field("password", "signin-password").kind("password").complete("current-password").required())
+            } @else {
+                (entry.form.field("code", "signin-code").complete("one-time-code").required())
+            }
             button.main-action { (entry.say("signin-continue")) }
         }
     };
-    entry.page(entry.say("signin-code-title"), &sentence, body)
+    entry.page(entry.say(if asks_password { "signin" } else { "signin-code-title" }), &sentence, body)
 }
 
 pub(super) async fn check_code(mut entry: Entry) -> Step {
@@ -318,6 +382,15 @@ pub(super) async fn check_code(mut entry: Entry) -> Step {
             };
         }
         Some(Stage::Code { goal: Some(Goal::SignIn(progress)), .. }) => entry.note_failure(&progress).await,
+        Some(Stage::Password(progress)) => {
+            let (_, _, account) = progress.account(&entry.server).await?;
+            if entry.check_password(&account.email, account.password, Some(&progress)).await?
+                && entry.use_up()
+            {
+                return entry.advance(progress).await;
+            }
+            return show_code(entry).await;
+        }
         Some(Stage::Authenticator(progress)) => {
             let failures = format!("authenticator {} {}", progress.who.workspace, progress.who.account);
             let (throttle, daily) = (&entry.server.throttle, format!("daily {failures}"));
@@ -329,7 +402,9 @@ pub(super) async fn check_code(mut entry: Entry) -> Step {
             }
             if use_authenticator(&entry.server, &progress, &typed).await? && entry.use_up() {
                 [failures, daily].iter().for_each(|key| entry.server.throttle.refund(key));
-                return entry.advance(Progress { has_authenticator: true, ..progress }).await;
+                return entry
+                    .advance(Progress { has_authenticator: true, is_stale: false, ..progress })
+                    .await;
             }
             entry.note_failure(&progress).await;
         }
