@@ -98,7 +98,7 @@ async fn start(home: &Home, screen: &Screen) -> Result<u32, Error> {
         Error::new(Exit::Failed, format!("no node could be started: {e}"), "start one with `knack up`")
     };
     let file = system::private_file().truncate(true).open(&log).map_err(failed)?;
-    let mut node = system::detach(&mut Command::new(std::env::current_exe().map_err(failed)?))
+    let mut node = system::detach(&mut Command::new(system::installed_program().map_err(failed)?))
         .arg("--home")
         .arg(home.dir())
         .arg("up")

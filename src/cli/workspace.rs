@@ -49,7 +49,7 @@ impl SetUp {
             mail: self.mail.settings(),
             listen: self.https.listen,
             certificate: self.https.certificate(),
-            program: std::env::current_exe().ok(),
+            program: crate::system::installed_program().ok(),
         };
         let report = client(home).workspace().set_up(&options).await?;
         screen.show(&report, || {

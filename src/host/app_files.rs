@@ -39,7 +39,7 @@ pub enum Unavailable {
 
 impl AppFiles {
     pub fn find() -> Result<AppFiles, Unavailable> {
-        let beside = |place| Some(env::current_exe().ok()?.parent()?.join(place));
+        let beside = |place| Some(crate::system::installed_program().ok()?.parent()?.join(place));
         let dirs = match (crate::simulation::current(), env::var_os(VARIABLE)) {
             (Some(simulation), _) => {
                 Vec::from_iter(simulation.with(|folder: &mut SimulatedFolder| folder.0.clone()))

@@ -110,7 +110,7 @@ impl Args {
             listen: self.https.listen,
             certificate: self.https.certificate(),
             port: self.port,
-            program: std::env::current_exe().ok(),
+            program: crate::system::installed_program().ok(),
             ..SetUp::default()
         })
     }

@@ -34,7 +34,7 @@ impl Args {
         let written = Written { file: file.display().to_string() };
         screen.show(&written, || {
             // Only the program that registers an extension replays its results.
-            let program = std::env::current_exe().unwrap_or_default();
+            let program = crate::system::installed_program().unwrap_or_default();
             let program = program.file_stem().unwrap_or("knack".as_ref()).display();
             screen.say(&format!("wrote {0}; to check it:\n{program} sim replay '{0}'", written.file));
         });

@@ -34,7 +34,7 @@ pub fn try_upload(mut input: impl Read) -> ExitCode {
 }
 
 async fn survives(bytes: &[u8]) -> std::io::Result<bool> {
-    let mut command = Command::new(std::env::current_exe()?);
+    let mut command = Command::new(system::running_program()?);
     let command = command.arg(TRY_UPLOAD).stdin(Stdio::piped()).stdout(Stdio::null()).stderr(Stdio::null());
     let mut child = command.kill_on_drop(true).spawn()?;
     if let Some(mut input) = child.stdin.take() {

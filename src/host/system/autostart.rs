@@ -28,7 +28,7 @@ pub struct Entry {
 
 impl Entry {
     pub fn of(home: &Path) -> io::Result<Self> {
-        Self::starting(&running_program()?, home)
+        Self::starting(&super::installed_program()?, home)
     }
 
     pub(super) fn starting(program: &Path, home: &Path) -> io::Result<Self> {
@@ -61,13 +61,6 @@ pub(super) fn absent_as_none<T>(result: io::Result<T>) -> io::Result<Option<T>> 
         Err(e) if e.kind() == io::ErrorKind::NotFound => Ok(None),
         result => result.map(Some),
     }
-}
-
-fn running_program() -> io::Result<PathBuf> {
-    let program = std::env::current_exe()?;
-    // Linux adds this to the name of a program that an update has replaced.
-    let replaced = program.to_str().and_then(|path| path.strip_suffix(" (deleted)")).map(PathBuf::from);
-    Ok(replaced.unwrap_or(program))
 }
 
 fn text(path: &Path) -> io::Result<String> {

@@ -57,6 +57,19 @@ pub fn kernel_report(name: &str) -> Option<String> {
     fs::read_to_string(procfs(name)?).ok()
 }
 
+/// Where this program is installed. After an upgrade, the file there is of another version.
+pub fn installed_program() -> std::io::Result<PathBuf> {
+    let program = env::current_exe()?;
+    // Linux adds this to the name of a program that an update has replaced.
+    let replaced = program.to_str().and_then(|path| path.strip_suffix(" (deleted)")).map(PathBuf::from);
+    Ok(replaced.unwrap_or(program))
+}
+
+/// The path that starts this program as a child. On Linux it is the running version, even if its file was replaced or deleted.
+pub fn running_program() -> std::io::Result<PathBuf> {
+    procfs("self/exe").map_or_else(installed_program, |path| Ok(path.into()))
+}
+
 /// How many files and sockets this process has open; `None` where the system does not say.
 pub fn open_descriptors() -> Option<usize> {
     fs::read_dir(procfs("self/fd")?).ok().map(Iterator::count)
