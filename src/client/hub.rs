@@ -25,6 +25,7 @@ mod search;
 mod series;
 pub mod set_up;
 mod sponsorship;
+mod stopped;
 mod subscription;
 pub(crate) mod transport;
 

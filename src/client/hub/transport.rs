@@ -333,6 +333,11 @@ impl Hubs<'_> {
                 },
                 (Route::Https, None) => continue,
                 (Route::Https, Some(url)) => self.over_https(target, url, request).await,
+                // The site has failed too.
+                (Route::Libp2p, Some(_)) if failure.is_some() && !is_browser() => tokio::select! {
+                    answer = self.over_libp2p(hub, request) => answer,
+                    true = self.is_stopped(hub) => Err(unreachable("it refuses connections")),
+                },
                 (Route::Libp2p, _) => self.over_libp2p(hub, request).await,
                 (Route::Gateway, _) if target.gateways.is_empty() => continue,
                 (Route::Gateway, _) => self.through_gateway(&target.gateways, &hub.node, request).await,
