@@ -30,8 +30,11 @@ async fn suggest(site: &Site, language: Language, asked: &Sent) -> Outcome {
     let typed = asked.get("q").to_owned();
     // No town's name begins with a chosen offer, and a phone would download the villages to look further.
     let is_whole = cfg!(target_os = "wasi") && typed.contains(',');
-    let towns =
-        if is_whole { Vec::new() } else { site.work(move |_| place::complete(&typed, OFFERS)).await? };
+    let towns = if is_whole {
+        Vec::new()
+    } else {
+        site.work_on(typed.len(), move |_| place::complete(&typed, OFFERS)).await?
+    };
     Ok(Answer::Data(
         towns.into_iter().map(|town| json!({ "name": town_value(language, town), "also": "" })).collect(),
     ))

@@ -223,18 +223,27 @@ impl Site {
     }
 
     /// Does what takes a while off the threads that serve connections.
-    pub(super) async fn work<T: Send + 'static>(
+    pub(super) fn work<T: Send + 'static>(
         &self,
+        work: impl FnOnce(&Site) -> T + Send + 'static,
+    ) -> impl Future<Output = Result<T, Error>> {
+        self.work_on(usize::MAX, work)
+    }
+
+    /// The same for work that grows with what was typed. In a workspace, that on a few words waits behind no upload.
+    pub(super) async fn work_on<T: Send + 'static>(
+        &self,
+        typed_bytes: usize,
         work: impl FnOnce(&Site) -> T + Send + 'static,
     ) -> Result<T, Error> {
         let site = self.clone();
         #[cfg(not(target_os = "wasi"))]
         let work = match self.seat() {
-            Some(seat) => (work, Some(seat.place.heavy_turn().await)),
+            Some(seat) => (work, Some(seat.place.turn_for(typed_bytes).await)),
             None => (work, None),
         };
         #[cfg(target_os = "wasi")]
-        let work = (work, ());
+        let work = (work, typed_bytes);
         let done = crate::system::spawn_blocking(move || {
             let (work, _turn) = { work };
             work(&site)

@@ -16,6 +16,7 @@ pub(super) async fn suggest(site: &Site, language: Language, asked: &Sent) -> Ou
         _ => Wanted::Occupation,
     };
     let typed = asked.get("q").to_owned();
-    let offers = site.work(move |site| Labels::new(site, language).offers(&typed, wanted)).await?;
+    let offers =
+        site.work_on(typed.len(), move |site| Labels::new(site, language).offers(&typed, wanted)).await?;
     Ok(Answer::Data(offers.iter().map(|(name, also)| json!({ "name": name, "also": also })).collect()))
 }

@@ -176,8 +176,9 @@ pub(super) async fn begin(site: &Site, mut form: Form) -> Outcome {
     find.languages = places::read_languages(&mut form, "language");
     find.region = places::read_country(&mut form, "region");
     let language = form.language;
+    let typed_bytes = typed.iter().map(|(text, _)| text.len()).sum();
     let (find, read) = site
-        .work(move |site| {
+        .work_on(typed_bytes, move |site| {
             let read = read_names(Labels::new(site, language), language, &typed, &mut find);
             (find, read)
         })

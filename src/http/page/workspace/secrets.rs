@@ -37,7 +37,7 @@ async fn in_turn<T: Send + 'static>(
     server: &Server,
     work: impl FnOnce() -> T + Send + 'static,
 ) -> Result<T, Error> {
-    let core = server.core().await;
+    let core = server.hashes.clone().acquire_owned().await.ok();
     let done = system::spawn_blocking(move || (work(), core).0).await;
     done.map_err(|e| Error::new(Exit::Failed, e.to_string(), "try again"))
 }

@@ -31,6 +31,8 @@ use crate::{
 
 /// Request bodies of the greatest size that are in memory at once.
 const BODIES: usize = 16;
+/// Work on a longer text is a heavy task.
+const LOOKUP_BYTES_MAX: usize = 1024;
 
 pub(super) fn lock<T>(mutex: &Mutex<T>) -> MutexGuard<'_, T> {
     mutex.lock().unwrap_or_else(PoisonError::into_inner)
@@ -57,8 +59,12 @@ pub(crate) struct Server {
     pub(super) requests: Arc<Semaphore>,
     /// The bytes of request bodies.
     pub(super) buffer: Arc<Semaphore>,
-    /// All cores but one.
+    /// For heavy tasks: all cores but one.
     cores: Arc<Semaphore>,
+    /// As many for suggestions, which must not wait for those.
+    lookups: Arc<Semaphore>,
+    /// As many for password hashes, which strangers can cause.
+    pub(super) hashes: Arc<Semaphore>,
 }
 
 pub(super) struct Workspace {
@@ -95,6 +101,14 @@ impl Place {
     pub(crate) async fn heavy_turn(&self) -> [Option<OwnedSemaphorePermit>; 2] {
         [self.workspace.heavy.clone().acquire_owned().await.ok(), self.server.core().await]
     }
+
+    /// Waits for the turn of work on a typed text.
+    pub(crate) async fn turn_for(&self, typed_bytes: usize) -> [Option<OwnedSemaphorePermit>; 2] {
+        match typed_bytes <= LOOKUP_BYTES_MAX {
+            true => [None, self.server.lookups.clone().acquire_owned().await.ok()],
+            false => self.heavy_turn().await,
+        }
+    }
 }
 
 impl Server {
@@ -115,6 +129,8 @@ impl Server {
             requests: Arc::new(Semaphore::new(WORKSPACE_REQUESTS_MAX)),
             buffer: Arc::new(Semaphore::new(BODIES * WORKSPACE_BODY_BYTES_MAX)),
             cores: Arc::new(Semaphore::new(cores)),
+            lookups: Arc::new(Semaphore::new(cores)),
+            hashes: Arc::new(Semaphore::new(cores)),
         })
     }
 
@@ -122,7 +138,7 @@ impl Server {
         self.hub.as_ref()?.workspaces.as_ref()
     }
 
-    pub(super) async fn core(&self) -> Option<OwnedSemaphorePermit> {
+    async fn core(&self) -> Option<OwnedSemaphorePermit> {
         self.cores.clone().acquire_owned().await.ok()
     }
 
