@@ -63,7 +63,7 @@ impl Lifetimes<'_> {
     pub async fn ending_soon(&self) -> Result<Vec<Ending>, Error> {
         let mut all = self.client.call_if_known(&ListEndings {}).await?;
         if !is_browser()
-            && let Some(hub) = self.association_hub().await?
+            && let Some(hub) = self.client.association_hub().await?
         {
             all.extend(self.of_association(&hub).await?);
         }
@@ -85,7 +85,7 @@ impl Lifetimes<'_> {
                 return self.client.jobs().delivered(extended).await;
             }
             Kind::OperatorJob if !is_browser() => {
-                let hub = self.association_hub().await?.unwrap_or_else(|| self.client.clone());
+                let hub = self.client.operated_hub().await?;
                 return hub.call(&ExtendOperatorJob { id: id.to_owned() }).await;
             }
             _ => return Err(Error::new(Exit::Usage, "this is not renewed here", "follow its link")),
@@ -120,12 +120,6 @@ impl Lifetimes<'_> {
         longest.extend(all.into_iter().map(|one| ((one.view, one.label.clone()), one)));
         let dated = longest.into_values().filter_map(|one| one.until.map(|until| (one, until)));
         Ok(dated.filter(|(_, until)| is_soon(Kind::Confirmation, *until)).collect())
-    }
-
-    /// The hub, if this home is its association's workspace.
-    async fn association_hub(&self) -> Result<Option<Client>, Error> {
-        let Some(tenancy) = &self.client.tenancy else { return Ok(None) };
-        Ok(tenancy.is_association().await?.then(|| tenancy.hub().clone()))
     }
 
     async fn of_association(&self, hub: &Client) -> Result<Vec<Ending>, Error> {

@@ -77,13 +77,19 @@ impl Client {
     /// The client of the hub's own home, from that home or from its association's workspace.
     #[doc(hidden)]
     pub async fn operated_hub(&self) -> Result<Client, Error> {
-        let Some(tenancy) = &self.tenancy else { return Ok(self.clone()) };
-        if !tenancy.is_association().await? {
-            let error =
-                Error::new(Exit::Refused, "only a hub's association manages its board", "use its workspace");
-            return Err(error.with_code(Code::ASSOCIATION_NONE));
+        if self.tenancy.is_none() {
+            return Ok(self.clone());
         }
-        Ok(tenancy.hub().clone())
+        self.association_hub().await?.ok_or_else(|| {
+            Error::new(Exit::Refused, "only a hub's association manages the hub", "use its workspace")
+                .with_code(Code::ASSOCIATION_NONE)
+        })
+    }
+
+    /// The hub, if this home is its association's workspace.
+    pub(crate) async fn association_hub(&self) -> Result<Option<Client>, Error> {
+        let Some(tenancy) = &self.tenancy else { return Ok(None) };
+        Ok(tenancy.is_association().await?.then(|| tenancy.hub().clone()))
     }
 }
 

@@ -7,7 +7,7 @@ pub use crate::api::hub::statistics::MonthlyTotals;
 use crate::{
     Client,
     api::{
-        Code, Error, Exit,
+        Error,
         hub::statistics::{CountJobView, GetHiringTotals, GetStatistics, HiringTotals},
     },
     files::table::writer,
@@ -17,16 +17,7 @@ use crate::{
 impl Console<'_> {
     /// Every month since counting began; the present one is the last. The client is the hub's, or its association's.
     pub async fn statistics(&self) -> Result<Vec<MonthlyTotals>, Error> {
-        let Some(tenancy) = &self.client.tenancy else { return self.client.call(&GetStatistics {}).await };
-        if !tenancy.is_association().await? {
-            let error = Error::new(
-                Exit::Refused,
-                "only a hub's association sees its statistics",
-                "use its workspace",
-            );
-            return Err(error.with_code(Code::ASSOCIATION_NONE));
-        }
-        tenancy.hub().call(&GetStatistics {}).await
+        self.client.operated_hub().await?.call(&GetStatistics {}).await
     }
 
     pub async fn count_job_view(&self) -> Result<(), Error> {
