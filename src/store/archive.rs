@@ -18,26 +18,12 @@ use knackmesh_protocol::{
     },
     id::{Id, NodeId},
     key::SecretKey,
-    limits::{LEASE_MAX_MS, PROFILES_LOST_MAX, SINGLE_USE_KEYS_MAX},
-    message::Item,
     time::Timestamp,
 };
 use rusqlite::params;
 use serde::{Deserialize, Serialize};
 
-use super::{FORM, KeptCopy, Published, Store, StoreError, database::Database, workspace::SESSIONS};
-
-/// Single-use keys that a home may have given out since the backup was made.
-const KEYS_SINCE: u32 = 256;
-
-/// The setting with the tokens by which a member tells its own check-ins at a hub from another computer's.
-pub const CHECK_INS: &str = "check_ins";
-
-/// The setting with the path of a hub's log of endings.
-pub const ENDINGS_FILE: &str = "endings_file";
-
-/// The setting with the main profile's [`ProfileNumbers`].
-pub const PROFILE_NUMBERS: &str = "profile_numbers";
+use super::{FORM, Store, StoreError, database::Database, records};
 
 /// The numbers from which the keys of further profiles derive.
 #[derive(Clone, Copy, Debug, Default, Serialize, Deserialize)]
@@ -49,9 +35,6 @@ pub struct ProfileNumbers {
 
 /// Gives a hub's log of endings, by the name of its file and the path at which the hub wrote it.
 pub type FindLog<'a> = &'a mut dyn FnMut(&str, Option<PathBuf>) -> Option<EndingLog>;
-
-/// The setting of an archive that is a move.
-const MOVING: &str = "moving";
 
 /// From when a restored home is.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -83,7 +66,7 @@ impl Store {
     /// # Errors
     /// When the entry is damaged.
     pub fn backed_up(&self) -> Result<Option<Timestamp>, StoreError> {
-        self.setting("backed_up")
+        self.get(records::BACKED_UP)
     }
 
     /// From which backup the home was restored, if it was.
@@ -91,7 +74,7 @@ impl Store {
     /// # Errors
     /// When the entry is damaged.
     pub fn restored(&self) -> Result<Option<Restored>, StoreError> {
-        self.setting("restored")
+        self.get(records::RESTORED)
     }
 }
 
@@ -118,7 +101,7 @@ pub(super) fn add_files(
         let mut insert = c.prepare("insert into files (name, bytes) values (?1, ?2)")?;
         files.iter().try_for_each(|(name, bytes)| insert.execute(params![name, bytes]).map(drop))
     })?;
-    archive.set(if is_move { MOVING } else { "archived" }, &now)?;
+    archive.set(if is_move { records::MOVING } else { records::ARCHIVED }, &now)?;
     archive.commit()?;
     archive.checkpoint()
 }
@@ -159,13 +142,13 @@ pub fn unpack_with(
     archive.write(|c| c.execute_batch("drop table files"))?;
     let store = Store::over(archive);
     let mut is_replayed = false;
-    if store.setting::<Timestamp>(MOVING)?.is_some() {
-        store.remove(MOVING)?;
+    if store.get(records::MOVING)?.is_some() {
+        store.remove(records::MOVING)?;
     } else {
         if let Some(hub) = hub_of(&files) {
             let (made, mut table) =
-                (store.setting("archived")?.unwrap_or(Timestamp::EPOCH), store.mailboxes());
-            let log = find_log(&hub.log_name(), store.setting(ENDINGS_FILE)?);
+                (store.get(records::ARCHIVED)?.unwrap_or(Timestamp::EPOCH), store.mailboxes());
+            let log = find_log(&hub.log_name(), store.get(records::ENDINGS_FILE)?);
             is_replayed = hub
                 .restore(&mut table, now, made, log.as_ref())
                 .map_err(|_| StoreError::Entry("hub_rows"))?;
@@ -186,46 +169,8 @@ fn hub_of(files: &BTreeMap<String, Vec<u8>>) -> Option<Hub> {
     files.contains_key("hub.toml").then(|| Hub::new(key, settings))
 }
 
-/// Tells a store that it is an old copy. The caller flushes it.
+/// Tells a store that it is an old copy, by the restore rule of each record. The caller flushes it.
 pub fn mark_restored(store: &Store, now: Timestamp, series: u64) -> Result<(), StoreError> {
-    let made = store.setting("archived")?.unwrap_or(Timestamp::EPOCH);
-    let published = store.published()?;
-    store.note_lapse()?;
-    // Whatever was published or withdrawn since was signed before now.
-    store.set(
-        "publication",
-        &Published {
-            publication: None,
-            last_sequence: published.last_sequence.max(now.unix_ms()),
-            greatest_expiry: published.greatest_expiry.max(now.plus_ms(LEASE_MAX_MS)),
-        },
-    )?;
-    if let Some(Item::Summary(_)) = store.item()? {
-        store.remove("item")?;
-    }
-    skip_given_keys(store, now)?;
-    store.remove_between(SESSIONS, &format!("{SESSIONS}~"))?;
-    store.issued.begin_anew(series)?;
-    store.pickups().restored()?;
-    store.mails().restored()?;
-    store.set("restored", &Restored { at: now, made })?;
-    store.set("backed_up", &made)
-}
-
-/// Skips the keys, copies and check-in tokens that the home may have used after this state.
-pub(super) fn skip_given_keys(store: &Store, now: Timestamp) -> Result<(), StoreError> {
-    if let Some(keys) = store.setting::<u32>("single_use_keys")? {
-        store.set("single_use_keys", &keys.saturating_add(KEYS_SINCE).min(SINGLE_USE_KEYS_MAX))?;
-    }
-    for (id, mut kept) in store.credentials()? {
-        if let Some(copy @ KeptCopy { used: None, .. }) = kept.copy {
-            kept.copy = Some(KeptCopy { used: Some(now), ..copy });
-            store.put_credential(&id, &kept)?;
-        }
-    }
-    store.remove(CHECK_INS)?;
-    let ProfileNumbers { next, lost_from } = store.setting(PROFILE_NUMBERS)?.unwrap_or_default();
-    let numbers =
-        ProfileNumbers { next: next.saturating_add(PROFILES_LOST_MAX), lost_from: lost_from.or(Some(next)) };
-    store.set(PROFILE_NUMBERS, &numbers)
+    let made = store.get(records::ARCHIVED)?.unwrap_or(Timestamp::EPOCH);
+    records::Restoration { now, made, series }.apply(store)
 }

@@ -8,9 +8,7 @@ use knackmesh_protocol::{
 };
 use serde::{Deserialize, Serialize};
 
-use super::{Inquiries, Parcel, Store, StoreError, Thread, integer, natural};
-
-const DUE: &str = "retention_due";
+use super::{Inquiries, Parcel, Store, StoreError, Thread, natural, records};
 
 /// An erasure that the webhook has yet to report. It holds no DID.
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
@@ -74,13 +72,12 @@ impl Inquiries {
     /// Erases the presentation, the CV and the letters of both sides, queued ones included: a reply may quote the candidate.
     #[doc(hidden)]
     pub fn erase(&self, number: u64, mut thread: Thread, at: Timestamp) -> Result<(), StoreError> {
-        self.0.execute("delete from presented where number = ?1", [integer(number)])?;
         for (queued, parcel) in self.parcels_of(thread.inquiry.id())? {
             if thread.recalled.is_some() || !is_closing(&parcel) {
                 self.drop_parcel(queued)?;
             }
         }
-        self.delete_attachment(number)?;
+        self.0.erase_children(records::Parent::Conversation, number)?;
         self.erase_application(number, &thread)?;
         thread.letters.clear();
         // Published proofs are credentials too.
@@ -94,8 +91,8 @@ impl Inquiries {
     /// Brings the next retention sweep forward to `at`.
     #[doc(hidden)]
     pub fn sweep_by(&self, at: Timestamp) -> Result<(), StoreError> {
-        match self.0.setting::<Timestamp>(DUE)? {
-            Some(due) if at < due => self.0.set(DUE, &at),
+        match self.0.setting(records::RETENTION_DUE)? {
+            Some(due) if at < due => self.0.set(records::RETENTION_DUE, &at),
             _ => Ok(()),
         }
     }
@@ -110,13 +107,13 @@ impl Store {
             or exists (select 1 from settings where name in ('last_query', 'last_query/head', 'presentation_requests'))";
         let (listed_until, has_data): (Option<i64>, bool) =
             self.database.read(|c| c.prepare_cached(sql)?.query_row([], |row| row.try_into()))?;
-        let due = self.setting::<Timestamp>(DUE)?.or(has_data.then_some(Timestamp::EPOCH));
+        let due = self.get(records::RETENTION_DUE)?.or(has_data.then_some(Timestamp::EPOCH));
         Ok(listed_until.map(|ms| Timestamp::from_unix_ms(ms.unsigned_abs())).into_iter().chain(due).min())
     }
 
     #[doc(hidden)]
     pub fn schedule_sweep(&self, at: Timestamp) -> Result<(), StoreError> {
-        self.set_muted(DUE, &at)
+        self.set_muted(records::RETENTION_DUE, &at)
     }
 
     /// Commits and rewrites the file. `secure_delete` zeroes a deleted row, but not the stale copies that an earlier
@@ -133,23 +130,22 @@ impl Store {
         let sql = "select count(*) from settings where name glob 'erasure/*'";
         let queued = natural(self.database.scalar(sql, [])?);
         let capacity = if erasure.views.is_empty() { ERASURE_EVENTS_MAX / 10 } else { ERASURE_EVENTS_MAX };
-        let name = format!("erasure/{id}");
+        let name = records::ERASURES.at(id);
         if queued >= capacity as u64 {
             tracing::warn!("the webhook's queue is full: an erasure is not reported");
-        } else if self.database.value(&name)?.is_none() {
-            self.set(&name, &(id, erasure))?;
+        } else if self.get(&name)?.is_none() {
+            self.put(&name, &(id, erasure.clone()))?;
         }
         Ok(())
     }
 
     #[doc(hidden)]
     pub fn queued_erasures(&self) -> Result<Vec<(Id, Erasure)>, StoreError> {
-        let sql = "select value from settings where name glob 'erasure/*'";
-        self.database.records("settings", sql, [])
+        Ok(self.settings_under(records::ERASURES)?.into_iter().rev().map(|(_, queued)| queued).collect())
     }
 
     #[doc(hidden)]
     pub fn dequeue_erasure(&self, id: Id) -> Result<(), StoreError> {
-        self.remove(&format!("erasure/{id}"))
+        self.remove(&records::ERASURES.at(id))
     }
 }

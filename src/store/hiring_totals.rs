@@ -5,9 +5,7 @@ use std::collections::BTreeMap;
 use knackmesh_protocol::time::Timestamp;
 use serde::{Deserialize, Serialize};
 
-use crate::{Store, StoreError, database::Database, integer};
-
-const SETTING: &str = "hiring_totals";
+use crate::{Store, StoreError, database::Database, integer, records};
 
 /// By [`month_of`].
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -27,7 +25,7 @@ pub fn month_of(at: Timestamp) -> String {
 impl Store {
     #[doc(hidden)]
     pub fn hiring_totals(&self) -> Result<HiringTotals, StoreError> {
-        Ok(self.setting(SETTING)?.unwrap_or_default())
+        Ok(self.get(records::HIRING_TOTALS)?.unwrap_or_default())
     }
 
     /// Counts a new applicant, unless the same person has applied to that job before.
@@ -50,9 +48,9 @@ impl Database {
         at: Timestamp,
         change: impl FnOnce(&mut HiringMonth),
     ) -> Result<(), StoreError> {
-        let mut totals: HiringTotals = self.setting(SETTING)?.unwrap_or_default();
+        let mut totals: HiringTotals = self.setting(records::HIRING_TOTALS)?.unwrap_or_default();
         change(totals.0.entry(month_of(at)).or_default());
-        self.set(SETTING, &totals)
+        self.set(records::HIRING_TOTALS, &totals)
     }
 }
 

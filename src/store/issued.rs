@@ -19,7 +19,7 @@ use knackmesh_protocol::{
 use rusqlite::params;
 use serde::{Deserialize, Serialize};
 
-use super::{StoreError, database::Database, integer, natural};
+use super::{StoreError, database::Database, integer, natural, records};
 
 /// What was issued.
 pub struct Issued {
@@ -135,16 +135,12 @@ impl Issued {
         &self,
         draw: impl FnOnce() -> Result<u64, E>,
     ) -> Result<Option<String>, E> {
-        let kept: Option<String> = self.database.record(
-            "settings",
-            "select value from settings where name = ?1",
-            ["status_series"],
-        )?;
+        let kept = self.database.setting(records::STATUS_SERIES)?;
         if kept.is_some() || !self.pages()?.is_empty() {
             return Ok(kept);
         }
         let series = name_of_series(draw()?);
-        self.keep("status_series", &series)?;
+        self.database.set(records::STATUS_SERIES, &series)?;
         Ok(Some(series))
     }
 
@@ -153,14 +149,14 @@ impl Issued {
     /// # Errors
     /// When the disk refuses.
     pub fn begin_series(&self, draw: u64) -> Result<(), StoreError> {
-        self.keep("status_series", &name_of_series(draw))
+        self.database.set(records::STATUS_SERIES, &name_of_series(draw))
     }
 
     /// The same, where the marks of these pages may be older than those that were published as well.
     pub(super) fn begin_anew(&self, draw: u64) -> Result<(), StoreError> {
         let pages: Vec<u32> = self.pages()?.into_iter().map(|(number, _)| number).collect();
         self.begin_series(draw)?;
-        self.keep("status_outdated", &pages)
+        self.database.set(records::STATUS_OUTDATED, &pages)
     }
 
     /// Pages whose published marks were not read since the home was restored.
@@ -168,8 +164,7 @@ impl Issued {
     /// # Errors
     /// When the entry is damaged.
     pub fn outdated(&self) -> Result<Vec<u32>, StoreError> {
-        let sql = "select value from settings where name = ?1";
-        Ok(self.database.record("settings", sql, ["status_outdated"])?.unwrap_or_default())
+        Ok(self.database.setting(records::STATUS_OUTDATED)?.unwrap_or_default())
     }
 
     /// The published marks of a page were read.
@@ -179,13 +174,7 @@ impl Issued {
     pub fn caught_up(&self, page: u32) -> Result<(), StoreError> {
         let mut pages = self.outdated()?;
         pages.retain(|number| *number != page);
-        self.keep("status_outdated", &pages)
-    }
-
-    fn keep<T: Serialize>(&self, name: &str, value: &T) -> Result<(), StoreError> {
-        let sql = "insert or replace into settings (name, value) values (?1, ?2)";
-        let value = wire::encode(value);
-        self.database.execute(sql, params![name, value])
+        self.database.set(records::STATUS_OUTDATED, &pages)
     }
 
     /// How many credentials were issued.

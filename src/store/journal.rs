@@ -7,7 +7,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use knackmesh_protocol::{id::Id, time::Timestamp};
 use serde::{Deserialize, Serialize};
 
-use super::{Inquiries, StoreError};
+use super::{Inquiries, StoreError, records};
 
 #[derive(Debug, Default, Serialize, Deserialize)]
 pub struct Journal {
@@ -48,25 +48,21 @@ pub struct Journal {
 impl Inquiries {
     #[doc(hidden)]
     pub fn journal(&self, number: u64) -> Result<Journal, StoreError> {
-        Ok(self.0.setting(&format!("journal/{number}"))?.unwrap_or_default())
+        Ok(self.0.setting(&records::JOURNALS.at(number))?.unwrap_or_default())
     }
 
     #[doc(hidden)]
     pub fn record(&self, number: u64, change: impl FnOnce(&mut Journal)) -> Result<(), StoreError> {
         let mut journal = self.journal(number)?;
         change(&mut journal);
-        self.0.set(&format!("journal/{number}"), &journal)?;
+        self.0.set(&records::JOURNALS.at(number), &journal)?;
         self.retime_shortlisted(number)
     }
 
     /// Deletes what belonged to inquiries that are gone.
     pub(super) fn delete_orphans(&self) -> Result<(), StoreError> {
-        let sql = "
-            delete from settings where name glob 'journal/*' and name not in (select 'journal/' || number from inquiries);
-            delete from presented where number not in (select number from inquiries);
-            delete from inquiry_names where number not in (select number from inquiries);
-            delete from attachments where number not in (select number from inquiries);
-            delete from attachment_parts where number not in (select number from inquiries);";
-        self.0.write(|c| c.execute_batch(sql))
+        let sql = "delete from settings where name glob 'journal/*' and name not in (select 'journal/' || number from inquiries)";
+        self.0.execute(sql, [])?;
+        self.0.delete_orphaned_children()
     }
 }

@@ -58,7 +58,7 @@ mod tests {
         store.database.write(|c| c.execute_batch(&format!("drop table last_query; {TABLES}")))?;
         let row = |rank: u8, bytes: &[u8]| (format!("last_query/rank/{rank}"), bytes.to_vec());
         assert_eq!(store.query_values("last_query/rank")?, [row(1, &[1, 2]), row(2, &[3])]);
-        assert_eq!(store.settings_under::<bool>("last_query/")?.len(), 1);
+        assert_eq!(store.database.column::<String>("select name from settings", [])?, ["last_query/head"]);
         store.replace_query_values("last_query/rank/1", vec![row(1, &[4])])?;
         assert_eq!(store.query_values("last_query/rank")?, [row(1, &[4]), row(2, &[3])]);
         Ok(())

@@ -8,6 +8,9 @@
 //! This crate is internal and promises nothing. The stable API is what `knackmesh` re-exports.
 
 #![allow(missing_docs, reason = "`.ci/run docs` demands them of the re-exported items")]
+// `Store::setting` and `Store::set` take undeclared keys. A newer compiler must still build a release.
+#![cfg_attr(all(debug_assertions, not(test)), deny(deprecated))]
+#![cfg_attr(test, allow(deprecated, reason = "tests write the rows of earlier releases"))]
 
 mod adverts;
 mod applications;
@@ -37,6 +40,7 @@ mod names;
 mod own_files;
 pub mod pickups;
 mod postings;
+pub mod records;
 pub mod replica;
 mod retention;
 pub mod roll;
@@ -83,12 +87,13 @@ use knackmesh_protocol::{
 };
 use serde::{Deserialize, Serialize, de::DeserializeOwned};
 
-pub use self::archive::{CHECK_INS, ENDINGS_FILE, FindLog, PROFILE_NUMBERS, ProfileNumbers, unpack_with};
+pub use self::archive::{FindLog, ProfileNumbers, unpack_with};
 pub use self::attachments::attachment_item;
 use self::database::{Database, Form};
 pub use self::erasure::Erasure;
 pub use self::item_table::ItemReader;
 pub use self::postings::KeptPosting;
+pub use self::records::{CHECK_INS, ENDINGS_FILE, PROFILE_NUMBERS};
 pub use self::saved_jobs::applications::{
     Application as JobApplication, Applications as JobApplications, Milestone,
 };
@@ -163,9 +168,6 @@ const FORM: Form = Form {
     ],
     convert: saved_jobs::conversion::convert,
 };
-
-/// The last publication, if it ended without a withdrawal. Inquiries sent during its lease may still arrive.
-const LAPSED: &str = "lapsed_publication";
 
 /// What the owner of a home did. One process has it open at a time.
 pub struct Store {
@@ -378,13 +380,6 @@ impl Store {
         self.changes().saturating_sub(self.database.muted.load(std::sync::atomic::Ordering::Relaxed))
     }
 
-    /// Writes a setting on which no duty depends, and so wakes none.
-    #[doc(hidden)]
-    pub fn set_muted<T: Serialize>(&self, name: &str, value: &T) -> Result<(), StoreError> {
-        let revision = self.revision();
-        self.set(name, value).map(|()| self.mute_since(revision))
-    }
-
     /// Takes the changes since `revision` out of [`Store::revision`], since no duty depends on them.
     #[doc(hidden)]
     pub fn mute_since(&self, revision: u64) {
@@ -405,7 +400,7 @@ impl Store {
                 if publication.is_none() {
                     self.note_lapse()?;
                 }
-                self.set("publication", &Published { publication, last_sequence, greatest_expiry })
+                self.put(records::PUBLICATION, &Published { publication, last_sequence, greatest_expiry })
             }
             Change::Invited { inquiry, party, at } => self.invited(inquiry, *party, *at),
             Change::Letter { letter, disclosure, at } => {
@@ -424,11 +419,11 @@ impl Store {
             // A withdrawal must outlive what other nodes published.
             Change::Keep(item) if Self::is_own(change, own) => {
                 if self.lapsed()?.is_some_and(|lapsed| withdraws(item, &lapsed)) {
-                    self.remove(LAPSED)?;
+                    self.remove(records::LAPSED)?;
                 }
-                self.database.put("item", &item.encode())
+                self.database.put(records::ITEM.name(), &item.encode())
             }
-            Change::Forget(_) if Self::is_own(change, own) => self.remove("item"),
+            Change::Forget(_) if Self::is_own(change, own) => self.remove(records::ITEM),
             Change::Keep(_)
             | Change::Forget(_)
             | Change::KeepCell(_)
@@ -460,7 +455,7 @@ impl Store {
     /// # Errors
     /// When the entry is damaged.
     pub fn item(&self) -> Result<Option<Item>, StoreError> {
-        let item = self.database.value("item")?;
+        let item = self.database.value(records::ITEM.name())?;
         item.map(|bytes| Item::decode_kept(&bytes).map_err(|_| StoreError::Entry("settings"))).transpose()
     }
 
@@ -469,7 +464,7 @@ impl Store {
     /// # Errors
     /// When the entry is damaged.
     pub fn published(&self) -> Result<Published, StoreError> {
-        Ok(self.setting("publication")?.unwrap_or_default())
+        Ok(self.get(records::PUBLICATION)?.unwrap_or_default())
     }
 
     /// Records that credentials were shown, which must be durable before they are.
@@ -481,14 +476,16 @@ impl Store {
     }
 
     fn lapsed(&self) -> Result<Option<Box<Publication>>, StoreError> {
-        self.setting(LAPSED)
+        self.get(records::LAPSED)
     }
 
     /// Remembers the publication that is about to be cleared, unless it was withdrawn.
     fn note_lapse(&self) -> Result<(), StoreError> {
         let item = self.item()?;
         match self.published()?.publication {
-            Some(ending) if !item.is_some_and(|item| withdraws(&item, &ending)) => self.set(LAPSED, &ending),
+            Some(ending) if !item.is_some_and(|item| withdraws(&item, &ending)) => {
+                self.put(records::LAPSED, &ending)
+            }
             _ => Ok(()),
         }
     }
@@ -510,7 +507,7 @@ impl Store {
     /// # Errors
     /// When the entry is damaged.
     pub fn rules(&self) -> Result<Rules, StoreError> {
-        Ok(self.setting("inquiry_rules")?.unwrap_or_default())
+        Ok(self.get(records::INQUIRY_RULES)?.unwrap_or_default())
     }
 
     /// Whom the owner recognises, and whose lists the home follows.
@@ -518,8 +515,8 @@ impl Store {
     /// # Errors
     /// When it is damaged.
     pub fn trusted(&self) -> Result<Trusted, StoreError> {
-        let own: Option<TrustList> = self.setting("trust")?;
-        let followed: Option<Vec<FollowedList>> = self.setting("trust_followed")?;
+        let own: Option<TrustList> = self.get(records::TRUST)?;
+        let followed: Option<Vec<FollowedList>> = self.get(records::TRUST_FOLLOWED)?;
         Trusted::new(own.unwrap_or_default(), followed.unwrap_or_default())
             .map_err(|_| StoreError::Entry("settings"))
     }
@@ -529,38 +526,8 @@ impl Store {
     /// # Errors
     /// When the disk refuses.
     pub fn set_trusted(&self, trusted: &Trusted) -> Result<(), StoreError> {
-        self.set("trust", trusted.own())?;
-        self.set("trust_followed", &trusted.followed())
-    }
-
-    /// A setting by name.
-    ///
-    /// # Errors
-    /// When it is damaged.
-    pub fn setting<T: DeserializeOwned>(&self, name: &str) -> Result<Option<T>, StoreError> {
-        self.database.setting(name)
-    }
-
-    /// Sets a setting.
-    ///
-    /// # Errors
-    /// When the disk refuses.
-    pub fn set<T: Serialize>(&self, name: &str, value: &T) -> Result<(), StoreError> {
-        self.database.set(name, value)
-    }
-
-    /// Copies a setting into another store, if it is set.
-    ///
-    /// # Errors
-    /// When the disk refuses.
-    pub fn copy_setting(&self, name: &str, to: &Store) -> Result<(), StoreError> {
-        self.database.value(name)?.map_or(Ok(()), |value| to.database.put(name, &value))
-    }
-
-    /// Deletes a setting.
-    #[doc(hidden)]
-    pub fn remove(&self, name: &str) -> Result<(), StoreError> {
-        self.database.execute("delete from settings where name = ?1", [name])
+        self.put(records::TRUST, trusted.own())?;
+        self.put(records::TRUST_FOLLOWED, &trusted.followed().to_vec())
     }
 }
 

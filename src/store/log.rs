@@ -7,11 +7,11 @@ pub(super) mod others;
 
 use std::sync::Arc;
 
-use knackmesh_protocol::{id::Id, log::Hash, wire};
+use knackmesh_protocol::{id::Id, log::Hash};
 use rusqlite::{Row, params};
 use serde::{Deserialize, Serialize};
 
-use super::{StoreError, database::Database, integer, natural};
+use super::{StoreError, database::Database, integer, natural, records};
 
 /// A home has one log after another, numbered from 1.
 pub(super) const TABLES: &str = "
@@ -109,8 +109,7 @@ impl Log {
     /// # Errors
     /// When the entry is damaged.
     pub fn own(&self) -> Result<Option<OwnLog>, StoreError> {
-        let sql = "select value from settings where name = 'log'";
-        self.database.record("settings", sql, [])
+        self.database.setting(records::OWN_LOG)
     }
 
     /// Keeps it.
@@ -118,8 +117,7 @@ impl Log {
     /// # Errors
     /// When the disk refuses.
     pub fn set_own(&self, own: &OwnLog) -> Result<(), StoreError> {
-        let sql = "insert or replace into settings (name, value) values ('log', ?1)";
-        self.database.execute(sql, [wire::encode(own)])
+        self.database.set(records::OWN_LOG, own)
     }
 
     /// Adds what was issued to a log, where it gets its place with the next publication.

@@ -15,10 +15,13 @@ use knackmesh_protocol::{
 use rusqlite::params;
 use serde::{Deserialize, Serialize};
 
-use super::{OwnLog, Store, StoreError, archive::skip_given_keys, database::Database, integer, natural};
+use super::{
+    OwnLog, Store, StoreError,
+    database::Database,
+    integer, natural,
+    records::{LOST_TAIL, skip_given_keys},
+};
 use crate::home::Home;
-
-const LOST_TAIL: &str = "lost_tail";
 
 /// The tables with `autoincrement` whose numbers appear in links and in the API.
 const NUMBERED: [&str; 2] = ["inquiries", "saved_jobs"];

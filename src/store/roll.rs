@@ -144,10 +144,6 @@ impl Roll<'_> {
         self.0.scalar("select not exists (select 1 from roll)", [])
     }
 
-    pub fn forget(&self, pickup: u64) -> Result<(), StoreError> {
-        self.0.execute("delete from roll where pickup = ?1", [integer(pickup)])
-    }
-
     fn select(&self, condition: &str, bound: impl Params) -> Result<Vec<RollRecord>, StoreError> {
         let rows =
             self.0.numbered("roll", &format!("select id, value from roll where {condition}"), bound)?;

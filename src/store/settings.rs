@@ -1,18 +1,107 @@
-//! The `settings` table: named values in CBOR.
+//! The `settings` table: values in CBOR, under the names that [`crate::records`] declares.
 
 use knackmesh_protocol::wire;
 use rusqlite::params;
 use serde::{Serialize, de::DeserializeOwned};
 
-use super::{StoreError, database::Database, decode};
+use super::{
+    Store, StoreError,
+    database::Database,
+    decode, integer,
+    records::{Address, Prefix},
+};
 
-impl Database {
-    pub fn setting<T: DeserializeOwned>(&self, name: &str) -> Result<Option<T>, StoreError> {
-        self.value(name)?.map(|bytes| decode(&bytes, "settings")).transpose()
+impl Store {
+    #[doc(hidden)]
+    pub fn get<T: DeserializeOwned>(&self, key: impl Address<T>) -> Result<Option<T>, StoreError> {
+        self.database.setting(key)
     }
 
+    #[doc(hidden)]
+    pub fn put<T: Serialize>(&self, key: impl Address<T>, value: &T) -> Result<(), StoreError> {
+        self.database.set(key, value)
+    }
+
+    /// Writes a setting on which no duty depends, and so wakes none.
+    #[doc(hidden)]
+    pub fn set_muted<T: Serialize>(&self, key: impl Address<T>, value: &T) -> Result<(), StoreError> {
+        let revision = self.revision();
+        self.put(key, value).map(|()| self.mute_since(revision))
+    }
+
+    #[doc(hidden)]
+    pub fn remove<T>(&self, key: impl Address<T>) -> Result<(), StoreError> {
+        self.database.execute("delete from settings where name = ?1", [key.as_str()])
+    }
+
+    /// The suffixes and values under a prefix, the last first.
+    #[doc(hidden)]
+    pub fn settings_under<T: DeserializeOwned>(
+        &self,
+        prefix: Prefix<T>,
+    ) -> Result<Vec<(String, T)>, StoreError> {
+        self.settings_between(prefix, "", "~", usize::MAX)
+    }
+
+    /// At most `most` of them, with suffixes from `from` up to but without `to`.
+    #[doc(hidden)]
+    pub fn settings_between<T: DeserializeOwned>(
+        &self,
+        prefix: Prefix<T>,
+        from: &str,
+        to: &str,
+        most: usize,
+    ) -> Result<Vec<(String, T)>, StoreError> {
+        let sql = "select substr(name, length(?1) + 1), value from settings
+            where name >= ?1 || ?2 and name < ?1 || ?3 order by name desc limit ?4";
+        self.database.keyed("settings", sql, params![prefix.name(), from, to, integer(most as u64)])
+    }
+
+    #[doc(hidden)]
+    pub fn remove_between<T>(&self, prefix: Prefix<T>, from: &str, to: &str) -> Result<(), StoreError> {
+        self.database.remove_between(&[prefix.name(), from].concat(), &[prefix.name(), to].concat())
+    }
+
+    /// A setting by name.
+    ///
+    /// # Errors
+    /// When it is damaged.
+    #[deprecated(note = "names and types of settings are internal; use the typed methods, or `Client`")]
+    pub fn setting<T: DeserializeOwned>(&self, name: &str) -> Result<Option<T>, StoreError> {
+        self.database.decoded(name)
+    }
+
+    /// Sets a setting.
+    ///
+    /// # Errors
+    /// When the disk refuses.
+    #[deprecated(
+        note = "erasure, export and restore know only declared settings; use the typed methods, or `Client`"
+    )]
     pub fn set<T: Serialize>(&self, name: &str, value: &T) -> Result<(), StoreError> {
-        self.put(name, &wire::encode(value))
+        self.database.put(name, &wire::encode(value))
+    }
+
+    /// Copies a setting into another store, if it is set.
+    ///
+    /// # Errors
+    /// When the disk refuses.
+    pub fn copy_setting(&self, name: &str, to: &Store) -> Result<(), StoreError> {
+        self.database.value(name)?.map_or(Ok(()), |value| to.database.put(name, &value))
+    }
+}
+
+impl Database {
+    pub fn setting<T: DeserializeOwned>(&self, key: impl Address<T>) -> Result<Option<T>, StoreError> {
+        self.decoded(key.as_str())
+    }
+
+    pub fn set<T: Serialize>(&self, key: impl Address<T>, value: &T) -> Result<(), StoreError> {
+        self.put(key.as_str(), &wire::encode(value))
+    }
+
+    pub fn decoded<T: DeserializeOwned>(&self, name: &str) -> Result<Option<T>, StoreError> {
+        self.value(name)?.map(|bytes| decode(&bytes, "settings")).transpose()
     }
 
     pub fn value(&self, name: &str) -> Result<Option<Vec<u8>>, StoreError> {
@@ -24,5 +113,9 @@ impl Database {
         let sql = "insert into settings (name, value) values (?1, ?2)
             on conflict (name) do update set value = ?2 where value is not ?2";
         self.execute(sql, params![name, value])
+    }
+
+    pub fn remove_between(&self, from: &str, to: &str) -> Result<(), StoreError> {
+        self.execute("delete from settings where name >= ?1 and name < ?2", [from, to])
     }
 }

@@ -15,7 +15,7 @@ use knackmesh_protocol::{
 use rusqlite::params;
 use serde::{Deserialize, Serialize};
 
-use super::{Store, StoreError, database::Database, integer, natural};
+use super::{Store, StoreError, database::Database, integer, natural, records};
 
 pub(super) const TABLES: &str = "
     create table teams (id blob primary key, value blob not null) strict, without rowid;
@@ -210,12 +210,12 @@ impl Teams {
     /// The employees whose claims have changed since the last map, sorted.
     #[doc(hidden)]
     pub fn changed(&self, organisation: &Did) -> Result<Vec<PublicKey>, StoreError> {
-        Ok(self.0.setting(&format!("survey_changed {organisation}"))?.unwrap_or_default())
+        Ok(self.0.setting(&records::SURVEY_CHANGES.at(organisation))?.unwrap_or_default())
     }
 
     #[doc(hidden)]
     pub fn set_changed(&self, organisation: &Did, employees: &[PublicKey]) -> Result<(), StoreError> {
-        self.0.set(&format!("survey_changed {organisation}"), &employees)
+        self.0.set(&records::SURVEY_CHANGES.at(organisation), &employees.to_vec())
     }
 
     /// The latest words of an organisation's employees.
@@ -243,7 +243,7 @@ impl Store {
     /// # Errors
     /// When the entry is damaged.
     pub fn own_surveys(&self) -> Result<Vec<OwnSurvey>, StoreError> {
-        Ok(self.setting("surveys")?.unwrap_or_default())
+        Ok(self.get(records::SURVEYS)?.unwrap_or_default())
     }
 
     /// Surveys in which the owner is counted, or was.
@@ -251,7 +251,7 @@ impl Store {
     /// # Errors
     /// When the entry is damaged.
     pub fn joined_surveys(&self) -> Result<Vec<Joined>, StoreError> {
-        Ok(self.setting("surveys_joined")?.unwrap_or_default())
+        Ok(self.get(records::SURVEYS_JOINED)?.unwrap_or_default())
     }
 
     /// A surveyor has a consent, or its end. What has ended is of no use any more.
@@ -261,7 +261,7 @@ impl Store {
         let Some(one) = joined.iter_mut().find(|one| one.survey.id() == survey) else { return Ok(()) };
         one.is_delivered = true;
         joined.retain(|one| !(one.is_delivered && one.survey.body().is_leave()));
-        self.set("surveys_joined", &joined)
+        self.put(records::SURVEYS_JOINED, &joined)
     }
 }
 

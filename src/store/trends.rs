@@ -1,9 +1,14 @@
 //! The weekly counts of job postings, as rows of `settings`: one for each week, and one for each counted posting's tag.
 
+use knackmesh_protocol::wire;
 use rusqlite::params;
 use serde::{Serialize, de::DeserializeOwned};
 
-use super::{Store, StoreError, database::Database};
+use super::{
+    Store, StoreError,
+    database::Database,
+    records::{self, Prefix},
+};
 
 /// Where postings came from.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -15,15 +20,15 @@ pub enum Origin {
 /// The counts of one origin. Weeks are numbered from 1970.
 pub struct WeeklyCounts<'a> {
     database: &'a Database,
-    prefix: &'static str,
+    prefix: Prefix,
 }
 
 impl Store {
     #[doc(hidden)]
     pub fn weekly_counts(&self, origin: Origin) -> WeeklyCounts<'_> {
         let prefix = match origin {
-            Origin::Network => "trends/network",
-            Origin::Files => "trends/files",
+            Origin::Network => records::NETWORK_TRENDS,
+            Origin::Files => records::IMPORTED_TRENDS,
         };
         WeeklyCounts { database: &self.database, prefix }
     }
@@ -37,11 +42,11 @@ impl WeeklyCounts<'_> {
     }
 
     pub fn week<T: DeserializeOwned + Default>(&self, week: u32) -> Result<T, StoreError> {
-        Ok(self.database.setting(&self.week_name(week))?.unwrap_or_default())
+        Ok(self.database.decoded(&self.week_name(week))?.unwrap_or_default())
     }
 
     pub fn set_week(&self, week: u32, counts: &impl Serialize) -> Result<(), StoreError> {
-        self.database.set(&self.week_name(week), counts)
+        self.database.put(&self.week_name(week), &wire::encode(counts))
     }
 
     pub fn has_counted(&self, posting: u64) -> Result<bool, StoreError> {
@@ -66,10 +71,10 @@ impl WeeklyCounts<'_> {
     }
 
     fn week_name(&self, week: u32) -> String {
-        format!("{}/week/{week:06}", self.prefix)
+        format!("{}week/{week:06}", self.prefix.name())
     }
 
     fn posting_name(&self, posting: u64) -> String {
-        format!("{}/seen/{posting:016x}", self.prefix)
+        format!("{}seen/{posting:016x}", self.prefix.name())
     }
 }

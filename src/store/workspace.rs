@@ -1,20 +1,12 @@
-//! The rows of workspaces in `settings`: named ranges, and the endings that earlier releases reported to the hub.
+//! The rows of workspaces in `settings`: authors, and the endings that earlier releases reported to the hub.
 
 use knackmesh_protocol::{id::Id, wire};
-use rusqlite::params;
-use serde::de::DeserializeOwned;
 
-use super::{Store, StoreError, database::Database, integer};
+use super::{Store, StoreError, records};
 
-/// The prefix of browser sessions, which no backup brings back.
-pub const SESSIONS: &str = "workspace/session/";
-/// The number of the next ending. A hosted home has it until this release first starts it.
-const NEXT_ENDING: &str = "workspace/next_ending";
-const ENDINGS: &str = "workspace/ending/";
-
-/// The prefix of the rows that say who wrote about a candidate. They are erased with the candidate.
+/// Below `AUTHORS`, the prefix of the rows that say who wrote about a candidate. They are erased with the candidate.
 pub fn authors_of(view: &str) -> String {
-    format!("workspace/author/{}/", wire::hex(&Id::of(view.as_bytes()).0))
+    format!("{}/", wire::hex(&Id::of(view.as_bytes()).0))
 }
 
 /// A change that a restore must not undo. It fits the 64 bits of an entry in the hub's log, and names no person.
@@ -57,41 +49,15 @@ impl Ending {
     }
 }
 
-impl Database {
-    pub(super) fn remove_between(&self, from: &str, to: &str) -> Result<(), StoreError> {
-        self.execute("delete from settings where name >= ?1 and name < ?2", [from, to])
-    }
-}
-
 #[doc(hidden)]
 impl Store {
-    /// At most `most` settings with names from `from` up to but without `to`, the last first.
-    pub fn settings_between<T: DeserializeOwned>(
-        &self,
-        from: &str,
-        to: &str,
-        most: usize,
-    ) -> Result<Vec<(String, T)>, StoreError> {
-        let sql =
-            "select name, value from settings where name >= ?1 and name < ?2 order by name desc limit ?3";
-        self.database.keyed("settings", sql, params![from, to, integer(most as u64)])
-    }
-
-    pub fn settings_under<T: DeserializeOwned>(&self, prefix: &str) -> Result<Vec<(String, T)>, StoreError> {
-        self.settings_between(prefix, &format!("{prefix}~"), usize::MAX)
-    }
-
-    pub fn remove_between(&self, from: &str, to: &str) -> Result<(), StoreError> {
-        self.database.remove_between(from, to)
-    }
-
     pub fn next_ending(&self) -> Result<Option<u64>, StoreError> {
-        self.setting(NEXT_ENDING)
+        self.get(records::NEXT_ENDING)
     }
 
     pub fn stop_noting_endings(&self) -> Result<(), StoreError> {
-        self.remove_between(ENDINGS, &format!("{ENDINGS}~"))?;
-        self.remove(NEXT_ENDING)
+        self.remove_between(records::ENDINGS, "", "~")?;
+        self.remove(records::NEXT_ENDING)
     }
 }
 

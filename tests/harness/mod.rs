@@ -6,6 +6,7 @@ pub mod clock;
 pub mod https;
 pub mod machine;
 pub mod pdf;
+pub mod records;
 pub mod site;
 pub mod visitor;
 pub mod world;

@@ -218,7 +218,7 @@ impl Association {
 #[virtual_time]
 fn an_associations_first_year() {
     let _app = phone::install_app();
-    let (guild, mut console) = Association::found();
+    let (mut guild, mut console) = Association::found();
     guild.confirm_the_members(&mut console);
     let mut desk = guild.open_workspace(&mut console, "Sample Hospital", RECRUITER, false);
     let mut school = guild.open_workspace(&mut console, "Sample College", TEACHER, true);
@@ -287,4 +287,7 @@ fn an_associations_first_year() {
     assert_eq!(guild.days_of(RECRUITER, "closes soon"), [66]);
     assert_eq!(guild.days_of(RECRUITER, "waits for you"), [0, 0, 10, 55, 55, 400]);
     assert_eq!(guild.mail.sent().len(), 232, "no e-mail is sent twice");
+
+    guild.hub.stop();
+    crate::harness::records::assert_declared(guild.hub.home());
 }

@@ -34,7 +34,7 @@ impl Admin<'_> {
     #[doc(hidden)]
     pub fn mark_as_old(profile: &Home, made: Option<Timestamp>) -> Result<(), Error> {
         let store = Store::open(profile)?;
-        made.map_or(Ok(()), |made| store.set("archived", &made))?;
+        made.map_or(Ok(()), |made| store.put(store::records::ARCHIVED, &made))?;
         store::mark_restored(&store, now(), crate::node::random_number()?)?;
         Ok(store.flush()?)
     }

@@ -335,7 +335,7 @@ impl Node {
     fn keep_notices(&mut self, own: &Own) -> Result<(), Error> {
         let store = &self.own.store;
         let with_text = own.notices.iter().filter(|own| own.details().text.is_some()).map(OwnNotice::key);
-        let kept = store.retain_own_adverts(&with_text.collect()).and_then(|()| store.set(SETTING, own));
+        let kept = store.retain_own_adverts(&with_text.collect()).and_then(|()| store.put(SETTING, own));
         let kept = kept.and_then(|()| self.own.store.flush());
         if kept.is_err() {
             self.own.store.undo();

@@ -1,7 +1,7 @@
 //! How the publication is made, and whether it has reached another node.
 
 use super::Node;
-use crate::{api::Error, service::publication::state::SHARED_UNTIL};
+use crate::{api::Error, store::records::SHARED_UNTIL};
 
 impl Node {
     /// Whether the owner publishes through hubs. If that cannot be read, no summary that names this node is risked.
@@ -15,7 +15,7 @@ impl Node {
         let Some(until) = direct.map(|p| p.summary.body().expires()) else { return };
         if self.own.shared_until != Some(until) && !self.peer.peers().is_empty() {
             self.own.shared_until = Some(until);
-            let written = self.own.store.set(SHARED_UNTIL, &until).map_err(Error::from);
+            let written = self.own.store.put(SHARED_UNTIL, &until).map_err(Error::from);
             if let Err(error) = self.own.commit(written) {
                 tracing::warn!(%error, "the publication's delivery was not recorded");
             }

@@ -1,7 +1,7 @@
 //! Backups of a home.
 
 use super::{Answer, OpenHome};
-use crate::{api::Reply, clock::now};
+use crate::{api::Reply, clock::now, store::records};
 
 impl OpenHome {
     /// Writes all of the home into one file, which replaces what an earlier command may have left.
@@ -15,7 +15,7 @@ impl OpenHome {
     }
 
     pub(crate) fn backed_up(&self) -> Answer {
-        self.store.set_muted("backed_up", &now())?;
+        self.store.set_muted(records::BACKED_UP, &now())?;
         Ok(Reply::BackedUp)
     }
 }

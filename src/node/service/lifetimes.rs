@@ -11,11 +11,9 @@ use crate::{
     },
     clock::now,
     service::OpenHome,
+    store::records,
     system::is_browser,
 };
-
-const LINKAGE: &str = "linkage_end";
-const WARNED: &str = "warned";
 
 impl OpenHome {
     pub(crate) fn own_endings(&self) -> Result<Vec<Ending>, Error> {
@@ -52,22 +50,24 @@ impl OpenHome {
     }
 
     fn linkage(&self) -> Result<Option<(String, Timestamp)>, Error> {
-        Ok(self.store.setting(LINKAGE)?)
+        Ok(self.store.get(records::LINKAGE)?)
     }
 
     pub(crate) fn set_linkage(&self, found: Option<(String, Timestamp)>) -> Result<(), Error> {
         if found != self.linkage()? {
-            found
-                .map_or_else(|| self.store.remove(LINKAGE), |found| self.store.set_muted(LINKAGE, &found))?;
+            found.map_or_else(
+                || self.store.remove(records::LINKAGE),
+                |found| self.store.set_muted(records::LINKAGE, &found),
+            )?;
         }
         Ok(())
     }
 
     pub(crate) fn warned(&self) -> Result<BTreeSet<Id>, Error> {
-        Ok(self.store.setting(WARNED)?.unwrap_or_default())
+        Ok(self.store.get(records::WARNED)?.unwrap_or_default())
     }
 
     pub(crate) fn set_warned(&self, digests: &BTreeSet<Id>) -> Result<(), Error> {
-        Ok(self.store.set_muted(WARNED, digests)?)
+        Ok(self.store.set_muted(records::WARNED, digests)?)
     }
 }

@@ -18,11 +18,8 @@ use crate::{
     },
     clock::now,
     openid::REQUEST_TYPE,
-    store::StoreError,
+    store::{StoreError, records},
 };
-
-/// The setting that holds them, as JSON.
-const SETTING: &str = "presentation_requests";
 
 impl OpenHome {
     pub(crate) fn verifier_name(&self) -> Result<VerifierName, Error> {
@@ -95,21 +92,24 @@ impl OpenHome {
         let before = all.len();
         all.retain(|ask| at < kept_until(ask));
         if all.len() < before {
-            self.store
-                .set(SETTING, &serde_json::to_string(&all).map_err(|_| StoreError::Entry("settings"))?)?;
+            self.store.put(
+                records::PRESENTATION_REQUESTS,
+                &serde_json::to_string(&all).map_err(|_| StoreError::Entry("settings"))?,
+            )?;
         }
         Ok(all.iter().map(kept_until).min())
     }
 
     fn asks(&self) -> Result<Vec<Ask>, StoreError> {
-        let Some(text) = self.store.setting::<String>(SETTING)? else { return Ok(Vec::new()) };
+        let Some(text) = self.store.get(records::PRESENTATION_REQUESTS)? else { return Ok(Vec::new()) };
         serde_json::from_str(&text).map_err(|_| StoreError::Entry("settings"))
     }
 
     fn change_asks(&self, change: impl FnOnce(&mut Vec<Ask>) -> Result<(), Error>) -> Result<(), Error> {
         let mut all = self.asks()?;
         change(&mut all)?;
-        self.store.set(SETTING, &serde_json::to_string(&all).map_err(not_understood)?)?;
+        self.store
+            .put(records::PRESENTATION_REQUESTS, &serde_json::to_string(&all).map_err(not_understood)?)?;
         Ok(all.iter().map(kept_until).min().map_or(Ok(()), |end| self.store.inquiries.sweep_by(end))?)
     }
 }

@@ -8,14 +8,17 @@ use crate::{
         Error, Exit,
         place::{GetPlace, Place},
     },
-    store::StoreError,
+    store::{
+        StoreError,
+        records::{self, Key},
+    },
 };
 
-const SETTING: &str = "place";
+const SETTING: Key<Place> = records::PLACE.of();
 
 impl OpenHome {
     pub(crate) fn place(&self) -> Result<Place, StoreError> {
-        Ok(self.store.setting(SETTING)?.unwrap_or_default())
+        Ok(self.store.get(SETTING)?.unwrap_or_default())
     }
 
     pub(super) fn get_place(&self, _: GetPlace) -> Result<Place, StoreError> {
@@ -27,7 +30,7 @@ impl OpenHome {
             let message = format!("a travel distance is at most {} km", Within::KM_MAX);
             return Err(Error::new(Exit::Usage, message, "leave it out for any distance"));
         }
-        self.store.set(SETTING, &place)?;
+        self.store.put(SETTING, &place)?;
         self.store.flush()?;
         Ok(place)
     }

@@ -2,28 +2,34 @@
 
 use knackmesh_protocol::{credential::Credential, text::shown, time::Timestamp};
 
-use super::{OpenHome, publication::exposure::DISCREET};
+use super::OpenHome;
 use crate::{
     api::{Code, Error, Exit, profiles::Handover},
     clock::now,
     home::Home,
-    store::{NETWORK, PROFILE_NUMBERS, ProfileNumbers, Progress, Store},
+    store::{NETWORK, PROFILE_NUMBERS, ProfileNumbers, Progress, Store, records},
 };
 
 /// The settings that every new profile starts with: who may write, whom the owner trusts, and the discreet switch.
-const RULES: [&str; 6] =
-    ["inquiry_rules", "trust", "trust_followed", "trust_anchors", "witness_policy", DISCREET];
+const RULES: [&str; 6] = [
+    records::INQUIRY_RULES.name(),
+    records::TRUST.name(),
+    records::TRUST_FOLLOWED.name(),
+    records::TRUST_ANCHORS.name(),
+    records::WITNESS_POLICY.name(),
+    records::DISCREET.name(),
+];
 /// Those that a fresh pseudonym takes over too.
 const CLAIMS: [&str; 9] = [
-    "profile",
-    "place",
-    "own_words",
-    "profile_declined",
-    "introduction",
-    "own_levels",
-    "chosen_claims",
-    "paper_certificates",
-    "checklist",
+    records::PROFILE.name(),
+    records::PLACE.name(),
+    records::OWN_WORDS.name(),
+    records::PROFILE_DECLINED.name(),
+    records::INTRODUCTION.name(),
+    records::OWN_LEVELS.name(),
+    records::CHOSEN_CLAIMS.name(),
+    records::PAPER_CERTIFICATES.name(),
+    records::CHECKLIST.name(),
 ];
 
 impl OpenHome {
@@ -34,12 +40,12 @@ impl OpenHome {
             self.store.copy_setting(setting, &new)?;
         }
         // Neither home counts as unused from now on, so no restore replaces it.
-        [&self.store, &new].iter().try_for_each(|store| store.set("has_profiles", &true))?;
+        [&self.store, &new].iter().try_for_each(|store| store.put(records::HAS_PROFILES, &true))?;
         Ok(new.flush()?)
     }
 
     pub(crate) fn profile_numbers(&self) -> Result<ProfileNumbers, Error> {
-        Ok(self.store.setting(PROFILE_NUMBERS)?.unwrap_or_default())
+        Ok(self.store.get(PROFILE_NUMBERS)?.unwrap_or_default())
     }
 
     pub(crate) fn note_profiles(&self, next: u32, has_searched: bool) -> Result<(), Error> {
@@ -48,7 +54,7 @@ impl OpenHome {
             next: known.next.max(next),
             lost_from: known.lost_from.filter(|_| !has_searched),
         };
-        Ok(self.store.set(PROFILE_NUMBERS, &numbers)?)
+        Ok(self.store.put(PROFILE_NUMBERS, &numbers)?)
     }
 
     pub(crate) fn handover(&self, id: &str) -> Result<Handover, Error> {

@@ -27,26 +27,19 @@ use crate::{
     clock::now,
     hub_settings::HubSettings,
     service::{OpenHome, issuer::issuance::is_status_url},
-    store::{StoreError, shares::ShareRecord},
+    store::{
+        StoreError,
+        records::{self, Key},
+        shares::ShareRecord,
+    },
     wallet_settings::{STATUS_PATH, WalletSettings},
 };
 
 /// How the audience in the consent record of a portfolio begins.
 pub(super) const READERS: &str = "readers of portfolio";
-const HUBS: &str = "folder_hubs";
+const HUBS: Key<Vec<FolderHub>> = records::FOLDER_HUBS.of();
 /// How often a status list that has not changed is signed again.
 const LIST_RENEWAL_MS: u64 = 24 * 3600 * 1000;
-
-/// The digest of each status list that a hub has, and when it got it.
-type UploadedLists = BTreeMap<String, (Id, Timestamp)>;
-
-fn folders_setting(hub: &NodeId) -> String {
-    format!("moved_folders {hub}")
-}
-
-fn lists_setting(hub: &NodeId) -> String {
-    format!("uploaded_lists {hub}")
-}
 
 /// `None` for a portfolio that is only a file.
 pub(super) fn link_of(record: &ShareRecord) -> Option<CheckLink> {
@@ -74,7 +67,7 @@ impl OpenHome {
             .filter_map(|(hub, is_member)| Some(FolderHub { origin: hub.url.clone()?, hub, is_member }))
             .filter(|one| is_status_url(&one.origin))
             .collect();
-        let known: Vec<FolderHub> = self.store.setting(HUBS)?.unwrap_or_default();
+        let known: Vec<FolderHub> = self.store.get(HUBS)?.unwrap_or_default();
         let is_known = |one: &&FolderHub| {
             known.iter().any(|old| old.hub.node == one.hub.node && old.origin == one.origin)
         };
@@ -95,7 +88,7 @@ impl OpenHome {
 
     /// Those that the home has left too, since their links go on working.
     pub(crate) fn folder_hubs(&self) -> Result<Vec<FolderHub>, Error> {
-        let mut hubs: Vec<FolderHub> = self.store.setting(HUBS)?.unwrap_or_default();
+        let mut hubs: Vec<FolderHub> = self.store.get(HUBS)?.unwrap_or_default();
         for one in &mut hubs {
             if let Some(used) = self.used_hubs()?.into_iter().find(|used| used.hub.node == one.hub.node) {
                 (one.hub, one.is_member) = (used.hub, true);
@@ -117,7 +110,7 @@ impl OpenHome {
         }
         hubs.retain(|old| old.hub.node != new.hub.node);
         hubs.push(new);
-        Ok(self.store.set(HUBS, &hubs)?)
+        Ok(self.store.put(HUBS, &hubs)?)
     }
 
     /// Gives the present site the links and status lists of every hub that the home has left.
@@ -150,20 +143,23 @@ impl OpenHome {
                 moved.links += usize::from(is_open);
             }
             if let Some(heir) = &site.hub {
-                self.store.set(
-                    &folders_setting(heir),
+                self.store.put(
+                    &records::MOVED_FOLDERS.at(heir),
                     &[self.folders_at(heir)?, self.folders_at(&hub.node)?].concat(),
                 )?;
             }
             moved.from.push(origin);
         }
-        self.store.set(HUBS, &kept)?;
+        self.store.put(HUBS, &kept)?;
         Ok(moved)
     }
 
     /// The folders that are named in the status lists which a hub serves: its own, and those that moved there.
     fn folders_at(&self, hub: &NodeId) -> Result<Vec<String>, StoreError> {
-        Ok(self.store.setting(&folders_setting(hub))?.unwrap_or_else(|| vec![self.folder_key(hub).name()]))
+        Ok(self
+            .store
+            .get(&records::MOVED_FOLDERS.at(hub))?
+            .unwrap_or_else(|| vec![self.folder_key(hub).name()]))
     }
 
     /// The folder at this home's hub that holds a share; `None` for one of the home's own.
@@ -215,7 +211,7 @@ impl OpenHome {
     pub(super) fn stale_lists(&self) -> Result<Vec<(String, Timestamp)>, Error> {
         let mut stale = Vec::new();
         for FolderHub { hub, origin, .. } in self.folder_hubs()? {
-            let uploaded: UploadedLists = self.store.setting(&lists_setting(&hub.node))?.unwrap_or_default();
+            let uploaded = self.store.get(&records::UPLOADED_LISTS.at(&hub.node))?.unwrap_or_default();
             let oldest = uploaded.values().map(|(_, at)| *at).min();
             if let Some(at) = oldest.filter(|at| now().since_ms(*at) >= STATUS_LIST_STALE_MS) {
                 stale.push((origin, at.plus_ms(self.hosted_list_valid_ms()?)));
@@ -233,7 +229,7 @@ impl OpenHome {
 
     /// As much as one order holds. Changed lists go alone and first, so that a full folder holds no revocation up.
     pub(crate) fn due_uploads(&mut self, hub: &NodeId) -> Result<DueUploads, Error> {
-        let uploaded: UploadedLists = self.store.setting(&lists_setting(hub))?.unwrap_or_default();
+        let uploaded = self.store.get(&records::UPLOADED_LISTS.at(hub))?.unwrap_or_default();
         let is_current = |name: &str, digest: Id| {
             uploaded.get(name).is_some_and(|(known, at)| {
                 *known == digest && now().unix_ms().abs_diff(at.unix_ms()) < LIST_RENEWAL_MS
@@ -280,9 +276,9 @@ impl OpenHome {
                 self.store.shares().set_due(id, is_ended, false)?;
             }
         }
-        let mut uploaded: UploadedLists = self.store.setting(&lists_setting(&hub))?.unwrap_or_default();
+        let mut uploaded = self.store.get(&records::UPLOADED_LISTS.at(&hub))?.unwrap_or_default();
         uploaded.extend(lists.into_iter().map(|(name, digest)| (name, (digest, now()))));
-        Ok(self.store.set_muted(&lists_setting(&hub), &uploaded)?)
+        Ok(self.store.set_muted(&records::UPLOADED_LISTS.at(&hub), &uploaded)?)
     }
 
     /// Takes over what was ended at the hub, and makes due what the hub has lost.
@@ -307,14 +303,14 @@ impl OpenHome {
                 _ => {}
             }
         }
-        let mut uploaded: UploadedLists = self.store.setting(&lists_setting(&hub))?.unwrap_or_default();
+        let mut uploaded = self.store.get(&records::UPLOADED_LISTS.at(&hub))?.unwrap_or_default();
         let (folder, before) = (self.folder_key(&hub).name(), uploaded.len());
         uploaded.retain(|name, _| {
             let id = status_list_id(&folder, name);
             Some(id) <= after || id > last || there.contains_key(&id)
         });
         if uploaded.len() < before {
-            self.store.set(&lists_setting(&hub), &uploaded)?;
+            self.store.put(&records::UPLOADED_LISTS.at(&hub), &uploaded)?;
         }
         Ok(())
     }

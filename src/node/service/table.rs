@@ -3,13 +3,16 @@
 use knackmesh_protocol::limits::TABLE_LAYOUTS_MAX;
 
 use super::OpenHome;
-use crate::api::{Error, table::Layout};
+use crate::{
+    api::{Error, table::Layout},
+    store::records::{self, Key},
+};
 
-const SETTING: &str = "table_layouts";
+const SETTING: Key<Vec<Layout>> = records::TABLE_LAYOUTS.of();
 
 impl OpenHome {
     pub(crate) fn layouts(&self) -> Result<Vec<Layout>, Error> {
-        Ok(self.store.setting(SETTING)?.unwrap_or_default())
+        Ok(self.store.get(SETTING)?.unwrap_or_default())
     }
 
     /// Past the limit, the layout that was chosen longest ago is forgotten.
@@ -20,6 +23,6 @@ impl OpenHome {
             all.insert(0, layout);
         }
         all.truncate(TABLE_LAYOUTS_MAX);
-        Ok(self.store.set(SETTING, &all)?)
+        Ok(self.store.put(SETTING, &all)?)
     }
 }

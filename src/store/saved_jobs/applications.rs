@@ -255,7 +255,7 @@ impl SavedJobs<'_> {
     }
 
     fn forget_authors(&self, view: &str) -> Result<(), StoreError> {
-        let authors = crate::workspace::authors_of(view);
+        let authors = crate::records::AUTHORS.name().to_owned() + &crate::workspace::authors_of(view);
         self.delete_any("settings where name > ?1 and name < ?1 || '~'", params![authors]).map(drop)
     }
 

@@ -6,6 +6,7 @@
 //! with workspaces, and its members. The name of the folder in which homes were written was replaced by `/srv/sample/knack-VERSION`.
 
 mod hosted;
+mod records;
 mod upgrade;
 
 use std::{

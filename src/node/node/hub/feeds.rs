@@ -24,12 +24,15 @@ use crate::{
     clock::now,
     node::Node,
     service::jobs::postings::add_wording,
-    store::{Store, StoreError},
+    store::{
+        Store, StoreError,
+        records::{self, Prefix},
+    },
 };
 
-const FEEDS: &str = "feeds/";
-const ORIGINS: &str = "outside_jobs/";
-const CONTENTS: &str = "outside_contents/";
+const FEEDS: Prefix<Feed> = records::FEEDS.of();
+const ORIGINS: Prefix<JobOrigin> = records::OUTSIDE_JOBS.of();
+const CONTENTS: Prefix<Content> = records::OUTSIDE_CONTENTS.of();
 /// Jobs in one answer.
 const PAGE: usize = 100;
 
@@ -54,7 +57,7 @@ impl Node {
     pub(in crate::node) fn feeds(&mut self) -> Result<Vec<Feed>, Error> {
         self.operated_hub()?;
         let mut feeds = Vec::new();
-        for (_, feed) in self.own.store.settings_under::<Feed>(FEEDS)? {
+        for (_, feed) in self.own.store.settings_under(FEEDS)? {
             if !self.is_source_retired(&feed.id)? {
                 feeds.push(feed);
             }
@@ -67,18 +70,18 @@ impl Node {
         if self.is_source_retired(&feed.id)? {
             return Ok(());
         }
-        self.write_feed_rows(|store| store.set(&format!("{FEEDS}{}", feed.id), feed))
+        self.write_feed_rows(|store| store.put(&FEEDS.at(&feed.id), feed))
     }
 
     pub(in crate::node) fn retire_source(&mut self, id: &str) -> Result<(), Error> {
         self.moderate(|hub, table| hub.retire_source(table, id))?;
-        self.write_feed_rows(|store| store.remove(&format!("{FEEDS}{id}")))
+        self.write_feed_rows(|store| store.remove(&FEEDS.at(id)))
     }
 
     pub(in crate::node) fn outside_jobs(&mut self, after: Option<Id>) -> Result<Vec<OutsideJob>, Error> {
-        let to = after.map_or(format!("{ORIGINS}~"), |id| format!("{ORIGINS}{id}"));
+        let to = after.map_or("~".to_owned(), |id| id.to_string());
         let mut jobs = Vec::new();
-        for (_, origin) in self.own.store.settings_between::<JobOrigin>(ORIGINS, &to, PAGE)? {
+        for (_, origin) in self.own.store.settings_between(ORIGINS, "", &to, PAGE)? {
             let key = self.outside_job_key(origin.id).public();
             jobs.push(OutsideJob { origin, key, is_listed: self.hosted_until(&key)?.is_some() });
         }
@@ -93,7 +96,7 @@ impl Node {
         if self.is_source_retired(&source_of(&origin))? {
             return Ok(Err(SkipReason::Removed));
         }
-        let earlier: Option<Content> = self.own.store.setting(&format!("{CONTENTS}{id}"))?;
+        let earlier: Option<Content> = self.own.store.get(&CONTENTS.at(id))?;
         let posted = earlier.and_then(|content| content.details().posted).unwrap_or_else(now);
         let content = match self.outside_content(draft, posted) {
             Ok(content) if content.is_expired() => {
@@ -105,16 +108,16 @@ impl Node {
         let hosted = self.host_outside_job(id, &content)?;
         if hosted.is_ok() {
             self.write_feed_rows(|store| {
-                store.set(&format!("{ORIGINS}{id}"), &origin)?;
-                store.set(&format!("{CONTENTS}{id}"), &content)
+                store.put(&ORIGINS.at(id), &origin)?;
+                store.put(&CONTENTS.at(id), &content)
             })?;
         }
         Ok(hosted)
     }
 
     pub(in crate::node) fn renew_outside_job(&mut self, id: Id) -> Result<(), Error> {
-        let origin: Option<JobOrigin> = self.own.store.setting(&format!("{ORIGINS}{id}"))?;
-        let content: Option<Content> = self.own.store.setting(&format!("{CONTENTS}{id}"))?;
+        let origin: Option<JobOrigin> = self.own.store.get(&ORIGINS.at(id))?;
+        let content: Option<Content> = self.own.store.get(&CONTENTS.at(id))?;
         let Some((origin, content)) = origin.zip(content) else { return Ok(()) };
         if content.is_expired() || self.is_source_retired(&source_of(&origin))? {
             return self.close_outside_job(id);
@@ -134,10 +137,10 @@ impl Node {
     /// When the listed jobs that the operator has posted close. A feed decides that for its own.
     pub(in crate::node) fn operator_job_endings(&mut self) -> Result<Vec<Ending>, Error> {
         let mut all = Vec::new();
-        for (_, JobOrigin { id, feed, .. }) in self.own.store.settings_under::<JobOrigin>(ORIGINS)? {
+        for (_, JobOrigin { id, feed, .. }) in self.own.store.settings_under(ORIGINS)? {
             if feed.is_none()
                 && self.hosted_until(&self.outside_job_key(id).public())?.is_some()
-                && let Some(content) = self.own.store.setting::<Content>(&format!("{CONTENTS}{id}"))?
+                && let Some(content) = self.own.store.get(&CONTENTS.at(id))?
                 && let Some(end) = content.details().end()
             {
                 all.push(Ending::new(Kind::OperatorJob, id, shown(content.posting.title()), end));
@@ -152,16 +155,16 @@ impl Node {
             Error::new(Exit::Usage, "this job is not listed", "post it again")
                 .with_code(Code::POSTING_NOT_FOUND)
         };
-        let (row, usual) = (format!("{CONTENTS}{id}"), PostingOptions::usual_closing_date());
-        let origin: JobOrigin = self.own.store.setting(&format!("{ORIGINS}{id}"))?.ok_or_else(closed)?;
-        let Content { posting, text } = self.own.store.setting::<Content>(&row)?.ok_or_else(closed)?;
+        let (row, usual) = (CONTENTS.at(id), PostingOptions::usual_closing_date());
+        let origin: JobOrigin = self.own.store.get(&ORIGINS.at(id))?.ok_or_else(closed)?;
+        let Content { posting, text } = self.own.store.get(&row)?.ok_or_else(closed)?;
         let (page, mut details) = Details::split(posting.page().unwrap_or_default());
         let closes = details.closes.map_or(usual, |day| day.max(usual));
         details.closes = Some(closes);
         let content =
             Content { posting: posting.clone().with_page(details.join(page)).map_err(|_| closed())?, text };
         self.host_outside_job(origin.id, &content)?.map_err(|_| closed())?;
-        self.write_feed_rows(|store| store.set(&row, &content))?;
+        self.write_feed_rows(|store| store.put(&row, &content))?;
         Ok(end_of(closes))
     }
 
@@ -169,7 +172,8 @@ impl Node {
         let key = self.outside_job_key(id);
         self.moderate(|hub, table| hub.close_outside_job(table, now(), &key))?;
         self.write_feed_rows(|store| {
-            [ORIGINS, CONTENTS].iter().try_for_each(|rows| store.remove(&format!("{rows}{id}")))
+            store.remove(&ORIGINS.at(id))?;
+            store.remove(&CONTENTS.at(id))
         })
     }
 

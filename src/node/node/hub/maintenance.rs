@@ -18,13 +18,11 @@ use crate::{
     clock::now,
     network::{self, Audience},
     node::Node,
+    store::records,
 };
 
 /// Deposits or expired rows in one step.
 const STEP: usize = 100;
-
-/// The setting with the ports that members were last given.
-const PORTS: &str = "hub_ports";
 
 /// The pause after a failure, and between two looks at the clock, the disk and the node's addresses.
 const PAUSE_MAX: Duration = Duration::from_secs(10);
@@ -187,13 +185,13 @@ impl Node {
         let address = &server.hub.settings().address;
         let port = |address: &String| address.split('/').nth(4)?.parse::<u16>().ok();
         let ports: BTreeSet<u16> = address.addresses.iter().filter_map(port).collect();
-        let before: BTreeSet<u16> = self.own.store.setting(PORTS)?.unwrap_or_default();
+        let before: BTreeSet<u16> = self.own.store.get(records::HUB_PORTS)?.unwrap_or_default();
         if ports.is_empty() || ports == before {
             return Ok(());
         }
         let has_moved = !before.is_empty() && before.is_disjoint(&ports) && address.url.is_none();
         server.has_moved |= has_moved;
-        Ok(self.own.store.set(PORTS, &ports)?)
+        Ok(self.own.store.put(records::HUB_PORTS, &ports)?)
     }
 }
 

@@ -17,12 +17,13 @@ use crate::{
     },
     clock::now,
     node::Node,
-    store::hiring_totals::{HiringTotals, month_of},
+    store::{
+        hiring_totals::{HiringTotals, month_of},
+        records::{self, Key},
+    },
 };
 
-const SETTING: &str = "hub_statistics";
-/// A workspace's id follows. Its totals stay when it closes.
-const OF_WORKSPACE: &str = "hub_statistics/";
+const SETTING: Key<Record> = records::HUB_STATISTICS.of();
 const SAVE_AFTER: Duration = Duration::from_secs(5 * 60);
 /// A job that returns to the board within this time is not new.
 const JOB_REMEMBERED_MS: u64 = 60 * 86_400_000;
@@ -80,13 +81,13 @@ impl Node {
         id: &str,
         totals: &HiringTotals,
     ) -> Result<(), Error> {
-        let kept = self.own.store.set_muted(&format!("{OF_WORKSPACE}{id}"), totals);
+        let kept = self.own.store.set_muted(&records::WORKSPACE_TOTALS.at(id), totals);
         self.own.commit(kept.map_err(Error::from))
     }
 
     pub(in crate::node) fn hub_statistics(&mut self) -> Result<Vec<MonthlyTotals>, Error> {
         let (record, present) = (self.update_statistics()?, month_of(now()));
-        let employers = self.own.store.settings_under::<HiringTotals>(OF_WORKSPACE)?;
+        let employers = self.own.store.settings_under(records::WORKSPACE_TOTALS)?;
         let known = record.months.keys().chain(employers.iter().flat_map(|(_, totals)| totals.0.keys()));
         let (mut rows, mut people) = (Vec::new(), (0, 0));
         for month in months_between(known.min().unwrap_or(&present), &present) {
@@ -139,7 +140,7 @@ impl Node {
 
     fn count_statistics(&mut self) -> Result<Record, Error> {
         let (server, store) = self.operated_hub()?;
-        let mut record: Record = store.setting(SETTING)?.unwrap_or_default();
+        let mut record: Record = store.get(SETTING)?.unwrap_or_default();
         for (month, views) in &server.statistics.views {
             record.months.entry(month.clone()).or_default().views += views;
         }

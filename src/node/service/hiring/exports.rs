@@ -18,10 +18,13 @@ use crate::{
     },
     clock::{now, today},
     service::{OpenHome, inquiry::listing::Head},
-    store::StoreError,
+    store::{
+        StoreError,
+        records::{self, Key},
+    },
 };
 
-const SETTING: &str = "shortlist_exports";
+const SETTING: Key<Exports> = records::SHORTLIST_EXPORTS.of();
 
 #[derive(Default, Serialize, Deserialize)]
 struct Exports {
@@ -128,7 +131,7 @@ impl OpenHome {
             is_due: false,
         };
         exports.files.push((record.clone(), digests));
-        self.store.set(SETTING, &exports)?;
+        self.store.put(SETTING, &exports)?;
         Ok(record)
     }
 
@@ -150,7 +153,7 @@ impl OpenHome {
             );
             return Err(error.with_code(Code::EXPORT_NOT_FOUND));
         }
-        Ok(self.store.set(SETTING, &exports)?)
+        Ok(self.store.put(SETTING, &exports)?)
     }
 
     /// The exports that hold any of these pseudonyms or DIDs. With `is_requested` they must be deleted from now on.
@@ -166,12 +169,12 @@ impl OpenHome {
             found.push(record.clone());
         }
         if is_requested && !found.is_empty() {
-            self.store.set(SETTING, &exports)?;
+            self.store.put(SETTING, &exports)?;
         }
         Ok(found)
     }
 
     fn stored_exports(&self) -> Result<Exports, StoreError> {
-        Ok(self.store.setting(SETTING)?.unwrap_or_default())
+        Ok(self.store.get(SETTING)?.unwrap_or_default())
     }
 }

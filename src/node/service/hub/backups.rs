@@ -132,7 +132,7 @@ impl Drop for LogWriter {
 impl OpenHome {
     /// Takes up the log of endings, if the home keeps one.
     pub(crate) fn open_log(&mut self) -> Result<(), StoreError> {
-        let file: Option<PathBuf> = self.store.setting(ENDINGS_FILE)?;
+        let file: Option<PathBuf> = self.store.get(ENDINGS_FILE)?;
         if !system::is_browser() && file.as_ref() != self.backups.log.as_ref().map(|log| &log.file) {
             self.backups.log = file.map(|file| LogWriter {
                 hub: self.hub_rules(),
@@ -288,7 +288,7 @@ impl OpenHome {
         let (hub, mut table) = (self.hub_rules(), self.store.mailboxes());
         let file = folder.join(hub.log_name());
         system::private_file().append(true).open(&file).map_err(|e| unwritten(&file, &e))?;
-        self.store.set(ENDINGS_FILE, &file)?;
+        self.store.put(ENDINGS_FILE, &file)?;
         hub.keep_endings(&mut table, now())?;
         table.commit().and_then(|()| self.store.flush())?;
         self.open_log()?;

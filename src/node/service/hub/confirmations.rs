@@ -8,14 +8,15 @@ use crate::{
         hub::confirmations::{BadgeIssuer, Confirmation, SetBadgeIssuer, SetConfirmation},
     },
     service::OpenHome,
+    store::records::{self, Key, Prefix},
 };
 
-const ISSUERS: &str = "badge_issuers";
-const CONFIRMATIONS: &str = "confirmations/";
+const ISSUERS: Key<Vec<BadgeIssuer>> = records::BADGE_ISSUERS.of();
+const CONFIRMATIONS: Prefix<Confirmation> = records::CONFIRMATIONS.of();
 
 impl OpenHome {
     pub(crate) fn badge_issuers(&self) -> Result<Vec<BadgeIssuer>, Error> {
-        Ok(self.store.setting(ISSUERS)?.unwrap_or_default())
+        Ok(self.store.get(ISSUERS)?.unwrap_or_default())
     }
 
     pub(crate) fn set_badge_issuer(&self, SetBadgeIssuer { id, name }: SetBadgeIssuer) -> Result<(), Error> {
@@ -26,11 +27,11 @@ impl OpenHome {
             let message = format!("a home accepts at most {BADGE_ISSUERS_MAX} badge issuers");
             return Err(Error::new(Exit::Refused, message, "remove one: `knack trust remove URL`"));
         }
-        Ok(self.store.set(ISSUERS, &all)?)
+        Ok(self.store.put(ISSUERS, &all)?)
     }
 
     pub(crate) fn confirmations(&self, number: Option<Id>) -> Result<Vec<Confirmation>, Error> {
-        let all = self.store.settings_under::<Confirmation>(CONFIRMATIONS)?.into_iter().map(|(_, one)| one);
+        let all = self.store.settings_under(CONFIRMATIONS)?.into_iter().map(|(_, one)| one);
         Ok(all.filter(|one| number.is_none() || one.number == number).collect())
     }
 
@@ -38,7 +39,7 @@ impl OpenHome {
         &self,
         SetConfirmation { pickup, kept }: SetConfirmation,
     ) -> Result<(), Error> {
-        let row = format!("{CONFIRMATIONS}{pickup}");
-        Ok(kept.map_or_else(|| self.store.remove(&row), |kept| self.store.set(&row, &kept))?)
+        let row = CONFIRMATIONS.at(pickup);
+        Ok(kept.map_or_else(|| self.store.remove(&row), |kept| self.store.put(&row, &kept))?)
     }
 }

@@ -29,19 +29,15 @@ use crate::{
     },
     clock::now,
     service::OpenHome,
-    store::Thread,
+    store::{
+        Thread,
+        records::{self, Key, Prefix},
+    },
     system::is_browser,
 };
 
-const STATE: &str = "directory/state/";
-const CONTENT: &str = "directory/content/";
-/// The signers of the trust lists that came from directories, each with the hub that brought it.
-const KEEPERS: &str = "directory/keepers";
-/// Set once those lists exclude statutory licences. Earlier releases stored them without scopes.
-const SCOPED: &str = "directory/scoped";
-const HEARS_ANYBODY: &str = "directory/hears_anybody";
-const BLOCKLIST: &str = "directory/blocklist";
-const APPEARANCE: &str = "hub/appearance";
+const STATE: Prefix<Association> = records::ASSOCIATIONS.of();
+const APPEARANCE: Key<Appearance> = records::APPEARANCE.of();
 /// How often the time of an unchanged answer is written.
 const ASKED_EVERY_MS: u64 = 5 * 60_000;
 
@@ -65,7 +61,7 @@ impl OpenHome {
         for (label, name, contact, hub, is_guest) in used.chain(joined) {
             if all.iter().all(|(known, _)| *known != hub) {
                 let choice = if is_guest { Choice::Stopped } else { Choice::Unasked };
-                let state = self.store.setting(&format!("{STATE}{hub}"))?;
+                let state = self.store.get(&STATE.at(&hub))?;
                 let name = if name.is_empty() { label.clone() } else { shown(&name) };
                 all.push((
                     hub,
@@ -77,14 +73,14 @@ impl OpenHome {
                 ));
             }
         }
-        Ok((all, self.store.setting(HEARS_ANYBODY)?.unwrap_or(false)))
+        Ok((all, self.store.get(records::HEARS_ANYBODY)?.unwrap_or(false)))
     }
 
     /// Whoever joins a hub follows its directory, unless she has stopped before.
     pub(crate) fn follow_on_joining(&self, hub: &NodeId) -> Result<(), Error> {
-        let row = format!("{STATE}{hub}");
-        if self.store.setting::<Association>(&row)?.is_none() {
-            self.store.set(&row, &Association { choice: Choice::Follows, ..Association::default() })?;
+        let row = STATE.at(hub);
+        if self.store.get(&row)?.is_none() {
+            self.store.put(&row, &Association { choice: Choice::Follows, ..Association::default() })?;
         }
         Ok(())
     }
@@ -97,7 +93,7 @@ impl OpenHome {
         change(&mut state);
         let revision = self.store.revision();
         if state != before {
-            self.store.set(&format!("{STATE}{hub}"), &state)?;
+            self.store.put(&STATE.at(hub), &state)?;
         }
         if state == (Association { asked: state.asked, ..before }) {
             self.store.mute_since(revision);
@@ -137,13 +133,13 @@ impl OpenHome {
     }
 
     pub(crate) fn hear_anybody(&mut self, anybody: Option<bool>) -> Result<bool, Error> {
-        anybody.map_or(Ok(()), |anybody| self.store.set(HEARS_ANYBODY, &anybody))?;
+        anybody.map_or(Ok(()), |anybody| self.store.put(records::HEARS_ANYBODY, &anybody))?;
         let present = self.associations()?.0;
         let mut has_changed = anybody.is_some();
-        for (row, _) in self.store.settings_under::<Association>(STATE)? {
-            let hub = row.rsplit('/').next().unwrap_or_default();
+        for (hub, _) in self.store.settings_under(STATE)? {
             if present.iter().all(|(known, _)| known.to_string() != hub) {
-                [STATE, CONTENT].iter().try_for_each(|table| self.store.remove(&format!("{table}{hub}")))?;
+                self.store.remove(&STATE.at(&hub))?;
+                self.store.remove(&records::DIRECTORIES.at(&hub))?;
                 has_changed = true;
             }
         }
@@ -153,9 +149,9 @@ impl OpenHome {
     /// Says whether a directory has changed. One counts only if the hub signed it, or names its signer as a partner.
     pub(crate) fn take_directories(&mut self, taken: TakeDirectories) -> Result<bool, Error> {
         let TakeDirectories { hub, mut answer, directories } = taken;
-        let (row, mut content) = (format!("{CONTENT}{hub}"), None);
+        let (row, mut content) = (records::DIRECTORIES.at(&hub), None);
         if !directories.is_empty() {
-            let mut all: Vec<Directory> = self.store.setting(&row)?.unwrap_or_default();
+            let mut all: Vec<Directory> = self.store.get(&row)?.unwrap_or_default();
             for encoded in &directories {
                 let new = encoded.decode::<Signed<Directory>>()?.body().clone();
                 let is_later = all.iter().all(|known| known.hub != new.hub || known.issued < new.issued);
@@ -169,7 +165,7 @@ impl OpenHome {
             let signers: Vec<PublicKey> =
                 own.iter().flat_map(|own| own.partners.iter().copied().chain([own.hub])).collect();
             all.retain(|directory| signers.contains(&directory.hub));
-            self.store.set(&row, &all)?;
+            self.store.put(&row, &all)?;
             content = Some(all);
         }
         self.update_association(&hub, |state| {
@@ -205,7 +201,7 @@ impl OpenHome {
             self.associations()?.0.into_iter().filter(|(_, state)| state.choice == Choice::Follows)
         {
             let mut directories: Vec<Directory> =
-                self.store.setting(&format!("{CONTENT}{hub}"))?.unwrap_or_default();
+                self.store.get(&records::DIRECTORIES.at(&hub))?.unwrap_or_default();
             if directories.first().is_some_and(|own| now() < own.expires()) {
                 directories.retain(|directory| now() < directory.expires());
                 all.push((hub, directories));
@@ -314,16 +310,16 @@ impl OpenHome {
 
     /// What [`OpenHome::apply_directories`] last came to.
     pub(crate) fn blocklist(&self) -> Blocklist {
-        self.store.setting(BLOCKLIST).ok().flatten().unwrap_or_default()
+        self.store.get(records::BLOCKLIST).ok().flatten().unwrap_or_default()
     }
 
     /// Derives the trust lists again that an earlier release took from directories.
     pub(crate) fn migrate_directories(&mut self) -> Result<(), Error> {
-        if self.store.setting::<Vec<(NodeId, Did)>>(KEEPERS)?.is_some()
-            && self.store.setting::<bool>(SCOPED)?.is_none()
+        if self.store.get(records::DIRECTORY_KEEPERS)?.is_some()
+            && self.store.get(records::DIRECTORY_SCOPED)?.is_none()
         {
             self.apply_directories()?;
-            self.store.set(SCOPED, &true)?;
+            self.store.put(records::DIRECTORY_SCOPED, &true)?;
         }
         Ok(())
     }
@@ -349,7 +345,7 @@ impl OpenHome {
             }
         }
         let (earlier, keepers): (Vec<(NodeId, Did)>, Vec<_>) = (
-            self.store.setting(KEEPERS)?.unwrap_or_default(),
+            self.store.get(records::DIRECTORY_KEEPERS)?.unwrap_or_default(),
             lists.iter().map(|(hub, list)| (hub.clone(), list.keeper.clone())).collect(),
         );
         self.replace_followed(
@@ -357,8 +353,8 @@ impl OpenHome {
             lists.into_iter().map(|(_, list)| list).collect(),
         )?;
         if earlier != keepers {
-            self.store.set(KEEPERS, &keepers)?;
-            self.store.set(SCOPED, &true)?;
+            self.store.put(records::DIRECTORY_KEEPERS, &keepers)?;
+            self.store.put(records::DIRECTORY_SCOPED, &true)?;
         }
         let recognised: BTreeSet<Did> = self
             .trust
@@ -374,14 +370,14 @@ impl OpenHome {
             blocklist.removed.extend(own.blocklist.removed);
         }
         if blocklist != self.blocklist() {
-            self.store.set(BLOCKLIST, &blocklist)?;
+            self.store.put(records::BLOCKLIST, &blocklist)?;
         }
         Ok(blocklist)
     }
 
     /// Unfollowing a trust list that came from a directory stops following that hub, which would renew it.
     pub(crate) fn stop_following_keeper(&mut self, keeper: &Did) -> Result<(), Error> {
-        let keepers: Vec<(NodeId, Did)> = self.store.setting(KEEPERS)?.unwrap_or_default();
+        let keepers: Vec<(NodeId, Did)> = self.store.get(records::DIRECTORY_KEEPERS)?.unwrap_or_default();
         for (hub, _) in keepers.iter().filter(|(_, known)| known == keeper) {
             self.change_association(hub, AssociationChange::Follow(false))?;
         }
@@ -389,10 +385,10 @@ impl OpenHome {
     }
 
     pub(crate) fn appearance(&self) -> Result<Appearance, Error> {
-        Ok(self.store.setting(APPEARANCE)?.unwrap_or_default())
+        Ok(self.store.get(APPEARANCE)?.unwrap_or_default())
     }
 
     pub(crate) fn set_appearance(&self, appearance: &Appearance) -> Result<(), Error> {
-        Ok(self.store.set(APPEARANCE, appearance)?)
+        Ok(self.store.put(APPEARANCE, appearance)?)
     }
 }

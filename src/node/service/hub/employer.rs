@@ -8,9 +8,10 @@ use crate::{
         hub::employer::{Admission, SetSubscription},
     },
     service::OpenHome,
+    store::records::{self, Key},
 };
 
-const SETTING: &str = "joined_hubs";
+const SETTING: Key<Vec<Admission>> = records::JOINED_HUBS.of();
 
 impl OpenHome {
     /// The hubs that have admitted this node by a code.
@@ -20,7 +21,7 @@ impl OpenHome {
 
     /// Those, and the hubs that it has joined as a guest.
     pub(crate) fn all_joined_hubs(&self) -> Result<Vec<Admission>, Error> {
-        Ok(self.store.setting(SETTING)?.unwrap_or_default())
+        Ok(self.store.get(SETTING)?.unwrap_or_default())
     }
 
     /// Adds a hub, or updates its name and addresses.
@@ -39,7 +40,7 @@ impl OpenHome {
             let message = format!("an employer joins at most {JOINED_HUBS_MAX} hubs");
             return Err(Error::new(Exit::Refused, message, "leave one with `knack hub join --leave HUB`"));
         }
-        Ok(self.store.set(SETTING, &hubs)?)
+        Ok(self.store.put(SETTING, &hubs)?)
     }
 
     pub(crate) fn set_subscription(
@@ -48,12 +49,12 @@ impl OpenHome {
     ) -> Result<(), Error> {
         let mut hubs = self.all_joined_hubs()?;
         hubs.iter_mut().filter(|known| known.hub.node == node).for_each(|known| known.mail = mail.clone());
-        Ok(self.store.set(SETTING, &hubs)?)
+        Ok(self.store.put(SETTING, &hubs)?)
     }
 
     pub(crate) fn remove_joined_hub(&self, node: &NodeId) -> Result<(), Error> {
         let mut hubs = self.all_joined_hubs()?;
         hubs.retain(|known| known.hub.node != *node);
-        Ok(self.store.set(SETTING, &hubs)?)
+        Ok(self.store.put(SETTING, &hubs)?)
     }
 }

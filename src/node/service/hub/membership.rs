@@ -14,10 +14,13 @@ use crate::{
     },
     clock::now,
     service::OpenHome,
-    store::{Progress, StoreError},
+    store::{
+        Progress, StoreError,
+        records::{self, Key},
+    },
 };
 
-const SETTING: &str = "hubs";
+const SETTING: Key<Vec<Membership>> = records::HUBS.of();
 
 /// For how long after it began a member connects to the other party of a direct conversation.
 const VISITS_MS: u64 = 90 * 86_400_000;
@@ -25,7 +28,7 @@ const VISITS_MS: u64 = 90 * 86_400_000;
 impl OpenHome {
     /// The first hub, the standby, then those that were left.
     pub(crate) fn memberships(&self) -> Result<Vec<Membership>, StoreError> {
-        Ok(self.store.setting(SETTING)?.unwrap_or_default())
+        Ok(self.store.get(SETTING)?.unwrap_or_default())
     }
 
     /// The first hub and the standby.
@@ -96,7 +99,7 @@ impl OpenHome {
 
     fn keep_memberships(&self, mut all: Vec<Membership>) -> Result<(), Error> {
         all.sort_by_key(|one| one.left);
-        Ok(self.store.set(SETTING, &all)?)
+        Ok(self.store.put(SETTING, &all)?)
     }
 
     /// Nodes that may have something for a member and cannot leave it at a hub: holders without a hub whom the member asked, and

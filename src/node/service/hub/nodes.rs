@@ -9,15 +9,12 @@ use knackmesh_protocol::{
 use crate::{
     api::{Error, hub::requests::with_hub},
     service::OpenHome,
-    store::StoreError,
+    store::{StoreError, records},
 };
-
-/// Oldest first.
-const SETTING: &str = "node_hubs";
 
 impl OpenHome {
     pub(crate) fn node_hubs(&self) -> Result<Vec<(NodeId, Vec<HubAddress>)>, StoreError> {
-        Ok(self.store.setting(SETTING)?.unwrap_or_default())
+        Ok(self.store.get(records::NODE_HUBS)?.unwrap_or_default())
     }
 
     pub(crate) fn hubs_of_node(&self, node: &NodeId) -> Result<Vec<HubAddress>, Error> {
@@ -52,7 +49,7 @@ impl OpenHome {
         all.push(entry);
         all.drain(..all.len().saturating_sub(NODE_HUBS_KEPT_MAX));
         self.has_posted = true;
-        Ok(self.store.set(SETTING, &all)?)
+        Ok(self.store.put(records::NODE_HUBS, &all)?)
     }
 
     /// An invitation that ends in this node's peer id, with the hub at which it is reached.

@@ -31,7 +31,7 @@ impl OpenHome {
         crate::system::random::fill(&mut token.0).map_err(HomeError::Random)?;
         tokens.insert(0, (token, now()));
         tokens.truncate(TOKENS_KEPT);
-        self.store.set(CHECK_INS, &tokens)?;
+        self.store.put(CHECK_INS, &tokens)?;
         self.check_in = Some(token);
         Ok(token)
     }
@@ -45,6 +45,6 @@ impl OpenHome {
 
     /// Newest first, each with the time at which it was made.
     fn check_ins(&self) -> Result<Vec<(Id, Timestamp)>, StoreError> {
-        Ok(self.store.setting(CHECK_INS)?.unwrap_or_default())
+        Ok(self.store.get(CHECK_INS)?.unwrap_or_default())
     }
 }

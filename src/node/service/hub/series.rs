@@ -5,18 +5,21 @@ use knackmesh_protocol::{key::SigningKey, published::PublishedProof, summary::Co
 use crate::{
     api::{Error, hub::series::SeriesState},
     service::OpenHome,
-    store::StoreError,
+    store::{
+        StoreError,
+        records::{self, Key},
+    },
 };
 
-const STATE: &str = "series";
+const STATE: Key<SeriesState> = records::SERIES.of();
 
 impl OpenHome {
     pub(crate) fn stored_series(&self) -> Result<SeriesState, StoreError> {
-        Ok(self.store.setting(STATE)?.unwrap_or_default())
+        Ok(self.store.get(STATE)?.unwrap_or_default())
     }
 
     pub(crate) fn put_series(&self, state: &SeriesState) -> Result<(), StoreError> {
-        self.store.set(STATE, state)
+        self.store.put(STATE, state)
     }
 
     /// The keys that the proofs of a content may be bound to.

@@ -27,7 +27,7 @@ use crate::{
     },
     clock::now,
     service::{Answer, OpenHome},
-    store::{Parcel, Progress, StoreError, Thread},
+    store::{Parcel, Progress, StoreError, Thread, records},
 };
 
 impl OpenHome {
@@ -61,7 +61,7 @@ impl OpenHome {
                 rules.from = from.unwrap_or(rules.from);
                 rules.a_day = a_day.map_or(rules.a_day, |most| Some(most).filter(|most| *most > 0));
                 if rules != self.store.rules()? {
-                    self.store.set("inquiry_rules", &rules)?;
+                    self.store.put(records::INQUIRY_RULES, &rules)?;
                 }
                 self.rules()?
             }
@@ -341,7 +341,7 @@ impl OpenHome {
         } else {
             rules.blocked.remove(&seeker);
         }
-        self.store.set("inquiry_rules", &rules)?;
+        self.store.put(records::INQUIRY_RULES, &rules)?;
         self.rules()
     }
 

@@ -25,10 +25,13 @@ use crate::{
         OpenHome,
         hiring::pipeline::{milestone_of, note_of, state_of},
     },
-    store::{JobApplication, Thread},
+    store::{
+        JobApplication, Thread,
+        records::{self, Key},
+    },
 };
 
-const TEMPLATES: &str = "message_templates";
+const TEMPLATES: Key<Vec<Template>> = records::MESSAGE_TEMPLATES.of();
 
 /// Reads any number of conversations, and what they share only once.
 pub(super) struct ConversationReader<'h> {
@@ -116,7 +119,7 @@ impl OpenHome {
     }
 
     pub(crate) fn templates(&self) -> Result<Vec<Template>, Error> {
-        Ok(self.store.setting(TEMPLATES)?.unwrap_or_default())
+        Ok(self.store.get(TEMPLATES)?.unwrap_or_default())
     }
 
     pub(crate) fn set_template(
@@ -143,7 +146,7 @@ impl OpenHome {
                 all.sort_by_cached_key(|one| one.name.to_lowercase());
             }
         }
-        self.store.set(TEMPLATES, &all)?;
+        self.store.put(TEMPLATES, &all)?;
         Ok(all)
     }
 }

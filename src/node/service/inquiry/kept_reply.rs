@@ -11,20 +11,21 @@ use crate::{
         },
     },
     service::OpenHome,
+    store::records::{self, Key},
 };
 
-const SETTING: &str = "kept_reply";
+const SETTING: Key<KeptReply> = records::KEPT_REPLY.of();
 
 impl OpenHome {
     pub(crate) fn kept_reply(&self) -> Result<KeptReply, Error> {
         let mut kept = self.kept_names()?;
-        self.load_cv(SETTING.as_bytes(), &mut kept.cv)?;
+        self.load_cv(SETTING.name().as_bytes(), &mut kept.cv)?;
         Ok(kept)
     }
 
     /// The same without loading the CV's content.
     pub(crate) fn kept_names(&self) -> Result<KeptReply, Error> {
-        Ok(self.store.setting(SETTING)?.unwrap_or_default())
+        Ok(self.store.get(SETTING)?.unwrap_or_default())
     }
 
     /// Moves a CV's content out of the record that `user` names.
@@ -44,18 +45,18 @@ impl OpenHome {
     pub(crate) fn keep_reply(&self, reply: Acceptance) -> Result<(), Error> {
         let old = self.kept_names()?;
         let mut cv = reply.cv.filter(|cv| cv.bytes.len() <= KEPT_CV_BYTES_MAX);
-        self.store_cv(SETTING.as_bytes(), &mut cv)?;
+        self.store_cv(SETTING.name().as_bytes(), &mut cv)?;
         let newer = |new: String, old: &String| if new.is_empty() { old.clone() } else { new };
         let kept = KeptReply {
             name: newer(reply.name, &old.name),
             contact: newer(reply.contact, &old.contact),
             cv: cv.or_else(|| old.cv.clone()),
         };
-        Ok(if kept == old { Ok(()) } else { self.store.set(SETTING, &kept) }?)
+        Ok(if kept == old { Ok(()) } else { self.store.put(SETTING, &kept) }?)
     }
 
     pub(crate) fn forget_reply(&self) -> Result<(), Error> {
-        self.store.put_own_file(SETTING.as_bytes(), &[])?;
+        self.store.put_own_file(SETTING.name().as_bytes(), &[])?;
         Ok(self.store.remove(SETTING)?)
     }
 }

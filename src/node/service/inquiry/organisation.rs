@@ -12,13 +12,12 @@ use crate::{
         inquiry::details::{Attachment, Directory, GetDirectory, OrganisationProfile, origin_of},
     },
     service::OpenHome,
+    store::records::{self, Key},
 };
 
-const PROFILE: &str = "organisation";
+const PROFILE: Key<OrganisationProfile> = records::ORGANISATION.of();
 /// Apart from the profile, which every screen reads.
-const LOGO: &str = "organisation_logo";
-/// Set once the issuers of the credentials that an earlier release imported are named.
-const ISSUERS_NAMED: &str = "issuers_named";
+const LOGO: Key<Option<Attachment>> = records::ORGANISATION_LOGO.of();
 
 impl OpenHome {
     pub(crate) fn organisation_profile(&self) -> Result<Option<OrganisationProfile>, Error> {
@@ -26,8 +25,8 @@ impl OpenHome {
     }
 
     pub(crate) fn read_organisation(&self, with_logo: bool) -> Result<Option<OrganisationProfile>, Error> {
-        let logo = if with_logo { self.store.setting::<Option<Attachment>>(LOGO)?.flatten() } else { None };
-        Ok(self.store.setting(PROFILE)?.map(|profile| OrganisationProfile { logo, ..profile }))
+        let logo = if with_logo { self.store.get(LOGO)?.flatten() } else { None };
+        Ok(self.store.get(PROFILE)?.map(|profile| OrganisationProfile { logo, ..profile }))
     }
 
     pub(crate) fn set_organisation(
@@ -59,15 +58,15 @@ impl OpenHome {
             contact: line("contact", &contact, CONTACT_BYTES_MAX)?,
             logo: None,
         };
-        self.store.set(PROFILE, &profile)?;
-        self.store.set(LOGO, &logo)?;
+        self.store.put(PROFILE, &profile)?;
+        self.store.put(LOGO, &logo)?;
         Ok(OrganisationProfile { logo, ..profile })
     }
 
     pub(crate) fn directory(&self, _: GetDirectory) -> Result<Directory, Error> {
         let store = &self.store;
         if !store.is_read_only()
-            && store.setting::<bool>(ISSUERS_NAMED)?.is_none()
+            && store.get(records::ISSUERS_NAMED)?.is_none()
             && store.credential_count()? > 0
         {
             // A badge of Open Badges 2.0 does not parse, and states no name.
@@ -76,7 +75,7 @@ impl OpenHome {
             {
                 store.inquiries.remember_issuer(&credential)?;
             }
-            store.set(ISSUERS_NAMED, &true)?;
+            store.put(records::ISSUERS_NAMED, &true)?;
         }
         let recognised = self.trust.list.iter().filter(|(_, entry)| !entry.distrusted);
         Ok(Directory {

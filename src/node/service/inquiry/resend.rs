@@ -18,17 +18,16 @@ use crate::{
     api::{Error, Exit},
     clock::now,
     service::{OpenHome, publication::consent::kept_until},
-    store::{Parcel, Progress, Thread, attachment_item},
+    store::{Parcel, Progress, Thread, attachment_item, records},
 };
-
-/// The time of the last restore after which the candidates were asked.
-const ASKED: &str = "resend_asked";
 
 impl OpenHome {
     /// Once after a restore, asks for lost messages in every open conversation with a hub's member.
     pub(crate) fn ask_to_resend(&mut self) -> Result<(), Error> {
         let Some(restored) = self.store.restored()?.map(|restored| restored.at) else { return Ok(()) };
-        if now().since_ms(restored) > RESTORE_NOTICE_MS || self.store.setting(ASKED)? == Some(restored) {
+        if now().since_ms(restored) > RESTORE_NOTICE_MS
+            || self.store.get(records::RESEND_ASKED)? == Some(restored)
+        {
             return Ok(());
         }
         for (_, thread) in self.store.inquiries.all(true)? {
@@ -44,7 +43,7 @@ impl OpenHome {
                 self.post(&Parcel { to: route.newest.node, request, inquiry, until: route.open_until })?;
             }
         }
-        Ok(self.store.set(ASKED, &restored)?)
+        Ok(self.store.put(records::RESEND_ASKED, &restored)?)
     }
 
     /// Queues the owner's delivered messages that the sender of `asked` lacks, while her consent lasts.

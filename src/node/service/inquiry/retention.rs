@@ -22,11 +22,8 @@ use crate::{
         OpenHome,
         publication::consent::{Given, NO_CREDENTIAL, kept_until},
     },
-    store::{Act, Progress, Recipient, StoreError, Thread},
+    store::{Act, Progress, Recipient, StoreError, Thread, records},
 };
-
-/// The conversations that the last sweep found in their warning period.
-const EXPIRING: &str = "expiring_conversations";
 
 impl OpenHome {
     pub(super) fn retention(&self, number: u64, thread: &Thread) -> Result<Option<Retention>, StoreError> {
@@ -177,13 +174,13 @@ impl OpenHome {
     }
 
     pub(super) fn set_expiring(&self, numbers: Vec<u64>) -> Result<(), StoreError> {
-        let known: Vec<u64> = self.store.setting(EXPIRING)?.unwrap_or_default();
-        if known == numbers { Ok(()) } else { self.store.set(EXPIRING, &numbers) }
+        let known: Vec<u64> = self.store.get(records::EXPIRING)?.unwrap_or_default();
+        if known == numbers { Ok(()) } else { self.store.put(records::EXPIRING, &numbers) }
     }
 
     pub(crate) fn expiring(&self) -> Result<Vec<Expiring>, StoreError> {
         let mut all = Vec::new();
-        for inquiry in self.store.setting::<Vec<u64>>(EXPIRING)?.unwrap_or_default() {
+        for inquiry in self.store.get(records::EXPIRING)?.unwrap_or_default() {
             let Some(thread) = self.store.inquiries.get(inquiry)? else { continue };
             let end = self.store.inquiries.retention_end(inquiry, &thread)?;
             if let Some(until) = end.filter(|end| (Retention::warning_at(*end)..*end).contains(&now())) {

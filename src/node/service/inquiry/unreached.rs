@@ -20,10 +20,13 @@ use crate::{
     clock::now,
     hub_settings::HubSettings,
     service::OpenHome,
-    store::{StoreError, Thread},
+    store::{
+        StoreError, Thread,
+        records::{self, Key},
+    },
 };
 
-const SETTING: &str = "unreached_applicants";
+const SETTING: Key<Vec<(u64, (Timestamp, ApplicantMail))>> = records::UNREACHED_APPLICANTS.of();
 
 fn has_profile(thread: &Thread) -> bool {
     thread.inquiry.body().skills().iter().any(|skill| skill.as_str() != NO_PROFILE)
@@ -45,7 +48,7 @@ fn news(thread: &Thread) -> Option<News> {
 impl OpenHome {
     /// By inquiry: when the employer last wrote, and the state of the e-mail about that.
     fn unreached_entries(&self) -> Result<BTreeMap<u64, (Timestamp, ApplicantMail)>, StoreError> {
-        let all: Vec<(u64, (Timestamp, ApplicantMail))> = self.store.setting(SETTING)?.unwrap_or_default();
+        let all: Vec<(u64, (Timestamp, ApplicantMail))> = self.store.get(SETTING)?.unwrap_or_default();
         Ok(all.into_iter().filter(|(_, (at, _))| now().since_ms(*at) < UNREACHED_NOTICE_MS).collect())
     }
 
@@ -53,7 +56,7 @@ impl OpenHome {
         let mut all = self.unreached_entries()?;
         all.remove(&inquiry);
         all.extend(mail.map(|mail| (inquiry, (now(), mail))));
-        self.store.set(SETTING, &Vec::from_iter(all))
+        self.store.put(SETTING, &Vec::from_iter(all))
     }
 
     /// The owner writes in this conversation.

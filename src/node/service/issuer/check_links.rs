@@ -12,14 +12,10 @@ use crate::{
     store::{
         Mark, Place,
         pickups::{PickupRecord, Stage},
+        records,
         shares::{Replaced, ShareRecord},
     },
 };
-
-/// The setting with the suspension of a pickup that has no status index yet.
-fn suspension_setting(record: &PickupRecord) -> String {
-    format!("suspended_pickup {}", record.number)
-}
 
 impl OpenHome {
     /// Gives pickups a link that have none. With `renew`, it replaces one that was ended.
@@ -101,8 +97,8 @@ impl OpenHome {
     pub(super) fn suspend_pickup(&mut self, record: &PickupRecord, mark: Option<&Mark>) -> Result<(), Error> {
         let places = self.pickup_places(record)?;
         match mark.filter(|_| places.is_empty()) {
-            Some(mark) => self.store.set(&suspension_setting(record), mark)?,
-            None => self.store.remove(&suspension_setting(record))?,
+            Some(mark) => self.store.put(&records::SUSPENDED_PICKUPS.at(record.number), mark)?,
+            None => self.store.remove(&records::SUSPENDED_PICKUPS.at(record.number))?,
         }
         Ok(places
             .into_iter()
@@ -115,6 +111,18 @@ impl OpenHome {
         Ok(record.places.iter().copied().chain(collected).collect())
     }
 
+    /// Deletes why a pickup was suspended or revoked, which is free text about its person. The status stays.
+    pub(super) fn erase_reasons(&self, record: &PickupRecord) -> Result<(), Error> {
+        for place in self.pickup_places(record)? {
+            for purpose in [Purpose::Revocation, Purpose::Suspension] {
+                if let Some(Mark { at, reason: Some(_) }) = self.store.issued.mark(&purpose, place)? {
+                    self.store.issued.set_mark(&purpose, place, Some(&Mark { at, reason: None }))?;
+                }
+            }
+        }
+        Ok(())
+    }
+
     /// The mark of the pickup's credentials, the collected one included.
     pub(super) fn pickup_mark(
         &self,
@@ -123,7 +131,7 @@ impl OpenHome {
     ) -> Result<Option<Mark>, Error> {
         let places = self.pickup_places(record)?;
         if places.is_empty() && *purpose == Purpose::Suspension {
-            return Ok(self.store.setting(&suspension_setting(record))?);
+            return Ok(self.store.get(&records::SUSPENDED_PICKUPS.at(record.number))?);
         }
         let marks = places.into_iter().map(|place| self.store.issued.mark(purpose, place));
         Ok(marks.filter_map(Result::transpose).next().transpose()?)

@@ -26,13 +26,15 @@ use crate::{
     },
     clock::now,
     service::OpenHome,
-    store::StoreError,
+    store::{
+        StoreError,
+        records::{self, Prefix},
+    },
 };
 
 /// By the digest of each, so that editing a course changes nothing for those who have enrolled.
-const CERTIFICATES: &str = "enrolled/certificate/";
-const STUDENTS: &str = "enrolled/student/";
-const OPEN: &str = "enrolled/open";
+const CERTIFICATES: Prefix<CourseCertificate> = records::COURSE_CERTIFICATES.of();
+const STUDENTS: Prefix<Record> = records::STUDENTS.of();
 
 #[derive(Serialize, Deserialize)]
 struct Record {
@@ -87,16 +89,15 @@ fn month() -> String {
 impl OpenHome {
     /// Answers a student whose key the transport has checked. The caller commits.
     pub(crate) fn answer_enrolment(&mut self, student: &NodeId, request: &Enrol) -> Result<Progress, Error> {
-        let setting =
-            format!("{STUDENTS}{}", Id::of(&[student.as_bytes(), request.course.as_bytes()].concat()));
-        let kept: Option<Record> = self.store.setting(&setting)?;
+        let setting = STUDENTS.at(Id::of(&[student.as_bytes(), request.course.as_bytes()].concat()));
+        let kept: Option<Record> = self.store.get(&setting)?;
         let was_open = matches!(kept, Some(Record { stage: Stage::Open { .. }, .. }));
         match kept {
             Some(kept) if request.since < kept.since => Ok(Progress::Closed),
             _ if request.cancels => {
                 if was_open {
                     self.store.remove(&setting)?;
-                    self.store.set(OPEN, &self.open_enrolments()?.saturating_sub(1))?;
+                    self.store.put(records::OPEN_ENROLMENTS, &self.open_enrolments()?.saturating_sub(1))?;
                 }
                 Ok(Progress::Closed)
             }
@@ -111,8 +112,8 @@ impl OpenHome {
                     return Ok(Progress::Unavailable);
                 }
                 let Some(stage) = self.pre_authorise(request)? else { return Ok(Progress::Closed) };
-                self.store.set(&setting, &Record { since: request.since, changed: now(), stage })?;
-                self.store.set(OPEN, &open)?;
+                self.store.put(&setting, &Record { since: request.since, changed: now(), stage })?;
+                self.store.put(records::OPEN_ENROLMENTS, &open)?;
                 Ok(Progress::Enrolled)
             }
         }
@@ -131,23 +132,22 @@ impl OpenHome {
         let certificate = CourseCertificate::of(offer);
         self.draft_pickup(certificate.issued_to(&name, &email))?;
         let id = Id::of(&wire::encode(&certificate));
-        self.store.set(&format!("{CERTIFICATES}{id}"), &certificate)?;
+        self.store.put(&CERTIFICATES.at(id), &certificate)?;
         Ok(Some(Stage::Open { certificate: id, name, email }))
     }
 
     pub(crate) fn open_enrolments(&self) -> Result<usize, Error> {
-        Ok(self.store.setting(OPEN)?.unwrap_or(0))
+        Ok(self.store.get(records::OPEN_ENROLMENTS)?.unwrap_or(0))
     }
 
     fn course_certificate(&self, id: Id) -> Result<CourseCertificate, StoreError> {
-        self.store.setting(&format!("{CERTIFICATES}{id}"))?.ok_or(StoreError::Entry("settings"))
+        self.store.get(&CERTIFICATES.at(id))?.ok_or(StoreError::Entry("settings"))
     }
 
     pub(crate) fn enrolled_classes(&self) -> Result<Vec<EnrolledClass>, Error> {
         let mut students = BTreeMap::<Id, Vec<Student>>::new();
-        for (setting, Record { changed, stage, .. }) in self.store.settings_under::<Record>(STUDENTS)? {
-            let id = setting.strip_prefix(STUDENTS).and_then(|id| id.parse().ok());
-            if let (Some(id), Stage::Open { certificate, name, email }) = (id, stage) {
+        for (id, Record { changed, stage, .. }) in self.store.settings_under(STUDENTS)? {
+            if let (Ok(id), Stage::Open { certificate, name, email }) = (id.parse::<Id>(), stage) {
                 students.entry(certificate).or_default().push(Student {
                     id,
                     name,
@@ -179,17 +179,17 @@ impl OpenHome {
 
     /// Each student gets a pickup of her own, also a namesake. Results are deleted once their codes have expired.
     pub(crate) fn mark_results(&mut self, students: &[Id], passed: bool) -> Result<Vec<u64>, Error> {
-        for (setting, record) in self.store.settings_under::<Record>(STUDENTS)? {
+        for (id, record) in self.store.settings_under(STUDENTS)? {
             if !matches!(record.stage, Stage::Open { .. })
                 && now().since_ms(record.changed) > PICKUP_CODE_TTL_MAX_MS
             {
-                self.store.remove(&setting)?;
+                self.store.remove(&STUDENTS.at(id))?;
             }
         }
         let (mut pickups, mut open) = (Vec::new(), self.open_enrolments()?);
-        for setting in students.iter().map(|id| format!("{STUDENTS}{id}")) {
+        for setting in students.iter().map(|id| STUDENTS.at(id)) {
             let Some(Record { since, stage: Stage::Open { certificate, name, email }, .. }) =
-                self.store.setting(&setting)?
+                self.store.get(&setting)?
             else {
                 continue;
             };
@@ -202,10 +202,10 @@ impl OpenHome {
                 pickups.push(record.number);
                 stage = Stage::Passed { pickup: record.number };
             }
-            self.store.set(&setting, &Record { since, changed: now(), stage })?;
+            self.store.put(&setting, &Record { since, changed: now(), stage })?;
             open = open.saturating_sub(1);
         }
-        self.store.set(OPEN, &open)?;
+        self.store.put(records::OPEN_ENROLMENTS, &open)?;
         Ok(pickups)
     }
 }

@@ -15,15 +15,12 @@ use crate::{
         method::not_understood,
     },
     service::OpenHome,
-    store::StoreError,
+    store::{StoreError, records},
 };
-
-/// JSON, oldest first.
-const SETTING: &str = "collections";
 
 impl OpenHome {
     pub(crate) fn collections(&self, _: ListCollections) -> Result<Vec<KeptCollection>, Error> {
-        let Some(text) = self.store.setting::<String>(SETTING)? else { return Ok(Vec::new()) };
+        let Some(text) = self.store.get(records::COLLECTIONS)? else { return Ok(Vec::new()) };
         Ok(serde_json::from_str(&text).map_err(|_| StoreError::Entry("settings"))?)
     }
 
@@ -40,7 +37,7 @@ impl OpenHome {
             all.remove(ended);
         }
         all.extend(params.kept);
-        Ok(self.store.set(SETTING, &serde_json::to_string(&all).map_err(not_understood)?)?)
+        Ok(self.store.put(records::COLLECTIONS, &serde_json::to_string(&all).map_err(not_understood)?)?)
     }
 
     /// Nothing happens if the code was collected or forgotten meanwhile.
@@ -49,7 +46,7 @@ impl OpenHome {
         for kept in all.iter_mut().filter(|kept| kept.collection.id == id && kept.code.is_some()) {
             kept.collection.at_hub = true;
         }
-        Ok(self.store.set(SETTING, &serde_json::to_string(&all).map_err(not_understood)?)?)
+        Ok(self.store.put(records::COLLECTIONS, &serde_json::to_string(&all).map_err(not_understood)?)?)
     }
 
     /// Has the collection of the credential `old` name its new version.
@@ -59,7 +56,7 @@ impl OpenHome {
             (kept.collection.credential, kept.collection.achievement) =
                 (Some(new.id().to_string()), new.name());
         }
-        Ok(self.store.set(SETTING, &serde_json::to_string(&all).map_err(not_understood)?)?)
+        Ok(self.store.put(records::COLLECTIONS, &serde_json::to_string(&all).map_err(not_understood)?)?)
     }
 
     pub(crate) fn sign_pickup_claim(&self, code: &str) -> Result<String, Error> {

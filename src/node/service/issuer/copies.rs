@@ -24,12 +24,13 @@ use crate::{
     store::{
         NETWORK,
         pickups::{PickupQuery, Stage},
+        records,
     },
 };
 
 /// The setting with the digests of the keys that have copies of a credential, by slot.
-pub(crate) fn slots_setting(id: &str) -> String {
-    format!("copy_slots {}", Id::of(id.as_bytes()))
+pub(crate) fn slots_setting(id: &str) -> records::Entry<Vec<Option<Id>>> {
+    records::COPY_SLOTS.at(Id::of(id.as_bytes()))
 }
 
 impl OpenHome {
@@ -106,13 +107,13 @@ impl OpenHome {
     /// usually gives the same one again.
     fn slot_of(&self, id: &str, key: &PublicKey) -> Result<Option<usize>, Error> {
         let (setting, digest) = (slots_setting(id), Id::of(key.as_bytes()));
-        let mut slots: Vec<Option<Id>> = self.store.setting(&setting)?.unwrap_or_default();
+        let mut slots: Vec<Option<Id>> = self.store.get(&setting)?.unwrap_or_default();
         slots.resize(COPY_KEYS_MAX, None);
         let mut order = (0..COPY_KEYS_MAX).map(|n| (n + usize::from(digest.0[0])) % COPY_KEYS_MAX);
         let slot = order.find(|slot| slots[*slot].is_none_or(|taken| taken == digest));
         if let Some(slot) = slot.filter(|slot| slots[*slot].is_none()) {
             slots[slot] = Some(digest);
-            self.store.set(&setting, &slots)?;
+            self.store.put(&setting, &slots)?;
         }
         Ok(slot)
     }

@@ -15,10 +15,8 @@ use crate::{
     clock::now,
     home::HomeError,
     service::{Answer, OpenHome},
+    store::records,
 };
-
-/// What the assessor has said: whether each promise was earned.
-const SETTING: &str = "attested";
 
 impl OpenHome {
     /// Issues a credential, and gives out nothing but the sealed promise of it.
@@ -55,7 +53,7 @@ impl OpenHome {
         let promise: Signed<Promise> = Signed::decode(&bytes).map_err(|_| unreadable())?;
         let promise = promise.body();
         let key = promise.attest(&self.identity.root, now());
-        let mut said: BTreeMap<Id, bool> = self.store.setting(SETTING)?.unwrap_or_default();
+        let mut said: BTreeMap<Id, bool> = self.store.get(records::ATTESTED)?.unwrap_or_default();
         let before = said.get(&promise.digest()).copied();
         // What was earned in time is opened whenever its holder asks again.
         let key = match (before, key) {
@@ -94,7 +92,7 @@ impl OpenHome {
             _ => {}
         }
         said.insert(promise.digest(), order.passed);
-        self.store.set(SETTING, &said)?;
+        self.store.put(records::ATTESTED, &said)?;
         Ok(Reply::Attested(order.passed.then(|| wire::hex(&key))))
     }
 }

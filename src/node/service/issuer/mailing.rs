@@ -13,20 +13,22 @@ use crate::{
     clock::now,
     mail::MailSettings,
     service::OpenHome,
-    store::mails::{MailLanguage, MailRecord, MailStage},
+    store::{
+        mails::{MailLanguage, MailRecord, MailStage},
+        records,
+    },
 };
 
-const RELAY: &str = "mail_relay";
 /// How long the queue pauses after the relay has put an e-mail off.
 const PAUSE_MS: u64 = 5 * 60 * 1000;
 
 impl OpenHome {
     pub(crate) fn mail_relay(&self) -> Result<Option<MailSettings>, Error> {
-        Ok(self.store.setting::<Option<MailSettings>>(RELAY)?.flatten())
+        Ok(self.store.get(records::MAIL_RELAY)?.flatten())
     }
 
     pub(crate) fn set_mail_relay(&self, relay: Option<MailSettings>) -> Result<(), Error> {
-        self.store.set(RELAY, &relay)?;
+        self.store.put(records::MAIL_RELAY, &relay)?;
         Ok(self.store.mails().reschedule(now())?)
     }
 

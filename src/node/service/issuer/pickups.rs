@@ -282,6 +282,7 @@ impl OpenHome {
         {
             self.end_own_share(share)?;
         }
+        self.erase_reasons(&record)?;
         if let Some(collected) = record.collected.take() {
             self.store.issued.forget(&collected.credential)?;
             self.store.remove(&super::copies::slots_setting(&collected.credential))?;
@@ -289,7 +290,7 @@ impl OpenHome {
         (record.name, record.email) = (format!("#{number}"), String::new());
         (record.revocation_reason, record.employment, record.successor) = (None, None, None);
         self.store.pickups().put(&mut record)?;
-        self.store.roll().forget(number)?;
+        self.store.erase_children(crate::store::records::Parent::Pickup, number)?;
         self.store.flush_erased()?;
         self.pickup_row(record)
     }

@@ -35,16 +35,14 @@ use crate::{
     },
     clock::now,
     service::{Answer, OpenHome},
-    store::{IssuedRecord, Mark, Page, Place},
+    store::{
+        IssuedRecord, Mark, Page, Place,
+        records::{self, Key},
+    },
 };
 
 /// What a credential with a status can be: each has a list of its own.
 pub(crate) const PURPOSES: [Purpose; 2] = [Purpose::Revocation, Purpose::Suspension];
-
-/// The setting that names the pages with an SD-JWT VC, whose Token Status Lists are exported.
-const TOKEN_PAGES: &str = "status_token_pages";
-/// The same for the pages with copies.
-const COPY_PAGES: &str = "status_copy_pages";
 
 impl OpenHome {
     pub(crate) fn issued(&self, from: u64) -> Answer {
@@ -174,8 +172,8 @@ impl OpenHome {
     }
 
     pub(crate) fn token_status_lists(&mut self) -> Result<Vec<StatusListRow>, Error> {
-        let tokens: BTreeSet<u32> = self.store.setting(TOKEN_PAGES)?.unwrap_or_default();
-        let copies: BTreeSet<u32> = self.store.setting(COPY_PAGES)?.unwrap_or_default();
+        let tokens: BTreeSet<u32> = self.store.get(records::TOKEN_PAGES)?.unwrap_or_default();
+        let copies: BTreeSet<u32> = self.store.get(records::COPY_PAGES)?.unwrap_or_default();
         let is_named = |page, purpose: &Purpose| {
             if *purpose == copy_purpose() { &copies } else { &tokens }.contains(&page)
         };
@@ -195,7 +193,7 @@ impl OpenHome {
         is_current: impl Fn(&str, Id) -> bool,
         outdated: &mut Vec<(String, String)>,
     ) -> Result<Option<(Id, StatusListRow)>, Error> {
-        let tokens: BTreeSet<u32> = self.store.setting(TOKEN_PAGES)?.unwrap_or_default();
+        let tokens: BTreeSet<u32> = self.store.get(records::TOKEN_PAGES)?.unwrap_or_default();
         // A restored home cannot know which pages have copies.
         let is_hosted = |page, purpose: &Purpose| *purpose == copy_purpose() || tokens.contains(&page);
         for (number, page, purpose) in self.lists_of_every_kind(is_hosted)? {
@@ -221,27 +219,26 @@ impl OpenHome {
     }
 
     pub(crate) fn exported_lists(&self, add: Vec<String>) -> Result<BTreeSet<String>, Error> {
-        const SETTING: &str = "status_exported";
-        let mut urls: BTreeSet<String> = self.store.setting(SETTING)?.unwrap_or_default();
+        let mut urls: BTreeSet<String> = self.store.get(records::STATUS_EXPORTED)?.unwrap_or_default();
         if add.iter().any(|url| !urls.contains(url)) {
             urls.extend(add);
-            self.store.set(SETTING, &urls)?;
+            self.store.put(records::STATUS_EXPORTED, &urls)?;
         }
         Ok(urls)
     }
 
     pub(super) fn note_token_list(&self, page: u32) -> Result<(), Error> {
-        self.note_page(TOKEN_PAGES, page)
+        self.note_page(records::TOKEN_PAGES, page)
     }
 
     pub(super) fn note_copy_list(&self, page: u32) -> Result<(), Error> {
-        self.note_page(COPY_PAGES, page)
+        self.note_page(records::COPY_PAGES, page)
     }
 
-    fn note_page(&self, setting: &str, page: u32) -> Result<(), Error> {
-        let mut pages: BTreeSet<u32> = self.store.setting(setting)?.unwrap_or_default();
+    fn note_page(&self, setting: Key<BTreeSet<u32>>, page: u32) -> Result<(), Error> {
+        let mut pages: BTreeSet<u32> = self.store.get(setting)?.unwrap_or_default();
         if pages.insert(page) {
-            self.store.set(setting, &pages)?;
+            self.store.put(setting, &pages)?;
         }
         Ok(())
     }

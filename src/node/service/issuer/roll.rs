@@ -25,20 +25,20 @@ use crate::{
         Mark, StoreError,
         mails::{MailLanguage, MailRecord, MailStage},
         pickups::{PickupRecord, Stage},
+        records::{self, Key},
     },
 };
 
-const TERMS: &str = "roll/terms";
-const REVISION: &str = "roll/revision";
+const TERMS: Key<RollTerms> = records::ROLL_TERMS.of();
 /// The batches of confirmations that were made from a list, and on request.
 const FROM_LIST: &str = "";
 const ON_REQUEST: &str = "#*";
 
 impl OpenHome {
     pub(crate) fn roll_summary(&self) -> Result<RollSummary, Error> {
-        let terms: Option<RollTerms> = self.store.setting(TERMS)?;
+        let terms: Option<RollTerms> = self.store.get(TERMS)?;
         Ok(RollSummary {
-            revision: self.store.setting(REVISION)?.unwrap_or(0),
+            revision: self.store.get(records::ROLL_REVISION)?.unwrap_or(0),
             grace_days: terms.map_or(ROLL_GRACE_DAYS_DEFAULT as u16, |terms| terms.grace_days),
             totals: self.store.roll().totals(now())?,
         })
@@ -95,7 +95,7 @@ impl OpenHome {
         &mut self,
         WriteRoll { subject, revision, terms, members }: WriteRoll,
     ) -> Result<(), Error> {
-        if self.store.setting(REVISION)?.unwrap_or(0_u64) != revision {
+        if self.store.get(records::ROLL_REVISION)?.unwrap_or(0_u64) != revision {
             let message = "the member roll has changed since this preview";
             return Err(
                 Error::new(Exit::Refused, message, "preview the list again").with_code(Code::ROLL_CHANGED)
@@ -125,8 +125,8 @@ impl OpenHome {
             };
             roll.put(&record, Some(now()))?;
         }
-        self.store.set(TERMS, &terms)?;
-        Ok(self.store.set(REVISION, &(revision + 1))?)
+        self.store.put(TERMS, &terms)?;
+        Ok(self.store.put(records::ROLL_REVISION, &(revision + 1))?)
     }
 
     /// Each keeps its end, which the roll enforces from now on. Of one person's confirmations, the newest is entered.
@@ -236,7 +236,7 @@ impl OpenHome {
     }
 
     fn roll_terms(&self) -> Result<RollTerms, StoreError> {
-        self.store.setting(TERMS)?.ok_or(StoreError::Entry("settings"))
+        self.store.get(TERMS)?.ok_or(StoreError::Entry("settings"))
     }
 
     /// A person suspends or reinstates a credential. No renewal lifts that suspension, and nobody lifts the roll's.

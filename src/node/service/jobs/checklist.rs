@@ -8,13 +8,14 @@ use crate::{
         wallet::checklist::{Question, SaveAnswers},
     },
     service::OpenHome,
+    store::records::{self, Key},
 };
 
-const SETTING: &str = "checklist";
+const SETTING: Key<Vec<Question>> = records::CHECKLIST.of();
 
 impl OpenHome {
     pub(crate) fn answered_questions(&self) -> Result<Vec<Question>, Error> {
-        Ok(self.store.setting(SETTING)?.unwrap_or_default())
+        Ok(self.store.get(SETTING)?.unwrap_or_default())
     }
 
     pub(crate) fn save_answers(&self, answers: SaveAnswers) -> Result<(), Error> {
@@ -37,7 +38,7 @@ impl OpenHome {
             }
         }
         answered.drain(..answered.len().saturating_sub(CHECKLIST_ANSWERS_MAX));
-        self.store.set(SETTING, &answered)?;
+        self.store.put(SETTING, &answered)?;
         Ok(self.store.flush()?)
     }
 }

@@ -8,14 +8,15 @@ use crate::{
         jobs::enrolments::{ChangeEnrolment, Enrolment, EnrolmentState},
     },
     service::{OpenHome, issuer::pickups::recipient},
+    store::records::{self, Key},
 };
 
 /// Oldest first.
-const SETTING: &str = "enrolments";
+const SETTING: Key<Vec<Enrolment>> = records::ENROLMENTS.of();
 
 impl OpenHome {
     pub(crate) fn enrolments(&self) -> Result<Vec<Enrolment>, Error> {
-        Ok(self.store.setting(SETTING)?.unwrap_or_default())
+        Ok(self.store.get(SETTING)?.unwrap_or_default())
     }
 
     /// A second enrolment in a course that still waits for its result changes nothing.
@@ -37,7 +38,7 @@ impl OpenHome {
             all.remove(ended);
         }
         all.push(new);
-        Ok(self.store.set(SETTING, &all)?)
+        Ok(self.store.put(SETTING, &all)?)
     }
 
     pub(crate) fn change_enrolment(
@@ -49,6 +50,6 @@ impl OpenHome {
             return Ok(());
         };
         all.splice(at..=at, to);
-        Ok(self.store.set(SETTING, &all)?)
+        Ok(self.store.put(SETTING, &all)?)
     }
 }

@@ -30,10 +30,11 @@ use crate::{
     },
     clock::now,
     service::OpenHome,
+    store::records::{self, Key},
     system::is_browser,
 };
 
-const CURSORS: &str = "posting_list_cursors";
+const CURSORS: Key<Vec<ListCursor>> = records::POSTING_CURSORS.of();
 
 impl OwnNotice {
     fn version(&self) -> Version {
@@ -163,7 +164,7 @@ impl OpenHome {
             }
         }
         if has_changed {
-            self.store.set(SETTING, &own)?;
+            self.store.put(SETTING, &own)?;
         }
         Ok(())
     }
@@ -179,7 +180,7 @@ impl OpenHome {
             self.check_for_board(open.notice.body().content())?;
         }
         open.board = is_on;
-        Ok(self.store.set(SETTING, &own)?)
+        Ok(self.store.put(SETTING, &own)?)
     }
 
     /// Fails if it is known beforehand that no job board would show this.
@@ -204,7 +205,7 @@ impl OpenHome {
         if is_browser() {
             return Ok(self.cursors.clone());
         }
-        Ok(self.store.setting(CURSORS)?.unwrap_or_default())
+        Ok(self.store.get(CURSORS)?.unwrap_or_default())
     }
 
     pub(crate) fn forget_list_cursors(&mut self) -> Result<(), Error> {
@@ -221,6 +222,6 @@ impl OpenHome {
             self.cursors = cursors;
             return Ok(());
         }
-        Ok(self.store.set(CURSORS, &cursors)?)
+        Ok(self.store.put(CURSORS, &cursors)?)
     }
 }

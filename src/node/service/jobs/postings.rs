@@ -30,7 +30,10 @@ use crate::{
     },
     clock::now,
     service::OpenHome,
-    store::StoreError,
+    store::{
+        StoreError,
+        records::{self, Key},
+    },
 };
 
 /// What the owner announced, as it is kept.
@@ -63,7 +66,7 @@ pub(crate) struct OwnNotice {
     pub receipt: Option<HostingReceipt>,
 }
 
-pub(crate) const SETTING: &str = "notices";
+pub(crate) const SETTING: Key<Own> = records::NOTICES.of();
 
 impl OwnNotice {
     pub fn key(&self) -> PublicKey {
@@ -255,7 +258,7 @@ impl OpenHome {
     }
 
     pub(crate) fn own_notices(&self) -> Result<Own, StoreError> {
-        Ok(self.store.setting(SETTING)?.unwrap_or_default())
+        Ok(self.store.get(SETTING)?.unwrap_or_default())
     }
 
     pub(crate) fn own_posting_ids(&self) -> Result<BTreeSet<Id>, StoreError> {

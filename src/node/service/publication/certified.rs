@@ -15,9 +15,8 @@ use crate::{
         publication::certified::{ChooseLevel, LevelChoice},
     },
     service::OpenHome,
+    store::records,
 };
-
-const OWN_LEVELS: &str = "own_levels";
 
 impl OpenHome {
     pub(crate) async fn titles(
@@ -38,7 +37,7 @@ impl OpenHome {
     }
 
     pub(crate) fn own_levels(&self) -> Result<BTreeSet<SkillId>, Error> {
-        Ok(self.store.setting(OWN_LEVELS)?.unwrap_or_default())
+        Ok(self.store.get(records::OWN_LEVELS)?.unwrap_or_default())
     }
 
     pub(crate) async fn level_choices(&mut self) -> Result<Vec<LevelChoice>, Error> {
@@ -71,7 +70,7 @@ impl OpenHome {
         }
         own.retain(|known| *known != skill && declared.contains_key(known));
         own.extend(choice.own.then_some(skill));
-        Ok(self.store.set(OWN_LEVELS, &own)?)
+        Ok(self.store.put(records::OWN_LEVELS, &own)?)
     }
 
     /// A line for each self-declared level that gives way to a credential's lower one.

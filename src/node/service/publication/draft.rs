@@ -28,8 +28,14 @@ use crate::{
         Answer, OpenHome, names,
         wallet::digests::{Contenders, Unusable},
     },
-    store::StoreError,
+    store::{
+        StoreError,
+        records::{self, Key},
+    },
 };
+
+const PROFILE: Key<Profile> = records::PROFILE.of();
+const CHOSEN: Key<Chosen> = records::CHOSEN_CLAIMS.of();
 
 const DISCREETLY: &str = "issuers, months and titles of credentials, own job titles and keywords, the introduction, the career \
                           stage, the area and the availability date: your profile is discreet";
@@ -114,9 +120,9 @@ impl OpenHome {
         draft.attached.left_out.append(&mut draft.unusable);
         self.note_unshared()?;
         self.note_exposure()?;
-        self.store.set("present", &present)?;
-        self.store.set("chosen_claims", &chosen)?;
-        self.store.set(super::validity::REMOVED, &BTreeSet::<String>::new())?;
+        self.store.put(records::PRESENT, &present)?;
+        self.store.put(CHOSEN, &chosen)?;
+        self.store.put(records::REMOVED_CLAIMS, &BTreeSet::<String>::new())?;
         self.forget_approved()?;
         self.use_up(&draft.attached.copies)?;
         self.store.flush()?;
@@ -144,7 +150,7 @@ impl OpenHome {
             };
         }
         let published = || -> Result<Option<Present>, StoreError> {
-            let kept = self.store.setting("present")?;
+            let kept = self.store.get(records::PRESENT)?;
             let stands = self.store.published()?.publication.map(|p| p.consent.body().present());
             Ok(kept.or(stands))
         };
@@ -178,7 +184,7 @@ impl OpenHome {
         };
         let is_all = claims.show.len() == 1 && claims.show[0].eq_ignore_ascii_case("all");
         Ok(match (claims.show.is_empty(), claims.leave_out.is_empty()) {
-            (true, true) => self.store.setting("chosen_claims")?.unwrap_or_default(),
+            (true, true) => self.store.get(CHOSEN)?.unwrap_or_default(),
             (true, false) => {
                 let hidden = claims.leave_out.iter().map(hidden).collect::<Result<Vec<_>, Error>>()?;
                 Chosen::Without(hidden.into_iter().flatten().flatten().collect())
@@ -190,7 +196,7 @@ impl OpenHome {
 
     /// The claims that the owner has named, whose credentials count however large the wallet is.
     fn wanted(&self, claims: &ClaimsOrder, profile: &Profile) -> Result<BTreeSet<SkillId>, Error> {
-        let mut wanted = match self.store.setting("chosen_claims")?.unwrap_or_default() {
+        let mut wanted = match self.store.get(CHOSEN)?.unwrap_or_default() {
             Chosen::All => BTreeSet::new(),
             Chosen::Only(skills) | Chosen::Without(skills) => skills,
         };
@@ -430,7 +436,7 @@ impl OpenHome {
     }
 
     fn kept_profile(&self) -> Result<Profile, StoreError> {
-        Ok(self.store.setting("profile")?.unwrap_or_default())
+        Ok(self.store.get(PROFILE)?.unwrap_or_default())
     }
 
     /// The skills that the holder claims with nothing behind them.
@@ -471,7 +477,7 @@ impl OpenHome {
             return Err(Error::new(Exit::Usage, message, "remove one: `knack profile --drop NAME`"));
         }
         if changed {
-            self.store.set("profile", &profile)?;
+            self.store.put(PROFILE, &profile)?;
             self.store.flush()?;
         }
         let claims = profile.claims.into_iter();

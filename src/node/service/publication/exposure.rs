@@ -3,22 +3,17 @@
 use crate::{
     api::{Code, Error, Exit, privacy::Exposure},
     clock::now,
-    service::{OpenHome, publication::state::SHARED_UNTIL},
-    store::{NETWORK, StoreError},
+    service::OpenHome,
+    store::{NETWORK, StoreError, records},
 };
-
-pub(crate) const DISCREET: &str = "discreet";
-const PUBLISHED_OPENLY: &str = "published_openly";
-/// Whether the last publication was discreet.
-const WAS_DISCREET: &str = "published_discreetly";
 
 impl OpenHome {
     pub(crate) fn is_discreet(&self) -> Result<bool, StoreError> {
-        Ok(self.store.setting(DISCREET)?.unwrap_or_default())
+        Ok(self.store.get(records::DISCREET)?.unwrap_or_default())
     }
 
     pub(crate) fn set_discreet(&self, is_on: bool) -> Result<(), StoreError> {
-        self.store.set(DISCREET, &is_on)
+        self.store.put(records::DISCREET, &is_on)
     }
 
     pub(crate) fn exposure(&self) -> Result<Exposure, Error> {
@@ -29,7 +24,7 @@ impl OpenHome {
             facts: Vec::new(),
             warnings: Vec::new(),
             // Earlier releases had no switch.
-            published_openly: self.store.setting(PUBLISHED_OPENLY)?.unwrap_or(true) && was_published,
+            published_openly: self.store.get(records::PUBLISHED_OPENLY)?.unwrap_or(true) && was_published,
             returns: was_published && publication.is_none_or(|one| one.summary.body().expires() <= now()),
             direct: self.used_hubs()?.is_empty(),
         })
@@ -38,18 +33,18 @@ impl OpenHome {
     /// Before each publication.
     pub(super) fn note_exposure(&self) -> Result<(), Error> {
         let Exposure { discreet, published_openly, .. } = self.exposure()?;
-        self.store.set(WAS_DISCREET, &discreet)?;
-        Ok(self.store.set(PUBLISHED_OPENLY, &(published_openly || !discreet))?)
+        self.store.put(records::WAS_DISCREET, &discreet)?;
+        Ok(self.store.put(records::PUBLISHED_OPENLY, &(published_openly || !discreet))?)
     }
 
     /// Whether the switch may have been turned on after the last publication.
     pub(super) fn has_become_discreet(&self) -> Result<bool, Error> {
         let Exposure { discreet, published_openly, .. } = self.exposure()?;
-        Ok(discreet && !self.store.setting::<bool>(WAS_DISCREET)?.unwrap_or(!published_openly))
+        Ok(discreet && !self.store.get(records::WAS_DISCREET)?.unwrap_or(!published_openly))
     }
 
     pub(crate) fn may_be_listed(&self) -> Result<bool, Error> {
-        let is_shared = self.store.setting(SHARED_UNTIL)?.is_none_or(|until| now() < until);
+        let is_shared = self.store.get(records::SHARED_UNTIL)?.is_none_or(|until| now() < until);
         Ok(now() < self.stored_series()?.until
             || (now() < self.store.published()?.greatest_expiry
                 && (is_shared || self.store.restored()?.is_some())))

@@ -20,15 +20,8 @@ use crate::{
     },
     clock::now,
     service::OpenHome,
-    store::StoreError,
+    store::{StoreError, records},
 };
-
-/// The owner's yes or no, by issuer.
-const DECISIONS: &str = "proof_decisions";
-/// The issuers whose proofs the present publication may have.
-const PUBLISHED: &str = "proof_issuers";
-/// Whether copies of one of them have arrived since it was signed.
-const ARRIVED: &str = "proofs_arrived";
 
 /// A credential behind claims of a draft, and its copies.
 struct Backer {
@@ -38,27 +31,31 @@ struct Backer {
 
 impl OpenHome {
     pub(crate) fn published_issuers(&self) -> Result<BTreeSet<Did>, StoreError> {
-        Ok(self.store.setting(PUBLISHED)?.unwrap_or_default())
+        Ok(self.store.get(records::PROOF_ISSUERS)?.unwrap_or_default())
     }
 
     pub(super) fn note_published_issuers(&self, offers: &[ProofOffer]) -> Result<(), StoreError> {
-        let chosen: BTreeSet<&Did> =
-            offers.iter().filter(|offer| offer.chosen).map(|offer| &offer.issuer).collect();
-        self.store.set(ARRIVED, &false)?;
-        self.store.set(PUBLISHED, &chosen)
+        let chosen: BTreeSet<Did> =
+            offers.iter().filter(|offer| offer.chosen).map(|offer| offer.issuer.clone()).collect();
+        self.store.put(records::PROOFS_ARRIVED, &false)?;
+        self.store.put(records::PROOF_ISSUERS, &chosen)
     }
 
     pub(crate) fn note_new_copies(&self, issuer: &Did) -> Result<(), StoreError> {
-        if self.published_issuers()?.contains(issuer) { self.store.set(ARRIVED, &true) } else { Ok(()) }
+        if self.published_issuers()?.contains(issuer) {
+            self.store.put(records::PROOFS_ARRIVED, &true)
+        } else {
+            Ok(())
+        }
     }
 
     pub(crate) fn has_new_copies(&self) -> Result<bool, StoreError> {
-        Ok(self.store.setting(ARRIVED)?.unwrap_or(false))
+        Ok(self.store.get(records::PROOFS_ARRIVED)?.unwrap_or(false))
     }
 
     /// A published content with the copies that have arrived for it.
     pub(crate) fn with_new_copies(&self, content: Content, openings: &[Opening]) -> Result<Content, Error> {
-        self.store.set(ARRIVED, &false)?;
+        self.store.put(records::PROOFS_ARRIVED, &false)?;
         self.with_chosen_copies(content, openings)
     }
 
@@ -89,7 +86,7 @@ impl OpenHome {
                 decisions.insert(issuer.clone(), is_chosen);
             }
         }
-        Ok(self.store.set(DECISIONS, &decisions)?)
+        Ok(self.store.put(records::PROOF_DECISIONS, &decisions)?)
     }
 
     pub(crate) fn add_issuer(&self, issuer: Did) -> Result<(), Error> {
@@ -98,7 +95,7 @@ impl OpenHome {
         }
         let mut decisions = self.decisions()?;
         decisions.insert(issuer, true);
-        Ok(self.store.set(DECISIONS, &decisions)?)
+        Ok(self.store.put(records::PROOF_DECISIONS, &decisions)?)
     }
 
     /// Attaches the copies of the chosen issuers, as far as there is room, and lists every issuer that has copies or is chosen.
@@ -237,6 +234,6 @@ impl OpenHome {
     }
 
     fn decisions(&self) -> Result<BTreeMap<Did, bool>, StoreError> {
-        Ok(self.store.setting(DECISIONS)?.unwrap_or_default())
+        Ok(self.store.get(records::PROOF_DECISIONS)?.unwrap_or_default())
     }
 }

@@ -16,7 +16,7 @@ use crate::{
     api::{Error, Exit, Reply, publication::proofs::ProofOffer},
     clock::now,
     service::{Answer, OpenHome},
-    store::{KeptCopy, KeptCredential},
+    store::{KeptCopy, KeptCredential, records},
 };
 
 /// A credential that may be published, with the key that it is bound to.
@@ -49,7 +49,7 @@ impl OpenHome {
                 format!("a home has at most {SINGLE_USE_KEYS_MAX} single-use keys, this one has {before}");
             return Err(Error::new(Exit::Usage, message, "ask for fewer"));
         }
-        self.store.set("single_use_keys", &after)?;
+        self.store.put(records::SINGLE_USE_KEYS, &after)?;
         self.store.flush()?;
         let (root, first) = (&self.identity.root, self.first_single_use_key());
         Ok(Reply::SingleUseKeys((before..after).map(|n| root.single_use(first + n).did()).collect()))
@@ -66,7 +66,7 @@ impl OpenHome {
     }
 
     fn single_use_count(&self) -> Result<u32, Error> {
-        Ok(self.store.setting("single_use_keys")?.unwrap_or(0))
+        Ok(self.store.get(records::SINGLE_USE_KEYS)?.unwrap_or(0))
     }
 
     /// The credential as one that may be published; `None` when its form or its key does not allow it.

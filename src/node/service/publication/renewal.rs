@@ -14,13 +14,14 @@ use crate::{
     },
     clock::now,
     service::OpenHome,
-    store::StoreError,
+    store::{
+        StoreError,
+        records::{self, Key},
+    },
     system::is_browser,
 };
 
-const PERIOD: &str = "series_period";
-const AT_EVERY_VISIT: &str = "renews_at_every_visit";
-const KEEPS_MAILBOX: &str = "keeps_mailbox";
+const PERIOD: Key<Period> = records::SERIES_PERIOD.of();
 const DAY_MS: u64 = 86_400_000;
 /// The web UI offers multiples of this.
 const MONTH_MS: u64 = 30 * DAY_MS;
@@ -33,7 +34,7 @@ struct Period {
 
 impl OpenHome {
     pub(crate) fn renewal(&self) -> Result<Renewal, Error> {
-        let (state, chosen) = (self.stored_series()?, self.store.setting::<Period>(PERIOD)?);
+        let (state, chosen) = (self.stored_series()?, self.store.get(PERIOD)?);
         // Earlier releases recorded no choice.
         let signed_ms = |series: &SignedSeries| {
             let days_ms = series.end.since_ms(series.signed) / DAY_MS * DAY_MS;
@@ -42,7 +43,7 @@ impl OpenHome {
         let own = state.series.as_ref().filter(|_| state.elsewhere.is_none());
         Ok(Renewal {
             period_ms: chosen.map(|period| period.length_ms).or(state.series.as_ref().map(signed_ms)),
-            at_every_visit: self.store.setting(AT_EVERY_VISIT)?.unwrap_or(false),
+            at_every_visit: self.store.get(records::AT_EVERY_VISIT)?.unwrap_or(false),
             is_possible: own.map_or(Ok(false), |series| self.is_renewable(series))?,
         })
     }
@@ -62,16 +63,13 @@ impl OpenHome {
     }
 
     pub(crate) fn renew_at_every_visit(&self, is_on: bool) -> Result<(), StoreError> {
-        self.store.set(AT_EVERY_VISIT, &is_on)
+        self.store.put(records::AT_EVERY_VISIT, &is_on)
     }
 
     /// At most once a day.
     pub(crate) fn is_renewal_due(&self) -> Result<bool, StoreError> {
-        Ok(self.store.setting::<bool>(AT_EVERY_VISIT)? == Some(true)
-            && self
-                .store
-                .setting::<Period>(PERIOD)?
-                .is_none_or(|period| now().since_ms(period.began) >= DAY_MS))
+        Ok(self.store.get(records::AT_EVERY_VISIT)? == Some(true)
+            && self.store.get(PERIOD)?.is_none_or(|period| now().since_ms(period.began) >= DAY_MS))
     }
 
     /// Records a period that begins now. A publication that keeps the `previous_end` begins none.
@@ -83,18 +81,18 @@ impl OpenHome {
         if previous_end.is_some_and(|end| end.since_ms(now()).abs_diff(length_ms) <= CLOCK_SKEW_MAX_MS) {
             return Ok(());
         }
-        self.store.set(PERIOD, &Period { began: now(), length_ms })?;
+        self.store.put(PERIOD, &Period { began: now(), length_ms })?;
         self.keep_mailbox()
     }
 
     /// The phone app has told her that her mailbox lasts as long as her vault.
     pub(crate) fn keep_mailbox(&self) -> Result<(), StoreError> {
-        if is_browser() { self.store.set(KEEPS_MAILBOX, &true) } else { Ok(()) }
+        if is_browser() { self.store.put(records::KEEPS_MAILBOX, &true) } else { Ok(()) }
     }
 
     /// Until when hubs are asked to keep the mailbox. It changes at most daily.
     pub(crate) fn mailbox_needed_until(&self) -> Result<Option<Timestamp>, StoreError> {
-        match self.store.setting::<bool>(KEEPS_MAILBOX)? {
+        match self.store.get(records::KEEPS_MAILBOX)? {
             Some(true) => {
                 Ok(Some(Timestamp::from_unix_ms(now().unix_ms() / DAY_MS * DAY_MS + MAILBOX_KEPT_MAX_MS)))
             }

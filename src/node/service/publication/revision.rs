@@ -17,10 +17,17 @@ use knackmesh_protocol::{
 };
 use serde::{Deserialize, Serialize};
 
-use super::validity::REMOVED;
-use crate::{api::Error, clock::now, service::OpenHome, store::StoreError};
+use crate::{
+    api::Error,
+    clock::now,
+    service::OpenHome,
+    store::{
+        StoreError,
+        records::{self, Key},
+    },
+};
 
-const APPROVED: &str = "approved_publication";
+const APPROVED: Key<Approved> = records::APPROVED.of();
 const DAY_MS: u64 = 24 * 3600 * 1000;
 
 /// What the owner last published. It is stored from the first revision, or its expiry, until she publishes again.
@@ -155,8 +162,8 @@ impl OpenHome {
                 one.checked = one.checked.map(|at| at.minus_ms(DAY_MS))
             })?;
         }
-        self.store.set(REMOVED, &revision.removed)?;
-        Ok(self.store.set(APPROVED, &revision.approved)?)
+        self.store.put(records::REMOVED_CLAIMS, &revision.removed)?;
+        Ok(self.store.put(APPROVED, &revision.approved)?)
     }
 
     /// Has the published claims of `old` rest on its new version. The next revision signs that.
@@ -179,7 +186,7 @@ impl OpenHome {
         let moved = approved.content.with_version(&mut approved.openings, old.id(), new, &self.identity.view);
         approved.content = moved.map_err(|_| StoreError::Entry("settings"))?;
         self.reviewed = None;
-        Ok(self.store.set(APPROVED, &approved)?)
+        Ok(self.store.put(APPROVED, &approved)?)
     }
 
     /// The pause that may still end. A restored home cannot know whether its owner has withdrawn since.
@@ -191,7 +198,7 @@ impl OpenHome {
 
     pub(crate) fn set_publication_pause(&self, pause: Option<Pause>) -> Result<(), Error> {
         let Some(approved) = self.approved(None)? else { return Ok(()) };
-        Ok(self.store.set(APPROVED, &Approved { pause, ..approved })?)
+        Ok(self.store.put(APPROVED, &Approved { pause, ..approved })?)
     }
 
     /// Keeps the content of a series that has expired, for its renewal.
@@ -201,7 +208,7 @@ impl OpenHome {
         else {
             return Ok(());
         };
-        self.approved(Some(&*expired))?.map_or(Ok(()), |approved| self.store.set(APPROVED, &approved))
+        self.approved(Some(&*expired))?.map_or(Ok(()), |approved| self.store.put(APPROVED, &approved))
     }
 
     pub(super) fn has_approved(&self) -> Result<bool, StoreError> {
@@ -215,7 +222,7 @@ impl OpenHome {
     /// What is stored, or else the publication as it began.
     fn approved(&self, publication: Option<&Publication>) -> Result<Option<Approved>, StoreError> {
         let (view, is_discreet) = (self.identity.view.public(), self.is_discreet()?);
-        let stored = self.store.setting::<Approved>(APPROVED)?;
+        let stored = self.store.get(APPROVED)?;
         let stored = stored.filter(|one| (one.view, one.is_discreet) == (view, is_discreet));
         let Some(publication) = publication.filter(|_| stored.is_none()) else { return Ok(stored) };
         let leases = self.staged_leases(publication)?;

@@ -14,19 +14,14 @@ use crate::{
     },
     clock::now,
     service::OpenHome,
-    store::{Act, NETWORK},
+    store::{Act, NETWORK, records},
 };
-
-/// The setting that holds the end of the last publication which other nodes may have received.
-pub(crate) const SHARED_UNTIL: &str = "shared_until";
 
 impl OpenHome {
     /// Records, before a first publication, that no other node has a copy.
     pub(crate) fn note_unshared(&self) -> Result<(), Error> {
-        if self.store.setting::<Timestamp>(SHARED_UNTIL)?.is_none()
-            && self.store.published()?.publication.is_none()
-        {
-            self.store.set(SHARED_UNTIL, &Timestamp::from_unix_ms(0))?;
+        if self.store.get(records::SHARED_UNTIL)?.is_none() && self.store.published()?.publication.is_none() {
+            self.store.put(records::SHARED_UNTIL, &Timestamp::from_unix_ms(0))?;
         }
         Ok(())
     }
@@ -46,9 +41,7 @@ impl OpenHome {
         let (shared, hubs) = match &series {
             Some(series) => (!series.confirmed.is_empty(), series.receipts(&self.used_hubs()?)),
             // A publication of an earlier release has no record, and may have spread.
-            None => {
-                (self.store.setting::<Timestamp>(SHARED_UNTIL)?.is_none_or(|until| until > now), Vec::new())
-            }
+            None => (self.store.get(records::SHARED_UNTIL)?.is_none_or(|until| until > now), Vec::new()),
         };
         let latest = now.minus_ms(self.clock_ahead_ms).plus_ms(CLOCK_SKEW_MAX_MS);
         let obstacle = match &series {
@@ -63,7 +56,7 @@ impl OpenHome {
             obstacle,
             paused: current.is_none() && self.publication_pause()?.is_some(),
             expiring: series.as_ref().map(|series| series.expiring.clone()).unwrap_or_default(),
-            removed: self.store.setting(super::validity::REMOVED)?.unwrap_or_default(),
+            removed: Vec::from_iter(self.store.get(records::REMOVED_CLAIMS)?.unwrap_or_default()),
             shared: current.is_some() && shared,
             deposited_at: hubs,
             members_only: series.as_ref().is_some_and(|series| series.members_only),

@@ -16,11 +16,8 @@ use crate::{
     api::{DeletionRow, Error, inquiry::delivery::GetRecordGap},
     clock::now,
     service::OpenHome,
-    store::{Act, Deletion, Recipient, StoreError},
+    store::{Act, Deletion, Recipient, StoreError, records},
 };
-
-/// The setting that holds when a restored member asked everybody for erasure.
-const ASKED: &str = "unrecorded_erasure";
 
 impl OpenHome {
     /// Asks every connected node but hubs, which receive no presentations. A member's request also stays pending.
@@ -33,7 +30,7 @@ impl OpenHome {
         }
         let mut hubs: BTreeSet<NodeId> = self.memberships()?.into_iter().map(|one| one.hub.node).collect();
         if !hubs.is_empty() {
-            self.store.set(ASKED, &now())?;
+            self.store.put(records::UNRECORDED_ERASURE, &now())?;
         }
         hubs.extend(self.all_joined_hubs()?.into_iter().map(|one| one.hub.node));
         for node in connected.difference(&hubs) {
@@ -88,6 +85,10 @@ impl OpenHome {
     }
 
     fn unrecorded_asked(&self) -> Result<Option<Timestamp>, StoreError> {
-        if self.record_gap(GetRecordGap)?.is_none() { Ok(None) } else { self.store.setting(ASKED) }
+        if self.record_gap(GetRecordGap)?.is_none() {
+            Ok(None)
+        } else {
+            self.store.get(records::UNRECORDED_ERASURE)
+        }
     }
 }

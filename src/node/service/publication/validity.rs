@@ -16,9 +16,6 @@ use knackmesh_protocol::{
 
 use crate::{api::Error, clock::now, service::OpenHome, store::StoreError};
 
-/// The setting that names the credentials whose claims have left the profile since the owner last published.
-pub(super) const REMOVED: &str = "removed_claims";
-
 /// A credential, and the published claims that rest on it.
 pub(crate) struct Backer {
     pub name: String,

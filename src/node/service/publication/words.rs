@@ -11,38 +11,39 @@ use knackmesh_protocol::{
 use crate::{
     api::wallet::words::Declined,
     service::{OpenHome, names},
-    store::StoreError,
+    store::{
+        StoreError,
+        records::{self, Key},
+    },
 };
 
-const SETTING: &str = "own_words";
-const INTRODUCTION: &str = "introduction";
-const DECLINED: &str = "profile_declined";
+const DECLINED: Key<Declined> = records::PROFILE_DECLINED.of();
 
 impl OpenHome {
     pub(crate) fn declined_entries(&self) -> Result<Declined, StoreError> {
-        Ok(self.store.setting(DECLINED)?.unwrap_or_default())
+        Ok(self.store.get(DECLINED)?.unwrap_or_default())
     }
 
     pub(crate) fn set_declined_entries(&self, declined: &Declined) -> Result<(), StoreError> {
-        self.store.set(DECLINED, declined)
+        self.store.put(DECLINED, declined)
     }
 
     pub(crate) fn set_introduction(&self, introduction: &Introduction) -> Result<(), StoreError> {
-        self.store.set(INTRODUCTION, introduction)
+        self.store.put(records::INTRODUCTION, introduction)
     }
 
     pub(crate) fn own_words(&self) -> Result<OwnWords, StoreError> {
-        Ok(self.store.setting(SETTING)?.unwrap_or_default())
+        Ok(self.store.get(records::OWN_WORDS)?.unwrap_or_default())
     }
 
     pub(crate) fn set_own_words(&self, words: OwnWords) -> Result<OwnWords, StoreError> {
-        self.store.set(SETTING, &words)?;
+        self.store.put(records::OWN_WORDS, &words)?;
         self.store.flush()?;
         Ok(words)
     }
 
     pub(crate) fn introduction(&self) -> Result<Introduction, StoreError> {
-        Ok(self.store.setting(INTRODUCTION)?.unwrap_or_default())
+        Ok(self.store.get(records::INTRODUCTION)?.unwrap_or_default())
     }
 
     /// The introduction without its text, if that names a claim or a word which is left out.

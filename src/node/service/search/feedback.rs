@@ -13,27 +13,30 @@ use crate::{
         },
     },
     service::OpenHome,
-    store::StoreError,
+    store::{
+        StoreError,
+        records::{self, Key},
+    },
 };
 
-const SETTING: &str = "last_query_feedback";
+const SETTING: Key<Vec<Vec<(usize, Thumb)>>> = records::FEEDBACK.of();
 /// Changes that can be undone one by one. Earlier ones are merged.
 const STEPS: usize = 100;
 
 impl OpenHome {
     pub(crate) fn forget_feedback(&self) -> Result<(), StoreError> {
-        self.store.set(SETTING, &Vec::<()>::new())
+        self.store.put(SETTING, &Vec::new())
     }
 
     /// The last thumb that a result of the last query was given.
     pub(crate) fn thumb_of(&self, rank: usize) -> Result<Option<Thumb>, StoreError> {
-        let steps: Vec<Vec<(usize, Thumb)>> = self.store.setting(SETTING)?.unwrap_or_default();
+        let steps: Vec<Vec<(usize, Thumb)>> = self.store.get(SETTING)?.unwrap_or_default();
         Ok(steps.into_iter().flatten().rfind(|(of, _)| *of == rank).map(|(_, thumb)| thumb))
     }
 
     pub(crate) fn give_feedback(&self, feedback: &Feedback) -> Result<FeedbackReport, Error> {
         let results = self.queried()?.results;
-        let mut steps: Vec<Vec<(usize, Thumb)>> = self.store.setting(SETTING)?.unwrap_or_default();
+        let mut steps: Vec<Vec<(usize, Thumb)>> = self.store.get(SETTING)?.unwrap_or_default();
         steps.truncate(if feedback.reset { 0 } else { steps.len().saturating_sub(feedback.undo.into()) });
         let liked = feedback.like.iter().map(|rank| (*rank, Thumb::Up));
         let step: BTreeMap<usize, Thumb> =
@@ -54,7 +57,7 @@ impl OpenHome {
             let merged: BTreeMap<usize, Thumb> = steps.drain(..2).flatten().collect();
             steps.insert(0, merged.into_iter().collect());
         }
-        self.store.set(SETTING, &steps)?;
+        self.store.put(SETTING, &steps)?;
         Ok(self.resorted(results, &steps.into_iter().flatten().collect()))
     }
 

@@ -27,21 +27,15 @@ use crate::{
     clock::now,
     compat,
     service::{OpenHome, hiring::fit::Criteria, publication::consent::kept_until},
-    store::StoreError,
+    store::{StoreError, records},
 };
 
-/// Set while there is a last query.
-const HEAD: &str = "last_query/head";
 const ALL: &str = "last_query";
 const REPORT: &str = "last_query/report";
 const QUOTE: &str = "last_query/quote";
 const SCORING: &str = "last_query/scoring";
 const ADVERT: &str = "last_query/advert";
 const ROWS: &str = "last_query/rank";
-const ASKED_AT: &str = "last_query_at";
-/// Up to 0.4.0: the whole report, and the summaries of all ranks.
-const EARLIER_REPORT: &str = "last_query";
-const EARLIER_SUMMARIES: &str = "last_found";
 
 /// One rank: a result, or somebody who was withheld and can be asked.
 #[derive(Default, Serialize, Deserialize)]
@@ -159,23 +153,24 @@ impl OpenHome {
         // These can quote credentials without naming the DID that an erasure request would carry.
         head.fetched.clear();
         head.withheld.iter_mut().for_each(|row| row.reason.clear());
-        [EARLIER_REPORT, EARLIER_SUMMARIES].into_iter().try_for_each(|name| self.store.remove(name))?;
+        self.store.remove(records::EARLIER_REPORT)?;
+        self.store.remove(records::EARLIER_SUMMARIES)?;
         let report = serde_json::to_string(&head).unwrap_or_default();
         let mut values = vec![named(REPORT, &report), named(QUOTE, &quote), named(SCORING, &scoring)];
         values.extend((1..).zip(&rows).map(|(rank, row)| named(&row_name(rank), row)));
         let revision = self.store.revision();
         self.store.replace_query_values(ALL, values)?;
-        self.store.set(ASKED_AT, &asked)?;
+        self.store.put(records::LAST_QUERY_AT, &asked)?;
         self.store.mute_since(revision);
-        self.store.set(HEAD, &true)?;
+        self.store.put(records::HAS_LAST_QUERY, &true)?;
         self.store.inquiries.sweep_by(self.query_retention_end(&head)?)
     }
 
     /// The query that an earlier release stored, if it is the last one.
     fn earlier_query(&self) -> Result<Option<(SearchReport, Vec<Row>)>, StoreError> {
-        let Some(text) = self.store.setting::<String>(EARLIER_REPORT)? else { return Ok(None) };
+        let Some(text) = self.store.get(records::EARLIER_REPORT)? else { return Ok(None) };
         let Some(report) = compat::last_query(&text) else { return Ok(None) };
-        let found: Vec<Envelope> = self.store.setting(EARLIER_SUMMARIES)?.unwrap_or_default();
+        let found: Vec<Envelope> = self.store.get(records::EARLIER_SUMMARIES)?.unwrap_or_default();
         let row = |envelope: &Envelope| {
             Signed::decode(&envelope.0).map(|summary| Row::of(&summary)).unwrap_or_default()
         };
@@ -310,7 +305,7 @@ impl OpenHome {
     fn asked_at(&self, report: &SearchReport) -> Result<Timestamp, StoreError> {
         // Earlier releases did not store the time, but no lease had begun after it.
         let earliest = report.results.iter().map(|row| row.expires.minus_ms(LEASE_MAX_MS)).max();
-        Ok(self.store.setting(ASKED_AT)?.or(earliest).unwrap_or(Timestamp::EPOCH))
+        Ok(self.store.get(records::LAST_QUERY_AT)?.or(earliest).unwrap_or(Timestamp::EPOCH))
     }
 
     pub(crate) fn query_retention_end(&self, report: &SearchReport) -> Result<Timestamp, StoreError> {

@@ -12,17 +12,20 @@ use crate::{
         trust::anchors::{AnchorRow, Anchors},
     },
     service::OpenHome,
-    store::{Store, StoreError},
+    store::{
+        Store, StoreError,
+        records::{self, Key},
+    },
 };
 
-const SETTING: &str = "trust_anchors";
+const SETTING: Key<Vec<AnchorRow>> = records::TRUST_ANCHORS.of();
 
 pub(crate) fn of_store(store: &Store) -> Result<Vec<TrustAnchor>, StoreError> {
     AnchorRow::anchors(&stored(store)?).map_err(|_| StoreError::Entry("settings"))
 }
 
 fn stored(store: &Store) -> Result<Vec<AnchorRow>, StoreError> {
-    Ok(store.setting(SETTING)?.unwrap_or_default())
+    Ok(store.get(SETTING)?.unwrap_or_default())
 }
 
 impl OpenHome {
@@ -34,7 +37,7 @@ impl OpenHome {
             Anchors::Remove(digits) => drop(rows.remove(place_of(&rows, &digits)?)),
         }
         let anchors = AnchorRow::anchors(&rows)?;
-        self.store.set(SETTING, &rows)?;
+        self.store.put(SETTING, &rows)?;
         self.store.flush()?;
         self.trust.for_candidates =
             std::mem::take(&mut self.trust.for_candidates).with_anchors(anchors.clone());

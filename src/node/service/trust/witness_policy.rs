@@ -14,10 +14,11 @@ use crate::{
     },
     clock::now,
     service::OpenHome,
+    store::records::{self, Key},
     verify::{Logs, Wanted},
 };
 
-const SETTING: &str = "witness_policy";
+const SETTING: Key<Option<WitnessPolicy>> = records::WITNESS_POLICY.of();
 
 impl WitnessPolicy {
     /// A verifier with this policy and no proofs yet.
@@ -39,9 +40,9 @@ impl OpenHome {
     pub(crate) fn witnesses(&self, order: Witnesses) -> Result<Option<WitnessPolicy>, Error> {
         if let Witnesses::Set(policy) = order {
             policy.as_ref().map(WitnessPolicy::logs).transpose()?;
-            self.store.set(SETTING, &policy)?;
+            self.store.put(SETTING, &policy)?;
         }
-        Ok(self.store.setting(SETTING)?.flatten())
+        Ok(self.store.get(SETTING)?.flatten())
     }
 
     fn policy_logs(&self) -> Result<Option<Logs>, Error> {

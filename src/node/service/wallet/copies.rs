@@ -24,10 +24,13 @@ use crate::{
     },
     clock::now,
     service::OpenHome,
-    store::StoreError,
+    store::{
+        StoreError,
+        records::{self, Key},
+    },
 };
 
-const SETTING: &str = "fetched_copies";
+const SETTING: Key<BTreeMap<Id, Fetched>> = records::FETCHED_COPIES.of();
 
 /// What was fetched from the issuer of one credential, and from where.
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
@@ -48,7 +51,7 @@ pub(crate) struct Fetched {
 impl OpenHome {
     /// By the id of the original.
     pub(crate) fn fetched_copies(&self) -> Result<BTreeMap<Id, Fetched>, StoreError> {
-        Ok(self.store.setting(SETTING)?.unwrap_or_default())
+        Ok(self.store.get(SETTING)?.unwrap_or_default())
     }
 
     pub(crate) fn copy_key(&self, id: Id, fetched: &Fetched) -> SecretKey {
@@ -62,7 +65,7 @@ impl OpenHome {
             change(all.entry(id).or_default());
         }
         all.retain(|id, _| !matches!(self.store.credential(id), Ok(None)));
-        Ok(self.store.set(SETTING, &all)?)
+        Ok(self.store.put(SETTING, &all)?)
     }
 
     pub(crate) fn note_source(&self, NoteSource { id, topic, source }: NoteSource) -> Result<(), Error> {

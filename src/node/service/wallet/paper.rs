@@ -17,14 +17,17 @@ use crate::{
     },
     clock::now,
     service::OpenHome,
-    store::StoreError,
+    store::{
+        StoreError,
+        records::{self, Key},
+    },
 };
 
-const SETTING: &str = "paper_certificates";
+const SETTING: Key<BTreeMap<SkillId, PaperCertificate>> = records::PAPER_CERTIFICATES.of();
 
 impl OpenHome {
     fn kept_papers(&self) -> Result<BTreeMap<SkillId, PaperCertificate>, StoreError> {
-        Ok(self.store.setting(SETTING)?.unwrap_or_default())
+        Ok(self.store.get(SETTING)?.unwrap_or_default())
     }
 
     pub(crate) fn papers(&self) -> Result<Vec<PaperRow>, StoreError> {
@@ -47,7 +50,7 @@ impl OpenHome {
                 let error = Error::new(Exit::Usage, message, "remove one: `knack profile --drop TITLE`");
                 return Err(error.with_code(Code::PROFILE_FULL));
             }
-            self.store.set(SETTING, &papers)?;
+            self.store.put(SETTING, &papers)?;
             self.profile(&ProfileOrder { claim, ..ProfileOrder::default() })?;
         }
         Ok(self.papers()?)
@@ -56,7 +59,7 @@ impl OpenHome {
     /// Deletes the certificate behind a claim, if there is one.
     pub(crate) fn forget_paper(&self, claim: &SkillId) -> Result<(), StoreError> {
         let mut papers = self.kept_papers()?;
-        papers.remove(claim).map_or(Ok(()), |_| self.store.set(SETTING, &papers))
+        papers.remove(claim).map_or(Ok(()), |_| self.store.put(SETTING, &papers))
     }
 
     /// Takes the claims of expired certificates out of `claims`, and says so of each.

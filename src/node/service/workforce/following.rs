@@ -7,10 +7,13 @@ use crate::{
     api::{Error, SurveyCode, workforce::FollowSurvey},
     clock::now,
     service::OpenHome,
-    store::StoreError,
+    store::{
+        StoreError,
+        records::{self, Key},
+    },
 };
 
-const SETTING: &str = "surveys_followed";
+const SETTING: Key<Vec<Followed>> = records::SURVEYS_FOLLOWED.of();
 
 #[derive(Serialize, Deserialize)]
 struct Followed {
@@ -30,13 +33,13 @@ impl OpenHome {
         self.unfollow_survey(survey.surveyor, &survey.organisation)?;
         let mut all = self.followed_surveys()?;
         all.push(Followed { surveyor: survey.surveyor, organisation: survey.organisation, leave_out });
-        Ok(self.store.set(SETTING, &all)?)
+        Ok(self.store.put(SETTING, &all)?)
     }
 
     pub(super) fn unfollow_survey(&self, surveyor: PublicKey, organisation: &Did) -> Result<(), StoreError> {
         let mut all = self.followed_surveys()?;
         all.retain(|one| one.surveyor != surveyor || one.organisation != *organisation);
-        self.store.set(SETTING, &all)
+        self.store.put(SETTING, &all)
     }
 
     /// Renews each followed consent whose skills have changed, with the same end. Returns how many.
@@ -62,6 +65,6 @@ impl OpenHome {
     }
 
     fn followed_surveys(&self) -> Result<Vec<Followed>, StoreError> {
-        Ok(self.store.setting(SETTING)?.unwrap_or_default())
+        Ok(self.store.get(SETTING)?.unwrap_or_default())
     }
 }

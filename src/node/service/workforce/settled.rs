@@ -10,13 +10,14 @@ use crate::{
         workforce::{NameKind, Sense, SettleNames, SettledName, name_key},
     },
     service::{OpenHome, names},
+    store::records::{self, Key},
 };
 
-const SETTING: &str = "workforce_names";
+const SETTING: Key<Vec<SettledName>> = records::WORKFORCE_NAMES.of();
 
 impl OpenHome {
     pub(crate) fn settled_names(&self) -> Result<Vec<SettledName>, Error> {
-        Ok(self.store.setting(SETTING)?.unwrap_or_default())
+        Ok(self.store.get(SETTING)?.unwrap_or_default())
     }
 
     pub(crate) fn settle_names(
@@ -40,7 +41,7 @@ impl OpenHome {
             let hint = "remove some: `knack workforce names --forget NAME`";
             return Err(Error::new(Exit::Usage, "this home cannot remember more names", hint));
         }
-        self.store.set(SETTING, &all)?;
+        self.store.put(SETTING, &all)?;
         Ok(all)
     }
 

@@ -23,7 +23,7 @@ use crate::{
         Answer, OpenHome,
         publication::consent::{Given, WORKFORCE},
     },
-    store::{Act, Joined, OwnSurvey, Parcel, StoreError},
+    store::{Act, Joined, OwnSurvey, Parcel, StoreError, records},
 };
 
 impl OpenHome {
@@ -67,7 +67,7 @@ impl OpenHome {
             own[at].k = k;
         }
         if !self.store.is_read_only() {
-            self.store.set("surveys", &own)?;
+            self.store.put(records::SURVEYS, &own)?;
         }
         let counted = self.counted(&organisation)?;
         let people: BTreeSet<PublicKey> = counted.iter().map(|survey| survey.body().employee()).collect();
@@ -135,10 +135,10 @@ impl OpenHome {
             return Err(Error::new(Exit::Refused, message, hint));
         }
         let claims: Vec<&[Claim]> = surveys.iter().map(|survey| survey.body().claims()).collect();
-        let setting = format!("survey_counters {}", one.organisation);
+        let setting = records::SURVEY_COUNTERS.of::<Counters>().at(&one.organisation);
         let recovered =
             || one.map.as_ref().map(|map| Counters::recovered(map.body(), &claims, &self.vocabulary));
-        let mut counters: Counters = self.store.setting(&setting)?.or_else(recovered).unwrap_or_default();
+        let mut counters: Counters = self.store.get(&setting)?.or_else(recovered).unwrap_or_default();
         let mut counted = counters.update(&claims, one.k, &self.vocabulary);
         if people.len() < k {
             counted.people = 0;
@@ -159,10 +159,10 @@ impl OpenHome {
             })?;
         let map = Signed::sign(map, &self.identity.root);
         let text = hex(&map.encode());
-        self.store.set(&setting, &counters)?;
+        self.store.put(&setting, &counters)?;
         self.store.teams.set_changed(&one.organisation, &[])?;
         (one.map, one.counted) = (Some(map), people.into_iter().collect());
-        self.store.set("surveys", &own)?;
+        self.store.put(records::SURVEYS, &own)?;
         Ok(text)
     }
 
@@ -231,7 +231,7 @@ impl OpenHome {
             self.note_survey(survey.body(), Act::Presented)?;
             joined.retain(|one| !same(one));
             joined.push(Joined { survey: survey.clone(), node, is_delivered: false });
-            self.store.set("surveys_joined", &joined)?;
+            self.store.put(records::SURVEYS_JOINED, &joined)?;
         }
         Ok(self.joined_report(survey.body(), !dry))
     }
@@ -254,7 +254,7 @@ impl OpenHome {
             return Err(Error::new(Exit::Usage, message, hint));
         };
         let survey = self.leave(&mut joined[*at])?;
-        self.store.set("surveys_joined", &joined)?;
+        self.store.put(records::SURVEYS_JOINED, &joined)?;
         Ok(self.joined_report(survey.body(), false))
     }
 
@@ -268,7 +268,7 @@ impl OpenHome {
                 has_left = true;
             }
         }
-        self.store.set("surveys_joined", &joined)?;
+        self.store.put(records::SURVEYS_JOINED, &joined)?;
         Ok(has_left)
     }
 

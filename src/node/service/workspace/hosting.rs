@@ -17,9 +17,14 @@ use crate::{
     clock::now,
     hub_settings::{HostingSettings, HubSettings},
     service::OpenHome,
+    store::records::{self, Prefix},
 };
 
-const REGISTER: &str = "workspace/hosted/";
+const REGISTER: Prefix<Hosted> = records::HOSTED.of();
+/// Under `WORKSPACE/day`.
+const MAIL_DAYS: Prefix<MailDay> = records::WORKSPACE_MAILS.of();
+/// Under `WORKSPACE/PICKUP`.
+const MAIL_COUNTS: Prefix<u64> = records::WORKSPACE_MAILS.of();
 const DAY_MS: u64 = 86_400_000;
 /// The hexadecimal digits of each half of an unsubscribe token.
 const TOKEN_HALF: usize = 24;
@@ -30,10 +35,6 @@ struct MailDay {
     day: u64,
     count: u32,
     refused: u32,
-}
-
-fn mails_of(id: &str) -> String {
-    format!("workspace/mails/{id}/")
 }
 
 impl OpenHome {
@@ -65,7 +66,7 @@ impl OpenHome {
 
     pub(crate) fn hosted_workspaces(&self) -> Result<BTreeMap<String, Hosted>, Error> {
         let mut all = BTreeMap::new();
-        for (_, mut hosted) in self.store.settings_under::<Hosted>(REGISTER)? {
+        for (_, mut hosted) in self.store.settings_under(REGISTER)? {
             hosted.is_closed |= self.remembered(&format!("closed {}", hosted.id))?.is_some();
             // A backup does not know of a later move, or that one was called off.
             if let Some(since) = self.remembered(&format!("leaving {}", hosted.id))? {
@@ -102,12 +103,12 @@ impl OpenHome {
             return Err(Error::from(Denial::Code).with_code(Code::INVITATION_ENDED));
         }
         named.map_or(Ok(()), |named| self.hub_rules().expect(&mut table, now(), &hosted.node, named))?;
-        self.store.set(&format!("{REGISTER}{}", hosted.id), hosted)?;
+        self.store.put(&REGISTER.at(&hosted.id), hosted)?;
         Ok(table.commit()?)
     }
 
     pub(crate) fn change_hosted(&mut self, id: &str, change: HostedChange) -> Result<(), Error> {
-        let row = format!("{REGISTER}{id}");
+        let row = REGISTER.at(id);
         let mut hosted = self.hosted_workspaces()?.remove(id).ok_or_else(|| {
             Error::new(Exit::Usage, "this hub hosts no such workspace", "see `knack hub workspace list`")
         })?;
@@ -132,11 +133,11 @@ impl OpenHome {
                     table.commit()?;
                 }
                 self.remember([(format!("closed {id}"), 1)], u64::MAX)?;
-                self.store.remove_between(&mails_of(id), &format!("{}~", mails_of(id)))?;
+                self.store.remove_between(records::WORKSPACE_MAILS, &format!("{id}/"), &format!("{id}/~"))?;
                 (hosted.is_closed, hosted.name) = (true, String::new());
             }
         }
-        Ok(self.store.set(&row, &hosted)?)
+        Ok(self.store.put(&row, &hosted)?)
     }
 
     /// This release reports no endings. The log says so from now on, or a later restore would take these for all.
@@ -154,7 +155,7 @@ impl OpenHome {
 
     fn mail_day(&self, id: &str) -> Result<MailDay, Error> {
         let day = now().unix_ms() / DAY_MS;
-        let known = self.store.setting::<MailDay>(&format!("{}day", mails_of(id)))?;
+        let known = self.store.get(&MAIL_DAYS.at(format!("{id}/day")))?;
         Ok(known.filter(|known| known.day == day).unwrap_or(MailDay { day, ..MailDay::default() }))
     }
 
@@ -169,13 +170,13 @@ impl OpenHome {
     ) -> Result<MailPermit, Error> {
         let (today, most) = (self.mail_day(id)?, self.hosting_settings()?.mails_per_day);
         let recipient = self.tag(&format!("{id} {}", address.to_lowercase()));
-        let node = self.store.setting::<Hosted>(&format!("{REGISTER}{id}"))?.map(|hosted| hosted.node);
+        let node = self.store.get(&REGISTER.at(id))?.map(|hosted| hosted.node);
         Ok(if node.map_or(Ok(false), |node| self.hub_rules().has_barred(&self.store.mailboxes(), &node))? {
             MailPermit::Later("the hub's operator has barred this organisation".to_owned())
         } else if self.remembered(&format!("unsubscribed {recipient}"))?.is_some() {
             MailPermit::Never("the recipient has unsubscribed".to_owned())
         } else if let Some(pickup) = pickup
-            && self.store.setting(&format!("{}{pickup}", mails_of(id)))? >= Some(WORKSPACE_MAILS_PER_PICKUP)
+            && self.store.get(&MAIL_COUNTS.at(format!("{id}/{pickup}")))? >= Some(WORKSPACE_MAILS_PER_PICKUP)
         {
             MailPermit::Never(format!(
                 "the hub sends at most {WORKSPACE_MAILS_PER_PICKUP} e-mails for a certificate"
@@ -197,11 +198,7 @@ impl OpenHome {
         pickup: u64,
         until: Timestamp,
     ) -> Result<Option<String>, Error> {
-        if !self
-            .store
-            .setting::<Hosted>(&format!("{REGISTER}{id}"))?
-            .is_some_and(|hosted| hosted.is_association)
-        {
+        if !self.store.get(&REGISTER.at(id))?.is_some_and(|hosted| hosted.is_association) {
             return Ok(None);
         }
         let mut table = self.store.mailboxes();
@@ -214,9 +211,9 @@ impl OpenHome {
     pub(crate) fn count_mail(&self, CountMail { id, pickup, is_refused }: &CountMail) -> Result<(), Error> {
         let mut today = self.mail_day(id)?;
         (today.count, today.refused) = (today.count + 1, today.refused + u32::from(*is_refused));
-        self.store.set(&format!("{}day", mails_of(id)), &today)?;
-        let Some(row) = pickup.map(|pickup| format!("{}{pickup}", mails_of(id))) else { return Ok(()) };
-        Ok(self.store.set(&row, &(self.store.setting::<u64>(&row)?.unwrap_or(0) + 1))?)
+        self.store.put(&MAIL_DAYS.at(format!("{id}/day")), &today)?;
+        let Some(row) = pickup.map(|pickup| MAIL_COUNTS.at(format!("{id}/{pickup}"))) else { return Ok(()) };
+        Ok(self.store.put(&row, &(self.store.get(&row)?.unwrap_or(0) + 1))?)
     }
 
     pub(crate) fn stop_mails(&mut self, token: &str, acts: bool) -> Result<bool, Error> {

@@ -22,26 +22,29 @@ use crate::{
     hub_settings::HubSettings,
     store::{
         Mark, Place,
-        workspace::{Ending, SESSIONS, authors_of},
+        records::{self, Key, Prefix},
+        workspace::{Ending, authors_of},
     },
 };
 
-const TEAM: &str = "workspace/team";
-const ACTIVITY: &str = "workspace/activity/";
-const AUTHORS: &str = "workspace/author/";
+const TEAM: Key<Team> = records::TEAM.of();
+const SESSIONS: Prefix<SessionRow> = records::SESSIONS.of();
+const ACTIVITY: Prefix<Activity> = records::ACTIVITY.of();
 
-fn author_row(topic: &Topic) -> String {
+fn author_row(topic: &Topic) -> records::Entry<u64> {
     match topic {
-        Topic::Organisation => format!("{AUTHORS}organisation"),
-        Topic::Job(job) => format!("{AUTHORS}job/{job}"),
-        Topic::Letter { inquiry, index } => format!("{AUTHORS}letter/{inquiry}/{index}"),
-        Topic::Note { view, job } => format!("{}note/{}", authors_of(view), job.unwrap_or(0)),
-        Topic::Verdict { view, job } => format!("{}verdict/{job}", authors_of(view)),
+        Topic::Organisation => records::AUTHORS.at("organisation"),
+        Topic::Job(job) => records::AUTHORS.at(format!("job/{job}")),
+        Topic::Letter { inquiry, index } => records::LETTER_AUTHORS.at(format!("{inquiry}/{index}")),
+        Topic::Note { view, job } => {
+            records::AUTHORS.at(format!("{}note/{}", authors_of(view), job.unwrap_or(0)))
+        }
+        Topic::Verdict { view, job } => records::AUTHORS.at(format!("{}verdict/{job}", authors_of(view))),
     }
 }
 
 fn activity_row(at: Timestamp) -> String {
-    format!("{ACTIVITY}{:016x}", at.unix_ms())
+    format!("{:016x}", at.unix_ms())
 }
 
 /// Whether a change touches who may sign in, how, or with which roles.
@@ -65,7 +68,7 @@ impl OpenHome {
     }
 
     pub(crate) fn workspace_team(&self) -> Result<Team, Error> {
-        Ok(self.store.setting(TEAM)?.unwrap_or_default())
+        Ok(self.store.get(TEAM)?.unwrap_or_default())
     }
 
     pub(crate) fn put_team(&self, mut team: Team) -> Result<bool, Error> {
@@ -82,7 +85,7 @@ impl OpenHome {
             self.store.expedite();
         }
         team.revision += 1;
-        self.store.set(TEAM, &team)?;
+        self.store.put(TEAM, &team)?;
         Ok(true)
     }
 
@@ -91,9 +94,12 @@ impl OpenHome {
         if activity.action == "tokens" {
             self.store.expedite();
         }
-        self.store.remove_between(ACTIVITY, &activity_row(now().minus_ms(WORKSPACE_ACTIVITY_TTL_MS)))?;
-        self.store.set(&format!("{}-{:08x}", activity_row(activity.at), self.store.changes()), activity)?;
-        Ok(topics.iter().try_for_each(|topic| self.store.set(&author_row(topic), &activity.account))?)
+        self.store.remove_between(ACTIVITY, "", &activity_row(now().minus_ms(WORKSPACE_ACTIVITY_TTL_MS)))?;
+        self.store.put(
+            &ACTIVITY.at(format!("{}-{:08x}", activity_row(activity.at), self.store.changes())),
+            activity,
+        )?;
+        Ok(topics.iter().try_for_each(|topic| self.store.put(&author_row(topic), &activity.account))?)
     }
 
     pub(crate) fn list_activity(
@@ -102,32 +108,30 @@ impl OpenHome {
         most: usize,
     ) -> Result<Vec<(String, Activity)>, Error> {
         let oldest = activity_row(now().minus_ms(WORKSPACE_ACTIVITY_TTL_MS));
-        let rows =
-            self.store.settings_between(&oldest, &format!("{ACTIVITY}{}", before.unwrap_or("~")), most)?;
-        Ok(rows.into_iter().map(|(name, row)| (name.trim_start_matches(ACTIVITY).to_owned(), row)).collect())
+        Ok(self.store.settings_between(ACTIVITY, &oldest, before.unwrap_or("~"), most)?)
     }
 
     pub(crate) fn authors(&self, topics: &[Topic]) -> Result<Vec<Option<u64>>, Error> {
-        topics.iter().map(|topic| Ok(self.store.setting(&author_row(topic))?)).collect()
+        topics.iter().map(|topic| Ok(self.store.get(&author_row(topic))?)).collect()
     }
 
     pub(crate) fn browser_session(&self, digest: &str) -> Result<Option<SessionRow>, Error> {
-        Ok(self.store.setting::<SessionRow>(&format!("{SESSIONS}{digest}"))?.filter(|row| now() < row.until))
+        Ok(self.store.get(&SESSIONS.at(digest))?.filter(|row| now() < row.until))
     }
 
     /// Also deletes the expired sessions whose digests begin alike, so that none stays for long.
     pub(crate) fn put_browser_session(&self, digest: &str, row: Option<&SessionRow>) -> Result<(), Error> {
-        let neighbours = format!("{SESSIONS}{}", digest.get(..1).unwrap_or_default());
-        for (name, old) in self.store.settings_under::<SessionRow>(&neighbours)? {
+        let first = digest.get(..1).unwrap_or_default();
+        for (name, old) in self.store.settings_between(SESSIONS, first, &format!("{first}~"), usize::MAX)? {
             if old.until <= now() {
-                self.store.remove(&name)?;
+                self.store.remove(&SESSIONS.at(name))?;
             }
         }
         if row.is_none() {
             self.store.expedite();
         }
-        let name = format!("{SESSIONS}{digest}");
-        Ok(row.map_or_else(|| self.store.remove(&name), |row| self.store.set(&name, row))?)
+        let name = SESSIONS.at(digest);
+        Ok(row.map_or_else(|| self.store.remove(&name), |row| self.store.put(&name, row))?)
     }
 
     pub(crate) fn replay_endings(&mut self, endings: &[u64], is_complete: bool) -> Result<(), Error> {
@@ -145,7 +149,7 @@ impl OpenHome {
         if !is_complete {
             team.in_doubt_since = team.in_doubt_since.or(restored.map(|restored| restored.made));
         }
-        self.store.set(TEAM, &team)?;
+        self.store.put(TEAM, &team)?;
         if team.in_doubt_since.is_none() {
             self.confirm_restore()?;
         }

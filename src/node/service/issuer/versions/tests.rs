@@ -66,6 +66,36 @@ fn standing(own: &OpenHome) -> Option<Standing> {
 }
 
 #[test]
+fn erasing_a_recipient_deletes_the_reasons_and_the_e_mail_and_keeps_the_status() {
+    use crate::store::mails::{MailLanguage, MailRecord, MailStage};
+
+    for is_collected in [false, true] {
+        let (_dir, mut own) = office(100, Format::Jcs);
+        if is_collected {
+            collect(&mut own);
+        }
+        let (record, reason) = (own.pickup_record(1).unwrap(), Some("a sample complaint".to_owned()));
+        own.suspend_pickup(&record, Some(&Mark { at: now(), reason: reason.clone() })).unwrap();
+        own.revoke_pickup(crate::api::issuer::pickup::RevokePickup { number: 1, reason }).unwrap();
+        let problem = Some("550 person@example.org is unknown".to_owned());
+        let mail =
+            MailRecord { stage: MailStage::Failed, at: now(), language: MailLanguage::of_tag("en"), problem };
+        own.store.mails().put(1, &mail).unwrap();
+        let place = own.store.issued.records(0, 1).unwrap().pop().and_then(|(_, issued)| issued.place);
+        assert_eq!(place.is_some(), is_collected);
+
+        own.erase_pickup(1).unwrap();
+        let file = String::from_utf8_lossy(&std::fs::read(own.home.own()).unwrap()).into_owned();
+        for text in ["a sample complaint", "person@example.org", "Sample Person"] {
+            assert!(!file.contains(text), "`{text}` is still stored");
+        }
+        assert!(
+            place.is_none_or(|place| own.store.issued.mark(&Purpose::Revocation, place).unwrap().is_some())
+        );
+    }
+}
+
+#[test]
 fn only_its_holder_gets_a_new_version_which_shares_the_status_of_a_true_one() {
     for format in [Format::Jcs, Format::Rdfc, Format::SdJwt] {
         let (_dir, mut own) = office(100, format);

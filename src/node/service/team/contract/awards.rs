@@ -14,11 +14,8 @@ use crate::{
     api::{Error, Standing},
     clock::now,
     service::{OpenHome, issuer::issuance::id_of},
-    store::{IssuedRecord, KeptCredential},
+    store::{IssuedRecord, KeptCredential, records},
 };
-
-/// The owner's awards that have a status, each with the lists that its team brought. They outlive the contract.
-const LISTS: &str = "award_lists";
 
 /// What a seat gives, at the level that the sponsor stated, if any.
 pub(super) fn gains_of(held: &Held, seat: usize) -> Vec<Gain> {
@@ -148,7 +145,7 @@ impl OpenHome {
         if all.get(&id) != Some(&texts) {
             all.insert(id, texts);
             all.retain(|id, _| !matches!(self.store.credential(id), Ok(None)));
-            self.store.set(LISTS, &all)?;
+            self.store.put(records::AWARD_LISTS, &all)?;
             self.reviewed = None;
             self.recall_award_lists(std::slice::from_ref(award))?;
         }
@@ -156,7 +153,7 @@ impl OpenHome {
     }
 
     fn award_lists(&self) -> Result<BTreeMap<Id, Vec<String>>, Error> {
-        Ok(self.store.setting(LISTS)?.unwrap_or_default())
+        Ok(self.store.get(records::AWARD_LISTS)?.unwrap_or_default())
     }
 
     /// Makes known what teams brought about the awards among `credentials`.
