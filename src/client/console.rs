@@ -238,6 +238,7 @@ impl Console<'_> {
                 "has_passkey": vault.has_passkey,
             })
         });
+        let reviewed = self.reviewed_licences(&member.view).await?;
         let decision = |one: &Decision| json!({ "at": one.at.to_rfc3339_seconds(), "outcome": one.outcome, "subject": one.subject, "reason": one.reason });
         Ok(json!({
             "hub": self.settings()?.name,
@@ -252,6 +253,7 @@ impl Console<'_> {
             "sealed_messages_waiting": member.messages,
             "decisions": member.decisions.iter().map(decision).collect::<Vec<_>>(),
             "licence_confirmations": confirmations,
+            "licences_under_review": reviewed,
             "roll": roll,
             "note": "Messages and the phone app's data are encrypted to the member. She exports them herself, under Privacy.",
         }))

@@ -57,6 +57,36 @@ fn offline_employer() -> (Knack, Knack) {
 }
 
 #[test]
+#[virtual_time]
+fn an_export_has_a_waiting_application_the_saved_reply_and_preferences() {
+    let (_hospital, nurse) = offline_employer();
+    let cv = nurse.file("cv.txt");
+    fs::write(&cv, CV).expect("written");
+    nurse.json(&[&APPLY[..], &["--cv", &cv]].concat());
+    nurse.json(&["publish"]);
+    let mut reply = knackmesh::client::inquiry::Acceptance::default();
+    reply.contact = "other@example.org".to_owned();
+    reply.cv =
+        Some(knackmesh::client::inquiry::Attachment::new("new.txt".to_owned(), "A newer CV".to_owned()));
+    run(client(&nurse).inquiry().keep_reply(reply));
+
+    let export = run(client(&nurse).privacy().export());
+    let section =
+        |title: &str| export.sections.iter().find(|one| one.title == title).expect(title).data.clone();
+    for (form, contact, cv) in [
+        (section("Applications")[0]["form"].clone(), "maren@example.org", CV),
+        (section("Saved for my next reply"), "other@example.org", "A newer CV"),
+    ] {
+        assert_eq!(form["contact"], contact);
+        assert_eq!(
+            export.files.iter().find(|file| form["cv"] == file.name).expect("a CV").bytes,
+            cv.as_bytes()
+        );
+    }
+    assert_eq!(section("Preferences")["published_skills"], "all");
+}
+
+#[test]
 fn an_advert_is_read_with_its_facts_and_few_required_skills() {
     let (hospital, vocabulary) = (Knack::new("hospital"), Vocabulary::standard());
     let read = |text: &str| {

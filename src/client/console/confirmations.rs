@@ -5,10 +5,12 @@ use std::{collections::BTreeMap, time::Duration};
 use futures::{StreamExt, stream};
 use knackmesh_protocol::{
     credential::Check,
+    key::PublicKey,
     limits::{BADGE_OUTAGE_MAX_MS, FETCHES_AT_ONCE_MAX},
     time::Timestamp,
     vault::APP_PATH,
 };
+use serde_json::{Value, json};
 use tokio::time::Instant;
 use tracing::warn;
 
@@ -104,6 +106,16 @@ impl Console<'_> {
         };
         stream::iter(all).for_each_concurrent(FETCHES_AT_ONCE_MAX, review).await;
         Ok(())
+    }
+
+    /// What the hub keeps to review a member's confirmations, for her data request.
+    pub(super) async fn reviewed_licences(&self, view: &PublicKey) -> Result<Vec<Value>, Error> {
+        let all = self.client.call_if_known(&ListConfirmations { number: None }).await?;
+        let shown = |one: &Confirmation| {
+            let until = one.until.map(|until| until.to_rfc3339_seconds());
+            json!({ "licence": one.label, "until": until, "has_number_hash": one.number.is_some(), "badge": one.badge })
+        };
+        Ok(all.iter().filter(|one| one.view == *view).map(shown).collect())
     }
 
     /// Deletes the records of confirmations that have expired, were revoked or erased, or that the member roll continues.

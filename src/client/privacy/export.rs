@@ -11,11 +11,12 @@ use crate::{
     Client,
     api::{
         Error, Exit, ProfileOrder,
-        hub::membership::Membership,
+        hub::{directory::Association, membership::Membership},
         inquiry::details::Attachment,
+        jobs::enrolments::Enrolment,
         method::encode,
         place::PlaceReport,
-        privacy::{FindCandidate, ListJoinedSurveys},
+        privacy::{FindCandidate, GetPreferences, GetWaitingReply, ListJoinedSurveys},
         rfc3339,
         search::number::person,
         trust::witnesses::GetPresented,
@@ -23,6 +24,7 @@ use crate::{
     clock::now,
     files,
     inquiry::Rules,
+    store::records,
     taxonomies,
 };
 
@@ -97,6 +99,16 @@ impl DataExport {
         if self.files.iter().all(|file| file.name != name) {
             self.files.push(Attachment::new(name.clone(), text));
         }
+        name
+    }
+
+    /// Adds a CV of the owner, once, and returns its path.
+    fn add_cv(&mut self, cv: Attachment) -> String {
+        if let Some(same) = self.files.iter().find(|file| file.bytes == cv.bytes) {
+            return same.name.clone();
+        }
+        let name = format!("cv/{}-{}", self.files.len() + 1, cv.name.replace(['/', '\\'], "_"));
+        self.files.push(Attachment::new(name.clone(), cv.bytes));
         name
     }
 
@@ -210,70 +222,166 @@ async fn conversation(client: &Client, number: u64) -> Result<Value, Error> {
 
 async fn add_profile(export: &mut DataExport, client: &Client, number: usize) -> Result<(), Error> {
     export.labels.extend(client.inquiry().directory().await?.names);
-    let (wallet, publication, status) =
-        (client.wallet(), client.publication(), client.admin().status().await?);
+    let status = client.admin().status().await?;
     export.add(
         "Identifiers",
         json!({ "candidate_number": person(&status.view), "did": status.did, "pseudonym": status.view, "peer_id": status.peer_id }),
     )?;
+    for section in records::sections() {
+        add_section(export, client, section, number).await?;
+    }
+    Ok(())
+}
+
+/// Adds a section that the stored records declare. `number` is the profile's.
+async fn add_section(
+    export: &mut DataExport,
+    client: &Client,
+    section: records::Section,
+    number: usize,
+) -> Result<(), Error> {
+    use records::Section as S;
+    let (wallet, publication) = (client.wallet(), client.publication());
+    match section {
+        S::Profile => export.add("Profile", profile(client).await?),
+        S::Checklist => {
+            let answers = client.jobs().answered().await?.answers(&client.jobs().holdings().await?.0);
+            let answers = answers.into_iter().map(|(asked, can)| {
+                json!({ "skill": asked.skill, "level": asked.level, "text": asked.wording, "answer": can })
+            });
+            export.add("Skills checklist", Vec::from_iter(answers))
+        }
+        S::Publication => {
+            let until = client.admin().status().await?.published_until.map(|until| until.to_string());
+            let published = publication.state().await?.published;
+            export
+                .add("Published now", published.map(|content| json!({ "until": until, "summary": content })))
+        }
+        S::Credentials => add_credentials(export, client).await,
+        S::Collections => export.add("Certificates collected from schools", wallet.collections().await?),
+        S::Enrolments => {
+            export.add("Enrolments", Vec::from_iter(client.jobs().enrolments().await?.iter().map(enrolment)))
+        }
+        S::Conversations => {
+            let mut conversations = Vec::new();
+            for row in client.inquiry().list(false).await? {
+                conversations.push(conversation(client, row.number).await?);
+            }
+            export.add("Conversations", conversations)
+        }
+        S::Applications => add_applications(export, client).await,
+        S::SavedReply => {
+            let kept = client.inquiry().kept_reply().await?;
+            let cv = client.inquiry().kept_cv().await?.map(|cv| export.add_cv(cv));
+            export.add(
+                "Saved for my next reply",
+                json!({ "name": kept.name, "contact": kept.contact, "cv": cv }),
+            )
+        }
+        S::Consents => {
+            let signed = publication.consent_records().await?;
+            if !signed.is_empty() {
+                export.add_document(format!("consent-records-{number}"), format!("{:#}", json!(signed)));
+            }
+            export.add("Consents", publication.consents(usize::MAX, false).await?)
+        }
+        S::Disclosures => export.add("Credentials shown", wallet.disclosures(usize::MAX).await?),
+        S::ErasureRequests => export.add("Erasure requests", publication.deletions().await?),
+        S::Portfolios => add_portfolios(export, client).await,
+        S::Projects => {
+            let mut contracts = Vec::new();
+            for row in client.team().list().await? {
+                contracts.push(client.team().status(&row.id.to_string()).await?);
+            }
+            export.add("Projects", contracts)
+        }
+        S::Surveys => export.add("Workforce surveys", client.call(&ListJoinedSurveys {}).await?),
+        S::Hubs => {
+            export.add("Hubs", Vec::from_iter(client.hub().memberships().await?.iter().map(membership)))
+        }
+        S::JoinedHubs => export.add("Hubs joined as an employer", client.hub().joined().await?),
+        S::Associations => {
+            let (all, _) = client.associations().list().await?;
+            export.add("Associations", Vec::from_iter(all.iter().map(|(_, one)| association(one))))
+        }
+        S::ContactRules => export.add("Who may contact me", client.inquiry().rules(Rules::default()).await?),
+        S::Trust => export.add("Recognised issuers", client.trust().list().await?),
+        S::Organisation => export.add("My organisation", client.inquiry().organisation().await?),
+        S::Postings => export.add("My postings", client.jobs().own_postings().await?),
+        S::Preferences => {
+            export.add("Preferences", Value::Object(client.call_if_known(&GetPreferences {}).await?))
+        }
+    }
+}
+
+async fn profile(client: &Client) -> Result<Value, Error> {
+    let wallet = client.wallet();
     let mut profile = encode(&wallet.profile(ProfileOrder::default()).await?)?;
     profile["place"] = encode(&PlaceReport::from(&wallet.place().await?))?;
     profile["own_words"] = encode(&wallet.own_words().await?)?;
     profile["introduction"] = encode(&wallet.introduction().await?)?;
     profile["paper_certificates"] = encode(&wallet.declare(Vec::new()).await?)?;
     profile["discreet"] = json!(client.privacy().is_discreet().await?);
-    export.add("Profile", profile)?;
-    let answers = client.jobs().answered().await?.answers(&client.jobs().holdings().await?.0);
-    let answers = answers.into_iter().map(|(asked, can)| {
-        json!({ "skill": asked.skill, "level": asked.level, "text": asked.wording, "answer": can })
-    });
-    export.add("Skills checklist", Vec::from_iter(answers))?;
-    let until = status.published_until.map(|until| until.to_string());
-    let published =
-        publication.state().await?.published.map(|content| json!({ "until": until, "summary": content }));
-    export.add("Published now", published)?;
-    let mut credentials = Vec::new();
+    Ok(profile)
+}
+
+async fn add_credentials(export: &mut DataExport, client: &Client) -> Result<(), Error> {
+    let (wallet, mut credentials) = (client.wallet(), Vec::new());
     for row in wallet.credentials().await? {
         let (mut shown, id) = (encode(&row)?, &row.checks.id);
         let stem = format!("credentials/{}", id.get(..16).unwrap_or(id));
         shown["files"] = json!([export.add_document(stem, wallet.export(id).await?)]);
         credentials.push(shown);
     }
-    export.add("Credentials", credentials)?;
-    export.add("Certificates collected from schools", wallet.collections().await?)?;
-    let mut conversations = Vec::new();
-    for row in client.inquiry().list(false).await? {
-        conversations.push(conversation(client, row.number).await?);
+    export.add("Credentials", credentials)
+}
+
+/// One that waits has its form, which is in no conversation yet.
+async fn add_applications(export: &mut DataExport, client: &Client) -> Result<(), Error> {
+    let mut applications = Vec::new();
+    for row in client.jobs().applications().await? {
+        let mut shown = encode(&row)?;
+        if let Some(reply) = client.call_if_known(&GetWaitingReply { posting: row.posting }).await? {
+            let cv = reply.cv.map(|cv| export.add_cv(cv));
+            shown["form"] =
+                json!({ "name": reply.name, "contact": reply.contact, "text": reply.text, "cv": cv });
+        }
+        applications.push(shown);
     }
-    export.add("Conversations", conversations)?;
-    export.add("Applications", client.jobs().applications().await?)?;
-    export.add("Consents", publication.consents(usize::MAX, false).await?)?;
-    let records = publication.consent_records().await?;
-    if !records.is_empty() {
-        export.add_document(format!("consent-records-{number}"), format!("{:#}", json!(records)));
-    }
-    export.add("Credentials shown", wallet.disclosures(usize::MAX).await?)?;
-    export.add("Erasure requests", publication.deletions().await?)?;
+    export.add("Applications", applications)
+}
+
+async fn add_portfolios(export: &mut DataExport, client: &Client) -> Result<(), Error> {
     let portfolios = client.shares().portfolios().await?;
     for one in &portfolios {
         if let Ok(text) = client.shares().portfolio_text(&one.id).await {
             export.add_document(format!("portfolios/{}", one.id), text);
         }
     }
-    export.add("Portfolios", portfolios)?;
-    let mut contracts = Vec::new();
-    for row in client.team().list().await? {
-        contracts.push(client.team().status(&row.id.to_string()).await?);
-    }
-    export.add("Projects", contracts)?;
-    export.add("Workforce surveys", client.call(&ListJoinedSurveys {}).await?)?;
-    let hub = |one: Membership| {
-        let (joined, left) = (one.joined.to_string(), one.left.map(|at| at.to_string()));
-        json!({ "name": one.label(), "contact": one.contact, "mail": one.mail, "joined": joined, "left": left })
-    };
-    export.add("Hubs", client.hub().memberships().await?.into_iter().map(hub).collect::<Vec<_>>())?;
-    export.add("Who may contact me", client.inquiry().rules(Rules::default()).await?)?;
-    export.add("Recognised issuers", client.trust().list().await?)?;
-    export.add("My organisation", client.inquiry().organisation().await?)?;
-    export.add("My postings", client.jobs().own_postings().await?)
+    export.add("Portfolios", portfolios)
+}
+
+fn enrolment(one: &Enrolment) -> Value {
+    json!({
+        "title": one.title, "school": one.school_name, "to": one.school, "state": one.state,
+        "at": one.request.since.to_string(), "name": one.request.name, "mail": one.request.email,
+    })
+}
+
+fn membership(one: &Membership) -> Value {
+    let (joined, left) = (one.joined.to_string(), one.left.map(|at| at.to_string()));
+    json!({ "name": one.label(), "contact": one.contact, "mail": one.mail, "joined": joined, "left": left })
+}
+
+fn association(one: &Association) -> Value {
+    let decisions = Vec::from_iter(one.decisions.iter().map(|decision| {
+        json!({
+            "at": decision.at.to_string(), "outcome": decision.outcome, "subject": decision.subject,
+            "reason": decision.reason,
+        })
+    }));
+    let checks = Vec::from_iter(
+        one.checks.iter().map(|check| json!({ "skill": check.licence, "at": check.at.to_string() })),
+    );
+    json!({ "name": one.name, "decisions": decisions, "licence_checks": checks })
 }

@@ -9,9 +9,12 @@ use knackmesh_protocol::{
 };
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
-use serde_json::Value;
+use serde_json::{Map, Value};
 
-use super::{Code, Error, Exit, JoinedReport, hub::search::HubAnswers, method::methods, rfc3339, schemas};
+use super::{
+    Code, Error, Exit, JoinedReport, hub::search::HubAnswers, inquiry::details::Acceptance, method::methods,
+    rfc3339, schemas,
+};
 
 impl Code {
     /// A discreet profile attaches no proofs, and presents nothing automatically.
@@ -316,5 +319,8 @@ methods! {
     /// Whether other nodes may hold a summary of this pseudonym that has not expired.
     MayBeListed "privacy.may_be_listed" {} -> bool => |home, _| home.may_be_listed();
     ListJoinedSurveys "privacy.joined_surveys" {} -> Vec<JoinedReport> => |home, _| home.survey_consents();
+    GetPreferences "privacy.preferences" {} -> Map<String, Value> => |home, _| home.store.preferences();
+    GetWaitingReply "privacy.waiting_reply" { posting: PublicKey } -> Option<Acceptance>
+        => |home, p| home.waiting_reply(&p.posting);
     FindCandidate "privacy.find_candidate" { who: String } -> CandidateRecord where Computer => |home, p| home.find_candidate(&p.who);
 }

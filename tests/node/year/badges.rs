@@ -142,6 +142,11 @@ fn only_her_own_badge_of_an_accepted_issuer_needs_no_person() {
     assert_eq!(guild.obstacles(), json!([["address"]]));
     guild.confirm_address(&home, 0);
     assert_eq!(guild.obstacles(), json!([]));
+    let held = guild.hub.json(&["hub", "member", &address(0)]);
+    assert!(held["licences_under_review"][0]["badge"].is_string(), "{held:#}");
+    let export = world::block_on(knackmesh::Client::open(home.home()).expect("a home").privacy().export());
+    let section = export.expect("exported").sections.into_iter().find(|one| one.title == "Associations");
+    assert!(section.expect("a section").data[0]["licence_checks"][0]["skill"].is_string());
 
     ask(NURSE, &site.award(NURSE, VENDOR, &address(0), None));
     ask("Master Baker", &own);

@@ -185,6 +185,13 @@ impl OpenHome {
         Ok(found.and_then(|(row, unsent)| Some((row, unsent?))))
     }
 
+    /// What the owner put in the form of an application that still waits.
+    pub(crate) fn waiting_reply(&self, posting: &PublicKey) -> Result<Option<Acceptance>, Error> {
+        let Some((_, Unsent { mut reply, .. })) = self.unsent(posting)? else { return Ok(None) };
+        self.load_cv(posting.as_bytes(), &mut reply.cv)?;
+        Ok(Some(reply))
+    }
+
     pub(crate) fn application_to_send(&self, posting: &PublicKey) -> Result<Option<(NodeId, Apply)>, Error> {
         let Some((row, unsent)) = self.unsent(posting)? else { return Ok(None) };
         // The employer may have a complete one without her knowing, and write for as long as it keeps that.

@@ -75,6 +75,9 @@ pub(super) async fn results_arrive(column: Column) -> Result<(), Error> {
     };
     let person = story.begin(PERSON).await;
     arrives!(story, "confirmation of an enrolment", states(&person).await? == [Enrolled; 3]);
+    let exported =
+        person.privacy().export().await?.sections.into_iter().find(|one| one.title == "Enrolments");
+    assert_eq!(exported.expect("a section").data[2]["mail"], "person@example.org");
     person.jobs().end_enrolment(posted[2].key).await?;
     story.end(PERSON, person).await;
 
