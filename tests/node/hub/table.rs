@@ -217,8 +217,14 @@ impl Story {
                 assert!(report.expect("restored").journal_until.is_some());
             } else {
                 let (backup, has_log) = (hub.dir.path().join("hub.age"), self.column == Column::Replayed);
-                let report =
-                    empty.admin().restore_with_log(&backup, PHRASE, None, Box::new(move |_| has_log)).await;
+                let report = empty
+                    .admin()
+                    .restore_as(
+                        &backup,
+                        PHRASE,
+                        knackmesh_client::admin::HubRestore::new(None, false, !has_log),
+                    )
+                    .await;
                 assert_eq!(report.expect("restored").log_until.is_some(), has_log);
             }
             drop(empty);

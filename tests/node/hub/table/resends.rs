@@ -49,7 +49,10 @@ async fn lost_replies_arrive(column: Column) -> Result<(), Error> {
     let home = story.parties[ORGANISATION].dir.path().join("home");
     fs::remove_dir_all(&home).expect("removed");
     let empty = Client::lazy(&knackmesh::home::Home::find(Some(home)).expect("a path"), |_| {});
-    empty.admin().restore_with_log(&backup, PHRASE, None, Box::new(|_| false)).await?;
+    empty
+        .admin()
+        .restore_as(&backup, PHRASE, knackmesh_client::admin::HubRestore::new(None, false, true))
+        .await?;
     drop(empty);
     let organisation = story.begin(ORGANISATION).await;
     assert!(organisation.inquiry().cv(sent[1]).await.is_err());

@@ -48,7 +48,11 @@ async fn restore(party: &Party) -> Result<(), Error> {
     party.client().admin().backup(backup.clone(), PHRASE).await?;
     fs::remove_dir_all(&home).expect("removed");
     let empty = Client::lazy(&knackmesh::home::Home::find(Some(home)).expect("a path"), |_| {});
-    empty.admin().restore_with_log(&backup, PHRASE, None, Box::new(|_| false)).await.map(drop)
+    empty
+        .admin()
+        .restore_as(&backup, PHRASE, knackmesh_client::admin::HubRestore::new(None, false, true))
+        .await
+        .map(drop)
 }
 
 async fn results_arrive(column: Column) -> Result<(), Error> {
