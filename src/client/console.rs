@@ -253,7 +253,7 @@ impl Console<'_> {
             "sealed_messages_waiting": member.messages,
             "decisions": member.decisions.iter().map(decision).collect::<Vec<_>>(),
             "licence_confirmations": confirmations,
-            "licences_under_review": reviewed,
+            "monitored_licences": reviewed,
             "roll": roll,
             "note": "Messages and the phone app's data are encrypted to the member. She exports them herself, under Privacy.",
         }))

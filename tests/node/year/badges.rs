@@ -143,7 +143,7 @@ fn only_her_own_badge_of_an_accepted_issuer_needs_no_person() {
     guild.confirm_address(&home, 0);
     assert_eq!(guild.obstacles(), json!([]));
     let held = guild.hub.json(&["hub", "member", &address(0)]);
-    assert!(held["licences_under_review"][0]["badge"].is_string(), "{held:#}");
+    assert!(held["monitored_licences"][0]["badge"].is_string(), "{held:#}");
     let export = world::block_on(knackmesh::Client::open(home.home()).expect("a home").privacy().export());
     let section = export.expect("exported").sections.into_iter().find(|one| one.title == "Associations");
     assert!(section.expect("a section").data[0]["licence_checks"][0]["skill"].is_string());
