@@ -138,6 +138,7 @@ impl SavedJobs<'_> {
     }
 
     pub fn delete(&self, job: u64) -> Result<(), StoreError> {
+        self.0.expedite();
         self.clear_matches(job)?;
         for table in ["job_applications", "job_conversations", "job_totals"] {
             self.0.execute(&format!("delete from {table} where job = ?1"), [integer(job)])?;

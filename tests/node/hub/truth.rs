@@ -101,7 +101,7 @@ fn a_hub_backs_itself_up_and_catches_up_with_a_log_that_was_not_mounted() {
             check(&hub, name)["found"].as_str().is_some_and(|found| found.contains(part)).then_some(())
         });
     };
-    says("hub-backup", ".age");
+    says("hub-backup", "opens");
     let member = fixture::member("withdraws", &hub);
     member.json(&["publish"]);
     fs::rename(&folder, &away).expect("moved");
