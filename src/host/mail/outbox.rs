@@ -21,6 +21,9 @@ use super::{MailError, Sessions};
 /// How long other e-mails wait after a busy relay has turned an urgent one away, whose retry then finds a connection.
 const YIELD: Duration = Duration::from_secs(5);
 
+/// How long an outage is reported without a further failed attempt.
+const OUTAGE_TTL: Duration = Duration::from_secs(10 * 60);
+
 /// The outbox of a hub and its workspaces, or of an organisation with its own relay.
 pub struct Outbox {
     connections: Arc<Semaphore>,
@@ -35,6 +38,7 @@ pub struct Outbox {
 struct State {
     sessions: Weak<Sessions>,
     yield_until: Option<Instant>,
+    outage_until: Option<Instant>,
     counters: MailCounters,
 }
 
@@ -44,7 +48,7 @@ pub struct MailCounters {
     pub sent: u64,
     /// Failed attempts, by reason.
     pub failures: BTreeMap<String, u64>,
-    /// Why no e-mail can leave, as of the last attempt.
+    /// Why no e-mail can leave, as of a recent attempt.
     pub outage: Option<String>,
 }
 
@@ -140,12 +144,17 @@ impl Outbox {
                     warn!(error = %outage, "e-mails are delayed");
                 }
                 state.counters.outage = Some(outage);
+                state.outage_until = Some(Instant::now() + OUTAGE_TTL);
             }
             None => warn!(error = %reason, "an e-mail was not sent"),
         }
     }
 
     fn state(&self) -> MutexGuard<'_, State> {
-        self.state.lock().unwrap_or_else(PoisonError::into_inner)
+        let mut state = self.state.lock().unwrap_or_else(PoisonError::into_inner);
+        if state.outage_until.is_some_and(|until| until <= Instant::now()) {
+            state.counters.outage = None;
+        }
+        state
     }
 }

@@ -67,6 +67,7 @@ fn codes_are_retried_until_they_expire_and_failures_are_counted() {
     world::sleep(10 * MINUTE);
     assert!(guild.mail.unread(RECRUITER, "code").or(guild.mail.unread(&address(3), "code")).is_none());
     assert_eq!(status()["mail_failures"]["expired"], 2);
+    assert!(status()["mail_outage"].is_null());
 }
 
 #[test]

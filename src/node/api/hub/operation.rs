@@ -59,7 +59,7 @@ pub struct HubStatus {
     /// E-mails in the outbox. Notifications and certificates enter it a few at a time.
     #[serde(default)]
     pub mails_waiting: u64,
-    /// Why no e-mail can leave, as of the last attempt.
+    /// Why no e-mail can leave, as of a recent attempt.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub mail_outage: Option<String>,
     /// Why the disk takes no more messages.
