@@ -68,6 +68,7 @@ async function requireProvider(t, owner) {
 test("a hosted workspace with e-mailed codes", async (t) => {
   const owner = await founded(setting, await (await setting.hub()).up(), "Sample Hospital", "Marta");
   const [colleague, recruiter] = [await owner.colleague("Priya", "recruiter"), "priya@example.org"];
+  await owner.colleague("Otto", "owner");
   const { settings, register, stop, begin, signIn } = await requireProvider(t, owner);
   await visitProvider(colleague, await colleague.signIn(recruiter), recruiter);
   const enterCode = async (/** @type {Visitor} */ visitor) => visitor.post("/sign-in/code", { code: await setting.code(OWNER) });
@@ -99,6 +100,7 @@ test("a hosted workspace with e-mailed codes", async (t) => {
     assert.equal((await enterCode(visitor)).path, "/workspace");
     await visitor.post("/workspace/sign-in", { ...settings, secret: "second", required: "yes" });
     assert.match((await visitor.get("/activity")).text, /signed in without/);
+    assert.match(await setting.mail("otto@example.org"), /marta@example.org signed in without/);
     assert.equal((await signIn(recruiter)).page.path, "/hire");
   });
 

@@ -38,6 +38,26 @@ pub(super) async fn run(server: &Server, workspace: &Workspace) {
     }
 }
 
+/// Tells the other owners that one has signed in without the required provider, even if they get no other e-mails.
+pub(super) async fn report_emergency(
+    server: &Server,
+    workspace: &Workspace,
+    by: &Account,
+) -> Result<(), Error> {
+    let Some(sender) = workspace.client().mail_sender().await? else { return Ok(()) };
+    let team = workspace.team().await?;
+    for owner in team.owners().filter(|owner| owner.number != by.number) {
+        let language = Language::of_tag(&owner.language).unwrap_or_default();
+        let Some(mailer) = sender.mailer(language) else { break };
+        let subject = language.with("signin-emergency-subject", [("name", sender.name.as_str().into())]);
+        let link = format!("{}/activity", server.origin);
+        let text = language
+            .with("signin-emergency-mail", [("email", by.email.as_str().into()), ("link", link.into())]);
+        mailer.submit(Mail::plain(&owner.email, subject, text));
+    }
+    Ok(())
+}
+
 async fn waiting(server: &Server, workspace: &Workspace) -> Result<BTreeSet<Waiting>, Error> {
     let unread = workspace.client().workspace().unread().await?;
     let mut items: BTreeSet<Waiting> = unread.into_iter().map(Waiting::Conversation).collect();

@@ -19,7 +19,7 @@ use tokio::time::Instant;
 use super::{
     entrance::{ATTEMPT_COOKIE, Entry, Step},
     founding::{self, Newcomer},
-    provider, secrets,
+    notifications, provider, secrets,
     server::{Server, Workspace, lock},
     sessions::{self, Who},
     settings,
@@ -251,6 +251,9 @@ impl Entry {
         if crate::words::Language::of_tag(&account.language).unwrap_or_default() != language {
             let note = |own: &mut Account| language.tag().clone_into(&mut own.language);
             workspace.client().workspace().change(|team| team.account_mut(account.number).map(note)).await?;
+        }
+        if progress.is_emergency {
+            notifications::report_emergency(&self.server, &workspace, &account).await?;
         }
         sessions::begin(&self.session, &progress).await?;
         let action = if progress.is_emergency { "signed-in-emergency" } else { "signed-in" };
