@@ -59,17 +59,21 @@ fn latest(destination: &Destination, prefix: &str) -> io::Result<Option<DailyBac
 }
 
 /// Reads a backup to its end, unless this process has done so since the file changed.
-fn check_once(target: &Target, folder: &Path, name: &str) -> io::Result<()> {
-    type Checked = BTreeMap<PathBuf, ((SystemTime, u64), Result<(), String>)>;
+///
+/// The duty reads only a file that changes: a new one was read back when it was written, which can take minutes.
+fn check_once(target: &Target, folder: &Path, name: &str, is_duty: bool) -> io::Result<()> {
+    type Checked = BTreeMap<(PathBuf, bool), (String, (SystemTime, u64), Result<(), String>)>;
     static CHECKED: Mutex<Checked> = Mutex::new(BTreeMap::new());
     let checked = || CHECKED.lock().unwrap_or_else(PoisonError::into_inner);
     let stamp = folder.join(name).metadata().and_then(|file| Ok((file.modified()?, file.len())))?;
-    let known = checked().get(folder).filter(|(seen, _)| *seen == stamp).cloned();
+    let key = (folder.to_owned(), is_duty);
+    let known = checked().get(&key).filter(|(seen, ..)| seen == name).cloned();
     let result = match known {
-        Some((_, result)) => result,
-        None => replica::check(&target.destination.open()?, name, &target.key).map_err(|e| e.to_string()),
+        Some((_, seen, result)) if seen == stamp => result,
+        None if is_duty => Ok(()),
+        _ => replica::check(&target.destination.open()?, name, &target.key).map_err(|e| e.to_string()),
     };
-    checked().insert(folder.to_owned(), (stamp, result.clone()));
+    checked().insert(key, (name.to_owned(), stamp, result.clone()));
     result.map_err(io::Error::other)
 }
 
@@ -179,12 +183,16 @@ impl Hubs<'_> {
     }
 
     /// The checks `hub-backup`, `hub-replica` and `hub-log`. They send no request to a bucket.
-    pub(super) async fn diagnose_backups(&self, settings: &HubSettings) -> Result<Vec<CheckRow>, Error> {
+    pub(super) async fn diagnose_backups(
+        &self,
+        settings: &HubSettings,
+        is_duty: bool,
+    ) -> Result<Vec<CheckRow>, Error> {
         let log = self.client.call_if_known(&GetEndingsState {}).await?;
         let status = self.replica().await?.unwrap_or_default();
         let mut checks = vec![match &settings.backup {
             Some(settings) => self
-                .backup_check(settings.destination(), log.prefix.clone(), &status)
+                .backup_check(settings.destination(), log.prefix.clone(), &status, is_duty)
                 .await
                 .unwrap_or_else(|error| row("hub-backup", State::Wrong, error.message, error.hint)),
             None => row("hub-backup", State::Weak, "the hub does not back itself up", HINT),
@@ -218,6 +226,7 @@ impl Hubs<'_> {
         destination: Destination,
         prefix: String,
         status: &ReplicaStatus,
+        is_duty: bool,
     ) -> Result<CheckRow, Error> {
         const CHECK: &str = "hub-backup";
         if let Some(cause) = &status.backup_failure {
@@ -239,7 +248,11 @@ impl Hubs<'_> {
                 let Some(DailyBackup { name, made, .. }) = latest(&destination, &prefix)? else {
                     return Ok(None);
                 };
-                Ok(Some((made, folder.join(&name), target.map(|target| check_once(&target, &folder, &name)))))
+                Ok(Some((
+                    made,
+                    folder.join(&name),
+                    target.map(|target| check_once(&target, &folder, &name, is_duty)),
+                )))
             };
             newest = match blocking(check).await? {
                 Some((_, _, Some(Err(error)))) => {

@@ -45,6 +45,13 @@ pub(crate) struct Diagnosis {
     pub figures: Figures,
     site: Probe,
     relay: Probe,
+    is_duty: bool,
+}
+
+impl Diagnosis {
+    pub(super) fn of_duty() -> Self {
+        Diagnosis { is_duty: true, ..Diagnosis::default() }
+    }
 }
 
 /// The result of checks that use the network, and so run less often.
@@ -77,7 +84,7 @@ impl Hubs<'_> {
         diagnosis: &mut Diagnosis,
     ) -> Result<(), Error> {
         let home = self.client.home()?;
-        let Diagnosis { figures, site, relay } = diagnosis;
+        let Diagnosis { figures, site, relay, is_duty } = diagnosis;
         *figures = Figures { disk_free_bytes: free_bytes(home.dir()), ..Figures::default() };
         let found = match HubSettings::load(home) {
             Ok(None) => {
@@ -104,7 +111,7 @@ impl Hubs<'_> {
         checks.extend([quotas(&status), disk(home, &status)]);
         checks.extend(clock_jump(&status));
         checks.extend(index_hubs(&status));
-        checks.extend(self.diagnose_backups(&settings).await?);
+        checks.extend(self.diagnose_backups(&settings, *is_duty).await?);
         checks.extend(settings.https.is_some().then(phone_app));
         if status.running && settings.https.is_some() && settings.workspaces.is_some() {
             checks.push(

@@ -58,7 +58,7 @@ impl Hubs<'_> {
             warn!("{}; try: {}", alerts.found, alerts.hint);
         }
         let mut monitor = Monitor { hubs: self, incidents, ledger, mail_at: Instant::now() };
-        let (mut diagnosis, mut health) = (Diagnosis::default(), Health::default());
+        let (mut diagnosis, mut health) = (Diagnosis::of_duty(), Health::default());
         loop {
             let mut checking = Box::pin(self.examine(&mut diagnosis));
             // Checks that hang are not started again, since each would block another thread.
@@ -86,7 +86,7 @@ impl Hubs<'_> {
         let checks = self.client.admin().checks(diagnosis).await;
         let mut health = Health { figures: diagnosis.figures, ..Health::default() };
         if let Ok(Some(replica)) = self.replica().await {
-            let failing_since = replica.failure.map(|(since, _)| since);
+            let failing_since = replica.failure.map(|(since, _)| since).or(replica.busy_since);
             let since = failing_since.or(replica.replicated.filter(|_| replica.has_second_copy));
             health.figures.backed_up = replica.backed_up;
             health.figures.replica_lag_ms = Some(since.map_or(0, |since| now().since_ms(since).max(1)));
