@@ -31,12 +31,15 @@ class Hub:
     def set_up(self, *options: str) -> None:
         folder = self.case.folder
         certify(folder)
-        report = self.home.init(self.ca).json(
+        self.home.init(self.ca).run(
             *("hub", "set-up", f"localhost:{self.port}", "--listen", f"127.0.0.1:{self.port}", "--port", str(self.node_port)),
             *("--cert", str(folder / "cert.pem"), "--key", str(folder / "key.pem"), "--contact", "office@guild.example"),
-            *("--name", "Sample Guild", "--backup-to", self.storage.destination, *options),
+            *("--name", "Sample Guild", *options),
         )
-        self.edit("hub.toml", report["backup_passphrase"], PASSPHRASE)
+        # Otherwise the hub chooses a passphrase, and stretches it.
+        with (self.home.path / "hub.toml").open("a") as settings:
+            settings.write(f'[backup]\nfolder = "{folder}"\npassphrase = "{PASSPHRASE}"\n')
+        self.home.run("hub", "set-up", f"localhost:{self.port}", "--backup-to", self.storage.destination)
         self.passphrase.write_text(PASSPHRASE)
         self.link: str = self.home.json("hub", "invite", "--uses", "5000")["link"]
         self.start()
@@ -67,6 +70,7 @@ class Hub:
         """Onto an empty disk."""
         if self.home.path.exists():
             shutil.rmtree(self.home.path)
+        until("the storage is idle", self.storage.is_idle)
         restore = ("node", "restore", self.storage.destination, "--passphrase-file", str(self.passphrase))
         return self.home.run("--json", *restore, *options, code=code)
 

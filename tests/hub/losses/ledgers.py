@@ -26,7 +26,7 @@ class Ledger:
 
     def kill_under_load(self, draw: random.Random, wait: Callable[[], object], has_endings: bool) -> float:
         """Subjects take steps side by side. The hub is killed when `wait` returns, and this returns when."""
-        kinds = [*KINDS, BusyPhone] if has_endings else [Job, Certificate, BusyPhone]
+        kinds: list[type[Subject]] = [*KINDS, BusyPhone] if has_endings else [Job, Certificate, BusyPhone]
         with ThreadPoolExecutor(len(kinds)) as pool:
             workers = [pool.submit(self.work, kind, random.Random(draw.random()), has_endings) for kind in kinds]
             try:

@@ -3,6 +3,7 @@
 import json
 import os
 import random
+import re
 import shutil
 import time
 import unittest
@@ -13,6 +14,7 @@ from hubs import Hub, seconds
 from ledgers import Ledger
 from storages import S3, Folder
 from subjects import KINDS, OPEN_JOB, Certificate, Fact, Job, Mailbox, Organisation, Phone, Profile
+from vaults import Vault
 
 STORAGE = os.environ["STORAGE"]
 SEED = os.environ.get("SEED", "1")
@@ -186,6 +188,26 @@ class Faults(Replicated):
         until("the failure is over", lambda: not hub.replica()["failure"])
         self.assert_a_loss_costs_nothing()
 
+    def test_a_loss_during_the_daily_backup_costs_nothing(self) -> None:
+        hub, files, draw = self.hub, self.storage.files, random.Random(SEED)
+        ballast = self.ledger.add(Mailbox, 1)
+        for action in Vault().save(b"sample", 96 if IS_LONG else 16):
+            ballast.order(action)
+        for delay_s in [0, *(draw.uniform(0, 0.5) for _ in range(3 if IS_LONG else 0))]:
+            self.write()
+            self.catch_up()
+            hub.node.stop()
+            # Their names say when the next one is due.
+            for file in sorted(files.glob("hub-*.age")):
+                file.rename(files / re.sub(r"\d{4}(?=-\d\d-\d\dT)", lambda year: str(int(year[0]) - 1), file.name))
+            has_new_file = partial(lambda before: set(files.iterdir()) - before, set(files.iterdir()))
+            hub.node = self.start("hub", hub.home.command("up", "--no-page"))
+            until("the backup has begun", has_new_file, 0.002)
+            time.sleep(delay_s)
+            hub.kill()
+            hub.recover()
+            self.ledger.check()
+
     def test_a_command_without_a_node_is_replicated(self) -> None:
         self.hub.node.stop()
         self.ledger.add(Organisation, 2)
@@ -196,7 +218,9 @@ class Faults(Replicated):
         hub, copy = self.hub, Hub(self, self.storage, "copy")
         self.write()
         self.catch_up()
+        hub.node.stop()
         copy.restore()
+        hub.start()
         copy.edit("hub.toml", f":{hub.port}", f":{copy.port}")
         copy.edit("config.toml", f"/{hub.node_port}", f"/{copy.node_port}")
         copy.link = hub.link

@@ -16,6 +16,9 @@ class Folder:
     def segments(self) -> list[Path]:
         return sorted(self.files.glob("*-journal/*.seg"))
 
+    def is_idle(self) -> bool:
+        return True
+
     def stop(self) -> None:
         self.files.rename(self.files.with_name("unmounted"))
 
@@ -31,6 +34,11 @@ class S3(Folder):
             AWS_ENDPOINT_URL=f"http://127.0.0.1:{self.port}", AWS_ACCESS_KEY_ID="sample", AWS_SECRET_ACCESS_KEY="sample-secret"
         )
         self.start()
+
+    def is_idle(self) -> bool:
+        """Unlike S3, rclone lists an upload before it is complete. Without a connection, it has finished or deleted each."""
+        descriptors = Path(f"/proc/{self.server.child.pid}/fd").iterdir()
+        return sum(os.readlink(one).startswith("socket:") for one in descriptors) == 1
 
     def stop(self) -> None:
         self.server.stop()
