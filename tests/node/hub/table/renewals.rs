@@ -75,7 +75,9 @@ pub(super) async fn renewals_arrive(column: Column) -> Result<(), Error> {
     arrives!(story, ROWS[0], proof_of(&organisation, "cpa").await? == verified);
     story.end(ORGANISATION, organisation).await;
 
-    // She finds an answer from before the renewal, and leaves her next request.
+    // She finds an answer from before the renewal, and leaves her next request. A command waits for both steps. The end
+    // of a turn could stop her node between them, which would put the request off by an hour.
+    story.catch_up(PERSON).await;
     for who in [PERSON, ORGANISATION] {
         let client = story.begin(who).await;
         story.end(who, client).await;
@@ -84,12 +86,10 @@ pub(super) async fn renewals_arrive(column: Column) -> Result<(), Error> {
     let person = story.begin(PERSON).await;
     // By itself her node asks only after an hour.
     person.wallet().fetch_updates().await?;
-    let held = person.wallet().credentials().await?;
-    arrives!(
-        story,
-        ROWS[1],
+    arrives!(story, ROWS[1], {
+        let held = person.wallet().credentials().await?;
         held.len() == 1 && !person.wallet().export(&held[0].checks.id).await?.contains("validUntil")
-    );
+    });
     let second = person.publication().state().await?.published.expect("published");
     assert_ne!(second.claims()[0].backing(), first.claims()[0].backing());
     story.end(PERSON, person).await;
