@@ -3,11 +3,11 @@ import assert from "node:assert/strict";
 import { execFileSync, spawn } from "node:child_process";
 import { once } from "node:events";
 import { readdirSync, readFileSync, writeFileSync } from "node:fs";
-import { connect, createServer } from "node:net";
+import { connect } from "node:net";
 import { join } from "node:path";
 import { after, before, test } from "node:test";
 import { setTimeout } from "node:timers/promises";
-import { Home } from "./home.mjs";
+import { freePort, Home } from "./home.mjs";
 import { Hub } from "./hub.mjs";
 import { Actions, accessible, browser, decode, enter, scan, shot, until } from "./visit.mjs";
 
@@ -42,10 +42,7 @@ let mails = [];
 let port = 0;
 
 async function serveMail() {
-  const placeholder = createServer();
-  await once(placeholder.listen(0, "127.0.0.1"), "listening");
-  port = /** @type {import("node:net").AddressInfo} */ (placeholder.address()).port;
-  await once(placeholder.close(), "close");
+  port = await freePort();
   const options = ["-n", "-l", `127.0.0.1:${port}`, "-c", "aiosmtpd.handlers.Mailbox", join(school.folder, "maildir")];
   relay = spawn("/usr/bin/python3", ["-m", "aiosmtpd", ...options], { stdio: "ignore" });
   for (;;) {

@@ -1,7 +1,10 @@
 // Homes and their nodes, as people have them.
 import assert from "node:assert/strict";
 import { execFile, execFileSync, spawn } from "node:child_process";
+import { randomInt } from "node:crypto";
+import { once } from "node:events";
 import { mkdtempSync, rmSync } from "node:fs";
+import { createServer } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { promisify } from "node:util";
@@ -16,6 +19,17 @@ const PROGRAM = process.env.KNACK ?? "";
 export function knack(folder, args) {
   const text = execFileSync(PROGRAM, ["--home", folder, "--json", ...args], { encoding: "utf8", stdio: "pipe" });
   return text.trim() ? JSON.parse(text) : undefined;
+}
+
+/** A port for a server that starts later. It is below those that the system assigns to other sockets meanwhile. */
+export async function freePort() {
+  for (;;) {
+    const port = randomInt(10_240, 32_768);
+    const server = createServer().listen(port, "127.0.0.1");
+    if (!(await once(server, "listening").catch(() => false))) continue;
+    await once(server.close(), "close");
+    return port;
+  }
 }
 
 /** A home, set up, in a folder that ends with it. */

@@ -6,7 +6,7 @@ import { join } from "node:path";
 import { pipeline } from "node:stream";
 import { buffer } from "node:stream/consumers";
 import { setTimeout } from "node:timers/promises";
-import { Home } from "./home.mjs";
+import { freePort, Home } from "./home.mjs";
 
 /** @param {import("node:http").Server} server */
 async function listen(server) {
@@ -70,9 +70,7 @@ export class Hub extends Home {
   /** Sets the hub up, and starts its proxy and its node. */
   async serve() {
     this.origin = `http://${this.#host}:${await listen(this.#proxy)}`;
-    const placeholder = createServer();
-    this.#port = await listen(placeholder);
-    await once(placeholder.close(), "close");
+    this.#port = await freePort();
     const settings = [
       `url = "${this.origin}"\nmembers = "invited"\ncontact = "office@guild.example"`,
       `[https]\nlisten = "127.0.0.1:${this.#port}"\nbehind_proxy = true`,

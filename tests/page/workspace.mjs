@@ -5,12 +5,12 @@ import { createHmac } from "node:crypto";
 import { once } from "node:events";
 import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { request } from "node:https";
-import { connect, createServer } from "node:net";
+import { connect } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { Readable } from "node:stream";
 import { buffer } from "node:stream/consumers";
-import { Home } from "./home.mjs";
+import { freePort, Home } from "./home.mjs";
 import { eventually } from "./phone/phone.mjs";
 
 export const ADVERT = "Registered Nurse\nLocation: Leeds, United Kingdom\n\nRequirements:\n- carry out wound care\n- infection control\n";
@@ -20,13 +20,7 @@ export const CV = join(import.meta.dirname, "../node/hiring/icu-nurse.pdf");
 /** The body of `POST /pickups`. @param {{name: string, email: string}[]} people */
 export const course = (people) => ({ certificates: people.map((person) => ({ ...person, achievement: "Wound Course", skills: ["carry out wound care"], level: 3 })) });
 
-export async function freePort() {
-  const server = createServer().listen(0, "127.0.0.1");
-  await once(server, "listening");
-  const { port } = /** @type {import("node:net").AddressInfo} */ (server.address());
-  await once(server.close(), "close");
-  return port;
-}
+export { freePort };
 
 /**
  * An e-mail's headers and its text.
