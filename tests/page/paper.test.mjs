@@ -33,3 +33,14 @@ test("the draft of a photo is corrected and added to the profile", async () => {
   }
   await accessible(page);
 });
+
+test("a file that is chosen before the page's script arrives can still be sent", async () => {
+  const page = await enter(chromium, home);
+  await page.route("**/page.js", async (/** @type {import("playwright-core").Route} */ route) => {
+    await page.locator("#files").setInputFiles(fileURLToPath(new URL("cases/cv-nurse.txt", import.meta.url)));
+    await route.continue();
+  });
+  await page.goto(new URL("/start/cv", page.url()).href);
+  await page.getByRole("button", { name: "Read my CV" }).click();
+  await page.getByRole("checkbox", { name: /wound care/ }).first().waitFor();
+});
