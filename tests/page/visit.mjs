@@ -14,9 +14,47 @@ const JSQR = readFileSync(createRequire(import.meta.url).resolve("jsqr"), "utf8"
 
 const args = ["--disable-gpu", "--disable-quic", "--disable-background-networking", "--disable-component-update", "--disable-sync"];
 
+let areLocatorsExtended = false;
+
+/**
+ * Playwright ends a click or a key press when the next page begins to arrive. Here it ends when that page is parsed and its
+ * deferred script has run. A wait that fails says what the screen shows instead.
+ * @param {Page} page
+ */
+function extendLocators(page) {
+  const prototype = Object.getPrototypeOf(page.locator("body"));
+  for (const name of ["click", "press"]) {
+    const act = prototype[name];
+    prototype[name] = async function (/** @type {unknown[]} */ ...options) {
+      await act.apply(this, options);
+      await this.page().waitForLoadState("domcontentloaded");
+    };
+  }
+  const { waitFor } = prototype;
+  prototype.waitFor = async function (/** @type {unknown} */ options) {
+    try {
+      await waitFor.call(this, options);
+    } catch (cause) {
+      throw new Error(`waited in vain for ${this} at ${await screen(this.page()).catch(String)}`, { cause });
+    }
+  };
+}
+
+/** @param {Page} page */
+async function screen(page) {
+  return `${page.url()}: ${(await page.locator("body").innerText()).replace(/\s+/g, " ").slice(0, 1200)}`;
+}
+
 /** A browser without a window. @param {...string} more */
-export function browser(...more) {
-  return chromium.launch({ executablePath: BROWSER, args: [...args, ...more] });
+export async function browser(...more) {
+  const launched = await chromium.launch({ executablePath: BROWSER, args: [...args, ...more] });
+  if (!areLocatorsExtended) {
+    areLocatorsExtended = true;
+    const page = await launched.newPage();
+    extendLocators(page);
+    await page.close();
+  }
+  return launched;
 }
 
 /**
@@ -84,7 +122,7 @@ export async function until(page, wanted) {
     // The reason is often on the other party's screen.
     /** @type {Page[]} */
     const pages = page.context().browser()?.contexts().flatMap((/** @type {import("playwright-core").BrowserContext} */ one) => one.pages()) ?? [page];
-    const screens = pages.slice(-4).map(async (one) => `${one.url()}: ${(await one.locator("body").innerText()).replace(/\s+/g, " ").slice(0, 1200)}`);
+    const screens = pages.slice(-4).map(screen);
     throw new Error(`${wanted} did not appear\n${(await Promise.all(screens)).join("\n")}`, { cause });
   }
 }
