@@ -63,6 +63,8 @@ pub struct Progress {
     pub busy_since: Option<Timestamp>,
     /// Why the last daily backup failed.
     pub backup_failure: Option<String>,
+    /// It failed before it was written.
+    pub is_backup_owed: bool,
     pub has_second_copy: bool,
     /// The replica lacks the last segment that was shipped.
     pub is_broken: bool,
@@ -121,7 +123,7 @@ impl Replica {
         let mut spool = lock(&self.spool);
         *spool = None;
         Spool::configure(&self.root, target.as_ref())?;
-        self.progress.send_modify(|progress| progress.replicated = None);
+        self.progress.send_modify(|progress| (progress.replicated, progress.based) = (None, None));
         self.urgent.notify_one();
         Ok(())
     }

@@ -77,7 +77,7 @@ impl HubRestore {
         if let (Err(error), false) = (rolled, self.is_cautious) {
             let reached = recovery.until.unwrap_or(recovery.made).to_rfc3339_seconds();
             let hint = format!(
-                "nothing was restored; make the journal whole and readable, or restore the hub as of {reached} with --cautious"
+                "nothing was restored; make the journal whole and readable, or restore the hub as of {reached} with --cautious, after which owners and members must act"
             );
             return Err(Error::new(Exit::Failed, error.to_string(), hint).with_code(Code::BACKUP_UNREADABLE));
         }

@@ -175,9 +175,7 @@ impl Hubs<'_> {
         pass.again_at(Some(made.unwrap_or(now()).plus_ms(HUB_BACKUP_EVERY_MS)));
         match made {
             None => self.back_up(Occasion::Due).await,
-            Some(_) if status.needs_backup || status.backup_failure.is_some() => {
-                self.back_up(Occasion::Repair).await
-            }
+            Some(_) if status.needs_backup => self.back_up(Occasion::Repair).await,
             Some(_) => Ok(()),
         }
     }
@@ -301,7 +299,7 @@ fn replica_check(status: &ReplicaStatus) -> CheckRow {
         ),
         (Some((since, cause)), _) => behind(*since, cause),
         (None, Some(since)) if now().since_ms(since) > OUTAGE_MS => behind(since, "a write has not ended"),
-        _ if status.needs_backup => row(
+        _ if status.backed_up.is_none() => row(
             CHECK,
             State::Weak,
             "the journal begins with the next backup",

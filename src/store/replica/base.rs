@@ -57,6 +57,11 @@ pub fn check(storage: &Storage, name: &str, key: &BackupKey) -> io::Result<()> {
     read().map(drop).map_err(at(name))
 }
 
+/// It looks first, so that an access key that may not delete still gets backups.
+fn discard(storage: &Storage, name: &str) -> io::Result<()> {
+    if storage.exists(name)? { storage.remove(&[name.to_owned()]) } else { Ok(()) }
+}
+
 impl Replica {
     /// Writes a backup while the hub goes on. It needs no room in the home, and fails if one of `workspaces` is not whole.
     pub fn write_backup(
@@ -82,33 +87,40 @@ impl Replica {
         occasion: Occasion,
     ) -> io::Result<()> {
         let _basing = lock(&self.basing);
-        let done = self.renew_base(workspaces, target, occasion);
-        self.progress
-            .send_modify(|progress| progress.backup_failure = done.as_ref().err().map(ToString::to_string));
+        let written = self.renew_base(workspaces, target, occasion);
+        let is_owed = written.is_err();
+        let done = written.and_then(|(storage, old)| {
+            let pruned = storage.remove(&old).and_then(|()| storage.remove_partial());
+            pruned.map_err(|e| io::Error::other(format!("older backups and segments cannot be deleted: {e}")))
+        });
+        self.progress.send_modify(|progress| {
+            (progress.is_backup_owed, progress.backup_failure) =
+                (is_owed, done.as_ref().err().map(ToString::to_string));
+        });
         done
     }
 
+    /// Returns the objects that the new base supersedes.
     fn renew_base(
         self: &Arc<Self>,
         workspaces: &[Home],
         target: &Target,
         occasion: Occasion,
-    ) -> io::Result<()> {
+    ) -> io::Result<(Storage, Vec<String>)> {
         let (storage, made) = (target.destination.open()?, now());
         self.check_homes(workspaces)?;
         self.prepare_journal(target, &storage, occasion)?;
         // A file name has no colon.
         let name = format!("{}-{}.age", target.prefix, made.to_rfc3339_seconds().replace(':', "."));
         // One of the same second is superseded.
-        storage.remove(std::slice::from_ref(&name))?;
+        discard(&storage, &name)?;
         let mut before = None;
         storage.create(&name, &mut |to| {
             before = self.write_base(made, &target.key, to)?;
             // It appears only after the segments that make its files agree.
             before.map_or(Ok(()), |_| self.ship(&mut lock(&self.connection)))
         })?;
-        check(&storage, &name, &target.key)
-            .inspect_err(|_| drop(storage.remove(std::slice::from_ref(&name))))?;
+        check(&storage, &name, &target.key).inspect_err(|_| drop(discard(&storage, &name)))?;
 
         let is_expired = |old: &DailyBackup| {
             old.prefix == target.prefix
@@ -124,7 +136,7 @@ impl Replica {
             self.with_spool(|spool| spool.set_based(Some(made)))?;
             let _ = self.replicate(false);
         }
-        storage.remove(&old).and_then(|()| storage.remove_partial())
+        Ok((storage, old))
     }
 
     fn check_homes(self: &Arc<Self>, workspaces: &[Home]) -> io::Result<()> {
@@ -156,7 +168,7 @@ impl Replica {
             }
         }
         *connection = None;
-        storage.remove(&[target.conflict_marker()])?;
+        discard(storage, &target.conflict_marker())?;
         let number = target.segments(storage)?.pop().max(head.map(|head| head.number)).unwrap_or(0);
         match self.with_spool(|spool| {
             spool.begin(self, Position { number, id: 0 }).and_then(|()| spool.cut(self, true))

@@ -116,7 +116,7 @@ impl Recovery {
                     Ok(_) => {
                         return Ok(Err(invalid(format!("{name} does not continue the segment before it"))));
                     }
-                    Err(e) => return Ok(Err(fault(&name, e))),
+                    Err(e) => return damage(&name, e).map(Err),
                 };
                 head = position;
                 checked.push(segment);
@@ -207,13 +207,14 @@ fn fetch(
     Reader::new(plain)
 }
 
-fn fault(name: &str, error: io::Error) -> io::Error {
+/// What is wrong with a segment. It fails if the storage only could not be read, which another attempt may cure.
+fn damage(name: &str, error: io::Error) -> io::Result<io::Error> {
     match error.kind() {
-        io::ErrorKind::NotFound => invalid(format!("{name} is missing")),
+        io::ErrorKind::NotFound => Ok(invalid(format!("{name} is missing"))),
         io::ErrorKind::InvalidData | io::ErrorKind::UnexpectedEof => {
-            invalid(format!("{name} is truncated or altered"))
+            Ok(invalid(format!("{name} is truncated or altered")))
         }
-        _ => at(name)(error),
+        _ => Err(at(name)(error)),
     }
 }
 

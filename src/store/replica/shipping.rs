@@ -47,7 +47,7 @@ impl Receipts {
         let (after, mut progress) = (self.endings(), self.0.clone());
         if after > before {
             let is_done =
-                |at: &Progress| at.endings_tried >= after || at.failure.is_some() || at.replicated.is_none();
+                |at: &Progress| at.endings_tried >= after || at.failure.is_some() || at.based.is_none();
             let _ = timeout(Duration::from_millis(JOURNAL_ENDING_WAIT_MS), progress.wait_for(is_done)).await;
         }
     }
@@ -106,6 +106,7 @@ impl Replica {
             Ok(spool.head().is_some() && !spool.is_held())
         });
         if let Ok(false) = is_active {
+            self.progress.send_modify(|progress| progress.endings_tried = endings);
             return Ok(());
         }
         self.progress.send_modify(|progress| progress.busy_since = Some(began));

@@ -28,7 +28,7 @@ pub struct ReplicaStatus {
     /// Why the last daily backup failed.
     pub backup_failure: Option<String>,
     pub has_second_copy: bool,
-    /// The journal cannot go on without a new backup.
+    /// The last backup was not written, or the journal cannot go on without a new one.
     pub needs_backup: bool,
 }
 

@@ -217,7 +217,7 @@ impl OpenHome {
             busy_since: progress.busy_since,
             backup_failure: progress.backup_failure,
             has_second_copy: progress.has_second_copy,
-            needs_backup: progress.based.is_none() || progress.is_broken,
+            needs_backup: progress.based.is_none() || progress.is_broken || progress.is_backup_owed,
         }))
     }
 
@@ -266,7 +266,7 @@ impl OpenHome {
     /// Returns the workspaces that a backup must hold.
     fn prepare_backup(&mut self, log_folder: Option<&Path>) -> Result<Vec<Home>, Error> {
         // A full disk must not keep the backup from being written.
-        if let Some(Err(error)) = log_folder.map(|folder| self.keep_log_in(folder)) {
+        if let Err(error) = self.keep_log_in(log_folder) {
             self.store.undo();
             info!(%error, "the log of endings was not begun");
         }
@@ -284,7 +284,12 @@ impl OpenHome {
         })
     }
 
-    fn keep_log_in(&mut self, folder: &Path) -> Result<(), Error> {
+    fn keep_log_in(&mut self, folder: Option<&Path>) -> Result<(), Error> {
+        let Some(folder) = folder else {
+            // Nothing can be appended to an object in a bucket.
+            self.store.remove(ENDINGS_FILE).and_then(|()| self.store.flush())?;
+            return Ok(self.open_log()?);
+        };
         let (hub, mut table) = (self.hub_rules(), self.store.mailboxes());
         let file = folder.join(hub.log_name());
         system::private_file().append(true).open(&file).map_err(|e| unwritten(&file, &e))?;
