@@ -166,7 +166,7 @@ records! {
 
         // Searching and hiring.
         ORGANISATION: Key = "organisation", WithHome, Owner(Section::Organisation), Keep;
-        ORGANISATION_LOGO: Key = "organisation_logo", WithHome, Internal, Keep;
+        ORGANISATION_LOGO: Key = "organisation_logo", WithHome, Owner(Section::Organisation), Keep;
         LINKAGE: Key<(String, Timestamp)> = "linkage_end", WithHome, Internal, Keep;
         NOTICES: Key = "notices", WithHome, Owner(Section::Postings), Keep;
         POSTING_CURSORS: Key = "posting_list_cursors", WithHome, Internal, Keep;
@@ -211,11 +211,11 @@ records! {
         SURVEYS_JOINED: Key<Vec<Joined>> = "surveys_joined", WithHome, Owner(Section::Surveys), Keep;
         SURVEYS_FOLLOWED: Key = "surveys_followed", WithHome, Internal, Keep;
         SURVEY_CHANGES: Prefix<Vec<PublicKey>> = "survey_changed ", By("build_map"), Internal, Keep;
-        SURVEY_COUNTERS: Prefix = "survey_counters ", By("build_map"), Internal, Keep;
+        SURVEY_COUNTERS: Prefix = "survey_counters ", WithHome, Internal, Keep;
         WORKFORCE_NAMES: Key = "workforce_names", WithHome, Internal, Keep;
 
         // A workspace.
-        TEAM: Key = "workspace/team", By("put_team"), Secret, Reconcile("replay_endings");
+        TEAM: Key = "workspace/team", Retained("the activity log names former colleagues"), Secret, Reconcile("replay_endings");
         SESSIONS: Prefix = "workspace/session/", By("put_browser_session"), Secret, Delete;
         ACTIVITY: Prefix = "workspace/activity/", By("record_activity"), OnRequest("list_activity"), Keep;
         /// The account that wrote a job, a note or a rating.
