@@ -41,6 +41,7 @@ test("a file that is chosen before the page's script arrives can still be sent",
     await route.continue();
   });
   await page.goto(new URL("/start/cv", page.url()).href);
+  await page.unroute("**/page.js");
   await page.getByRole("button", { name: "Read my CV" }).click();
   await page.getByRole("checkbox", { name: /wound care/ }).first().waitFor();
 });
