@@ -46,9 +46,8 @@ class Uploads(HostingHub):
         owner = self.owner("works")
         self.program.unlink()
         self.program.write_text("another version")
-        status, page = upload(owner, ADVERT)
-        self.assertEqual(status, 200)
-        self.assertIn("Night Welder", page)
+        self.assertEqual(upload(owner, ADVERT)[0], 303)
+        self.assertIn("Night Welder", owner.send("/hire/1")[1])
 
     def test_suggestions_searches_and_sign_ins_wait_behind_no_upload(self) -> None:
         owners = [self.owner("school"), self.owner("works")]
