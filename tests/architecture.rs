@@ -546,7 +546,7 @@ fn the_web_uis_routes_come_from_the_classified_tables() {
         ("routes.rs", 1),
         ("server.rs", 4),
         ("workspace/entrance.rs", 1),
-        ("workspace/gate.rs", 3),
+        ("workspace/gate.rs", 4),
     ];
     assert_eq!(
         added,

@@ -127,7 +127,7 @@ impl PublicServer {
             if let Some((home, site)) = site.filter(|_| saved.as_ref() != Some(&condition)) {
                 match condition.save(home, site) {
                     Ok(()) => saved = Some(condition.clone()),
-                    Err(error) => tracing::warn!(%error, "the web server's condition was not saved"),
+                    Err(error) => tracing::info!(%error, "the web server's condition was not saved"),
                 }
             }
             tokio::select! {

@@ -192,7 +192,14 @@ impl Hubs<'_> {
             Some(settings) => self
                 .backup_check(settings.destination(), log.prefix.clone(), &status, is_duty)
                 .await
-                .unwrap_or_else(|error| row("hub-backup", State::Wrong, error.message, error.hint)),
+                .unwrap_or_else(|error| {
+                    row(
+                        "hub-backup",
+                        State::Wrong,
+                        format!("{}: {}", settings.destination(), error.message),
+                        error.hint,
+                    )
+                }),
             None => row("hub-backup", State::Weak, "the hub does not back itself up", HINT),
         }];
         checks.extend(settings.backup.as_ref().map(|_| replica_check(&status)));

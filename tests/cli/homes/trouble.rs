@@ -99,7 +99,9 @@ fn a_hub_on_a_full_disk_tells_its_operator_and_records_that() {
             "$out/mails" >"$D/home/hub.toml"
         up; await test -s "$D/home/health.json"
         dd if=/dev/zero of="$D/fill" bs=64k 2>/dev/null || true
+        if knack hub invite; then exit 1; fi
         await grep '"mailed":[^n]' "$D/home/health.json"
+        rm "$D/fill"; await knack doctor
         down
         grep 'disk: 0 MiB free' "$out/mails"
         [ "$(grep -c '^Subject: Your hub needs attention' "$out/mails")" = 1 ]

@@ -91,10 +91,13 @@ fn an_hour_without_storage_is_one_line_and_one_e_mail_also_across_a_restart() {
     assert_health(&guild.hub, false);
     assert!(metric(&guild.hub, "replica_lag_seconds") > 15 * 60);
     console.follow("Overview").sees("Recent changes are not backed up");
+    log.has_only(&["WARN the hub needs attention: hub-"]);
     guild.hub.stop();
+    // A stop has its own warning, since it leaves changes that only this disk holds.
+    log.lines.lock().expect("no panic").retain(|line| !line.contains("when the hub starts"));
     guild.hub.up(&[]);
     monitor(40);
-    log.has_only(&["WARN the hub needs attention: hub-"]);
+    log.has_only(&[]);
 
     fs::rename(&away, &folder).expect("moved");
     monitor(15);

@@ -165,7 +165,11 @@ impl Server {
             let reserve = HUB_DISK_RESERVE_BYTES.min(total / 20);
             free < reserve && (free < reserve / 4 || free + own.store.reusable_bytes() < reserve)
         };
-        self.hub.settings_mut().is_disk_low = system::disk_space(own.home.dir()).is_some_and(is_low);
+        let is_low = system::disk_space(own.home.dir()).is_some_and(is_low);
+        // An idle hub would report the error until its next write.
+        if std::mem::replace(&mut self.hub.settings_mut().is_disk_low, is_low) && !is_low {
+            self.disk_error = None;
+        }
     }
 
     /// One call of the state machine, in one transaction.
