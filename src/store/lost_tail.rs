@@ -19,7 +19,7 @@ use super::{
     OwnLog, Store, StoreError,
     database::Database,
     integer, natural,
-    records::{LOST_TAIL, skip_given_keys},
+    records::{LOST_TAIL, UPLOADED_LISTS, skip_given_keys},
 };
 use crate::home::Home;
 
@@ -67,6 +67,8 @@ impl Store {
             self.database.execute(skip, params![table, integer(LOST_TAIL_NUMBERS_MAX)])?;
         }
         self.issued.begin_series(series)?;
+        // The lists are signed and uploaded again, which also refills the hub's cache for its workspaces.
+        self.remove_between(UPLOADED_LISTS, "", "~")?;
         skip_given_keys(self, now)?;
         // The witnesses must say again that they know of no later checkpoint.
         if let Some(own) = self.log.own()? {

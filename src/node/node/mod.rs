@@ -292,6 +292,9 @@ impl Node {
     async fn start_networked(mut self, config: &Config) -> Result<Running, NodeError> {
         let listener = socket::listen(&self.own.home)?;
         self.load_hub()?;
+        if let Err(error) = self.announce_missing_postings() {
+            warn!(%error, "hosted postings are announced only with their next leases");
+        }
         self.mode = hub::client_mode::Mode::new(config, &self.own)?;
         self.set_replication(config)?;
         let mut settings = self.mode.role.restrict(self.network_config(config)?);

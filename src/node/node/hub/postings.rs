@@ -1,5 +1,7 @@
 //! Postings at a hub: announcing the hosted ones, listing all that its node holds, caching adverts, and the job board.
 
+use std::collections::BTreeSet;
+
 use knackmesh_protocol::{
     advert, extension,
     hub::{
@@ -10,6 +12,7 @@ use knackmesh_protocol::{
     id::Id,
     key::PublicKey,
     limits::HUB_ADVERT_FETCHES_MAX,
+    notice::NoticeItem,
     text::shown,
 };
 
@@ -45,6 +48,23 @@ impl Node {
         if let Some(server) = &mut self.hub_server {
             server.unlisted.insert(posting);
             server.due_at = tokio::time::Instant::now();
+        }
+    }
+
+    /// Announces the hosted postings that `network/` lacks, as after a restore. Their next leases may be days away.
+    pub(in crate::node) fn announce_missing_postings(&mut self) -> Result<(), StorageError> {
+        let Some(server) = &self.hub_server else { return Ok(()) };
+        let (table, held) = (self.own.store.mailboxes(), BTreeSet::from_iter(self.notices.keys()));
+        let mut after = None;
+        loop {
+            let keys = server.hub.hosted_postings(&table, after.as_ref(), STEP)?;
+            let Some(last) = keys.last() else { return Ok(()) };
+            after = Some(*last);
+            for key in keys.iter().filter(|key| !held.contains(*key)) {
+                if let Some(hosted) = server.hub.hosted_posting(&table, now(), key)? {
+                    self.notices.announce_for(now(), &NoticeItem::Notice(hosted.lease), &hosted.owner);
+                }
+            }
         }
     }
 
