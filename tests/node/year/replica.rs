@@ -87,7 +87,7 @@ impl Association {
 
     fn award(&self, member: usize) -> Award {
         let mut certificate = Certificate::new(name(member), address(member), COURSE);
-        (certificate.skills, certificate.status) = (vec!["build scaffolding".to_owned()], true);
+        (certificate.skills, certificate.status) = (vec!["credential:Rigger".to_owned()], true);
         let pickup =
             world::block_on(self.client_of(COLLEGE).issuer().create_pickup(certificate)).expect("issued");
         let link = text(&serde_json::json!(pickup.row)["check"]["url"]);
@@ -155,6 +155,7 @@ fn members_colleagues_jobs_and_conversations_outlive_two_restores() {
     let _first = restore(&mut guild);
     assert_eq!(guild.findable(), 1);
     Browser::open(BOARD).sees("Canteen Cook");
+    assert!(guild.hub.json(&["job", "list"]).to_string().contains("Canteen Cook"));
     has_no_notice(colleague.go(&format!("{WORK}/inbox"))).follow(&name(MEMBERS)).sees("Download CV");
     colleague.follow(&name(3)).fill("Your message", "We offer you the job.").press("Send");
     colleague.fill("Notes", "Starts in March.").press("Save notes");
@@ -218,7 +219,7 @@ fn after_a_lost_tail_phones_that_are_ahead_go_on_and_nothing_is_given_out_twice(
     };
     let lost = give_out(&guild, 3, "Day Nurse");
     for phone in &mut phones {
-        phone.go(&format!("{APP}/home")).press("Hide my profile");
+        phone.go(&format!("{APP}/home")).press("Visible");
     }
     guild.stop();
     for segment in files(&journal(&guild.hub), ".seg").difference(&replicated) {
@@ -239,7 +240,7 @@ fn after_a_lost_tail_phones_that_are_ahead_go_on_and_nothing_is_given_out_twice(
     assert!(!has_no_notice(&mut other).text().contains("You can be found until"));
     // Here an empty browser comes first, and the phone follows it.
     has_no_notice(&mut guild.sign_in(&format!("{APP}/home"), 2)).sees("You can be found until");
-    has_no_notice(phones[1].go(&format!("{APP}/home"))).press("Hide my profile");
+    has_no_notice(phones[1].go(&format!("{APP}/home"))).press("Visible");
     guild.hub.knows(0);
 }
 
@@ -374,13 +375,16 @@ fn a_second_copy_is_detected_by_both_and_a_restart_makes_one_the_writer_again() 
     write(&hub);
     assert_eq!(check(&hub, "hub-replica")["state"], "good", "a trial restore is no second copy");
 
-    copy.up(&[]);
-    [&copy, &hub].into_iter().for_each(write);
-    for one in [&hub, &copy] {
+    // They take turns, since the simulated network has one node for each key.
+    hub.stop();
+    for one in [&mut copy, &mut hub] {
+        one.up(&[]);
+        write(one);
         let row = check(one, "hub-replica");
         assert!(row["state"] == "wrong" && text(&row["found"]).contains("second copy"), "{row}");
+        one.stop();
     }
-    copy.stop();
+    hub.up(&[]);
     hub.json(&["hub", "replica", "--restart"]);
     write(&hub);
     assert_eq!(check(&hub, "hub-replica")["state"], "good");
