@@ -18,10 +18,10 @@ T = TypeVar("T")
 _given: set[int] = set()
 
 
-def free_port() -> int:
+def free_port(ports: range = range(20_000, 32_000)) -> int:
     """A port that is free for TCP and UDP, below those of outgoing connections."""
     while True:
-        port = 20_000 + int.from_bytes(os.urandom(2), "big") % 12_000
+        port = ports[int.from_bytes(os.urandom(2), "big") % len(ports)]
         with socket.socket() as tcp, socket.socket(type=socket.SOCK_DGRAM) as udp:
             try:
                 tcp.bind(("127.0.0.1", port))

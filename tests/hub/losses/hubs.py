@@ -24,7 +24,7 @@ def seconds(timestamp: str | None) -> float:
 class Hub:
     def __init__(self, case: Case, storage: Folder, name: str = "hub") -> None:
         self.case, self.storage, self.home = case, storage, Home(case, name)
-        self.port, self.node_port = free_port(), free_port()
+        self.port, self.node_port = free_port(storage.PORTS), free_port(storage.PORTS)
         self.ca, self.passphrase = case.folder / "ca.pem", case.folder / "passphrase"
         self.killed = threading.Event()
 

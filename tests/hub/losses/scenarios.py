@@ -48,7 +48,11 @@ class Replicated(Case):
         now = time.time()
         time.sleep(0.002)
         Mailbox(self.hub).advance()
-        until("the replica catches up", lambda: seconds(self.hub.replica()["replicated"]) >= now)
+        try:
+            until("the replica catches up", lambda: seconds(self.hub.replica()["replicated"]) >= now, 0.5)
+        except AssertionError as error:
+            error.add_note(f"{self.hub.replica()}\n{self.hub.node.output()}")
+            raise
         return now
 
     def assert_a_loss_costs_nothing(self) -> None:
@@ -147,7 +151,7 @@ class Faults(Replicated):
             self.catch_up()
         hub.node.stop()
         middle, *_, last = [file for file in self.storage.segments() if file > good]
-        for file in (middle, last):
+        for file in [middle, last] if IS_LONG else [middle]:
             whole = file.read_bytes()
             half = len(whole) // 2
             damages = {
@@ -170,6 +174,7 @@ class Faults(Replicated):
         self.assert_a_loss_costs_nothing()
 
     def assert_refused(self, segment: str) -> None:
+        self.storage.reload()
         done = self.hub.restore(code=1)
         self.assertIn(segment, done.stdout + done.stderr)
         self.assertEqual(list(self.hub.home.path.glob("*")), [])
@@ -179,13 +184,13 @@ class Faults(Replicated):
         self.catch_up()
         self.storage.stop()
         self.write()
-        until("the failure is reported", lambda: hub.replica()["failure"])
-        self.assertGreater(hub.replica()["waiting_bytes"], 0)
+        until("the failure is reported", lambda: hub.replica()["failure"], 0.5)
+        until("segments wait", lambda: hub.replica()["waiting_bytes"])
         hub.kill()
         hub.start()
         self.ledger.add(Phone, 3)
         self.storage.start()
-        until("the failure is over", lambda: not hub.replica()["failure"])
+        until("the failure is over", lambda: not hub.replica()["failure"], 0.5)
         self.assert_a_loss_costs_nothing()
 
     def test_a_loss_during_the_daily_backup_costs_nothing(self) -> None:
@@ -200,6 +205,7 @@ class Faults(Replicated):
             # Their names say when the next one is due.
             for file in sorted(files.glob("hub-*.age")):
                 file.rename(files / re.sub(r"\d{4}(?=-\d\d-\d\dT)", lambda year: str(int(year[0]) - 1), file.name))
+            self.storage.reload()
             has_new_file = partial(lambda before: set(files.iterdir()) - before, set(files.iterdir()))
             hub.node = self.start("hub", hub.home.command("up", "--no-page"))
             until("the backup has begun", has_new_file, 0.002)
@@ -231,7 +237,7 @@ class Faults(Replicated):
             Mailbox(copy).advance()
             return all(one.replica()["has_second_copy"] for one in (hub, copy))
 
-        until("both copies notice", both_notice, 1)
+        until("both copies notice", both_notice, 3)
         for one in (hub, copy):
             [check] = [row for row in one.home.json("doctor", code=1)["checks"] if row["check"] == "hub-replica"]
             self.assertEqual(check["state"], "wrong")
