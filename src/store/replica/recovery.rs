@@ -21,7 +21,7 @@ use super::{
     sources::{files, homes},
 };
 use crate::{
-    Store,
+    Store, StoreError,
     home::{Home, PROFILES},
     pack, parts_folder, system,
 };
@@ -147,7 +147,11 @@ impl Recovery {
                 one.init().map_err(io::Error::other)?;
                 let skip =
                     |store: Store| store.skip_lost_tail(&one, now(), series).and_then(|()| store.flush());
-                Store::open(&one).and_then(skip).map_err(io::Error::other)?;
+                match Store::open(&one).and_then(skip) {
+                    // It was damaged before the loss, and the hub's checks report it.
+                    Err(StoreError::Damaged(_)) if one.host().is_some() => {}
+                    done => done.map_err(io::Error::other)?,
+                }
             }
         }
         drop(replica);
