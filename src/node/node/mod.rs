@@ -292,11 +292,11 @@ impl Node {
     async fn start_networked(mut self, config: &Config) -> Result<Running, NodeError> {
         let listener = socket::listen(&self.own.home)?;
         self.load_hub()?;
-        if let Err(error) = self.announce_missing_postings() {
-            warn!(%error, "hosted postings are announced only with their next leases");
-        }
         self.mode = hub::client_mode::Mode::new(config, &self.own)?;
         self.set_replication(config)?;
+        if let Err(error) = self.recover_withdrawals().and(self.recover_postings().map_err(Error::from)) {
+            warn!(%error, "the hub may lack postings or withdrawals that it had announced");
+        }
         let mut settings = self.mode.role.restrict(self.network_config(config)?);
         if self.hub_server.is_some() && settings.reach == network::Reach::Tested {
             settings.reach = network::Reach::Always;

@@ -15,7 +15,7 @@ use knackmesh_protocol::{
     hub::{
         HubAddress,
         directory::{Blocklist, Directory},
-        series::Leases,
+        series::{Leases, Tombstones},
     },
     id::{Id, NodeId},
     key::{Did, PublicKey},
@@ -229,6 +229,8 @@ records! {
         // A hub.
         /// The path of a hub's log of endings.
         ENDINGS_FILE: Key<PathBuf> = "endings_file", WithHome, Internal, Keep;
+        /// By id: members' series of tombstones, which must outlive `network/`.
+        WITHDRAWALS: Prefix<Tombstones> = "hub/withdrawal/", By("delete_ended_series"), Internal, Keep;
         /// The ports that members were last given.
         HUB_PORTS: Key<BTreeSet<u16>> = "hub_ports", WithHome, Internal, Keep;
         APPEARANCE: Key = "hub/appearance", WithHome, Internal, Keep;

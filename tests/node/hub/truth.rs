@@ -152,6 +152,32 @@ fn a_daily_backup_has_the_hubs_further_profiles_and_replaces_the_expired_ones() 
 }
 
 #[test]
+#[virtual_time]
+fn a_node_that_missed_a_withdrawal_learns_of_it_from_the_restored_hub() {
+    let mut hub = Knack::new("hub");
+    let folder = hub.file("backup");
+    fs::create_dir(&folder).expect("a folder");
+    let settings = format!("[backup]\nfolder = {folder:?}\npassphrase = \"insecure passphrase for tests\"\n");
+    fs::write(hub.home().join("hub.toml"), settings).expect("written");
+    fs::write(hub.file("phrase"), "insecure passphrase for tests").expect("written");
+    fixture::start_hub(&mut hub);
+    let (mut member, mut employer) = (fixture::member("withdraws", &hub), Knack::new("employer"));
+    member.json(&["publish"]);
+    fixture::start_employer(&mut employer, &hub);
+    employer.knows(1);
+    employer.stop();
+    member.json(&["withdraw"]);
+    member.stop();
+    hub.stop();
+
+    restore(&hub, &hub, &[]);
+    fixture::start_hub(&mut hub);
+    fixture::start_employer(&mut employer, &hub);
+    employer.knows(0);
+    hub.knows(0);
+}
+
+#[test]
 fn a_log_that_ended_long_ago_keeps_the_members() {
     let mut hub = fixture::hub("hub");
     fixture::member("stays", &hub).json(&["publish"]);

@@ -388,5 +388,5 @@ fn a_second_copy_is_detected_by_both_and_a_restart_makes_one_the_writer_again() 
     hub.json(&["hub", "replica", "--restart"]);
     write(&hub);
     assert_eq!(check(&hub, "hub-replica")["state"], "good");
-    assert_eq!(restored(&folder).0.json(&["hub", "status"])["invitations"], 4);
+    assert_eq!(restored(&folder).0.json(&["hub", "invite", "--list"]).as_array().map(Vec::len), Some(4));
 }

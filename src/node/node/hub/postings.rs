@@ -6,13 +6,13 @@ use knackmesh_protocol::{
     advert, extension,
     hub::{
         moderation::Measure,
+        request::Response,
         rules::{HostedPosting, Work},
         storage::StorageError,
     },
     id::Id,
     key::PublicKey,
     limits::HUB_ADVERT_FETCHES_MAX,
-    notice::NoticeItem,
     text::shown,
 };
 
@@ -51,18 +51,22 @@ impl Node {
         }
     }
 
-    /// Announces the hosted postings that `network/` lacks, as after a restore. Their next leases may be days away.
-    pub(in crate::node) fn announce_missing_postings(&mut self) -> Result<(), StorageError> {
+    /// Takes up the listed postings and withdrawals that `network/` lacks, as after a restore.
+    pub(in crate::node) fn recover_postings(&mut self) -> Result<(), StorageError> {
         let Some(server) = &self.hub_server else { return Ok(()) };
         let (table, held) = (self.own.store.mailboxes(), BTreeSet::from_iter(self.notices.keys()));
         let mut after = None;
         loop {
-            let keys = server.hub.hosted_postings(&table, after.as_ref(), STEP)?;
+            let mut keys = server.hub.listed(&table, after.as_ref(), STEP)?;
             let Some(last) = keys.last() else { return Ok(()) };
             after = Some(*last);
-            for key in keys.iter().filter(|key| !held.contains(*key)) {
-                if let Some(hosted) = server.hub.hosted_posting(&table, now(), key)? {
-                    self.notices.announce_for(now(), &NoticeItem::Notice(hosted.lease), &hosted.owner);
+            keys.retain(|key| !held.contains(key));
+            if let Response::Postings(page) = server.hub.page_of_postings(&table, &keys)? {
+                for item in &page.items {
+                    match server.hub.hosted_posting(&table, now(), &item.view())? {
+                        Some(hosted) => self.notices.announce_for(now(), item, &hosted.owner),
+                        None => self.notices.learn(now(), item),
+                    }
                 }
             }
         }

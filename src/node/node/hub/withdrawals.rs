@@ -1,7 +1,7 @@
 //! Leases and series of tombstones at a node: a hub announces its members' leases, and nodes keep, pass on and announce
 //! the series of those who withdrew.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use knackmesh_protocol::{
     extension::{self, Envelope},
@@ -18,17 +18,21 @@ use knackmesh_protocol::{
     summary::Summary,
     time::Timestamp,
 };
-use tracing::warn;
+use tracing::{debug, warn};
 
 use crate::{
+    api::Error,
     clock::now,
     network::{self, RequestFailure},
     node::{Node, NodeError},
-    store::{Items, Store, StoreError},
+    store::{Items, Store, StoreError, records::WITHDRAWALS},
 };
 
 /// The highest bit that is set in the tokens of these requests.
 const SERIES: u64 = 1 << 56;
+
+/// Series that are read at once.
+const PAGE: usize = 100;
 
 /// How long after a refusal the disk is tried again.
 const SAVE_AGAIN_MS: u64 = 20_000;
@@ -180,8 +184,41 @@ impl Node {
     pub(crate) fn take_tombstones(&mut self, series: &Tombstones) {
         let (withdrawals, mut archive) = self.spreading.parts(&self.shelf.items);
         withdrawals.take(now(), series, &mut archive);
+        let admitted = self.spreading.unsaved.iter().find(|(_, (_, new))| new == series).map(|(id, _)| *id);
+        if let Some(id) = admitted.filter(|_| self.hub_server.is_some()) {
+            self.own.store.expedite();
+            let written = self.own.store.set_muted(&WITHDRAWALS.at(id), series);
+            if let Err(error) = self.own.commit(written.map_err(Error::from)) {
+                debug!(%error, "a restore will lack a series of tombstones");
+            }
+        }
         self.spreading.save(&self.shelf.items);
         self.apply_due_tombstones();
+    }
+
+    /// Takes up the members' series that `network/` lacks, as after a restore. Without them, a node that missed a
+    /// withdrawal would bring the profile back.
+    pub(in crate::node) fn recover_withdrawals(&mut self) -> Result<(), Error> {
+        if self.hub_server.is_none() {
+            return Ok(());
+        }
+        let held =
+            BTreeSet::from_iter(self.shelf.items.series_heads().into_iter().map(|head| head.id.to_string()));
+        let (mut before, mut ended) = ("~".to_owned(), Vec::new());
+        loop {
+            let page = self.own.store.settings_between(WITHDRAWALS, "", &before, PAGE)?;
+            let Some((last, _)) = page.last() else { break };
+            before.clone_from(last);
+            for (id, series) in page.iter().filter(|(id, _)| !held.contains(id)) {
+                let (withdrawals, mut archive) = self.spreading.parts(&self.shelf.items);
+                withdrawals.take(now(), series, &mut archive);
+                ended.extend(id.parse::<Id>().ok().filter(|id| !self.spreading.unsaved.contains_key(id)));
+            }
+            self.spreading.save(&self.shelf.items);
+        }
+        self.spreading.ended.extend(ended);
+        self.apply_due_tombstones();
+        Ok(())
     }
 
     /// The highest ceiling that is known of a view; 0 for none.
@@ -280,6 +317,12 @@ impl Node {
         }
         if let Err(error) = ended.iter().try_for_each(|id| self.shelf.items.forget_series(id)) {
             warn!(%error, "a series of tombstones stays on the disk until it ends");
+        }
+        if self.hub_server.is_some() {
+            let removed = ended.iter().try_for_each(|id| self.own.store.remove(&WITHDRAWALS.at(id)));
+            if let Err(error) = self.own.commit(removed.map_err(Error::from)) {
+                debug!(%error, "a series of tombstones is deleted at the next start");
+            }
         }
     }
 
