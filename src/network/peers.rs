@@ -54,8 +54,8 @@ pub(super) struct Said {
     pub(super) protocol: String,
     /// Whether it serves the hash table.
     pub(super) serves: bool,
-    /// Whether it speaks our requests.
-    pub(super) understood: bool,
+    /// Whether it takes requests only in versions that we lack. A member takes none from its hub.
+    pub(super) is_incompatible: bool,
 }
 
 /// One connection, in order of age.
@@ -161,7 +161,7 @@ impl Peers {
 
     /// Protocol names of peers that do not speak our requests although they are of our kind.
     pub(super) fn strangers(&self, family: &str) -> Vec<String> {
-        let strange = |entry: &&Peer| !entry.said.understood && entry.said.protocol.starts_with(family);
+        let strange = |entry: &&Peer| entry.said.is_incompatible && entry.said.protocol.starts_with(family);
         self.table.values().filter(strange).map(|entry| entry.said.protocol.clone()).collect()
     }
 

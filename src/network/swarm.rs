@@ -421,7 +421,8 @@ impl Driver {
             agent: shown(&info.agent_version),
             protocol: shown(&info.protocol_version),
             serves: info.protocols.contains(&self.kad),
-            understood: self.rpc.iter().any(|name| info.protocols.contains(name)),
+            is_incompatible: info.protocols.iter().any(|name| name.as_ref().starts_with("/knack/rpc/"))
+                && !self.rpc.iter().any(|name| info.protocols.contains(name)),
         };
         self.peers.says(&peer, said);
         // A circuit carries requests and ends soon: the peer is met where nothing is in between.
