@@ -172,7 +172,7 @@ impl Status {
             status
                 .mail_failures
                 .iter()
-                .for_each(|(reason, count)| line("not mailed", &format!("{count} {reason}")));
+                .for_each(|(reason, count)| line("mail tries", &format!("{count} failed: {reason}")));
             status.disk_error.iter().for_each(|error| line("disk error", error));
             status.notices().iter().for_each(|notice| line("warning", notice));
         });

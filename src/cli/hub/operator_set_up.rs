@@ -127,7 +127,7 @@ fn next_steps(report: &SetUpReport) -> Vec<String> {
             format!("starting the hub orders a certificate, and accepts the terms that {directory} names as `termsOfService`")
         }
         CertificateSource::Files { cert, .. } => format!("the hub reloads {} when it changes", cert.display()),
-        _ => format!("have your proxy pass {url} to http://{listen} and add X-Forwarded-For"),
+        _ => format!("have your proxy pass {url}, and the workspaces' name if any, to http://{listen}, keep Host and add X-Forwarded-For"),
     }];
     lines.push(match report.certificate {
         CertificateSource::Proxy => format!("open port {port} (TCP and UDP) in the firewall"),

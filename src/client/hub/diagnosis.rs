@@ -140,7 +140,7 @@ impl Hubs<'_> {
                 let workspace = Client::of_socket(&hosting.home_of(&hosted.id)?);
                 asked.push(async move {
                     let answer = timeout(SLOW_PROBE_TIMEOUT, workspace.call(&GetTurnedAway {})).await;
-                    (!matches!(answer, Ok(Ok(_)))).then_some(hosted.id)
+                    (!matches!(answer, Ok(Ok(_)))).then_some(hosted)
                 });
             }
         }
@@ -148,8 +148,13 @@ impl Hubs<'_> {
         let stopped = Vec::from_iter(futures::future::join_all(asked).await.into_iter().flatten());
         (figures.workspaces, figures.workspaces_stopped) = (Some(count as u64), Some(stopped.len() as u64));
         let Some(first) = stopped.first() else { return Ok(good("workspaces", format!("{count} running"))) };
-        let hint = format!("knack --home {} doctor", hosting.home_of(first)?.dir().display());
-        Ok(row("workspaces", State::Wrong, format!("not running: {}", stopped.join(", ")), hint))
+        let found =
+            format!("not running: {}", Vec::from_iter(stopped.iter().map(|one| one.id.as_str())).join(", "));
+        let (found, hint) = match hosting.check_keys(first) {
+            Ok(()) => (found, format!("knack --home {} doctor", hosting.home_of(&first.id)?.dir().display())),
+            Err(error) => (format!("{found}; {}", error.message), error.hint),
+        };
+        Ok(row("workspaces", State::Wrong, found, hint))
     }
 
     /// A node without peers is in order while its hub answers over HTTPS.
@@ -181,6 +186,9 @@ impl Hubs<'_> {
             };
             relay.record(Vec::from_iter(fault), RELAY_PROBE_EVERY);
         }
+        // These attempts are repeated. An e-mail that is given up counts as expired.
+        let mut unsent = status.mail_failures.clone();
+        unsent.retain(|reason, _| !["deferred", "unreachable", "account_refused"].contains(&reason.as_str()));
         match relay.rows.first() {
             Some(fault) => fault.clone(),
             // What the relay said may name a recipient.
@@ -188,8 +196,8 @@ impl Hubs<'_> {
                 let found = format!("the relay takes no e-mail; waiting: {}", status.mails_waiting);
                 row("mail", State::Wrong, found, hint)
             }
-            None if !status.mail_failures.is_empty() => {
-                let found = format!("not sent since the start: {}", listed(&status.mail_failures).join(", "));
+            None if !unsent.is_empty() => {
+                let found = format!("not sent since the start: {}", listed(&unsent).join(", "));
                 row("mail", State::Weak, found, hint)
             }
             None if mail.smtp.is_some() => good("mail", "the relay accepts a connection"),

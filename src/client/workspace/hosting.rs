@@ -103,6 +103,20 @@ impl Hosting<'_> {
         Ok(rows)
     }
 
+    /// Fails unless a workspace's folder has the keys that the hub registered. With others it would be another organisation.
+    pub fn check_keys(&self, hosted: &Hosted) -> Result<(), Error> {
+        let home = self.home_of(&hosted.id)?;
+        let fault = match home.keys() {
+            Ok(keys) if NodeId::of(&keys.node.public()) == hosted.node => return Ok(()),
+            Ok(_) => "has other keys than the hub registered",
+            Err(_) if home.dir().exists() => "has missing or unreadable keys",
+            Err(_) => "is missing",
+        };
+        let hint = "restore a backup from before the loss into a spare home with `knack --home SPARE node restore`, \
+                    stop the hub, and copy this workspace's folder from there";
+        Err(Error::new(Exit::Failed, format!("{} {fault}", home.dir().display()), hint))
+    }
+
     /// What counts against a workspace's quota.
     pub fn bytes_of(home: &Home) -> u64 {
         fs::metadata(home.own()).map_or(0, |file| file.len())

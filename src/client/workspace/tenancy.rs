@@ -103,6 +103,10 @@ impl Host {
     /// Starts a workspace's node without its duties, and replays what a restore has undone.
     pub async fn start(self: &Arc<Self>, id: &str, home: &Home) -> Result<(Running, Client), Error> {
         let Connection::Node(hub) = &self.hub.connection else { return Err(crate::socket::stopped()) };
+        let register = self.hub.hosting().all().await?;
+        if let Some(hosted) = register.iter().find(|one| one.id == id) {
+            self.hub.hosting().check_keys(hosted)?;
+        }
         let running =
             Node::open(home)?.hosted_by(self.node.clone(), hub.clone()).start(&home.config()?).await?;
         let node = NodeId::of(&home.keys()?.node.public());

@@ -124,7 +124,7 @@ fn a_lasting_fault_is_reminded_of_weekly() {
 
 #[test]
 #[virtual_time]
-fn a_workspace_that_cannot_start_is_named() {
+fn a_workspace_with_another_key_does_not_start_and_is_named() {
     let (log, (mut guild, mut console)) = (Log::start(), Association::found());
     guild.open_workspace(&mut console, "Sample Bakery", RECRUITER, false);
     let id = text(&guild.hub.json(&["hub", "workspace", "list"])[0]["id"]);
@@ -132,12 +132,12 @@ fn a_workspace_that_cannot_start_is_named() {
     monitor(1);
     guild.hub.stop();
     let intact = fs::read(&key).expect("a key");
-    fs::write(&key, "damaged").expect("written");
+    fs::write(&key, "ab".repeat(32)).expect("written");
     guild.hub.up(&[]);
     monitor(3);
     assert_health(&guild.hub, false);
     assert_eq!(["workspaces", "workspaces_stopped"].map(|name| metric(&guild.hub, name)), [2, 1]);
-    assert!(guild.mail.read(OFFICE, ALERT).text.contains(&id));
+    assert!(guild.mail.read(OFFICE, ALERT).text.contains(&format!("{id} has other keys")));
     console.follow("Overview").sees("A workspace is not running");
 
     fs::write(&key, intact).expect("written");

@@ -59,6 +59,7 @@ fn codes_are_retried_until_they_expire_and_failures_are_counted() {
     desk.fill("Code", code.code()).press("Continue").sees("Sign out");
     guild.enter_code(&mut phone, 3);
     assert!(status()["mail_outage"].is_null());
+    assert!(guild.hub.run(&["doctor"]).stdout.contains("the relay accepts a connection"));
 
     guild.mail.refuse(&[("MAIL", BUSY)]);
     ask_for_codes();
