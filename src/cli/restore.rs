@@ -92,6 +92,13 @@ impl Args {
             screen.say(&format!("{} has {} and {} issued", report.home, counted(report.credentials, "credential"), report.issued));
             if HubSettings::path(home).exists() {
                 screen.say("it is a hub: `knack hub set-up DOMAIN` writes its service file for this machine, and `knack up` serves it");
+                screen.say("start it only once the original is off for good; after a drill, delete this home instead");
+                let backup = HubSettings::load(home).ok().flatten().and_then(|hub| hub.backup);
+                if let Some(place) = backup.map(|backup| backup.destination())
+                    && place.folder().is_some_and(|folder| !folder.is_dir())
+                {
+                    screen.say(&format!("its backup folder {place} does not exist here: mount it, or add --backup-to FOLDER to the set-up"));
+                }
                 if let Some(until) = report.journal_until {
                     screen.say(&format!("the hub and its workspaces are restored up to their last replicated change, at {}", until.to_rfc3339_seconds()));
                     return screen.say("if its replica had stopped long before the hub did, restore into an empty home with --cautious instead");
@@ -100,7 +107,7 @@ impl Args {
                     screen.say(&format!("without a whole journal it returns to {}, and owners must review their workspaces", instant(made)));
                 }
                 match report.log_until {
-                    Some(until) => screen.say(&format!("its log of endings was replayed up to {}: members, postings and links stay; make invitations from after the backup again", instant(until))),
+                    Some(until) => screen.say(&format!("its log of endings was replayed up to {}: the backup's members, postings and links stay; later members return when they open Knack, and later workspaces and invitations are lost", instant(until))),
                     None => {
                         screen.say("without a complete log of endings, postings, profiles, links and e-mail addresses were not restored; if you have one, restore into an empty home with --log FILE");
                         screen.say("each member with an address gets one e-mail that says what to do; the others are found again after starting Knack");

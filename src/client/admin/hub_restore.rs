@@ -54,7 +54,7 @@ impl HubRestore {
         self.adopt(home, plain, Some(&place), !is_file)
     }
 
-    /// Makes a home of a decrypted backup that was in `place`. The newest of a replica `needs_journal`.
+    /// Makes a home of a decrypted backup that was in `place`. The newest of a replica `needs_journal`, and in that place.
     pub(super) fn adopt(
         &self,
         home: &Home,
@@ -66,7 +66,7 @@ impl HubRestore {
             return self.adopt_old_copy(home, plain, place);
         }
         let mut recovery = Recovery::unpack(plain, home).map_err(unreadable)?;
-        let rolled = match (!self.is_backup_only).then(|| recovery.find_journal(place)) {
+        let rolled = match (!self.is_backup_only).then(|| recovery.find_journal(place, needs_journal)) {
             Some(Err(error)) => Err(error),
             Some(Ok(Some(storage))) => recovery.roll_forward(&storage).map_err(unreadable)?,
             Some(Ok(None)) if needs_journal => recovery
@@ -77,7 +77,7 @@ impl HubRestore {
         if let (Err(error), false) = (rolled, self.is_cautious) {
             let reached = recovery.until.unwrap_or(recovery.made).to_rfc3339_seconds();
             let hint = format!(
-                "nothing was restored; make the journal whole and readable, or restore the hub as of {reached} with --cautious, after which owners and members must act"
+                "nothing was restored; if the hub still runs, run `knack hub replica --restart` there; otherwise make the journal whole and readable, or restore the hub as of {reached} with --cautious, after which owners and members must act"
             );
             return Err(Error::new(Exit::Failed, error.to_string(), hint).with_code(Code::BACKUP_UNREADABLE));
         }
@@ -109,10 +109,13 @@ impl HubRestore {
 
 /// The name of the newest backup in a replica.
 fn newest(place: &Destination) -> Result<String, Error> {
-    let all = place
-        .open()
-        .and_then(|storage| daily_backups(&storage))
-        .map_err(|e| unreadable(format!("{place}: {e}")))?;
+    let all = place.open().and_then(|storage| daily_backups(&storage)).map_err(|e| {
+        let hint = match place.folder() {
+            Some(_) => "check that the folder is mounted and readable",
+            None => "check the bucket's name, AWS_ENDPOINT_URL and the access key, and that the server runs",
+        };
+        Error::new(Exit::Failed, format!("{place}: {e}"), hint).with_code(Code::BACKUP_UNREADABLE)
+    })?;
     // One from a clock that was ahead has been superseded.
     let first = all
         .iter()

@@ -69,12 +69,16 @@ impl Recovery {
     }
 
     /// The storage with this base's journal: `beside` it, or where the hub wrote it. `None` once a later base has superseded it.
-    pub fn find_journal(&self, beside: Option<&Destination>) -> io::Result<Option<Storage>> {
+    pub fn find_journal(
+        &self,
+        beside: Option<&Destination>,
+        only_beside: bool,
+    ) -> io::Result<Option<Storage>> {
         let Some(Journal { target, applied, .. }) = &self.journal else { return Ok(None) };
         let is_absent = |folder: &Path| matches!(folder.join(target.journal()).try_exists(), Ok(false));
         for place in beside
             .into_iter()
-            .chain([&target.destination])
+            .chain((!only_beside).then_some(&target.destination))
             .filter(|place| !place.folder().is_some_and(is_absent))
         {
             let (storage, name) = (place.open()?, place.to_string());

@@ -127,7 +127,7 @@ fn restore_backup(mut sealed: &[u8]) -> io::Result<Hub> {
     backup::open_from(&mut sealed, &mut plain, PHRASE).unwrap();
     let [home, _] = homes(dir.path());
     let mut recovery = Recovery::unpack(plain, &home)?;
-    recovery.roll_forward(&recovery.find_journal(None)?.unwrap())??;
+    recovery.roll_forward(&recovery.find_journal(None, false)?.unwrap())??;
     recovery.install(&home, 1)?;
     Ok(Hub::open(dir))
 }

@@ -371,6 +371,13 @@ fn a_second_copy_is_detected_by_both_and_a_restart_makes_one_the_writer_again() 
         world::sleep(10 * MINUTE);
     };
     write(&hub);
+    let partial = Knack::new("partial");
+    let base = files(&folder, ".age").pop_last().expect("a backup");
+    fs::copy(&base, partial.file(base.rsplit('/').next().expect("a name"))).expect("copied");
+    fs::write(partial.file("phrase"), PHRASE).expect("written");
+    let drill =
+        partial.run(&["node", "restore", &partial.file(""), "--passphrase-file", &partial.file("phrase")]);
+    assert!(drill.stderr.contains(".seg is missing"), "a folder must have its own journal: {drill:?}");
     let (mut copy, _) = restored(&folder);
     write(&hub);
     assert_eq!(check(&hub, "hub-replica")["state"], "good", "a trial restore is no second copy");
