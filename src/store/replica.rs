@@ -66,6 +66,8 @@ pub struct Progress {
     /// It failed before it was written.
     pub is_backup_owed: bool,
     pub has_second_copy: bool,
+    /// The replica follows that copy, and this one does not replicate.
+    pub is_overtaken: bool,
     /// The replica lacks the last segment that was shipped.
     pub is_broken: bool,
     /// When the journal's base was made.
@@ -118,12 +120,17 @@ impl Replica {
         })
     }
 
-    /// Sets where the journal goes, or ends it. With another passphrase, it begins anew at the next daily backup.
+    /// Sets where the journal goes, or ends it. It then needs a base; with another passphrase, it begins anew there.
     pub fn configure(&self, target: Option<Target>) -> io::Result<()> {
         let mut spool = lock(&self.spool);
         *spool = None;
         Spool::configure(&self.root, target.as_ref())?;
-        self.progress.send_modify(|progress| (progress.replicated, progress.based) = (None, None));
+        if target.is_some() {
+            self.loaded(&mut spool)?.set_based(None)?;
+        }
+        self.progress.send_modify(|progress| {
+            (progress.replicated, progress.based, progress.failure) = (None, None, None)
+        });
         self.urgent.notify_one();
         Ok(())
     }

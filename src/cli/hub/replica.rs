@@ -20,23 +20,32 @@ pub struct Args {
     /// Write a new backup and begin a new journal from this copy of the hub; stop any other copy first
     #[arg(long)]
     restart: bool,
+
+    /// Also if the journal has changes of a second copy of the hub, which are then lost
+    #[arg(long, requires = "restart")]
+    discard_other_copy: bool,
 }
 
 impl Args {
     pub async fn run(self, home: &Home, screen: &Screen) -> Outcome {
         let knack = client(home);
         if self.restart && knack.hub().replica().await?.is_some() {
-            knack.hub().restart_replica().await?;
+            knack.hub().restart_replica(self.discard_other_copy).await?;
         }
         let status = knack.hub().replica().await?.ok_or_else(|| {
             let hint = "give a hub one: `knack hub set-up DOMAIN --backup-to FOLDER`";
             Error::new(Exit::Usage, "this home has no replica", hint)
         })?;
         screen.show(&status, || {
-            let time = |at: Option<Timestamp>, otherwise: &str| at.map_or(otherwise.to_owned(), |at| at.to_rfc3339_seconds());
+            let time = |at: Option<Timestamp>, otherwise: &str| {
+                at.map_or(otherwise.to_owned(), |at| at.to_rfc3339_seconds())
+            };
             data!("replica     {}", status.destination);
             data!("backup      {}", time(status.backed_up, "none yet"));
-            data!("replicated  {}", time(status.replicated, "unknown until the running hub has reached the replica"));
+            data!(
+                "replicated  {}",
+                time(status.replicated, "unknown until the running hub has reached the replica")
+            );
             data!("waiting     {} kB", status.waiting_bytes.div_ceil(1000));
             if let Some((since, cause)) = &status.failure {
                 data!("failing     since {}: {cause}", since.to_rfc3339_seconds());
@@ -45,7 +54,7 @@ impl Args {
                 data!("failing     the daily backup: {cause}");
             }
             if status.has_second_copy {
-                screen.say("a second copy of this hub has used it: stop one for good, and use --restart on the other");
+                screen.say("a second copy of this hub has used it: `knack doctor` says what to do");
             }
         });
         Ok(ExitCode::SUCCESS)

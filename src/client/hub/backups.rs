@@ -148,9 +148,9 @@ impl Hubs<'_> {
 
     /// Begins the replica anew from this copy of the hub, with a new backup. Any other copy stops replicating.
     #[doc(hidden)]
-    pub async fn restart_replica(&self) -> Result<(), Error> {
+    pub async fn restart_replica(&self, discards_other_copy: bool) -> Result<(), Error> {
         self.configure_replica().await?;
-        self.back_up(Occasion::Restart).await
+        self.back_up(if discards_other_copy { Occasion::Takeover } else { Occasion::Restart }).await
     }
 
     async fn back_up(&self, occasion: Occasion) -> Result<(), Error> {
@@ -274,6 +274,12 @@ impl Hubs<'_> {
             };
         }
         Ok(match newest {
+            None if status.backed_up.is_some() => row(
+                CHECK,
+                State::Wrong,
+                "the backups are gone from their folder",
+                "mount it, or write another: `knack hub replica --restart`",
+            ),
             None => row(CHECK, State::Weak, "there is none yet", "the hub writes one when it starts"),
             Some((made, found)) if now().since_ms(made) > 2 * HUB_BACKUP_EVERY_MS => row(
                 CHECK,
@@ -295,14 +301,29 @@ fn replica_check(status: &ReplicaStatus) -> CheckRow {
     let behind = |since: Timestamp, cause: &str| {
         let state = if now().since_ms(since) > OUTAGE_MS { State::Wrong } else { State::Weak };
         let found = format!("{place} lacks the changes since {}: {cause}", since.to_rfc3339_seconds());
-        row(CHECK, state, found, format!("{UNREACHABLE}; the hub then catches up by itself"))
+        row(
+            CHECK,
+            state,
+            found,
+            format!(
+                "{UNREACHABLE}; the hub then catches up by itself. If it was emptied or replaced: `knack hub replica --restart`"
+            ),
+        )
     };
     match (&status.failure, status.busy_since) {
+        _ if status.is_overtaken => row(
+            CHECK,
+            State::Wrong,
+            format!(
+                "a second copy of this hub has written changes to {place} that this one lacks, so this one does not replicate"
+            ),
+            "if members reach the other copy, stop this one for good; otherwise stop the other, and run `knack hub replica --restart --discard-other-copy`",
+        ),
         _ if status.has_second_copy => row(
             CHECK,
             State::Wrong,
-            format!("a second copy of this hub has used {place}"),
-            "stop one copy for good, and run `knack hub replica --restart` on the other",
+            format!("a second copy of this hub has tried to write to {place}, which follows this one"),
+            "if members reach this copy, stop the other for good, and run `knack hub replica --restart` here",
         ),
         (Some((since, cause)), _) => behind(*since, cause),
         (None, Some(since)) if now().since_ms(since) > OUTAGE_MS => behind(since, "a write has not ended"),

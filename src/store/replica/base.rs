@@ -28,8 +28,10 @@ pub enum Occasion {
     Due,
     /// The journal has no base.
     Repair,
-    /// The operator has said that this copy is the hub.
+    /// The operator asks for a new journal.
     Restart,
+    /// The same, although the replica has the changes of another copy.
+    Takeover,
 }
 
 #[derive(Clone, Debug)]
@@ -157,8 +159,9 @@ impl Replica {
         let mut connection = lock(&self.connection);
         *connection = None;
         let head = self.with_spool(|spool| spool.set_held(false).map(|()| spool.head())).unwrap_or(None);
-        if occasion != Occasion::Restart && head.is_some() {
+        if occasion != Occasion::Takeover && head.is_some() {
             match self.ship(&mut connection) {
+                _ if occasion == Occasion::Restart && !self.progress.borrow().is_overtaken => {}
                 Ok(()) if self.with_spool(|spool| spool.cut(self, false)).is_ok() => return Ok(()),
                 Err(error) if !self.progress.borrow().is_broken => return Err(error),
                 Err(_) if self.with_spool(|spool| Ok(spool.is_unmounted()))? => {

@@ -168,8 +168,10 @@ impl Replica {
         }
         if probes {
             let is_marked = storage.exists(&target.conflict_marker())?;
-            self.progress
-                .send_modify(|progress| (progress.has_second_copy, progress.is_broken) = (is_marked, false));
+            self.progress.send_modify(|progress| {
+                (progress.has_second_copy, progress.is_overtaken, progress.is_broken) =
+                    (is_marked, false, false)
+            });
             connection.probed = now();
         }
         *slot = Some(connection);
@@ -177,11 +179,16 @@ impl Replica {
     }
 
     fn second_copy(&self, target: &Target, storage: &Storage) -> io::Error {
-        self.progress.send_modify(|progress| (progress.has_second_copy, progress.is_broken) = (true, false));
+        self.progress.send_modify(|progress| {
+            (progress.has_second_copy, progress.is_overtaken, progress.is_broken) = (true, true, false)
+        });
         // It usually exists, and the next attempt repeats this.
         let _ = storage
             .create(&target.conflict_marker(), &mut |to| writeln!(to, "{}", now().to_rfc3339_seconds()));
-        io::Error::new(io::ErrorKind::AlreadyExists, "a second copy of this hub writes there")
+        io::Error::new(
+            io::ErrorKind::AlreadyExists,
+            "a second copy of this hub has replicated changes that this one lacks",
+        )
     }
 }
 

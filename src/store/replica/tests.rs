@@ -271,11 +271,29 @@ fn a_second_copy_is_refused_until_the_operator_chooses_it() {
         assert!(first.replica.progress().has_second_copy && second.replica.progress().has_second_copy);
         assert_eq!(restore(folder.path()).unwrap().contents(), first.contents());
     }
-    second.back_up(Occasion::Restart).unwrap();
+    assert!(second.back_up(Occasion::Restart).is_err());
+    second.back_up(Occasion::Takeover).unwrap();
     assert!(!second.replica.progress().has_second_copy);
     assert_eq!(restore(folder.path()).unwrap().contents(), second.contents());
     first.write(0, 0, 10);
     assert!(first.replica.replicate(true).is_err());
+}
+
+#[test]
+fn a_moved_replica_goes_on_and_asks_for_a_base() {
+    let dir = TempDir::new().unwrap();
+    let [old, new] = ["old", "new"].map(|name| dir.path().join(name));
+    fs::create_dir(&old).unwrap();
+    let hub = Hub::new(&old);
+    fs::rename(&old, &new).unwrap();
+    let target =
+        Target { destination: Destination::Folder(new.clone()), ..Target::of(&hub.replica.root).unwrap() };
+    hub.replica.configure(Some(target)).unwrap();
+    hub.write(1, 0, 10);
+    hub.replica.replicate(true).unwrap();
+    assert_eq!(hub.replica.progress().based, None);
+    hub.back_up(Occasion::Repair).unwrap();
+    assert_eq!(restore(&new).unwrap().contents(), hub.contents());
 }
 
 #[test]

@@ -244,7 +244,7 @@ class Faults(Replicated):
             self.assertIn("a second copy of this hub", check["found"])
 
         copy.node.stop()
-        hub.ask("replica", "--restart")
+        hub.ask("replica", "--restart", "--discard-other-copy")
         self.assertFalse(hub.replica()["has_second_copy"])
         self.assert_a_loss_costs_nothing()
 

@@ -392,7 +392,7 @@ fn a_second_copy_is_detected_by_both_and_a_restart_makes_one_the_writer_again() 
         one.stop();
     }
     hub.up(&[]);
-    hub.json(&["hub", "replica", "--restart"]);
+    hub.json(&["hub", "replica", "--restart", "--discard-other-copy"]);
     write(&hub);
     assert_eq!(check(&hub, "hub-replica")["state"], "good");
     assert_eq!(restored(&folder).0.json(&["hub", "invite", "--list"]).as_array().map(Vec::len), Some(4));

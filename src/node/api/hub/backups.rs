@@ -28,6 +28,8 @@ pub struct ReplicaStatus {
     /// Why the last daily backup failed.
     pub backup_failure: Option<String>,
     pub has_second_copy: bool,
+    /// The replica follows that copy, and this one does not replicate.
+    pub is_overtaken: bool,
     /// The last backup was not written, or the journal cannot go on without a new one.
     pub needs_backup: bool,
 }

@@ -217,6 +217,7 @@ impl OpenHome {
             busy_since: progress.busy_since,
             backup_failure: progress.backup_failure,
             has_second_copy: progress.has_second_copy,
+            is_overtaken: progress.is_overtaken,
             needs_backup: progress.based.is_none() || progress.is_broken || progress.is_backup_owed,
         }))
     }
