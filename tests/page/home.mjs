@@ -21,10 +21,10 @@ export function knack(folder, args) {
   return text.trim() ? JSON.parse(text) : undefined;
 }
 
-/** A port for a server that starts later. It is below those that the system assigns to other sockets meanwhile. */
+/** A port for a server that starts later. It is below those that the system or tests/hub may take meanwhile. */
 export async function freePort() {
   for (;;) {
-    const port = randomInt(10_240, 32_768);
+    const port = randomInt(10_240, 20_000);
     const server = createServer().listen(port, "127.0.0.1");
     if (!(await once(server, "listening").catch(() => false))) continue;
     await once(server.close(), "close");
