@@ -88,6 +88,7 @@ impl Hubs<'_> {
         if let Ok(Some(replica)) = self.replica().await {
             let failing_since = replica.failure.map(|(since, _)| since).or(replica.busy_since);
             let since = failing_since.or(replica.replicated.filter(|_| replica.has_second_copy));
+            health.figures.has_second_copy = replica.has_second_copy;
             health.figures.backed_up = replica.backed_up;
             health.figures.replica_lag_ms = Some(since.map_or(0, |since| now().since_ms(since).max(1)));
             health.figures.replica_waiting_bytes = Some(replica.waiting_bytes);

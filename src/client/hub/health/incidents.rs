@@ -26,6 +26,7 @@ const LEDGER_BYTES: usize = 4096;
 
 const DISK: &str = "disk";
 const STORAGE: &str = "backup storage";
+const SECOND_COPY: &str = "second copy";
 const MAIL: &str = "mail";
 /// What fails because the disk is full.
 const NEEDS_DISK: [&str; 3] = [STORAGE, "workspaces", "index"];
@@ -37,6 +38,9 @@ pub(super) fn faults(health: &Health, now: Timestamp) -> Vec<(String, CheckRow)>
     let with_cause = |row: &CheckRow| {
         let cause = match (row.state, row.check.as_str()) {
             (State::Wrong, "disk" | "hub-disk" | "store") => DISK,
+            (State::Wrong, "hub-backup" | "hub-log" | "hub-replica") if health.figures.has_second_copy => {
+                SECOND_COPY
+            }
             (State::Wrong, "hub-backup" | "hub-log" | "hub-replica" | "checks") => STORAGE,
             (State::Wrong, "name" | "certificate" | "https" | "node-port") => "web site",
             (State::Wrong, "peers" | "bootstrap") => "network",
@@ -97,7 +101,7 @@ impl Incidents {
                 (one.is_failing, one.since) = (fails(cause), now);
             }
             let (delay_ms, list) = match (one.is_failing, cause.as_str()) {
-                (true, DISK | STORAGE) => (BEGINS_SOON_AFTER_MS, &mut changes.begun),
+                (true, DISK | STORAGE | SECOND_COPY) => (BEGINS_SOON_AFTER_MS, &mut changes.begun),
                 (true, _) => (BEGINS_AFTER_MS, &mut changes.begun),
                 (false, _) => (ENDS_AFTER_MS, &mut changes.ended),
             };
@@ -203,6 +207,15 @@ mod tests {
         assert_eq!(mails(&[("hub-disk", 5), ("disk hub-replica workspaces", 5), ("hub-backup", 10)]), [0]);
         assert_eq!(mails(&[("disk workspaces", 5), ("workspaces", 60)]), [0, 35]);
         assert!(mails(&[("mail", 60), ("", 5)]).is_empty());
+    }
+
+    #[test]
+    fn a_second_copy_and_an_outage_are_two_incidents() {
+        let mut health =
+            Health { checks: vec![row("hub-replica", State::Wrong, "", "")], ..Health::default() };
+        let outage = faults(&health, Timestamp::from_unix_ms(0));
+        health.figures.has_second_copy = true;
+        assert_ne!(faults(&health, Timestamp::from_unix_ms(0))[0].0, outage[0].0);
     }
 
     #[test]

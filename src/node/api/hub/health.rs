@@ -24,6 +24,7 @@ pub struct Figures {
     /// For how long the replica's storage has taken nothing.
     pub replica_lag_ms: Option<u64>,
     pub replica_waiting_bytes: Option<u64>,
+    pub has_second_copy: bool,
     /// Of the certificate that expires first.
     pub certificate_expires: Option<Timestamp>,
     pub workspaces: Option<u64>,
