@@ -18,7 +18,7 @@ const BEGINS_AFTER_MS: u64 = 40_000;
 const BEGINS_SOON_AFTER_MS: u64 = 10_000;
 /// After a restart, some checks need half of this to fail again.
 const ENDS_AFTER_MS: u64 = 60_000;
-/// A fault that returns sooner causes no further e-mail.
+/// A fault that returns sooner causes a further e-mail only once it has lasted as long.
 const REMEMBERED_MS: u64 = 30 * 60_000;
 const REMINDER_MS: u64 = 7 * 86_400_000;
 /// One block, which holds an incident of every cause.
@@ -69,6 +69,8 @@ struct Incident {
     /// What the operator was told. It follows `is_failing` after a delay.
     is_open: bool,
     mailed: Option<Timestamp>,
+    /// Whether it has ended since that e-mail.
+    has_ended: bool,
 }
 
 /// Causes.
@@ -89,7 +91,8 @@ impl Incidents {
         self.by_cause
             .retain(|_, one| one.is_open || one.is_failing || apart_ms(now, one.since) < REMEMBERED_MS);
         for (cause, _) in faults {
-            let new = Incident { is_failing: true, since: now, is_open: false, mailed: None };
+            let new =
+                Incident { is_failing: true, since: now, is_open: false, mailed: None, has_ended: false };
             self.by_cause.entry(cause.clone()).or_insert(new);
         }
         if self.by_cause.contains_key(DISK) {
@@ -107,6 +110,7 @@ impl Incidents {
             };
             if one.is_open != one.is_failing && apart_ms(now, one.since) >= delay_ms {
                 one.is_open = one.is_failing;
+                one.has_ended |= !one.is_open;
                 list.push(cause.clone());
             }
         }
@@ -124,14 +128,17 @@ impl Incidents {
     /// An e-mail about the relay could only arrive once it is untrue.
     pub fn is_mail_due(&self, now: Timestamp) -> bool {
         self.by_cause.iter().any(|(cause, one)| {
-            let is_due = one.mailed.is_none_or(|at| apart_ms(now, at) >= REMINDER_MS);
+            let is_due = one.mailed.is_none_or(|at| apart_ms(now, at) >= REMINDER_MS)
+                || (one.has_ended && apart_ms(now, one.since) >= REMEMBERED_MS);
             cause != MAIL && one.is_open && one.is_failing && is_due
         })
     }
 
     /// Each e-mail lists all that fails.
     pub fn note_mailed(&mut self, now: Timestamp) {
-        self.by_cause.values_mut().filter(|one| one.is_failing).for_each(|one| one.mailed = Some(now));
+        for one in self.by_cause.values_mut().filter(|one| one.is_failing) {
+            (one.mailed, one.has_ended) = (Some(now), false);
+        }
     }
 }
 
@@ -206,6 +213,8 @@ mod tests {
         assert_eq!(mails(&[("https", 5), ("https hub-log", 5)]), [0, 5]);
         assert_eq!(mails(&[("hub-disk", 5), ("disk hub-replica workspaces", 5), ("hub-backup", 10)]), [0]);
         assert_eq!(mails(&[("disk workspaces", 5), ("workspaces", 60)]), [0, 35]);
+        assert_eq!(mails(&[("hub-replica", 2), ("", 5), ("hub-replica", 90)]), [0, 37]);
+        assert_eq!(mails(&[("hub-replica", 2), ("", 1), ("hub-replica", 90)]), [0], "a restart");
         assert!(mails(&[("mail", 60), ("", 5)]).is_empty());
     }
 
