@@ -128,11 +128,12 @@ fn a_workspace_with_another_key_does_not_start_and_is_named() {
     let (log, (mut guild, mut console)) = (Log::start(), Association::found());
     guild.open_workspace(&mut console, "Sample Bakery", RECRUITER, false);
     let id = text(&guild.hub.json(&["hub", "workspace", "list"])[0]["id"]);
-    let key = guild.hub.home().join("workspaces").join(&id).join("keys/node");
+    let keys = guild.hub.home().join("workspaces").join(&id).join("keys");
+    let (other, intact) = (Knack::new("other"), guild.hub.file("keys"));
     monitor(1);
     guild.hub.stop();
-    let intact = fs::read(&key).expect("a key");
-    fs::write(&key, "ab".repeat(32)).expect("written");
+    fs::rename(&keys, &intact).expect("moved");
+    fs::rename(other.home().join("keys"), &keys).expect("moved");
     guild.hub.up(&[]);
     monitor(3);
     assert_health(&guild.hub, false);
@@ -140,7 +141,8 @@ fn a_workspace_with_another_key_does_not_start_and_is_named() {
     assert!(guild.mail.read(OFFICE, ALERT).text.contains(&format!("{id} has other keys")));
     console.follow("Overview").sees("A workspace is not running");
 
-    fs::write(&key, intact).expect("written");
+    fs::remove_dir_all(&keys).expect("removed");
+    fs::rename(&intact, &keys).expect("moved");
     monitor(3);
     assert_health(&guild.hub, true);
     log.has_only(&[&id, "the hub has recovered: workspaces"]);
