@@ -12,6 +12,7 @@ import tempfile
 import time
 from collections.abc import Callable
 from concurrent.futures import ThreadPoolExecutor
+from functools import partial
 from pathlib import Path
 from typing import NamedTuple
 
@@ -84,10 +85,14 @@ def association_in(program: Path, folder: Path, number: int) -> Association:
     return Association(program, own, SIZES[0]._replace(port=19_430 + 2 * number))
 
 
-def throughput(program: Path, folder: Path) -> None:
+def throughput(program: Path, folder: Path, has_log: bool = True) -> None:
     plain, journaled = association_in(program, folder, 0), association_in(program, folder, 1)
     links = plain.set_up(), journaled.set_up()
     turn_backups_on(journaled)
+    if has_log:
+        # One backup begins the log of endings, so the hubs differ by the journal alone.
+        (passphrase := folder / "passphrase").write_text("a sample passphrase")
+        plain.hub.run("node", "backup", folder / "once.age", "--passphrase-file", passphrase)
     print("\n| bytes | writes a second, without; with | cost (range) | CPU ms a write, without; with | catching up, s |")
     print("|---|---|---|---|---|")
     with plain.hub.up() as first, journaled.hub.up() as second:
@@ -158,13 +163,18 @@ def memory(program: Path, folder: Path) -> None:
 
 
 def main() -> None:
-    parts = {"throughput": throughput, "memory": memory}
+    parts: dict[str, Callable[[Path, Path], None]] = {
+        "journal": throughput,
+        "journal-and-log": partial(throughput, has_log=False),
+        "memory": memory,
+    }
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("program", metavar="PROGRAM", type=Path)
     parser.add_argument("--only", choices=parts)
     arguments = parser.parse_args()
     for name in [arguments.only] if arguments.only else parts:
         with tempfile.TemporaryDirectory() as folder:
+            print(f"\n## {name}")
             certify(Path(folder))
             parts[name](arguments.program.resolve(), Path(folder))
 

@@ -125,6 +125,7 @@ impl Drop for Session<'_> {
         let is_owed = database.owes_checkpoint.load(Ordering::Relaxed);
         if (is_owed || is_due == Some(true)) && connection.is_autocommit() {
             // A log that keeps its length syncs faster. After a failure, the next commit tries again.
+            let _ = connection.pragma_update(None, "journal_size_limit", tap.checkpoint_frames() * 5000);
             let run = || database.run_checkpoint(connection, if is_owed { "truncate" } else { "restart" });
             if tap.checkpoint(Checkpoint::Optional, run).is_some() {
                 database.owes_checkpoint.store(false, Ordering::Relaxed);

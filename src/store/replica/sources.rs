@@ -24,6 +24,10 @@ use crate::{home::Home, system};
 const DATABASE: &str = "own.db";
 /// The length of a write-ahead log at which it is checkpointed: SQLite's default.
 const CHECKPOINT_FRAMES: u32 = 1000;
+/// The same for a hub's own database with a journal, where each checkpoint costs a segment.
+const JOURNALED_FRAMES: u32 = 4000;
+/// At this length a cut begins in the background, so that the checkpoint has little left to journal.
+const EARLY_CUT_FRAMES: u32 = 3200;
 
 thread_local! {
     /// The length of the log after this thread's last commit. The hook is a plain function, and cannot hold its tap.
@@ -91,10 +95,20 @@ impl Tap {
     /// Call it after each use of the connection. After a commit, it returns whether a checkpoint is due.
     pub fn note_commit(&self) -> Option<bool> {
         let frames = COMMITTED.take()?;
-        self.set_frames(Some(frames));
+        let before = self.source(|source| source.frames.replace(frames));
         self.replica.has_committed.store(true, Ordering::Relaxed);
         self.replica.committed.notify_one();
-        Some(frames >= CHECKPOINT_FRAMES)
+        if before < Some(EARLY_CUT_FRAMES) && frames >= EARLY_CUT_FRAMES {
+            self.replica.urgent.notify_one();
+        }
+        Some(frames >= self.checkpoint_frames())
+    }
+
+    /// The length of the log at which a checkpoint is due.
+    pub fn checkpoint_frames(&self) -> u32 {
+        let is_hub = self.replica.progress.borrow().based.is_some()
+            && self.path.parent() == Some(self.replica.root.dir());
+        if is_hub { JOURNALED_FRAMES } else { CHECKPOINT_FRAMES }
     }
 
     /// Has what was committed shipped at once.

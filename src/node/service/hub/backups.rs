@@ -42,6 +42,9 @@ use crate::{
 
 /// Endings in one write.
 const BATCH: usize = 10_000;
+/// More writes than these within [`BURST_MS`] are batched, since each costs the hub a commit.
+const BURST: u32 = 3;
+const BURST_MS: u64 = 200;
 /// The pause after a write has failed.
 const RETRY_MS: u64 = 5000;
 /// How long a process that ends waits for each of its last writes.
@@ -62,6 +65,8 @@ struct LogWriter {
     /// With the number that the log reaches by it.
     writing: Option<(u64, Writing)>,
     tried: Option<Timestamp>,
+    /// When the present burst began, and its writes.
+    burst: (Timestamp, u32),
     pruned: Timestamp,
     failure: Option<(Timestamp, String)>,
 }
@@ -108,6 +113,7 @@ impl LogWriter {
         let (file, prunes) = (self.file.clone(), now().since_ms(self.pruned) >= HUB_BACKUP_EVERY_MS);
         self.pruned = if prunes { now() } else { self.pruned };
         self.tried = Some(now());
+        self.burst.1 += 1;
         self.writing = Some((next, in_thread(move || append(&file, &text, prunes))));
     }
 
@@ -140,6 +146,7 @@ impl OpenHome {
                 file,
                 writing: None,
                 tried: None,
+                burst: (Timestamp::EPOCH, 0),
                 pruned: Timestamp::EPOCH,
                 failure: None,
             });
@@ -166,6 +173,11 @@ impl OpenHome {
                 log.failure = Some((since.unwrap_or(now()), error.to_string()));
             }
             log.writing = None;
+        }
+        if now().unix_ms().abs_diff(log.burst.0.unix_ms()) >= BURST_MS {
+            log.burst = (now(), 0);
+        } else if log.burst.1 >= BURST {
+            return true;
         }
         let waited_ms = log.tried.map_or(u64::MAX, |at| at.unix_ms().abs_diff(now().unix_ms()));
         if log.failure.is_none() || waited_ms >= RETRY_MS {
