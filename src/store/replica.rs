@@ -1,6 +1,6 @@
 //! A hub's replica: a daily base, and one journal of all that the hub, its profiles and its workspaces commit.
 //!
-//! A commit only notes how far its write-ahead log reaches ([`Tap`]). Each second, and before each checkpoint, a *cut* writes the
+//! A commit only notes how far its write-ahead log reaches (`Tap`). Each second, and before each checkpoint, a *cut* writes the
 //! new pages of all databases into one segment of the local spool, from which it is shipped. So a page is always in a write-ahead
 //! log, in the spool or in the replica, and a kill loses none. A file that changed in any other way is journaled whole.
 //!
