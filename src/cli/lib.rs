@@ -143,7 +143,7 @@ use crate::{
     home::Home,
 };
 
-/// Find people by skills that can be checked, with no operator in the middle.
+/// Find people by skills that can be checked, in a peer-to-peer network.
 #[derive(Debug, Parser)]
 #[command(
     name = "knack",

@@ -161,6 +161,9 @@ fn stored(settings: &HubSettings, language: Language) -> Markup {
             li { (language.say("policy-stored-links")) }
             li { (language.say("policy-stored-alert")) }
             li { (language.with("policy-stored-cases", [("days", (DECISION_TTL_MS / DAY_MS).into()), ("checks", (LICENCE_CHECK_TTL_MS / DAY_MS).into())])) }
+            @if settings.workspaces.is_some() {
+                li { (language.say("policy-stored-confirmations")) }
+            }
             @if settings.mail.is_some() {
                 li { (language.say("policy-stored-address")) }
             }
