@@ -14,6 +14,12 @@ static PUBLIC: Catalogue = catalogue!("public/words": "check" "wallet" "hub" "bo
 #[cfg(target_os = "wasi")]
 static PUBLIC: Catalogue = catalogue!("public/words": "check");
 
+/// A phone downloads only its own language.
+#[cfg(target_os = "wasi")]
+static WEB_UI: Catalogue = Catalogue::new(|language| {
+    knackmesh_protocol::asset::loaded_text(&format!("{}/messages.ftl", language.tag()))
+});
+#[cfg(not(target_os = "wasi"))]
 static WEB_UI: Catalogue = catalogue!("page/words": "frame" "common" "errors" "columns" "places" "profile" "privacy" "inquiry"
     "jobs" "trends" "hiring" "issuer" "wallets" "tools" "admin" "sample" "app" "workspace" "association" "console"
     "server");

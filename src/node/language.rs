@@ -24,10 +24,10 @@ pub enum Language {
 macro_rules! catalogue {
     ($folder:literal: $($file:literal)+) => {
         // In the order of the variants of `Language`.
-        $crate::language::Catalogue::new([
+        $crate::language::Catalogue::new(|language| [
             concat!($(include_str!(concat!($folder, "/en/", $file, ".ftl")), "\n"),+),
             concat!($(include_str!(concat!($folder, "/de/", $file, ".ftl")), "\n"),+),
-        ])
+        ][language as usize])
     };
 }
 
@@ -114,13 +114,13 @@ impl Translate for Language {
 
 /// Messages in every language. A language's are parsed at their first use.
 pub struct Catalogue {
-    sources: [&'static str; Language::ALL.len()],
+    source: fn(Language) -> &'static str,
     bundles: [OnceLock<FluentBundle<FluentResource>>; Language::ALL.len()],
 }
 
 impl Catalogue {
-    pub const fn new(sources: [&'static str; Language::ALL.len()]) -> Catalogue {
-        Catalogue { sources, bundles: [const { OnceLock::new() }; Language::ALL.len()] }
+    pub const fn new(source: fn(Language) -> &'static str) -> Catalogue {
+        Catalogue { source, bundles: [const { OnceLock::new() }; Language::ALL.len()] }
     }
 
     pub fn message(
@@ -129,8 +129,8 @@ impl Catalogue {
         id: &str,
         values: &[(&str, FluentValue<'_>)],
     ) -> Option<String> {
-        let at = language as usize;
-        let bundle = self.bundles[at].get_or_init(|| bundle(language, self.sources[at]));
+        let bundle =
+            self.bundles[language as usize].get_or_init(|| bundle(language, (self.source)(language)));
         let pattern = bundle.get_message(id)?.value()?;
         let arguments: FluentArgs = values.iter().cloned().collect();
         Some(bundle.format_pattern(pattern, Some(&arguments), &mut Vec::new()).into_owned())

@@ -7,6 +7,7 @@ use std::{
 };
 
 use knackmesh_protocol::{
+    asset,
     id::Id,
     skill::{OCCUPATION, SkillId},
     vocabulary::{Kind, Resolution, Vocabulary, licence},
@@ -64,14 +65,14 @@ pub static OCCUPATIONS: LazyLock<Glossary> = LazyLock::new(|| {
         let id = SkillId::known([OCCUPATION, cells.next()?].concat());
         Some((id, std::array::from_fn(|_| cells.next().unwrap_or_default().into())))
     };
-    let rows = rows(include_str!("german/occupations.tsv")).filter_map(read).collect();
     // A browser computes the index, which spares the download.
-    let by_name = if cfg!(target_os = "wasi") {
-        OnceLock::new()
+    let (table, by_name) = if cfg!(target_os = "wasi") {
+        (asset::loaded_text("de/occupations.tsv"), OnceLock::new())
     } else {
-        Cow::Borrowed(include_bytes!("german/occupations.index").as_chunks().0).into()
+        let index = Cow::Borrowed(include_bytes!("german/occupations.index").as_chunks().0);
+        (include_str!("german/occupations.tsv"), index.into())
     };
-    Glossary { rows, by_name, ..Glossary::default() }
+    Glossary { rows: rows(table).filter_map(read).collect(), by_name, ..Glossary::default() }
 });
 
 fn rows(table: &str) -> impl Iterator<Item = &str> {

@@ -9,6 +9,7 @@ import { brotliCompressSync, constants, gunzipSync, gzipSync } from "node:zlib";
 const PART_BYTES = 1024 * 1024;
 /** Text shrinks to a fifth. */
 const TEXT_PART_BYTES = 5 * PART_BYTES;
+const MESSAGES = "src/http/page/words";
 const SHIM = "src/web/node_modules/@bjorn3/browser_wasi_shim";
 
 const [web, mode] = process.argv.slice(2);
@@ -82,10 +83,19 @@ for (const path of ["assets", "occupations", "words"].flatMap((folder) => below(
   tables[path.replace("protocol/", "")] = table;
 }
 
-for (const name of readdirSync(join(web, "code")).filter((name) => name.startsWith("chunk-"))) {
-  const chunk = readFileSync(join(web, "code", name));
-  tables[name] = { parts: [hash([chunk])], bytes: add(hash([chunk]), chunk) };
+/**
+ * Adds files as one table of one part.
+ * @param {string} name
+ * @param {string[]} paths
+ */
+function addTable(name, ...paths) {
+  const bytes = Buffer.concat(paths.map((path) => readFileSync(path)));
+  tables[name] = { parts: [hash([bytes])], bytes: add(hash([bytes]), bytes) };
 }
+
+addTable("de/occupations.tsv", "src/taxonomies/german/occupations.tsv");
+for (const language of readdirSync(MESSAGES)) addTable(`${language}/messages.ftl`, ...below(`${MESSAGES}/${language}`));
+for (const name of readdirSync(join(web, "code"))) if (name.startsWith("chunk-")) addTable(name, join(web, "code", name));
 
 const wasm = readFileSync(join(web, "code/knack.wasm"));
 const code = { plain: wasm.length, bytes: (compresses ? brotli(wasm) : wasm).length };

@@ -10,7 +10,9 @@ const REQUEST_TIMEOUT_MS = 60_000;
 /** The tables of any profile, those of a new one, and those with which a CV is read. */
 const FOR_PROFILE = /^chunk-1\.|\/(names|taxonomy|towns)\./;
 const FOR_NEW = /^chunk-0\.|\/(names|taxonomy|towns|spellings|regions)\./;
-const FOR_CV = /^chunk-[0-2]\.|^(?!chunk-|occupations\/titles\/(?!en))/;
+const FOR_CV = /^chunk-[0-2]\.|^(?!chunk-|..\/messages|occupations\/titles\/(?!en))/;
+/** The messages and names of any language. */
+const FOR_LANGUAGES = /^..\//;
 const READS_CV = ["/prepare", "/start/cv", "/profile/upload"];
 
 /** A download has failed. */
@@ -59,9 +61,11 @@ async function compile() {
 /**
  * Fetches tables side by side, which the app would wait for one by one. After a failure it does that.
  * @param {RegExp} wanted
+ * @param {string} accepted an Accept-Language header
  */
-function fetchAhead(wanted) {
-  const missing = Object.keys(FILES.tables).filter((path) => wanted.test(path) && !ready.has(path));
+function fetchAhead(wanted, accepted) {
+  const language = accepted.split(",").map((tag) => tag.trim().split(/[-;]/)[0]).find((tag) => `${tag}/messages.ftl` in FILES.tables) ?? "en";
+  const missing = Object.keys(FILES.tables).filter((path) => (wanted.test(path) || path.startsWith(`${language}/`)) && !ready.has(path));
   return Promise.allSettled(
     missing.map(async (path) => {
       /** @type {{parts: string[], bytes: number}} */
@@ -79,9 +83,9 @@ function fetchAhead(wanted) {
   });
 }
 
-/** What the app needs without its hub: all code, and the tables that her profile uses. */
+/** What the app needs without its hub: all code and languages, and the tables that her profile uses. */
 function offlineFiles() {
-  const tables = Object.keys(FILES.tables).filter((path) => path.startsWith("chunk-") || FOR_PROFILE.test(path) || ready.has(path));
+  const tables = Object.keys(FILES.tables).filter((path) => path.startsWith("chunk-") || FOR_PROFILE.test(path) || FOR_LANGUAGES.test(path) || ready.has(path));
   const parts = tables.flatMap((path) => FILES.tables[path].parts).map((name) => `../${name}`);
   return [...FILES.scripts, "knack.wasm", ...parts].map((name) => new URL(name, import.meta.url).href);
 }
@@ -284,7 +288,7 @@ addEventListener("message", ({ data: { id, message, isNew } }) => {
     try {
       const readsCv = message.head.method === "POST" && READS_CV.includes(message.head.path);
       const wanted = readsCv ? FOR_CV : !serve && (isNew ? FOR_NEW : FOR_PROFILE);
-      [serve] = await Promise.all([serve ?? start(), wanted && fetchAhead(wanted)]);
+      [serve] = await Promise.all([serve ?? start(), wanted && fetchAhead(wanted, message.head.headers?.["accept-language"] ?? "")]);
       postMessage({ progress: null });
       postMessage({ id, response: await serve(message) });
     } catch (error) {

@@ -17,11 +17,7 @@ macro_rules! asset {
 /// The same for a text.
 macro_rules! text_asset {
     ($path:literal, $embedded:expr) => {
-        if cfg!(target_os = "wasi") {
-            str::from_utf8($crate::asset::loaded($path)).unwrap_or_default()
-        } else {
-            $embedded
-        }
+        if cfg!(target_os = "wasi") { $crate::asset::loaded_text($path) } else { $embedded }
     };
 }
 
@@ -30,6 +26,11 @@ static LOADER: OnceLock<fn(&str) -> Vec<u8>> = OnceLock::new();
 /// Says how a browser gets a file. The loader does not return without it.
 pub fn set_loader(loader: fn(&str) -> Vec<u8>) {
     LOADER.get_or_init(|| loader);
+}
+
+/// A text that a browser downloads, by its name in `src/web/bundle.js`.
+pub fn loaded_text(path: &str) -> &'static str {
+    str::from_utf8(loaded(path)).unwrap_or_default()
 }
 
 pub(crate) fn loaded(path: &str) -> &'static [u8] {

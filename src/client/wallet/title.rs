@@ -68,7 +68,12 @@ impl Filing {
         let (meant, is_label, others) = if language == Some("de") {
             in_german().or_else(in_english)
         } else {
-            in_english().or_else(in_german)
+            // An English noun spares a phone the German table.
+            let is_english = || {
+                language == Some("en")
+                    && words(title).last().is_some_and(|noun| !namesakes(noun, all).is_empty())
+            };
+            in_english().or_else(|| if is_english() { None } else { in_german() })
         }?;
         let others = others.into_iter().filter(|id| *id != meant);
         let choices: Vec<SkillId> = std::iter::once(meant).chain(others).take(CHOICES).cloned().collect();
