@@ -11,8 +11,20 @@ const GENERATED: [&str; 5] =
     ["docs/commands", "docs/commands.md", "docs/configuration.md", "docs/errors.md", "docs/operations.md"];
 
 /// Guides for readers who have only a browser.
-const BROWSER_GUIDES: [&str; 8] =
-    ["professional", "phone", "hubs", "certificates", "discretion", "growth", "employer", "issuer"];
+const BROWSER_GUIDES: [&str; 12] = [
+    "professional",
+    "phone",
+    "lost-phone",
+    "hubs",
+    "certificates",
+    "discretion",
+    "growth",
+    "employer",
+    "applicants",
+    "adverts",
+    "verify",
+    "issuer",
+];
 
 const SUMMARY: &str = "docs/SUMMARY.md";
 

@@ -102,8 +102,10 @@ async function askFor(title, address, ...more) {
 /** @type {(phone: Phone, title: string, name: string) => Promise<void>} */
 async function reply(phone, title, name) {
   await phone.follow(`Day ${title}`);
+  await phone.look(`request-${title}`);
   await phone.follow("I'm interested");
   await phone.fill("Your name", name);
+  await phone.look(`reply-${title}`);
   await phone.press("Send my reply");
   await phone.sees(/You replied/);
 }
@@ -121,6 +123,7 @@ async function begin(phone, title, address) {
   await phone.fill(/^Town/, "Leeds");
   await phone.page.keyboard.press("Escape");
   await phone.press("Continue");
+  await phone.look("address");
   await phone.unfold("The hub keeps your key");
   await phone.page.getByLabel("Do not keep my key").check();
   await phone.look("register", 2);
