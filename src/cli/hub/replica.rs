@@ -11,7 +11,7 @@ use crate::{
     home::Home,
 };
 
-/// Show how far your hub's replica is, or begin it anew
+/// Show how current your hub's replica is, or restart it
 ///
 /// The replica is a daily backup and a journal of every change since, in the folder or bucket of `--backup-to`.
 #[derive(Debug, clap::Args)]
