@@ -21,6 +21,8 @@ pub mod series;
 pub mod signing;
 pub mod storage;
 pub mod succession;
+#[doc(hidden)]
+pub mod trends;
 pub mod withdrawals;
 
 use serde::{Deserialize, Serialize};

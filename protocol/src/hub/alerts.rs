@@ -29,6 +29,9 @@ pub enum JobRequest {
         #[serde(default, skip_serializing_if = "Option::is_none")]
         after: Option<PublicKey>,
     },
+    /// Signed by any key that may search: asks for a report from the hub's counts of jobs. Answered by `Trends`.
+    #[doc(hidden)]
+    Trends(super::trends::TrendQuery),
 }
 
 /// Which jobs a weekly e-mail names.

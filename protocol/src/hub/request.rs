@@ -293,6 +293,9 @@ pub enum Response {
     },
     /// A page of the keys of the hub's own jobs on its board. One that is not full is the last.
     Board(Vec<PublicKey>),
+    /// A report from the hub's counts of jobs.
+    #[doc(hidden)]
+    Trends(Box<super::trends::Trends>),
 }
 
 /// What a hub says of itself.

@@ -5,9 +5,10 @@ use knackmesh_protocol::{
         alerts::{Alert, Digest, JobRequest},
         endings::EndingLog,
         request::{Action, Denial, Response},
-        rules::{MailEvent, Next, Work},
+        rules::{Errand, MailEvent, Next, Work},
+        trends::{Scope, TrendQuery},
     },
-    limits::ALERT_WORDS_BYTES_MAX,
+    limits::{ALERT_WORDS_BYTES_MAX, TREND_ROWS_MAX},
 };
 
 use super::rules_fixture::*;
@@ -69,6 +70,25 @@ fn an_alert_is_bounded_and_needs_a_mailbox() {
     for request in [JobRequest::Suggestions, JobRequest::Alert, JobRequest::Subscribe(welder())] {
         assert_eq!(bench.order(&key(2), Action::Jobs(request)), denied(Denial::NotMember));
     }
+}
+
+#[test]
+fn trends_are_bounded_and_a_members_only_hub_keeps_them_from_strangers() {
+    let mut bench = Bench::with_member(&key(1));
+    let query = |top: usize| TrendQuery {
+        since: "2026-01-05".parse().unwrap(),
+        region: None,
+        scope: Scope::Profile,
+        top: top as u16,
+    };
+    let action = |top| Action::Jobs(JobRequest::Trends(query(top)));
+    for (signer, member) in [(key(1), Some(key(1).public())), (key(2), None)] {
+        let order = bench.signed(&signer, action(5));
+        assert_eq!(bench.outcome(&party(0), &order).errand, Some(Errand::ReportTrends(query(5), member)));
+    }
+    assert_eq!(bench.order(&key(1), action(TREND_ROWS_MAX + 1)), denied(Denial::Illegal));
+    bench.hub.settings_mut().members_only = true;
+    assert_eq!(bench.order(&key(77), action(5)), denied(Denial::NotMember));
 }
 
 #[test]

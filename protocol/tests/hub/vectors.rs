@@ -338,6 +338,21 @@ fn every_wire_type_is_as_the_schema_says() {
         .unwrap();
     let manifest = bench.hub.manifest(&bench.storage, &hub_key().public()).unwrap().unwrap();
     samples.push(("hub-manifest", manifest.bytes().to_vec()));
+    let period = serde_json::json!({ "from": 20_458, "to": 20_464, "postings": 30, "employers": 6 });
+    let share = serde_json::json!({ "permille": 250, "postings": 8, "employers": 2 });
+    let trends = serde_json::json!({ "trends": {
+        "sample": period, "occupations": [], "later": period, "has_enough_data": false, "incomplete_weeks": 0,
+        "intervals": [period, period], "skills_total": 1,
+        "skills": [{ "skill": "urn:example:sql", "label": "SQL", "trend": "too_little_data", "earlier": share,
+            "later": share, "employers": 2, "series": [null, 250] }],
+    } });
+    responses.push(serde_json::from_value(trends).unwrap());
+    let query = serde_json::json!({ "trends": { "since": 20_458, "scope": "profile", "top": 10 } });
+    let action = Action::Jobs(serde_json::from_value(query).unwrap());
+    samples.push((
+        "hub-order",
+        Order::sign(&view, node(&hub_key()), info.challenge, action).unwrap().bytes().to_vec(),
+    ));
     samples.extend(responses.iter().map(|response| ("hub-response", wire::encode(response))));
     samples.push(("hub-request", wire::encode(&Request::Info)));
     samples.push(("succession", wire::encode(&proposal(9, 21, true))));

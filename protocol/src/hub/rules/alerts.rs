@@ -20,6 +20,7 @@ use crate::{
     key::PublicKey,
     limits::{
         ALERT_EVERY_MS, ALERT_FIRST_MS, ALERT_REPORTED_MAX, HUB_POSTINGS_PAGE_MAX, SUGGESTED_OCCUPATIONS_MAX,
+        TREND_ROWS_MAX,
     },
     time::Timestamp,
     wire,
@@ -114,9 +115,10 @@ impl Hub {
 
 impl Hub {
     pub(super) fn answer_jobs(
-        &self,
+        &mut self,
         storage: &mut dyn Storage,
         now: Timestamp,
+        client: &super::gateway::Client,
         account: Result<Account, Denial>,
         request: JobRequest,
     ) -> Result<Outcome, Failure> {
@@ -133,6 +135,11 @@ impl Hub {
                 by_node(Errand::ListJobs(occupations))
             }
             JobRequest::Suggestions => by_node(Errand::SuggestJobs(account?.view)),
+            JobRequest::Trends(query) => {
+                require(usize::from(query.top) <= TREND_ROWS_MAX, Denial::Illegal)?;
+                self.admit_reader(storage, now, client)?;
+                by_node(Errand::ReportTrends(query, account.ok().map(|one| one.view)))
+            }
             JobRequest::Alert => {
                 let found = self.job_alert(storage, &account?.view)?;
                 found.map_or(Response::Absent, |one| Response::Alert(one.alert)).into()

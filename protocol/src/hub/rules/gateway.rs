@@ -47,6 +47,9 @@ pub enum Errand {
     ListJobs(Vec<crate::skill::SkillId>),
     /// Answer [`Response::Found`] with the summaries of these views.
     FindSummaries(Vec<PublicKey>),
+    /// Answer with a report from the counts of jobs, for this member if one has asked.
+    #[doc(hidden)]
+    ReportTrends(crate::hub::trends::TrendQuery, Option<PublicKey>),
 }
 
 /// The rate limits of requests that make the hub ask other nodes.
@@ -101,13 +104,23 @@ impl Hub {
         views: Vec<PublicKey>,
     ) -> Result<Outcome, Failure> {
         require(views.len() <= HUB_SUMMARIES_MAX, Denial::Illegal)?;
+        self.admit_reader(storage, now, client)?;
+        let errand = Some(Errand::FindSummaries(views));
+        Ok(Outcome { errand, ..Outcome::from(Response::Denied(Denial::Unsupported)) })
+    }
+
+    /// Admits a client that may search, without charging it for a search.
+    pub(super) fn admit_reader(
+        &mut self,
+        storage: &dyn Storage,
+        now: Timestamp,
+        client: &Client,
+    ) -> Result<(), Failure> {
         require(!self.has_barred(storage, &client.contact.node)?, Denial::NotMember)?;
         if self.settings.members_only {
             admission::payer(storage, &client.contact.node)?.ok_or(Denial::NotMember)?;
         }
-        client.take_turn(&mut self.gateway.proxied, now)?;
-        let errand = Some(Errand::FindSummaries(views));
-        Ok(Outcome { errand, ..Outcome::from(Response::Denied(Denial::Unsupported)) })
+        Ok(client.take_turn(&mut self.gateway.proxied, now)?)
     }
 
     /// Admits and charges a search that a hosted workspace runs on the hub's index itself, like an [`Action::Search`].

@@ -128,7 +128,10 @@ impl Hub {
             Action::Hosted => self.hosted_for(storage, now, &signer)?.into(),
             Action::Postings { region, after } => listing::page(storage, region.as_ref(), after)?.into(),
             Action::Advert(digest) => Response::Advert(self.advert(storage, digest)?).into(),
-            Action::Jobs(request) => self.answer_jobs(storage, now, account, request)?,
+            Action::Jobs(request) => {
+                let client = gateway::Client::new(from, &signer, account.as_ref().ok());
+                self.answer_jobs(storage, now, &client, account, request)?
+            }
             Action::Upload { folder, uploads } => {
                 Outcome { lists: self.upload(storage, now, (&signer, &folder), uploads)?, ..done(Vec::new()) }
             }
