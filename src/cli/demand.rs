@@ -45,7 +45,7 @@ pub struct Args {
     #[arg(long, value_name = "WHEN", conflicts_with_all = ["roles", "occupation", "have"])]
     since: Option<String>,
 
-    /// Whose postings trends are based on: trusted, imported or anyone [default: the larger of the first two]
+    /// Whose postings trends are based on: hub, trusted, imported or anyone [default: one of the first three, by size]
     #[arg(long, value_name = "SOURCE", requires = "since")]
     source: Option<TrendSource>,
 

@@ -31,6 +31,7 @@ mod stopped;
 mod subscription;
 mod syndication;
 pub(crate) mod transport;
+mod trends;
 
 pub(crate) use self::set_up::{Origin, is_mail_address, plan_https, write_service};
 use super::Client;

@@ -15,6 +15,8 @@ use super::{
 pub enum Origin {
     Network,
     Files,
+    /// The jobs that the home lists as a hub.
+    Hub,
 }
 
 /// The counts of one origin. Weeks are numbered from 1970.
@@ -29,6 +31,7 @@ impl Store {
         let prefix = match origin {
             Origin::Network => records::NETWORK_TRENDS,
             Origin::Files => records::IMPORTED_TRENDS,
+            Origin::Hub => records::HUB_TRENDS,
         };
         WeeklyCounts { database: &self.database, prefix }
     }
@@ -51,6 +54,12 @@ impl WeeklyCounts<'_> {
 
     pub fn has_counted(&self, posting: u64) -> Result<bool, StoreError> {
         Ok(self.database.value(&self.posting_name(posting))?.is_some())
+    }
+
+    /// The week with which a tag was last marked.
+    pub fn marked_week(&self, tag: u64) -> Result<Option<u32>, StoreError> {
+        let value = self.database.value(&self.posting_name(tag))?;
+        Ok(value.and_then(|bytes| <[u8; 4]>::try_from(bytes).ok()).map(u32::from_be_bytes))
     }
 
     pub fn mark_counted(&self, posting: u64, week: u32) -> Result<(), StoreError> {

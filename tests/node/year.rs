@@ -38,6 +38,7 @@ mod successors;
 mod syndication;
 mod three_hubs;
 mod titles;
+mod trends;
 
 use std::{cell::RefCell, fs, time::Duration};
 

@@ -137,7 +137,7 @@ fn print_conclusion(report: &TrendReport) {
             data!("{WEAK}--source {}: {}{WEAK:#}", other.name(), size(sample));
         }
     }
-    if report.samples.anyone.postings + report.samples.imported.postings == 0 {
+    if report.samples.hub.postings + report.samples.anyone.postings + report.samples.imported.postings == 0 {
         data!(
             "a running node counts the jobs that it sees; add past ones with `knack job demand --import FILES`"
         );
@@ -148,6 +148,7 @@ const fn source(source: TrendSource) -> &'static str {
     match source {
         TrendSource::Trusted => "jobs of employers on your trust list",
         TrendSource::Imported => "imported jobs",
+        TrendSource::Hub => "jobs at your hub",
         _ => "jobs of anyone on the network",
     }
 }

@@ -1,7 +1,8 @@
 //! Trends of demand, and the import of past postings for them.
 
 use knackmesh_protocol::{
-    limits::TREND_WEEKS_MAX,
+    hub::trends::{Scope, TrendQuery},
+    limits::{TREND_ROWS_MAX, TREND_WEEKS_MAX},
     terms::{Availability, Region},
     text::shown,
     time::Timestamp,
@@ -12,7 +13,8 @@ use crate::{
     api::{
         Error, Exit,
         jobs::trends::{
-            CountImported, Counted, ForgetImported, GetTrends, PostingImport, TrendReport, TrendSource,
+            CountImported, Counted, ForgetImported, GetTrends, PostingImport, TrendReport, TrendSamples,
+            TrendSource,
         },
     },
     clock::now,
@@ -26,7 +28,8 @@ const WEEK_MS: u64 = 7 * 86_400_000;
 #[knackmesh_macros::boxed]
 impl Jobs<'_> {
     /// Which skills rise and fall since a date (`2026-01-31`), or over a duration up to now (`26w`, `6months`).
-    /// Without a `source`, the larger of the imported and the trusted sample counts. At most `top` skills are listed.
+    /// Without a `source`, the larger of the imported and the trusted sample counts; if that is a trusted one too small
+    /// for a trend, the hub's counts where it has as many employers. At most `top` skills are listed.
     pub async fn trends(
         &self,
         since: &str,
@@ -34,7 +37,50 @@ impl Jobs<'_> {
         source: Option<TrendSource>,
         top: usize,
     ) -> Result<TrendReport, Error> {
-        self.client.call(&GetTrends { since: first_day(since, now())?, region, source, top }).await
+        self.scoped_trends(since, region, source, Scope::All, top).await
+    }
+
+    /// The same for some of the jobs. Only a hub counts by occupation.
+    #[doc(hidden)]
+    pub async fn scoped_trends(
+        &self,
+        since: &str,
+        region: Option<Region>,
+        source: Option<TrendSource>,
+        scope: Scope,
+        top: usize,
+    ) -> Result<TrendReport, Error> {
+        let (since, needs_hub) = (first_day(since, now())?, !self.counts_postings() || scope != Scope::All);
+        if needs_hub && source.is_some_and(|source| source != TrendSource::Hub) {
+            return Err(Error::new(Exit::Usage, "only your hub has these counts", "leave out the source"));
+        }
+        let mut own = None;
+        if self.counts_postings() {
+            let local = source.filter(|source| *source != TrendSource::Hub);
+            let report =
+                self.client.call(&GetTrends { since, region: region.clone(), source: local, top }).await?;
+            let suffices = report.has_enough_data || report.source == TrendSource::Imported;
+            if local.is_some() || (suffices && source.is_none() && !needs_hub) {
+                return Ok(report);
+            }
+            own = Some(report);
+        }
+        let samples = own.as_ref().map_or_else(TrendSamples::default, |report| report.samples);
+        let query = TrendQuery { since, region: region.clone(), scope, top: top.min(TREND_ROWS_MAX) as u16 };
+        let of_hub = self.client.hub().trends(query).await;
+        let of_hub = of_hub.map(|trends| TrendReport::new(trends, region, TrendSource::Hub, samples));
+        let is_as_large =
+            |report: &TrendReport| report.samples.hub.employers >= samples.trusted.employers.max(1);
+        match own.filter(|_| source.is_none() && !needs_hub) {
+            Some(own) => Ok(of_hub.ok().filter(is_as_large).unwrap_or(own)),
+            None => of_hub,
+        }
+    }
+
+    /// False on a phone and in a hosted workspace, which read their hub's counts.
+    #[doc(hidden)]
+    pub fn counts_postings(&self) -> bool {
+        !crate::system::is_browser() && self.client.tenancy.is_none()
     }
 
     /// Adds postings to the weekly counts. Those that were imported before change nothing.

@@ -181,7 +181,7 @@ operations! {
     POST "/contracts/{id}/forget", Team, Local => contracts::forget, "Delete a contract from this home, as `knack team forget`";
 
     GET "/demand", Read, Local => demand::current, "The skills that posted jobs ask for, as `knack job demand`";
-    GET "/demand/trends", Read, Local => demand::trends, "Which skills rise and fall, as `knack job demand --since`";
+    GET "/demand/trends", Read, Staff => demand::trends, "Which skills rise and fall, as `knack job demand --since`";
     POST "/demand/import", Demand, Local => demand::import, "Count dated job postings, as `knack job demand --import`";
 
     GET "/saved-jobs", Read, Recruiter => hiring::list, "Saved jobs, as `knack job saved`";

@@ -97,6 +97,14 @@ impl Vouching {
         self.known(did).is_some_and(|party| party.standing == PartyStanding::Barred)
     }
 
+    /// The barred DIDs, without keys that were only replaced.
+    pub(crate) fn barred(&self) -> impl Iterator<Item = &str> {
+        let known = self.merged.known.iter();
+        known
+            .filter(|(_, (party, _))| party.standing == PartyStanding::Barred && !party.is_replaced)
+            .map(|(did, _)| did.as_str())
+    }
+
     /// `listed` is its name on the trust list, and `domain` one that the owner has checked.
     pub fn party(
         &self,

@@ -26,6 +26,7 @@ mod series;
 pub(super) mod server;
 mod statistics;
 mod syndication;
+mod trends;
 mod validity;
 pub(super) mod withdrawals;
 pub(super) mod workspaces;

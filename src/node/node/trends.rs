@@ -21,6 +21,11 @@ impl Node {
         if crate::system::is_browser() {
             return;
         }
+        // A hosted workspace reads its hub's counts.
+        if self.is_hosted {
+            self.uncounted.clear();
+        }
+        self.count_listed_jobs();
         let keys: Vec<PublicKey> = std::iter::from_fn(|| self.uncounted.pop_first()).take(BATCH).collect();
         let notice_of = |key: &PublicKey| match NoticeItem::decode_kept(&self.notices.encoded(key)?).ok()? {
             NoticeItem::Notice(notice) => Some(notice.body().clone()),

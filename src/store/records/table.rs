@@ -188,6 +188,7 @@ records! {
         PRESENTATION_REQUESTS: Key<String> = "presentation_requests", By("erase_ended_asks"), OnRequest("asks"), Keep;
         HIRING_TOTALS: Key<HiringTotals> = "hiring_totals", WithHome, Internal, Keep;
         NETWORK_TRENDS: Prefix = "trends/network/", WithHome, Internal, Keep;
+        HUB_TRENDS: Prefix = "trends/hub/", WithHome, Internal, Keep;
         IMPORTED_TRENDS: Prefix = "trends/files/", WithHome, Internal, Keep;
         TABLE_LAYOUTS: Key = "table_layouts", WithHome, Internal, Keep;
 

@@ -13,14 +13,14 @@ const BOARD: &str = "https://localhost:8443/jobs";
 const LEDGER: &str =
     "<h2>Tasks</h2><ul><li>Prepare financial statements</li><li>Use &lt;b&gt; tags</li></ul>";
 
-struct FeedSite {
-    url: String,
+pub(super) struct FeedSite {
+    pub url: String,
     answer: Arc<Mutex<(StatusCode, String)>>,
     _listening: Listening,
 }
 
 impl FeedSite {
-    fn start(port: u16, body: String) -> FeedSite {
+    pub fn start(port: u16, body: String) -> FeedSite {
         let answer = Arc::new(Mutex::new((StatusCode::OK, body)));
         let served = answer.clone();
         let router =
@@ -30,21 +30,21 @@ impl FeedSite {
     }
 
     /// Serves this until the hub has read it.
-    fn serve_for_a_day(&self, status: StatusCode, body: &str) {
+    pub fn serve_for_a_day(&self, status: StatusCode, body: &str) {
         *self.answer.lock().expect("no panic") = (status, body.to_owned());
         world::advance(1);
         settle();
     }
 }
 
-fn job(id: usize, title: &str, town: &str, description: &str) -> String {
+pub(super) fn job(id: usize, title: &str, town: &str, description: &str) -> String {
     format!(
         "<job><referencenumber>{id}</referencenumber><title>{title}</title><company>Sample Foods</company><city>{town}</city>\
          <url>http://foods.example/{id}?utm_source=x</url><description><![CDATA[{description}]]></description></job>"
     )
 }
 
-fn feed(jobs: &[&str]) -> String {
+pub(super) fn feed(jobs: &[&str]) -> String {
     format!("<source>{}</source>", jobs.concat())
 }
 

@@ -1,6 +1,6 @@
 //! Demand and its trends for scripts.
 
-use knackmesh_protocol::terms::Region;
+use knackmesh_protocol::{hub::trends::Scope, skill::SkillId, terms::Region};
 use schemars::JsonSchema;
 use serde::Deserialize;
 
@@ -27,8 +27,11 @@ query_parameters! {
     struct TrendFilter {
         /// A date as `YYYY-MM-DD`, or a duration such as `12w`, `6months` or `1y`; `26w` by default.
         since: Option<String>,
-        /// By default `trusted` or `imported`, whichever has more employers.
+        /// By default `hub`, `trusted` or `imported`, by their sizes. A hosted workspace has only `hub`.
         source: Option<TrendSource>,
+        /// Only the hub's jobs of this occupation: a URI from a report's `occupations`.
+        #[schemars(with = "Option<String>")]
+        occupation: Option<SkillId>,
     }
 }
 
@@ -59,7 +62,8 @@ pub(super) async fn trends(
     over: TrendFilter,
 ) -> Result<TrendReport, Error> {
     let (top, since) = (filter.top(), over.since.as_deref().unwrap_or("26w"));
-    client.jobs().trends(since, filter.region, over.source, top).await
+    let scope = over.occupation.map_or(Scope::All, Scope::Occupation);
+    client.jobs().scoped_trends(since, filter.region, over.source, scope, top).await
 }
 
 pub(super) async fn import(

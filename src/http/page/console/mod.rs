@@ -50,6 +50,7 @@ screens! { v:
     post "/console/test-mail" Owner [Fetches] => page!(v, overview::test_mail),
     get "/console/statistics" Owner => page!(v, statistics::show),
     get "/console/statistics/csv" Owner => page!(v, statistics::download),
+    get "/console/trends" Owner => page!(v, trends),
     get "/console/reports" Owner => page!(v, cases::list),
     get "/console/reports/{case}" Owner => page!(v, cases::show, v.number(2)),
     post "/console/reports/{case}" Owner [Ending] => page!(v, cases::decide, v.number(2)),
@@ -176,6 +177,10 @@ impl Page {
             }
         }
     }
+}
+
+async fn trends(page: Page, form: Form) -> Outcome {
+    super::jobs::trends::in_console(&page.site, form).await
 }
 
 /// Leads to a list, which says what was decided. A refusal marks the form instead.

@@ -12,6 +12,7 @@ use super::{
     places,
     sent::Sent,
     site::{Outcome, Screen, Site},
+    trends,
     words::{Language, Translate},
 };
 use crate::{
@@ -51,6 +52,11 @@ pub(super) async fn show(site: &Site, language: Language, asked: Sent) -> Outcom
     };
     let partial = hosting::partial(site, language).await?;
     let alert = alert::link(site, language, form.sent.get("q")).await?;
+    // On a computer this screen does not wait for the network.
+    let in_demand = match crate::system::is_browser() && total > 0 && skipped == 0 && words.text.is_empty() {
+        true => Box::pin(trends::for_profile(site, language)).await,
+        false => maud::Markup::default(),
+    };
     let title = language.say("jobs-title");
     let body = html! {
         div.head { h1 { (title) } p { (language.say("jobs-how")) } }
@@ -68,6 +74,7 @@ pub(super) async fn show(site: &Site, language: Language, asked: Sent) -> Outcom
             button { (language.say("jobs-show")) }
         }
         (alert)
+        (in_demand)
         @if rows.is_empty() {
             div.empty {
                 h2 { (language.say("jobs-none")) }
@@ -85,9 +92,8 @@ pub(super) async fn show(site: &Site, language: Language, asked: Sent) -> Outcom
         }
         p.jump {
             a href="/courses" { (language.say("courses-title")) }
-            @if !crate::system::is_browser() {
-                a href="/grow" { (language.say("grow-title")) } a href="/trends" { (language.say("trends-title")) }
-            }
+            @if !crate::system::is_browser() { a href="/grow" { (language.say("grow-title")) } }
+            a href="/trends" { (language.say("trends-title")) }
         }
     };
     Screen::with_form(title, PLACE, &form, body)

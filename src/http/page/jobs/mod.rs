@@ -13,7 +13,7 @@ pub(super) mod hosting;
 mod job;
 mod list;
 mod trend_chart;
-mod trends;
+pub(super) mod trends;
 
 use super::{
     admin::recognising, dates, form, frame, inquiry, labels, parts, places, profile, sent, site, words,
@@ -36,6 +36,7 @@ screens! { v:
     post "/jobs/alert" Local => alert::save(&v.site, form::Form::of(v.language, v.sent)).await,
     post "/jobs/alert/start" Local => alert::start(&v.site).await,
     post "/jobs/alert/stop" Local => alert::stop(&v.site).await,
+    get "/trends" Staff => trends::show(&v.site, form::Form::of(v.language, v.sent)).await,
     ; computer:
     get "/announce" Staff => announcing::show(&v.site, &form::Form::new(v.language), &maud::Markup::default()).await,
     post "/announce/board" Recruiter [Logs("postings")] => hosting::switch_board(&v.site, &v.sent).await,
@@ -46,7 +47,6 @@ screens! { v:
     post "/announce/withdraw" Staff [Ending, Logs("withdrew")] => announcing::withdraw(&v.site, &v.sent).await,
     get "/grow" Local => growing::show(&form::Form::new(v.language), &maud::Markup::default()),
     post "/grow" Local => growing::find(&v.site, v.language, v.sent).await,
-    get "/trends" Local => trends::show(&v.site, form::Form::of(v.language, v.sent)).await,
     post "/trends/forget" Local => trends::forget(&v.site).await,
     post "/trends/import" Local => trends::import(&v.site, form::Form::of(v.language, v.sent)).await,
 }

@@ -1,8 +1,11 @@
 //! Trends of demand: how the share of postings that ask for a skill has changed.
 
+mod encoding;
+
 use std::str::FromStr;
 
 use knackmesh_protocol::{
+    hub::trends::{TrendQuery, Trends},
     skill::SkillId,
     terms::{Availability, Region},
 };
@@ -25,11 +28,14 @@ pub enum TrendSource {
     Imported,
     /// The network's postings by any key. Keys are free, so one person can forge these figures.
     Anyone,
+    /// The jobs that the home's hub lists, as that hub has counted them.
+    Hub,
 }
 
 impl TrendSource {
     #[doc(hidden)]
-    pub const ALL: [TrendSource; 3] = [TrendSource::Trusted, TrendSource::Imported, TrendSource::Anyone];
+    pub const ALL: [TrendSource; 4] =
+        [TrendSource::Hub, TrendSource::Trusted, TrendSource::Imported, TrendSource::Anyone];
 
     #[doc(hidden)]
     pub const fn name(self) -> &'static str {
@@ -37,6 +43,7 @@ impl TrendSource {
             TrendSource::Trusted => "trusted",
             TrendSource::Imported => "imported",
             TrendSource::Anyone => "anyone",
+            TrendSource::Hub => "hub",
         }
     }
 }
@@ -45,7 +52,10 @@ impl FromStr for TrendSource {
     type Err = &'static str;
 
     fn from_str(text: &str) -> Result<Self, Self::Err> {
-        Self::ALL.into_iter().find(|source| source.name() == text).ok_or("choose trusted, imported or anyone")
+        Self::ALL
+            .into_iter()
+            .find(|source| source.name() == text)
+            .ok_or("choose hub, trusted, imported or anyone")
     }
 }
 
@@ -122,6 +132,9 @@ pub struct TrendRow {
     pub earlier: SkillShare,
     /// In the second.
     pub later: SkillShare,
+    /// The employers that ask for it in either period.
+    #[serde(default)]
+    pub employers: usize,
     /// Its percentage in each of the report's intervals; null where too few employers posted.
     pub series: Vec<Option<f64>>,
 }
@@ -144,6 +157,9 @@ pub struct TrendSamples {
     pub imported: SampleSize,
     /// Of any key.
     pub anyone: SampleSize,
+    /// Of the hub; zero unless it is the report's source.
+    #[serde(default)]
+    pub hub: SampleSize,
 }
 
 impl TrendSamples {
@@ -153,6 +169,7 @@ impl TrendSamples {
             TrendSource::Trusted => self.trusted,
             TrendSource::Imported => self.imported,
             TrendSource::Anyone => self.anyone,
+            TrendSource::Hub => self.hub,
         }
     }
 }
@@ -166,6 +183,14 @@ pub struct TrendReport {
     /// Only postings of this region count.
     #[schemars(with = "Option<String>")]
     pub region: Option<Region>,
+    /// Only postings of this occupation count.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schemars(with = "Option<String>")]
+    pub occupation: Option<SkillId>,
+    /// The occupations for which a hub has postings, the most frequent first.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    #[schemars(with = "Vec<String>")]
+    pub occupations: Vec<SkillId>,
     /// Whose postings count.
     pub source: TrendSource,
     /// How many each source has.
@@ -231,6 +256,9 @@ methods! {
         => |home, p| home.count_imported(p.jobs, crate::clock::today());
     /// Deletes the counts of all imported postings.
     ForgetImported "forget_imported_postings" {} -> () where Computer => |home, _| home.forget_imported();
+    /// Asks the hub that this home runs.
+    GetHubTrends "get_hub_trends" { query: TrendQuery } -> Trends where Computer, WithoutIndex
+        => |node, p| node.report_trends(p.query, None);
     /// Without a source: the trusted employers or the imported files, whichever has more employers.
     GetTrends "get_trends" { since: Availability, region: Option<Region>, source: Option<TrendSource>, top: usize }
         -> TrendReport where Computer => |home, p| home.trends(&p, crate::clock::today());

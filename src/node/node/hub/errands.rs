@@ -44,6 +44,14 @@ impl Node {
                     .unwrap_or(Response::Denied(Denial::Busy));
                 self.respond_as_hub(requester, response).await;
             }
+            (Errand::ReportTrends(query, member), requester) => {
+                let trends = self.report_trends(query, member).map(Box::new);
+                self.respond_as_hub(
+                    requester,
+                    trends.map_or(Response::Denied(Denial::Busy), Response::Trends),
+                )
+                .await;
+            }
             (Errand::Fetch(url, kind), Requester::Http(sender)) => {
                 let Ok(permit) = server.fetches.clone().try_acquire_owned() else {
                     return self

@@ -82,6 +82,7 @@ pub(in crate::node) struct Server {
     /// How many uploads have changed the entries of a status list.
     pub(super) statuses: u64,
     pub(super) statistics: super::statistics::Unsaved,
+    pub(super) counting: super::trends::Counting,
     pub(in crate::node) health: Option<crate::api::hub::health::Health>,
     /// Why the last transaction failed.
     disk_error: Option<String>,
@@ -125,6 +126,7 @@ impl Server {
             served: 0,
             statuses: 0,
             statistics: Default::default(),
+            counting: Default::default(),
             health: None,
             disk_error: None,
             unsaved: 0,

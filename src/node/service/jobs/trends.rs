@@ -4,6 +4,7 @@
 //! poster wrote is stored, apart from region codes and the ids of skills that the vocabulary has.
 
 mod comparison;
+mod hub;
 mod significance;
 #[cfg(test)]
 mod tests;
@@ -13,14 +14,15 @@ use std::collections::{BTreeMap, BTreeSet, btree_map::Entry};
 
 use knackmesh_protocol::{
     growth::Need,
+    hub::trends::Trends,
     key::{Did, PublicKey},
-    limits::TREND_WEEKS_MAX,
+    limits::{TREND_REPOST_WEEKS, TREND_WEEKS_MAX},
     notice::{Announced, Notice},
     skill::SkillId,
     terms::{Availability, Region},
 };
 
-use self::week::{Posting, WeekCounts, monday_of, week_of};
+use self::week::{Posting, WeekCounts, week_of};
 use crate::{
     api::{
         Error,
@@ -71,6 +73,7 @@ impl OpenHome {
                 week: week_of(today),
                 regions: role.terms().region.iter().cloned().collect(),
                 skills: self.known_skills(role.must().iter().chain(role.nice()).flat_map(Need::any_of)),
+                ..Posting::default()
             });
         }
         self.count_postings(Origin::Network, &postings, today).map(drop)
@@ -89,6 +92,7 @@ impl OpenHome {
             week: week_of(job.day),
             skills: job.skills.into_iter().collect(),
             regions: job.regions,
+            ..Posting::default()
         };
         self.count_postings(Origin::Files, &jobs.into_iter().map(posting).collect::<Vec<_>>(), today)
     }
@@ -111,6 +115,7 @@ impl OpenHome {
             trusted: size(TrendSource::Trusted)?,
             imported: size(TrendSource::Imported)?,
             anyone: size(TrendSource::Anyone)?,
+            hub: SampleSize::default(),
         };
         let has_more_imported = samples.imported.employers > samples.trusted.employers;
         let source = asked.source.unwrap_or(if has_more_imported {
@@ -121,23 +126,14 @@ impl OpenHome {
         let (mut weeks, mut incomplete_weeks) = (Vec::new(), 0);
         self.visit_weeks(source, first, region, |week, counts| {
             let lacks_strangers = counts.lacks_strangers && source == TrendSource::Anyone;
-            incomplete_weeks += usize::from(counts.lacks_recognised || lacks_strangers);
+            incomplete_weeks += u32::from(counts.lacks_recognised || lacks_strangers);
             weeks.extend((!counts.groups.is_empty()).then_some((week, counts)));
         })?;
-        let compared = comparison::compare(&weeks, asked.top, today, &self.vocabulary);
-        Ok(TrendReport {
-            since: monday_of(first).to_string(),
-            region: asked.region.clone(),
-            source,
-            samples,
-            earlier: compared.earlier,
-            later: compared.later,
-            has_enough_data: compared.has_enough_data,
+        let trends = Trends {
             incomplete_weeks,
-            intervals: compared.intervals,
-            skills_total: compared.skills_total,
-            skills: compared.rows,
-        })
+            ..comparison::compare(&weeks, first, asked.top, today, &self.vocabulary)
+        };
+        Ok(TrendReport::new(trends, asked.region.clone(), source, samples))
     }
 
     fn count_postings(
@@ -147,15 +143,19 @@ impl OpenHome {
         today: Availability,
     ) -> Result<Vec<Counted>, Error> {
         let oldest = oldest_week(today);
-        for origin in [Origin::Network, Origin::Files] {
+        for origin in [Origin::Network, Origin::Files, Origin::Hub] {
             self.store.weekly_counts(origin).delete_before(oldest)?;
         }
         let stored = self.store.weekly_counts(origin);
         let (mut weeks, mut outcomes) = (BTreeMap::<u32, (WeekCounts, WeekCounts)>::new(), Vec::new());
         for posting in postings {
-            outcomes.push(if posting.week < oldest {
+            let last_listed = posting.fingerprint.map(|tag| stored.marked_week(tag)).transpose()?.flatten();
+            let outcome = if posting.week < oldest {
                 Counted::TooOld
             } else if stored.has_counted(posting.tag)? {
+                Counted::Before
+            } else if last_listed.is_some_and(|week| posting.week <= week + TREND_REPOST_WEEKS) {
+                stored.mark_counted(posting.tag, posting.week)?;
                 Counted::Before
             } else if posting.skills.is_empty() {
                 Counted::WithoutSkills
@@ -173,7 +173,11 @@ impl OpenHome {
                 } else {
                     Counted::NoRoom
                 }
-            });
+            };
+            if let (Some(tag), Counted::Added | Counted::Before) = (posting.fingerprint, outcome) {
+                stored.mark_counted(tag, posting.week)?;
+            }
+            outcomes.push(outcome);
         }
         // A flood that is refused must not cause writes.
         for (week, (_, counts)) in weeks.iter().filter(|(_, (before, after))| before != after) {
@@ -198,15 +202,14 @@ impl OpenHome {
             TrendSource::Trusted => is_trusted.get(&employer) == Some(&true),
             TrendSource::Anyone => is_trusted.get(&employer) != Some(&false),
             TrendSource::Imported => true,
+            // The client asks the hub for these.
+            TrendSource::Hub => false,
         };
         let origin = if source == TrendSource::Imported { Origin::Files } else { Origin::Network };
         let stored = self.store.weekly_counts(origin);
         for week in stored.weeks()?.into_iter().filter(|week| *week >= first) {
             let mut counts: WeekCounts = stored.week(week)?;
-            counts.groups.retain(|group| {
-                let is_there = |wanted: &Region| group.regions.iter().any(|place| wanted.contains(place));
-                counts_employer(group.employer) && region.is_none_or(is_there)
-            });
+            counts.groups.retain(|group| counts_employer(group.employer) && group.is_in(region));
             visit(week, counts);
         }
         Ok(())

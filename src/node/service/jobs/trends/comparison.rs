@@ -2,28 +2,22 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use knackmesh_protocol::{skill::SkillId, terms::Availability, vocabulary::Vocabulary};
+use knackmesh_protocol::{
+    hub::trends::{Period, Row, Share, Trends, Verdict},
+    limits::TREND_INTERVALS_MAX,
+    skill::SkillId,
+    terms::Availability,
+    vocabulary::Vocabulary,
+};
 
 use super::{
     significance::{Fisher, Votes, threshold},
     week::{WeekCounts, monday_of, sunday_of},
 };
-use crate::api::jobs::trends::{EMPLOYERS_MIN, SkillShare, Trend, TrendPeriod, TrendRow};
+use crate::api::jobs::trends::EMPLOYERS_MIN;
 
 /// A skill that fewer employers ask for is not tested, and an interval with fewer has no point in the chart.
 const FEW_EMPLOYERS: usize = 5;
-/// A quarter of a year has a point for each week.
-const INTERVALS_MAX: usize = 13;
-
-#[derive(Default)]
-pub(super) struct Comparison {
-    pub earlier: Option<TrendPeriod>,
-    pub later: Option<TrendPeriod>,
-    pub has_enough_data: bool,
-    pub intervals: Vec<TrendPeriod>,
-    pub skills_total: usize,
-    pub rows: Vec<TrendRow>,
-}
 
 /// The sums of some weeks.
 #[derive(Default)]
@@ -40,22 +34,33 @@ struct Asked {
     employers: usize,
 }
 
-/// Compares the earlier of these weeks with the later. They are in order, and each has postings.
+/// Compares the earlier of these weeks with the later. They are in order, none is before `since`, and each has postings.
 pub(super) fn compare(
     weeks: &[(u32, WeekCounts)],
+    since: u32,
     top: usize,
     today: Availability,
     vocabulary: &Vocabulary,
-) -> Comparison {
-    let (Some(&(first, _)), Some(&(last, _))) = (weeks.first(), weeks.last()) else {
-        return Comparison::default();
+) -> Trends {
+    let whole = Tally::of(weeks.iter().map(|(_, counts)| counts));
+    let empty = Trends {
+        sample: whole.period(monday_of(since), today),
+        occupation: None,
+        occupations: Vec::new(),
+        earlier: None,
+        later: None,
+        has_enough_data: false,
+        incomplete_weeks: 0,
+        intervals: Vec::new(),
+        skills_total: 0,
+        skills: Vec::new(),
     };
+    let (Some(&(first, _)), Some(&(last, _))) = (weeks.first(), weeks.last()) else { return empty };
     let tally = |from: u32, to: u32| {
         let sums =
             Tally::of(weeks.iter().filter(|(week, _)| (from..=to).contains(week)).map(|(_, counts)| counts));
         let (from, to) = (monday_of(from), sunday_of(to).min(today.max(monday_of(to))));
-        let (postings, employers) = (sums.postings, sums.employers);
-        (TrendPeriod { from: from.to_string(), to: to.to_string(), postings, employers }, sums)
+        (sums.period(from, to), sums)
     };
     let middle = first_later_week(weeks).unwrap_or(first);
     let (earlier_period, earlier) = (middle > first).then(|| tally(first, middle - 1)).unzip();
@@ -64,36 +69,38 @@ pub(super) fn compare(
 
     let skills: BTreeSet<&SkillId> = earlier.skills.keys().chain(later.skills.keys()).copied().collect();
     let trends = if has_enough_data { trends(&skills, &earlier, &later) } else { BTreeMap::new() };
-    let row = |skill: &&SkillId| TrendRow {
+    let row = |skill: &&SkillId| Row {
         skill: (*skill).clone(),
         label: vocabulary.label(skill).to_owned(),
-        trend: trends.get(*skill).copied().unwrap_or(Trend::TooLittleData),
+        trend: trends.get(*skill).copied().unwrap_or(Verdict::TooLittleData),
         earlier: earlier.share(skill),
         later: later.share(skill),
+        employers: whole.asked(skill).employers as u32,
         series: Vec::new(),
     };
-    let mut rows: Vec<TrendRow> = skills.iter().map(row).collect();
-    let size = |row: &TrendRow| match row.trend.is_clear() {
-        true => row.change().abs(),
+    let mut rows: Vec<Row> = skills.iter().map(row).collect();
+    let is_clear = |row: &Row| matches!(row.trend, Verdict::Rising | Verdict::Falling);
+    let size = |row: &Row| match is_clear(row) {
+        true => f64::from(row.later.permille.abs_diff(row.earlier.permille)),
         // Weighted, or a period with a single employer would decide the order.
         false => earlier.asked(&row.skill).votes + later.asked(&row.skill).votes,
     };
-    rows.sort_by(|a, b| b.trend.is_clear().cmp(&a.trend.is_clear()).then(size(b).total_cmp(&size(a))));
+    rows.sort_by(|a, b| is_clear(b).cmp(&is_clear(a)).then(size(b).total_cmp(&size(a))));
     rows.truncate(top);
 
     // A small sample gets fewer points, so that the chart does not show mostly noise.
-    let points = ((earlier.employers + later.employers) / EMPLOYERS_MIN).clamp(2, INTERVALS_MAX);
+    let points = ((earlier.employers + later.employers) / EMPLOYERS_MIN).clamp(2, TREND_INTERVALS_MAX);
     let step = (last - first + 1).div_ceil(points as u32);
     let mut intervals = Vec::new();
     for from in (first..=last).step_by(step as usize) {
         let (period, sums) = tally(from, last.min(from + step - 1));
         for row in &mut rows {
-            row.series.push((sums.employers >= FEW_EMPLOYERS).then(|| sums.share(&row.skill).percent));
+            row.series.push((sums.employers >= FEW_EMPLOYERS).then(|| sums.share(&row.skill).permille));
         }
         intervals.push(period);
     }
-    let (earlier, later, skills_total) = (earlier_period, Some(later_period), skills.len());
-    Comparison { earlier, later, has_enough_data, intervals, skills_total, rows }
+    let (earlier, later, skills_total) = (earlier_period, Some(later_period), skills.len() as u32);
+    Trends { earlier, later, has_enough_data, intervals, skills_total, skills: rows, ..empty }
 }
 
 /// The week that divides the employers most evenly. It does not depend on any skill, or on the number of postings.
@@ -111,7 +118,7 @@ fn trends<'w>(
     skills: &BTreeSet<&'w SkillId>,
     earlier: &Tally<'_>,
     later: &Tally<'_>,
-) -> BTreeMap<&'w SkillId, Trend> {
+) -> BTreeMap<&'w SkillId, Verdict> {
     let fisher = Fisher::new(earlier.employers + later.employers);
     let tested: Vec<(&SkillId, f64)> = skills
         .iter()
@@ -120,9 +127,9 @@ fn trends<'w>(
         .collect();
     let most = threshold(tested.iter().map(|(_, p)| *p).collect());
     let trend = |skill: &SkillId, p: f64| match most.is_some_and(|most| p <= most) {
-        true if later.fraction(skill) > earlier.fraction(skill) => Trend::Rising,
-        true => Trend::Falling,
-        false => Trend::NoClearChange,
+        true if later.fraction(skill) > earlier.fraction(skill) => Verdict::Rising,
+        true => Verdict::Falling,
+        false => Verdict::NoClearChange,
     };
     tested.into_iter().map(|(skill, p)| (skill, trend(skill, p))).collect()
 }
@@ -154,6 +161,10 @@ impl<'w> Tally<'w> {
         tally
     }
 
+    fn period(&self, from: Availability, to: Availability) -> Period {
+        Period { from, to, postings: self.postings as u32, employers: self.employers as u32 }
+    }
+
     fn asked(&self, skill: &SkillId) -> Asked {
         self.skills.get(skill).copied().unwrap_or_default()
     }
@@ -166,8 +177,9 @@ impl<'w> Tally<'w> {
         self.asked(skill).votes / self.employers.max(1) as f64
     }
 
-    fn share(&self, skill: &SkillId) -> SkillShare {
+    fn share(&self, skill: &SkillId) -> Share {
         let Asked { postings, employers, .. } = self.asked(skill);
-        SkillShare { percent: (1000.0 * self.fraction(skill)).round() / 10.0, postings, employers }
+        let permille = (1000.0 * self.fraction(skill)).round() as u16;
+        Share { permille, postings: postings as u32, employers: employers as u32 }
     }
 }

@@ -16,7 +16,7 @@ use proptest::{
 };
 use serde_json::json;
 
-use super::*;
+use super::{week::monday_of, *};
 use crate::{api::jobs::trends::Trend, home::Home, service::names::resolve};
 
 /// The week of 2026-01-05.
@@ -233,7 +233,7 @@ fn old_weeks_are_deleted_with_their_tags() {
 
 fn posting(employer: u64, is_recognised: bool, skills: impl Iterator<Item = u64>) -> Posting {
     let skills = skills.map(|n| format!("urn:skill:{n}").parse().unwrap()).collect();
-    Posting { tag: 0, employer, is_recognised, week: 0, regions: Vec::new(), skills }
+    Posting { employer, is_recognised, skills, ..Posting::default() }
 }
 
 #[test]
@@ -271,7 +271,10 @@ fn simulate(runs: usize, employers: u64, first_skill: [f64; 2]) -> (usize, usize
             }
             (START + week as u32, counts)
         });
-        let rows = comparison::compare(&weeks, 50, monday_of(START + 2), &vocabulary).rows;
+        let trends = comparison::compare(&weeks, START, 50, monday_of(START + 2), &vocabulary);
+        assert!(trends.is_legal());
+        assert_eq!(wire::decode::<Trends>(&wire::encode(&trends), usize::MAX).unwrap(), trends);
+        let rows = TrendReport::new(trends, None, TrendSource::Trusted, TrendSamples::default()).skills;
         let (first, others): (Vec<_>, Vec<_>) =
             rows.iter().partition(|row| row.skill.as_str() == "urn:skill:0");
         found += usize::from(first.iter().any(|row| row.trend == Trend::Rising));

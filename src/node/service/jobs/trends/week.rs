@@ -20,9 +20,15 @@ const DAYS_AFTER_MONDAY: u32 = 3;
 const DAY_MS: u64 = 86_400_000;
 
 /// A posting that is to be counted.
+#[derive(Default)]
 pub(super) struct Posting {
     pub tag: u64,
+    /// Equal for the copies of a job that have keys of their own.
+    pub fingerprint: Option<u64>,
     pub employer: u64,
+    /// The tag of the DID, where `employer` is that of a name.
+    pub signer: Option<u64>,
+    pub occupation: Option<SkillId>,
     /// Whether it may use the half of a week that strangers cannot fill.
     pub is_recognised: bool,
     pub week: u32,
@@ -40,11 +46,15 @@ pub(super) struct WeekCounts {
     pub lacks_strangers: bool,
 }
 
-/// The postings of one employer for the same regions.
+/// The postings of one employer for the same regions, and at a hub for the same occupation.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub(super) struct Group {
     pub employer: u64,
     pub regions: Vec<Region>,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub signer: Option<u64>,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub occupation: Option<SkillId>,
     pub postings: u32,
     /// A skill's position, and how many of the postings ask for it.
     pub skills: Vec<(usize, u32)>,
@@ -52,11 +62,22 @@ pub(super) struct Group {
     bytes: usize,
 }
 
+impl Group {
+    pub fn is_in(&self, region: Option<&Region>) -> bool {
+        region.is_none_or(|wanted| self.regions.iter().any(|place| wanted.contains(place)))
+    }
+}
+
 impl WeekCounts {
     /// Returns whether there was room.
     pub fn add(&mut self, posting: &Posting) -> bool {
         let is_own = |group: &Group| group.employer == posting.employer;
-        let at = self.groups.iter().position(|group| is_own(group) && group.regions == posting.regions);
+        let at = self.groups.iter().position(|group| {
+            is_own(group)
+                && group.regions == posting.regions
+                && group.signer == posting.signer
+                && group.occupation == posting.occupation
+        });
         let positions: Vec<Option<usize>> =
             posting.skills.iter().map(|skill| self.skills.iter().position(|known| known == skill)).collect();
 
@@ -66,8 +87,12 @@ impl WeekCounts {
             Some(_) => COUNT_BYTES,
             None => COUNT_BYTES + skill.as_str().len() + 3,
         });
-        let group_bytes = if at.is_some() { 0 } else { GROUP_BYTES + COUNT_BYTES * posting.regions.len() };
-        let bytes = POSTING_BYTES + group_bytes + skill_bytes.sum::<usize>();
+        let of_hub = posting.signer.map_or(0, |_| 4 * COUNT_BYTES)
+            + posting.occupation.as_ref().map_or(0, |id| id.as_str().len());
+        let group_bytes =
+            if at.is_some() { 0 } else { GROUP_BYTES + COUNT_BYTES * posting.regions.len() + of_hub };
+        let tags = 1 + usize::from(posting.fingerprint.is_some());
+        let bytes = tags * POSTING_BYTES + group_bytes + skill_bytes.sum::<usize>();
         let of_week: usize = self.groups.iter().map(|group| group.bytes).sum();
         let of_employer: usize =
             self.groups.iter().filter(|group| is_own(group)).map(|group| group.bytes).sum();
@@ -80,7 +105,16 @@ impl WeekCounts {
 
         let at = at.unwrap_or_else(|| {
             let (employer, regions) = (posting.employer, posting.regions.clone());
-            self.groups.push(Group { employer, regions, postings: 0, skills: Vec::new(), bytes: 0 });
+            let (signer, occupation) = (posting.signer, posting.occupation.clone());
+            self.groups.push(Group {
+                employer,
+                regions,
+                signer,
+                occupation,
+                postings: 0,
+                skills: Vec::new(),
+                bytes: 0,
+            });
             self.groups.len() - 1
         });
         let group = &mut self.groups[at];
