@@ -115,6 +115,19 @@ test("no screen links to one that its reader cannot open, and a reviewer sees on
   for (const button of ["contact", "shortlist", "unlist"]) assert.equal((await as.reviewer.post("/hire/1/act", { [button]: "x" })).status, 403);
 });
 
+test("the menu has each planning tool that a role may open, and marks the open one", async () => {
+  for (const [role, admits] of Object.entries(ADMITS)) {
+    const menu = found((await as[role].get("/account")).text, /<nav class="menu"(.*?)<\/nav>/s);
+    for (const tool of ["/projects", "/staff", "/organisation", "/trends", "/work-evidence"]) {
+      const isAdmitted = ROUTES.some(({ method, path, access }) => method === "GET" && path === tool && admits.includes(access));
+      assert.ok(isAdmitted || role !== "owner", tool);
+      assert.equal(menu.includes(`href="${tool}"`), isAdmitted, `${role}: ${tool}`);
+      if (isAdmitted) assert.equal(found((await as[role].get(tool)).text, /href="([^"]+)" aria-current="page"/), tool);
+    }
+  }
+  assert.equal(JSON.parse((await as.issuer.get("/api/v1/demand/trends")).text).source, "hub");
+});
+
 test("no screen speaks of the reader's computer, and a job in Ohio has miles and a short link", async () => {
   const advert = "Tax Accountant\nLocation: Columbus, Ohio\n\nRequirements:\n- calculate tax\n";
   await as.owner.api("/saved-jobs", { advert });

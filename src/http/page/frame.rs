@@ -114,6 +114,8 @@ impl Frame<'_> {
             let body = html! { header.top { (brand(is_visible)) div.bar { (self.languages()) } } (main) };
             return document(language, &title, ["plain", self.foot], is_visible, &body);
         }
+        let entry =
+            self.seat.filter(|_| !is_browser()).map_or(screen.place, |seat| seat.entry_of(screen.place));
         let news = html! {
             @if self.seat.is_none() || self.state.is_some() {
                 span.count data-news hidden[count == 0] { span { (count) } span.quiet { " " (language.say("new")) } }
@@ -136,7 +138,7 @@ impl Frame<'_> {
                 ul {
                     @for (address, name) in &self.seat.map_or_else(|| self.role.menu_at(screen.place).to_vec(), Seat::menu) {
                         li {
-                            a href=(address) aria-current=[(*address == screen.place).then_some("page")] {
+                            a href=(address) aria-current=[(*address == entry).then_some("page")] {
                                 (language.say(name))
                                 @if *address == "/inbox" { (news) }
                             }

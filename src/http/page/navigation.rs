@@ -22,9 +22,19 @@ pub(super) const CONSOLE: &[(&str, &str)] = &[
     ("/console/licences", "console-licences"),
     ("/console/invitations", "console-invitations"),
     ("/console/statistics", "console-statistics"),
+    ("/console/trends", "console-trends"),
     ("/console/partners", "console-partners"),
     ("/console/site", "console-site"),
     ("/console/log", "console-log"),
+];
+
+/// The tools that a workspace has beside hiring and issuing.
+pub(super) const PLANNING: [(&str, &str); 5] = [
+    ("/projects", "tools-projects"),
+    ("/staff", "tools-staff"),
+    ("/organisation", "tools-maps"),
+    ("/trends", "tools-trends"),
+    ("/work-evidence", "tools-evidence"),
 ];
 
 /// What the owner uses Knack for. It selects a menu, and restricts nothing.
@@ -89,7 +99,11 @@ impl Role {
 /// The place of a screen that every role uses: `entry` if the owner's menu has it, else More tools, which keeps that menu.
 pub(super) fn shared_place(site: &Site, entry: &'static str) -> &'static str {
     let role = Preferences::read(site.home()).role.unwrap_or(Role::Work);
-    if role.menu().iter().any(|(address, _)| *address == entry) { entry } else { "/tools" }
+    if site.seat().is_some() || role.menu().iter().any(|(address, _)| *address == entry) {
+        entry
+    } else {
+        "/tools"
+    }
 }
 
 /// The first screen of the chosen role, or the question for one in a home that was never used.

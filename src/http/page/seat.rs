@@ -8,6 +8,7 @@ use super::{
     access::Access,
     hiring::finding::Searches,
     issuer::awarding,
+    navigation::PLANNING,
     site::Site,
     words::{Language, Translate},
 };
@@ -49,15 +50,9 @@ impl Seat {
         let roles = &self.account.roles;
         #[cfg(not(target_os = "wasi"))]
         if self.place.hub_of_association().is_some() && roles.issues() {
-            let more = [("/recipients", "nav-recipients"), ("/team", "colleagues")];
-            let is_shown =
-                |address: &str| roles.owner || ["/console/licences", "/recipients"].contains(&address);
-            return super::navigation::CONSOLE
-                .iter()
-                .copied()
-                .chain(more)
-                .filter(|(address, _)| is_shown(address))
-                .collect();
+            let more = [("/recipients", "nav-recipients"), ("/tools", "nav-tools"), ("/team", "colleagues")];
+            let entries = super::navigation::CONSOLE.iter().copied().chain(more);
+            return entries.filter(|(address, _)| self.may_open(address)).collect();
         }
         let has_all = roles.owner && !roles.recruiter && !roles.issuer;
         let (recruits, issues) = (roles.recruiter || has_all, roles.issuer || has_all);
@@ -69,14 +64,26 @@ impl Seat {
             (issues, "/certificates", "nav-certificates"),
             (issues, "/recipients", "nav-recipients"),
             (issues, "/announce", "nav-courses"),
-            (recruits || issues, "/our-organisation", "nav-organisation"),
-            (roles.owner, "/team", "colleagues"),
         ];
-        entries
-            .into_iter()
-            .filter(|(is_shown, ..)| *is_shown)
-            .map(|(_, address, name)| (address, name))
-            .collect()
+        let chosen =
+            entries.into_iter().filter(|(is_shown, ..)| *is_shown).map(|(_, address, name)| (address, name));
+        let last = [("/our-organisation", "nav-organisation"), ("/team", "colleagues")];
+        chosen.chain(PLANNING).chain(last).filter(|(address, _)| self.may_open(address)).collect()
+    }
+
+    /// Whether the route of a screen admits the account.
+    pub fn may_open(&self, path: &str) -> bool {
+        #[cfg(not(target_os = "wasi"))]
+        let access = super::workspace::gate::access_to(path);
+        #[cfg(target_os = "wasi")]
+        let (access, _) = (Access::Local, path);
+        access.admits(&self.account.roles)
+    }
+
+    /// The entry of the menu that a screen belongs to.
+    pub fn entry_of(&self, place: &'static str) -> &'static str {
+        let has_it = |menu: &[(&str, &str)]| menu.iter().any(|(address, _)| *address == place);
+        if has_it(&PLANNING) && !has_it(&self.menu()) { "/tools" } else { place }
     }
 
     /// What stands in the bar in place of roles, tools and settings.

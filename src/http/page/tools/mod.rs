@@ -17,15 +17,16 @@ use super::{
 };
 
 /// Each tool's address, and the name of its message.
-const TOOLS: [(&str, &str); 10] = [
+const TOOLS: [(&str, &str); 11] = [
     ("/courses", "tools-courses"),
     ("/jobs#demand", "tools-demand"),
     ("/trends", "tools-trends"),
     ("/shortlist", "tools-shortlist"),
     ("/award", "tools-award"),
     ("/reference", "tools-reference"),
-    ("/evidence", "tools-evidence"),
+    ("/work-evidence", "tools-evidence"),
     ("/projects", "tools-projects"),
+    ("/staff", "tools-staff"),
     ("/organisation", "tools-maps"),
     ("/simulations", "tools-simulations"),
 ];
@@ -46,16 +47,22 @@ screens! { v:
     post "/simulations" Local => simulating::act(&v.site, Form::of(v.language, v.sent)).await,
     get "/simulations/{run}" Local => simulating::one(&v.site, v.language, v.number(1)).await,
     get "/simulations/{run}/{name}" Local => simulating::file(&v.site, v.number(1), v.segment(2)).await,
-    get "/tools" Local => list(v.language),
+    get "/tools" Staff => list(&v.site, v.language),
 }
 
 /// What is in no role's menu.
-fn list(language: Language) -> Outcome {
+fn list(site: &site::Site, language: Language) -> Outcome {
+    let tools = match site.seat() {
+        Some(seat) => Vec::from_iter(
+            super::navigation::PLANNING.into_iter().filter(|(address, _)| seat.may_open(address)),
+        ),
+        None => TOOLS.to_vec(),
+    };
     let title = language.say("nav-tools");
     let body = html! {
         div.head { h1 { (title) } }
         ul.panel.ruled-list {
-            @for (address, name) in TOOLS {
+            @for (address, name) in tools {
                 li { h2 { a href=(address) { (language.say(name)) } } p { (language.say(&format!("{name}-what"))) } }
             }
         }

@@ -49,6 +49,14 @@ fn served() -> impl Iterator<Item = Route> {
     routes::of_computer().into_iter().chain(super::screens()).filter(|route| route.access != Access::Local)
 }
 
+/// Who may open the screen at a path.
+pub(in crate::page) fn access_to(path: &str) -> Access {
+    static SCREENS: std::sync::LazyLock<Vec<Route>> = std::sync::LazyLock::new(|| {
+        served().filter(|route| route.method == axum::http::Method::GET).collect()
+    });
+    SCREENS.iter().find(|route| route.path == path).map_or(Access::Local, |route| route.access)
+}
+
 /// Whether an address without parameters in its path is that of a screen which needs a recent sign-in.
 pub(super) fn needs_recent_sign_in(address: &str) -> bool {
     let path = address.split(['?', '#']).next();
