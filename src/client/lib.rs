@@ -29,6 +29,7 @@ mod connection;
 pub mod console;
 pub mod drafting;
 pub mod duties;
+mod events;
 pub mod hiring;
 pub mod hub;
 pub mod inquiry;

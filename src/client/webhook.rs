@@ -2,6 +2,7 @@
 //!
 //! A message is sent again until the other side has taken it, a bounded number of times, each time with the same id. What was not
 //! looked at is told again when the node starts, and so are erasures and matches until the other side has taken them.
+//! The webhook also follows the event log, from a cursor that the home stores.
 
 use std::{collections::BTreeSet, path::PathBuf, time::Duration};
 
@@ -13,7 +14,9 @@ use tokio::{sync::watch, task::JoinSet};
 
 use crate::{
     Client, Connection,
-    api::{hiring::MATCHED_EVENT, inquiry::delivery::Event},
+    api::{
+        events::NextWebhookEvent, hiring::MATCHED_EVENT, hub::exchange::Signals, inquiry::delivery::Event,
+    },
     backoff::Backoff,
     clock::now,
     fetch::{FetchConfig, FetchError, Fetcher},
@@ -24,6 +27,8 @@ use crate::{
 /// What each secret begins with.
 const PREFIX: &str = "whsec_";
 const RETRY: Backoff = Backoff::new(Duration::from_secs(1), Duration::MAX).with_percent(400);
+/// The shortest pause between two reads of an event log that has nothing new.
+const LOG_DEBOUNCE: Duration = Duration::from_secs(1);
 
 /// The secret that signs what is told, made when it is first needed.
 ///
@@ -53,40 +58,83 @@ fn sign(secret: &str, id: &str, seconds: u64, body: &str) -> String {
     format!("v1,{}", BASE64_STANDARD.encode(mac.finalize().into_bytes()))
 }
 
-/// Tells it until it is taken, or given up.
-async fn deliver(fetcher: Fetcher, url: String, secret: String, event: Event, client: Client) {
-    let (id, body) = (format!("msg_{}", &event.id.to_string()[..32]), event.body.to_string());
-    for (earlier, left) in (0..).zip((0..WEBHOOK_TRIES_MAX).rev()) {
-        let seconds = now().unix_ms() / 1000;
-        let headers = vec![
-            ("content-type", "application/json".to_owned()),
-            ("webhook-id", id.clone()),
-            ("webhook-timestamp", seconds.to_string()),
-            ("webhook-signature", sign(&secret, &id, seconds, &body)),
-        ];
-        let why = match fetcher.post(&url, headers, body.clone().into_bytes()).await {
-            Ok((200..300, _)) => {
-                let acknowledged = match event.body["type"] == MATCHED_EVENT {
-                    true => client.hiring().acknowledge_event(event.id).await,
-                    false => client.inquiry().acknowledge_event(event.id).await,
-                };
-                if let Err(error) = acknowledged {
-                    tracing::debug!(%error, "the event may be sent again");
+/// The program that the owner named.
+#[derive(Clone)]
+struct Receiver {
+    url: String,
+    secret: String,
+    fetcher: Fetcher,
+}
+
+#[derive(PartialEq)]
+enum Delivery {
+    Accepted,
+    /// The receiver wants no more messages.
+    Gone,
+    Failed,
+}
+
+impl Receiver {
+    /// Sends a message until it is accepted, or given up.
+    async fn send(&self, id: &str, body: &str) -> Delivery {
+        for (earlier, left) in (0..).zip((0..WEBHOOK_TRIES_MAX).rev()) {
+            let seconds = now().unix_ms() / 1000;
+            let headers = vec![
+                ("content-type", "application/json".to_owned()),
+                ("webhook-id", id.to_owned()),
+                ("webhook-timestamp", seconds.to_string()),
+                ("webhook-signature", sign(&self.secret, id, seconds, body)),
+            ];
+            let why = match self.fetcher.post(&self.url, headers, body.as_bytes().to_vec()).await {
+                Ok((200..300, _)) => return Delivery::Accepted,
+                Ok((410, _)) => {
+                    tracing::warn!("the webhook is gone (410): `knack node config unset page.webhook`");
+                    return Delivery::Gone;
                 }
-                return;
+                Ok((status, _)) => format!("status {status}"),
+                Err(error) => error.to_string(),
+            };
+            if left == 0 {
+                tracing::warn!(%why, "the webhook did not take a message");
+            } else {
+                tracing::debug!(%why, "the webhook is told again later");
+                tokio::time::sleep(RETRY.pause(earlier)).await;
             }
-            // The other side wants no more of them.
-            Ok((410, _)) => {
-                return tracing::warn!("the webhook is gone (410): `knack node config unset page.webhook`");
-            }
-            Ok((status, _)) => format!("status {status}"),
-            Err(error) => error.to_string(),
+        }
+        Delivery::Failed
+    }
+
+    async fn deliver(self, event: Event, client: Client) {
+        let (id, body) = (format!("msg_{}", &event.id.to_string()[..32]), event.body.to_string());
+        if self.send(&id, &body).await != Delivery::Accepted {
+            return;
+        }
+        let acknowledged = match event.body["type"] == MATCHED_EVENT {
+            true => client.hiring().acknowledge_event(event.id).await,
+            false => client.inquiry().acknowledge_event(event.id).await,
         };
-        if left == 0 {
-            tracing::warn!(%why, "the webhook did not take a message");
-        } else {
-            tracing::debug!(%why, "the webhook is told again later");
-            tokio::time::sleep(RETRY.pause(earlier)).await;
+        if let Err(error) = acknowledged {
+            tracing::debug!(%error, "the event may be sent again");
+        }
+    }
+
+    /// Sends the event log in order. An event waits until the one before it is accepted.
+    async fn follow_log(self, client: Client) {
+        let (mut accepted, mut seen) = (None, Signals::default());
+        loop {
+            let next = client.call(&NextWebhookEvent { accepted: accepted.take() }).await;
+            let next = next.inspect_err(|error| tracing::debug!(%error, "the event log is read again later"));
+            let Ok(Some(event)) = next else {
+                tokio::time::sleep(LOG_DEBOUNCE).await;
+                client.await_change(&mut seen).await;
+                continue;
+            };
+            let (id, body) = (format!("msg_{}", event.id), serde_json::json!(event).to_string());
+            match self.send(&id, &body).await {
+                Delivery::Accepted => accepted = Some(event.id),
+                Delivery::Failed => {}
+                Delivery::Gone => return,
+            }
         }
     }
 }
@@ -106,12 +154,19 @@ pub fn start(
         Some(url) => {
             // The owner named the URL, so it may be on this machine.
             let settings = FetchConfig { allow_loopback: true, ..FetchConfig::from(&config.fetch) };
-            Some((url.clone(), secret(home)?, Fetcher::new(&settings, None)?))
+            Some(Receiver {
+                url: url.clone(),
+                secret: secret(home)?,
+                fetcher: Fetcher::new(&settings, None)?,
+            })
         }
     };
     let client = Client::connected(Some(home), Connection::Node(node));
     Ok(async move {
-        let Some((url, secret, fetcher)) = told else { return };
+        let Some(receiver) = told else { return };
+        // A set ends its task when it is dropped.
+        let mut log = JoinSet::new();
+        log.spawn(receiver.clone().follow_log(client.clone()));
         let (mut known, mut on_their_way) = (BTreeSet::new(), JoinSet::new());
         loop {
             news.mark_unchanged();
@@ -124,13 +179,7 @@ pub fn start(
                 if on_their_way.len() >= WEBHOOK_PENDING_MAX {
                     on_their_way.join_next().await;
                 }
-                on_their_way.spawn(deliver(
-                    fetcher.clone(),
-                    url.clone(),
-                    secret.clone(),
-                    event,
-                    client.clone(),
-                ));
+                on_their_way.spawn(receiver.clone().deliver(event, client.clone()));
             }
             if news.changed().await.is_err() {
                 return;

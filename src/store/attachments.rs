@@ -8,7 +8,7 @@ use knackmesh_protocol::{
 };
 use rusqlite::params;
 
-use super::{Inquiries, Progress, StoreError, decode, integer, natural};
+use super::{Inquiries, Progress, StoreError, decode, events::EventKind, integer, natural};
 
 /// `number` is the inquiry's; `held` counts the bytes in `attachment_parts`.
 pub(super) const TABLES: &str = "
@@ -102,6 +102,7 @@ impl Inquiries {
         if has_room && held + part.bytes.len() == file.size {
             thread.has_news = true;
             self.put(number, &thread)?;
+            self.record_event(EventKind::CvReceived, number)?;
         }
         Ok(has_room)
     }

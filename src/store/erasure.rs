@@ -8,7 +8,7 @@ use knackmesh_protocol::{
 };
 use serde::{Deserialize, Serialize};
 
-use super::{Inquiries, Parcel, Store, StoreError, Thread, natural, records};
+use super::{Inquiries, Parcel, Store, StoreError, Thread, events::EventKind, natural, records};
 
 /// An erasure that the webhook has yet to report. It holds no DID.
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
@@ -85,6 +85,7 @@ impl Inquiries {
         // An applicant's summary was never public.
         thread.summary.take_if(|summary| knackmesh_protocol::application::is_private(summary.body()));
         self.put(number, &thread)?;
+        self.record_event(EventKind::ConversationErased, number)?;
         self.record(number, |journal| journal.erased = Some(at))
     }
 

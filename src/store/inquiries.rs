@@ -319,6 +319,7 @@ impl Inquiries {
         at: Timestamp,
     ) -> Result<bool, StoreError> {
         let Intake::Store(number, mut thread) = self.intake(letter)? else { return Ok(false) };
+        self.record_letter_event(&thread, letter.body().tidings(), false)?;
         thread.state = match letter.body().tidings() {
             Tidings::Ended => Progress::Ended,
             Tidings::Accepted { .. } => Progress::Accepted,

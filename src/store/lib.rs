@@ -21,6 +21,7 @@ mod credentials;
 mod database;
 mod disclosures;
 mod erasure;
+pub mod events;
 mod flusher;
 pub mod hiring_totals;
 pub mod hub;
@@ -162,6 +163,7 @@ const FORM: Form = Form {
             pickups::UPDATES,
             saved_jobs::applications::TABLES,
             attachments::READINGS,
+            events::TABLES,
             own_files::TABLES,
             last_query::TABLES,
         ],

@@ -53,7 +53,7 @@ pub(super) const FURTHER: &str = "
     drop index job_matches_order;
     create index job_matches_order on job_matches (job, is_further, rank, view, is_nearby, expires, seen);";
 
-pub struct SavedJobs<'a>(&'a Database);
+pub struct SavedJobs<'a>(pub(crate) &'a Database);
 
 /// A summary that matches a job, with its score.
 #[derive(Clone, Debug, Serialize, Deserialize)]

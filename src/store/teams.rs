@@ -134,7 +134,7 @@ impl Teams {
     /// When the disk refuses.
     pub fn add(&self, contract: Id, part: &Part) -> Result<bool, StoreError> {
         let value = wire::encode(part);
-        self.0.write(|c| {
+        let is_new = self.0.write(|c| {
             let sql = "select count(*), coalesce(sum(length(value)), 0) from team_parts where contract = ?1";
             let row = |row: &rusqlite::Row<'_>| Ok((row.get::<_, i64>(0)?, row.get::<_, i64>(1)?));
             let (count, bytes) = c.prepare_cached(sql)?.query_row([&contract.0[..]], row)?;
@@ -146,7 +146,11 @@ impl Teams {
             let sql = "insert or ignore into team_parts (contract, id, rank, value) values (?1, ?2, ?3, ?4)";
             let row = params![&contract.0[..], &part.id().0[..], part.rank(), value];
             Ok(c.prepare_cached(sql)?.execute(row)? > 0)
-        })
+        })?;
+        if is_new {
+            self.0.record_project_event(contract, part)?;
+        }
+        Ok(is_new)
     }
 
     /// Forgets a part.

@@ -7,4 +7,8 @@ limits! {
     EXTENSION_BYTES_PER_REQUEST: usize = 64 * 1024;
     /// Erasure events that wait for the webhook.
     ERASURE_EVENTS_MAX: usize = 12_000;
+    /// Events that a home's event log keeps.
+    EVENTS_MAX: usize = 200_000;
+    /// How long the event log keeps an event.
+    EVENT_TTL_MS: u64 = 90 * 24 * 3600 * 1000;
 }

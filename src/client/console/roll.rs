@@ -25,8 +25,8 @@ use crate::{
     api::{
         Code, Error, Exit,
         issuer::roll::{
-            AdoptConfirmations, FindInRoll, GetRollSummary, ListLapses, ListRoll, ReconcileRoll, RollTerms,
-            WriteRoll,
+            AdoptConfirmations, FindInRoll, GetRollSummary, ListLapses, ListRoll, ReconcileRoll, RollEntry,
+            RollTerms, WriteRoll,
         },
         table::{TableChoices, TableReading},
     },
@@ -259,6 +259,11 @@ impl Roll {
         self.office.call(&ListLapses {}).await
     }
 
+    /// A subject's entries after an id, and the id after which the next page begins.
+    pub async fn page(&self, subject: &str, after: u64) -> Result<(Vec<RollEntry>, Option<u64>), Error> {
+        self.office.call(&ListRoll { subject: subject.to_owned(), after }).await
+    }
+
     /// Reads a list with the answers that are remembered for its layout, and compares it with the roll.
     pub async fn preview(&self, file: Arc<[u8]>, mut options: RollOptions) -> Result<RollPlan, Error> {
         if options.licence.as_ref().is_some_and(|id| !licence::is_exact(id)) {
@@ -275,7 +280,7 @@ impl Roll {
         let RollSummary { revision, grace_days, .. } = self.summary().await?;
         let (mut entries, mut next) = (Vec::new(), Some(0));
         while let Some(after) = next {
-            let page = self.office.call(&ListRoll { subject: subject.clone(), after }).await?;
+            let page = self.page(&subject, after).await?;
             entries.extend(page.0);
             next = page.1;
         }

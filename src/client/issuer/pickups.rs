@@ -14,7 +14,10 @@ use crate::{
             GetStatusUrl, ListClasses, ListIssuedDirectly, ListPickups, Pickup, PickupFilter, PickupPage,
             PickupRow, Prepared, ResendPickup, RevokePickup, Verdict,
         },
-        jobs::enrolments::{CountOpenEnrolments, EnrolledClass, ListEnrolledClasses, MarkResults},
+        jobs::enrolments::{
+            CountOpenEnrolments, EnrolledClass, ListEnrolledClasses, MarkResults, NewResult, RecordResults,
+            ResultReceipt,
+        },
     },
     mismatch,
     network::{Audience, audience},
@@ -302,6 +305,18 @@ impl Issuer<'_> {
         }
         self.client.shares().deliver().await;
         Ok(pickups)
+    }
+
+    /// The same with a result for each enrolment, and a receipt for each. Repeating it changes nothing.
+    #[doc(hidden)]
+    pub async fn record_results(&self, results: &[NewResult]) -> Result<Vec<ResultReceipt>, Error> {
+        self.client.shares().confirm_site().await?;
+        let mut receipts = Vec::new();
+        for some in results.chunks(ISSUE_AT_ONCE_MAX) {
+            receipts.extend(self.client.call(&RecordResults(some.to_vec())).await?);
+        }
+        self.client.shares().deliver().await;
+        Ok(receipts)
     }
 
     /// Credentials that were issued without a pickup and mention `text`, newest first.

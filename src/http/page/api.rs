@@ -7,6 +7,8 @@ mod contracts;
 mod conversations;
 mod courses;
 mod demand;
+mod enrolments;
+mod events;
 mod feeds;
 mod growth;
 mod hiring;
@@ -72,6 +74,7 @@ macro_rules! operations {
 operations! {
     GET "/status", Read, Local => home::status, "The state of the node, as `knack status`";
     GET "/statistics", Read, Owner => statistics::months, "A hub's totals by month, as `knack hub statistics`";
+    GET "/events", Read, Staff => events::poll, "At most 256 events after a cursor, oldest first";
     GET "/peers", Read, Local => home::peers, "Connected nodes, as `knack node peers`";
     GET "/profile", Read, Local => home::profile, "The self-asserted profile, as `knack profile`";
     GET "/profile/words", Read, Local => wallet::own_words, "The own job titles and keywords, as in `knack profile`";
@@ -114,6 +117,7 @@ operations! {
     POST "/pickups/{number}/correct", Issue, Issuer [Logs("certificate")] => pickups::correct, "Correct a name, as `knack issuer pickup correct`";
     POST "/pickups/{number}/revoke", Issue, Issuer [Ending, Logs("certificate")] => pickups::revoke, "Revoke a pickup, as `knack issuer pickup revoke`";
     GET "/collections", Read, Local => pickups::collections, "What became of the collection codes that this home was given";
+    GET "/roll", Read, Owner => roll::list, "One page of the member roll";
     POST "/roll", Issue, Owner [Exclusive, Logs("issued")] => roll::upload, "Preview or apply a member list, as `knack hub licences --members`";
     POST "/collect", Publish, Local => pickups::collect, "Collect a certificate, as `knack import CODE`";
 
@@ -161,10 +165,13 @@ operations! {
     POST "/jobs/matches", Read, Local => growth::matches, "The posted jobs that fit best, as `knack job matches`";
     POST "/jobs/gap", Read, Local => growth::gap, "What the holder lacks for a job, as `knack job gap`";
     POST "/jobs/path", Read, Local => growth::path, "The courses that close that gap, as `knack job path`";
+    GET "/enrolments", Read, Issuer => enrolments::list, "At most 256 enrolments that wait for a result";
+    GET "/enrolments/{id}", Read, Issuer => enrolments::show, "An enrolment that waits for a result";
+    POST "/results", Issue, Issuer [Logs("results")] => enrolments::record, "Pass, fail or decline enrolled students; it is safe to repeat";
     GET "/courses", Read, Local => courses::list, "At most 256 posted courses, as `knack course list`";
     POST "/courses/draft", Read, Issuer => courses::draft, "Read a catalogue or a course page, as `knack course new`";
     POST "/courses", Publish, Issuer [Logs("postings")] => courses::post, "Post courses, as `knack course publish`";
-    POST "/courses/withdraw", Publish, Local => courses::withdraw, "Withdraw courses, as `knack course withdraw`";
+    POST "/courses/withdraw", Publish, Issuer [Ending, Logs("withdrew")] => courses::withdraw, "Withdraw courses, as `knack course withdraw`";
 
     GET "/contracts", Team, Local => contracts::list, "The contracts of this home, as `knack team status`";
     POST "/contracts", Team, Local => contracts::create, "Propose a contract, as `knack team new`";
@@ -392,6 +399,7 @@ impl From<Error> for Failure {
         let status = match error.exit {
             _ if unknown.contains(&error.code) => StatusCode::NOT_FOUND,
             _ if error.code == Code::NOT_ALLOWED => StatusCode::FORBIDDEN,
+            _ if [Code::CURSOR_EXPIRED, Code::CURSOR_UNKNOWN].contains(&error.code) => StatusCode::GONE,
             Exit::Failed | Exit::Network => StatusCode::SERVICE_UNAVAILABLE,
             Exit::Usage => StatusCode::BAD_REQUEST,
             _ => StatusCode::UNPROCESSABLE_ENTITY,

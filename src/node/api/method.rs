@@ -103,7 +103,7 @@ macro_rules! for_each_method {
             admin, admin::turned_away, exports, hiring::methods, hub::backups, hub::console, hub::directory, hub::employer, hub::exchange,
             hub::confirmations, hub::health, hub::membership, hub::observed, hub::operation, hub::requests, hub::search, hub::series,
             inquiry::delivery, inquiry::details, inquiry::inbox, inquiry::interview, inquiry::retention,
-            inquiry::kept_reply, issuer::batch, hub::moves,
+            inquiry::kept_reply, issuer::batch, hub::moves, events,
             issuer::mailing, issuer::once, issuer::pickup, issuer::roll, jobs::applications, jobs::enrolments, jobs::hosting, jobs::postings,
             hub::referrals,
             hub::feeds, hub::mirror, hub::partners, jobs::alerts, jobs::selection, jobs::trends, openid4vci, openid4vp, place, privacy, profiles,

@@ -4,6 +4,8 @@
 
 pub mod admin;
 pub mod error;
+#[doc(hidden)]
+pub mod events;
 pub mod exports;
 pub mod hiring;
 pub mod hub;

@@ -66,6 +66,32 @@ pub enum Milestone {
     Rejected,
 }
 
+/// What an event refers to.
+#[derive(JsonSchema)]
+pub struct EventData {
+    /// For `/inquiries/{number}`.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    conversation: Option<u64>,
+    /// For `/saved-jobs/{number}`.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    job: Option<u64>,
+    /// Absent if the application was moved back.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    stage: Option<Milestone>,
+    /// For `/enrolments/{id}`.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    enrolment: Option<String>,
+    /// For `/pickups/{number}`.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pickup: Option<u64>,
+    /// The id of a credential that was issued without a pickup.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    credential: Option<String>,
+    /// For `/contracts/{id}`.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    project: Option<String>,
+}
+
 // A timestamp that `rfc3339` serializes.
 #[derive(JsonSchema)]
 #[schemars(inline, extend("format" = "date-time"))]

@@ -38,7 +38,10 @@ use super::{
 };
 use crate::{
     Erasure, Joined, Mark, OwnLog, OwnSurvey, ProfileNumbers, Published, Restored, Rules,
-    hiring_totals::HiringTotals, journal::Journal, lost_tail::LostTail,
+    events::{EventLog, skip_lost_events},
+    hiring_totals::HiringTotals,
+    journal::Journal,
+    lost_tail::LostTail,
 };
 
 macro_rules! records {
@@ -207,7 +210,7 @@ records! {
         /// What the assessor has said: whether each promise was earned.
         ATTESTED: Key<BTreeMap<Id, bool>> = "attested", Retained("a promise is attested once"), Internal, Keep;
         COURSE_CERTIFICATES: Prefix = "enrolled/certificate/", WithHome, Internal, Keep;
-        STUDENTS: Prefix = "enrolled/student/", By("mark_results"), OnRequest("enrolled_classes"), Keep;
+        STUDENTS: Prefix = "enrolled/student/", By("record_results"), OnRequest("enrolled_classes"), Keep;
         OPEN_ENROLMENTS: Key<usize> = "enrolled/open", WithHome, Internal, Keep;
         ROLL_TERMS: Key = "roll/terms", WithHome, Internal, Keep;
         ROLL_REVISION: Key<u64> = "roll/revision", WithHome, Internal, Keep;
@@ -220,6 +223,11 @@ records! {
         SURVEY_CHANGES: Prefix<Vec<PublicKey>> = "survey_changed ", By("build_map"), Internal, Keep;
         SURVEY_COUNTERS: Prefix = "survey_counters ", WithHome, Internal, Keep;
         WORKFORCE_NAMES: Key = "workforce_names", WithHome, Internal, Keep;
+
+        // The event log.
+        EVENT_LOG: Key<EventLog> = "event_log", WithHome, Internal, Skip(skip_lost_events);
+        /// The last event that the webhook has accepted.
+        WEBHOOK_CURSOR: Key<u64> = "webhook_cursor", WithHome, Internal, Keep;
 
         // A workspace.
         TEAM: Key = "workspace/team", Retained("the activity log names former colleagues"), Secret, Reconcile("replay_endings");
@@ -299,6 +307,9 @@ records! {
         "status_pages", WithHome, Internal, Keep;
         "status_places", WithHome, Internal, Keep;
         "status_marks", By("erase_reasons"), OnRequest(RECIPIENT), Reconcile("catch_up");
+
+        // The event log.
+        "events", By("append_event"), Internal, Keep;
 
         // Transparency logs.
         "log_pending", Retained("until `knack log erase`"), Internal, Keep;

@@ -18,7 +18,11 @@ use rusqlite::params;
 use serde::{Deserialize, Serialize};
 
 use super::SavedJobs;
-use crate::{Inquiries, StoreError, Thread, integer, natural};
+use crate::{
+    Inquiries, StoreError, Thread,
+    events::{EventData, EventKind},
+    integer, natural,
+};
 
 /// `job_totals` counts the erased applications by their last milestone.
 pub(crate) const TABLES: &str = "
@@ -157,8 +161,18 @@ impl SavedJobs<'_> {
         change: impl FnOnce(&mut Application),
     ) -> Result<(), StoreError> {
         let mut one = self.application(job, view)?.unwrap_or_default();
-        let was_hired = one.milestone == Some(Milestone::Hired);
+        let before = one.milestone;
         change(&mut one);
+        if one.milestone != before
+            && let Some(number) = self.conversations_of(job, view)?.first()
+        {
+            let (conversation, job, stage) = (Some(*number), Some(job), one.milestone);
+            self.0.record_event(
+                EventKind::ApplicationMoved,
+                EventData { conversation, job, stage, ..EventData::default() },
+            )?;
+        }
+        let was_hired = before == Some(Milestone::Hired);
         let is_hired = one.milestone == Some(Milestone::Hired);
         if is_hired && !was_hired {
             one.hired = Some(one.at);

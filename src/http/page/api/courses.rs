@@ -58,6 +58,9 @@ pub(super) struct NewCourses {
     until: Option<String>,
     /// Where they take place; needs `until`.
     town: Option<String>,
+    /// Take enrolments also for courses that have a registration URL; needs `until`.
+    #[serde(default)]
+    enrolments: bool,
 }
 
 #[derive(Deserialize, JsonSchema)]
@@ -94,10 +97,13 @@ pub(super) async fn post(
     Body(new): Body<NewCourses>,
     notes: Notes,
 ) -> Result<Vec<NoticeRow>, Error> {
-    let NewCourses { file, currency, register, until, town } = new;
+    let NewCourses { file, currency, register, until, town, enrolments: takes_enrolments } = new;
     let (closes, town) = (parsed("until", until)?, town.as_deref().map(place::town).transpose()?);
     if closes.is_none() && town.is_some() {
         return Err(invalid("town", "it needs `until`"));
+    }
+    if closes.is_none() && takes_enrolments {
+        return Err(invalid("enrolments", "it needs `until`"));
     }
     let (reader, input) = (client.clone(), file.table(&client).await?);
     let contents = blocking(move || {
@@ -114,7 +120,10 @@ pub(super) async fn post(
         Some(_) => {
             client
                 .jobs()
-                .post_with(contents, update!(PostingOptions { town, closes, ..PostingOptions::default() }))
+                .post_with(
+                    contents,
+                    update!(PostingOptions { town, closes, takes_enrolments, ..PostingOptions::default() }),
+                )
                 .await?
         }
     };

@@ -23,6 +23,7 @@ use crate::{
     client::{Client, jobs, wallet::File},
     page::sent::Sent,
     taxonomies,
+    words::Language,
 };
 
 /// An argument of a handler: how it is read from a request, and how it is documented.
@@ -125,6 +126,11 @@ pub(super) fn did(field: &str, text: &str) -> Result<Did, Error> {
     let did: Did = text.parse().map_err(|e| invalid(field, e))?;
     knackmesh_protocol::did::check(&did).map_err(|e| invalid(field, e))?;
     Ok(did)
+}
+
+/// The field `language`, which is English by default.
+pub(super) fn language(tag: Option<&str>) -> Result<Language, Error> {
+    Language::of_tag(tag.unwrap_or("en")).ok_or_else(|| invalid("language", "it must be en or de"))
 }
 
 /// Some workflows take an empty list for "all".

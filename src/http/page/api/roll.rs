@@ -3,19 +3,25 @@
 use std::collections::BTreeSet;
 
 use axum::http::StatusCode;
+use knackmesh_protocol::time::Timestamp;
 use schemars::JsonSchema;
-use serde::Deserialize;
+use serde::{Deserialize, Serialize};
 
 use super::{
     Failure,
-    input::{Body, Upload, invalid},
+    input::{Body, Upload, language, query_parameters},
 };
 use crate::{
+    api::{
+        Error,
+        issuer::roll::{Hold, Member, RollEntry},
+        rfc3339, schemas,
+    },
     client::{
         Client,
         console::roll::{MEMBERSHIP, RollOptions, RollReport, licence_named},
     },
-    words::Language,
+    clock::now,
 };
 
 #[derive(Deserialize, JsonSchema)]
@@ -45,10 +51,78 @@ pub(super) struct NewMemberList {
     language: Option<String>,
 }
 
+query_parameters! {
+    struct RollPart {
+        /// `membership`, which is the default, or a licence by its name or id.
+        confirms: Option<String>,
+        /// The `next` of the last response.
+        after: Option<u64>,
+    }
+}
+
+#[derive(Serialize, JsonSchema)]
+pub(super) struct RollPage {
+    /// The last page also has those who were confirmed on request.
+    members: Vec<RollMember>,
+    /// The next request's `after`; null on the last page.
+    next: Option<u64>,
+}
+
+/// One person's confirmation.
+#[derive(Serialize, JsonSchema)]
+struct RollMember {
+    /// The member number; may be empty.
+    number: String,
+    name: String,
+    /// May be empty.
+    email: String,
+    /// May be empty.
+    grade: String,
+    /// The end, without the grace period.
+    #[serde(with = "rfc3339")]
+    #[schemars(with = "schemas::DateTime")]
+    until: Timestamp,
+    state: RollState,
+    /// Whether the member has collected it.
+    is_collected: bool,
+}
+
+#[derive(Serialize, JsonSchema)]
+#[serde(rename_all = "snake_case")]
+enum RollState {
+    /// It is valid, or in its grace period.
+    Current,
+    /// It has ended. A list can renew it.
+    Lapsed,
+    /// It was suspended by hand.
+    Suspended,
+    /// It was revoked.
+    Revoked,
+}
+
+impl From<RollEntry> for RollMember {
+    fn from(RollEntry { member, hold, is_collected, .. }: RollEntry) -> Self {
+        let Member { number, name, email, grade, until, lapses } = member;
+        let state = match hold {
+            Some(Hold::Revoked) => RollState::Revoked,
+            Some(Hold::Suspended) => RollState::Suspended,
+            None if lapses <= now() => RollState::Lapsed,
+            None => RollState::Current,
+        };
+        RollMember { number, name, email, grade, until, state, is_collected }
+    }
+}
+
+pub(super) async fn list(client: Client, RollPart { confirms, after }: RollPart) -> Result<RollPage, Error> {
+    let licence = confirms.as_deref().filter(|name| *name != MEMBERSHIP).map(licence_named).transpose()?;
+    let options = RollOptions { licence, ..RollOptions::default() };
+    let (entries, next) = client.roll().await?.page(options.subject(), after.unwrap_or(0)).await?;
+    Ok(RollPage { members: entries.into_iter().map(RollMember::from).collect(), next })
+}
+
 pub(super) async fn upload(client: Client, Body(new): Body<NewMemberList>) -> Result<RollReport, Failure> {
     let (roll, table) = (client.roll().await?, new.table.input()?);
-    let language = Language::of_tag(new.language.as_deref().unwrap_or("en"));
-    let language = language.ok_or_else(|| invalid("language", "it must be en or de"))?;
+    let language = language(new.language.as_deref())?;
     let options = RollOptions {
         licence: (new.confirms != MEMBERSHIP).then(|| licence_named(&new.confirms)).transpose()?,
         valid_for_ms: new.valid_for_ms.map(u64::from),

@@ -19,9 +19,9 @@ use crate::{
 
 const HERE: &str = "/account/tokens";
 /// The permissions of the operations that a workspace serves.
-const OFFERED: [Permission; 9] = {
-    use Permission::{Export, Inquire, Issue, Publish, Query, Read, Revoke, Trust, Verify};
-    [Read, Query, Inquire, Publish, Export, Issue, Revoke, Verify, Trust]
+const OFFERED: [Permission; 11] = {
+    use Permission::{Export, Inquire, Issue, Publish, Query, Read, Revoke, Team, Trust, Verify, Workforce};
+    [Read, Query, Inquire, Publish, Export, Issue, Revoke, Verify, Trust, Team, Workforce]
 };
 
 fn own(site: &Site) -> Result<Vec<Token>, Error> {

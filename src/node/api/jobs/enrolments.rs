@@ -7,6 +7,7 @@ use knackmesh_protocol::{
     skill::Level,
     time::Timestamp,
 };
+use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use crate::api::{Code, method::methods};
@@ -86,6 +87,51 @@ pub struct Student {
     pub is_duplicate: bool,
 }
 
+/// How a school ends an enrolment. It cannot be changed.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
+#[serde(rename_all = "snake_case")]
+pub enum CourseResult {
+    /// The student gets the certificate.
+    Passed,
+    /// The student did not pass.
+    Failed,
+    /// The school does not take the student.
+    Declined,
+}
+
+#[derive(Clone, Copy, Debug, Serialize, Deserialize, JsonSchema)]
+#[serde(deny_unknown_fields)]
+pub struct NewResult {
+    /// The enrolment's id.
+    #[schemars(with = "String")]
+    pub enrolment: Id,
+    pub result: CourseResult,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
+#[serde(rename_all = "snake_case")]
+pub enum ResultStatus {
+    /// This request recorded it.
+    Recorded,
+    /// The enrolment already had this result.
+    Repeated,
+    /// The enrolment has another result, which stays.
+    Conflict,
+    /// There is no such enrolment: the student may have cancelled, or enrolled again.
+    Unknown,
+}
+
+/// What became of a result.
+#[derive(Clone, Debug, Serialize, Deserialize, JsonSchema)]
+pub struct ResultReceipt {
+    /// The enrolment's id.
+    #[schemars(with = "String")]
+    pub enrolment: Id,
+    pub status: ResultStatus,
+    /// The number of the certificate's pickup, if the student has passed.
+    pub pickup: Option<u64>,
+}
+
 methods! {
     ListEnrolments "enrolments.list" {} -> Vec<Enrolment> => |home, _| home.enrolments();
     /// Checks and keeps a new enrolment, in place of one in the same course that has ended.
@@ -99,4 +145,6 @@ methods! {
     /// Output: The numbers of the new pickups.
     MarkResults "enrolments.mark" { students: Vec<Id>, passed: bool } -> Vec<u64> where Computer, Capacity
         => |home, p| home.mark_results(&p.students, p.passed);
+    RecordResults "enrolments.record" (Vec<NewResult>) -> Vec<ResultReceipt> where Computer, Capacity
+        => |home, p| home.record_results(&p.0);
 }

@@ -287,6 +287,7 @@ impl OpenHome {
         let letter = self.sign_letter(thread, tidings)?;
         self.queue(thread, request(letter.clone()))?;
         self.note_unreached(thread)?;
+        self.store.inquiries.record_letter_event(thread, letter.body().tidings(), true)?;
         thread.letters.push(letter.clone());
         Ok(letter)
     }

@@ -22,12 +22,15 @@ use crate::{
     api::{
         Error,
         issuer::pickup::Certificate,
-        jobs::enrolments::{CourseCertificate, EnrolledClass, Student},
+        jobs::enrolments::{
+            CourseCertificate, CourseResult, EnrolledClass, NewResult, ResultReceipt, ResultStatus, Student,
+        },
     },
     clock::now,
     service::OpenHome,
     store::{
         StoreError,
+        events::{EventData, EventKind},
         records::{self, Prefix},
     },
 };
@@ -52,6 +55,31 @@ enum Stage {
     Open { certificate: Id, name: String, email: String },
     Passed { pickup: u64 },
     Failed,
+    Declined,
+}
+
+impl Record {
+    /// Its key names the student and the course. This also names the attempt, so that a repeated result cannot end a later one.
+    fn id(&self, key: &str) -> Id {
+        Id::of(&wire::encode(&(key, self.since)))
+    }
+
+    fn result(&self) -> Option<CourseResult> {
+        match self.stage {
+            Stage::Open { .. } => None,
+            Stage::Passed { .. } => Some(CourseResult::Passed),
+            Stage::Failed => Some(CourseResult::Failed),
+            Stage::Declined => Some(CourseResult::Declined),
+        }
+    }
+
+    fn pickup(&self) -> Option<u64> {
+        if let Stage::Passed { pickup } = self.stage { Some(pickup) } else { None }
+    }
+
+    fn event(&self, key: &str) -> EventData {
+        EventData { enrolment: Some(self.id(key)), pickup: self.pickup(), ..EventData::default() }
+    }
 }
 
 impl CourseCertificate {
@@ -89,13 +117,15 @@ fn month() -> String {
 impl OpenHome {
     /// Answers a student whose key the transport has checked. The caller commits.
     pub(crate) fn answer_enrolment(&mut self, student: &NodeId, request: &Enrol) -> Result<Progress, Error> {
-        let setting = STUDENTS.at(Id::of(&[student.as_bytes(), request.course.as_bytes()].concat()));
+        let key = Id::of(&[student.as_bytes(), request.course.as_bytes()].concat()).to_string();
+        let setting = STUDENTS.at(&key);
         let kept: Option<Record> = self.store.get(&setting)?;
-        let was_open = matches!(kept, Some(Record { stage: Stage::Open { .. }, .. }));
+        let waiting = kept.as_ref().filter(|kept| kept.result().is_none()).map(|kept| kept.event(&key));
         match kept {
             Some(kept) if request.since < kept.since => Ok(Progress::Closed),
             _ if request.cancels => {
-                if was_open {
+                if let Some(cancelled) = waiting {
+                    self.store.record_event(EventKind::EnrolmentCancelled, cancelled)?;
                     self.store.remove(&setting)?;
                     self.store.put(records::OPEN_ENROLMENTS, &self.open_enrolments()?.saturating_sub(1))?;
                 }
@@ -105,14 +135,20 @@ impl OpenHome {
                 Stage::Open { .. } => Progress::Enrolled,
                 Stage::Passed { pickup } => Progress::Passed(self.pickup_record(pickup)?.secret),
                 Stage::Failed => Progress::Failed,
+                Stage::Declined => Progress::Closed,
             }),
             _ => {
-                let open = self.open_enrolments()? + usize::from(!was_open);
+                let open = self.open_enrolments()? + usize::from(waiting.is_none());
                 if open > OPEN_ENROLMENTS_MAX {
                     return Ok(Progress::Unavailable);
                 }
                 let Some(stage) = self.pre_authorise(request)? else { return Ok(Progress::Closed) };
-                self.store.put(&setting, &Record { since: request.since, changed: now(), stage })?;
+                if let Some(replaced) = waiting {
+                    self.store.record_event(EventKind::EnrolmentCancelled, replaced)?;
+                }
+                let record = Record { since: request.since, changed: now(), stage };
+                self.store.record_event(EventKind::EnrolmentReceived, record.event(&key))?;
+                self.store.put(&setting, &record)?;
                 self.store.put(records::OPEN_ENROLMENTS, &open)?;
                 Ok(Progress::Enrolled)
             }
@@ -146,13 +182,14 @@ impl OpenHome {
 
     pub(crate) fn enrolled_classes(&self) -> Result<Vec<EnrolledClass>, Error> {
         let mut students = BTreeMap::<Id, Vec<Student>>::new();
-        for (id, Record { changed, stage, .. }) in self.store.settings_under(STUDENTS)? {
-            if let (Ok(id), Stage::Open { certificate, name, email }) = (id.parse::<Id>(), stage) {
+        for (key, record) in self.store.settings_under(STUDENTS)? {
+            let id = record.id(&key);
+            if let Stage::Open { certificate, name, email } = record.stage {
                 students.entry(certificate).or_default().push(Student {
                     id,
                     name,
                     email,
-                    enrolled: changed,
+                    enrolled: record.changed,
                     is_duplicate: false,
                 });
             }
@@ -177,35 +214,60 @@ impl OpenHome {
         Ok(classes)
     }
 
-    /// Each student gets a pickup of her own, also a namesake. Results are deleted once their codes have expired.
     pub(crate) fn mark_results(&mut self, students: &[Id], passed: bool) -> Result<Vec<u64>, Error> {
-        for (id, record) in self.store.settings_under(STUDENTS)? {
-            if !matches!(record.stage, Stage::Open { .. })
-                && now().since_ms(record.changed) > PICKUP_CODE_TTL_MAX_MS
-            {
-                self.store.remove(&STUDENTS.at(id))?;
+        let result = if passed { CourseResult::Passed } else { CourseResult::Failed };
+        let results = Vec::from_iter(students.iter().map(|&enrolment| NewResult { enrolment, result }));
+        let receipts = self.record_results(&results)?.into_iter();
+        Ok(receipts.filter(|one| one.status == ResultStatus::Recorded).filter_map(|one| one.pickup).collect())
+    }
+
+    /// Results are deleted once their codes have expired.
+    pub(crate) fn record_results(&mut self, results: &[NewResult]) -> Result<Vec<ResultReceipt>, Error> {
+        let mut known = BTreeMap::new();
+        for (key, record) in self.store.settings_under(STUDENTS)? {
+            if record.result().is_some() && now().since_ms(record.changed) > PICKUP_CODE_TTL_MAX_MS {
+                self.store.remove(&STUDENTS.at(key))?;
+            } else {
+                known.insert(record.id(&key), (key, record));
             }
         }
-        let (mut pickups, mut open) = (Vec::new(), self.open_enrolments()?);
-        for setting in students.iter().map(|id| STUDENTS.at(id)) {
-            let Some(Record { since, stage: Stage::Open { certificate, name, email }, .. }) =
-                self.store.get(&setting)?
-            else {
-                continue;
+        let mut receipts = Vec::new();
+        for &NewResult { enrolment, result } in results {
+            let (status, pickup) = match known.get_mut(&enrolment) {
+                Some((key, record)) => (self.record_result(key, record, result)?, record.pickup()),
+                None => (ResultStatus::Unknown, None),
             };
-            let mut stage = Stage::Failed;
-            if passed {
-                let certificate = self.course_certificate(certificate)?.issued_to(&name, &email);
-                let mut record = self.draft_pickup(certificate)?;
-                self.new_check_link(&mut record)?;
-                self.store.pickups().put(&mut record)?;
-                pickups.push(record.number);
-                stage = Stage::Passed { pickup: record.number };
-            }
-            self.store.put(&setting, &Record { since, changed: now(), stage })?;
-            open = open.saturating_sub(1);
+            receipts.push(ResultReceipt { enrolment, status, pickup });
         }
-        self.store.put(records::OPEN_ENROLMENTS, &open)?;
-        Ok(pickups)
+        Ok(receipts)
+    }
+
+    /// Each student who passes gets a pickup of her own, also a namesake.
+    fn record_result(
+        &mut self,
+        key: &str,
+        record: &mut Record,
+        result: CourseResult,
+    ) -> Result<ResultStatus, Error> {
+        let Stage::Open { certificate, name, email } = &record.stage else {
+            let is_same = record.result() == Some(result);
+            return Ok(if is_same { ResultStatus::Repeated } else { ResultStatus::Conflict });
+        };
+        let (stage, kind) = match result {
+            CourseResult::Passed => {
+                let certificate = self.course_certificate(*certificate)?.issued_to(name, email);
+                let mut pickup = self.draft_pickup(certificate)?;
+                self.new_check_link(&mut pickup)?;
+                self.store.pickups().put(&mut pickup)?;
+                (Stage::Passed { pickup: pickup.number }, EventKind::EnrolmentPassed)
+            }
+            CourseResult::Failed => (Stage::Failed, EventKind::EnrolmentFailed),
+            CourseResult::Declined => (Stage::Declined, EventKind::EnrolmentDeclined),
+        };
+        (record.stage, record.changed) = (stage, now());
+        self.store.put(&STUDENTS.at(key), &*record)?;
+        self.store.put(records::OPEN_ENROLMENTS, &self.open_enrolments()?.saturating_sub(1))?;
+        self.store.record_event(kind, record.event(key))?;
+        Ok(ResultStatus::Recorded)
     }
 }

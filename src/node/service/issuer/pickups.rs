@@ -29,6 +29,7 @@ use crate::{
     service::{OpenHome, random_id},
     store::{
         Mark,
+        events::{EventData, EventKind},
         pickups::{Channel, Collected, PickupQuery, PickupRecord, Stage},
     },
 };
@@ -261,6 +262,7 @@ impl OpenHome {
             (record.stage, record.revocation_reason) = (Stage::Revoked, reason.clone());
             self.store.expedite();
             self.store.pickups().put(&mut record)?;
+            self.store.record_event(EventKind::CertificateRevoked, EventData::of_pickup(number))?;
             self.mark_check_links(
                 &record,
                 &Purpose::Revocation,
@@ -291,6 +293,7 @@ impl OpenHome {
         (record.revocation_reason, record.employment, record.successor) = (None, None, None);
         self.store.pickups().put(&mut record)?;
         self.store.erase_children(crate::store::records::Parent::Pickup, number)?;
+        self.store.record_event(EventKind::CertificateErased, EventData::of_pickup(number))?;
         self.store.flush_erased()?;
         self.pickup_row(record)
     }
@@ -349,6 +352,7 @@ impl OpenHome {
         record.stage = Stage::Collected;
         record.collected = Some(Collected { at: now(), holder, credential: issued.id, channel });
         self.store.pickups().put(&mut record)?;
+        self.store.record_event(EventKind::CertificateCollected, EventData::of_pickup(record.number))?;
         if suspension.is_some() {
             self.suspend_pickup(&record, suspension.as_ref())?;
         }

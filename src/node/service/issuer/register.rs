@@ -37,6 +37,8 @@ use crate::{
     service::{Answer, OpenHome},
     store::{
         IssuedRecord, Mark, Page, Place,
+        events::{EventData, EventKind},
+        pickups::Stage,
         records::{self, Key},
     },
 };
@@ -123,6 +125,7 @@ impl OpenHome {
             }
             if order.purpose == Purpose::Revocation {
                 self.enter_revocation(&record.id)?;
+                self.record_revocation_event(&record.id)?;
                 self.store.pickups().credential_revoked(&record.id)?;
             }
             self.status_changed(&record)?;
@@ -132,6 +135,16 @@ impl OpenHome {
         let list = row.status.iter().find(|status| status.purpose == order.purpose);
         let list = list.map(|status| status.list.clone()).unwrap_or_default();
         Ok(Reply::StatusSet { changed, row: Box::new(row), list })
+    }
+
+    fn record_revocation_event(&self, id: &str) -> Result<(), Error> {
+        let data = match self.store.pickups().of_credential(id)? {
+            // `revoke_pickup` has recorded it.
+            Some(pickup) if pickup.stage == Stage::Revoked => return Ok(()),
+            Some(pickup) => EventData::of_pickup(pickup.number),
+            None => EventData { credential: Some(id.to_owned()), ..EventData::default() },
+        };
+        Ok(self.store.record_event(EventKind::CertificateRevoked, data)?)
     }
 
     pub(crate) fn status_url_of(&self, id: &str) -> Result<Option<String>, Error> {
