@@ -74,3 +74,30 @@ fn a_webhook_is_told_of_a_question_until_it_has_taken_it() {
     listed.as_object_mut().expect("a row").remove("party");
     assert_eq!(message["data"], listed);
 }
+
+#[test]
+fn a_webhook_gets_the_event_log_in_order_and_goes_on_after_a_restart() {
+    let mut school = Knack::new("school");
+    let listener = TcpListener::bind("127.0.0.1:0").expect("a port");
+    let url = format!("http://{}/knack", listener.local_addr().expect("an address"));
+    school.run(&["config", "set", "page.webhook", &url]).ok();
+    school.run(&["config", "set", "issuer.status_url", "https://school.example/status"]).ok();
+    let revoke = |school: &Knack, skill: &str| {
+        let (did, out) = (school.did(), school.file(skill));
+        let issued = school
+            .json(&["issue", "--to", &did, "--skill", skill, "--level", "3", "--status", "--out", &out]);
+        school.json(&["issuer", "revoke", issued["id"].as_str().expect("an id")]);
+        issued["id"].clone()
+    };
+    let next = |status: &str| {
+        let event: Value = serde_json::from_str(&take(&listener, status).1).expect("JSON");
+        assert_eq!(event["type"], "certificate.revoked");
+        event["data"]["credential"].clone()
+    };
+    school.up(&[]);
+    let [first, second] = ["rust", "python"].map(|skill| revoke(&school, skill));
+    assert_eq!(["500 Busy", "204 Taken", "410 Gone"].map(next), [first.clone(), first, second.clone()]);
+    school.stop();
+    school.up(&[]);
+    assert_eq!(next("204 Taken"), second);
+}

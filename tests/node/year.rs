@@ -18,6 +18,7 @@ mod following;
 mod health;
 mod hiring;
 mod hubs;
+mod integrations;
 mod keys;
 mod licensing;
 mod lifetimes;

@@ -20,7 +20,7 @@ let nurse;
 
 /** @param {Visitor} visitor */
 async function token(visitor) {
-  const may = ["read", "query", "inquire", "publish", "export", "issue", "revoke", "verify", "trust"].map((name) => ["may", name]);
+  const may = ["read", "query", "inquire", "publish", "export", "issue", "revoke", "verify", "trust", "team", "workforce"].map((name) => ["may", name]);
   const text = found((await visitor.post("/account/tokens", [["name", "sample"], ...may])).text, /(knack_\w+)/);
   return { authorization: `Bearer ${text}`, cookie: undefined, origin: undefined };
 }

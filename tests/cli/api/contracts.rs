@@ -50,6 +50,15 @@ fn a_contract_runs_from_its_invitation_to_the_award() {
     assert_eq!(report, home.json(&["team", "status", &text(&contract["id"])]));
     assert_eq!(ada.get("contracts"), home.json(&["team", "status"]));
 
+    let events = sponsor.get("events")["events"].as_array().expect("events").clone();
+    for kind in ["project.joined", "project.agreed", "project.finished"] {
+        assert!(events.iter().any(|event| event["type"] == kind), "{kind}: {events:?}");
+    }
+    assert_eq!(
+        sponsor.get(&format!("contracts/{}", text(&events[0]["data"]["project"])))["id"],
+        contract["id"]
+    );
+
     ada.post(&at("/forget"), json!({}));
     assert_eq!((ada.get("contracts"), ada.refused("get", &at(""), &Value::Null).0), (json!([]), 404));
     let credentials = ada.get("credentials");

@@ -1,6 +1,7 @@
 //! From a CV and an advert to the gap, the course that closes it, and its badge, all over HTTP.
 
-use serde_json::json;
+use knackmesh::Client;
+use serde_json::{Value, json};
 
 use super::script::{Script, Story, upload};
 use crate::harness::{Knack, text, until};
@@ -9,6 +10,17 @@ const CV: &str = "Ada Voigt\n\nSkills\nPython, Kubernetes\n";
 const ADVERT: &str = "Requirements:\n- Python\n- SQL\n- Zzyzx qwfp\n";
 const CATALOGUE: &str =
     "title,gains,cost,days\nSQL in a week,SQL=3,390 EUR,5\nSQL by night,SQL=3,120 EUR,30\nLater,SQL=4,,9\n";
+
+/// Students enrol in the web UI, which calls this.
+fn enrol(student: &Knack, title: &str) {
+    tokio::runtime::Runtime::new().expect("a runtime").block_on(async {
+        let client = Client::open(student.home()).expect("a home");
+        let board = client.jobs().board_of_courses().await.expect("courses");
+        let course = board.notices.iter().find(|row| row.content.title() == title).expect("the course");
+        let key = board.enrolment_key(course).expect("it takes enrolments");
+        client.jobs().enrol(key, "Ada Voigt".to_owned(), String::new(), false).await.expect("enrolled");
+    });
+}
 
 #[test]
 fn a_gap_is_found_and_closed_by_a_posted_course() {
@@ -73,6 +85,24 @@ fn a_gap_is_found_and_closed_by_a_posted_course() {
     let badge = school.post("issue", json!({ "to": holder, "skills": ["SQL"], "level": 3 }));
     ada.post("import", json!({ "files": [{ "text": badge["credential"] }] }));
     assert_eq!(ada.post("jobs/gap", json!({ "job": posting }))["percent"], 100);
+
+    enrol(&home, "SQL by night");
+    let student = until("she has enrolled", || school.get("enrolments")["enrolments"].get(0).cloned());
+    let path = format!("enrolments/{}", text(&student["id"]));
+    assert_eq!(school.get(&path), student);
+    for query in ["course=Later".to_owned(), format!("after={}", text(&student["id"]))] {
+        assert_eq!(school.get(&format!("enrolments?{query}")), json!({ "enrolments": [], "next": null }));
+    }
+    let row = |result: &str| json!({ "enrolment": student["id"], "result": result });
+    for invalid in [vec![row("failed"), row("merit")], vec![row("failed"); 257]] {
+        assert_eq!(school.refused("post", "results", &json!({ "results": invalid })).0, 400);
+    }
+    let receipts =
+        school.post("results", json!({ "results": [row("passed"), row("passed"), row("failed")] }));
+    let receipt = |status| json!({ "enrolment": student["id"], "status": status, "pickup": 1 });
+    assert_eq!(receipts, json!([receipt("recorded"), receipt("repeated"), receipt("conflict")]));
+    assert_eq!(school.refused("get", &path, &Value::Null).0, 404);
+    assert_eq!(school.get("events")["events"][1]["data"], json!({ "enrolment": student["id"], "pickup": 1 }));
 
     school.post("courses/withdraw", json!({ "names": ["SQL by night"] }));
     assert_eq!(known(&mut ada, 1)[0]["content"]["offer"]["title"], "SQL in a week");

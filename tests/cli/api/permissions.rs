@@ -24,7 +24,7 @@ const POSTS: [(&str, &str); 5] = [
     ),
     (
         "issue",
-        "/issue /issue/batch /pickups /pickups/{number}/correct /pickups/{number}/resend /pickups/{number}/revoke /roll",
+        "/issue /issue/batch /pickups /pickups/{number}/correct /pickups/{number}/resend /pickups/{number}/revoke /results /roll",
     ),
     (
         "publish",

@@ -265,7 +265,11 @@ impl Story {
         match (path.split('/').skip(1).collect::<Vec<_>>().as_slice(), method) {
             (["import" | "verify" | "issue" | "status-lists", ..], _)
             | (["trust" | "issued" | "credentials", ..], "post") => Story::Certificates,
-            (["courses", ..] | ["jobs", "draft" | "show" | "matches" | "gap" | "path"], _)
+            (
+                ["courses" | "enrolments" | "results", ..]
+                | ["jobs", "draft" | "show" | "matches" | "gap" | "path"],
+                _,
+            )
             | (["profile"], "post") => Story::Growth,
             (["board", ..], _) => Story::Board,
             (["roll" | "statistics"], _) => Story::Roll,

@@ -100,10 +100,10 @@ class GeneratedClient(unittest.TestCase):
         for path, methods in self.description.json()["paths"].items():
             for operation in methods.values():
                 importlib.import_module(f"generated.api.default.{operation['operationId']}")
-            if "get" in methods and "{" not in path and path not in ("/workforce/map", "/demand/trends"):
+            if "get" in methods and "{" not in path and path not in ("/workforce/map", "/roll", "/demand/trends"):
                 with self.subTest(path):
                     (hub if path in OF_HUBS else self.nurse)(methods["get"]["operationId"])
-                    if path in ("/shortlist", "/shortlist/exports", "/conversations", "/inquiries", "/saved-jobs"):
+                    if path in ("/shortlist", "/shortlist/exports", "/conversations", "/inquiries", "/saved-jobs", "/events"):
                         self.assertTrue(self.clinic(methods["get"]["operationId"]))
 
     def hire(self) -> None:

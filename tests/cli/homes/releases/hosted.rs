@@ -139,6 +139,11 @@ fn a_member_list_continues_the_confirmation_that_it_made_on_request() {
     let expected = json!([{ "number": 1, "state": "collected", "standing": "good" }]);
     assert!(holds(hers, &expected) && hers[0]["valid_until"].to_string().contains("2031-01-31"), "{hers:#}");
 
+    let listed = script.get("roll?confirms=RN");
+    let expected = json!([{ "email": "ada@example.org", "state": "current", "is_collected": true }]);
+    assert!(holds(&listed["members"], &expected), "{listed:#}");
+    assert_eq!(script.get("roll"), json!({ "members": [], "next": null }));
+
     assert_eq!(script.get("statistics"), hub.json(&["hub", "statistics"]));
 
     let unclear = json!({ "text": "Name,Email,Deceased\nBen Sample,ben@example.org,1\n" });
