@@ -1,6 +1,7 @@
 //! The occupation of a title on a payroll. Once grades and abbreviations are gone, it must have the words of a trusted name.
 //! The title reader's likeness only suggests.
 
+mod families;
 mod fields;
 
 use std::{collections::BTreeMap, sync::LazyLock};
@@ -10,6 +11,7 @@ use knackmesh_protocol::{
     keywords::rarities, linking::Embedding, skill::SkillId, titles, vocabulary::Vocabulary,
 };
 
+pub use self::families::Family;
 use crate::german;
 
 /// The overlap of a preferred or everyday title, and the least of any known one.
@@ -231,9 +233,13 @@ fn known(words: &[String], vocabulary: &Vocabulary) -> Option<SkillId> {
     let text = words.join(" ");
     let preferred = || {
         let is_person = words.last().is_some_and(|last| titles::is_title(last)) && !is_vague(words);
-        let reading = is_person.then(|| titles::look_up(&text))?;
-        let is_preferred = reading.overlap >= PREFERRED && reading.language == "en";
-        Some(reading.occupations.into_iter().next().filter(|_| is_preferred)?.0)
+        is_person
+            .then(|| titles::look_up(&text))
+            .filter(|reading| reading.overlap >= PREFERRED && reading.language == "en")?;
+        // The overlap compares stems, and `production` has that of `product`. So the words must be the same too.
+        let spelt = with_plurals(words).find(|text| titles::is_preferred(text))?;
+        labelled(&spelt, vocabulary)
+            .or_else(|| Some(titles::look_up(&spelt).occupations.into_iter().next()?.0))
     };
     let lecturer = || {
         let subject = text.strip_suffix(" professor").or_else(|| text.strip_prefix("professor of "))?;
@@ -247,6 +253,16 @@ fn known(words: &[String], vocabulary: &Vocabulary) -> Option<SkillId> {
             .or_else(preferred)
             .or_else(|| labelled(fields::composed(words)?, vocabulary))
     })
+}
+
+/// The title, and then the same with one word changed between singular and plural.
+fn with_plurals(words: &[String]) -> impl Iterator<Item = String> {
+    let changed = (0..words.len()).map(move |at| {
+        let mut other = words.to_vec();
+        other[at] = words[at].strip_suffix('s').map_or_else(|| format!("{}s", words[at]), str::to_owned);
+        other.join(" ")
+    });
+    std::iter::once(words.join(" ")).chain(changed)
 }
 
 /// A known title in another language than English.
@@ -413,6 +429,10 @@ mod tests {
             ("Head of Commissioning", "", ""),
             ("Information Center Ambassador", "", ""),
             ("RADIO MAINT TECH II", "", ""),
+            ("Production Manager", "Production", "industrial production manager"),
+            ("Production Manager", "Plant", "industrial production manager"),
+            ("Product Manager", "Production", "product manager"),
+            ("Communications Manager", "", "communication manager"),
             ("Buchhalterin", "", "bookkeeper"),
         ] {
             let title = with_service(title, department).unwrap_or_else(|| title.to_owned());
