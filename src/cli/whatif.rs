@@ -21,18 +21,21 @@ use crate::{
         },
     },
     home::Home,
+    language::Language,
     taxonomies,
 };
 
 /// Rows that are printed; a table has all.
 const ROWS: usize = 25;
 const SHORTFALLS: usize = 60;
+const QUESTIONS: usize = 10;
 
 /// See what one or two organisations can do, what they lack, and what training would cost
 ///
 /// Takes signed maps from `knack workforce export`, maps from `knack workforce build --from`, or staff exports. With
 /// --want, the staff is measured against planned jobs. Without it, each job of an employer's own data is measured
-/// against the skills that at least half of its holders have in one of the organisations.
+/// against the skills that at least half of its holders have in one of the organisations. Two tables of job titles
+/// are compared by the skills that are usual for their occupations. Posted courses count beside those of --offers.
 #[derive(Debug, clap::Args)]
 #[command(after_help = "\
 Examples:
@@ -99,11 +102,16 @@ impl Args {
             true => Ok((Wanted::Described(announced::input(name.as_ref())?), people)),
             false => Ok((Wanted::Named(name), people)),
         };
+        let posted = client(home).jobs().bookable_courses(Language::English).await.unwrap_or_else(|error| {
+            screen.say(&format!("posted courses were not read: {error}"));
+            Vec::new()
+        });
         let question = update!(Question {
             level: Some(self.level),
             wanted: self.want.into_iter().map(wanted).collect::<Result<_, Error>>()?,
             catalogues: self.offers.iter().map(input).collect::<Result<_, Error>>()?,
             currency: self.currency,
+            posted,
             ..Question::default()
         });
         let report = question.answer(&maps, &settled, &vocabulary, |note| screen.say(note))?;
@@ -117,8 +125,10 @@ impl Args {
         }
         screen.show(&report, || {
             print_staff(&report);
+            print_usual(&report);
             print_needs(&report);
             print_plan(&report);
+            print_unsettled(&report);
         });
         Ok(ExitCode::SUCCESS)
     }
@@ -180,12 +190,62 @@ fn print_counts(heading: &str, all: &[SkillRow], report: &Analysis) {
     }
 }
 
+fn print_usual(report: &Analysis) {
+    let Some(usual) = &report.usual else { return };
+    data!(
+        "they have {} % of the skills in common that are usual for their occupations",
+        usual.overlap_percent
+    );
+    let mut rows = table(["skill", "usual for", "first", "second"]);
+    for one in usual.highlights().concat() {
+        rows.add_row([
+            shown(&one.row.label),
+            shown(&one.occupation),
+            one.row.first.to_string(),
+            one.row.second.to_string(),
+        ]);
+    }
+    data!("{rows}");
+}
+
+fn print_unsettled(report: &Analysis) {
+    for one in report.titles.iter().filter(|one| one.with_occupation < one.people) {
+        data!(
+            "{}: {} % of the staff have an occupation; people with an unsettled job title: {}",
+            one.organisation,
+            one.percent,
+            one.unsettled
+        );
+    }
+    if report.questions.is_empty() {
+        return;
+    }
+    let mut rows = table(["names to settle", "people", "may mean"]);
+    for question in report.questions.iter().take(QUESTIONS) {
+        let names: Vec<String> = question.names.iter().map(|row| row.place()).collect();
+        rows.add_row([names.join("\n"), question.people.to_string(), question.suggestions.join("; ")]);
+    }
+    data!("{rows}");
+    data!(
+        "{WEAK}settle them: knack workforce names --title 'TITLE=OCCUPATION', or --skill 'NAME=SKILL'{WEAK:#}"
+    );
+}
+
+fn range(least: u32, most: u32) -> String {
+    if least == most { most.to_string() } else { format!("{least} to {most}") }
+}
+
 fn print_needs(report: &Analysis) {
     if report.roles.is_empty() {
         data!("name planned jobs or skills to see what is lacking: --want 'accountant=20'");
         return;
     }
-    if !report.is_planned {
+    if report.lacking.iter().any(|row| row.is_usual) {
+        data!(
+            "a gap is a usual skill that the other staff has over twice as often, for an occupation that can use it"
+        );
+    }
+    if report.has_stated_norms() {
         data!(
             "each job is measured against the skills that at least half of its holders have in one organisation"
         );
@@ -193,9 +253,19 @@ fn print_needs(report: &Analysis) {
     let mut rows = table(["for", "wanted", "in that job", "largest shortfall"]);
     for row in report.roles.iter().take(SHORTFALLS) {
         let in_job = row.in_job.map_or_else(|| "-".to_owned(), |people| people.to_string());
-        rows.add_row([shown(&row.role), row.wanted.to_string(), in_job, row.short_by.to_string()]);
+        rows.add_row([
+            shown(&row.role),
+            row.wanted.to_string(),
+            in_job,
+            range(row.short_by_at_least, row.short_by),
+        ]);
     }
     data!("{rows}");
+    for row in &report.roles {
+        if let Some((people, titles)) = row.candidates() {
+            data!("{}: {people} with an unsettled job title could fill it: {titles}", shown(&row.role));
+        }
+    }
     if report.roles.iter().any(|row| row.presumed > 0) {
         data!(
             "{WEAK}people in a job are presumed to have its essential skills, unless a lower level is recorded{WEAK:#}"
@@ -206,15 +276,13 @@ fn print_needs(report: &Analysis) {
     }
     let mut rows = table(["for", "lacking", "wanted", "have it", "short by", "course"]);
     for row in report.lacking.iter().take(SHORTFALLS) {
-        let is_exact = row.had == row.had_at_most;
-        let mut had =
-            if is_exact { row.had.to_string() } else { format!("{} to {}", row.had, row.had_at_most) };
+        let mut had = range(row.had, row.had_at_most);
         for (count, what) in [(row.by_title, "by job title"), (row.below_level, "more at a lower level")] {
             if count > 0 {
                 had += &format!("; {count} {what}");
             }
         }
-        let short = if is_exact { row.lacking.to_string() } else { format!("up to {}", row.lacking) };
+        let short = range(row.lacking_at_least, row.lacking);
         let course = row.course.as_deref().map_or_else(|| "-".to_owned(), shown);
         rows.add_row([shown(&row.role), row.need.clone(), row.wanted.to_string(), had, short, course]);
     }
@@ -232,7 +300,7 @@ fn print_plan(report: &Analysis) {
                 shown(&row.title),
                 row.provider.as_deref().map(shown).unwrap_or_default(),
                 shown(&row.roles.join(", ")),
-                row.places.to_string(),
+                range(row.places_at_least, row.places),
                 row.price.to_string(),
                 row.cost.to_string(),
                 row.days.to_string(),

@@ -5,9 +5,12 @@ pub mod census;
 mod chart;
 pub mod departments;
 pub mod maps;
+pub mod questions;
 mod shortfall;
 pub mod sources;
 mod training;
+pub mod unsettled;
+pub mod usual_skills;
 
 use knackmesh_protocol::{
     key::Did, role::Role, signed::Signed, skill::Level, vocabulary::Vocabulary, workforce::Map,

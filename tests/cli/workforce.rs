@@ -391,3 +391,51 @@ fn levels_are_read_before_their_skill_and_from_workday() {
     );
     assert!(!workday.to_string().contains("Example"), "a manager is named: {workday}");
 }
+
+#[test]
+fn a_shortfall_is_a_range_until_the_titles_that_could_fill_it_are_settled() {
+    let hr = Knack::new("hr");
+    let table = "Department,Job Title,Headcount\nProduction,Production Manager,9\nPlant,Production Manager,2\n\
+        Fire,Firefighter,30\nFire,Fire Private II,45\nFire,Fire Driver,25\nSchools,Teacher,40\nSchools,Substitute Teacher,10\n";
+    let map = hr.file("city.json");
+    hr.json(&["workforce", "build", "--from", &written(&hr, "city.csv", table), "--out", &map]);
+    let ask = || {
+        hr.json(&["whatif", &map, "--want", "firefighter=90", "--want", "industrial production manager=11"])
+    };
+    let ranges = |report: &Value| json!(rows(&report["roles"], &["short_by_at_least", "short_by"]));
+    let report = ask();
+    assert_eq!(ranges(&report), json!([[0, 60], [0, 0]]));
+    assert_eq!(
+        json!(rows(&report["roles"][0]["could_fill"], &["title", "people"])),
+        json!([["Fire Private II", 45], ["Fire Driver", 25]])
+    );
+    assert_eq!(report["titles"][0]["unsettled"], 120);
+    assert_eq!(json!(rows(&report["questions"], &["people"])), json!([[50], [45], [25]]));
+    assert_eq!(report["questions"][1]["suggestions"][0], "firefighter");
+
+    hr.json(&["workforce", "names", "--title", "Fire Private II=firefighter", "--title", "Fire Driver=own"]);
+    let report = ask();
+    assert_eq!((ranges(&report), &report["titles"][0]["unsettled"]), (json!([[15, 15], [0, 0]]), &json!(50)));
+}
+
+#[test]
+fn a_merger_of_titles_trains_only_the_people_who_can_use_a_usual_skill() {
+    let hr = Knack::new("hr");
+    let port = written(&hr, "port.csv", "Job Title,Headcount\nFirefighter,50\nAccountant,50\n");
+    let mall = written(&hr, "mall.csv", "Job Title,Headcount\nSecurity Guard,8\nAccountant,12\n");
+    let courses = "Course title,Skills,Fee,Duration\nFirst aid,provide first aid,£100,1 day\n\
+        Search and rescue,perform search and rescue missions,£900,5 days\n";
+    let (courses, plan) = (written(&hr, "courses.csv", courses), hr.file("plan.csv"));
+    let report = hr.json(&["whatif", &port, &mall, "--offers", &courses, "--plan", &plan]);
+    assert!(matches!(report["usual"]["overlap_percent"].as_u64(), Some(20..=70)), "{report:#}");
+    assert_eq!(
+        json!(rows(&report["courses"], &["title", "places", "roles"])),
+        json!([["First aid", 8, ["security guard (mall)"]]])
+    );
+    assert!(report["unoffered"].to_string().contains("fire safety regulations"), "{report:#}");
+    let plan = fs::read_to_string(plan).expect("written");
+    assert!(
+        plan.contains("no course")
+            && plan.lines().skip(1).all(|line| line.ends_with("usual for the occupation"))
+    );
+}

@@ -30,6 +30,7 @@ mod moves;
 mod names;
 mod outbox;
 mod phone;
+mod planning;
 mod precedence;
 mod renewal;
 mod replica;

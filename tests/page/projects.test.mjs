@@ -99,7 +99,7 @@ test("two organisations are compared, and nobody is named", async () => {
   mill.run("map", "export", "--out", map);
 
   const page = await enter(chromium, ada);
-  await tool(page, "Workforce maps");
+  await tool(page, "Workforce planning");
   await accessible(page);
   await page.getByLabel(/^One map file/).setInputFiles(map);
   await page.getByRole("button", { name: "Show" }).click();

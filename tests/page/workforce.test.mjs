@@ -53,7 +53,7 @@ after(async () => {
 test("two exports become a merger analysis with a costed training plan", async () => {
   const page = await enter(chromium, hr);
   const show = page.getByRole("button", { name: "Show" });
-  await tool(page, "Workforce maps");
+  await tool(page, "Workforce planning");
   await page.getByLabel(/^One map file/).setInputFiles(CATALOGUE);
   await show.click();
   await page.locator("#maps-fault").getByText("cannot be read as a list of staff").waitFor();
@@ -94,7 +94,7 @@ test("two exports become a merger analysis with a costed training plan", async (
 
 test("posts are counted, and a title is settled for one department", async () => {
   const page = await enter(chromium, hr);
-  await tool(page, "Workforce maps");
+  await tool(page, "Workforce planning");
   const posts = ["Unit,Generic Job Title,Number of Posts in FTE", "Finance,Analyst,33", "Science,Analyst,2.5", "Estates,Analyst,4"];
   await page.getByLabel(/^One map file/).setInputFiles(file("posts.csv", posts));
   await page.getByLabel("Course catalogue").setInputFiles(CATALOGUE);
@@ -107,9 +107,34 @@ test("posts are counted, and a title is settled for one department", async () =>
   await page.getByLabel("Analyst: Meaning").selectOption("data analyst");
   await shot(page, "workforce-department");
   await page.getByRole("button", { name: "Save names" }).click();
-  await page.getByText("How other names were read (2)").click();
+  await page.getByLabel("Analyst, Science: Meaning").waitFor();
   const meaning = (/** @type {string} */ name) => page.getByLabel(`${name}: Meaning`).locator("option:checked").innerText();
   assert.match(await meaning("Analyst, Science"), /^data analyst$/i);
   assert.match(await meaning("Analyst, Finance"), /^financial analyst$/i);
   assert.equal(await meaning("Analyst"), "Decide later");
+});
+
+test("two payrolls are settled by families of titles, and compared by their usual skills", async () => {
+  const page = await enter(chromium, hr);
+  await tool(page, "Workforce planning");
+  const head = "Department,Job Title,Headcount";
+  const port = [head, "Fire,Firefighter,30", "Fire,Fire Private II,45", "Fire,Fire Private I,15", "Finance,Accountant,10"];
+  const mall = [head, "Security,Security Guard,40", "Finance,Accountant,10", ...times(12, (n) => `Shops,Zone ${n + 10},1`)];
+  await page.getByLabel(/^One map file/).setInputFiles([file("port.csv", port), file("mall.csv", mall)]);
+  await page.getByLabel("Course catalogue").setInputFiles(file("courses.csv", ["Course title,Skills,Fee,Duration", "First aid,provide first aid,£100,1 day"]));
+  await page.getByRole("button", { name: "Show" }).click();
+  await page.getByText("port: 40 % of the staff have an occupation").waitFor();
+  assert.ok(await page.getByLabel("Fire Private I (15)").isChecked());
+  await page.getByLabel("Fire Private II: Meaning").selectOption("firefighter");
+  await page.getByLabel("Zone 10: Meaning").selectOption({ label: "No occupation fits" });
+  await accessible(page);
+  await shot(page, "workforce-questions");
+  await page.getByRole("button", { name: "Save names" }).click();
+  await page.getByText("port: 100 % of the staff have an occupation").waitFor();
+  await page.getByRole("heading", { name: /^Training plan: .*4,000/ }).waitFor();
+  await page.getByRole("cell", { name: "provide first aid (usual for the occupation)" }).waitFor();
+  await page.getByText(/^No course covers: .*fire safety regulations/).waitFor();
+  assert.equal(await page.locator("#unsettled").count(), 0);
+  await accessible(page);
+  await shot(page, "book-workforce");
 });

@@ -47,7 +47,7 @@ pub struct Board {
     pub(super) listed: BTreeSet<Did>,
     /// The skills that those of them are recognised for whose entry has a scope.
     scopes: BTreeMap<Did, TrustEntry>,
-    distrusted: BTreeSet<Did>,
+    pub(super) distrusted: BTreeSet<Did>,
     /// By the ids of the notices. A node of an earlier release gives none.
     particulars: BTreeMap<Id, Particulars>,
 }

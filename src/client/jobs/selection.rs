@@ -7,13 +7,14 @@ mod tests;
 
 use knackmesh_protocol::{growth::Holding, key::PublicKey, terms::Region, vocabulary::Vocabulary};
 
-use super::{Board, Jobs, job_list::Market};
+use super::{Board, Jobs, Offered, job_list::Market};
 use crate::api::{
     Error,
     jobs::postings::RenewPostings,
     jobs::selection::{PAGE, Seeker, SelectPostings, Selection},
+    party::PartyStanding,
 };
-use crate::system::is_browser;
+use crate::{language::Language, system::is_browser};
 
 #[knackmesh_macros::boxed]
 impl Jobs<'_> {
@@ -37,6 +38,32 @@ impl Jobs<'_> {
     #[doc(hidden)]
     pub async fn board_of_courses(&self) -> Result<Board, Error> {
         self.board_of_kind(false, false).await
+    }
+
+    /// The posted courses that an employer may book, each with its school and what backs that name.
+    #[doc(hidden)]
+    pub async fn bookable_courses(&self, language: Language) -> Result<Vec<Offered>, Error> {
+        let mut board = match &self.client.tenancy {
+            Some(tenancy) => tenancy.board_of_courses().await?,
+            None => self.board_of_courses().await?,
+        };
+        if board.notices.is_empty() {
+            return Ok(Vec::new());
+        }
+        board.set_trust(self.client.trust().list().await?);
+        let names = self.client.inquiry().directory().await?;
+        let mut courses = Vec::new();
+        for (notice, offer) in board.offers() {
+            let party = names.poster_of(notice, &board.details(notice));
+            let is_admitted = notice.own || !party.is_apart || party.standing == PartyStanding::Invited;
+            if notice.vouched && is_admitted && !board.distrusted.contains(&notice.by) {
+                let provider =
+                    if party.name.is_some() { party.text(language) } else { notice.by.to_string() };
+                courses.push(Offered { provider: Some(provider), offer: offer.clone() });
+            }
+        }
+        courses.sort_by(|a, b| (a.offer.title(), &a.provider).cmp(&(b.offer.title(), &b.provider)));
+        Ok(courses)
     }
 
     /// A board with the job or the course of this key.

@@ -17,18 +17,23 @@ use super::{
     census::{Census, Side, Source, label, own_id},
     chart,
     maps::{SkillRow, csv},
+    questions::NameQuestion,
     shortfall::{self, JobRow, Shortfall, Want, in_words},
     training::{self, Booking},
+    unsettled::{TitleProgress, Unsettled},
+    usual_skills::{Merger, UsualSkills},
 };
 use crate::{api::schemas, jobs::Offered, service::workforce::tally::Tally, taxonomies::job_titles};
 
 /// Shares of a staff are counted in millionths.
-const WHOLE: u64 = 1_000_000;
+pub(super) const WHOLE: u64 = 1_000_000;
 /// The overlap with a known title from which a job is compared by its reading.
 const LIKE_TITLE: u32 = 700;
 
 /// The worth, in thousandths, from which one occupation counts as another.
 const RELATED: u32 = 500;
+
+const USUAL: &str = "usual for the occupation";
 
 /// What `knack workforce whatif` reports.
 #[derive(Clone, Debug, Serialize, JsonSchema)]
@@ -60,19 +65,27 @@ pub struct Analysis {
     /// The training plan.
     #[doc(hidden)]
     pub courses: Vec<Booking>,
-    /// Its total; null without a catalogue.
+    /// Its total; null without a catalogue or a posted course.
     #[schemars(with = "Option<schemas::Cost>")]
     pub cost: Option<Cost>,
     /// What is lacking, and no course teaches.
     pub unoffered: Vec<String>,
+    /// The comparison by the skills that are usual for each occupation; null unless one of two maps has only job titles.
+    #[doc(hidden)]
+    pub usual: Option<UsualSkills>,
+    /// For each map with job titles, how many people have an occupation and how many are unsettled.
+    #[doc(hidden)]
+    pub titles: Vec<TitleProgress>,
+    /// The largest questions about unsettled names.
+    #[doc(hidden)]
+    pub questions: Vec<NameQuestion>,
 }
 
 impl Analysis {
     /// The offers are all in the currency of `nothing`.
-    #[doc(hidden)]
-    pub fn new(
-        first: &Census,
-        second: Option<&Census>,
+    pub(super) fn new(
+        (first, second): (&Census, Option<&Census>),
+        unsettled: &[Unsettled<'_>],
         level: Level,
         wants: &[Want],
         offers: &[Offered],
@@ -91,8 +104,14 @@ impl Analysis {
         }
         let mut findings = match wants {
             [] => shortfall::usual(&maps, level, vocabulary),
-            wants => wants.iter().map(|want| shortfall::planned(want, &maps, vocabulary)).collect(),
+            wants => {
+                wants.iter().map(|want| shortfall::planned(want, &maps, unsettled, vocabulary)).collect()
+            }
         };
+        let merger = second.and_then(|second| Merger::of([first, second], vocabulary));
+        if let Some(merger) = merger.as_ref().filter(|_| wants.is_empty()) {
+            findings.extend(merger.gaps(offers, unsettled));
+        }
         let courses = training::plan(&mut findings, offers, vocabulary);
         let amount = courses.iter().map(|booking| booking.cost.amount).fold(0, u64::saturating_add);
         let untaught =
@@ -114,7 +133,8 @@ impl Analysis {
                 )
             });
             let unfit = || row.passed_over.first().map(|course| format!(" ({})", course.words()));
-            in_words(need, &maps, vocabulary) + &lower.or_else(unfit).unwrap_or_default()
+            let name = if row.is_usual { row.need.clone() } else { in_words(need, &maps, vocabulary) };
+            name + &lower.or_else(unfit).unwrap_or_default()
         };
         Analysis {
             first: first.side.clone(),
@@ -127,6 +147,9 @@ impl Analysis {
             roles: findings.iter().map(|finding| finding.job.clone()).collect(),
             lacking: findings.iter().flat_map(|finding| &finding.open).map(|(_, row)| row.clone()).collect(),
             cost: (!offers.is_empty()).then_some(Cost { amount, ..nothing }),
+            usual: merger.as_ref().map(Merger::skills),
+            titles: Vec::new(),
+            questions: Vec::new(),
             courses,
             skills,
             jobs,
@@ -136,6 +159,12 @@ impl Analysis {
     #[doc(hidden)]
     pub fn sides(&self) -> Vec<&Side> {
         std::iter::once(&self.first).chain(&self.second).collect()
+    }
+
+    /// Whether some job is measured against the stated skills of its own holders.
+    #[doc(hidden)]
+    pub fn has_stated_norms(&self) -> bool {
+        !self.is_planned && (self.lacking.is_empty() || self.lacking.iter().any(|row| !row.is_usual))
     }
 
     /// `skills` without the occupations.
@@ -160,14 +189,18 @@ impl Analysis {
             .map(|side| side.map_or("", |side| side.source.words()).to_owned());
         let row = |row: &SkillRow| [row.cells(), sources.to_vec()].concat();
         let columns = ["skill", "uri", "first_at_least", "second_at_least", "first_source", "second_source"];
-        csv(&columns, self.only_skills().iter().chain(&self.jobs).map(row))
+        let usual = self.usual.iter().flat_map(|usual| &usual.skills);
+        let usual = usual.map(|one| [one.row.cells(), vec![USUAL.to_owned(); 2]].concat());
+        csv(&columns, self.only_skills().iter().chain(&self.jobs).map(row).chain(usual))
     }
 
     /// The training plan as a table: the courses, then what none of them teaches.
     pub fn plan_csv(&self) -> String {
         let source = self.sides().iter().map(|side| side.source.words()).collect::<Vec<_>>().join("; ");
+        let basis = |is_usual: bool| if is_usual { USUAL } else { "" };
         let booked = self.courses.iter().map(|booking| {
             let taught = self.lacking.iter().filter(|row| row.course.as_ref() == Some(&booking.title));
+            let is_usual = taught.clone().any(|row| row.is_usual);
             let taught: BTreeSet<&str> = taught.map(|row| row.need.as_str()).collect();
             vec![
                 booking.title.clone(),
@@ -178,6 +211,8 @@ impl Analysis {
                 booking.price.to_string(),
                 booking.cost.to_string(),
                 source.clone(),
+                booking.places_at_least.to_string(),
+                basis(is_usual).to_owned(),
             ]
         });
         let untaught = self.lacking.iter().filter(|row| row.course.is_none()).map(|row| {
@@ -190,12 +225,25 @@ impl Analysis {
                 "",
                 "",
                 source.as_str(),
+                row.lacking_at_least.to_string().as_str(),
+                basis(row.is_usual),
             ]
             .map(str::to_owned)
             .to_vec()
         });
         csv(
-            &["course", "provider", "for", "skills", "people", "price", "cost", "source"],
+            &[
+                "course",
+                "provider",
+                "for",
+                "skills",
+                "people",
+                "price",
+                "cost",
+                "source",
+                "people_at_least",
+                "basis",
+            ],
             booked.chain(untaught),
         )
     }

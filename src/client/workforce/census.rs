@@ -22,7 +22,7 @@ use crate::{
     clock::now,
     readers::staff::{
         export::{Export, PEOPLE_MAX},
-        naming::{NameRow, Namer},
+        naming::{NameRow, NameState, Namer},
     },
     service::workforce::tally::{Tally, covering},
 };
@@ -78,6 +78,12 @@ pub(super) struct Group {
     pub skills: Tally,
     /// The counts with narrower skills and substitutes, where they are greater.
     pub pooled: Tally,
+}
+
+impl Group {
+    pub fn occupation(&self) -> Option<&SkillId> {
+        self.job.as_ref().filter(|job| job.is_occupation())
+    }
 }
 
 #[derive(Clone, Debug)]
@@ -174,6 +180,35 @@ impl Census {
         let census =
             Census::of_employer(organisation, now(), own_names, groups.into_values().map(count).collect());
         Ok((census, namer.rows()))
+    }
+
+    /// Reads the job titles again. Unless the map `is_own`, the meanings of its maker stay, and only answers are added.
+    pub(super) fn read_titles(
+        &mut self,
+        is_own: bool,
+        settled: &[SettledName],
+        vocabulary: &Vocabulary,
+    ) -> Vec<NameRow> {
+        let mut namer = Namer::new(settled, vocabulary);
+        let applies = |row: &NameRow| is_own || matches!(row.state, NameState::Settled | NameState::Open);
+        for group in &mut self.groups {
+            if !group.title.is_empty()
+                && (is_own || group.occupation().is_none())
+                && namer.count() < STAFF_NAMES_MAX
+            {
+                let row = namer.read_title(&group.title, &group.department, group.people);
+                if applies(row) {
+                    group.job = concept(row, &mut self.own_names);
+                }
+            }
+        }
+        namer.rows().into_iter().filter(applies).collect()
+    }
+
+    /// Whether it has job titles, and states no skill of their holders.
+    pub(super) fn has_titles_only(&self) -> bool {
+        let mut titled = self.groups.iter().filter(|group| group.job.is_some()).peekable();
+        titled.peek().is_some() && titled.all(|group| group.skills.0.is_empty())
     }
 
     /// Reads what [`Census::file`] wrote.

@@ -23,7 +23,7 @@ pub struct StaffReport {
     pub side: Side,
     pub notice: &'static str,
     pub departments: Vec<Department>,
-    /// How each name of the export was read; empty for a map file.
+    /// How each name of the export was read. Of a map file, only the job titles that it left without an occupation.
     pub names: Vec<NameRow>,
     /// People in the export who have left, and are not counted.
     pub leavers: usize,

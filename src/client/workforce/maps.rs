@@ -228,7 +228,8 @@ impl WhatIfReport {
         };
         let wants: Vec<Want> = planned.iter().map(want).collect();
         let [first, second] = maps.map(Census::of_map);
-        let analysis = Analysis::new(&first, Some(&second), level, &wants, offers, nothing, vocabulary);
+        let analysis =
+            Analysis::new((&first, Some(&second)), &[], level, &wants, offers, nothing, vocabulary);
         let [first, second] = maps.map(|map| Staff {
             organisation: map.organisation().clone(),
             people: map.people(),

@@ -10,7 +10,11 @@ use knackmesh_protocol::{
 use schemars::JsonSchema;
 use serde::Serialize;
 
-use super::census::{Census, Group, Source, label};
+use super::{
+    census::{Census, Group, Source, label},
+    unsettled::{Unsettled, UnsettledTitle},
+    usual_skills::is_usual,
+};
 use crate::{
     api::workforce::name_key,
     jobs::PassedOver,
@@ -28,7 +32,7 @@ pub struct Want {
 }
 
 /// A job, and how far the staff covers it.
-#[derive(Clone, Debug, Serialize, JsonSchema)]
+#[derive(Clone, Debug, Default, Serialize, JsonSchema)]
 #[schemars(rename = "PlannedJob")]
 pub struct JobRow {
     pub role: String,
@@ -37,19 +41,39 @@ pub struct JobRow {
     pub in_job: Option<u32>,
     /// The largest shortfall among its requirements.
     pub short_by: u32,
+    /// The same if everybody counts who may meet them.
+    pub short_by_at_least: u32,
+    /// The unsettled job titles whose words or departments suggest this work, largest first.
+    pub could_fill: Vec<UnsettledTitle>,
     /// How many requirements its holders are presumed to meet, although nothing records it.
     pub presumed: usize,
 }
 
+impl JobRow {
+    pub(super) fn widen(&mut self, shortfall: &Shortfall) {
+        self.short_by = self.short_by.max(shortfall.lacking);
+        self.short_by_at_least = self.short_by_at_least.max(shortfall.lacking_at_least);
+    }
+
+    /// How many people could fill it, and their largest titles.
+    pub fn candidates(&self) -> Option<(u32, String)> {
+        const NAMED: usize = 6;
+        let titles = self.could_fill.iter().take(NAMED).map(|one| format!("{} ({})", one.title, one.people));
+        let titles: Vec<String> =
+            titles.chain((self.could_fill.len() > NAMED).then(|| "…".to_owned())).collect();
+        (!titles.is_empty()).then(|| (self.could_fill.iter().map(|one| one.people).sum(), titles.join(", ")))
+    }
+}
+
 /// A requirement that too few people meet.
-#[derive(Clone, Debug, Serialize, JsonSchema)]
+#[derive(Clone, Debug, Default, Serialize, JsonSchema)]
 pub struct Shortfall {
     pub role: String,
     pub need: String,
     pub wanted: u32,
     /// How many meet it, at least.
     pub had: u32,
-    /// The same at most: consented maps are rounded down.
+    /// The same at most: consented maps are rounded down, and job titles may be unsettled or come without skills.
     pub had_at_most: u32,
     /// Of `had`, those who count by their job title alone.
     pub by_title: u32,
@@ -57,6 +81,9 @@ pub struct Shortfall {
     pub below_level: u32,
     /// How many are lacking, at most.
     pub lacking: u32,
+    pub lacking_at_least: u32,
+    /// Whether the counts are of skills that are usual for the occupations, and not stated.
+    pub is_usual: bool,
     /// The course of the plan that teaches it.
     pub course: Option<String>,
     /// Without one, the courses that name the skill and do not fit the job.
@@ -117,7 +144,12 @@ impl<'n> Accepted<'n> {
     }
 }
 
-pub(super) fn planned(want: &Want, maps: &[&Census], vocabulary: &Vocabulary) -> Finding {
+pub(super) fn planned(
+    want: &Want,
+    maps: &[&Census],
+    unsettled: &[Unsettled<'_>],
+    vocabulary: &Vocabulary,
+) -> Finding {
     let occupation = want.must.iter().find(|need| need.is_occupation());
     let jobs = occupation.map(|need| Accepted::new(need, vocabulary));
     let typed = name_key(&want.typed);
@@ -133,7 +165,18 @@ pub(super) fn planned(want: &Want, maps: &[&Census], vocabulary: &Vocabulary) ->
     let rounding: u32 = maps.iter().map(|map| map.side.k - 1).sum();
     let needs = requirements(&want.must);
     let in_job = occupation.map(|_| staff.iter().map(|(.., holders)| *holders).fold(0, u32::saturating_add));
-    let mut job = JobRow { role: want.title.clone(), wanted: want.people, in_job, short_by: 0, presumed: 0 };
+    let mut job = JobRow { role: want.title.clone(), wanted: want.people, in_job, ..JobRow::default() };
+    let fits = |id: &SkillId| match &jobs {
+        Some(jobs) => jobs.contains(id),
+        None => needs.iter().any(|need| is_usual(id, need.any_of(), vocabulary)),
+    };
+    let mut plausible: Vec<&Group> =
+        unsettled.iter().flat_map(|all| all.plausible(fits, vocabulary)).collect();
+    plausible.retain(|group| holders(group) < group.people);
+    // Where no skills are stated, an occupation's usual ones may be there.
+    let unstated =
+        maps.iter().filter(|map| jobs.is_none() && map.has_titles_only()).flat_map(|map| &map.groups);
+    let unstated: Vec<&Group> = unstated.filter(|group| group.occupation().is_some_and(fits)).collect();
     let mut open = Vec::new();
     for need in &needs {
         let accepted = Accepted::new(need, vocabulary);
@@ -156,20 +199,27 @@ pub(super) fn planned(want: &Want, maps: &[&Census], vocabulary: &Vocabulary) ->
         if had >= want.people {
             continue;
         }
-        job.short_by = job.short_by.max(want.people - had);
+        let perhaps =
+            plausible.iter().chain(&unstated).filter(|group| is_presumed || group.skills.0.is_empty());
+        let perhaps = perhaps.map(|group| group.people.saturating_sub(accepted.count(group, Level::MIN)));
+        let had_at_most = perhaps.chain([rounding]).fold(had, u32::saturating_add);
         let shortfall = Shortfall {
             role: want.title.clone(),
             need: accepted.words(&groups, maps, vocabulary),
             wanted: want.people,
             had,
-            had_at_most: had.saturating_add(rounding),
+            had_at_most,
             by_title,
             below_level,
             lacking: want.people - had,
-            course: None,
-            passed_over: Vec::new(),
+            lacking_at_least: want.people.saturating_sub(had_at_most),
+            ..Shortfall::default()
         };
+        job.widen(&shortfall);
         open.push((need.clone(), shortfall));
+    }
+    if job.short_by_at_least < job.short_by {
+        job.could_fill = UnsettledTitle::of(&plausible);
     }
     Finding { job, open, work: want.must.clone() }
 }
@@ -190,7 +240,7 @@ fn is_presumed(need: &Need, occupation: &Need, vocabulary: &Vocabulary) -> bool 
 pub(super) fn usual(maps: &[&Census], level: Level, vocabulary: &Vocabulary) -> Vec<Finding> {
     let mut jobs: BTreeMap<&SkillId, (BTreeSet<SkillId>, Vec<&Group>)> = BTreeMap::new();
     // An export of job titles alone does not say that anybody lacks anything.
-    for map in maps.iter().filter(|map| map.groups.iter().any(|group| !group.skills.0.is_empty())) {
+    for map in maps.iter().filter(|map| !map.has_titles_only()) {
         let mut own: BTreeMap<&SkillId, (u32, Tally)> = BTreeMap::new();
         for (job, group) in map.groups.iter().filter_map(|group| Some((group.job.as_ref()?, group))) {
             let (people, skills) = own.entry(job).or_default();
@@ -220,11 +270,10 @@ pub(super) fn usual(maps: &[&Census], level: Level, vocabulary: &Vocabulary) -> 
                 wanted,
                 had,
                 had_at_most: had,
-                by_title: 0,
                 below_level: at_all.saturating_sub(had),
                 lacking: wanted.checked_sub(had).filter(|lacking| *lacking > 0)?,
-                course: None,
-                passed_over: Vec::new(),
+                lacking_at_least: wanted.saturating_sub(had),
+                ..Shortfall::default()
             };
             Some((need, row))
         };
@@ -232,7 +281,14 @@ pub(super) fn usual(maps: &[&Census], level: Level, vocabulary: &Vocabulary) -> 
         let mut open: Vec<(Need, Shortfall)> = skills.into_iter().filter_map(shortfall).collect();
         open.sort_by_key(|(_, row)| std::cmp::Reverse(row.lacking));
         let short_by = open.first().map_or(0, |(_, row)| row.lacking);
-        let job = JobRow { role, wanted, in_job: Some(wanted), short_by, presumed: 0 };
+        let job = JobRow {
+            role,
+            wanted,
+            in_job: Some(wanted),
+            short_by,
+            short_by_at_least: short_by,
+            ..JobRow::default()
+        };
         findings.push(Finding { job, open, work });
     }
     findings.sort_by_key(|finding| std::cmp::Reverse(finding.job.wanted));

@@ -1,5 +1,7 @@
 //! The workflows of maps: a file is read as a signed map, an employer's map or a staff export, and analysed.
 
+use std::collections::BTreeMap;
+
 use knackmesh_protocol::{
     growth::{Need, has_levels},
     role::Currency,
@@ -18,7 +20,9 @@ use super::{
     census::{Census, FORMAT, Source, own_id},
     departments::StaffReport,
     maps::MapReport,
+    questions,
     shortfall::Want,
+    unsettled::{TitleProgress, Unsettled},
 };
 use crate::{
     api::{
@@ -28,7 +32,7 @@ use crate::{
     },
     batch::proficiency::Scale,
     files::{encoding, table::is_workbook},
-    jobs::{Catalogue, Comparable, Input, Noted},
+    jobs::{Catalogue, Comparable, Input, Noted, Offered},
     readers::{
         job_file::{role_in, titled_role},
         staff::{
@@ -36,7 +40,11 @@ use crate::{
             naming::{self, NameRow, NameState},
         },
     },
+    taxonomies::job_titles,
 };
+
+/// The questions that an analysis lists.
+const QUESTIONS: usize = 30;
 
 /// A file of an organisation's staff. None of them holds a person's name.
 #[derive(Clone, Debug)]
@@ -73,6 +81,23 @@ pub struct Mapped {
 }
 
 impl Mapped {
+    /// Counts that this home has stored, with their job titles as they are settled today.
+    #[doc(hidden)]
+    pub fn of_stored(census: Census, settled: &[SettledName], vocabulary: &Vocabulary) -> Mapped {
+        Mapped::of_counts(census, true, settled, vocabulary)
+    }
+
+    fn of_counts(
+        mut census: Census,
+        is_own: bool,
+        settled: &[SettledName],
+        vocabulary: &Vocabulary,
+    ) -> Mapped {
+        let names = census.read_titles(is_own, settled, vocabulary);
+        let view = MapView::Employer(StaffReport { names, ..StaffReport::new(&census, vocabulary) });
+        Mapped { census, view }
+    }
+
     /// The text of a map file, which [`StaffFile::read`] reads.
     pub fn file(&self) -> String {
         self.census.file()
@@ -134,10 +159,7 @@ impl StaffFile {
             StaffFile::Consented(map) => {
                 Mapped { census: Census::of_map(map.body()), view: MapView::of_map(map.body(), vocabulary) }
             }
-            StaffFile::Built(census) => Mapped {
-                census: census.clone(),
-                view: MapView::Employer(StaffReport::new(census, vocabulary)),
-            },
+            StaffFile::Built(census) => Mapped::of_counts(census.clone(), false, settled, vocabulary),
             StaffFile::Export(name, export) => {
                 let (census, names) = Census::of_export(name, export, settled, vocabulary)
                     .map_err(|why| invalid(name, &why))?;
@@ -210,6 +232,9 @@ pub struct Question {
     pub wanted: Vec<(Wanted, u32)>,
     /// Files with courses that could teach what is lacking.
     pub catalogues: Vec<Input>,
+    /// Posted courses, which count beside those of the files.
+    #[doc(hidden)]
+    pub posted: Vec<Offered>,
     /// Only courses in this currency count.
     pub currency: Option<Currency>,
 }
@@ -231,6 +256,26 @@ impl Question {
         maps: &[Mapped],
         settled: &[SettledName],
         vocabulary: &Vocabulary,
+        on_note: impl FnMut(&str),
+    ) -> Result<Analysis, Error> {
+        let analysis = self.analyse(maps, settled, vocabulary, on_note)?;
+        let questions = questions::open(maps, "", vocabulary).into_iter().take(QUESTIONS).collect();
+        Ok(Analysis { questions, ..analysis })
+    }
+
+    /// Whether a job or a skill of this name can be planned.
+    #[doc(hidden)]
+    pub fn knows(name: &str, maps: &[Mapped], settled: &[SettledName], vocabulary: &Vocabulary) -> bool {
+        named(name, Level::UNSTATED, maps, settled, vocabulary).is_ok()
+    }
+
+    /// The answer without its questions, for a screen that asks them itself.
+    #[doc(hidden)]
+    pub fn analyse(
+        &self,
+        maps: &[Mapped],
+        settled: &[SettledName],
+        vocabulary: &Vocabulary,
         mut on_note: impl FnMut(&str),
     ) -> Result<Analysis, Error> {
         let ([first] | [first, _]) = maps else {
@@ -244,7 +289,7 @@ impl Question {
         for Mapped { census, .. } in maps.iter().filter(|map| map.census.skills(vocabulary).0.is_empty()) {
             let name = &census.side.organisation;
             on_note(&format!(
-                "{name}: it records no skills, so only wanted headcounts can plan training for its staff"
+                "{name}: it records no skills, so those that are usual for its occupations are assumed"
             ));
         }
         let level = self.level.unwrap_or(Level::UNSTATED);
@@ -277,17 +322,42 @@ impl Question {
                 people: *people,
             });
         }
+        let courses = self.courses(vocabulary, on_note)?;
+        let both = (&first.census, maps.get(1).map(|map| &map.census));
+        let unsettled: Vec<_> = maps.iter().map(Unsettled::of).collect();
+        let analysis =
+            Analysis::new(both, &unsettled, level, &wants, &courses.offers, courses.free(), vocabulary);
+        Ok(Analysis { titles: maps.iter().filter_map(TitleProgress::of).collect(), ..analysis })
+    }
+
+    /// The courses in one currency: the chosen one, else that of the files, else that of most posted courses.
+    fn courses(&self, vocabulary: &Vocabulary, mut on_note: impl FnMut(&str)) -> Result<Comparable, Error> {
         let currency = self.currency.as_ref();
         let mut catalogue = Catalogue::default();
         for input in &self.catalogues {
             catalogue.add_with_guesses(input, currency, vocabulary)?.iter().for_each(|note| on_note(note));
         }
-        let courses = match self.catalogues.is_empty() {
-            true => Comparable::new(Vec::new(), currency)?,
+        let mut posted = BTreeMap::<&Currency, Vec<Offered>>::new();
+        self.posted
+            .iter()
+            .for_each(|one| posted.entry(&one.offer.cost().currency).or_default().push(one.clone()));
+        let commonest = posted.iter().max_by_key(|(_, all)| all.len()).map(|(currency, _)| *currency);
+        let mut courses = match self.catalogues.is_empty() {
+            true => Comparable::new(Vec::new(), currency.or(commonest))?,
             false => catalogue.in_currency(currency, &mut on_note)?,
         };
-        let second = maps.get(1).map(|map| &map.census);
-        Ok(Analysis::new(&first.census, second, level, &wants, &courses.offers, courses.free(), vocabulary))
+        for (currency, offers) in posted {
+            if *currency == courses.currency {
+                courses.offers.extend(offers);
+            } else {
+                let currency = String::from(currency.clone());
+                on_note(&format!(
+                    "posted courses in {currency} ({}) were left out; choose that currency to use them",
+                    offers.len()
+                ));
+            }
+        }
+        Ok(courses)
     }
 }
 
@@ -319,7 +389,10 @@ fn named(
         .filter_map(|one| if let Sense::Concept(id) = &one.means { Some(id.clone()) } else { None })
         .next_back();
     let own = || own_id(name).filter(|id| groups().any(|group| group.skills.0.contains_key(id)));
-    match (settled.or_else(own), titled_role(name, vocabulary)) {
+    let job =
+        job_titles::occupation(name, vocabulary).filter(|_| naming::sure_skill(name, vocabulary).is_none());
+    let title = job.as_ref().map_or(name, |job| vocabulary.label(job));
+    match (settled.or_else(own), titled_role(title, vocabulary)) {
         (None, Ok(noted)) if !noted.is_guess => Ok(Named::Job(Box::new(noted))),
         (skill, role) => match skill.or_else(|| naming::sure_skill(name, vocabulary)) {
             Some(skill) => {

@@ -24,6 +24,8 @@ pub struct Booking {
     pub title: String,
     pub provider: Option<String>,
     pub places: u32,
+    /// The places for the lower ends of the shortfalls.
+    pub places_at_least: u32,
     /// The price of one place.
     #[schemars(with = "schemas::Cost")]
     pub price: Cost,
@@ -52,11 +54,13 @@ pub(super) fn plan(findings: &mut [Finding], offers: &[Offered], vocabulary: &Vo
             By::Cost,
         );
         let (order, courses) = (choice.path.order.clone(), &choice.courses);
-        let mut places = vec![0; order.len()];
+        // For each step, the most and the fewest.
+        let mut places = vec![(0_u32, 0_u32); order.len()];
+        let larger = |a: (u32, u32), b: (u32, u32)| (a.0.max(b.0), a.1.max(b.1));
         for (number, (need, row)) in open.iter_mut().enumerate() {
             let steps = (0..order.len()).filter(|step| gives(&courses[order[*step]], need));
             if let Some(step) = steps.min_by_key(|step| courses[order[*step]].cost) {
-                places[step] = row.lacking.max(places[step]);
+                places[step] = larger(places[step], (row.lacking, row.lacking_at_least));
                 row.course = Some(offers[order[step]].offer.title().to_owned());
             } else {
                 row.passed_over = PassedOver::of(&choice, (number, &row.need), offers, None);
@@ -68,9 +72,9 @@ pub(super) fn plan(findings: &mut [Finding], offers: &[Offered], vocabulary: &Vo
                 courses[order[*later]].needs.iter().any(|need| gives(&courses[order[step]], need))
             };
             places[step] =
-                (step + 1..order.len()).filter(asks).map(|later| places[later]).fold(places[step], u32::max);
+                (step + 1..order.len()).filter(asks).map(|later| places[later]).fold(places[step], larger);
         }
-        for (at, places) in order.into_iter().zip(places).filter(|(_, places)| *places > 0) {
+        for (at, (places, fewest)) in order.into_iter().zip(places).filter(|(_, places)| places.0 > 0) {
             let Offered { provider, offer } = &offers[at];
             let position = *positions.entry(at).or_insert_with(|| {
                 let (title, price) = (offer.title().to_owned(), offer.cost().clone());
@@ -79,6 +83,7 @@ pub(super) fn plan(findings: &mut [Finding], offers: &[Offered], vocabulary: &Vo
                     title,
                     provider,
                     places: 0,
+                    places_at_least: 0,
                     price,
                     cost,
                     days: offer.days(),
@@ -88,6 +93,7 @@ pub(super) fn plan(findings: &mut [Finding], offers: &[Offered], vocabulary: &Vo
             });
             let booking = &mut bookings[position];
             booking.places = booking.places.saturating_add(places);
+            booking.places_at_least = booking.places_at_least.saturating_add(fewest);
             booking.cost.amount = booking.price.amount.saturating_mul(u64::from(booking.places));
             booking.roles.push(job.role.clone());
         }

@@ -178,6 +178,11 @@ impl Client {
 }
 
 impl Tenancy {
+    /// The courses that the hub lists. A workspace keeps no copy of others' postings.
+    pub(crate) async fn board_of_courses(&self) -> Result<crate::jobs::Board, Error> {
+        self.host.hub.jobs().board_of_courses().await
+    }
+
     pub fn is_host(&self, hub: &NodeId) -> bool {
         self.host.node == *hub
     }

@@ -255,12 +255,12 @@ operations! {
     POST "/check-website", Publish, Recruiter [Fetches] => inquiring::check_website, "Check a website, as `knack inquiry check-website`";
     POST "/rules", Publish, Local => inquiring::change_rules, "Change the rules for incoming inquiries";
 
-    POST "/maps/build", Workforce, Local => workforce::build, "Map a staff export, as `knack workforce build --from`";
-    POST "/maps/show", Workforce, Local => workforce::show, "Read a map of either kind, as `knack workforce show FILE`";
-    POST "/maps/whatif", Workforce, Local => workforce::whatif,
+    POST "/maps/build", Workforce, Recruiter => workforce::build, "Map a staff export, as `knack workforce build --from`";
+    POST "/maps/show", Workforce, Recruiter => workforce::show, "Read a map of either kind, as `knack workforce show FILE`";
+    POST "/maps/whatif", Workforce, Recruiter => workforce::whatif,
         "Shortfalls and a training plan for one or two maps, as `knack workforce whatif`";
-    GET "/maps/names", Workforce, Local => workforce::names, "The settled names of exports, as `knack workforce names`";
-    POST "/maps/names", Workforce, Local => workforce::settle, "Settle or forget names of exports";
+    GET "/maps/names", Workforce, Recruiter => workforce::names, "The settled names of exports, as `knack workforce names`";
+    POST "/maps/names", Workforce, Recruiter => workforce::settle, "Settle or forget names of exports";
     POST "/workforce/survey", Workforce, Local => workforce::survey, "Start a survey or count its consents, as `knack workforce survey`";
     POST "/workforce/consent", Workforce, Local => workforce::consent, "Join a survey, as `knack workforce consent`";
     POST "/workforce/leave", Workforce, Local => workforce::leave, "Leave a survey, as `knack workforce leave`";

@@ -21,7 +21,6 @@ use super::{
     profile::memory::Memory,
     sample::Sample,
     seat::{Drafts, Seat},
-    tools::organisation,
 };
 use crate::{
     api::{Error, Exit, StatusReport},
@@ -49,7 +48,6 @@ pub(crate) struct Known {
     drafts: Drafts,
     #[cfg(not(target_os = "wasi"))]
     runs: super::tools::simulating::Runs,
-    pub workforce: organisation::Uploads,
     profile: Mutex<Memory>,
     /// How many inquiries have news, and what ends with the page.
     pub news: (watch::Receiver<usize>, watch::Receiver<()>),
@@ -135,7 +133,6 @@ impl Site {
                 drafts,
                 #[cfg(not(target_os = "wasi"))]
                 runs: Default::default(),
-                workforce: Default::default(),
                 profile,
                 news,
                 restore,

@@ -65,10 +65,14 @@ pub(super) struct MapFile {
 #[serde(deny_unknown_fields)]
 pub(super) struct WhatIf {
     /// One or two signed maps, employer's maps or staff exports.
+    #[serde(default)]
     maps: Vec<Upload>,
+    /// Take the live staff map as the first of them.
+    #[serde(default)]
+    staff_map: bool,
     #[serde(default)]
     want: Vec<Headcount>,
-    /// Course catalogues for the training plan.
+    /// Course catalogues for the training plan. Posted courses count too.
     #[serde(default)]
     catalogues: Vec<Upload>,
     /// Default: 3.
@@ -213,10 +217,17 @@ pub(super) async fn whatif(
     notes: Notes,
     Body(body): Body<WhatIf>,
 ) -> Result<Analysis, Error> {
-    if !(1..=2).contains(&body.maps.len()) {
+    if !(1..=2).contains(&(body.maps.len() + usize::from(body.staff_map))) {
         return Err(invalid("maps", "give one or two"));
     }
     let (vocabulary, settled) = (vocabulary(&client)?, client.workforce().settled_names().await?);
+    let live = match body.staff_map {
+        true => Some(
+            client.workforce().live_census().await?.ok_or_else(|| invalid("staff_map", "there is none"))?,
+        ),
+        false => None,
+    };
+    let posted = client.jobs().bookable_courses(crate::words::Language::English).await?;
     let (mut files, mut catalogues) = (Vec::new(), Vec::new());
     for (uploads, inputs) in [(body.maps, &mut files), (body.catalogues, &mut catalogues)] {
         for upload in uploads {
@@ -225,7 +236,8 @@ pub(super) async fn whatif(
     }
     blocking(move || {
         let mapped = |input| StaffFile::read(input, None, &vocabulary)?.mapped(&settled, &vocabulary);
-        let maps = files.iter().map(mapped).collect::<Result<Vec<_>, Error>>()?;
+        let live = live.map(|census| Ok(Mapped::of_stored(census, &settled, &vocabulary)));
+        let maps = live.into_iter().chain(files.iter().map(mapped)).collect::<Result<Vec<_>, Error>>()?;
         let wanted = |Headcount { name, file, people }| match (name, file) {
             (Some(name), None) => Ok((Wanted::Named(name), people)),
             (None, Some(file)) => Ok((Wanted::Described(Upload::input(file)?), people)),
@@ -235,6 +247,7 @@ pub(super) async fn whatif(
             level: body.level,
             wanted: body.want.into_iter().map(wanted).collect::<Result<_, Error>>()?,
             catalogues,
+            posted,
             currency: parsed("currency", body.currency)?,
             ..Question::default()
         });

@@ -92,7 +92,8 @@ async fn call(
         let seat = site.seat().ok_or_else(not_allowed)?;
         // In the order in which screens take them.
         let _turn = gate::take_turn(seat, operation.marks, asked).await?;
-        let _heavy = if files.is_empty() { None } else { Some(seat.place.heavy_turn().await) };
+        let is_light = files.is_empty() && operation.needs != Permission::Workforce;
+        let _heavy = if is_light { None } else { Some(seat.place.heavy_turn().await) };
         let response = answer(&operation, seat.client.clone(), received).await;
         let action = operation
             .marks

@@ -1,12 +1,7 @@
 //! Workforce maps: one or two organisations from their maps or staff exports, with what they lack and a training plan.
 
-mod names;
-mod results;
-
-use std::sync::{
-    Arc,
-    atomic::{AtomicU64, Ordering},
-};
+pub(crate) mod names;
+pub(crate) mod results;
 
 use knackmesh_protocol::{role::Currency, text::shown};
 use maud::{Markup, html};
@@ -16,8 +11,9 @@ use super::{
     form::Form,
     labels::{self, Labels, picker},
     parts,
+    sent::Sent,
     site::{Answer, Outcome, Screen, Site},
-    words::{Language, Translate},
+    words::Translate,
 };
 use crate::{
     api::{
@@ -26,25 +22,21 @@ use crate::{
         workforce::SettledName,
     },
     client::{
-        jobs::Input,
+        jobs::{Input, Offered},
         workforce::{
             analysis::Analysis,
+            census::Census,
             sources::{Mapped, Question, StaffFile, Wanted},
         },
     },
-    page::issuer::awarding::Recent,
 };
 
 const PLACE: &str = "/organisation";
 
-/// The last uploads, so that names can be settled and jobs added without choosing the files again. They are in memory only.
-#[derive(Debug, Default)]
-pub(crate) struct Uploads {
-    kept: Recent<Upload>,
-    added: AtomicU64,
-}
+/// Below this share of staff with an occupation, the questions come before the results.
+const SETTLED_PERCENT: u64 = 80;
 
-#[derive(Debug, Default)]
+#[derive(Default)]
 struct Upload {
     files: Vec<Input>,
     catalogues: Vec<Input>,
@@ -57,13 +49,12 @@ struct Found {
 }
 
 /// Where files are chosen.
-pub(super) fn show(language: Language) -> Outcome {
-    let mut form = Form::new(language);
+pub(super) async fn show(site: &Site, mut form: Form) -> Outcome {
     form.sent.set("people", "10");
-    screen(&form, &Markup::default())
+    screen(&form, site.client().workforce().live_census().await?.is_some(), &Markup::default())
 }
 
-fn screen(form: &Form, found: &Markup) -> Outcome {
+fn screen(form: &Form, has_live: bool, found: &Markup) -> Outcome {
     let language = form.language;
     let (title, upload) = (language.say("tools-maps"), form.sent.get("upload"));
     let body = html! {
@@ -72,14 +63,20 @@ fn screen(form: &Form, found: &Markup) -> Outcome {
         (found)
         section.panel {
             form.flow method="post" action=(PLACE) enctype="multipart/form-data" {
-                @if upload.is_empty() {
+                @if has_live {
+                    label.choice {
+                        input type="checkbox" name="live" value="1" checked[!form.sent.get("live").is_empty()];
+                        span { (language.say("maps-live")) }
+                    }
+                }
+                @if upload.is_empty() && !has_live {
                     (parts::file_field(form, "maps", "maps-files", "", true))
                 } @else {
                     input type="hidden" name="upload" value=(upload);
                     (columns::carried(&form.sent))
                     div.field {
                         label for="maps" { (language.say("maps-files")) }
-                        span.hint #maps-hint { (language.say("maps-files-kept")) }
+                        span.hint #maps-hint { (language.say(if upload.is_empty() { "maps-files-live" } else { "maps-files-kept" })) }
                         (form.at("maps"))
                         input #maps name="maps" type="file" multiple aria-describedby="maps-hint";
                     }
@@ -105,15 +102,18 @@ fn screen(form: &Form, found: &Markup) -> Outcome {
 
 /// Settles the names that the form answers, then shows the analysis or sends its training plan.
 pub(super) async fn look(site: &Site, mut form: Form) -> Outcome {
-    let upload = uploaded(site, &mut form);
+    let live = site.client().workforce().live_census().await?;
+    let (has_live, live) = (live.is_some(), live.filter(|_| !form.sent.get("live").is_empty()));
+    let upload = uploaded(site, &mut form, live.is_some());
     let choices =
         update!(TableChoices { is_shared: true, ..columns::choices(site.client(), &form.sent).await? });
-    let (kept, chosen) = (upload.clone(), choices.clone());
+    let (kept, catalogues) = upload.map(|upload| (upload.files, upload.catalogues)).unzip();
+    let chosen = choices.clone();
     let (mut form, answers, files, readings) = site
         .work(move |site| {
             let labels = Labels::new(site, form.language);
             let (answers, mut readings) = (names::answers(&mut form, labels, site.vocabulary()), Vec::new());
-            let files = kept.and_then(|upload| read(site, &mut form, &upload, &chosen, &mut readings));
+            let files = kept.and_then(|inputs| read(site, &mut form, &inputs, &chosen, &mut readings));
             (form, answers, files, readings)
         })
         .await?;
@@ -122,10 +122,11 @@ pub(super) async fn look(site: &Site, mut form: Form) -> Outcome {
         site.client().remember_columns(reading).await?;
     }
     let remembered = site.client().table_choices(TableChoices::default()).await?;
+    let posted = site.client().jobs().bookable_courses(form.language).await?;
     site.work(move |site| {
-        let catalogues = upload.iter().flat_map(|upload| &upload.catalogues).map(|input| input.clone().with_choices(remembered.clone()));
+        let catalogues = catalogues.into_iter().flatten().map(|input| input.with_choices(remembered.clone()));
         let catalogues: Vec<Input> = catalogues.collect();
-        let found = files.and_then(|files| analysed(site, &mut form, &files, &catalogues, &settled));
+        let found = files.and_then(|files| analysed(site, &mut form, (live, &files), (catalogues, posted), &settled));
         let columns = html! {
             @if !readings.is_empty() {
                 form.flow method="post" action=(PLACE) {
@@ -134,27 +135,32 @@ pub(super) async fn look(site: &Site, mut form: Form) -> Outcome {
                 }
             }
         };
-        let Some(found) = found else { return screen(&form, &columns) };
+        let Some(found) = found else { return screen(&form, has_live, &columns) };
         if form.sent.get("download") == "plan" {
             let table = found.analysis.plan_csv().into_bytes();
             return Ok(Answer::File("text/csv; charset=utf-8", "training-plan.csv".to_owned(), table));
         }
         let labels = Labels::new(site, form.language);
+        let names = names::panel(&form, &found.maps, labels, site.vocabulary(), PLACE, &carried(&form));
+        let asks_first = found.analysis.titles.iter().any(|one| one.percent < SETTLED_PERCENT && one.unsettled > 0);
         let body = html! {
-            (results::plan(&form, &found.analysis))
+            (results::uncertainty(form.language, &found.analysis))
+            @if asks_first { (names) }
+            (results::summary(form.language, &found.analysis))
+            (results::plan(&form, labels, &found.analysis))
             @if !found.notes.is_empty() {
                 details.note.care #assumed {
                     summary { (form.language.with("maps-notes-count", [("n", found.notes.len().into())])) }
                     ul lang="en" { @for note in &found.notes { li { (note) } } }
                 }
             }
-            (results::summary(form.language, &found.analysis))
-            (names::panel(&form, &found.maps, labels))
+            (results::usual(form.language, labels, &found.analysis))
+            @if !asks_first { (names) }
             (columns)
             (results::skills(form.language, labels, &found.analysis))
             @for map in &found.maps { (results::map(form.language, labels, &map.view)) }
         };
-        screen(&form, &body)
+        screen(&form, has_live, &body)
     })
     .await?
 }
@@ -166,7 +172,7 @@ fn carried(form: &Form) -> Markup {
 
 fn question(form: &Form) -> Markup {
     html! {
-        @for name in ["upload", "people", "planned", "currency", "scale"] {
+        @for name in ["upload", "live", "people", "planned", "currency", "scale"] {
             @for value in form.sent.all(name) { input type="hidden" name=(name) value=(value); }
         }
     }
@@ -176,12 +182,16 @@ fn question(form: &Form) -> Markup {
 fn analysed(
     site: &Site,
     form: &mut Form,
-    files: &[StaffFile],
-    catalogues: &[Input],
+    (live, files): (Option<Census>, &[StaffFile]),
+    (catalogues, posted): (Vec<Input>, Vec<Offered>),
     settled: &[SettledName],
 ) -> Option<Found> {
     let vocabulary = site.vocabulary();
-    let maps = files.iter().map(|file| file.mapped(settled, vocabulary)).collect::<Result<Vec<_>, Error>>();
+    let live = live.map(|census| Ok(Mapped::of_stored(census, settled, vocabulary)));
+    let maps = live
+        .into_iter()
+        .chain(files.iter().map(|file| file.mapped(settled, vocabulary)))
+        .collect::<Result<Vec<_>, Error>>();
     let maps = maps.map_err(|error| form.error("maps", &error)).ok()?;
     let planned = form.sent.all("planned").filter_map(|text| {
         let (name, people) = text.rsplit_once('=')?;
@@ -190,23 +200,13 @@ fn analysed(
     let mut planned: Vec<(String, u32)> = planned.collect();
     let currency: Option<Currency> =
         form.sent.parsed("currency").map_err(|error| form.error("currency", &error)).ok()?;
-    let answer = |planned: &[(String, u32)], catalogues: &[Input], notes: &mut Vec<String>| {
-        let wanted = planned.iter().map(|(name, people)| (Wanted::Named(name.clone()), *people)).collect();
-        let question = update!(Question {
-            wanted,
-            catalogues: catalogues.to_vec(),
-            currency: currency.clone(),
-            ..Question::default()
-        });
-        question.answer(&maps, settled, vocabulary, |note| notes.push(note.to_owned()))
-    };
     let typed = form.sent.get("role").to_owned();
     match form.sent.parsed::<u32>("people") {
         _ if typed.is_empty() => {}
         Ok(people @ (None | Some(1..))) => {
             // The export's own names come first, then those of the reader's language.
             let translated = Labels::new(site, form.language).resolve(&typed, labels::Wanted::Either);
-            let is_known = |name: &String| answer(&[(name.clone(), 1)], &[], &mut Vec::new()).is_ok();
+            let is_known = |name: &String| Question::knows(name, &maps, settled, vocabulary);
             let label = translated.as_ref().ok().map(|picked| picked.label.clone());
             match std::iter::once(typed).chain(label).find(is_known) {
                 Some(name) => {
@@ -224,51 +224,53 @@ fn analysed(
     form.sent.remove("planned");
     planned.iter().for_each(|(name, people)| form.sent.push("planned", format!("{name}={people}")));
     let mut notes = Vec::new();
-    let analysis =
-        answer(&planned, catalogues, &mut notes).map_err(|error| form.error("catalogue", &error)).ok()?;
+    let wanted = planned.into_iter().map(|(name, people)| (Wanted::Named(name), people)).collect();
+    let question = update!(Question { wanted, catalogues, posted, currency, ..Question::default() });
+    let analysis = question.analyse(&maps, settled, vocabulary, |note| notes.push(note.to_owned()));
+    let analysis = analysis.map_err(|error| form.error("catalogue", &error)).ok()?;
     Some(Found { maps, analysis, notes })
 }
 
-/// The files of the form, or else those that it was sent with before.
-fn uploaded(site: &Site, form: &mut Form) -> Option<Arc<Upload>> {
-    let uploads = &site.0.workforce;
-    let before = form.sent.get("upload").parse().ok().and_then(|number| uploads.kept.find(number));
-    let sent = std::mem::take(&mut form.sent.files);
-    if sent.is_empty() && before.is_some() {
-        return before;
+/// The files of the form, and for a field without any those that it was sent with before. They are kept in memory, by account.
+fn uploaded(site: &Site, form: &mut Form, is_live: bool) -> Option<Upload> {
+    let (sent, mut kept) = (std::mem::take(&mut form.sent.files), Sent::default());
+    kept.set("upload", form.sent.get("upload"));
+    site.tables().keep_files(&mut kept);
+    let is_new = !sent.is_empty();
+    if !is_new && kept.files.is_empty() && !kept.get("upload").is_empty() {
+        form.sent.remove("upload");
+        form.fault("maps", form.language.say("maps-files-gone"));
+        return None;
     }
+    if sent.iter().any(|file| file.field != "catalogue") {
+        columns::clear(&mut form.sent);
+    }
+    kept.files.retain(|old| sent.iter().all(|new| new.field != old.field));
+    kept.files.extend(sent);
+    kept.files.retain(|file| ["maps", "catalogue"].contains(&file.field.as_str()));
     let mut upload = Upload::default();
-    for file in &sent {
+    for file in &kept.files {
         let input = Input::new(shown(&file.name), &*file.bytes)
             .map_err(|error| form.error(&file.field, &error))
             .ok()?;
         if file.field == "catalogue" { &mut upload.catalogues } else { &mut upload.files }.push(input);
     }
-    if !upload.files.is_empty() {
-        columns::clear(&mut form.sent);
-    }
-    if let Some(before) = before {
-        if upload.files.is_empty() {
-            upload.files.clone_from(&before.files);
-        }
-        if upload.catalogues.is_empty() {
-            upload.catalogues.clone_from(&before.catalogues);
-        }
-    }
-    if !(1..=2).contains(&upload.files.len()) {
-        form.fault("maps", form.language.say("maps-one-or-two"));
+    if !(1..=2).contains(&(upload.files.len() + usize::from(is_live))) {
+        form.fault("maps", form.language.say(if is_live { "maps-files-live" } else { "maps-one-or-two" }));
         return None;
     }
-    let number = uploads.added.fetch_add(1, Ordering::Relaxed) + 1;
-    form.sent.set("upload", number.to_string());
-    Some(uploads.kept.put(number, upload))
+    if is_new {
+        site.tables().keep_files(&mut kept);
+        form.sent.set("upload", kept.get("upload"));
+    }
+    Some(upload)
 }
 
 /// The staff files, or `None` if one is refused. `readings` gets those of exports, and of a refused table.
 fn read(
     site: &Site,
     form: &mut Form,
-    upload: &Upload,
+    inputs: &[Input],
     choices: &TableChoices,
     readings: &mut Vec<(String, TableReading)>,
 ) -> Option<Vec<StaffFile>> {
@@ -278,7 +280,7 @@ fn read(
         .map_err(|_| form.fault("scale", form.language.say("maps-scale-hint")))
         .ok()?;
     let mut files = Vec::new();
-    for input in &upload.files {
+    for input in inputs {
         let input = input.clone().with_choices(choices.clone());
         let file = StaffFile::read(&input, scale, site.vocabulary());
         let reading = file
@@ -287,5 +289,5 @@ fn read(
         readings.extend(reading.map(|reading| (input.name.display().to_string(), reading)));
         files.extend(file.map_err(|error| form.error("maps", &error)));
     }
-    (files.len() == upload.files.len()).then_some(files)
+    (files.len() == inputs.len()).then_some(files)
 }

@@ -5,122 +5,191 @@ use std::collections::BTreeSet;
 use knackmesh_protocol::vocabulary::Vocabulary;
 use maud::{Markup, html};
 
-use super::{PLACE, carried};
 use crate::{
-    api::workforce::{NameKind, Sense, SettledName, name_key},
+    api::workforce::{NameKind, Sense, SettledName},
     client::{
         readers::staff::naming::{self, NameRow, NameState},
-        workforce::sources::Mapped,
+        workforce::{
+            questions::{self, NameQuestion},
+            sources::Mapped,
+            unsettled::TitleProgress,
+        },
     },
     page::{
         form::Form,
         labels::{Labels, Wanted},
         parts,
     },
+    taxonomies::job_titles,
     words::Translate,
 };
 
-/// Names of each group that one form shows. Each has four fields, and a form has at most a thousand.
-const LISTED: usize = 110;
+/// The open questions of one round.
+const ASKED: usize = 10;
+/// The readings that are listed, and those among them that are not folded.
+const LISTED: usize = 50;
+const VISIBLE: usize = 5;
+/// The fields of either list. A form has at most a thousand.
+const FIELDS: usize = 350;
 
 const KINDS: [NameKind; 3] = [NameKind::Skill, NameKind::Title, NameKind::Level];
 
-/// The meanings that were chosen or typed. One that cannot be read marks the form.
-pub(super) fn answers(form: &mut Form, labels: Labels<'_>, vocabulary: &Vocabulary) -> Vec<SettledName> {
+/// The meanings that were chosen or typed, for the ticked names. One that cannot be read marks the form.
+pub(crate) fn answers(form: &mut Form, labels: Labels<'_>, vocabulary: &Vocabulary) -> Vec<SettledName> {
     let mut answers = Vec::new();
-    for at in 0..2 * LISTED {
-        let [key, chosen, typed, department] =
-            ["name", "means", "other", "in"].map(|field| form.sent.get(&format!("{field}-{at}")).to_owned());
-        let Some((kind, name)) = key.split_once(':') else { continue };
-        let Some(kind) = KINDS.into_iter().find(|known| known.name() == kind) else { continue };
-        let wanted = if kind == NameKind::Title { Wanted::Occupation } else { Wanted::Skill };
+    for at in 0..ASKED + LISTED {
+        let [chosen, typed, department] =
+            ["means", "other", "in"].map(|field| form.sent.get(&format!("{field}-{at}")).to_owned());
+        let field = format!("name-{at}");
+        let names = form.sent.all(&field).filter_map(|key| {
+            let (kind, name) = key.split_once(':')?;
+            Some((KINDS.into_iter().find(|known| known.name() == kind)?, name.to_owned()))
+        });
+        let names: Vec<(NameKind, String)> = names.collect();
+        let Some((kind, first)) = names.first() else { continue };
+        let meaning = if typed.is_empty() { Ok(chosen) } else { resolved(*kind, &typed, labels, vocabulary) };
+        let meaning = meaning.unwrap_or_else(|sentence| {
+            form.fault("", format!("{first}: {sentence}"));
+            String::new()
+        });
+        if meaning.is_empty() {
+            continue;
+        }
         let department = Some(department.as_str()).filter(|department| !department.is_empty());
-        let meaning = if typed.is_empty() {
-            Ok(chosen)
-        } else {
-            labels.resolve(&typed, wanted).map(|picked| picked.id.to_string())
-        };
-        match meaning.map(|meaning| {
-            (!meaning.is_empty()).then(|| naming::settlement(kind, name, department, &meaning, vocabulary))
-        }) {
-            Ok(None) => {}
-            Ok(Some(Ok(answer))) => answers.push(answer),
-            Ok(Some(Err(error))) => form.error("", &error),
-            Err(sentence) => form.fault("", format!("{name}: {sentence}")),
+        let settled = names
+            .iter()
+            .map(|(kind, name)| naming::settlement(*kind, name, department, &meaning, vocabulary));
+        match settled.collect::<Result<Vec<_>, _>>() {
+            Ok(settled) => answers.extend(settled),
+            Err(error) => form.error("", &error),
         }
     }
     answers
 }
 
-pub(super) fn panel(form: &Form, maps: &[Mapped], labels: Labels<'_>) -> Markup {
-    let (language, mut seen) = (form.language, BTreeSet::new());
-    let rows = maps.iter().flat_map(|map| map.view.names()).filter(|row| row.state != NameState::Exact);
-    let rows = rows
-        .filter(|row| seen.insert((row.kind, name_key(&row.name), row.department.as_deref().map(name_key))));
-    let (open, read): (Vec<&NameRow>, Vec<&NameRow>) = rows.partition(|row| row.state == NameState::Open);
+/// The URI of a typed meaning. A title means what it would in the export.
+fn resolved(
+    kind: NameKind,
+    typed: &str,
+    labels: Labels<'_>,
+    vocabulary: &Vocabulary,
+) -> Result<String, String> {
+    let picked = |wanted| labels.resolve(typed, wanted).map(|picked| picked.id);
+    let id = match kind {
+        NameKind::Title => {
+            job_titles::occupation(typed, vocabulary).map_or_else(|| picked(Wanted::Occupation), Ok)
+        }
+        _ => picked(Wanted::Skill),
+    };
+    id.map(|id| id.to_string())
+}
+
+/// The progress, the largest open questions and the largest readings. The form sends `hidden` and its answers to `action`.
+pub(crate) fn panel(
+    form: &Form,
+    maps: &[Mapped],
+    labels: Labels<'_>,
+    vocabulary: &Vocabulary,
+    action: &str,
+    hidden: &Markup,
+) -> Markup {
+    let (language, text) = (form.language, form.sent.get("find-name"));
+    let (open, read) = (questions::open(maps, text, vocabulary), questions::answered(maps, text));
+    // Questions that were left for later make way for the next ones.
+    let is_left = |at: &usize| {
+        ["means", "other"].iter().all(|field| form.sent.get(&format!("{field}-{at}")).is_empty())
+    };
+    let [before, more] =
+        ["skipped-names", "skip-names"].map(|field| form.sent.get(field).parse::<usize>().unwrap_or(0));
+    let skipped = before.saturating_add((0..more.min(ASKED)).filter(is_left).count());
+    let skipped = if skipped < open.len() && text.is_empty() { skipped } else { 0 };
+    let (asked, listed) = (fitting(&open[skipped..], ASKED), fitting(&read, LISTED));
+    let (visible, folded) = listed.split_at(listed.len().min(VISIBLE));
+    let is_long = open.len() > asked.len() || read.len() > listed.len() || !text.is_empty();
     html! {
-        @if !open.is_empty() || !read.is_empty() {
-            section.panel {
+        @if !open.is_empty() || !read.is_empty() || is_long {
+            section.panel #names {
                 h2 { (language.with("maps-names-open", [("n", open.len().into())])) }
-                form.flow method="post" action=(PLACE) {
-                    (carried(form))
-                    @if !open.is_empty() {
+                @for one in maps.iter().filter_map(TitleProgress::of) {
+                    @let words = language.with("maps-progress", [
+                        ("name", one.organisation.as_str().into()), ("percent", one.percent.into()),
+                        ("settled", one.with_occupation.into()), ("people", one.people.into()),
+                    ]);
+                    p { (words) progress value=(one.percent) max="100" aria-label=(one.organisation) {} }
+                }
+                form.flow method="post" action=(action) {
+                    (hidden)
+                    @if !asked.is_empty() {
                         p { (language.say("maps-names-why")) }
-                        (table(form, &open, 0, labels))
+                        (table(form, asked, 0, labels))
                     }
-                    @if !read.is_empty() {
+                    @if !visible.is_empty() {
+                        h3 { (language.say("maps-names-largest")) }
+                        (table(form, visible, ASKED, labels))
+                    }
+                    @if !folded.is_empty() {
                         details {
-                            summary { (language.with("maps-names-read", [("n", read.len().into())])) }
-                            (table(form, &read, LISTED, labels))
+                            summary { (language.with("maps-names-read", [("n", folded.len().into())])) }
+                            (table(form, folded, ASKED + VISIBLE, labels))
                         }
                     }
-                    button { (language.say("maps-names-save")) }
+                    input type="hidden" name="skipped-names" value=(skipped);
+                    p {
+                        button { (language.say("maps-names-save")) } " "
+                        @if open.len() > asked.len() && text.is_empty() {
+                            button name="skip-names" value=(asked.len()) { (language.say("maps-names-next")) }
+                        }
+                    }
+                    @if is_long {
+                        div.line.two { (form.field("find-name", "maps-names-find")) button { (language.say("maps-names-search")) } }
+                    }
                 }
             }
         }
     }
 }
 
-fn table(form: &Form, rows: &[&NameRow], first: usize, labels: Labels<'_>) -> Markup {
+fn fitting(questions: &[NameQuestion], most: usize) -> &[NameQuestion] {
+    let mut fields = 0;
+    let fits = |question: &&NameQuestion| {
+        fields += question.names.len() + 3;
+        fields <= FIELDS
+    };
+    &questions[..questions.iter().take(most).take_while(fits).count()]
+}
+
+fn table(form: &Form, questions: &[NameQuestion], first: usize, labels: Labels<'_>) -> Markup {
     let language = form.language;
     let [means, other] = ["maps-names-means", "maps-names-other"].map(|name| language.say(name));
+    let own = |row: &NameRow| {
+        language.say(if row.kind == NameKind::Title { "maps-names-no-occupation" } else { "maps-names-own" })
+    };
     let present = |row: &NameRow| match &row.means {
         _ if row.state == NameState::Open => language.say("maps-names-later"),
         Sense::Concept(id) => labels.of(id),
         Sense::Level(level) => parts::level(language, *level),
-        Sense::Own => language.say("maps-names-own"),
+        Sense::Own => own(row),
         Sense::Omit => language.say("maps-names-omit"),
         _ => row.label.clone(),
     };
     html! {
-        table.table {
+        table.table.name-questions {
             thead { tr { th { (language.say("maps-names-name")) } th { (means) } th { (other) } } }
             tbody {
-                @for (at, row) in (first..).zip(rows.iter().take(LISTED)) {
+                @for (at, question) in (first..).zip(questions) {
+                    @let row = &question.names[0];
                     @let name = row.department.as_ref().map_or_else(|| row.name.clone(), |department| format!("{}, {department}", row.name));
                     tr {
-                        th scope="row" {
-                            (name) " " span.soft { "(" (language.say(&format!("maps-kind-{}", row.kind.name()))) ")" }
-                            input type="hidden" name={ "name-" (at) } value={ (row.kind.name()) ":" (row.name) };
-                            @if let Some(department) = &row.department {
-                                input type="hidden" name={ "in-" (at) } value=(department);
-                            } @else if !row.departments.is_empty() {
-                                select name={ "in-" (at) } aria-label={ (name) ": " (language.say("columns-role-department")) } {
-                                    option value="" { (language.say("maps-names-everywhere")) }
-                                    @for department in &row.departments {
-                                        option value=(department) { (language.with("maps-names-only", [("department", department.as_str().into())])) }
-                                    }
-                                }
-                            }
-                        }
+                        th scope="row" { (subject(form, question, &name, at)) }
                         td data-name=(means) {
                             select name={ "means-" (at) } aria-label={ (name) ": " (means) } {
                                 option value="" { (present(row)) }
-                                @for label in &row.suggestions { option value=(label) { (labels.named(label)) } }
+                                @for label in &question.suggestions { option value=(label) { (labels.named(label)) } }
                                 @if row.kind == NameKind::Level { (parts::levels(language, 0)) }
-                                @else { option value="own" { (language.say("maps-names-own")) } }
+                                @else { option value="own" { (own(row)) } }
                                 option value="omit" { (language.say("maps-names-omit")) }
                             }
+                            (scope(form, question, &name, at))
                         }
                         td data-name=(other) {
                             @if row.kind != NameKind::Level {
@@ -132,6 +201,53 @@ fn table(form: &Form, rows: &[&NameRow], first: usize, labels: Labels<'_>) -> Ma
                 }
             }
         }
-        @if rows.len() > LISTED { p.soft { (language.with("maps-listed", [("listed", LISTED.into()), ("all", rows.len().into())])) } }
+    }
+}
+
+fn departments(question: &NameQuestion) -> BTreeSet<&str> {
+    question.names.iter().flat_map(|row| &row.departments).map(String::as_str).collect()
+}
+
+/// What a question is about, with a checkbox for each of several names.
+fn subject(form: &Form, question: &NameQuestion, name: &str, at: usize) -> Markup {
+    let (language, first) = (form.language, &question.names[0]);
+    let places = Vec::from_iter(departments(question));
+    html! {
+        (name)
+        span.hint {
+            (language.say(&format!("maps-kind-{}", first.kind.name()))) ", "
+            (language.with("maps-names-people", [("n", question.people.into())]))
+            @if (1..=3).contains(&places.len()) { ": " (places.join(", ")) }
+        }
+        @if question.names.len() == 1 {
+            input type="hidden" name={ "name-" (at) } value={ (first.kind.name()) ":" (first.name) };
+        } @else {
+            details open[first.state == NameState::Open] {
+                summary { (language.with("maps-names-covers", [("n", question.names.len().into())])) }
+                @for row in &question.names {
+                    label {
+                        input type="checkbox" name={ "name-" (at) } value={ (row.kind.name()) ":" (row.name) } checked;
+                        span { (row.name) " (" (row.count) ")" }
+                    }
+                }
+            }
+        }
+    }
+}
+
+/// The department to which an answer is limited.
+fn scope(form: &Form, question: &NameQuestion, name: &str, at: usize) -> Markup {
+    let (language, departments) = (form.language, departments(question));
+    html! {
+        @if let Some(department) = &question.names[0].department {
+            input type="hidden" name={ "in-" (at) } value=(department);
+        } @else if !departments.is_empty() {
+            select name={ "in-" (at) } aria-label={ (name) ": " (language.say("columns-role-department")) } {
+                option value="" { (language.say("maps-names-everywhere")) }
+                @for department in departments {
+                    option value=(department) { (language.with("maps-names-only", [("department", department.into())])) }
+                }
+            }
+        }
     }
 }

@@ -57,12 +57,57 @@ fn staff(language: Language, side: &Side) -> String {
         .with(message, [("people", side.people.into()), ("day", dates::day(language, side.issued).into())])
 }
 
+fn range(least: u32, most: u32) -> String {
+    if least == most { most.to_string() } else { format!("{least}–{most}") }
+}
+
+/// The people whom the figures cannot count, and the shortfalls that they could fill.
+pub(super) fn uncertainty(language: Language, analysis: &Analysis) -> Markup {
+    let unsettled: u32 = analysis.titles.iter().map(|one| one.unsettled).sum();
+    html! {
+        @if unsettled > 0 {
+            div.note.care.flow #unsettled {
+                p { (language.with("maps-unsettled", [("n", unsettled.into())])) " " a href="#names" { (language.say("maps-settle")) } }
+                @for row in &analysis.roles {
+                    @if let Some((people, titles)) = row.candidates() {
+                        p { (language.with("maps-could-fill", [
+                            ("role", row.role.as_str().into()), ("range", range(row.short_by_at_least, row.short_by).into()),
+                            ("n", people.into()), ("titles", titles.into()),
+                        ])) }
+                    }
+                }
+            }
+        }
+    }
+}
+
+/// What two staffs share and what only one has, by their occupations.
+pub(super) fn usual(language: Language, labels: Labels<'_>, analysis: &Analysis) -> Markup {
+    let (Some(usual), Some(second)) = (&analysis.usual, &analysis.second) else { return Markup::default() };
+    let only = |side: &Side| language.with("maps-usual-only", [("name", side.organisation.clone().into())]);
+    let headings = [language.say("maps-usual-both"), only(&analysis.first), only(second)];
+    html! {
+        section.panel {
+            h2 { (language.say("maps-usual-skills")) }
+            p.soft { (language.say("maps-usual-how")) }
+            @for (heading, skills) in headings.iter().zip(usual.highlights()).filter(|(_, skills)| !skills.is_empty()) {
+                h3 { (heading) }
+                @let rows = skills.iter().map(|one| [labels.of(&one.row.skill), labels.named(&one.occupation), one.row.first.to_string(), one.row.second.to_string()]);
+                (table(language, ["maps-skill", "maps-usual-for", "maps-first", "maps-second"], rows))
+            }
+        }
+    }
+}
+
 pub(super) fn summary(language: Language, analysis: &Analysis) -> Markup {
     let overlap = if analysis.is_overlap_of_jobs { "maps-common-jobs" } else { "maps-common" };
     html! {
         section.panel {
             @if let Some(percent) = analysis.overlap_percent {
                 h2 { (language.with(overlap, [("percent", percent.into())])) }
+                @if let Some(usual) = &analysis.usual {
+                    p { (language.with("maps-common-usual", [("percent", usual.overlap_percent.into())])) }
+                }
                 p.soft { (language.say("maps-common-how")) }
             }
             @for side in analysis.sides() {
@@ -72,11 +117,11 @@ pub(super) fn summary(language: Language, analysis: &Analysis) -> Markup {
     }
 }
 
-pub(super) fn plan(form: &Form, analysis: &Analysis) -> Markup {
+pub(super) fn plan(form: &Form, labels: Labels<'_>, analysis: &Analysis) -> Markup {
     let language = form.language;
     let roles = analysis.roles.iter().map(|row| {
         let in_job = row.in_job.map_or_else(|| "–".to_owned(), |people| people.to_string());
-        [row.role.clone(), row.wanted.to_string(), in_job, row.short_by.to_string()]
+        [row.role.clone(), row.wanted.to_string(), in_job, range(row.short_by_at_least, row.short_by)]
     });
     let courses = analysis.courses.iter().map(|row| {
         let title = row
@@ -86,30 +131,43 @@ pub(super) fn plan(form: &Form, analysis: &Analysis) -> Markup {
         [
             title,
             row.roles.join(", "),
-            row.places.to_string(),
+            range(row.places_at_least, row.places),
             cost_text(&row.price, language),
             cost_text(&row.cost, language),
         ]
     });
     let lacking = analysis.lacking.iter().map(|row| {
-        let had = if row.had == row.had_at_most {
-            row.had.to_string()
-        } else {
-            format!("{}–{}", row.had, row.had_at_most)
+        let need = match row.is_usual {
+            true => language.with("maps-usual-mark", [("skill", labels.named(&row.need).into())]),
+            false => row.need.clone(),
         };
         let course = row.course.clone().unwrap_or_else(|| language.say("maps-no-course"));
-        [row.need.clone(), row.role.clone(), had, row.lacking.to_string(), course]
+        [
+            need,
+            row.role.clone(),
+            range(row.had, row.had_at_most),
+            range(row.lacking_at_least, row.lacking),
+            course,
+        ]
     });
+    let has_usual_gaps = analysis.lacking.iter().any(|row| row.is_usual);
     html! {
-        @if analysis.cost.is_some() && analysis.lacking.is_empty() {
+        @if analysis.usual.is_some() && analysis.roles.is_empty() {
+            p.note { (language.say("maps-plan-no-gap")) }
+        } @else if analysis.cost.is_some() && analysis.lacking.is_empty() {
             p.note { (language.say(if analysis.roles.is_empty() { "maps-plan-unwanted" } else { "maps-plan-needless" })) }
-        } @else if let Some(cost) = &analysis.cost {
+        } @else if !analysis.lacking.is_empty() {
             section.panel {
-                h2 { (language.with("maps-plan", [("cost", cost_text(cost, language).into())])) }
-                @if analysis.courses.is_empty() { p { (language.say("maps-plan-empty")) } }
-                @else { (table(language, ["maps-course", "maps-for", "maps-places", "maps-price", "maps-cost"], courses)) }
+                @if let Some(cost) = analysis.cost.as_ref().filter(|_| !analysis.courses.is_empty()) {
+                    h2 { (language.with("maps-plan", [("cost", cost_text(cost, language).into())])) }
+                    (table(language, ["maps-course", "maps-for", "maps-places", "maps-price", "maps-cost"], courses))
+                    @if analysis.courses.iter().any(|row| row.places_at_least < row.places) { p.soft { (language.say("maps-plan-upper")) } }
+                } @else {
+                    h2 { (language.say("maps-plan-title")) }
+                    p { (language.say("maps-plan-empty")) }
+                }
                 @if !analysis.unoffered.is_empty() {
-                    p.note.care { (language.with("maps-unoffered", [("skills", analysis.unoffered.join(", ").into())])) }
+                    p.note.care { (language.with("maps-unoffered", [("skills", analysis.unoffered.join("; ").into())])) }
                 }
                 form method="post" action=(PLACE) {
                     (carried(form))
@@ -120,8 +178,9 @@ pub(super) fn plan(form: &Form, analysis: &Analysis) -> Markup {
         @if !analysis.roles.is_empty() {
             section.panel {
                 h2 { (language.say("maps-lacking")) }
-                @if !analysis.is_planned { p { (language.say("maps-usual")) } }
-                (table(language, ["maps-for", "maps-wanted", "maps-in-job", "maps-short"], roles))
+                @if has_usual_gaps { p { (language.say("maps-usual-gaps")) } }
+                @if analysis.has_stated_norms() { p { (language.say("maps-usual")) } }
+                @if !has_usual_gaps { (table(language, ["maps-for", "maps-wanted", "maps-in-job", "maps-short"], roles)) }
                 @if analysis.roles.iter().any(|row| row.presumed > 0) { p.soft { (language.say("maps-presumed")) } }
                 @if !analysis.lacking.is_empty() {
                     (table(language, ["maps-skill", "maps-for", "maps-have", "maps-most", "maps-course"], lacking))
@@ -142,7 +201,7 @@ pub(super) fn skills(language: Language, labels: Labels<'_>, analysis: &Analysis
         .map(|row| [labels.named(&row.label), count(row.first, &analysis.first), count(row.second, second)]);
     html! {
         section.panel {
-            h2 { (language.say("maps-both")) }
+            h2 { (language.say(if analysis.skills.is_empty() { "maps-both-jobs" } else { "maps-both" })) }
             // Every text in the drawing is escaped where it is made.
             (PreEscaped(analysis.svg()))
             details {
@@ -153,7 +212,7 @@ pub(super) fn skills(language: Language, labels: Labels<'_>, analysis: &Analysis
     }
 }
 
-pub(super) fn map(language: Language, labels: Labels<'_>, view: &MapView) -> Markup {
+pub(crate) fn map(language: Language, labels: Labels<'_>, view: &MapView) -> Markup {
     match view {
         MapView::Employer(report) => departments(language, labels, report),
         MapView::Consent { map, .. } => consented(language, labels, map),

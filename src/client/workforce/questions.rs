@@ -1,0 +1,141 @@
+//! The questions that settle the names of one or two maps. One question covers a family of job titles.
+
+use std::{cmp::Reverse, collections::BTreeMap};
+
+use knackmesh_protocol::{skill::SkillId, vocabulary::Vocabulary};
+use schemars::JsonSchema;
+use serde::Serialize;
+
+use super::{analysis::WHOLE, sources::Mapped, unsettled::Departments};
+use crate::{
+    api::workforce::{NameKind, name_key},
+    readers::staff::naming::{NameRow, NameState},
+    taxonomies::job_titles::Family,
+};
+
+/// The most names in one question.
+const NAMES: usize = 40;
+/// The largest families that are read and compared. Each costs a search of the taxonomy.
+const COMPARED: usize = 600;
+const SUGGESTIONS: usize = 7;
+
+/// Names that probably mean the same.
+#[derive(Clone, Debug, Serialize, JsonSchema)]
+#[non_exhaustive]
+pub struct NameQuestion {
+    /// At least one. The first names the question.
+    pub names: Vec<NameRow>,
+    pub people: usize,
+    /// What they may mean, best first.
+    pub suggestions: Vec<String>,
+    /// The sum of its shares of each staff, so that a small organisation is asked about beside a large one.
+    #[serde(skip)]
+    share: u64,
+}
+
+impl NameQuestion {
+    fn absorb(&mut self, other: NameQuestion) {
+        self.names.extend(other.names);
+        self.people += other.people;
+        self.share += other.share;
+    }
+
+    fn has_room_for(&self, other: &NameQuestion) -> bool {
+        self.names.len() + other.names.len() <= NAMES
+    }
+}
+
+/// The questions about unsettled names that contain `text`, largest first.
+pub fn open(maps: &[Mapped], text: &str, vocabulary: &Vocabulary) -> Vec<NameQuestion> {
+    let family = |row: &NameRow| (row.kind == NameKind::Title).then(|| Family::of(&row.name));
+    let families = grouped(names(maps, text, |row| row.state == NameState::Open), family);
+    let (mut titles, mut all) = (Vec::<(Family, Vec<SkillId>, NameQuestion)>::new(), Vec::new());
+    for (rank, (family, question)) in families.into_iter().enumerate() {
+        let Some(family) = family.filter(|_| rank < COMPARED) else {
+            all.push(question);
+            continue;
+        };
+        let likely = family.likely(vocabulary);
+        let larger = titles.iter().position(|(other, theirs, larger)| {
+            let compared = if family.has_same_role(other) { 2 } else { 1 };
+            theirs.iter().take(compared).any(|id| Some(id) == likely.first())
+                && family.resembles(other)
+                && larger.has_room_for(&question)
+        });
+        match larger {
+            Some(at) => titles[at].2.absorb(question),
+            None => titles.push((family, likely, question)),
+        }
+    }
+    let departments: Vec<_> = maps.iter().map(|map| Departments::of(&map.census)).collect();
+    for (_, mut likely, mut question) in titles {
+        let beside: Vec<&SkillId> =
+            departments.iter().flat_map(|all| all.beside(&question.names[0].name)).collect();
+        likely.sort_by_key(|id| !beside.contains(&id));
+        question.suggestions.clear();
+        for label in likely.iter().chain(beside).map(|id| vocabulary.label(id).to_owned()) {
+            if question.suggestions.len() < SUGGESTIONS && !question.suggestions.contains(&label) {
+                question.suggestions.push(label);
+            }
+        }
+        all.push(question);
+    }
+    all.sort_by_key(|question| Reverse(question.share));
+    all
+}
+
+/// The names with a meaning, largest first, for correction. The taxonomy's own names are listed only in a search.
+pub fn answered(maps: &[Mapped], text: &str) -> Vec<NameQuestion> {
+    let is_listed =
+        |row: &NameRow| row.state != NameState::Open && (row.state != NameState::Exact || !text.is_empty());
+    let meaning = |row: &NameRow| {
+        (row.kind == NameKind::Title && row.department.is_none())
+            .then(|| (row.label.clone(), (row.state != NameState::Settled).then(|| Family::of(&row.name))))
+    };
+    grouped(names(maps, text, is_listed), meaning).into_iter().map(|(_, question)| question).collect()
+}
+
+/// Each distinct name as a question of its own, largest first.
+fn names(maps: &[Mapped], text: &str, is_wanted: impl Fn(&NameRow) -> bool) -> Vec<NameQuestion> {
+    let (mut all, text) = (BTreeMap::new(), name_key(text));
+    for map in maps {
+        for row in map.view.names().iter().filter(|row| is_wanted(row) && name_key(&row.name).contains(&text))
+        {
+            let key = (row.kind, name_key(&row.name), row.department.as_deref().map(name_key));
+            let question = all.entry(key).or_insert_with(|| NameQuestion {
+                names: vec![row.clone()],
+                people: 0,
+                suggestions: row.suggestions.clone(),
+                share: 0,
+            });
+            question.people += row.count;
+            question.share += WHOLE * row.count as u64 / u64::from(map.census.side.people.max(1));
+            question.names[0].count = question.people;
+            question.names[0].departments.extend(row.departments.iter().cloned());
+        }
+    }
+    let mut all: Vec<NameQuestion> = all.into_values().collect();
+    all.sort_by_key(|question| Reverse(question.share));
+    all
+}
+
+/// Joins the questions that have the same key. Those without one stay alone.
+fn grouped<K: Clone + Ord>(
+    questions: Vec<NameQuestion>,
+    key_of: impl Fn(&NameRow) -> Option<K>,
+) -> Vec<(Option<K>, NameQuestion)> {
+    let (mut all, mut places) = (Vec::<(Option<K>, NameQuestion)>::new(), BTreeMap::<K, usize>::new());
+    for question in questions {
+        let key = key_of(&question.names[0]);
+        let place = key.as_ref().and_then(|key| places.get(key).copied());
+        match place.filter(|at| all[*at].1.has_room_for(&question)) {
+            Some(at) => all[at].1.absorb(question),
+            None => {
+                places.extend(key.clone().map(|key| (key, all.len())));
+                all.push((key, question));
+            }
+        }
+    }
+    all.sort_by_key(|(_, question)| Reverse(question.share));
+    all
+}

@@ -1,0 +1,233 @@
+//! A merger of staffs whose skills are not stated. Each person counts with the essential skills of their occupation.
+
+use std::{cmp::Reverse, collections::BTreeMap};
+
+use knackmesh_protocol::{
+    growth::Need,
+    skill::{Level, SkillId, Tier},
+    vocabulary::Vocabulary,
+};
+use schemars::JsonSchema;
+use serde::Serialize;
+
+use super::{
+    census::Census,
+    maps::SkillRow,
+    shortfall::{Finding, JobRow, Shortfall},
+    unsettled::Unsettled,
+};
+use crate::{jobs::Offered, readers::catalogue::file::courses_of, service::workforce::tally::Tally};
+
+/// A skill is a gap if the other staff has it so many times as often.
+const RATIO: u32 = 2;
+/// The gaps that are planned for each staff: so many that a course teaches, and so many that none does.
+const GAPS: usize = 10;
+/// The most skills of one occupation in a list, which its largest occupation would otherwise fill.
+const PER_OCCUPATION: usize = 3;
+
+/// The skills that are usual for the occupations of two staffs. Nothing records that these people have them.
+#[derive(Clone, Debug, Serialize, JsonSchema)]
+#[non_exhaustive]
+pub struct UsualSkills {
+    /// By the shares of the people who have an occupation.
+    pub overlap_percent: u64,
+    /// The most common first.
+    pub skills: Vec<UsualSkill>,
+}
+
+#[derive(Clone, Debug, Serialize, JsonSchema)]
+#[non_exhaustive]
+pub struct UsualSkill {
+    #[serde(flatten)]
+    pub row: SkillRow,
+    /// The largest occupation for which it is usual.
+    pub occupation: String,
+}
+
+impl UsualSkills {
+    /// The largest skills of both staffs, of the first alone, and of the second alone.
+    pub fn highlights(&self) -> [Vec<&UsualSkill>; 3] {
+        [(true, true), (true, false), (false, true)].map(|sides| {
+            let mut all: Vec<&UsualSkill> =
+                self.skills.iter().filter(|one| (one.row.first > 0, one.row.second > 0) == sides).collect();
+            all.sort_by_key(|one| Reverse(one.row.first.min(one.row.second)));
+            let mut seen = BTreeMap::new();
+            all.into_iter()
+                .filter(|one| admits(&mut seen, one.occupation.clone(), PER_OCCUPATION))
+                .take(GAPS)
+                .collect()
+        })
+    }
+}
+
+/// Counts a key, and says whether it has occurred at most so often.
+fn admits<K: Ord>(seen: &mut BTreeMap<K, usize>, key: K, most: usize) -> bool {
+    let count = seen.entry(key).or_default();
+    *count += 1;
+    *count <= most
+}
+
+/// Whether an occupation usually has one of the skills.
+pub(super) fn is_usual(job: &SkillId, skills: &[SkillId], vocabulary: &Vocabulary) -> bool {
+    vocabulary
+        .occupation(job)
+        .is_some_and(|job| vocabulary.essential(job).any(|skill| skills.contains(&skill.id)))
+}
+
+/// One staff by its occupations.
+struct Profile<'v> {
+    name: String,
+    people: u32,
+    /// For each skill, the occupations that need it with their headcounts.
+    essential: BTreeMap<&'v SkillId, Vec<(u32, &'v SkillId)>>,
+    /// The same for those that can use it.
+    optional: BTreeMap<&'v SkillId, Vec<(u32, &'v SkillId)>>,
+    stated: Tally,
+}
+
+impl<'v> Profile<'v> {
+    fn of(census: &Census, vocabulary: &'v Vocabulary) -> Self {
+        let mut profile = Profile {
+            name: census.side.organisation.clone(),
+            people: 0,
+            essential: BTreeMap::new(),
+            optional: BTreeMap::new(),
+            stated: census.skills(vocabulary),
+        };
+        for (job, [people, ..]) in census.jobs().0 {
+            let Some(job) = vocabulary.occupation(&job) else { continue };
+            profile.people = profile.people.saturating_add(people);
+            for skill in vocabulary.essential(job) {
+                profile.essential.entry(&skill.id).or_default().push((people, &job.id));
+            }
+            for skill in vocabulary.optional(job) {
+                profile.optional.entry(&skill.id).or_default().push((people, &job.id));
+            }
+        }
+        profile
+    }
+
+    fn have(&self, skill: &SkillId) -> u32 {
+        self.essential
+            .get(skill)
+            .into_iter()
+            .flatten()
+            .map(|(people, _)| *people)
+            .fold(0, u32::saturating_add)
+    }
+}
+
+pub(super) struct Merger<'v> {
+    sides: [Profile<'v>; 2],
+    vocabulary: &'v Vocabulary,
+}
+
+impl<'v> Merger<'v> {
+    /// `None` if both state their skills, or one has no known occupation.
+    pub fn of(maps: [&Census; 2], vocabulary: &'v Vocabulary) -> Option<Self> {
+        if !maps.iter().any(|map| map.has_titles_only()) {
+            return None;
+        }
+        let sides = maps.map(|map| Profile::of(map, vocabulary));
+        sides.iter().all(|side| side.people > 0).then_some(Merger { sides, vocabulary })
+    }
+
+    pub fn skills(&self) -> UsualSkills {
+        let [first, second] = &self.sides;
+        let ids = second.essential.keys().filter(|id| !first.essential.contains_key(**id));
+        let (mut skills, mut common, mut either) = (Vec::new(), 0_u128, 0_u128);
+        for id in first.essential.keys().chain(ids).copied() {
+            let label = self.vocabulary.label(id).to_owned();
+            let row = SkillRow { skill: id.clone(), label, first: first.have(id), second: second.have(id) };
+            let [a, b] = [(row.first, second.people), (row.second, first.people)].map(|(have, others)| {
+                u128::from(have) * u128::from(others) * u128::from(self.vocabulary.idf(id))
+            });
+            common += a.min(b);
+            either += a.max(b);
+            let largest = self.sides.iter().filter_map(|side| side.essential.get(id)).flatten().max();
+            let occupation =
+                largest.map(|(_, job)| self.vocabulary.label(job).to_owned()).unwrap_or_default();
+            skills.push(UsualSkill { row, occupation });
+        }
+        skills.sort_by_key(|one| Reverse(one.row.first.saturating_add(one.row.second)));
+        UsualSkills { overlap_percent: (100 * common / either.max(1)) as u64, skills }
+    }
+
+    /// The skills that are much rarer in one staff, for the largest occupation there that can use each. So no plan retrains
+    /// people for work that only the other organisation does.
+    pub fn gaps(&self, offers: &[Offered], unsettled: &[Unsettled<'_>]) -> Vec<Finding> {
+        let (vocabulary, mut findings) = (self.vocabulary, Vec::new());
+        let gains = courses_of(offers, vocabulary).into_iter().flat_map(|course| course.gains);
+        let taught: std::collections::BTreeSet<SkillId> = gains.map(|gain| gain.skill).collect();
+        for (at, own) in self.sides.iter().enumerate() {
+            let (mut per_job, mut per_side) = (BTreeMap::new(), BTreeMap::new());
+            let mut jobs = BTreeMap::<&SkillId, Finding>::new();
+            for Gap { skill, job, in_job, had, deficit } in Gap::all(own, &self.sides[1 - at]) {
+                let is_taught = taught.contains(skill);
+                if !(admits(&mut per_job, (job, is_taught), PER_OCCUPATION)
+                    && admits(&mut per_side, is_taught, GAPS))
+                {
+                    continue;
+                }
+                let Ok(need) = Need::new(skill.clone(), Vec::new(), Level::MIN, Tier::Claimed) else {
+                    continue;
+                };
+                let fits = |job: &SkillId| is_usual(job, need.any_of(), vocabulary);
+                let plausible =
+                    unsettled.get(at).map(|all| all.plausible(fits, vocabulary)).unwrap_or_default();
+                let perhaps: u32 = plausible.iter().map(|group| group.people).sum();
+                let (role, lacking) =
+                    (format!("{} ({})", vocabulary.label(job), own.name), deficit.min(in_job));
+                let row = Shortfall {
+                    role: role.clone(),
+                    need: vocabulary.label(skill).to_owned(),
+                    wanted: had.saturating_add(lacking),
+                    had,
+                    had_at_most: had.saturating_add(perhaps),
+                    by_title: had.saturating_sub(own.stated.have(skill, Level::MIN)),
+                    lacking,
+                    lacking_at_least: lacking.saturating_sub(perhaps),
+                    is_usual: true,
+                    ..Shortfall::default()
+                };
+                let finding = jobs.entry(job).or_insert_with(|| Finding {
+                    job: JobRow { role, wanted: in_job, in_job: Some(in_job), ..JobRow::default() },
+                    open: Vec::new(),
+                    work: vec![Need::of(job.clone())],
+                });
+                finding.job.widen(&row);
+                finding.open.push((need, row));
+            }
+            findings.extend(jobs.into_values());
+        }
+        findings.sort_by_key(|finding| Reverse(finding.job.short_by));
+        findings
+    }
+}
+
+struct Gap<'v> {
+    skill: &'v SkillId,
+    /// The occupation whose people would learn it.
+    job: &'v SkillId,
+    in_job: u32,
+    had: u32,
+    /// How many more would make it as common as in the other staff.
+    deficit: u32,
+}
+
+impl<'v> Gap<'v> {
+    /// Largest first.
+    fn all(own: &Profile<'v>, other: &Profile<'v>) -> Vec<Gap<'v>> {
+        let mut gaps = Vec::new();
+        for (&skill, jobs) in &own.optional {
+            let target =
+                (u64::from(other.have(skill)) * u64::from(own.people) / u64::from(other.people)) as u32;
+            let had = own.have(skill).max(own.stated.have(skill, Level::MIN));
+            if let Some(&(in_job, job)) = jobs.iter().max().filter(|_| target > had.saturating_mul(RATIO)) {
+                gaps.push(Gap { skill, job, in_job, had, deficit: target - had });
+            }
+        }
+        gaps.sort_by_key(|gap| Reverse((gap.deficit.min(gap.in_job), gap.deficit)));
+        gaps
+    }
+}

@@ -1,0 +1,40 @@
+//! A hosted employer plans its training with the courses that a school has posted at its hub. All are samples.
+
+use std::fs;
+
+use super::{Association, RECRUITER, TEACHER, WORK, licensing::settle};
+
+const STAFF: &str = "Department,Job Title,Headcount\nFire,Firefighter,30\nFire,Fire Private II,45\n\
+    Fire,Fire Private I,5\nFire,Fire Private (Band),2\nParks,Zone 9,4\n";
+const COURSES: &str =
+    "Course title,Skills,Fee,Duration\nExtinguishing fires,extinguish fires=3,£100,2 days\n";
+
+#[test]
+#[virtual_time]
+fn a_workspace_settles_a_family_of_titles_and_books_a_posted_course() {
+    let (guild, mut console) = Association::found();
+    let mut desk = guild.open_workspace(&mut console, "Sample Airport", RECRUITER, false);
+    guild.open_workspace(&mut console, "Sample College", TEACHER, true);
+    let courses = guild.hub.file("courses.csv");
+    fs::write(&courses, COURSES).expect("written");
+    guild
+        .run_at(
+            "Sample College",
+            &["course", "publish", &courses, "--register", "https://college.example/book"],
+        )
+        .ok();
+    settle();
+
+    let plan = |desk: &mut super::Browser| {
+        desk.go(&format!("{WORK}/organisation")).attach("One map file", "airport.csv", STAFF);
+        desk.fill("Planned job title", "firefighter").fill("People needed", "90").press("Show");
+    };
+    plan(&mut desk);
+    desk.sees("56 people have an unsettled job title").sees("The shortfall for firefighter is 8–60");
+    desk.sees("34 % of the staff").sees("Extinguishing fires (Sample College").sees("No course covers");
+    desk.untick("Fire Private (Band)").fill("Fire Private II: Meaning", "firefighter");
+    desk.fill("Zone 9: Meaning", "No occupation").press("Save names");
+    desk.sees("93 % of the staff").sees("The shortfall for firefighter is 8–10");
+    plan(&mut desk);
+    desk.sees("2 people have an unsettled job title");
+}
