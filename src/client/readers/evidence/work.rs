@@ -13,7 +13,10 @@ use knackmesh_protocol::{
     vocabulary::{Kind, Skill, Vocabulary, licence},
 };
 
-use super::statements::{self, PREPOSITIONS, Statement, key};
+use super::{
+    senses::Senses,
+    statements::{self, PREPOSITIONS, Statement, key},
+};
 use crate::files::{
     date::is_date_word,
     document::{Document, Format},
@@ -38,14 +41,15 @@ const PLANS: &str = "objective objectives goal goals plan plans planned next tod
     speculations agenda blockers questions references resources legend";
 const RESULTS: &str = "did done completed accomplished accomplishments achieved achievements progress performed activities record work tasks";
 /// The cosine with the document, in thousandths, from which a skill that was done counts, and one that keeps being named.
-const PLAUSIBLE: i32 = 100;
+pub(super) const PLAUSIBLE: i32 = 100;
 const CENTRAL: i32 = 180;
 /// The sentences that must name a skill for that. For an activity, one heading is enough.
 const RECURRING: usize = 2;
 /// The same for an activity in notes without a past tense, such as a laboratory's.
 const RECURRING_IN_NOTES: usize = 3;
 
-static PHRASES: LazyLock<Phrases> = LazyLock::new(|| Phrases::read(include_str!("work.txt")));
+pub(super) const PHRASE_TABLE: &str = include_str!("work.txt");
+static PHRASES: LazyLock<Phrases> = LazyLock::new(|| Phrases::read(PHRASE_TABLE));
 static ACTIVITIES: LazyLock<BTreeSet<&str>> = LazyLock::new(|| PHRASES.labels().collect());
 
 /// Kinds of documents that name skills without showing work: how a first line begins, and phrases anywhere.
@@ -146,6 +150,8 @@ pub fn other_kind(document: &Document) -> Option<&'static str> {
 pub struct Work<'v> {
     pub vocabulary: &'v Vocabulary,
     pub linker: Linker,
+    /// Of the document that is being read.
+    senses: Senses,
 }
 
 /// A skill at work in a sentence.
@@ -173,7 +179,7 @@ struct Mention<'a> {
 
 impl<'v> Work<'v> {
     pub fn new(vocabulary: &'v Vocabulary) -> Self {
-        Work { vocabulary, linker: Linker::new() }
+        Work { vocabulary, linker: Linker::new(), senses: Senses::default() }
     }
 
     /// What a document shows, in its order. A skill that statements only name counts if the document is about it.
@@ -213,6 +219,8 @@ impl<'v> Work<'v> {
                 found.extend(skills.into_iter().map(shown));
             }
         }
+        let doubtful = std::mem::take(&mut self.senses).doubtful(text, self.vocabulary);
+        found.retain(|(_, one)| !doubtful.contains(&one.skill));
         let mut named = BTreeMap::<SkillId, BTreeSet<String>>::new();
         for (_, one) in &found {
             named.entry(one.skill.clone()).or_default().insert(one.sentence.clone());
@@ -286,6 +294,7 @@ impl<'v> Work<'v> {
         let kept = |Proposal { skill: id, words, .. }| {
             let (before, after) = text.split_once(&words)?;
             let skill = self.vocabulary.get(&id)?;
+            self.senses.add(skill, &words, after);
             let is_work = skill.kind != Kind::Language && !licence::is_exact(&id) && !is_trait(&skill.label);
             Some((id, judge(&Mention { skill, words: &words, before, after }).filter(|_| is_work)?))
         };
@@ -320,7 +329,7 @@ fn is_heading(sentence: &str) -> bool {
     !sentence.ends_with('.') && sentence.split_whitespace().count() <= TITLE_WORDS
 }
 
-fn is_product(skill: &Skill) -> bool {
+pub(super) fn is_product(skill: &Skill) -> bool {
     skill.kind == Kind::Technology || skill.label.starts_with(char::is_uppercase)
 }
 
@@ -384,6 +393,45 @@ mod tests {
         let vocabulary = Vocabulary::standard();
         let labels: BTreeSet<&str> = vocabulary.skills().iter().map(|skill| skill.label.as_str()).collect();
         assert_eq!(Vec::from_iter(ACTIVITIES.difference(&labels)), [&""; 0]);
+    }
+
+    #[test]
+    fn a_word_of_several_trades_shows_a_skill_only_in_its_own() {
+        let (front, web) = ("implement front-end website design", "web programming");
+        let mut wrong = Vec::new();
+        for (text, skill, expected) in [
+            (
+                "I rewrote the frontend of our Rust compiler, and fixed two bugs in the code of its backend.",
+                front,
+                false,
+            ),
+            ("I improved the backend that translates types to C.", web, false),
+            ("I implemented the Vulkan backend and fixed the shader code.", web, false),
+            ("I designed the analog frontend and measured its noise.", front, false),
+            ("I repaired the front end of the truck and aligned the wheels.", front, false),
+            (
+                "I flushed the oil of the vacuum pump and cleaned the chamber.",
+                "execute vehicle maintenance",
+                false,
+            ),
+            ("I trained the models for the fashion show.", "machine learning", false),
+            (
+                "I wrote the script for the second episode and rehearsed with actors.",
+                "computer programming",
+                false,
+            ),
+            (
+                "I rewrote the frontend of our shop in React and fixed the CSS of the checkout page.",
+                front,
+                true,
+            ),
+            ("I added login to the backend with Django and wrote the REST API.", web, true),
+            ("I changed the oil of the Ford Transit.", "execute vehicle maintenance", true),
+            ("I drew the schematic of the charger.", "circuit diagrams", true),
+        ] {
+            wrong.extend((shown(text).contains(skill) != expected).then_some(text));
+        }
+        assert_eq!(wrong, [""; 0]);
     }
 
     #[test]
