@@ -12,7 +12,7 @@ use super::{Client, wallet::source};
 use crate::api::party::PartyStanding;
 pub use crate::api::share::{
     CheckLink, Employment, LinkState, MovedShares, OwnWords, Portfolio, PortfolioDraft, ShareReport,
-    SharedCredential, Validity,
+    SharedCredential, Validity, WorkEvidence,
 };
 use crate::{
     api::{

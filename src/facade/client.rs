@@ -69,7 +69,7 @@ pub mod issuer {
 pub mod share {
     pub use knackmesh_client::share::{
         CheckLink, Employment, LinkState, MovedShares, OwnWords, Portfolio, PortfolioDraft, ShareReport,
-        SharedCredential, Shares, Validity,
+        SharedCredential, Shares, Validity, WorkEvidence,
     };
 }
 

@@ -87,6 +87,9 @@ pub struct PickupRecord {
     /// The hours of training, in hundredths.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub centihours: Option<u32>,
+    /// The name, the counts and the quotations of each skill, if it is work evidence.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub evidence: Vec<(String, String, Vec<String>)>,
     /// The secret of the code for its newest version. To the first code, a hub would repeat its stored answer.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub update_secret: Option<Secret>,

@@ -19,6 +19,14 @@ limits! {
     EVIDENCE_SOURCE_BYTES_MAX: usize = 1024 * 1024;
     /// Passages that an evidence scan quotes for one skill.
     EVIDENCE_PASSAGES_MAX: usize = 3;
+    /// One quoted passage in a certificate, with its day and source.
+    EVIDENCE_PASSAGE_BYTES_MAX: usize = 640;
+    /// The text of the reports in one upload.
+    EVIDENCE_UPLOAD_TEXT_BYTES_MAX: usize = 2 * 1024 * 1024;
+    /// Assessments in the uploaded results of a class.
+    EVIDENCE_ASSESSMENTS_MAX: usize = 200;
+    /// Cells with results in that table.
+    EVIDENCE_RESULTS_MAX: usize = 200_000;
     /// Operands of one operator in a PDF.
     PDF_OPERANDS_MAX: usize = 200_000;
     /// Pictures of one scanned PDF in which text is recognised.

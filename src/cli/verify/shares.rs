@@ -74,6 +74,7 @@ fn print_one(one: &SharedCredential, checks: &VerificationReport, screen: &Scree
         (None, None) => {}
     }
     one.hours.iter().for_each(|hours| data!("  hours: {hours}"));
+    one.evidence.iter().for_each(|work| data!("  evidence of {}: {}", work.skill, work.description));
     if let Some(period) = one.employment {
         let until = period.until.map(|until| format!(" to {}", day(until)));
         data!("  employed from {}{}", day(period.from), until.unwrap_or_default());

@@ -256,6 +256,14 @@ fn facts(language: Language, one: &SharedCredential) -> Markup {
                     }
                 }
             }
+            @if !one.evidence.is_empty() {
+                div {
+                    dt { (language.say("link-evidence")) }
+                    @for work in &one.evidence {
+                        dd lang="en" { (work.skill) ": " (work.description) @for passage in &work.passages { span.aside { q { (passage) } } } }
+                    }
+                }
+            }
         }
     }
 }

@@ -53,6 +53,9 @@ async fn offer(state: &State, id: &str, configuration: Option<&str>) -> Answer {
     let mut configurations =
         if offered.preferred == Format::SdJwt { vec![SD_JWT, LDP] } else { vec![LDP, SD_JWT] };
     configurations.retain(|one| configuration.is_none_or(|wanted| wanted == *one));
+    if offered.is_evidence {
+        configurations = vec![LDP];
+    }
     if offered.is_collected {
         configurations.truncate(1);
     }

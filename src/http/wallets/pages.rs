@@ -82,7 +82,7 @@ pub(super) fn offer(language: Language, url: &str, id: &str, offered: &Offered) 
             @if offered.has_pin {
                 p.note { (language.say("offer-pin")) }
             }
-            (of_format(["offer-most-wallets", "offer-add"], SD_JWT))
+            @if !offered.is_evidence { (of_format(["offer-most-wallets", "offer-add"], SD_JWT)) }
             (of_format(["offer-badge-wallets", "offer-add-badge"], LDP))
             @if !offered.has_pin { (learner_wallet(language, url, id)) }
             (for_knack(language, url, id))
@@ -98,7 +98,7 @@ pub(super) fn collected(language: Language, url: &str, id: &str, offered: &Offer
     let body = html! {
         p { (language.say("offer-collected-why")) }
         (way(language, ["offer-missing", "offer-retry"], &link, &link))
-        (way(language, ["offer-rejected", "offer-exchange"], &other, &other))
+        @if !offered.is_evidence { (way(language, ["offer-rejected", "offer-exchange"], &other, &other)) }
     };
     page(language, Some(&offered.issuer_name), &language.say("offer-collected"), body)
 }

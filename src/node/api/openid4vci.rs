@@ -54,6 +54,9 @@ pub struct Offered {
     /// Whether a wallet collected it by OpenID4VCI, in the format `preferred`. Only that wallet's key gets it again.
     #[serde(default)]
     pub is_collected: bool,
+    /// Whether it is work evidence, which has no form as an SD-JWT.
+    #[serde(default)]
+    pub is_evidence: bool,
 }
 
 /// A wallet that has proven control of a DID.

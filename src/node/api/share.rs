@@ -78,6 +78,43 @@ impl CheckLink {
     }
 }
 
+/// The recorded work behind one skill of a certificate.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
+#[serde(deny_unknown_fields)]
+#[non_exhaustive]
+pub struct WorkEvidence {
+    /// The skill's name.
+    pub skill: String,
+    /// What was counted.
+    pub description: String,
+    /// Quotations from the work, one line each. Everybody who is shown the certificate can read them.
+    #[serde(default)]
+    pub passages: Vec<String>,
+}
+
+impl WorkEvidence {
+    /// The evidence for a skill.
+    pub fn new(skill: impl Into<String>, description: impl Into<String>, passages: Vec<String>) -> Self {
+        WorkEvidence { skill: skill.into(), description: description.into(), passages }
+    }
+
+    /// Adds evidence to an unsigned credential, with the type by which verifiers give it the tier `evidence`.
+    #[doc(hidden)]
+    pub fn add_all(all: &[Self], document: &mut serde_json::Map<String, serde_json::Value>) {
+        if let Some(serde_json::Value::Array(types)) = document.get_mut("type") {
+            types.push(knackmesh_protocol::credential::EVIDENCE_TYPE.into());
+        }
+        let entry = |one: &Self| {
+            let mut entry = serde_json::json!({ "type": ["Evidence"], "name": one.skill, "description": one.description });
+            if !one.passages.is_empty() {
+                entry["narrative"] = one.passages.join("\n").into();
+            }
+            entry
+        };
+        document.insert("evidence".into(), all.iter().map(entry).collect());
+    }
+}
+
 /// The period of an employment reference.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
@@ -199,6 +236,9 @@ pub struct SharedCredential {
     /// The hours of training that a certificate states.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub hours: Option<f64>,
+    /// The recorded work that it rests on, if it is work evidence.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub evidence: Vec<WorkEvidence>,
     /// How it is secured.
     pub format: String,
     /// The statutory licences that it states, and for which its issuer is not recognised.

@@ -184,7 +184,9 @@ impl TableKind {
                 Url,
                 Ignore,
             ],
-            TableKind::Results => &[Name, Date, Skill, Measure, Value, Outcome, Ignore],
+            TableKind::Results => {
+                &[Name, FirstName, Surname, Email, Date, Skill, Measure, Value, Outcome, Ignore]
+            }
             TableKind::Postings => {
                 &[JobTitle, Date, Description, Skill, Employer, Location, Region, Country, Ignore]
             }

@@ -138,14 +138,7 @@ fn classify(list: &mut Import, purpose: Purpose<'_>, choices: &TableChoices) -> 
     }
     list.suggest(ColumnRole::Email, list.column(EMAIL).ok());
     if purpose.is_by_name {
-        let is_own = |at: usize| !Wording::of(&list.columns()[at]).has(OTHERS);
-        let mut addresses =
-            list.unread(|at| list.sample(at).any(is_email) && list.is_mostly(at, |cell| cell.contains('@')));
-        let variety = |at: usize| BTreeSet::from_iter(list.sample(at).filter(|cell| is_email(cell))).len();
-        addresses.sort_by_key(|at| (!is_own(*at), std::cmp::Reverse(variety(*at))));
-        list.suggest(ColumnRole::Email, addresses);
-        suggest_names(list);
-        suggest_first_name(list);
+        suggest_people(list);
     } else {
         list.suggest(ColumnRole::Name, list.column("name").ok());
     }
@@ -165,6 +158,32 @@ fn classify(list: &mut Import, purpose: Purpose<'_>, choices: &TableChoices) -> 
         skip_repeated(list, &quoted);
     }
     Ok(())
+}
+
+/// Finds the names and addresses in a table of another kind, such as a gradebook, and skips the rows that are nobody.
+pub fn identify(list: &mut Import) {
+    list.suggest(ColumnRole::Email, list.column(EMAIL).ok());
+    suggest_people(list);
+    if Columns::of(list).has_names() {
+        skip_labels(list);
+        questions::name_order(list);
+    }
+}
+
+/// How many cells of a row are headings of names or addresses.
+pub fn name_headings(row: &[&str]) -> usize {
+    fits(row, Purpose::BY_NAME)
+}
+
+fn suggest_people(list: &mut Import) {
+    let is_own = |at: usize| !Wording::of(&list.columns()[at]).has(OTHERS);
+    let mut addresses =
+        list.unread(|at| list.sample(at).any(is_email) && list.is_mostly(at, |cell| cell.contains('@')));
+    let variety = |at: usize| BTreeSet::from_iter(list.sample(at).filter(|cell| is_email(cell))).len();
+    addresses.sort_by_key(|at| (!is_own(*at), std::cmp::Reverse(variety(*at))));
+    list.suggest(ColumnRole::Email, addresses);
+    suggest_names(list);
+    suggest_first_name(list);
 }
 
 /// Whether a list has a row for each time that somebody joined or left: it has times of day, and a third of its names repeat.
@@ -464,7 +483,7 @@ impl Columns {
         !self.names.is_empty()
     }
 
-    pub(super) fn full_name(&self, table: &Table, row: usize) -> String {
+    pub fn full_name(&self, table: &Table, row: usize) -> String {
         let mut parts: Vec<&str> = self.names.iter().map(|column| table.cell(row, *column)).collect();
         let turned = parts.first().filter(|_| self.is_inverted).map(|whole| surname_last(whole));
         if let Some(turned) = &turned {

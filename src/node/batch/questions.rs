@@ -102,7 +102,7 @@ fn name(list: &Import) -> ListQuestion {
 }
 
 /// Names stay as they are written. The question is open only if most look like `Voigt, Ada`, unlike `Ben Okoro, BSN`.
-fn name_order(list: &mut Import) -> Option<ListQuestion> {
+pub(super) fn name_order(list: &mut Import) -> Option<ListQuestion> {
     let at = list.first(ColumnRole::Name)?;
     let example = shown(list.sample(at).find(|cell| cell.contains(','))?);
     let mut question = list.question(Topic::NameOrder, &[at]);

@@ -12,8 +12,12 @@ use knackmesh_protocol::{
     },
     did::Origin,
     key::Did,
-    limits::{CLAIMS_MAX, NARRATIVE_BYTES_MAX, SHOWN_TEXT_BYTES_MAX},
+    limits::{
+        CLAIMS_MAX, COPY_SKILLS_MAX, EVIDENCE_PASSAGE_BYTES_MAX, EVIDENCE_PASSAGES_MAX, NARRATIVE_BYTES_MAX,
+        SHOWN_TEXT_BYTES_MAX,
+    },
     share::ShareKey,
+    skill::Tier,
     text::shown,
     time::Timestamp,
     vocabulary::licence,
@@ -26,7 +30,7 @@ use crate::api::{
     search::proof::mentioned_licences,
     share::{
         Employment, NARRATIVE_TYPE, OWN_CLAIMS, OwnWords, PORTFOLIO_DOMAIN, REFERENCE_TYPE, ShareReport,
-        SharedCredential, Validity,
+        SharedCredential, Validity, WorkEvidence,
     },
 };
 
@@ -192,6 +196,7 @@ fn read(credential: &Credential, validity: Validity, known: &Known) -> SharedCre
         status_as_of: None,
         employment: None,
         hours: None,
+        evidence: Vec::new(),
         skills: Vec::new(),
         format: format_of(credential),
         party: None,
@@ -227,9 +232,20 @@ fn read(credential: &Credential, validity: Validity, known: &Known) -> SharedCre
         employment: from.map(|from| Employment::new(from, day("activityEndDate"))),
         skills: skills.map(|one| (one.name, one.level.filter(|_| !licence::is_exact(&one.skill)))).collect(),
         hours: hours(&subject["creditsEarned"]).filter(|_| is_certificate(credential)),
+        evidence: evidence(credential),
         title,
         ..blank
     }
+}
+
+fn evidence(credential: &Credential) -> Vec<WorkEvidence> {
+    let stated = credential.statements().get("evidence").filter(|_| credential.tier() == Tier::Evidence);
+    let read = |one: &Value| {
+        let lines = one["narrative"].as_str().unwrap_or_default().lines().take(EVIDENCE_PASSAGES_MAX);
+        let passages = lines.filter(|line| line.len() <= EVIDENCE_PASSAGE_BYTES_MAX).map(paragraph).collect();
+        Some(WorkEvidence::new(shown(one["name"].as_str()?), shown(one["description"].as_str()?), passages))
+    };
+    stated.into_iter().flat_map(items).take(COPY_SKILLS_MAX).filter_map(read).collect()
 }
 
 fn hours(credits: &Value) -> Option<f64> {

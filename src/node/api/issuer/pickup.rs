@@ -12,7 +12,7 @@ use crate::api::{
     method::methods,
     openid4vci::WalletLinks,
     rfc3339, schemas,
-    share::{CheckLink, Employment},
+    share::{CheckLink, Employment, WorkEvidence},
 };
 
 impl Code {
@@ -113,6 +113,9 @@ pub struct Certificate {
     /// The hours of training, such as continuing education hours. They are rounded to two decimals.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub hours: Option<f64>,
+    /// Makes it work evidence, which states no licence and no level above 3.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub evidence: Vec<WorkEvidence>,
 }
 
 impl Certificate {

@@ -27,7 +27,7 @@ use crate::{
     api::{
         Code, Error, Exit, IssueOrder, Issued, Refusal, Reply, SignOrder,
         issuer::{batch::Rejection, token_purpose},
-        share::REFERENCE_TYPE,
+        share::{REFERENCE_TYPE, WorkEvidence},
     },
     clock::now,
     home::{HomeError, IssuerSettings},
@@ -35,6 +35,9 @@ use crate::{
     settings,
     store::{IssuedRecord, Page, Place, Registered, pickups::PickupRecord},
 };
+
+/// Gives the type of work evidence an IRI, which a signature over RDF needs.
+const CONTEXT_UNDEFINED_TERMS: &str = "https://www.w3.org/ns/credentials/undefined-terms/v2";
 
 /// What a credential is issued with besides its content.
 struct Terms {
@@ -60,6 +63,7 @@ pub(super) struct Extras {
     /// The first and the last day, if it is an employment reference.
     pub employment: Option<(Timestamp, Option<Timestamp>)>,
     pub hours: Option<f64>,
+    pub evidence: Vec<WorkEvidence>,
     /// The exact end, which is in the past when an expired certificate is corrected.
     pub valid_until: Option<Timestamp>,
 }
@@ -70,6 +74,11 @@ impl Extras {
             status_url,
             employment: record.employment,
             hours: record.hours(),
+            evidence: record
+                .evidence
+                .iter()
+                .map(|(skill, counts, passages)| WorkEvidence::new(skill, counts, passages.clone()))
+                .collect(),
             valid_until: record.valid_until,
         }
     }
@@ -187,6 +196,11 @@ impl OpenHome {
         let address = order.email.as_ref().filter(|_| order.to.is_none());
         let document = address.map(|address| issuance.document_to_address(address));
         let is_document = terms.format != Format::SdJwt && issuance.skills.len() <= ALIGNMENTS_MAX;
+        if !is_document && !extras.evidence.is_empty() {
+            let message =
+                "work evidence is not issued as an SD-JWT, which would pass for an ordinary certificate";
+            return Err(Error::new(Exit::Usage, message, "choose an Open Badge"));
+        }
         let credential = match document.or_else(|| is_document.then(|| issuance.document())) {
             Some(document) => {
                 issuing::sign(self.completed(document, extras)?, terms.format, &terms.signer, terms.at)
@@ -275,7 +289,7 @@ impl OpenHome {
         Ok((credential.text().to_owned(), place))
     }
 
-    /// Adds the issuer's log and website, the period of a reference, and the hours.
+    /// Adds the issuer's log and website, the period of a reference, the hours, and work evidence.
     fn completed(
         &self,
         mut document: Map<String, Value>,
@@ -300,6 +314,12 @@ impl OpenHome {
         if let (Some(subject), Some(hours)) = (document.get_mut("credentialSubject"), extras.hours) {
             // Whole hours are written without a fraction.
             subject["creditsEarned"] = hours.to_string().parse().unwrap_or_default();
+        }
+        if !extras.evidence.is_empty() {
+            WorkEvidence::add_all(&extras.evidence, &mut document);
+            if let Some(Value::Array(contexts)) = document.get_mut("@context") {
+                contexts.push(json!(CONTEXT_UNDEFINED_TERMS));
+            }
         }
         Ok(document)
     }

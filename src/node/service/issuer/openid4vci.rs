@@ -67,6 +67,7 @@ impl OpenHome {
         };
         Ok(Offered {
             is_collected: is_repeatable(&record),
+            is_evidence: !record.evidence.is_empty(),
             achievement: record.achievement,
             issuer_name: record.issuer_name,
             preferred: record.preferred.0,

@@ -2,16 +2,18 @@
 
 use knackmesh_protocol::{
     credential::status::Purpose,
+    evidence::LEVEL_MAX,
     key::Did,
     limits::{
-        ISSUE_AT_ONCE_MAX, PICKUP_CODE_TTL_MAX_MS, PICKUP_CODE_TTL_MS, SHOWN_TEXT_BYTES_MAX,
-        STATUS_REASON_BYTES_MAX,
+        COPY_SKILLS_MAX, EVIDENCE_PASSAGE_BYTES_MAX, EVIDENCE_PASSAGES_MAX, ISSUE_AT_ONCE_MAX,
+        PICKUP_CODE_TTL_MAX_MS, PICKUP_CODE_TTL_MS, SHOWN_TEXT_BYTES_MAX, STATUS_REASON_BYTES_MAX,
     },
     pickup::{CollectionCode, Handover, Secret},
-    skill::Level,
+    skill::{Level, SkillId},
     terms::Availability,
     text::shown,
     time::Timestamp,
+    vocabulary::licence,
 };
 
 use super::issuance::Extras;
@@ -22,7 +24,7 @@ use crate::{
             Certificate, CheckPickups, Class, CreatePickups, GetPickups, ListClasses, Pickup, PickupFilter,
             PickupPage, PickupRow, PickupState, Prepared, ResendPickup, RevokePickup, Verdict,
         },
-        share::Employment,
+        share::{Employment, WorkEvidence},
     },
     batch::{flaw, is_same_achievement, people::is_email},
     clock::now,
@@ -139,6 +141,7 @@ impl OpenHome {
             Some(until) => format!("Employed as {achievement} from {} to {}", day(from), day(until)),
             None => format!("Employed as {achievement} since {}", day(from)),
         });
+        let evidence = evidence(certificate.evidence, &skills, certificate.level)?;
         let record = PickupRecord {
             number: 0,
             stage: Stage::Waiting,
@@ -167,8 +170,9 @@ impl OpenHome {
             update_secret: None,
             successor: None,
             centihours: certificate.hours.map(centihours).transpose()?,
+            evidence,
         };
-        let extras = Extras { employment: record.employment, ..Extras::default() };
+        let extras = Extras { hours: None, valid_until: None, ..Extras::of(&record, None) };
         self.issue_listed_at(&order(&record, self.identity.root.did()), true, &extras, None)?;
         Ok(record)
     }
@@ -291,6 +295,7 @@ impl OpenHome {
         }
         (record.name, record.email) = (format!("#{number}"), String::new());
         (record.revocation_reason, record.employment, record.successor) = (None, None, None);
+        record.evidence.clear();
         self.store.pickups().put(&mut record)?;
         self.store.erase_children(crate::store::records::Parent::Pickup, number)?;
         self.store.record_event(EventKind::CertificateErased, EventData::of_pickup(number))?;
@@ -477,6 +482,39 @@ pub(super) fn order(record: &PickupRecord, holder: Did) -> IssueOrder {
         },
         ..IssueOrder::new(holder, record.skills.clone(), record.level)
     }
+}
+
+/// Checks the evidence of a certificate, and returns it as it is stored.
+fn evidence(
+    all: Vec<WorkEvidence>,
+    skills: &[String],
+    level: Option<Level>,
+) -> Result<Vec<(String, String, Vec<String>)>, Error> {
+    let is_licence = |skill: &String| {
+        skill.starts_with("credential:") || skill.parse::<SkillId>().is_ok_and(|id| licence::is_exact(&id))
+    };
+    if !all.is_empty()
+        && (skills.iter().any(is_licence) || level.is_some_and(|level| level.get() > LEVEL_MAX))
+    {
+        let message = format!("work evidence states skills up to level {LEVEL_MAX}, and no licence or title");
+        return Err(Error::new(Exit::Usage, message, "correct the skills or the level"));
+    }
+    let is_line =
+        |text: &String| text.len() <= EVIDENCE_PASSAGE_BYTES_MAX && !text.contains(char::is_control);
+    let fits =
+        |one: &WorkEvidence| one.passages.len() <= EVIDENCE_PASSAGES_MAX && one.passages.iter().all(is_line);
+    if all.len() > COPY_SKILLS_MAX || !all.iter().all(fits) {
+        let message = format!(
+            "a certificate has evidence for at most {COPY_SKILLS_MAX} skills, each with {EVIDENCE_PASSAGES_MAX} lines of \
+             {EVIDENCE_PASSAGE_BYTES_MAX} bytes"
+        );
+        return Err(Error::new(Exit::Usage, message, "shorten it"));
+    }
+    all.into_iter()
+        .map(|one| {
+            Ok((line("a skill's name", &one.skill)?, line("its evidence", &one.description)?, one.passages))
+        })
+        .collect()
 }
 
 fn centihours(hours: f64) -> Result<u32, Error> {

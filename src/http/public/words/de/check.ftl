@@ -38,6 +38,7 @@ link-website-why = Das bestätigt die Adresse, nicht den Namen.
 link-self-named = Nach eigener Angabe
 link-no-website = Keine bestätigte Website
 link-no-website-why = Den Namen gibt der Aussteller selbst an.
+link-evidence = Beruht auf Arbeitsbelegen
 link-employed = Beschäftigt
 link-issued = Ausgestellt
 link-awarded = Verliehen

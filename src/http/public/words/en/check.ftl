@@ -38,6 +38,7 @@ link-website-why = This confirms the address, not the name.
 link-self-named = Says it is
 link-no-website = No verified website
 link-no-website-why = The name is stated by the issuer itself.
+link-evidence = Based on recorded work
 link-employed = Employed
 link-issued = Issued
 link-awarded = Awarded
