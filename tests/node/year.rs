@@ -12,6 +12,7 @@ mod browser;
 mod checklist;
 mod devices;
 mod entrance;
+mod evidence;
 mod feeds;
 mod first_steps;
 mod following;

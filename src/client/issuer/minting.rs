@@ -6,21 +6,23 @@ use std::{collections::BTreeMap, path::Path};
 
 use knackmesh_protocol::{
     credential::{
-        Credential, EVIDENCE_TYPE, Format,
+        Credential, Format,
         open_badge::{AlignedSkill, Issuance},
     },
     evidence::LEVEL_MAX,
     key::Did,
+    limits::COPY_SKILLS_MAX,
     skill::{Level, SkillId, Tier},
 };
-use serde_json::{Map, Value, json};
+use serde_json::{Map, Value};
 
 pub use self::folder::{MintedFile, Repeat};
-use super::Issuer;
+use super::{Certificate, Issuer};
 use crate::{
     api::{
         Code, Error, Exit, Refusal, Registered, Reply, Request, SignOrder,
         issuer::once::{FindSigned, SignOnce},
+        share::WorkEvidence,
     },
     clock::now,
     jobs::inputs::{Answering, mismatch},
@@ -35,7 +37,7 @@ pub struct Minting {
     ticked: Vec<(EvidenceRow, Level)>,
     to: Did,
     /// What each credential quotes. Passages can be private, so this is empty unless the attestor asks.
-    quotations: BTreeMap<SkillId, String>,
+    quotations: BTreeMap<SkillId, Vec<String>>,
     tallies: BTreeMap<SkillId, Tally>,
     /// The skills that a model drafted.
     drafted: Vec<SkillId>,
@@ -119,7 +121,7 @@ impl Minting {
     pub fn quote(&mut self, scan: &Scan) {
         for (row, _) in &self.ticked {
             let lines: Vec<String> = scan.passages(row).iter().map(ToString::to_string).collect();
-            self.quotations.insert(row.skill.clone(), lines.join("\n"));
+            self.quotations.insert(row.skill.clone(), lines);
         }
     }
 
@@ -186,23 +188,42 @@ impl Minting {
             status: Vec::new(),
         };
         let mut document = issuance.document();
-        if let Some(types) = document.get_mut("type").and_then(Value::as_array_mut) {
-            types.push(json!(EVIDENCE_TYPE));
-        }
-        let narrative = format!(
-            "{} records on {} days within {} days{results}; policy {}{}",
-            row.records,
-            row.days,
-            row.span_days,
-            report.policy,
-            report.commit.as_ref().map(|commit| format!(", up to commit {commit}")).unwrap_or_default(),
-        );
-        let mut evidence = json!({ "type": ["Evidence"], "name": row.label, "description": narrative });
-        if let Some(quotation) = self.quotations.get(&row.skill) {
-            evidence["narrative"] = json!(quotation);
-        }
-        document.insert("evidence".into(), json!([evidence]));
+        let commit =
+            report.commit.as_ref().map(|commit| format!(", up to commit {commit}")).unwrap_or_default();
+        let counts = format!("{}{results}; policy {}{commit}", counts(row), report.policy);
+        let passages = self.quotations.get(&row.skill).cloned().unwrap_or_default();
+        WorkEvidence::add_all(&[WorkEvidence::new(&row.label, counts, passages)], &mut document);
         Ok(document)
+    }
+}
+
+fn counts(row: &EvidenceRow) -> String {
+    format!("{} records on {} days within {} days", row.records, row.days, row.span_days)
+}
+
+impl Scan {
+    /// The confirmed `skills` as certificates like `base`, to be collected. A credential has one level, so each level gets its own.
+    pub fn certificates(&self, base: &Certificate, skills: &[&str], is_quoted: bool) -> Vec<Certificate> {
+        let is_confirmed = |row: &&EvidenceRow| row.level.is_some() && skills.contains(&row.skill.as_str());
+        let rows: Vec<&EvidenceRow> = self.report.rows.iter().filter(is_confirmed).collect();
+        let evidence = |row: &&EvidenceRow| {
+            let results = self.tally(row).map(|tally| format!("; {tally}")).unwrap_or_default();
+            let passages = self.passages(row).iter().filter(|_| is_quoted).map(ToString::to_string).collect();
+            WorkEvidence::new(&row.label, counts(row) + &results, passages)
+        };
+        let certificate = |rows: &[&EvidenceRow]| {
+            update!(Certificate {
+                skills: rows.iter().map(|row| row.skill.to_string()).collect(),
+                level: rows[0].level,
+                criteria: Some(format!("Recorded work, counted by the policy {}", self.report.policy)),
+                evidence: rows.iter().map(evidence).collect(),
+                ..base.clone()
+            })
+        };
+        rows.chunk_by(|a, b| a.level == b.level)
+            .flat_map(|rows| rows.chunks(COPY_SKILLS_MAX))
+            .map(certificate)
+            .collect()
     }
 }
 

@@ -2,6 +2,7 @@
 //! except to a language model that the owner has set.
 
 mod ansible;
+mod class;
 mod commits;
 mod contents;
 pub(crate) mod dates;
@@ -16,6 +17,7 @@ mod repository;
 mod result_columns;
 mod results;
 mod rules;
+mod senses;
 mod statements;
 mod work;
 
@@ -30,14 +32,15 @@ use knackmesh_protocol::{
 };
 use serde::{Serialize, Serializer};
 
-use self::{
-    findings::Findings,
-    repository::{Location, Repository},
-};
 pub use self::{
+    class::{Assessment, ClassResults, Learner, PassMark},
     findings::{Passage, Tally, Unrated},
     results::Selection,
     rules::Rules,
+};
+use self::{
+    findings::Findings,
+    repository::{Location, Repository},
 };
 use crate::{
     api::{
@@ -141,8 +144,7 @@ impl Scan {
     ) -> Result<Self, Error> {
         selection.choices.roles(TableKind::Results)?;
         let (author, policy) = (author.unwrap_or_default().trim().to_lowercase(), &rules.policy);
-        // East of Greenwich it may be tomorrow already.
-        let today = dates::day_of(now()) + 1;
+        let today = today();
         let (mut findings, mut drafted) = (Findings::default(), Findings::default());
         let (commit, author) = match Location::find(dir) {
             Some(location) if location.is_top() || !author.is_empty() => {
@@ -162,6 +164,31 @@ impl Scan {
                 (None, None)
             }
         };
+        let mut scan = Scan::of_findings(findings, drafted, rules, vocabulary);
+        (scan.report.commit, scan.report.author) = (commit, author);
+        scan.model =
+            selection.model.as_ref().filter(|_| !scan.drafts.is_empty()).map(|model| model.name().to_owned());
+        Ok(scan)
+    }
+
+    /// What one person's reports show, by the built-in policy. Their names are only quoted and searched for dates.
+    pub fn of_reports(files: &[(&str, &[u8])], vocabulary: &Vocabulary) -> Self {
+        let rules = Rules::default();
+        Scan::of_findings(
+            documents::read_uploads(files, &rules, vocabulary, today()),
+            Findings::default(),
+            &rules,
+            vocabulary,
+        )
+    }
+
+    fn of_findings(
+        findings: Findings,
+        mut drafted: Findings,
+        rules: &Rules,
+        vocabulary: &Vocabulary,
+    ) -> Self {
+        let policy = &rules.policy;
         let Findings { seen, mut passages, unrated, mut notes, tallies, tables, .. } = findings;
         drafted.seen.retain(|skill, _| !seen.contains_key(skill));
         passages.extend(drafted.passages.into_iter().filter(|(skill, _)| drafted.seen.contains_key(skill)));
@@ -189,20 +216,18 @@ impl Scan {
         for rows in [&mut rows, &mut drafts] {
             rows.sort_by(|a, b| (b.level, b.days, &a.label).cmp(&(a.level, a.days, &b.label)));
         }
-        let model =
-            selection.model.as_ref().filter(|_| !drafts.is_empty()).map(|model| model.name().to_owned());
-        let report = EvidenceReport { policy: rules.digest().to_string(), commit, author, rows };
-        Ok(Scan {
+        let report = EvidenceReport { policy: rules.digest().to_string(), commit: None, author: None, rows };
+        Scan {
             report,
             unrated: unrated.into_values().collect(),
             notes,
             tables,
             drafts,
-            model,
+            model: None,
             confirmed: Vec::new(),
             tallies,
             passages,
-        })
+        }
     }
 
     /// Accepts the drafts with these labels or URIs. Their days then give a level by the policy, as any others do.
@@ -224,6 +249,11 @@ impl Scan {
     pub fn passages(&self, row: &EvidenceRow) -> &[Passage] {
         self.passages.get(&row.skill).map_or(&[], Vec::as_slice)
     }
+}
+
+/// East of Greenwich it may be tomorrow already.
+fn today() -> u32 {
+    dates::day_of(now()) + 1
 }
 
 /// One person's results must not be signed for another.

@@ -235,6 +235,9 @@ impl Browser {
 
     #[track_caller]
     fn field(&self, label: &str) -> usize {
+        if let Some(id) = label.strip_prefix('#') {
+            return self.find(id, |one| one.get("id") == Some(id));
+        }
         let is_named = |one: &Element| FIELDS.contains(&&*one.tag) && one.get("aria-label") == Some(label);
         if let Some(field) = self.page.iter().position(is_named) {
             return field;

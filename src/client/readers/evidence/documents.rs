@@ -8,7 +8,7 @@ use std::{
 
 use knackmesh_protocol::{
     id::Id,
-    limits::{EVIDENCE_FILES_MAX, EXTRACTION_BYTES_MAX},
+    limits::{EVIDENCE_FILES_MAX, EVIDENCE_UPLOAD_TEXT_BYTES_MAX, EXTRACTION_BYTES_MAX},
     skill::SkillId,
     text::{counted, shown},
     titles,
@@ -51,23 +51,9 @@ pub(super) fn read(
     selection: &Selection,
     vocabulary: &Vocabulary,
     today: u32,
-    [findings, drafted]: [&mut Findings; 2],
+    findings: [&mut Findings; 2],
 ) -> Result<(), Refusal> {
-    let mut reader = Reader {
-        top,
-        today,
-        findings,
-        drafted,
-        model: selection.model.as_deref(),
-        orders: BTreeSet::new(),
-        waiting: Vec::new(),
-        waiting_bytes: 0,
-        model_notes: BTreeMap::new(),
-        results: Results::new(rules, selection, vocabulary, today),
-        work: Work::new(vocabulary),
-        files: 0,
-        texts: BTreeMap::new(),
-    };
+    let mut reader = Reader { top, ..Reader::new(rules, selection, vocabulary, today, findings) };
     reader.folder(top, 0).map(|()| reader.finish()).map_err(|e| {
         Refusal::new(
             Exit::Usage,
@@ -75,6 +61,32 @@ pub(super) fn read(
             "name a folder with documents, or a repository",
         )
     })
+}
+
+/// Reads documents in memory.
+pub(super) fn read_uploads(
+    files: &[(&str, &[u8])],
+    rules: &Rules,
+    vocabulary: &Vocabulary,
+    today: u32,
+) -> Findings {
+    let (mut findings, mut drafted, selection) =
+        (Findings::default(), Findings::default(), Selection::default());
+    let mut reader = Reader::new(rules, &selection, vocabulary, today, [&mut findings, &mut drafted]);
+    for (name, bytes) in files {
+        let read = match reader.text_bytes < EVIDENCE_UPLOAD_TEXT_BYTES_MAX {
+            true => reader.document(&shown(name), bytes),
+            false => Err(format!(
+                "the files before it have over {} MiB of text",
+                EVIDENCE_UPLOAD_TEXT_BYTES_MAX >> 20
+            )),
+        };
+        if let Err(why) = read {
+            reader.findings.note(name, format!("skipped: {why}"));
+        }
+    }
+    reader.finish();
+    findings
 }
 
 struct Reader<'a> {
@@ -94,11 +106,37 @@ struct Reader<'a> {
     results: Results<'a>,
     work: Work<'a>,
     files: usize,
+    text_bytes: usize,
     /// The digest of each counted text, with the name of the first file that has it.
     texts: BTreeMap<Id, String>,
 }
 
-impl Reader<'_> {
+impl<'a> Reader<'a> {
+    fn new(
+        rules: &'a Rules,
+        selection: &'a Selection,
+        vocabulary: &'a Vocabulary,
+        today: u32,
+        [findings, drafted]: [&'a mut Findings; 2],
+    ) -> Self {
+        Reader {
+            top: Path::new(""),
+            today,
+            findings,
+            drafted,
+            model: selection.model.as_deref(),
+            orders: BTreeSet::new(),
+            waiting: Vec::new(),
+            waiting_bytes: 0,
+            model_notes: BTreeMap::new(),
+            results: Results::new(rules, selection, vocabulary, today),
+            work: Work::new(vocabulary),
+            files: 0,
+            text_bytes: 0,
+            texts: BTreeMap::new(),
+        }
+    }
+
     fn name(&self, path: &Path) -> String {
         path.strip_prefix(self.top).unwrap_or(path).to_string_lossy().replace(std::path::MAIN_SEPARATOR, "/")
     }
@@ -181,6 +219,7 @@ impl Reader<'_> {
         let text = document.text.as_str();
         let start = (0..=text.len().min(EXTRACTION_BYTES_MAX)).rev().find_map(|end| text.get(..end));
         let start = start.unwrap_or_default();
+        self.text_bytes += start.len();
         if start.len() < text.len() {
             self.findings.note(name, "it is too long: its end was not read");
         }
@@ -267,7 +306,7 @@ impl Reader<'_> {
     /// What the owner's model reads in a document, without the passages that are plans or questions.
     fn drafts(&mut self, name: &str, text: &str) -> Vec<Shown> {
         let Some(model) = self.model else { return Vec::new() };
-        let (Work { vocabulary, linker }, mut notes) = (&mut self.work, Vec::new());
+        let (Work { vocabulary, linker, .. }, mut notes) = (&mut self.work, Vec::new());
         let drafts = drafting::skills(model, (text, Genre::Report), linker, vocabulary, &mut notes);
         for note in notes {
             self.model_notes

@@ -8,6 +8,7 @@ use crate::{
     batch::{
         import::{Import, Refused, option},
         is_date, number, outcome,
+        people::{self, Columns},
         wording::Wording,
     },
 };
@@ -33,7 +34,13 @@ const LABELS: &str = "id no nr number code year month week day shift batch lot l
 /// Words beside `time` that make it a time of day.
 const MOMENTS: &str = "start end open close login logout arrival date";
 
-pub(super) fn read(bytes: &[u8], rules: &Rules, selection: &Selection) -> Result<Import, Refused> {
+/// In the table of a class, names and addresses are found as in a class list.
+pub(super) fn read(
+    bytes: &[u8],
+    rules: &Rules,
+    selection: &Selection,
+    is_class: bool,
+) -> Result<Import, Refused> {
     let is_named = |cell: &&&str| {
         let heading = Wording::of_heading(cell);
         rules.names(cell)
@@ -42,22 +49,28 @@ pub(super) fn read(bytes: &[u8], rules: &Rules, selection: &Selection) -> Result
                 && (heading.ends_in("date") || heading.is(WORKERS))
     };
     let choices = update!(TableChoices { is_shared: true, ..selection.choices.clone() });
-    let mut table =
-        Import::read(bytes, TableKind::Results, None, &|row| row.iter().filter(is_named).count(), &choices)?;
+    let fits = |row: &[&str]| {
+        row.iter().filter(is_named).count() + if is_class { people::name_headings(row) } else { 0 }
+    };
+    let mut table = Import::read(bytes, TableKind::Results, None, &fits, &choices)?;
     // A date and numbers alone are a result.
     table.skip(RowKind::Total, |table, row| {
         table.is_total(row) && table.cells(row).iter().any(|cell| cell.contains(char::is_alphabetic))
     });
     table.filter(&choices, |_, _| false).map_err(Refused::Choice)?;
+    if is_class {
+        people::identify(&mut table);
+    }
+    let is_nameless = !Columns::of(&table).has_names();
     let headings: Vec<Wording> = table.columns().iter().map(|heading| Wording::of_heading(heading)).collect();
     let person = selection.person.as_deref();
     let has_person = |table: &Import, at: usize| {
         person.is_some_and(|person| table.rows().any(|row| is_same(table.cell(row, at), person)))
     };
-    let named = table.unread(|at| !headings[at].has(OTHERS) && has_person(&table, at));
+    let named = table.unread(|at| is_nameless && !headings[at].has(OTHERS) && has_person(&table, at));
     table.suggest(ColumnRole::Name, named);
     for (role, list) in HEADINGS {
-        let mut named = table.unread(|at| headings[at].is(list));
+        let mut named = table.unread(|at| headings[at].is(list) && (is_nameless || role != ColumnRole::Name));
         named.sort_by_key(|at| headings[*at].rank(list));
         // `Day` may be a weekday.
         named.retain(|at| {
@@ -69,15 +82,17 @@ pub(super) fn read(bytes: &[u8], rules: &Rules, selection: &Selection) -> Result
     let dated =
         table.unread(|at| !headings[at].has("birth dob expiry due hire") && table.is_mostly(at, is_date));
     table.suggest(ColumnRole::Date, dated);
-    let is_numeric =
-        |table: &Import, at: usize| table.is_mostly(at, |cell| number::measured(cell, Some('.')).is_ok());
+    let is_numeric = |table: &Import, at: usize| {
+        table.is_mostly(at, |cell| is_class && is_blank(cell) || number::measured(cell, Some('.')).is_ok())
+    };
     let is_ruled = |table: &Import, at: usize| rules.names(&table.columns()[at]);
     let mut workers = table.unread(|at| {
         let last =
             headings[at].words().rev().find(|word| !["id", "name", "no", "stamp", "code"].contains(word));
         let is_person = last
             .is_some_and(|word| Wording::of(word).is(WORKERS) || word.len() > 4 && titles::is_title(word));
-        (is_person || headings[at].is(WORKERS))
+        is_nameless
+            && (is_person || headings[at].is(WORKERS))
             && !headings[at].has(OTHERS)
             && !is_ruled(&table, at)
             && (!is_numeric(&table, at) || headings[at].ends_in("id no") || headings[at].words().count() == 1)
@@ -86,9 +101,9 @@ pub(super) fn read(bytes: &[u8], rules: &Rules, selection: &Selection) -> Result
     workers.sort_by_key(|at| (!headings[*at].has(WORKERS), headings[*at].ends_in("id no code")));
     table.suggest(ColumnRole::Name, workers);
     // Where no worker is listed, the results are a manager's own.
-    let managers = table.unread(|at| headings[at].has("manager lead"));
+    let managers = table.unread(|at| is_nameless && headings[at].has("manager lead"));
     table.suggest(ColumnRole::Name, managers.iter().copied().find(|at| has_person(&table, *at)));
-    if table.first(ColumnRole::Name).is_none() {
+    if !Columns::of(&table).has_names() {
         let is_name = |cell: &str| {
             let is_word =
                 |word: &str| word.starts_with(char::is_uppercase) && !word.contains(char::is_numeric);
@@ -123,8 +138,20 @@ pub(super) fn read(bytes: &[u8], rules: &Rules, selection: &Selection) -> Result
             outcome::names_outcome(&table.columns()[at])
                 && table.is_mostly(at, |cell| outcome::verdict(cell).is_some())
         };
-        let verdicts = table.unread(|at| is_ruled(&table, at) || is_verdict(at));
+        // In a class, a column counts only once it has a pass mark, so its cells are reason enough to offer it.
+        let is_grade = |cell: &str| {
+            is_blank(cell)
+                || outcome::verdict(cell).is_some()
+                || cell.trim_end_matches(['+', '-', '*']).len() == 1
+        };
+        let is_offered = |at: usize| is_class && !is_numeric(&table, at) && table.is_mostly(at, is_grade);
+        let verdicts = table.unread(|at| is_ruled(&table, at) || is_verdict(at) || is_offered(at));
         table.suggest(ColumnRole::Outcome, verdicts);
     }
     Ok(table)
+}
+
+/// Gradebooks write a dash where nothing was graded.
+pub(super) fn is_blank(cell: &str) -> bool {
+    cell.chars().all(|c| "-–—".contains(c))
 }

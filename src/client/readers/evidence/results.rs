@@ -5,6 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use knackmesh_protocol::{
     skill::SkillId,
     text::{counted, shown},
+    time::Timestamp,
     vocabulary::Vocabulary,
 };
 
@@ -15,7 +16,10 @@ use super::{
 };
 use crate::{
     api::table::{ColumnRole, RowKind, TableChoices},
-    batch::import::{Import, option},
+    batch::{
+        import::{Import, option},
+        people::Columns,
+    },
     node::skill_named,
 };
 
@@ -44,12 +48,13 @@ pub(super) struct Results<'a> {
 type Key = (SkillId, String, String, u64);
 
 /// A cell with a result.
-struct Measured<'t> {
-    row: usize,
-    measure: &'t str,
+pub(super) struct Measured<'t> {
+    pub row: usize,
+    pub column: usize,
+    pub measure: &'t str,
     /// `None` for a word.
-    number: Option<Result<f64, String>>,
-    text: &'t str,
+    pub number: Option<Result<f64, String>>,
+    pub text: &'t str,
 }
 
 impl<'a> Results<'a> {
@@ -59,7 +64,7 @@ impl<'a> Results<'a> {
 
     /// Counts the table in the file `name`. The error says why it is no table of results.
     pub fn add(&mut self, name: &str, bytes: &[u8], findings: &mut Findings) -> Result<(), String> {
-        let mut table = result_columns::read(bytes, self.rules, self.selection)
+        let mut table = result_columns::read(bytes, self.rules, self.selection, false)
             .map_err(|refused| refused.into_fault().message)?;
         let date = self.check(&table);
         if date.is_ok() {
@@ -67,13 +72,19 @@ impl<'a> Results<'a> {
         }
         findings.tables.push((name.to_owned(), table.reading()));
         table.notes().iter().for_each(|note| findings.note(name, note));
-        self.count(name, &table, date?, findings);
+        let day = table.days(date?);
+        self.count(name, &table, cells(&table, measured(&table)), &|cell| day(cell.row), findings);
         Ok(())
+    }
+
+    /// Goes on with another person, whose results repeat none of the earlier ones.
+    pub fn next_person(&mut self) {
+        self.known.clear();
     }
 
     /// The column of dates, if anything in the table can count for a skill.
     fn check(&self, table: &Import) -> Result<usize, String> {
-        let measured = [table.all(ColumnRole::Value), table.all(ColumnRole::Outcome)].concat();
+        let measured = measured(table);
         let Some(date) = table.first(ColumnRole::Date).filter(|_| !measured.is_empty()) else {
             let choice = option("column", if measured.is_empty() { "HEADING=value" } else { "HEADING=date" });
             return Err(format!(
@@ -109,26 +120,38 @@ impl<'a> Results<'a> {
 
     /// Keeps the rows of the named person, and records whom the table lists.
     fn choose_person(&self, name: &str, table: &mut Import, findings: &mut Findings) {
-        let Some(at) = table.first(ColumnRole::Name) else {
+        let columns = Columns::of(table);
+        if !columns.has_names() {
             if self.selection.person.is_some() {
                 findings.note(name, "no column names people, so all of its rows were counted");
             }
             return;
-        };
-        for cell in table.rows().map(|row| table.cell(row, at)).filter(|cell| !cell.is_empty()) {
-            findings.people.entry(shown(cell).to_lowercase()).or_insert_with(|| shown(cell));
+        }
+        for cell in table.rows().map(|row| columns.full_name(table, row)).filter(|cell| !cell.is_empty()) {
+            findings.people.entry(shown(&cell).to_lowercase()).or_insert_with(|| shown(&cell));
         }
         if let Some(person) = &self.selection.person {
-            table.skip(RowKind::NotChosen, |table, row| !super::rules::is_same(table.cell(row, at), person));
+            table.skip(RowKind::NotChosen, |table, row| {
+                !super::rules::is_same(&columns.full_name(table, row), person)
+            });
         }
     }
 
-    fn count(&mut self, name: &str, table: &Import, date: usize, findings: &mut Findings) {
-        let (day, skills) = (table.days(date), table.first(ColumnRole::Skill));
+    pub fn count(
+        &mut self,
+        name: &str,
+        table: &Import,
+        cells: Vec<Measured<'_>>,
+        day: &dyn Fn(&Measured<'_>) -> Result<Timestamp, String>,
+        findings: &mut Findings,
+    ) {
+        let skills = table.first(ColumnRole::Skill);
         let (mut tallies, mut own) =
             (BTreeMap::<(String, String), Tally>::new(), BTreeMap::<Key, usize>::new());
         let (mut unlinked, mut repeated) = (BTreeSet::new(), 0);
-        for Measured { row, measure, number, text } in cells(table) {
+        for cell in cells {
+            let day = day(&cell);
+            let Measured { row, measure, number, text, .. } = cell;
             let (line, stated) = (table.line(row), skills.map(|at| table.cell(row, at)));
             let Some(named) = stated.filter(|cell| !cell.is_empty()).or(self.rules.skill(measure)).or(stated)
             else {
@@ -139,7 +162,7 @@ impl<'a> Results<'a> {
             let result = match (
                 self.skills.entry(named.to_owned()).or_insert_with(look_up).clone(),
                 number.transpose(),
-                day(row),
+                day,
             ) {
                 _ if table.beyond(row).is_some() => Err("it has more cells than headings".to_owned()),
                 (.., Ok(at)) if dates::day_of(at) > self.today => Err("its day is in the future".to_owned()),
@@ -208,14 +231,20 @@ impl<'a> Results<'a> {
     }
 }
 
-/// The results of a table. An empty cell in a column for one measure is none.
-fn cells(table: &Import) -> Vec<Measured<'_>> {
+/// The columns with results.
+pub(super) fn measured(table: &Import) -> Vec<usize> {
+    [table.all(ColumnRole::Value), table.all(ColumnRole::Outcome)].concat()
+}
+
+/// The results in some of them. An empty cell in a column for one measure is none.
+pub(super) fn cells(table: &Import, columns: Vec<usize>) -> Vec<Measured<'_>> {
     let (names, mut all) = (table.first(ColumnRole::Measure), Vec::new());
-    for at in [table.all(ColumnRole::Value), table.all(ColumnRole::Outcome)].concat() {
+    for at in columns {
         let number = table.numbers(at);
         all.extend(table.rows().filter(|row| names.is_some() || !table.cell(*row, at).is_empty()).map(
             |row| Measured {
                 row,
+                column: at,
                 measure: names.map_or(table.columns()[at].as_str(), |names| table.cell(row, names)),
                 number: (table.role(at) == ColumnRole::Value).then(|| number(row)),
                 text: table.cell(row, at),

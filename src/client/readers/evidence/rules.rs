@@ -1,6 +1,6 @@
 //! The policy file: a [`Policy`], and what tables of results need beyond it.
 
-use std::{fs, path::Path};
+use std::{collections::BTreeMap, fs, path::Path};
 
 use knackmesh_protocol::{
     evidence::{MalformedPolicy, Measure, Policy, Speaks, Threshold},
@@ -12,7 +12,7 @@ use knackmesh_protocol::{
 };
 use serde::{Deserialize, Serialize};
 
-use super::findings::Tally;
+use super::{PassMark, findings::Tally};
 use crate::{
     api::{Exit, Refusal},
     batch::outcome,
@@ -127,6 +127,21 @@ impl Rules {
         Ok(Rules { policy, maxima, links, pass_percent: file.pass_percent })
     }
 
+    /// The built-in policy with pass marks, by the names of their measures.
+    pub(super) fn of_marks(marks: &BTreeMap<String, PassMark>) -> Self {
+        let mut rules = Rules::default();
+        for (measure, mark) in marks {
+            rules
+                .policy
+                .measures
+                .extend(mark.at_least.map(|at_least| Measure { measure: measure.clone(), at_least }));
+            rules.maxima.extend(mark.at_most.map(|most| (measure.clone(), most)));
+            let skill = mark.skill.as_ref().map(ToString::to_string);
+            rules.links.push(Link { measure: measure.clone(), skill, pass: mark.words.clone() });
+        }
+        rules
+    }
+
     /// The built-in policy as a file to edit.
     pub fn template() -> Result<String, toml::ser::Error> {
         // `measures = []` would clash with a `[[measures]]` table that is added below it.
@@ -216,7 +231,10 @@ impl Rules {
 
 /// Whether two texts are the same but for case and spacing.
 pub(super) fn is_same(a: &str, b: &str) -> bool {
-    shown(a).to_lowercase() == shown(b).to_lowercase()
+    // Each cell is compared with each measure, and most differ at once.
+    let [start, other] = [a, b]
+        .map(|text| text.chars().flat_map(char::to_lowercase).filter(char::is_ascii_alphanumeric).take(16));
+    start.eq(other) && shown(a).to_lowercase() == shown(b).to_lowercase()
 }
 
 fn refusal(name: &str, why: &str) -> Refusal {

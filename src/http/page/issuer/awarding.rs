@@ -60,6 +60,7 @@ pub(crate) struct Tables {
     /// How many forms with files.
     kept: AtomicU64,
     pub(super) lists: Recent<Draft>,
+    pub(super) evidence: Recent<super::evidence::Draft>,
     pub(crate) rolls: Recent<crate::client::console::roll::RollPlan>,
     files: Recent<Vec<Upload>>,
 }
@@ -100,6 +101,11 @@ impl Tables {
         number
     }
 
+    /// A form from before a restart must not get other files.
+    pub(super) fn new_number(&self) -> u64 {
+        now().unix_ms() + self.kept.fetch_add(1, Ordering::Relaxed)
+    }
+
     /// Keeps a form's files under its field `upload`, or gives it those that it was sent with before. So their columns can be
     /// corrected without choosing them again.
     pub(crate) fn keep_files(&self, sent: &mut Sent) {
@@ -109,8 +115,7 @@ impl Tables {
             return;
         }
         columns::clear(sent);
-        // A form from before a restart must not get other files.
-        let number = now().unix_ms() + self.kept.fetch_add(1, Ordering::Relaxed);
+        let number = self.new_number();
         self.files.put(number, sent.files.clone());
         sent.set("upload", number.to_string());
     }

@@ -48,6 +48,7 @@ pub(super) async fn show(site: &Site, language: Language, asked: &Sent) -> Outco
         @if classes.len() as u64 > CLASSES_A_PAGE {
             p { a href={ "/certificates?from=" (from.saturating_add(CLASSES_A_PAGE)) } { (language.say("certs-older")) } }
         }
+        p.small { a href="/work-evidence" { (language.say("evidence-link")) } }
     };
     Screen::of(title, PLACE, body)
 }
@@ -176,6 +177,7 @@ async fn draw(site: &Site, form: &Form) -> Outcome {
             }
             button.main-action { (language.say("certs-preview")) }
         }
+        p.small { a href="/work-evidence" { (language.say("evidence-link")) } }
         p.small { a href="/award" { (language.say("certs-by-id")) } }
     };
     Screen::with_form(title, PLACE, form, body)

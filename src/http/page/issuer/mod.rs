@@ -6,6 +6,7 @@ mod certificates;
 pub(super) mod class_list;
 pub(super) mod collecting;
 pub(super) mod downloads;
+mod evidence;
 mod mailing;
 mod publishing;
 pub(super) mod recipients;
@@ -28,6 +29,13 @@ screens! { v:
     post "/certificates/new" Issuer => certificates::upload(&v.site, v.language, v.sent).await,
     get "/certificates/list/{draft}" Issuer => class_list::show(&v.site, v.language, v.number(2), &v.sent).await,
     post "/certificates/list/{draft}" Issuer [Exclusive, LogsAt("issued", "/recipients")] => class_list::save(&v.site, v.number(2), &v.sent).await,
+    get "/work-evidence" Issuer => evidence::begin(&v.site, &form::Form::new(v.language)),
+    post "/work-evidence" Issuer => evidence::upload(&v.site, form::Form::of(v.language, v.sent)).await,
+    get "/work-evidence/{draft}/marks" Issuer => evidence::marks::show(&v.site, v.language, v.number(1)),
+    post "/work-evidence/{draft}/columns" Issuer => evidence::marks::correct(&v.site, v.language, v.number(1), &v.sent).await,
+    post "/work-evidence/{draft}/marks" Issuer => evidence::marks::count(&v.site, v.language, v.number(1), v.sent).await,
+    get "/work-evidence/{draft}" Issuer => evidence::review::show(&v.site, v.language, v.number(1), v.sent).await,
+    post "/work-evidence/{draft}" Issuer [Exclusive, Logs("issued")] => evidence::review::issue(&v.site, v.language, v.number(1), v.sent).await,
     get "/results" Issuer => results::show(&v.site, form::Form::of(v.language, v.sent)).await,
     post "/results" Issuer [LogsAt("results", "/results?")] => results::save(&v.site, form::Form::of(v.language, v.sent)).await,
     get "/recipients" Issuer => recipients::show(&v.site, v.language, &v.sent).await,

@@ -21,7 +21,7 @@ use crate::{
         readers::evidence::{EvidenceRow, NAMED_IN, Rules, Scan, Selection, Unrated},
     },
     files::pack,
-    words::Translate,
+    words::{Language, Translate},
 };
 
 const PLACE: &str = "/evidence";
@@ -167,12 +167,7 @@ impl Counted {
                         p.hint { (language.say("evidence-drafts-hint")) }
                         div.choices { @for row in &self.scan.drafts { (self.row(labels, row)) } }
                     }
-                    ul.hint {
-                        @for least in &self.rules.policy.levels {
-                            @let level = parts::level(language, least.level);
-                            li { (language.with("evidence-threshold", [("level", level.into()), ("days", least.days.into()), ("span", least.span_days.into())])) }
-                        }
-                    }
+                    (thresholds(language, &self.rules))
                     p.note { (language.say("evidence-tier")) }
                     @if rows.iter().chain(&self.scan.drafts).any(|row| row.level.is_some() || self.is_confirmable(row)) { (self.signing()) }
                 }
@@ -203,31 +198,7 @@ impl Counted {
     }
 
     fn row(&self, labels: Labels<'_>, row: &EvidenceRow) -> Markup {
-        let language = self.form.language;
-        let is_ticked = self.form.sent.all("skill").any(|skill| skill == row.skill.as_str());
-        let counts = if self.scan.report.commit.is_some() { "evidence-commits" } else { "evidence-records" };
-        html! {
-            label.choice {
-                input type="checkbox" name="skill" value=(row.skill) checked[is_ticked] disabled[row.level.is_none() && !self.is_confirmable(row)];
-                span {
-                    b {
-                        (labels.named(&row.label))
-                        @match row.level {
-                            Some(level) => { ", " (parts::level(language, level)) " " small.soft { "(" (language.say("by-work")) ")" } }
-                            None if self.is_confirmable(row) => {}
-                            None => { ", " (language.say("evidence-not-yet")) }
-                        }
-                    }
-                    span.hint { (language.with(counts, [("records", row.records.into()), ("days", row.days.into()), ("span", row.span_days.into())])) }
-                    @if let Some(tally) = self.scan.tally(row) {
-                        span.hint { (language.with("evidence-results", [("passed", tally.passed.into()), ("failed", tally.failed.into())])) }
-                    }
-                }
-            }
-            ul.hint.quoted {
-                @for passage in self.scan.passages(row) { li { q { (passage.text) } " " (passage.source) ", " @if passage.day.is_empty() { (language.say("evidence-undated")) } @else { (passage.day) } } }
-            }
-        }
+        choice(labels, (&self.form, "skill"), &self.scan, row, self.is_confirmable(row))
     }
 
     fn signing(&self) -> Markup {
@@ -241,6 +212,53 @@ impl Counted {
             }
             button.main-action { (language.say("evidence-sign")) }
             p.hint { (language.say("evidence-holds")) }
+        }
+    }
+}
+
+/// What each level takes.
+pub(in crate::page) fn thresholds(language: Language, rules: &Rules) -> Markup {
+    html! {
+        ul.hint {
+            @for least in &rules.policy.levels {
+                @let level = parts::level(language, least.level);
+                li { (language.with("evidence-threshold", [("level", level.into()), ("days", least.days.into()), ("span", least.span_days.into())])) }
+            }
+        }
+    }
+}
+
+/// A skill with its level, counts and passages, as a tick box of a form's field.
+pub(in crate::page) fn choice(
+    labels: Labels<'_>,
+    (form, field): (&Form, &str),
+    scan: &Scan,
+    row: &EvidenceRow,
+    is_confirmable: bool,
+) -> Markup {
+    let language = form.language;
+    let is_ticked = form.sent.all(field).any(|skill| skill == row.skill.as_str());
+    let counts = if scan.report.commit.is_some() { "evidence-commits" } else { "evidence-records" };
+    html! {
+        label.choice {
+            input type="checkbox" name=(field) value=(row.skill) checked[is_ticked] disabled[row.level.is_none() && !is_confirmable];
+            span {
+                b {
+                    (labels.named(&row.label))
+                    @match row.level {
+                        Some(level) => { ", " (parts::level(language, level)) " " small.soft { "(" (language.say("by-work")) ")" } }
+                        None if is_confirmable => {}
+                        None => { ", " (language.say("evidence-not-yet")) }
+                    }
+                }
+                span.hint { (language.with(counts, [("records", row.records.into()), ("days", row.days.into()), ("span", row.span_days.into())])) }
+                @if let Some(tally) = scan.tally(row) {
+                    span.hint { (language.with("evidence-results", [("passed", tally.passed.into()), ("failed", tally.failed.into())])) }
+                }
+            }
+        }
+        ul.hint.quoted {
+            @for passage in scan.passages(row) { li { q { (passage.text) } " " (passage.source) ", " @if passage.day.is_empty() { (language.say("evidence-undated")) } @else { (passage.day) } } }
         }
     }
 }
