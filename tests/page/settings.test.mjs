@@ -78,6 +78,7 @@ test("the first start asks what to do, and each role has at most five menu entri
     assert.equal((await page.request.get(address)).status(), 200, address);
   }
   await page.getByRole("link", { name: "Work evidence" }).click();
+  await page.getByRole("link", { name: "Read a folder" }).click();
   await page.getByLabel("Folder").fill("my work");
   await page.getByRole("button", { name: "Count" }).click();
   assert.match(await fault(page, "folder"), /full path/);

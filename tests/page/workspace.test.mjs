@@ -225,7 +225,7 @@ test("the owner pauses the workspace for a move, and resumes it", async () => {
   await team.marta.getByRole("button", { name: "Pause and begin the move" }).waitFor();
 });
 
-test("a school issues to 24 through the hub's relay, and revokes one", async () => {
+test("a school issues to 24 through the hub's relay, revokes one, and issues from a gradebook", async () => {
   const office = await open(new Actions(), "Sample School", "office@example.org", "Issue certificates");
   const rows = Array.from({ length: 24 }, (_, at) => `Student ${"ABCDEFGHIJKLMNOPQRSTUVWX"[at]} Sample,student${at}@example.org`);
   await office.getByLabel("Title", { exact: true }).fill("Wound Course");
@@ -254,4 +254,20 @@ test("a school issues to 24 through the hub's relay, and revokes one", async () 
   await office.locator("button[value=send]").click();
   await until(office, office.getByText("the recipient has unsubscribed"));
   assert.equal(setting.unread("student2@example.org"), "");
+
+  await visit(office, "/work-evidence");
+  await look(office, "evidence");
+  const grades = "Name,Email,Dressing test,Ward assessment\nAda Sample,ada@example.org,9,B\nBen Sample,ben@example.org,8,F\n";
+  await office.getByLabel("Results of a class").setInputFiles({ name: "grades.csv", mimeType: "text/csv", buffer: Buffer.from(grades) });
+  await press(office, "Read the table");
+  const marks = { skill: "wound care", "least-0": "6", "day-0": "2024-03-04", "words-1": "A, B", "day-1": "2024-04-08" };
+  for (const [id, value] of Object.entries(marks)) await office.locator(`#${id}`).fill(value);
+  await look(office, "evidence-marks");
+  await press(office, "Show the skills");
+  await office.getByRole("group", { name: "Ada Sample" }).getByRole("checkbox").check();
+  await office.getByLabel("Title", { exact: true }).press("Enter");
+  await look(office, "evidence-review");
+  await press(office, "Issue the certificates");
+  await press(office, /^Send /);
+  assert.match((await reader.get(found(await setting.mail("ada@example.org"), /(https:\S+\/c\/\S+)/))).text, /2 of 2 results passed/);
 });

@@ -45,6 +45,7 @@ impl Proof {
     pub fn of(claim: &CandidateClaim) -> Proof {
         match Backing::of(claim) {
             Backing::Verified(_)
+            | Backing::Evidence(_)
             | Backing::Checked { .. }
             | Backing::NoLicence { .. }
             | Backing::Dated(..) => Proof::Verified,

@@ -56,6 +56,8 @@ pub(crate) struct CardSkill {
 pub(crate) enum Backing {
     /// By this issuer, whom the reader recognises.
     Verified(String),
+    /// The same, from recorded work.
+    Evidence(String),
     /// A badge that somebody whom the reader recognises has checked.
     Checked {
         issuer: String,
@@ -86,6 +88,7 @@ impl Backing {
             },
             (Some(proof), _) if proof.state == Verification::Verified => match proof.awarded_by.clone() {
                 Some(issuer) => Backing::Checked { issuer, by: proof.issuer_label() },
+                None if proof.is_evidence => Backing::Evidence(proof.issuer_label()),
                 None => Backing::Verified(proof.issuer_label()),
             },
             (Some(proof), _) => {
@@ -104,13 +107,14 @@ impl Backing {
     fn is_verified(&self) -> bool {
         match self {
             Backing::Dated(backing, _) => backing.is_verified(),
-            _ => matches!(self, Backing::Verified(_) | Backing::Checked { .. }),
+            _ => matches!(self, Backing::Verified(_) | Backing::Evidence(_) | Backing::Checked { .. }),
         }
     }
 
     pub(crate) fn say(&self, language: Language) -> String {
         match self {
             Backing::Verified(issuer) => language.with("card-verified", [("who", issuer.as_str().into())]),
+            Backing::Evidence(issuer) => language.with("card-evidence", [("who", issuer.as_str().into())]),
             Backing::Checked { issuer, by } => language
                 .with("card-checked", [("issuer", issuer.as_str().into()), ("who", by.as_str().into())]),
             Backing::NoLicence { issuer, licences } => language.with(

@@ -35,6 +35,9 @@ pub struct ClaimProof {
     #[serde(default, with = "rfc3339::optional", skip_serializing_if = "Option::is_none")]
     #[schemars(with = "Option<schemas::DateTime>")]
     pub unrevoked_as_of: Option<Timestamp>,
+    /// Whether it rests on recorded work, and on no examination.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub is_evidence: bool,
 }
 
 /// The names of the statutory licences in a title, without those that are `stated` or that the issuer is recognised for.

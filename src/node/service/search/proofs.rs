@@ -15,7 +15,7 @@ use knackmesh_protocol::{
     published::{ProofState, Proofs, Published},
     ranking::{self, Standing},
     signed::Signed,
-    skill::SkillId,
+    skill::{SkillId, Tier},
     summary::Summary,
 };
 
@@ -179,6 +179,7 @@ impl OpenHome {
             skill: skill.clone(),
             state,
             unrevoked_as_of: None,
+            is_evidence: standing.iter().any(|claim| claim.skill == *skill && claim.tier == Tier::Evidence),
             awarded_by: standing
                 .iter()
                 .filter(|other| other.award.as_ref().is_some_and(|award| award.issuer == *issuer))
@@ -248,6 +249,7 @@ impl OpenHome {
                 skill: claim.skill.clone(),
                 state: Verification::Invalid,
                 awarded_by: None,
+                is_evidence: false,
                 unrevoked_as_of: None,
                 mentioned_licences: Vec::new(),
                 issuer: issuer.clone(),

@@ -1,4 +1,5 @@
 card-certificate = Nachweis
+card-evidence = Arbeitsbeleg, bestätigt von { $who }
 card-verified = Bestätigt von { $who }
 card-no-licence = Nicht die Zulassung „{ $licences }“, sondern ein Nachweis von { $who }
 card-checked = Ausgestellt von { $issuer }, bestätigt von { $who }

@@ -1,4 +1,5 @@
 card-certificate = Certificate
+card-evidence = Work evidence, verified by { $who }
 card-verified = Verified by { $who }
 card-no-licence = Not the { $licences }, but a certificate from { $who }
 card-checked = Issued by { $issuer }, verified by { $who }
