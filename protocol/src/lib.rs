@@ -62,6 +62,8 @@ pub mod notice;
 pub mod pickup;
 pub mod retrieval;
 pub mod share;
+#[doc(hidden)]
+pub mod staff_map;
 pub mod vault;
 
 pub mod enrolment;

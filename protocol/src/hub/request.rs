@@ -293,6 +293,14 @@ pub enum Response {
     },
     /// A page of the keys of the hub's own jobs on its board. One that is not full is the last.
     Board(Vec<PublicKey>),
+    /// The positions of the status tickets that the hub has the lists for.
+    #[doc(hidden)]
+    Tickets {
+        /// Revoked or suspended.
+        revoked: Vec<usize>,
+        /// Neither.
+        valid: Vec<usize>,
+    },
     /// A report from the hub's counts of jobs.
     #[doc(hidden)]
     Trends(Box<super::trends::Trends>),

@@ -41,6 +41,7 @@ mod retention;
 mod rulings;
 mod senders;
 mod settings;
+mod staff_maps;
 mod subscribers;
 mod succession;
 mod syndication;

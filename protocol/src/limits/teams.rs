@@ -56,4 +56,29 @@ limits! {
     STAFF_NAMES_MAX: usize = 20_000;
     /// Such names that a home remembers, with their meanings.
     STAFF_SETTLED_BYTES_MAX: usize = 786_432;
+
+    /// What the link to a live staff map states, without its signature.
+    STAFF_LINK_BYTES_MAX: usize = 1024;
+    /// How long a consent to a staff map lasts: 365 days.
+    STAFF_CONSENT_MS: u64 = 31_536_000_000;
+    /// How long before its end the employee is reminded: 21 days.
+    STAFF_CONSENT_WARNING_MS: u64 = 1_814_400_000;
+    /// Certificates in one such consent.
+    STAFF_CERTIFICATES_MAX: usize = 64;
+    /// Staff maps in which one person is counted.
+    STAFF_MAPS_JOINED_MAX: usize = 8;
+    /// The fewest consents whose skills a staff map shows.
+    STAFF_CONSENTS_MIN: usize = 3;
+    /// All consents that one employer holds.
+    STAFF_CONSENTS_BYTES_MAX: usize = 64 * 1024 * 1024;
+    /// The stored counts of a staff table.
+    STAFF_TABLE_BYTES_MAX: usize = 8 * 1024 * 1024;
+    /// How far ahead a staff map shows expiries: 90 days.
+    STAFF_EXPIRING_MS: u64 = 7_776_000_000;
+    /// Status tickets that are checked when a staff map is read once.
+    STAFF_TICKETS_AT_ONCE_MAX: usize = 8192;
+    /// Status tickets in one order to a hub.
+    STATUS_TICKETS_MAX: usize = 128;
+    /// The length of every status ticket.
+    STATUS_TICKET_BYTES: usize = 512;
 }

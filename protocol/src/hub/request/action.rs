@@ -320,6 +320,11 @@ pub enum Action {
     StatusLists(crate::hub::mirror::ListsWanted),
     /// Signed by a member or by any node: asks for the summaries of these views. Answered by [`Response::Found`].
     Summaries(Vec<PublicKey>),
+    /// Replaces the ends of the signer's consents to staff maps. The hub e-mails her before each.
+    Remind(Vec<Timestamp>),
+    /// Signed by a member or an employer's node: asks which of these certificates are revoked or suspended.
+    #[doc(hidden)]
+    Tickets(Vec<crate::staff_map::StatusTicket>),
 }
 
 impl Action {
@@ -354,6 +359,8 @@ impl Action {
                 | Action::Manifest(_)
                 | Action::Decisions { .. }
                 | Action::Keep { .. }
+                | Action::Remind(_)
+                | Action::Tickets(_)
         )
     }
 

@@ -45,4 +45,6 @@ pub enum MailEvent {
     },
     /// Her certificates from the issuer of this name stop verifying at this instant.
     StatusEnds(String, Timestamp),
+    /// Her consent to a staff map ends at this instant.
+    StaffConsentEnds(Timestamp),
 }

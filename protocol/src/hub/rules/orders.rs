@@ -3,7 +3,7 @@
 use super::{
     Effect, Errand, Failure, Hub, Next, Outcome, Result, folders, gateway, listing,
     messages::{self, Incoming},
-    nodes, organisations, relays, require,
+    nodes, organisations, relays, require, staff_maps,
 };
 use crate::{
     hub::{
@@ -153,6 +153,11 @@ impl Hub {
                 account?.keep(storage, now, until)?;
                 done(Vec::new())
             }
+            Action::Remind(ends) => {
+                staff_maps::set_reminders(storage, now, &account?.view, &ends)?;
+                done(vec![Effect::MailDue])
+            }
+            Action::Tickets(tickets) => self.read_tickets(storage, &signer, &tickets)?.into(),
             Action::Watch { conversations } => {
                 self.watch(storage, now, &signer, &conversations)?;
                 done(Vec::new())

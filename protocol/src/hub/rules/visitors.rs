@@ -1,5 +1,5 @@
-//! Visitors: people whom a hub for invited members gives a mailbox and a vault, so that they can apply to a job on its board or
-//! collect a certificate from one of its schools. They publish nothing there.
+//! Visitors: people whom a hub for invited members gives a mailbox and a vault, so that they can apply to a job on its board,
+//! collect a certificate from one of its schools, or join an employer's staff map. They publish nothing there.
 
 use super::{
     Failure, Hub, Result, mailboxes::Account, organisations, require, restoration::kind, tables::Table,

@@ -10,14 +10,15 @@ use serde_json::{Map, Value};
 
 use super::{
     super::{
+        Credential,
         bitstring::{Bitstring, BitstringError},
         inflate::{InflateError, Wrapping, inflate},
     },
-    Purpose, StatusEntry, StatusListError,
+    Purpose, StatusEntry, StatusList, StatusListError,
 };
 use crate::{
     json::items,
-    limits::{CREDENTIAL_BYTES_MAX, STATUS_LIST_BYTES_MAX, STATUS_URL_BYTES_MAX},
+    limits::{CREDENTIAL_BYTES_MAX, STATUS_ENTRIES_MAX, STATUS_LIST_BYTES_MAX, STATUS_URL_BYTES_MAX},
 };
 
 /// The types of the entries that point into lists.
@@ -94,6 +95,33 @@ impl Entry {
             | Entry::TokenPlace { list, .. }
             | Entry::Revocations { list } => list,
         }
+    }
+}
+
+#[doc(hidden)]
+impl Credential {
+    /// The list URL and the index of each entry that can revoke or suspend it.
+    pub fn status_indexes(&self) -> Vec<(String, u64)> {
+        let entries = items(self.status()).iter().take(STATUS_ENTRIES_MAX);
+        let place = |entry: &Value| match Entry::parse(entry).ok().filter(|entry| !entry.takes_nothing())? {
+            Entry::Place(StatusEntry { list, index, size: 1, .. }) | Entry::TokenPlace { list, index } => {
+                Some((list, index))
+            }
+            _ => None,
+        };
+        entries.filter_map(place).collect()
+    }
+}
+
+#[doc(hidden)]
+impl StatusList {
+    /// Whether one of [`Credential::status_indexes`] is set; `None` if the list has no such index.
+    pub fn is_set(&self, index: u64) -> Option<bool> {
+        if let Content::Bits { encoded, is_legacy, .. } = &self.content {
+            return Some(decode(encoded, *is_legacy, 1).ok()?.get(index)? != 0);
+        }
+        let standing = self.content.standing(&Entry::TokenPlace { index, list: String::new() }, None);
+        Some(standing.ok()? != Standing::Good)
     }
 }
 
