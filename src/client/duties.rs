@@ -69,6 +69,7 @@ const DUTIES: &[Duty] = &[
     duty!("collections" [Node, Command, Phone(Poll)] seconds(10), [Store] => |pass, state| pass.client.wallet().collections_pass(pass, state)),
     duty!("enrolments" [Node, Command, Phone(Poll)] seconds(3), [Store] => |pass, state| pass.client.jobs().enrolments_pass(pass, state)),
     duty!("confirmed badges" [Node, Phone(Poll)] seconds(10), [Store] => |pass| pass.client.associations().publish_confirmed()),
+    duty!("staff consents" [Node, Command, Phone(Poll)] seconds(3), [Store] => |pass, state| pass.client.workforce().staff_consents_pass(pass, state)),
     duty!("requests" [Node, Workspace, Command, Phone(Poll)] seconds(60), [Exchange, Store, Peers] => |pass, state| pass.client.hub().requests_pass(pass, state)),
     duty!("links" [Node, Workspace, Command, Phone(Change)] seconds(3), [Store] => |pass, state| pass.client.shares().links_pass(pass, state)),
     duty!("award status" [Node, Command] seconds(10 * 60), [Exchange, Store] => |pass, state| pass.client.team().awards_pass(pass, state)),
@@ -127,6 +128,7 @@ mod tests {
                 "collections",
                 "enrolments",
                 "confirmed badges",
+                "staff consents",
                 "requests",
                 "messages",
                 "mailbox"
@@ -142,6 +144,7 @@ mod tests {
                 "collections",
                 "enrolments",
                 "confirmed badges",
+                "staff consents",
                 "requests",
                 "links",
                 "messages",

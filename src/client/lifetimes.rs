@@ -84,6 +84,7 @@ impl Lifetimes<'_> {
         let end = match kind {
             Kind::Portfolio => self.client.call(&RenewPortfolio { id: id.to_owned() }).await?,
             Kind::CheckLink => self.client.call(&RenewCheckLinks {}).await?,
+            Kind::StaffConsent => return self.client.workforce().renew_staff_consent(id).await,
             Kind::Job | Kind::Course if !is_browser() => {
                 let extended = self.client.call(&ExtendPosting { key: id.to_owned() }).await;
                 return self.client.jobs().delivered(extended).await;

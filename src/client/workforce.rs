@@ -3,7 +3,9 @@
 pub mod analysis;
 pub mod census;
 mod chart;
+mod consents;
 pub mod departments;
+pub mod live;
 pub mod maps;
 pub mod questions;
 mod shortfall;

@@ -95,6 +95,7 @@ pub enum Section {
     Portfolios,
     Projects,
     Surveys,
+    StaffMaps,
     Hubs,
     JoinedHubs,
     Associations,

@@ -17,6 +17,12 @@ impl Store {
         self.database.setting(key)
     }
 
+    /// Whether a setting exists, without the code that decodes it.
+    #[doc(hidden)]
+    pub fn has<T>(&self, key: impl Address<T>) -> Result<bool, StoreError> {
+        Ok(self.database.value(key.as_str())?.is_some())
+    }
+
     #[doc(hidden)]
     pub fn put<T: Serialize>(&self, key: impl Address<T>, value: &T) -> Result<(), StoreError> {
         self.database.set(key, value)

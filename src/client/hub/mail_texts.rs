@@ -103,6 +103,7 @@ impl Composer<'_> {
             MailEvent::StatusEnds(issuer, at) => {
                 self.ending(&Ending::new(Kind::DatedStatus, "", issuer, *at))
             }
+            MailEvent::StaffConsentEnds(at) => self.ending(&Ending::new(Kind::StaffConsent, "", "", *at)),
             MailEvent::ShareEnds(at) => self.ending(&Ending::new(Kind::Portfolio, "", "", *at)),
             MailEvent::Deletion { mailbox, vault } => self.deletion(*mailbox, *vault),
             _ => self.message("notification-waiting"),

@@ -313,7 +313,7 @@ impl Hubs<'_> {
         self.change_membership(&hub.node, Change::Mail { address, confirmed: false }).await
     }
 
-    pub(super) async fn order_as_member(&self, hub: &HubAddress, action: Action) -> Result<Response, Error> {
+    pub(crate) async fn order_as_member(&self, hub: &HubAddress, action: Action) -> Result<Response, Error> {
         let keys = self.client.home()?.keys()?;
         Box::pin(self.order(hub, &keys.view, action)).await
     }

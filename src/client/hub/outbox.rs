@@ -42,12 +42,24 @@ pub(crate) struct NodeRequest {
     pub reader: Option<PublicKey>,
     /// Whether the receiver gets no e-mail for it.
     pub is_quiet: bool,
+    /// Whether `from` also signs the hub's orders. Otherwise the hub gives the receiver one number for all requests of a member.
+    pub is_anonymous: bool,
     pub dial: Dial,
 }
 
 impl NodeRequest {
     pub fn new(to: NodeId, hubs: Vec<HubAddress>, from: SecretKey, topic: Id, bytes: Vec<u8>) -> NodeRequest {
-        NodeRequest { to, hubs, from, topic, bytes, reader: None, is_quiet: false, dial: Dial::Never }
+        NodeRequest {
+            to,
+            hubs,
+            from,
+            topic,
+            bytes,
+            reader: None,
+            is_quiet: false,
+            is_anonymous: false,
+            dial: Dial::Never,
+        }
     }
 
     pub(super) fn reader(&self) -> Option<PublicKey> {

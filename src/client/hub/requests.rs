@@ -362,6 +362,7 @@ impl Hubs<'_> {
         let slot = |hub: &HubAddress| {
             let own = own.iter().find(|own| own.hub.node == hub.node);
             let (hub, signer) = own.map_or((hub, &stranger), |own| (&own.hub, &own.signer));
+            let signer = if request.is_anonymous { &request.from } else { signer };
             Slot { hub: hub.clone(), signer: signer.clone(), message: message.clone(), named: named.clone() }
         };
         Ok(request.hubs.iter().chain(own.iter().map(|own| &own.hub)).map(slot).collect())

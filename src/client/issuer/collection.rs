@@ -260,9 +260,20 @@ impl Wallet<'_> {
 
     /// Fetches the status of collected certificates.
     pub(crate) async fn refresh_collected(&self, pass: &mut Pass<'_>) -> Result<(), Error> {
-        let collections = self.collections().await;
+        let collected = self.fetch_collected_statuses().await;
+        let collected = pass.or_retry(collected);
+        // The lists are files, so the store does not signal a revocation.
+        if pass.repeats() && !collected.is_empty() {
+            pass.again();
+            self.client.call(&Wake { conversations: Vec::new(), is_for_node: true }).await?;
+        }
+        Ok(())
+    }
+
+    /// Returns the ids of those certificates.
+    pub(crate) async fn fetch_collected_statuses(&self) -> Result<Vec<String>, Error> {
         let collected =
-            Vec::from_iter(pass.or_retry(collections).into_iter().filter_map(|one| one.credential));
+            Vec::from_iter(self.collections().await?.into_iter().filter_map(|one| one.credential));
         for id in &collected {
             if let Some(credential) =
                 self.export(id).await.ok().and_then(|text| Credential::parse(&text).ok())
@@ -271,12 +282,7 @@ impl Wallet<'_> {
                 debug!(%error, "the status of a certificate was not fetched");
             }
         }
-        // The lists are files, so the store does not signal a revocation.
-        if pass.repeats() && !collected.is_empty() {
-            pass.again();
-            self.client.call(&Wake { conversations: Vec::new(), is_for_node: true }).await?;
-        }
-        Ok(())
+        Ok(collected)
     }
 
     /// Fetches the status lists that the issuer's own site or hub serves. Without them the certificate would prove nothing.

@@ -19,6 +19,7 @@ use crate::{
         Error, Exit,
         inquiry::details::{GetOrganisation, domain_of, origin_of},
         lifetimes::{GetWarned, SetLinkage, SetWarned, WarnMember},
+        staff_map::EraseExpiredStaff,
     },
     clock::now,
     duties::Pass,
@@ -65,6 +66,7 @@ impl Lifetimes<'_> {
         pass.again_in(EVERY);
         pass.problems.extend(self.client.hub().renew_guests().await.err());
         pass.problems.extend(self.read_linkage().await.err());
+        pass.problems.extend(self.client.call(&EraseExpiredStaff {}).await.err());
 
         let before = self.client.call(&GetWarned {}).await?;
         let mut ledger = Ledger { sent: before.clone(), current: BTreeSet::new() };

@@ -7,8 +7,8 @@ use knackmesh_protocol::limits::{
     MAILBOX_MESSAGE_TTL_MS, MEMBER_INVITATION_TTL_MS, PICKUP_CODE_TTL_MAX_MS, PICKUP_CODE_TTL_MS,
     PORTFOLIO_TTL_MS, PORTFOLIO_WARNING_MS, POSTING_OPEN_MS, POSTING_WARNING_MS, RETENTION_DAYS_MAX,
     RETENTION_WARNING_MS, ROLL_UNDATED_MS, ROLL_WARNING_MS, SERIES_MAX_MS, SESSION_IDLE_MS, SESSION_TTL_MS,
-    SHARE_TTL_MAX_MS, STATUS_LIST_VALID_MS, VAULT_IDLE_MS, WORKSPACE_INVITATION_TTL_MS, WORKSPACE_LEAVING_MS,
-    WORKSPACE_LEAVING_WARNING_MS,
+    SHARE_TTL_MAX_MS, STAFF_CONSENT_MS, STAFF_CONSENT_WARNING_MS, STATUS_LIST_VALID_MS, VAULT_IDLE_MS,
+    WORKSPACE_INVITATION_TTL_MS, WORKSPACE_LEAVING_MS, WORKSPACE_LEAVING_WARNING_MS,
 };
 
 use self::Audience::{Issuers, Member, Owners, Recruiters};
@@ -236,6 +236,13 @@ pub const LIFETIMES: &[Lifetime] = &[
         at_end: "It answers 404.",
         renewal: "**Keep the link** extends the same link.",
         warnings: &[warn(Kind::Portfolio, Member, PORTFOLIO_WARNING_MS, "ending-portfolio", PAGE)],
+    },
+    Lifetime {
+        what: "Consent to a staff map",
+        lasts: ("{}", &[STAFF_CONSENT_MS]),
+        at_end: "The employer's copy is deleted.",
+        renewal: "**Stay counted** renews it.",
+        warnings: &[warn(Kind::StaffConsent, Member, STAFF_CONSENT_WARNING_MS, "ending-staff", PAGE)],
     },
     Lifetime {
         what: "Check link",

@@ -207,7 +207,7 @@ impl ProfileErasure {
         }
         self.report.contact_yourself = client.privacy().recipients().await?;
         self.report.contact_yourself.retain(|one| !one.reachable);
-        Ok(())
+        client.workforce().withdraw_from_staff_maps().await
     }
 
     async fn await_confirmations(&mut self, end: Instant) -> Result<(), Error> {

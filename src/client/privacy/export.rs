@@ -296,6 +296,7 @@ async fn add_section(
             export.add("Projects", contracts)
         }
         S::Surveys => export.add("Workforce surveys", client.call(&ListJoinedSurveys {}).await?),
+        S::StaffMaps => export.add("Staff maps", client.workforce().staff_consents().await?),
         S::Hubs => {
             export.add("Hubs", Vec::from_iter(client.hub().memberships().await?.iter().map(membership)))
         }

@@ -28,6 +28,7 @@ mod privacy;
 mod publication;
 mod roll;
 mod search;
+mod staff_map;
 mod statistics;
 mod trust;
 mod wallet;
@@ -266,6 +267,7 @@ operations! {
     POST "/workforce/leave", Workforce, Local => workforce::leave, "Leave a survey, as `knack workforce leave`";
     POST "/workforce/map", Workforce, Local => workforce::count, "Build and sign a survey's map, as `knack workforce build`";
     GET "/workforce/map", Workforce, Local => workforce::last_map, "A survey's last map, as `knack workforce export`";
+    GET "/workforce/staff", Workforce, Recruiter => staff_map::show, "The live staff map, and its link for employees";
 }
 
 pub(super) fn router() -> Router<Site> {

@@ -63,7 +63,9 @@ fn reference(one: &Ending) -> String {
 /// A professional's, for Home.
 pub(super) async fn notes(site: &Site, language: Language) -> Result<Markup, Error> {
     let mut all = endings(site, language).await?;
-    all.retain(|one| matches!(one.kind, Kind::Confirmation | Kind::Portfolio | Kind::DatedStatus));
+    all.retain(|one| {
+        matches!(one.kind, Kind::Confirmation | Kind::Portfolio | Kind::DatedStatus | Kind::StaffConsent)
+    });
     Ok(html! { @for one in &all { (note(language, one, false)) } })
 }
 

@@ -48,6 +48,7 @@ pub(crate) mod sent;
 #[cfg(not(target_os = "wasi"))]
 mod server;
 mod site;
+mod staff;
 mod suggesting;
 pub mod tokens;
 pub(crate) mod tools;

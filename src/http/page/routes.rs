@@ -111,6 +111,7 @@ pub(super) fn of_phone() -> Vec<Route> {
         profile::screens,
         profiles::screens,
         privacy::screens,
+        super::staff::screens,
         inquiry::screens,
         jobs::screens,
         issuer::screens,

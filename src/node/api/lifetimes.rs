@@ -34,6 +34,8 @@ pub enum Kind {
     /// Entries of the member roll.
     Roll,
     LicenceRequest,
+    /// The owner's consent to an employer's staff map.
+    StaffConsent,
 }
 
 /// Something that ends.

@@ -106,6 +106,7 @@ macro_rules! for_each_method {
             inquiry::kept_reply, issuer::batch, hub::moves, events,
             issuer::mailing, issuer::once, issuer::pickup, issuer::roll, jobs::applications, jobs::enrolments, jobs::hosting, jobs::postings,
             hub::referrals,
+            staff_map,
             hub::feeds, hub::mirror, hub::partners, jobs::alerts, jobs::selection, jobs::trends, openid4vci, openid4vp, place, privacy, profiles,
             publication::certified, publication::proofs, publication::state, search::candidate,
             search::feedback, search::listing, search::proof, hub::statistics, key_replacement, lifetimes, share, table, team,

@@ -28,6 +28,8 @@ pub mod schemas;
 pub mod search;
 pub mod share;
 pub mod skills;
+#[doc(hidden)]
+pub mod staff_map;
 pub mod table;
 pub mod team;
 pub mod tlog;

@@ -100,6 +100,9 @@ impl Node {
             "attachment" => self.take_part(envelope),
             "moved" => self.answer_move(from, envelope),
             "enrol" => Some(self.answer_enrolment(from, &envelope.open()?)),
+            "staff" if !crate::system::IS_BROWSER_BUILD => {
+                Some(self.answer_staff_consent(from, envelope.open()?))
+            }
             "last-message" => self.take_last_message(from, envelope),
             <Collect as knackmesh_protocol::extension::Extension>::NAME => {
                 self.answer_pickup(&envelope.open()?)

@@ -1,11 +1,31 @@
-//! Consents to a survey that arrive from the network.
+//! Consents to a survey or a staff map that arrive from the network.
 
-use knackmesh_protocol::{limits::LETTER_DELIVERY_MS, signed::Signed, time::Timestamp, workforce::Survey};
+use knackmesh_protocol::{
+    extension,
+    limits::LETTER_DELIVERY_MS,
+    peer::Contact,
+    signed::Signed,
+    staff_map::{Receipt, StaffConsent},
+    time::Timestamp,
+    workforce::Survey,
+};
 
 use super::Node;
 use crate::store::StoreError;
 
 impl Node {
+    pub(super) fn answer_staff_consent(&mut self, from: &Contact, consent: StaffConsent) -> Vec<u8> {
+        let receipt = match self.is_barred() && consent.until.is_some() {
+            true => Ok(Receipt::Unavailable),
+            false => self.own.record_staff_consent(&from.node, consent),
+        };
+        let receipt = self.own.commit(receipt).unwrap_or_else(|error| {
+            tracing::warn!(%error, "a consent to the staff map was not saved");
+            Receipt::Unavailable
+        });
+        extension::response::<StaffConsent>(Ok(receipt))
+    }
+
     /// Takes in an employee's consent to a survey of this home, or its end.
     pub(super) fn surveyed(&mut self, survey: &Signed<Survey>, at: Timestamp) {
         let store = &self.own.store;

@@ -6,6 +6,7 @@ mod classes;
 pub mod collections;
 pub(crate) mod copies;
 pub(crate) mod escrow;
+mod holders;
 pub(crate) mod issuance;
 mod mailing;
 mod once;

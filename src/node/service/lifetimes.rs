@@ -23,6 +23,9 @@ impl OpenHome {
                 all.push(Ending::new(Kind::Portfolio, one.id().short(), "", one.until));
             }
         }
+        if self.has_staff_consents()? {
+            all.extend(self.staff_consent_endings()?);
+        }
         if is_browser() {
             return Ok(all);
         }

@@ -1,7 +1,9 @@
-//! Workforce surveys, and the settled names of staff exports.
+//! Workforce surveys, live staff maps, and the settled names of staff exports.
 
 mod counters;
 mod following;
 mod settled;
+mod staff_consents;
+mod staff_map;
 pub(crate) mod survey;
 pub mod tally;

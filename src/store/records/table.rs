@@ -224,6 +224,15 @@ records! {
         SURVEY_COUNTERS: Prefix = "survey_counters ", WithHome, Internal, Keep;
         WORKFORCE_NAMES: Key = "workforce_names", WithHome, Internal, Keep;
 
+        // Live staff maps.
+        STAFF_MAP: Key = "staff/settings", WithHome, Internal, Keep;
+        /// The map file of the uploaded table.
+        STAFF_TABLE: Key<String> = "staff/table", WithHome, Internal, Keep;
+        /// The employer cannot tell whose a consent is, so its giver has it in her own export.
+        STAFF_CONSENTS: Prefix = "staff/consent/", By("record_staff_consent"), Internal, Keep;
+        STAFF_TICKETS: Key = "staff/tickets", By("note_tickets"), Internal, Keep;
+        STAFF_MAPS_JOINED: Key = "staff/joined", WithHome, Owner(Section::StaffMaps), Keep;
+
         // The event log.
         EVENT_LOG: Key<EventLog> = "event_log", WithHome, Internal, Skip(skip_lost_events);
         /// The last event that the webhook has accepted.

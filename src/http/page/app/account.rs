@@ -8,7 +8,9 @@ use axum::{
 use knackmesh_node::vault::{Loaded, VaultError};
 use knackmesh_protocol::{
     hub::rules::VISITOR_CODE_PREFIX,
+    id::NodeId,
     pickup::{self, CollectionCode},
+    staff_map::Invitation,
     vault::SignInKey,
 };
 
@@ -18,7 +20,7 @@ use super::{
     signed_out,
 };
 use crate::{
-    api::{Code, Error, hub::site::JOIN_PATH},
+    api::{Code, Error, hub::site::JOIN_PATH, staff_map::CONSENT_PATH},
     client::{self, Client, hub::UseHub},
     page::{
         preferences::{Preferences, Recovery},
@@ -74,6 +76,7 @@ impl App {
                 code.clone_into(&mut self.device.collection);
                 return Ok(go("/"));
             }
+            CONSENT_PATH if !fragment.is_empty() => return Ok(self.open_staff_link(&fragment)),
             _ if !fragment.is_empty() && !is_new => return Ok(go(&format!("{path}#{fragment}"))),
             _ if is_new
                 && path != "/"
@@ -92,13 +95,25 @@ impl App {
         Ok(go(&path))
     }
 
+    #[inline(never)]
+    fn open_staff_link(&mut self, fragment: &str) -> Response<Body> {
+        let found = Invitation::read(fragment);
+        if let Some((invitation, _)) = &found {
+            self.visit_for(&NodeId::of(&invitation.node).to_string());
+        }
+        self.forget_destination();
+        self.device.next =
+            format!("{CONSENT_PATH}?link={}", found.as_ref().map_or("broken", |(_, code)| code.as_str()));
+        go("/")
+    }
+
     pub(super) fn invitation_form(&self, language: Language) -> Form {
         let mut form = Form::new(language);
         form.sent.set("invitation", &self.device.invitation);
         form
     }
 
-    /// A job on the board, or a school's code, stands in for an invitation that she lacks.
+    /// A job on the board, a school's code or the link to a staff map stands in for an invitation that she lacks.
     fn visit_for(&mut self, reason: &str) {
         if self.device.stage == Stage::New && !self.has_invitation() {
             self.device.invitation = format!("{VISITOR_CODE_PREFIX}{reason}");
@@ -294,6 +309,7 @@ impl App {
         let purpose = match (self.device.collection.is_empty(), self.device.next.starts_with("/job/apply")) {
             (false, _) => "app-purpose-collect",
             (true, true) => "app-purpose-apply",
+            (true, false) if self.device.next.starts_with(CONSENT_PATH) => "app-purpose-staff",
             (true, false) => "app-purpose-profile",
         };
         let purpose = form.language.with(purpose, [("hub", name.unwrap_or(screens::host(origin)).into())]);

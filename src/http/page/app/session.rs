@@ -446,6 +446,8 @@ impl App {
             "/home"
         } else if site.profile().draft.is_some() {
             "/start/check"
+        } else if site.client().workforce().has_staff_consents().await? {
+            crate::api::staff_map::CONSENT_PATH
         } else {
             "/start/cv"
         }))

@@ -17,7 +17,7 @@ use crate::{
     page::{
         inquiry::{inbox::delivery, names::shared},
         jobs::applying,
-        privacy, profiles,
+        privacy, profiles, staff,
     },
 };
 
@@ -44,6 +44,7 @@ async fn draw(site: &Site, language: Language, skip: usize, not_reached: &[Conse
     let at_hub = site.client().inquiry().erasures_at_hub().await?;
     let gap = publication.unrecorded_since().await?;
     let elsewhere = profiles::other_recipients(site, language, &names).await?;
+    let staff_maps = staff::consent::section(site, language).await?;
     let title = language.say("seen-title");
     let audience = if publication.state().await?.members_only { "seen-members" } else { "seen-public" };
     let body = html! {
@@ -68,7 +69,8 @@ async fn draw(site: &Site, language: Language, skip: usize, not_reached: &[Conse
         }
         (applications)
         (elsewhere)
-        @if rows.is_empty() && applications.0.is_empty() && elsewhere.0.is_empty() {
+        (staff_maps)
+        @if rows.is_empty() && [&applications, &elsewhere, &staff_maps].iter().all(|part| part.0.is_empty()) {
             div.empty { h2 { (language.say("seen-none")) } p { (language.say("seen-none-why")) } }
         }
         @for (name, rows) in [("seen-now", given), ("seen-past", past)] {
@@ -80,6 +82,7 @@ async fn draw(site: &Site, language: Language, skip: usize, not_reached: &[Conse
         (confirmed(language, &deletions, site.client().hub().is_member().await?))
         section { h2 { (language.say("seen-rules")) } p { a href="/settings#rules" { (language.say("seen-rules-change")) } } }
         section { h2 { (language.say("profiles-title")) } p { a href="/profiles" { (language.say("profiles-link")) } } }
+        section { h2 { (language.say("counted-title")) } p { a href="/staff-consent" { (language.say("counted-paste")) } } }
         (privacy::section(language))
     };
     Screen::of(title, "/seen-by", body)

@@ -52,6 +52,8 @@ impl Node {
         match envelope.name() {
             // It says where her erasure request waits.
             "moved" => None,
+            // Its handler takes only withdrawals.
+            "staff" => None,
             "enrol" if envelope.open::<Enrol>().is_some_and(|asked| asked.cancels) => None,
             "enrol" => Some(extension::response::<Enrol>(Ok(Progress::Unavailable))),
             "pickup" => Some(extension::response::<Collect>(Ok(Handover::Unavailable))),

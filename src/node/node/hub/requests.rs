@@ -33,8 +33,8 @@ use crate::{
 };
 
 /// The extensions that may be sealed. The others are between neighbours.
-const EXTENSIONS: [&str; 8] =
-    ["advert", "application", "apply", "attachment", "enrol", "last-message", "moved", "pickup"];
+const EXTENSIONS: [&str; 9] =
+    ["advert", "application", "apply", "attachment", "enrol", "last-message", "moved", "pickup", "staff"];
 
 /// Whether a request is one between two parties.
 fn is_sealable(request: &[u8]) -> bool {

@@ -85,7 +85,7 @@ impl Extras {
 }
 
 /// The title in `credential:TITLE`.
-fn credential_title(name: &str) -> Option<&str> {
+pub(super) fn credential_title(name: &str) -> Option<&str> {
     Some(name.strip_prefix("credential:")?.trim().trim_matches('"'))
 }
 

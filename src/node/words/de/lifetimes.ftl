@@ -16,6 +16,11 @@ ending-portfolio = Der Link zu Ihrem Portfolio gilt bis zum { $day }.
 ending-portfolio-advice = Wenn Sie ihn behalten, bleibt der Link derselbe. Sonst müssen Sie nichts tun.
 ending-portfolio-renew = Link 90 Tage behalten
 
+ending-staff-subject = Eine Ihrer Einwilligungen bei { $hub } endet bald
+ending-staff = Ihr Arbeitgeber zählt Ihre Fähigkeiten bis zum { $day }.
+ending-staff-advice = Wenn Sie nichts tun, wird Ihre Liste dann gelöscht.
+ending-staff-renew = Ein weiteres Jahr zählen lassen
+
 ending-job-subject = Eine Stellenanzeige von { $hub } läuft bald ab
 ending-job = Die Stelle „{ $label }“ ist bis zum { $day } ausgeschrieben.
 ending-job-advice = Danach kann sich niemand mehr bewerben.

@@ -16,6 +16,11 @@ ending-portfolio = The link to your portfolio works until { $day }.
 ending-portfolio-advice = If you keep it, the link stays the same. Otherwise you need not do anything.
 ending-portfolio-renew = Keep the link for 90 days
 
+ending-staff-subject = A consent of yours at { $hub } ends soon
+ending-staff = Your employer counts your skills until { $day }.
+ending-staff-advice = If you do nothing, your list is deleted then.
+ending-staff-renew = Stay counted for a year
+
 ending-job-subject = A job at { $hub } closes soon
 ending-job = The job “{ $label }” is open until { $day }.
 ending-job-advice = After that, nobody can apply.

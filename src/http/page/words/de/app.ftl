@@ -144,6 +144,7 @@ app-sign-in-or-register = Anmelden oder registrieren
 app-purpose-apply = Um sich auf diese Stelle zu bewerben, brauchen Sie ein Konto bei { $hub }.
 app-purpose-collect = Ihr Zertifikat kommt in Ihr Konto bei { $hub }.
 app-purpose-profile = Ihr Profil wird in Ihrem Konto bei { $hub } gespeichert.
+app-purpose-staff = Damit Ihre Fähigkeiten gezählt werden, brauchen Sie ein Konto bei { $hub }. Nutzen Sie eine private Adresse. Ihr Arbeitgeber sieht sie nicht.
 app-register-key = Den Schlüssel eines neuen Kontos würde der Hub aufbewahren; sein Betreiber könnte dieses Konto also lesen.
 app-register-how = Waren Sie schon einmal hier? Nutzen Sie dieselbe Adresse, damit alles in einem Konto bleibt. Der Betreiber des Hubs sieht sie.
 app-register-without-mail = Waren Sie schon einmal hier? Nutzen Sie Ihren Passkey oder Anmeldelink, damit alles in einem Konto bleibt.

@@ -121,6 +121,7 @@ activity-organisation = hat die Angaben zur Organisation geändert
 activity-job-saved = hat eine Stelle angelegt
 activity-job-edited = hat eine Stelle bearbeitet
 activity-job-posted = hat eine Stelle ausgeschrieben
+activity-staff-map = hat die Übersicht der Belegschaft geändert
 activity-job-filled = hat eine Stelle als besetzt markiert
 activity-job-reopened = hat eine Stelle wieder geöffnet
 activity-turned-down = hat Bewerbenden abgesagt

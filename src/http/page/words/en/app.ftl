@@ -144,6 +144,7 @@ app-sign-in-or-register = Sign in or register
 app-purpose-apply = To apply for this job, you need an account at { $hub }.
 app-purpose-collect = Your certificate goes into your account at { $hub }.
 app-purpose-profile = Your profile is saved in your account at { $hub }.
+app-purpose-staff = To have your skills counted, you need an account at { $hub }. Use a private address. Your employer does not see it.
 app-register-key = The hub would keep a new account's key, so its operator could read that account.
 app-register-how = Been here before? Use the same address, so that everything stays in one account. The hub's operator sees it.
 app-register-without-mail = Been here before? Use your passkey or sign-in link, so that everything stays in one account.

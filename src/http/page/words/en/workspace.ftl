@@ -121,6 +121,7 @@ activity-organisation = changed the organisation's details
 activity-job-saved = saved a job
 activity-job-edited = edited a job
 activity-job-posted = posted a job
+activity-staff-map = changed the staff map
 activity-job-filled = marked a position as filled
 activity-job-reopened = reopened a job
 activity-turned-down = turned down applicants

@@ -1,0 +1,203 @@
+//! The employee's screens: who asks and what is counted, and her consents under Privacy.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use knackmesh_protocol::{
+    growth::has_levels,
+    limits::STAFF_CONSENTS_MIN,
+    skill::{Level, SkillId},
+    staff_map::{Invitation, Receipt},
+    vocabulary::licence,
+    workforce::Claim,
+};
+use maud::{Markup, html};
+
+use crate::{
+    api::{
+        Error,
+        staff_map::{CONSENT_PATH, Countable, Participation, Selection},
+    },
+    client::lifetimes::last_day,
+    page::{
+        form::Form,
+        inquiry::names::badge,
+        labels::{Labels, Wanted, picker},
+        parts::{self, Names},
+        sent::Sent,
+        site::{Answer, Outcome, Screen, Site},
+    },
+    words::{Language, Translate},
+};
+
+const PLACE: &str = "/seen-by";
+
+/// The form of a link. Without one, her consents and a field for a link.
+pub(super) async fn show(site: &Site, mut form: Form) -> Outcome {
+    let (language, all) = (form.language, site.client().workforce().staff_consents().await?);
+    if let Some((invitation, _)) = Invitation::read(form.sent.get("link")) {
+        let earlier = all.into_iter().find(|one| one.employer == invitation.key);
+        return ask(site, form, &invitation, &earlier.map(|one| one.selection).unwrap_or_default()).await;
+    } else if !form.sent.get("link").is_empty() {
+        form.fault("link", language.say("counted-link-broken"));
+    }
+    let title = language.say("counted-title");
+    let body = html! {
+        div.head { h1 { (title) } }
+        (form.summary())
+        (list(site, language, &all))
+        details open[all.is_empty() || form.has_faults()] {
+            summary { (language.say("counted-paste")) }
+            form.flow action=(CONSENT_PATH) {
+                (form.field("link", "counted-link").required())
+                button { (language.say("counted-open")) }
+            }
+        }
+    };
+    Screen::with_form(title, PLACE, &form, body)
+}
+
+/// Adds what she has typed. She consents only to a list that she has seen, so that shows the form again.
+pub(super) async fn give(site: &Site, mut form: Form) -> Outcome {
+    let Some((invitation, code)) = Invitation::read(form.sent.get("link")) else {
+        return show(site, form).await;
+    };
+    let level = |text: &str| text.parse::<u8>().ok().and_then(|number| Level::try_from(number).ok());
+    let ticked = form.sent.all("skill").filter_map(|value| value.split_once(' '));
+    let mut stated: BTreeMap<SkillId, Level> =
+        ticked.filter_map(|(number, id)| id.parse().ok().zip(level(number))).collect();
+    let is_adding = ["add", "paper", "adding"].iter().any(|name| !form.sent.get(name).is_empty());
+    if let Some(picked) = Labels::new(site, form.language).read(&mut form, "add", Wanted::Either) {
+        let chosen = level(form.sent.get("level")).filter(|_| has_levels(&picked.id));
+        stated.insert(picked.id, chosen.unwrap_or(Level::MIN));
+        form.sent.remove("add");
+    }
+    stated.extend(licence::credential_id(form.sent.get("paper")).map(|id| (id, Level::MIN)));
+    form.sent.remove("paper");
+    let unticked =
+        form.sent.all("listed").filter(|title| form.sent.all("certificate").all(|one| one != *title));
+    let selection = Selection {
+        stated: stated.into_iter().map(|(skill, level)| Claim { skill, level }).collect(),
+        left_out: unticked.map(str::to_owned).collect(),
+    };
+    if !is_adding {
+        match site.client().workforce().give_staff_consent(&code, selection.clone()).await {
+            Ok(_) => return Ok(Answer::Go(CONSENT_PATH.to_owned())),
+            Err(error) => form.error("", &error),
+        }
+    }
+    ask(site, form, &invitation, &selection).await
+}
+
+pub(super) async fn end(site: &Site, sent: &Sent) -> Outcome {
+    let Some(employer) = sent.parsed("employer")? else { return Ok(Answer::Nothing) };
+    site.client().workforce().end_staff_consent(employer).await?;
+    Ok(Answer::Go(CONSENT_PATH.to_owned()))
+}
+
+/// For Privacy. It is empty if she has no consent.
+pub(in crate::page) async fn section(site: &Site, language: Language) -> Result<Markup, Error> {
+    if !site.client().workforce().has_staff_consents().await? {
+        return Ok(Markup::default());
+    }
+    Ok(list(site, language, &site.client().workforce().staff_consents().await?))
+}
+
+async fn ask(site: &Site, mut form: Form, invitation: &Invitation, selection: &Selection) -> Outcome {
+    let (language, did) = (form.language, invitation.key.did());
+    let countable = site.client().workforce().countable(form.sent.get("link")).await?;
+    site.client().associations().look_up(vec![did.clone()]).await;
+    let party = Names::read(site).await?.party(did.as_str(), Some(&invitation.name));
+    let title = language.with("counted-ask", [("who", party.name.clone().unwrap_or_default().into())]);
+    if form.sent.get("level").is_empty() {
+        form.sent.set("level", Level::UNSTATED.get().to_string());
+    }
+    let levels = (1..=5_u8).map(|number| (number.to_string(), language.say(&format!("level-{number}"))));
+    let body = html! {
+        div.head { h1 { (title) } p { (badge(language, &party, did.as_str())) } p { (language.say("counted-why")) } }
+        (form.summary())
+        form.flow method="post" action=(CONSENT_PATH) {
+            input type="hidden" name="link" value=(form.sent.get("link"));
+            section.panel.flow {
+                h2 { (language.say("counted-what")) }
+                (choices(site, language, &countable, selection))
+                (picker(&form, "add", "counted-add-skill", Wanted::Either))
+                (form.field("level", "counted-level").options(levels))
+                (form.field("paper", "counted-add-paper"))
+                button name="adding" value="yes" { (language.say("counted-add")) }
+            }
+            section.panel.flow {
+                h2 { (language.say("counted-sees")) }
+                p { (language.with("counted-sees-counts", [("n", STAFF_CONSENTS_MIN.into())])) }
+                p { (language.say("counted-sees-guess")) }
+                p { (language.say("counted-sees-later")) }
+                @if let Some(host) = &invitation.host { p.hint { (language.with("counted-host", [("host", host.as_str().into())])) } }
+            }
+            p.actions { button.main-action { (language.say("counted-agree")) } a href=(PLACE) { (language.say("not-now")) } }
+        }
+    };
+    Screen::with_form(title, PLACE, &form, body)
+}
+
+fn choices(site: &Site, language: Language, countable: &Countable, selection: &Selection) -> Markup {
+    let labels = Labels::new(site, language);
+    let mut certificates = BTreeMap::<&String, BTreeSet<String>>::new();
+    for (title, claims) in &countable.certificates {
+        let skills = claims.iter().filter(|one| !licence::is_named_credential(&one.skill));
+        certificates.entry(title).or_default().extend(skills.map(|one| labels.of(&one.skill)));
+    }
+    let is_new = |one: &&Claim| selection.stated.iter().all(|chosen| chosen.skill != one.skill);
+    let suggested = Vec::from_iter(countable.suggested.iter().filter(is_new));
+    let skill = |one: &Claim, is_ticked: bool| {
+        html! {
+            label.choice {
+                input type="checkbox" name="skill" value={ (one.level.get()) " " (one.skill.as_str()) } checked[is_ticked];
+                span { (labels.of(&one.skill)) @if has_levels(&one.skill) { " " span.soft { (parts::level(language, one.level)) } } }
+            }
+        }
+    };
+    html! {
+        @if certificates.is_empty() && selection.stated.is_empty() { p { (language.say("counted-nothing")) } }
+        @for title in certificates.keys().copied().chain(&selection.left_out) { input type="hidden" name="listed" value=(title); }
+        @for (title, skills) in certificates {
+            label.choice {
+                input type="checkbox" name="certificate" value=(title) checked[!selection.left_out.contains(title)];
+                span { b { (title) } " " span.soft { (Vec::from_iter(skills).join(", ")) } }
+            }
+        }
+        @for one in &selection.stated { (skill(one, true)) }
+        @if !suggested.is_empty() {
+            details {
+                summary { (language.say("counted-profile")) }
+                p.hint { (language.say("counted-profile-why")) }
+                @for one in suggested { (skill(one, false)) }
+            }
+        }
+    }
+}
+
+#[inline(never)]
+fn list(site: &Site, language: Language, all: &[Participation]) -> Markup {
+    let labels = Labels::new(site, language);
+    let state = |one: &Participation| match (one.is_ended, one.receipt) {
+        (false, Some(Receipt::Recorded)) => "counted-recorded",
+        (false, Some(Receipt::Refused)) => "counted-refused",
+        (false, _) => "counted-waiting",
+        (true, Some(Receipt::Recorded)) => "counted-ended",
+        (true, _) => "counted-ending",
+    };
+    html! {
+        @for one in all {
+            section.panel.flow {
+                h2 { (language.with("counted-at", [("who", one.name.as_str().into())])) }
+                p role="status" { (language.with(state(one), [("day", last_day(language, one.until).into())])) }
+                @if one.is_active() && !one.counted.is_empty() { ul.skills { @for name in &one.counted { li { (labels.named(name)) } } } }
+                @if !one.is_ended {
+                    form.actions method="post" action="/staff-consent/end" {
+                        @if one.is_active() { a.button href={ (CONSENT_PATH) "?link=" (one.code) } { (language.say("counted-change")) } }
+                        button name="employer" value=(one.employer.to_string()) { (language.say("counted-end")) }
+                    }
+                }
+            }
+        }
+    }
+}

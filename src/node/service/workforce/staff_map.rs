@@ -1,0 +1,242 @@
+//! The employer's side of a live staff map: its link, the consents that it holds, and their counts.
+
+use std::collections::BTreeMap;
+
+use knackmesh_protocol::{
+    id::{Id, NodeId},
+    key::PublicKey,
+    limits::{
+        MAILBOX_MESSAGE_TTL_MS, STAFF_CONSENTS_BYTES_MAX, STAFF_CONSENTS_MIN, STAFF_EXPIRING_MS,
+        STAFF_TICKETS_AT_ONCE_MAX, SURVEY_PEOPLE_MAX,
+    },
+    staff_map::{Certified, Invitation, Receipt, StaffConsent, StatusTicket, Token, start_of_day},
+    time::Timestamp,
+    wire,
+    workforce::{Claim, Row},
+};
+use serde::{Deserialize, Serialize};
+
+use super::tally::{Tally, covering};
+use crate::{
+    api::{
+        Error,
+        hub::exchange::Encoded,
+        staff_map::{StaffChange, StaffCounts},
+    },
+    clock::now,
+    hub_settings::HubSettings,
+    service::{OpenHome, random_id},
+    store::records::{self, Key, Prefix},
+};
+
+const SETTINGS: Key<Settings> = records::STAFF_MAP.of();
+/// By a hash of the pseudonym.
+const CONSENTS: Prefix<Held> = records::STAFF_CONSENTS.of();
+/// By the hash of a ticket: when the hub was asked, and whether it is revoked.
+const TICKETS: Key<BTreeMap<Id, (Timestamp, bool)>> = records::STAFF_TICKETS.of();
+/// An answer is reused for a second for each ticket of the map, and at most this long, so that a large map opens quickly.
+const ANSWER_AGE_MAX_MS: u64 = 3_600_000;
+
+#[derive(Default, Serialize, Deserialize)]
+struct Settings {
+    /// Drawn at random when the link is replaced.
+    generation: Option<Id>,
+    omits_issued: bool,
+    /// What the consents take of their quota.
+    bytes: usize,
+}
+
+#[derive(Serialize, Deserialize)]
+struct Held {
+    /// The employer's key. Its staff have other pseudonyms for a new one, and would be counted twice.
+    key: PublicKey,
+    consent: StaffConsent,
+    /// A withdrawal is kept for as long as an earlier version may still arrive.
+    kept_until: Timestamp,
+}
+
+impl Held {
+    fn bytes(&self) -> usize {
+        wire::encode(self).len().max(STAFF_CONSENTS_BYTES_MAX / SURVEY_PEOPLE_MAX)
+    }
+}
+
+fn ticket_id(ticket: &StatusTicket) -> Id {
+    Id::of(&wire::encode(ticket))
+}
+
+/// Each person's claims from the certificates that are valid at an instant.
+fn valid_at(people: &[Vec<Certified>], at: Timestamp) -> Vec<Vec<Claim>> {
+    let is_valid = |one: &&Certified| one.until.is_none_or(|until| at < until);
+    people
+        .iter()
+        .map(|all| all.iter().filter(is_valid).flat_map(|one| one.claims.clone()).collect())
+        .collect()
+}
+
+fn rows(people: &[Vec<Claim>]) -> Vec<Row> {
+    Tally::count(&Vec::from_iter(people.iter().map(Vec::as_slice)), |skill| vec![skill.clone()]).rows()
+}
+
+impl OpenHome {
+    pub(crate) fn staff_code(&self, hub: PublicKey) -> Result<Option<String>, Error> {
+        let Some(organisation) = self.read_organisation(false)? else { return Ok(None) };
+        let invitation = Invitation {
+            key: self.identity.root.public(),
+            node: self.identity.node.public(),
+            hub,
+            name: organisation.name,
+            host: HubSettings::of_host(&self.home)?.as_ref().and_then(HubSettings::domain).map(str::to_owned),
+            issuer: self.home.config()?.issuer.did,
+            token: self.staff_token(&self.staff_settings()?),
+        };
+        Ok(invitation.code(&self.identity.root))
+    }
+
+    pub(crate) fn change_staff_map(&mut self, change: StaffChange) -> Result<(), Error> {
+        let mut settings = self.staff_settings()?;
+        match change {
+            StaffChange::Table(Some(file)) => self.store.put(records::STAFF_TABLE, &file)?,
+            StaffChange::Table(None) => self.store.remove(records::STAFF_TABLE)?,
+            StaffChange::CountIssued(counts) => settings.omits_issued = !counts,
+            StaffChange::ReplaceLink { deletes_consents } => {
+                settings.generation = Some(Id::of(&random_id()?));
+                if deletes_consents {
+                    self.store.remove_between(CONSENTS, "", "~")?;
+                    self.store.remove(TICKETS)?;
+                    settings.bytes = 0;
+                }
+            }
+        }
+        self.store.expedite();
+        Ok(self.store.put(SETTINGS, &settings)?)
+    }
+
+    /// Takes a consent or its withdrawal from a pseudonym that the transport has checked. The caller commits.
+    pub(crate) fn record_staff_consent(
+        &mut self,
+        from: &NodeId,
+        consent: StaffConsent,
+    ) -> Result<Receipt, Error> {
+        let (row, key) = (CONSENTS.at(Id::of(from.as_bytes())), self.identity.root.public());
+        let (earlier, mut settings) = (self.store.get(&row)?, self.staff_settings()?);
+        let is_withdrawal = consent.until.is_none();
+        let is_invited = blake3::hash(&consent.token.0) == blake3::hash(&self.staff_token(&settings).0);
+        let is_counted = earlier.as_ref().is_some_and(|held| self.is_counted(held));
+        if earlier.as_ref().is_some_and(|held| held.consent.version > consent.version)
+            || (is_withdrawal && earlier.is_none())
+        {
+            return Ok(Receipt::Recorded);
+        } else if !consent.is_legal(now()) || !(is_invited || is_counted || is_withdrawal) {
+            return Ok(Receipt::Refused);
+        }
+        let kept_until = consent.until.unwrap_or_else(|| start_of_day(now()).plus_ms(MAILBOX_MESSAGE_TTL_MS));
+        let held = Held { key, consent: StaffConsent { token: Token(Vec::new()), ..consent }, kept_until };
+        settings.bytes =
+            settings.bytes.saturating_sub(earlier.as_ref().map_or(0, Held::bytes)) + held.bytes();
+        if settings.bytes > STAFF_CONSENTS_BYTES_MAX {
+            return Ok(Receipt::Unavailable);
+        }
+        self.store.put(&row, &held)?;
+        self.store.put(SETTINGS, &settings)?;
+        if is_withdrawal {
+            self.store.expedite();
+            self.store.flush_erased()?;
+        }
+        Ok(Receipt::Recorded)
+    }
+
+    pub(crate) fn erase_expired_staff(&self) -> Result<(), Error> {
+        for (name, held) in self.store.settings_under(CONSENTS)? {
+            if held.kept_until <= now() || held.key != self.identity.root.public() {
+                let mut settings = self.staff_settings()?;
+                settings.bytes = settings.bytes.saturating_sub(held.bytes());
+                self.store.put(SETTINGS, &settings)?;
+                self.store.remove(&CONSENTS.at(name))?;
+            }
+        }
+        Ok(())
+    }
+
+    /// Those whose answers are oldest come first.
+    pub(crate) fn due_tickets(&self) -> Result<Vec<(Id, Encoded)>, Error> {
+        let (tickets, known) = (self.held_tickets()?, self.store.get(TICKETS)?.unwrap_or_default());
+        let age_ms = (tickets.len() as u64 * 1000).min(ANSWER_AGE_MAX_MS);
+        let asked = |id: &Id| known.get(id).map_or(Timestamp::EPOCH, |(at, _)| *at);
+        let mut due = Vec::from_iter(tickets.iter().filter(|(id, _)| now().since_ms(asked(id)) >= age_ms));
+        due.sort_by_key(|(id, _)| asked(id));
+        Ok(due.into_iter().take(STAFF_TICKETS_AT_ONCE_MAX).map(|(id, one)| (*id, Encoded::of(one))).collect())
+    }
+
+    pub(crate) fn note_tickets(&self, answers: &[(Id, Option<bool>)]) -> Result<(), Error> {
+        let (tickets, mut known) = (self.held_tickets()?, self.store.get(TICKETS)?.unwrap_or_default());
+        for (id, is_revoked) in answers {
+            let was_revoked = known.get(id).is_some_and(|(_, was)| *was);
+            known.insert(*id, (now(), is_revoked.unwrap_or(was_revoked)));
+        }
+        known.retain(|id, _| tickets.contains_key(id));
+        Ok(self.store.set_muted(TICKETS, &known)?)
+    }
+
+    pub(crate) fn count_staff(&self, pools: bool) -> Result<StaffCounts, Error> {
+        let (mut consents, known) = (self.counted_consents()?, self.store.get(TICKETS)?.unwrap_or_default());
+        let (consenting, counts_issued) = (consents.len(), !self.staff_settings()?.omits_issued);
+        if consenting < STAFF_CONSENTS_MIN {
+            consents.clear();
+        }
+        let is_revoked = |ticket: &StatusTicket| known.get(&ticket_id(ticket)).is_some_and(|(_, is)| *is);
+        let (mut consented, mut of_others) = (Vec::new(), Vec::new());
+        for StaffConsent { stated, mut certificates, .. } in consents {
+            certificates.retain(|one| !one.ticket.as_ref().is_some_and(is_revoked));
+            consented.push(stated);
+            of_others.push(certificates);
+        }
+        let own = if counts_issued { self.certificates_by_holder()? } else { Vec::new() };
+        let (issued, certified) = (valid_at(&own, now()), valid_at(&of_others, now()));
+        consented.iter_mut().zip(&certified).for_each(|(claims, more)| claims.extend_from_slice(more));
+        let mut pooled = Vec::new();
+        for people in [&issued, &consented].into_iter().filter(|_| pools) {
+            let people = Vec::from_iter(people.iter().map(Vec::as_slice));
+            let covered = covering(&people, &self.vocabulary);
+            pooled.extend(
+                Tally::count(&people, |skill| covered.get(skill).cloned().unwrap_or_default()).rows(),
+            );
+        }
+        Ok(StaffCounts {
+            organisation: self.read_organisation(false)?.map(|own| own.name).unwrap_or_default(),
+            table: self.store.get(records::STAFF_TABLE)?,
+            counts_issued,
+            holders: own.len() as u32,
+            issued: rows(&issued),
+            consents: consenting as u32,
+            consented: rows(&consented),
+            certified: rows(&certified),
+            lasting: [&own, &of_others]
+                .map(|people| rows(&valid_at(people, now().plus_ms(STAFF_EXPIRING_MS)))),
+            pooled,
+        })
+    }
+
+    fn staff_settings(&self) -> Result<Settings, Error> {
+        Ok(self.store.get(SETTINGS)?.unwrap_or_default())
+    }
+
+    fn staff_token(&self, settings: &Settings) -> Token {
+        let context = [self.identity.root.seed(), settings.generation.map_or([0; 32], |id| id.0)].concat();
+        Token(blake3::derive_key("knackmesh/1 staff link token", &context)[..16].to_vec())
+    }
+
+    fn is_counted(&self, held: &Held) -> bool {
+        held.key == self.identity.root.public() && held.consent.until.is_some_and(|until| now() < until)
+    }
+
+    fn counted_consents(&self) -> Result<Vec<StaffConsent>, Error> {
+        let all = self.store.settings_under(CONSENTS)?.into_iter();
+        Ok(all.filter(|(_, held)| self.is_counted(held)).map(|(_, held)| held.consent).collect())
+    }
+
+    fn held_tickets(&self) -> Result<BTreeMap<Id, StatusTicket>, Error> {
+        let certificates = self.counted_consents()?.into_iter().flat_map(|consent| consent.certificates);
+        Ok(certificates.filter_map(|one| one.ticket).map(|ticket| (ticket_id(&ticket), ticket)).collect())
+    }
+}
