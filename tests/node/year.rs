@@ -37,6 +37,7 @@ mod renewal;
 mod replica;
 mod roll;
 mod schools;
+mod staff;
 mod successors;
 mod syndication;
 mod three_hubs;

@@ -107,6 +107,28 @@ fn every_wire_type_is_as_the_schema_says() {
 }
 
 #[test]
+fn a_staff_consent_and_its_link_are_as_the_schema_says() {
+    use knackmesh_protocol::staff_map::{Certified, Invitation, Receipt, StaffConsent, StatusTicket, Token};
+    let secret = knackmesh_protocol::key::SecretKey::from_seed([1; 32]);
+    let (key, token, stated) = (secret.public(), Token(vec![2; 16]), survey().body().claims().to_vec());
+    let link = Invitation {
+        key,
+        node: key,
+        hub: key,
+        name: "Sample".into(),
+        host: None,
+        issuer: Some(key.did()),
+        token,
+    };
+    accepts("staff-link", &wire::encode(&link));
+    let ticket = StatusTicket::seal(&[("https://hub.example/list".to_owned(), 3)], &secret, key);
+    let certificates = vec![Certified { claims: stated.clone(), until: None, ticket }];
+    let consent = StaffConsent { token: link.token, version: 1, until: Some(now()), stated, certificates };
+    accepts("staff-consent", &wire::encode(&consent));
+    accepts("staff-receipt", &wire::encode(&Receipt::Recorded));
+}
+
+#[test]
 fn every_kind_of_term_is_as_the_schema_says() {
     for text in [
         "<urn:a>",

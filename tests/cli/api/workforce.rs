@@ -38,6 +38,7 @@ fn a_script_maps_exports_runs_a_survey_and_costs_a_plan() {
     assert_eq!(script.refused("post", "workforce/survey", &json!({"organisation": FIRM, "k": 2})).0, 400);
     let survey = script.post("workforce/survey", json!({"organisation": FIRM}));
     let signed = script.post("workforce/map", json!({}));
+    assert_eq!(script.get("workforce/staff")["consents"], 0, "a survey's consents are not the employer's");
     assert_eq!(script.get("workforce/map"), signed);
     let signed = json!({"bytes": signed["bytes"]});
     assert_eq!(script.post("maps/show", json!({"file": signed})), hr.json(&["map", "show"]));

@@ -128,6 +128,7 @@ mod party;
 mod profiles;
 mod proofs;
 mod renewals;
+mod staff_maps;
 mod unlinkability;
 mod vaults;
 mod versions;
@@ -645,6 +646,13 @@ columns! {
     renewals_for_a_person_without_a_hub: PersonWithoutHub,
     renewals_at_two_hubs: TwoHubs,
     renewals_at_a_hub_that_is_restored_after_every_turn: Restored,
+}
+
+columns! {
+    staff_maps::consents_arrive,
+    staff_consents_at_one_hub: BothMembers,
+    staff_consents_at_two_hubs: TwoHubs,
+    staff_consents_at_a_hub_that_is_restored_after_every_turn: Restored,
 }
 
 columns! {

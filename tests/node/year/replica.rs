@@ -75,13 +75,13 @@ impl Association {
         self.start(hub)
     }
 
-    fn home_of(&self, organisation: &str) -> std::path::PathBuf {
+    pub fn home_of(&self, organisation: &str) -> std::path::PathBuf {
         let all = self.hub.json(&["hub", "workspace", "list"]);
         let row = all.as_array().expect("rows").iter().find(|row| row["name"] == organisation);
         self.hub.home().join("workspaces").join(text(&row.expect("a workspace")["id"]))
     }
 
-    fn client_of(&self, organisation: &str) -> Client {
+    pub fn client_of(&self, organisation: &str) -> Client {
         Client::open(self.home_of(organisation)).expect("a home")
     }
 
