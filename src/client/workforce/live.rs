@@ -173,10 +173,17 @@ impl Workforce<'_> {
         };
         let empty = Census { side, own_names: BTreeMap::new(), groups: Vec::new() };
         let mut census = table_of(&counts)?.unwrap_or(empty);
-        let mut listed = census.jobs();
+        let mut listed = Tally::default();
         for group in &census.groups {
-            let both = group.skills.0.iter().chain(&group.pooled.0).filter(|(id, _)| !id.is_occupation());
+            let both = group.skills.0.iter().chain(&group.pooled.0);
             listed.add(&Tally(both.map(|(id, counts)| (id.clone(), *counts)).collect()));
+        }
+        // A stated occupation is that of somebody in the table, whose title may be settled later.
+        if census.groups.iter().any(|group| group.job.is_some()) {
+            let stated = counts.consented.iter().chain(&counts.issued).chain(&counts.pooled);
+            listed.0.extend(
+                stated.filter(|row| row.skill.is_occupation()).map(|row| (row.skill.clone(), [u32::MAX; 5])),
+            );
         }
         let people = counts.holders.max(counts.consents).saturating_sub(census.side.people);
         let skills = excess(Tally::of_rows(&[counts.issued, counts.consented].concat()), &listed);

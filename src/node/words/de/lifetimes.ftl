@@ -17,7 +17,7 @@ ending-portfolio-advice = Wenn Sie ihn behalten, bleibt der Link derselbe. Sonst
 ending-portfolio-renew = Link 90 Tage behalten
 
 ending-staff-subject = Eine Ihrer Einwilligungen bei { $hub } endet bald
-ending-staff = Ihr Arbeitgeber zählt Ihre Fähigkeiten bis zum { $day }.
+ending-staff = Ihr Arbeitgeber zählt Ihre Kenntnisse bis zum { $day }.
 ending-staff-advice = Wenn Sie nichts tun, wird Ihre Liste dann gelöscht.
 ending-staff-renew = Ein weiteres Jahr zählen lassen
 
