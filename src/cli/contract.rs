@@ -6,7 +6,7 @@ use knackmesh_protocol::{id::Id, key::Did, skill::Level, team::State, text::show
 
 use super::{
     Client, Outcome, Screen, announced, client,
-    hub::member::send_or_say,
+    hub::member::{catch_up_briefly, send_or_say},
     screen::{BAD, GOOD, STRONG, WEAK, agrees, counted, instant, short, table},
     sound_did, source,
 };
@@ -168,6 +168,22 @@ impl Args {
     pub async fn run(self, home: &Home, screen: &Screen) -> Outcome {
         let session = client(home);
         let team = session.team();
+        let fetches = match &self.action {
+            Action::New { .. } | Action::Forget { .. } => false,
+            // Following an invitation fetches by itself.
+            Action::Carry { contract } | Action::Join { contract, .. } => !contract.contains('@'),
+            _ => true,
+        };
+        // `--yes` is no agreement to a result that replaces the one that she could read.
+        let mut earlier = None;
+        if let Action::Agree { contract, yes: true } = &self.action
+            && let Some(report) = team.get(contract.as_deref().unwrap_or_default()).await?
+        {
+            earlier = team.details(report).await?.completion.result.map(|result| result.id);
+        }
+        if fetches && team.has_any().await? {
+            catch_up_briefly(home, screen).await;
+        }
         let report = match self.action {
             Action::New { file } => {
                 let (input, vocabulary) = (announced::input(&file)?, taxonomies::vocabulary(home));
@@ -248,7 +264,7 @@ impl Args {
                         return Ok(ExitCode::from(Exit::NoConsent as u8));
                     }
                 }
-                team.agree_to(&contract, result.id).await?
+                team.agree_to(&contract, earlier.unwrap_or(result.id)).await?
             }
         };
         let ContractDetails { report, completion, .. } = show(&session, report, screen).await?;

@@ -532,11 +532,17 @@ pub fn proof_lines<'a>(proofs: impl Iterator<Item = (&'a ClaimProof, &'a str)>) 
     let badges = || proofs.iter().filter(|(one, _)| one.awarded_by.is_some()).map(|(one, _)| &one.skill);
     for (proof, label) in &proofs {
         if !crate::api::hub::confirmations::origin::is_of_any(&proof.skill, badges()) {
-            groups.entry((proof.state, who(proof), proof.unrevoked_as_of)).or_default().push(label);
+            let sponsor = proof.sponsor.as_ref().map(ToString::to_string);
+            let is_award = sponsor.is_some();
+            groups
+                .entry((proof.state, sponsor.unwrap_or_else(|| who(proof)), proof.unrevoked_as_of, is_award))
+                .or_default()
+                .push(label);
         }
     }
-    let line = |((state, who, as_of), labels): ((Verification, String, Option<_>), Vec<&str>)| {
+    let line = |((state, who, as_of, is_award), labels): ((_, String, _, bool), Vec<&str>)| {
         let verdict = match state {
+            _ if is_award => format!("project award from {who}{}", status_date(as_of)),
             Verification::Verified => format!("{GOOD}verified by {who}{GOOD:#}{}", status_date(as_of)),
             Verification::StatusUnknown => {
                 format!("not verified, the status list of {who} is missing or out of date")

@@ -58,6 +58,7 @@ const DUTIES: &[Duty] = &[
     duty!("memberships" [Node, Phone(Opening)] seconds(5 * 60), [Store] => |pass| pass.client.hub().tend_hubs(pass)),
     // Well within the age that verifiers accept.
     duty!("certificate status" [Node, Phone(Opening)] seconds(6 * 3600), [Store] => |pass| pass.client.wallet().refresh_collected(pass)),
+    duty!("award status" [Node, Command, Phone(Opening)] seconds(10 * 60), [Exchange, Store] => |pass, state| pass.client.team().awards_pass(pass, state)),
     duty!("presented status" [Node, Workspace] seconds(6 * 3600), [Store] => |pass| pass.client.hiring().refresh_presented(pass)),
     duty!("directories" [Node, Workspace, Command, Phone(Poll)] seconds(60), [Exchange, Store] => |pass, state| pass.client.associations().pass(pass, state)),
     duty!("versions" [Node, Command, Phone(Opening)] seconds(5), [Store] => |pass, state| pass.client.wallet().versions_pass(pass, state)),
@@ -72,7 +73,7 @@ const DUTIES: &[Duty] = &[
     duty!("staff consents" [Node, Command, Phone(Poll)] seconds(3), [Store] => |pass, state| pass.client.workforce().staff_consents_pass(pass, state)),
     duty!("requests" [Node, Workspace, Command, Phone(Poll)] seconds(60), [Exchange, Store, Peers] => |pass, state| pass.client.hub().requests_pass(pass, state)),
     duty!("links" [Node, Workspace, Command, Phone(Change)] seconds(3), [Store] => |pass, state| pass.client.shares().links_pass(pass, state)),
-    duty!("award status" [Node, Command] seconds(10 * 60), [Exchange, Store] => |pass, state| pass.client.team().awards_pass(pass, state)),
+    duty!("seats" [Node, Workspace] seconds(6 * 3600), [Store] => |pass| pass.client.team().seats_pass(pass)),
     duty!("messages" [Node, Workspace, Command, Phone(Poll)] seconds(60), [Exchange, Conversations, Store, Peers] => |pass, state| pass.client.hub().messages_pass(pass, state)),
     duty!("mailbox" [Node, Command, Phone(Poll)] seconds(3), [Store] => |pass, state| pass.client.inquiry().mailbox_pass(pass, state)),
     duty!("node lookups" [Node, BesideCommand] seconds(3), [] => |pass| pass.client.hub().lookups_pass(pass)),
@@ -154,7 +155,15 @@ mod tests {
         assert_eq!(
             opening,
             [
-                &["signing", "memberships", "certificate status", "directories", "versions", "copies"],
+                &[
+                    "signing",
+                    "memberships",
+                    "certificate status",
+                    "award status",
+                    "directories",
+                    "versions",
+                    "copies"
+                ],
                 &change[1..]
             ]
             .concat()

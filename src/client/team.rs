@@ -1,11 +1,12 @@
 //! Team contracts.
 
+mod awards;
 pub mod issuers;
 mod upkeep;
 
 use std::time::Duration;
 
-use knackmesh_protocol::{id::Id, key::Did, vocabulary::Vocabulary};
+use knackmesh_protocol::{credential::Credential, id::Id, key::Did, vocabulary::Vocabulary};
 use tokio::time::Instant;
 
 use super::{Client, jobs::Input};
@@ -16,7 +17,7 @@ pub use crate::api::team::{
 use crate::{
     api::{
         Code, ContractOrder, ContractReply, Error, Exit, NotAnInvitation, Position, Reply, Request,
-        team::{AgreeToResult, GetCompletion, GetStaffing, Staffing, StateResult},
+        team::{AgreeToResult, GetCompletion, GetStaffing, HasContracts, Staffing, StateResult},
     },
     clock::now,
 };
@@ -152,6 +153,7 @@ impl Team<'_> {
     /// # Errors
     /// [`Code::SEAT_UNPROVEN`], or when the contract is over.
     pub async fn join(&self, contract: &str, seat: &str) -> Result<ContractReport, Error> {
+        self.refresh_own().await?;
         self.step(ContractOrder::Join { contract: contract.to_owned(), seat: seat.to_owned() }).await
     }
 
@@ -164,6 +166,7 @@ impl Team<'_> {
         contract: &str,
         seats: Vec<(String, Option<Did>)>,
     ) -> Result<ContractReport, Error> {
+        self.refresh_seats().await?;
         self.step(ContractOrder::Assign { contract: contract.to_owned(), seats }).await
     }
 
@@ -189,6 +192,7 @@ impl Team<'_> {
     /// The node awards by itself, and can name only a hub that is known to keep status lists.
     async fn prepare_awards(&self, contract: &str) -> Result<(), Error> {
         if self.get(contract).await?.is_some_and(|report| report.row.own == Position::Sponsor) {
+            self.refresh_seats().await?;
             self.client.shares().confirm_site().await?;
         }
         Ok(())
@@ -231,6 +235,35 @@ impl Team<'_> {
     #[doc(hidden)]
     pub async fn staffing(&self, contract: Id) -> Result<Staffing, Error> {
         self.client.call(&GetStaffing { contract }).await
+    }
+
+    #[doc(hidden)]
+    pub async fn has_any(&self) -> Result<bool, Error> {
+        self.client.call_if_known(&HasContracts {}).await
+    }
+
+    /// What the owner's contracts hold on the person with these DIDs, for her data request.
+    pub(crate) async fn data_on(&self, dids: &[String]) -> Result<Vec<serde_json::Value>, Error> {
+        let (is_hers, mut all) = (|did: &Did| dids.iter().any(|own| own == did.as_str()), Vec::new());
+        for row in self.list().await? {
+            let id = row.id.to_string();
+            let ContractDetails { report, mut completion, .. } =
+                self.details(self.status(&id).await?).await?;
+            let mut presented = self.credentials(&id).await?;
+            presented
+                .retain(|text| Credential::parse(text).is_ok_and(|one| one.subject().is_some_and(is_hers)));
+            completion.awards.retain(|award| is_hers(&award.to.did));
+            for seat in report.places {
+                let is_member = seat.member.is_some_and(|member| is_hers(&member.did));
+                if is_member || seat.applicants.iter().any(|one| is_hers(&one.who.did)) {
+                    all.push(serde_json::json!({
+                        "project": row.title, "state": row.state, "position": seat.name, "assigned": is_member,
+                        "presented": presented, "awards": completion.awards,
+                    }));
+                }
+            }
+        }
+        Ok(all)
     }
 
     async fn step(&self, order: ContractOrder) -> Result<ContractReport, Error> {

@@ -79,6 +79,11 @@ impl Teams {
         Ok(teams.into_iter().map(|(id, team)| (Id(id), team)).collect())
     }
 
+    #[doc(hidden)]
+    pub fn has_any(&self) -> Result<bool, StoreError> {
+        Ok(natural(self.0.scalar("select count(*) from teams", [])?) > 0)
+    }
+
     /// One of them.
     ///
     /// # Errors

@@ -33,6 +33,8 @@ limits! {
     TEAM_NODES_MAX: usize = 64;
     /// Contracts that a home keeps.
     TEAMS_MAX: usize = 256;
+    /// How long before a contract's end its sponsor is warned: 14 days.
+    TEAM_WARNING_MS: u64 = 1_209_600_000;
     /// Time after which members compare what they hold though nothing has happened.
     TEAM_EVERY_MS: u64 = 180_000;
 

@@ -553,6 +553,13 @@ impl Peer {
         }
     }
 
+    /// The published proofs that a running search has read.
+    #[doc(hidden)]
+    pub fn read_proofs(&self, search: CommandId) -> impl Iterator<Item = &Proofs> {
+        let leads = self.searches.get(&search).into_iter().flat_map(|search| search.leads.values());
+        leads.filter_map(|lead| lead.proofs.get())
+    }
+
     /// Whether an issuer on the trust list names what a running search lacks, so that fetching it asks no stranger's server.
     pub fn is_vouched(&self, search: CommandId, need: &Need) -> bool {
         self.searches.get(&search).is_some_and(|search| search.vouched.contains(need))

@@ -210,7 +210,7 @@ mod tests {
         assert_eq!(woken_at_once(Signals { conversations: 1, ..idle }), ["messages"]);
         assert_eq!(
             woken_at_once(Signals { changed: 1, ..idle }),
-            ["directories", "requests", "award status", "messages"]
+            ["award status", "directories", "requests", "messages"]
         );
         assert!(woken_at_once(Signals { reset: 1, ..idle }).contains(&"own postings"));
     }

@@ -42,6 +42,8 @@ use crate::{
 const POLLING: Backoff = Backoff::new(Duration::from_millis(250), Duration::from_secs(60));
 /// For how long a hub of an earlier release is not asked for requests.
 const OUTDATED: Duration = Duration::from_secs(3600);
+/// How often a workspace checks that its hub still has an open contract.
+const INVITATION_CHECK: Duration = Duration::from_secs(6 * 3600);
 /// The pauses before each poll of a new request, in milliseconds. A receiver that is online answers within them.
 const POLLS_MS: [u64; 5] = [50, 100, 250, 500, 1000];
 /// Fetches in one pass, so that a hub that always has more keeps nothing from being sent.
@@ -220,12 +222,18 @@ impl Hubs<'_> {
         {
             tracing::debug!(%error, "a change of hubs is announced later");
         }
-        is_active |= !crate::system::is_browser() && self.client.team().collect_awaited(pass).await;
+        if !crate::system::is_browser() || self.client.team().has_any().await.unwrap_or(false) {
+            is_active |= self.client.team().collect_awaited(pass).await;
+        }
         // What follows a failure must not overtake it.
         let mut stalled = BTreeSet::new();
         let unanswered = self.client.call_if_known(&ListUnanswered {}).await;
         for one in pass.or_retry(unanswered) {
-            polls = true;
+            // Nobody answers a contract that waits for its invitees.
+            match one.is_at_hub && self.client.tenancy.is_some() {
+                true => pass.again_in(INVITATION_CHECK),
+                false => polls = true,
+            }
             if stalled.contains(&one.to) {
                 continue;
             }
@@ -409,7 +417,7 @@ impl Hubs<'_> {
             }
         }
         // Contracts are compared at every start, which is no news.
-        let notifies = of.is_none_or(|one| matches!(one.subject, Subject::Parcel(_)));
+        let notifies = of.is_none_or(|one| one.has_step || matches!(one.subject, Subject::Parcel(_)));
         self.fill(slot, request, notifies).await.map(|()| polled)
     }
 

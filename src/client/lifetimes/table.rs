@@ -7,8 +7,8 @@ use knackmesh_protocol::limits::{
     MAILBOX_MESSAGE_TTL_MS, MEMBER_INVITATION_TTL_MS, PICKUP_CODE_TTL_MAX_MS, PICKUP_CODE_TTL_MS,
     PORTFOLIO_TTL_MS, PORTFOLIO_WARNING_MS, POSTING_OPEN_MS, POSTING_WARNING_MS, RETENTION_DAYS_MAX,
     RETENTION_WARNING_MS, ROLL_UNDATED_MS, ROLL_WARNING_MS, SERIES_MAX_MS, SESSION_IDLE_MS, SESSION_TTL_MS,
-    SHARE_TTL_MAX_MS, STAFF_CONSENT_MS, STAFF_CONSENT_WARNING_MS, STATUS_LIST_VALID_MS, VAULT_IDLE_MS,
-    WORKSPACE_INVITATION_TTL_MS, WORKSPACE_LEAVING_MS, WORKSPACE_LEAVING_WARNING_MS,
+    SHARE_TTL_MAX_MS, STAFF_CONSENT_MS, STAFF_CONSENT_WARNING_MS, STATUS_LIST_VALID_MS, TEAM_WARNING_MS,
+    VAULT_IDLE_MS, WORKSPACE_INVITATION_TTL_MS, WORKSPACE_LEAVING_MS, WORKSPACE_LEAVING_WARNING_MS,
 };
 
 use self::Audience::{Issuers, Member, Owners, Recruiters};
@@ -151,6 +151,13 @@ pub const LIFETIMES: &[Lifetime] = &[
             warn(Kind::Job, Recruiters, POSTING_WARNING_MS, "ending-job", PAGE),
             warn(Kind::Course, Issuers, POSTING_WARNING_MS, "ending-course", PAGE),
         ],
+    },
+    Lifetime {
+        what: "Project",
+        lasts: ("until its end date", &[]),
+        at_end: "Unless it is completed, nothing is awarded.",
+        renewal: "The sponsor completes it in time, or creates another.",
+        warnings: &[warn(Kind::Project, Recruiters, TEAM_WARNING_MS, "ending-project", "/projects")],
     },
     Lifetime {
         what: "Job that the operator posts",

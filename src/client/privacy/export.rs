@@ -157,7 +157,7 @@ impl Privacy<'_> {
         let client = self.client;
         let record = client.call(&FindCandidate { who: who.to_owned() }).await?;
         let scope = "All that this employer's Knack holds on the candidate from recruiting, notes and scores included. It leaves \
-                     out certificates that the employer issued, project contracts, and copies outside Knack.";
+                     out certificates that the employer issued, and copies outside Knack.";
         let mut export = DataExport::new("Data on a candidate", scope);
         let numbers: Vec<String> = record.views.iter().map(|view| person(&view.to_string())).collect();
         let organisation = client.inquiry().organisation().await?;
@@ -201,6 +201,7 @@ impl Privacy<'_> {
         export.add("Shortlist and notes", listed)?;
         export.add("Matches with saved jobs", record.matches)?;
         export.add("Files exported with this data", record.exports)?;
+        export.add("Projects", client.team().data_on(&record.dids).await?)?;
         export.add("Last search", record.results)?;
         export.labelled(client)
     }

@@ -118,11 +118,21 @@ impl Publication<'_> {
     /// Adds a certificate with its proof to what is published, until the same end. Publishes nothing, and returns false, if the
     /// profile is hidden or discreet, or if anything else would change with it.
     pub(crate) async fn add_certificate(&self, certificate: &Credential) -> Result<bool, Error> {
-        let skills: Vec<SkillId> =
-            certificate.skills().into_iter().map(|one| one.skill).chain(certificate.name_claim()).collect();
-        let (Some(lease_ms), Some(issuer)) =
-            (self.lease_for_update(&skills, &[]).await?, certificate.issuer_did())
-        else {
+        self.add_certificates(std::slice::from_ref(certificate)).await
+    }
+
+    /// The same for several of one issuer.
+    pub(crate) async fn add_certificates(&self, certificates: &[Credential]) -> Result<bool, Error> {
+        let mut skills: Vec<SkillId> = Vec::new();
+        for certificate in certificates {
+            skills.extend(
+                certificate.skills().into_iter().map(|one| one.skill).chain(certificate.name_claim()),
+            );
+        }
+        let (Some(lease_ms), Some(issuer)) = (
+            self.lease_for_update(&skills, &[]).await?,
+            certificates.first().and_then(Credential::issuer_did),
+        ) else {
             return Ok(false);
         };
         self.client.call(&AddIssuer(issuer.clone())).await?;

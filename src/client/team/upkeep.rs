@@ -1,4 +1,4 @@
-//! What a home fetches for its teams without being asked: contracts that wait at a hub, and the status of its awards.
+//! What a home fetches for its teams without being asked: contracts that wait at a hub, and the status of credentials.
 
 use std::{collections::BTreeMap, time::Duration};
 
@@ -21,7 +21,11 @@ use crate::{
     api::{
         Error,
         hub::requests::Bytes,
-        team::{ListAwaited, ListRevocableAwards, TakeAwaited},
+        team::{
+            ListAwaited, ListRevocableAwards, ListWaitingInContracts, RefreshSeats, ReviewContracts,
+            TakeAwaited,
+        },
+        workspace::Waiting,
     },
     duties::Pass,
 };
@@ -54,6 +58,34 @@ impl Team<'_> {
         });
         let requests: Vec<Bytes> = requests.collect();
         Ok(!requests.is_empty() && self.client.call(&TakeAwaited { contract, requests }).await?)
+    }
+
+    /// Fetches the outdated status lists of the owner's credentials, without which they fill no seat.
+    #[doc(hidden)]
+    pub async fn refresh_own(&self) -> Result<(), Error> {
+        self.client.wallet().refresh_stale().await
+    }
+
+    /// Asks only the home's hubs, and the issuers that it recognises.
+    pub(super) async fn refresh_seats(&self) -> Result<(), Error> {
+        self.client.call_if_known(&RefreshSeats {}).await.map(drop)
+    }
+
+    /// Suspends the seats whose credentials were revoked, and closes the contracts that are over.
+    pub(crate) async fn seats_pass(self, pass: &mut Pass<'_>) -> Result<(), Error> {
+        if self.has_any().await? {
+            self.refresh_seats().await?;
+            if self.client.call(&ReviewContracts {}).await? {
+                pass.again();
+            }
+        }
+        Ok(())
+    }
+
+    /// What the sponsor's recruiters are e-mailed about.
+    #[doc(hidden)]
+    pub async fn waiting(&self) -> Result<Vec<Waiting>, Error> {
+        self.client.call(&ListWaitingInContracts {}).await
     }
 
     /// An award that can be revoked proves nothing without a recent status list. `fetched` says when each was asked for.

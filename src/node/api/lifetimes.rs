@@ -16,6 +16,8 @@ pub enum Kind {
     Portfolio,
     Job,
     Course,
+    /// A contract of the owner that is not complete.
+    Project,
     /// A job that the operator has posted for an employer.
     OperatorJob,
     /// The retention period of an application.

@@ -89,6 +89,10 @@ impl Vouching {
         entries().any(|entry| entry.covers(licence)) && entries().all(|entry| !entry.distrusted)
     }
 
+    pub fn confirmed(&self, did: &str) -> Option<&Party> {
+        self.known(did).filter(|party| party.standing == PartyStanding::Confirmed)
+    }
+
     pub fn names(&self, did: &str) -> bool {
         self.known(did).is_some_and(|party| party.name.is_some())
     }

@@ -354,27 +354,40 @@ pub struct AwardRow {
 }
 
 /// What a front end needs to show a contract in its reader's language.
-#[derive(Clone, Debug, Serialize, Deserialize)]
+#[derive(Clone, Debug, Default, Serialize, Deserialize)]
+#[serde(default)]
 pub struct Staffing {
     pub seats: Vec<knackmesh_protocol::team::Seat>,
     /// By an applicant's DID, the pseudonym that proved to be theirs in answer to an inquiry of this home.
     pub views: std::collections::BTreeMap<String, String>,
+    /// The number of the sponsor's newest request to the owner, and the contact that it states.
+    pub request: Option<(u64, String)>,
+    /// Whether the owner's awards are in her published profile.
+    pub is_published: bool,
 }
 
 crate::api::method::methods! {
-    GetStaffing "get_staffing" { contract: Id } -> Staffing where Computer => |home, p| home.staffing(p.contract);
-    GetCompletion "team.completion" { contract: Id } -> Completion where Computer => |home, p| home.completion(p.contract);
+    GetStaffing "get_staffing" { contract: Id } -> Staffing => |home, p| home.staffing(p.contract);
+    HasContracts "team.has_any" {} -> bool => |home, _| home.store.teams.has_any();
+    ListWaitingInContracts "team.waiting" {} -> Vec<super::workspace::Waiting> where Computer, Internal
+        => |home, _| home.waiting_in_contracts();
+    /// Fetches the status lists of what was presented for the owner's contracts into the cache.
+    RefreshSeats "team.refresh_seats" {} -> bool where Computer, WithoutIndex
+        => |node, _, sender| node.refresh_seats(sender).await;
+    /// Returns whether the owner sponsors a running contract.
+    ReviewContracts "team.review" {} -> bool where Computer, Internal => |home, _| Box::pin(home.review_contracts()).await;
+    GetCompletion "team.completion" { contract: Id } -> Completion => |home, p| home.completion(p.contract);
     StateResult "team.state_result" { contract: String, result: ResultOrder } -> ContractReport where Computer
         => |home, p| Box::pin(home.state_result(&p.contract, p.result)).await;
-    AgreeToResult "team.agree_to_result" { contract: String, result: Id } -> ContractReport where Computer
+    AgreeToResult "team.agree_to_result" { contract: String, result: Id } -> ContractReport
         => |home, p| Box::pin(home.agree_to_result(&p.contract, p.result)).await;
     /// The contracts that are followed and have not arrived, with the hubs that their invitations name.
-    ListAwaited "team.awaited" {} -> Vec<(Id, Vec<HubAddress>)> where Computer => |home, _| home.awaited_contracts();
+    ListAwaited "team.awaited" {} -> Vec<(Id, Vec<HubAddress>)> => |home, _| home.awaited_contracts();
     /// Takes a contract out of the requests that waited for its invitees, and returns whether it was new.
-    TakeAwaited "team.take_awaited" { contract: Id, requests: Vec<Bytes> } -> bool where Computer
+    TakeAwaited "team.take_awaited" { contract: Id, requests: Vec<Bytes> } -> bool
         => |home, p| home.take_awaited(p.contract, &p.requests);
     /// The texts of the owner's awards that have a status.
-    ListRevocableAwards "team.revocable_awards" {} -> Vec<String> where Computer => |home, _| home.revocable_awards();
+    ListRevocableAwards "team.revocable_awards" {} -> Vec<String> => |home, _| home.revocable_awards();
 }
 
 #[cfg(test)]

@@ -178,12 +178,14 @@ pub enum Waiting {
     Key(u64),
     /// A workspace's request to be listed as a school, by the time of its creation.
     School(u64),
+    /// An applicant for a project, or a seat that must be filled again, by a digest.
+    Project(u64),
 }
 
 impl Waiting {
     pub fn concerns(self, roles: &Roles) -> bool {
         match self {
-            Waiting::Conversation(_) => roles.recruits(),
+            Waiting::Conversation(_) | Waiting::Project(_) => roles.recruits(),
             Waiting::Case(_) | Waiting::Key(_) | Waiting::School(_) => roles.owner,
             Waiting::Licence(_) => roles.issues(),
         }

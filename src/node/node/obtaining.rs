@@ -25,7 +25,7 @@ use crate::{
     api::{Error, Exit, FetchedRow, ReasonRow, method::encode},
     clock::now,
     fetch::{FetchConfig, Fetcher, Kind},
-    service::search::proofs::{is_at_hub, safe_needs},
+    service::search::proofs::{award_needs, is_at_hub, safe_needs},
     verify::{Asker, Question, gather, lacking, needs_of},
 };
 
@@ -112,7 +112,12 @@ impl Node {
             ..FetchConfig::from(settings)
         };
         let hubs = self.own.hub_urls().unwrap_or_default();
-        let is_safe = |need: &Need| !asks && (self.peer.is_vouched(search, need) || is_at_hub(need, &hubs));
+        let is_safe = |need: &Need| {
+            !asks
+                && (self.peer.is_vouched(search, need)
+                    || is_at_hub(need, &hubs)
+                    || self.is_of_award(search, need))
+        };
         let (safe, others): (Vec<Need>, Vec<Need>) = needs.iter().cloned().partition(is_safe);
         let (fetcher, chosen) =
             match self.own.fetcher(config).and_then(|one| Ok((one, self.chosen_fetcher()?))) {
@@ -157,6 +162,17 @@ impl Node {
         });
     }
 
+    /// Whether a confirmed sponsor's award names what a search lacks.
+    fn is_of_award(&self, search: CommandId, need: &Need) -> bool {
+        let (vouching, nobody) = (self.own.vouching(), TrustList::default());
+        let verifier = Verifier::new(now(), &nobody);
+        let mut proofs = self.peer.read_proofs(search).flat_map(|proofs| proofs.credentials());
+        !vouching.is_empty()
+            && proofs.any(|one| {
+                one.needs(&verifier).contains(need) && award_needs(one, &verifier, &vouching).contains(need)
+            })
+    }
+
     /// For the servers of the owner's hubs and recognised issuers.
     fn chosen_fetcher(&self) -> Result<Fetcher, Error> {
         let home = &self.own.home;
@@ -171,7 +187,21 @@ impl Node {
     }
 
     pub(super) async fn refresh_proofs(&mut self, job: Option<u64>, sender: Sender) -> Result<(), NodeError> {
-        let due = self.own.due_proofs(job).and_then(|due| match due.is_empty() {
+        let due = self.own.due_proofs(job);
+        self.fetch_safe_needs(due, sender).await
+    }
+
+    pub(super) async fn refresh_seats(&mut self, sender: Sender) -> Result<(), NodeError> {
+        let due = self.own.seat_credentials();
+        self.fetch_safe_needs(due, sender).await
+    }
+
+    async fn fetch_safe_needs(
+        &mut self,
+        due: Result<Vec<Credential>, Error>,
+        sender: Sender,
+    ) -> Result<(), NodeError> {
+        let due = due.and_then(|due| match due.is_empty() {
             true => Ok(None),
             false => Ok(Some((
                 due,
@@ -185,9 +215,10 @@ impl Node {
             let _ = sender.send(due.and_then(|_| encode(&false)));
             return Ok(());
         };
+        let vouching = self.own.vouching();
         let fetching = tokio::spawn(async move {
             let needs = |verifier: &Verifier<'_>| {
-                due.iter().flat_map(|one| safe_needs(one, verifier, &hubs)).collect()
+                due.iter().flat_map(|one| safe_needs(one, verifier, &hubs, &vouching)).collect()
             };
             gather(&needs, &Verifier::new(now(), &trust), &Asker::new(&fetcher, &told)).await;
             let _ = sender.send(encode(&true));

@@ -39,7 +39,7 @@ const PARCEL: u64 = 1 << 63;
 const RETRY: Backoff = Backoff::seconds(5, 600);
 
 /// A hosted workspace has no network, so another direct attempt only finds out whether the request has ended.
-pub(super) const HOSTED_RETRY: Backoff = Backoff::seconds(6 * 3600, 6 * 3600);
+const HOSTED_RETRY: Backoff = Backoff::seconds(6 * 3600, 6 * 3600);
 
 /// How long a member leaves a parcel to its hub before it tries directly. Only a sealed request tells the receiver where to answer.
 const HEAD_START: Duration = Duration::from_secs(3);

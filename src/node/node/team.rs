@@ -15,7 +15,7 @@ use knackmesh_protocol::{
 use tokio::time::Instant;
 use tracing::{debug, warn};
 
-use super::{Node, NodeError, outbox::HOSTED_RETRY};
+use super::{Node, NodeError};
 use crate::{
     backoff::Backoff,
     network::{self, RequestFailure},
@@ -66,6 +66,8 @@ struct Due {
     unshared: Option<u64>,
     /// The latest change that a hub is known to keep for it.
     at_hub: Option<u64>,
+    /// What its owner is to be e-mailed about.
+    step: Option<Id>,
 }
 
 impl Rounds {
@@ -104,11 +106,8 @@ impl Rounds {
         self.invitations.keys()
     }
 
-    pub fn note_at_hub(&mut self, contract: Id, node: &NodeId, change: u64) {
-        self.invitations.entry((contract, node.clone())).and_modify(|is_at_hub| *is_at_hub = true);
-        if let Some(due) = self.due.get_mut(&(contract, node.clone())) {
-            due.at_hub = due.at_hub.max(Some(change));
-        }
+    pub fn has_step(&self, contract: Id, node: &NodeId) -> bool {
+        self.due.get(&(contract, node.clone())).is_some_and(|due| due.step.is_some())
     }
 
     fn begin(&mut self, contract: Id, node: NodeId) {
@@ -121,6 +120,7 @@ impl Rounds {
             given: BTreeSet::new(),
             unshared: None,
             at_hub: None,
+            step: None,
         };
         self.changes += 1;
         let due = self.due.entry((contract, node)).or_insert_with(new);
@@ -153,17 +153,22 @@ impl Node {
         self.begin_rounds()?;
         while let Some(key) = self.rounds.first_due() {
             let (contract, node) = key.clone();
-            let Some(team) = self.own.store.teams.get(contract)? else {
+            if self.own.store.teams.get(contract)?.is_none() {
                 self.rounds.due.remove(&key);
                 continue;
-            };
+            }
             let Some(due) = self.rounds.due.get_mut(&key) else { continue };
             let gives = std::mem::take(&mut due.gives);
             due.is_under_way = true;
+            // These reach other nodes through a hub alone.
+            if self.is_hosted || crate::system::is_browser() {
+                due.tries = 1;
+                continue;
+            }
             due.given.extend(&gives);
-            let parts = self.own.some_parts(contract, gives.into_iter())?;
-            let nodes = team.nodes.into_iter().filter(|other| *other != node).collect();
-            let exchange = Exchange { contract, has: self.own.store.teams.ids(contract)?, parts, nodes };
+            let (has, nodes) = self.own.shared_with(contract, Some(&node))?;
+            let parts = self.own.some_parts(contract, gives.into_iter().filter(|id| has.contains(id)))?;
+            let exchange = Exchange { contract, has, parts, nodes };
             let token = ROUND | self.rounds.next_token;
             self.rounds.next_token += 1;
             self.rounds.asked.insert(token, key);
@@ -175,17 +180,35 @@ impl Node {
 
     /// A request with every part that fits, since the other node cannot say first what it lacks. The same state gives the same bytes.
     pub(super) fn whole_exchange(&self, contract: Id, to: &NodeId) -> Result<Option<Vec<u8>>, StoreError> {
-        let Some(team) = self.own.store.teams.get(contract)? else { return Ok(None) };
+        if self.own.store.teams.get(contract)?.is_none() {
+            return Ok(None);
+        }
         let (has, nodes) = match *to == invitees(contract) {
             // It stays at the hub for weeks, so it has nothing of the members.
             true => (vec![contract], Vec::new()),
-            false => (
-                self.own.store.teams.ids(contract)?,
-                team.nodes.into_iter().filter(|other| other != to).collect(),
-            ),
+            false => self.own.shared_with(contract, Some(to))?,
         };
         let parts = self.own.some_parts(contract, has.iter().copied())?;
         Ok(Some(Request::Team(Box::new(Exchange { contract, has, parts, nodes })).encode()))
+    }
+
+    /// A hub has taken that request. The members of a private contract send their own news, so no answer is polled for.
+    pub(super) fn left_at_hub(&mut self, contract: Id, node: &NodeId, change: u64) -> Result<(), StoreError> {
+        self.note_step(contract, node, change)?;
+        let (key, is_private) = ((contract, node.clone()), self.own.sponsorship(contract)?.is_private);
+        if let Some(due) = self.rounds.due.get_mut(&key) {
+            due.at_hub = due.at_hub.max(Some(change));
+            due.unshared.take_if(|unshared| is_private && *unshared == change);
+        }
+        self.rounds.invitations.entry(key).and_modify(|is_at_hub| *is_at_hub = true);
+        Ok(())
+    }
+
+    /// Records that a member's step has left, so that it causes no second e-mail.
+    pub(super) fn note_step(&mut self, contract: Id, node: &NodeId, change: u64) -> Result<(), StoreError> {
+        let due =
+            self.rounds.due.get_mut(&(contract, node.clone())).filter(|due| due.unshared == Some(change));
+        due.and_then(|due| due.step.take()).map_or(Ok(()), |step| self.own.note_notified(contract, step))
     }
 
     /// What a member's node answered to that. Parts that did not fit into the answer are asked for next.
@@ -225,7 +248,6 @@ impl Node {
                 // Who was connected meanwhile need not be waited for.
                 let pause = match std::mem::take(&mut due.again) {
                     true => Duration::ZERO,
-                    false if self.is_hosted => HOSTED_RETRY.pause(due.tries),
                     false => RETRY.pause(due.tries),
                 };
                 due.tries += 1;
@@ -252,18 +274,28 @@ impl Node {
 
     /// A member's node brought something, or asked what there is.
     pub(super) fn told(&mut self, exchange: Exchange, from: NodeId) {
-        let Exchange { contract, parts, mut nodes, .. } = exchange;
+        let Exchange { contract, parts, mut nodes, has } = exchange;
         nodes.insert(0, from.clone());
         self.learn(contract, &parts, nodes, &from);
+        // The answer had only what every invitee may read.
+        if self.rounds.due.contains_key(&(contract, from.clone()))
+            && self.own.sponsorship(contract).is_ok_and(|own| own.is_private)
+            && let Ok((shared, _)) = self.own.shared_with(contract, Some(&from))
+            && shared.iter().any(|id| !has.contains(id))
+        {
+            self.rounds.begin(contract, from);
+            self.post.exchange.changed();
+        }
     }
 
     /// Keeps what is new of a contract, and passes it on; whether anything was.
     fn learn(&mut self, contract: Id, parts: &[Part], nodes: Vec<NodeId>, from: &NodeId) -> bool {
+        let known = self.own.store.teams.ids(contract).unwrap_or_default();
         let learnt = self.own.take_parts(contract, parts).and_then(|is_new| {
             if is_new {
                 self.own.conclude(contract)?;
             }
-            let met = self.own.meet(contract, nodes)?;
+            let met = self.own.meet_sender(contract, from, parts, &known, nodes)?;
             self.own.store.flush()?;
             Ok((is_new, met))
         });
@@ -290,8 +322,13 @@ impl Node {
     /// Has every node of a contract asked, but the one that knows already.
     fn spread(&mut self, contract: Id, except: Option<&NodeId>) -> Result<(), StoreError> {
         let team = self.own.store.teams.get(contract)?.unwrap_or_default();
+        self.rounds.due.retain(|(id, node), _| *id != contract || team.nodes.contains(node));
         let others = team.nodes.into_iter().filter(|node| Some(node) != except);
         others.for_each(|node| self.rounds.begin(contract, node));
+        let steps = BTreeMap::from_iter(self.own.unnotified_steps(contract)?);
+        for ((_, node), due) in self.rounds.due.iter_mut().filter(|((id, _), _)| *id == contract) {
+            due.step = steps.get(node).copied();
+        }
         let key = (contract, invitees(contract));
         if self.own.is_inviting(contract)? {
             self.rounds.invitations.entry(key).or_default();

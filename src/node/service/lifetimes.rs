@@ -36,6 +36,7 @@ impl OpenHome {
                 own.details().end().map(|at| Ending::new(kind, own.key(), shown(content.title()), at)),
             );
         }
+        all.extend(self.contract_endings()?);
         for one in self.expiring()? {
             all.push(Ending {
                 person: one.name,

@@ -96,6 +96,8 @@ records! {
         SINGLE_USE_KEYS: Key<u32> = "single_use_keys", WithHome, Internal, Skip(restore::skip_keys);
         /// The owner's awards that have a status, each with the lists that its team brought. They outlive the contract.
         AWARD_LISTS: Key<BTreeMap<Id, Vec<String>>> = "award_lists", WithHome, Internal, Keep;
+        /// By the id of a contract that the owner sponsors.
+        SPONSORSHIPS: Prefix = "sponsorship/", By("erase_applicant"), Internal, Keep;
         /// Set once the issuers of the credentials that an earlier release imported are named.
         ISSUERS_NAMED: Key<bool> = "issuers_named", WithHome, Internal, Keep;
 
@@ -334,7 +336,7 @@ records! {
 
         // Teams and surveys.
         "teams", Retained("a contract, until `knack team forget`"), Owner(Section::Projects), Keep;
-        "team_parts", Retained("the same"), Owner(Section::Projects), Reconcile("assign");
+        "team_parts", By("erase_applicant"), Both(Section::Projects, "export_candidate"), Reconcile("assign");
         "surveyed", By("survey"), OnRequest("surveys"), Keep;
 
         // The rows of the hub's state machine, whose rules are the protocol's.

@@ -30,6 +30,9 @@ pub struct Unanswered {
     pub steps: usize,
     /// Whether a hub has taken it. Stated only for a contract.
     pub is_at_hub: bool,
+    /// Whether a contract has a step for the receiver, of which her hub is to e-mail her.
+    #[serde(default)]
+    pub has_step: bool,
 }
 
 /// A request or a response.

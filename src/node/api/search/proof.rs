@@ -6,7 +6,11 @@ use knackmesh_protocol::{
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::api::{method::methods, party::caveats::IssuerCaveat, rfc3339, schemas};
+use crate::api::{
+    method::methods,
+    party::{Party, caveats::IssuerCaveat},
+    rfc3339, schemas,
+};
 
 /// A credential behind a claim that this home has seen: a published proof, or a presentation.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
@@ -25,6 +29,9 @@ pub struct ClaimProof {
     pub caveat: Option<IssuerCaveat>,
     /// The issuer's name on the trust list.
     pub issuer_name: Option<String>,
+    /// The organisation that awarded it for a project, if the award is valid and a hub has confirmed that organisation.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub sponsor: Option<Box<Party>>,
     /// Who issued the badge, if `issuer` only checked it.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub awarded_by: Option<String>,

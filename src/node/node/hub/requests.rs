@@ -72,7 +72,9 @@ impl Node {
             if !hubs.is_empty() || is_member || (has_joined && (has_failed || is_cut_off)) {
                 let is_at_hub =
                     matches!(subject, Subject::Team(contract, _) if self.rounds.is_at_hub(contract, &to));
-                all.push(Unanswered { to, hubs, subject, steps, is_at_hub });
+                let has_step =
+                    matches!(subject, Subject::Team(contract, _) if self.rounds.has_step(contract, &to));
+                all.push(Unanswered { to, hubs, subject, steps, is_at_hub, has_step });
             }
         };
         let inquiries = &self.own.store.inquiries;
@@ -123,11 +125,12 @@ impl Node {
             }
             (Subject::Parcel(number), Some(bytes)) => self.parcel_fetched(number, &bytes, now()),
             (Subject::Team(contract, change), Some(bytes)) => {
+                self.note_step(contract, &params.to, change)?;
                 self.shared(contract, &params.to, change, &bytes);
                 true
             }
             (Subject::Team(contract, change), None) => {
-                self.rounds.note_at_hub(contract, &params.to, change);
+                self.left_at_hub(contract, &params.to, change)?;
                 true
             }
         };

@@ -374,6 +374,9 @@ impl OpenHome {
                 )?;
             }
         }
+        if !is_pseudonymous {
+            self.leave_contracts_of(*seeker)?;
+        }
         let key = if is_pseudonymous { &self.identity.view } else { &self.identity.root };
         // Earlier releases keep what arrived after this date by their own clock.
         let recall = recall::sign(key, *seeker, now().plus_ms(INVITATION_CLOCK_SKEW_MAX_MS));

@@ -246,7 +246,7 @@ impl OpenHome {
         Ok(employers)
     }
 
-    fn decisions(&self) -> Result<BTreeMap<Did, bool>, StoreError> {
+    pub(crate) fn decisions(&self) -> Result<BTreeMap<Did, bool>, StoreError> {
         Ok(self.store.get(records::PROOF_DECISIONS)?.unwrap_or_default())
     }
 }

@@ -6,7 +6,7 @@ use std::{
 };
 
 use knackmesh_protocol::{
-    credential::{Check, Credential, Known, Need, Recognition, Verifier},
+    credential::{Check, Credential, Known, Need, Recognition, Verifier, status::hosted_at},
     id::Id,
     inquiry::Proven,
     key::{Did, PublicKey},
@@ -22,6 +22,7 @@ use knackmesh_protocol::{
 use crate::{
     api::{
         Error,
+        party::Vouching,
         search::proof::{ClaimProof, Verification},
     },
     clock::now,
@@ -94,10 +95,33 @@ pub(crate) fn is_at_hub(need: &Need, hubs: &[String]) -> bool {
     })
 }
 
-/// What may be fetched for a credential without the owner's word: what a recognised issuer names, and lists at the own hubs.
-pub(crate) fn safe_needs(credential: &Credential, verifier: &Verifier<'_>, hubs: &[String]) -> Vec<Need> {
+/// The status lists at a hub that an award names, if a confirmed organisation has signed it.
+pub(crate) fn award_needs(
+    credential: &Credential,
+    verifier: &Verifier<'_>,
+    vouching: &Vouching,
+) -> Vec<Need> {
+    if credential.tier() != Tier::Peer || vouching.confirmed(credential.issuer()).is_none() {
+        return Vec::new();
+    }
+    let mut needs = credential.needs(verifier);
+    needs.retain(|need| matches!(need, Need::StatusList(url) if hosted_at(url).is_some()));
+    if needs.is_empty() || credential.verify(verifier).untampered == Check::Pass { needs } else { Vec::new() }
+}
+
+/// What may be fetched for a credential without the owner's word: what a recognised issuer or a confirmed sponsor names, and lists
+/// at the own hubs.
+pub(crate) fn safe_needs(
+    credential: &Credential,
+    verifier: &Verifier<'_>,
+    hubs: &[String],
+    vouching: &Vouching,
+) -> Vec<Need> {
     let at_hubs = credential.needs(verifier).into_iter().filter(|need| is_at_hub(need, hubs));
-    at_hubs.chain(credential.vouched_needs(verifier)).collect()
+    at_hubs
+        .chain(credential.vouched_needs(verifier))
+        .chain(award_needs(credential, verifier, vouching))
+        .collect()
 }
 
 impl OpenHome {
@@ -143,12 +167,12 @@ impl OpenHome {
 
     /// Credentials of a job's matches, or else of conversations, for which something is due that may be fetched; one for each thing.
     pub(crate) fn due_proofs(&self, job: Option<u64>) -> Result<Vec<Credential>, Error> {
-        let hubs = self.hub_urls()?;
+        let (hubs, vouching) = (self.hub_urls()?, self.vouching());
         let (mut reader, mut due, mut seen) = (self.status_reader(), Vec::new(), BTreeSet::new());
         let mut consider = |credential: &Credential, verifier: &Verifier<'_>| {
             let is_new = credential.needs(verifier).iter().any(|need| !seen.contains(need));
             if is_new && due.len() < SEARCH_NEEDS_MAX {
-                let needs = safe_needs(credential, verifier, &hubs);
+                let needs = safe_needs(credential, verifier, &hubs, &vouching);
                 due.extend(needs.iter().any(|need| !seen.contains(need)).then(|| credential.clone()));
                 seen.extend(needs);
             }
@@ -178,6 +202,7 @@ impl OpenHome {
         let proof = |skill: &SkillId, issuer: &Did, state| ClaimProof {
             skill: skill.clone(),
             state,
+            sponsor: None,
             unrevoked_as_of: None,
             is_evidence: standing.iter().any(|claim| claim.skill == *skill && claim.tier == Tier::Evidence),
             awarded_by: standing
@@ -203,11 +228,13 @@ impl OpenHome {
         let proven = standing.iter().filter_map(|claim| {
             let award = claim.award.as_ref()?;
             let is_listed = award.recognition == Recognition::Listed;
-            Some(proof(
-                &claim.skill,
-                &award.issuer,
-                if is_listed { Verification::Verified } else { Verification::UnknownIssuer },
-            ))
+            let state = if is_listed { Verification::Verified } else { Verification::UnknownIssuer };
+            let is_award = claim.tier == Tier::Peer
+                && award.recognition != Recognition::Distrusted
+                && !knackmesh_protocol::vocabulary::licence::is_exact(&claim.skill);
+            let sponsor =
+                is_award.then(|| self.vouching().confirmed(award.issuer.as_str()).cloned()).flatten();
+            Some(ClaimProof { sponsor: sponsor.map(Box::new), ..proof(&claim.skill, &award.issuer, state) })
         });
         let is_proven =
             |skill: &SkillId| standing.iter().any(|claim| claim.skill == *skill && claim.award.is_some());
@@ -246,6 +273,7 @@ impl OpenHome {
             let issuer = credential.issuer_did().filter(|_| checks.unrevoked == Check::Fail)?;
             Some(ClaimProof {
                 caveat: None,
+                sponsor: None,
                 skill: claim.skill.clone(),
                 state: Verification::Invalid,
                 awarded_by: None,

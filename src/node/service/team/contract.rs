@@ -1,6 +1,6 @@
 //! Contracts of teams: a sponsor proposes and assigns, people join, and both say when it is done.
 
-mod awards;
+pub(super) mod awards;
 mod completion;
 mod report;
 
@@ -26,7 +26,7 @@ use crate::{
     clock::now,
     home::HomeError,
     service::{Answer, OpenHome, publication::consent::Given},
-    store::{Act, Disclosed, Team},
+    store::{Act, Disclosed, Recipient, StoreError, Team},
 };
 
 impl OpenHome {
@@ -50,13 +50,18 @@ impl OpenHome {
             ContractOrder::Finish { contract } => self.finish_team(&contract).await?,
             ContractOrder::Agree { contract } => self.agree(&contract, None).await?,
             ContractOrder::Forget { contract } => {
-                self.store.teams.forget(self.contract_named(&contract)?)?;
+                self.forget_contract(self.contract_named(&contract)?)?;
                 return Ok(Reply::Contract(ContractReply::Forgotten));
             }
         };
         let Some(held) = self.hold(contract).await? else {
             return Ok(Reply::Contract(ContractReply::Awaited));
         };
+        // The report says which requirements the owner meets, by status lists that may have just been fetched.
+        let accepted = held.contract().body().issuers();
+        let mut own = Vec::from_iter(self.own()?.into_iter().map(|(_, credential)| credential));
+        own.retain(|one| one.issuer_did().is_some_and(|did| accepted.contains(did)));
+        self.recall(&own).await?;
         Ok(Reply::Contract(ContractReply::One(Box::new(self.contract_report(&held)?))))
     }
 
@@ -91,7 +96,7 @@ impl OpenHome {
 
     /// What is held of a contract, with what was fetched about the credentials in it, and this home's part done; `None` until it has
     /// come.
-    async fn hold(&mut self, contract: Id) -> Result<Option<Held>, Error> {
+    pub(super) async fn hold(&mut self, contract: Id) -> Result<Option<Held>, Error> {
         let shown = self.shown_for(contract)?;
         self.recall(&shown).await?;
         let lists = &self.knowledge.own().status_lists;
@@ -194,6 +199,13 @@ impl OpenHome {
                 "choose a later end date",
             ));
         }
+        if seats.iter().flat_map(|(.., gains)| gains).any(|gain| licence::get(&gain.skill).is_some()) {
+            return Err(Error::new(
+                Exit::Usage,
+                "a project cannot award a licence",
+                "name skills as its gains",
+            ));
+        }
         let mut nonce = [0; 32];
         crate::system::random::fill(&mut nonce).map_err(HomeError::Random)?;
         let seats = seats.into_iter().map(|(name, needs, gains)| Seat { name, needs, gains }).collect();
@@ -203,6 +215,8 @@ impl OpenHome {
             .map_err(|e| Error::new(Exit::Usage, e.to_string(), "see `knack team new --help`"))?;
         let contract = Signed::sign(contract, &self.identity.root);
         self.store.teams.put(contract.id(), &Team { since: now(), ..Team::default() })?;
+        let is_private = self.home.host().is_some() || !self.workspace_team()?.accounts.is_empty();
+        self.change_sponsorship(contract.id(), |own| own.is_private = is_private)?;
         self.say(contract.id(), &[Part::Contract(contract.clone())])?;
         Ok(contract.id())
     }
@@ -239,6 +253,7 @@ impl OpenHome {
             return Err(Error::new(Exit::Refused, "the contract is over", "see `knack team status`")
                 .with_code(Code::CONTRACT_STEP_REFUSED));
         }
+        self.require_unbarred(&terms.sponsor().did(), None)?;
         let mut chosen: Vec<(Credential, Vec<SkillId>)> = Vec::new();
         let proofs = self.proofs_for(terms, seat).await?;
         for (need, proof) in terms.seats()[seat].needs.iter().zip(proofs) {
@@ -275,14 +290,16 @@ impl OpenHome {
             Error::new(Exit::Refused, e.to_string(), "apply for a seat with fewer requirements")
         })?;
         let purpose = format!("a seat on the team: {}", terms.title());
+        let request = self.request_from(terms.sponsor())?.map(|(_, inquiry)| inquiry);
+        let node = request.as_ref().and_then(|one| Some(one.invitation()?.node.clone()));
         self.note(Given {
             act: Act::Presented,
             audience: domain.clone(),
             purpose: purpose.clone(),
-            contact: String::new(),
+            contact: request.map(|one| one.undertaking().contact.clone()).unwrap_or_default(),
             shown: self.names_of(&ids)?,
             until: None,
-            recipient: None,
+            recipient: node.map(|node| Recipient { seeker: terms.sponsor(), node }),
         })?;
         self.store.disclosed(&Disclosed {
             seeker: None,
@@ -405,15 +422,24 @@ impl OpenHome {
             };
         }
         if joins != before && (joins.iter().any(Option::is_some) || !before.is_empty()) {
-            // A home that was restored may have signed others since the backup, and no two may have one number.
-            let restored = self.store.restored()?.map_or(0, |restored| restored.at.unix_ms());
-            let last = held.roster().map_or(0, |roster| roster.body().sequence());
-            let sequence = last.max(restored).max(self.store.lost_tail()?.at.unix_ms()) + 1;
-            let roster = Roster::new(held.contract(), sequence, joins)
-                .map_err(|e| Error::new(Exit::Failed, e.to_string(), "report this"))?;
-            self.say(contract, &[Part::Roster(Signed::sign(roster, &self.identity.root))])?;
+            let roster = self.next_roster(&held, joins)?;
+            self.say(contract, roster.as_slice())?;
         }
         Ok(contract)
+    }
+
+    /// `None` unless `joins` has a legal number of seats.
+    pub(super) fn next_roster(
+        &self,
+        held: &Held,
+        joins: Vec<Option<Id>>,
+    ) -> Result<Option<Part>, StoreError> {
+        // A home that was restored may have signed others since the backup, and no two may have one number.
+        let restored = self.store.restored()?.map_or(0, |restored| restored.at.unix_ms());
+        let last = held.roster().map_or(0, |roster| roster.body().sequence());
+        let sequence = last.max(restored).max(self.store.lost_tail()?.at.unix_ms()) + 1;
+        let roster = Roster::new(held.contract(), sequence, joins).ok();
+        Ok(roster.map(|roster| Part::Roster(Signed::sign(roster, &self.identity.root))))
     }
 
     /// Nobody says that it is done but while every seat holds.

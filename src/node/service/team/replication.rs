@@ -24,12 +24,12 @@ impl OpenHome {
     pub(crate) fn answer_member(&self, exchange: &Exchange) -> Option<Answer> {
         let contract = exchange.contract;
         let own = self.store.teams.ids(contract).ok().filter(|ids| ids.contains(&contract))?;
-        let team = self.store.teams.get(contract).ok()??;
+        let (shared, nodes) = self.shared_with(contract, None).ok()?;
         let theirs: BTreeSet<Id> = exchange.has.iter().copied().collect();
         let given: BTreeSet<Id> = exchange.parts.iter().map(Part::id).collect();
         let lacks = theirs.iter().filter(|id| !own.contains(id) && !given.contains(id)).copied().collect();
-        let missing = own.into_iter().filter(|id| !theirs.contains(id) && !given.contains(id));
-        Some(Answer { parts: self.some_parts(contract, missing).ok()?, lacks, nodes: team.nodes })
+        let missing = shared.into_iter().filter(|id| !theirs.contains(id) && !given.contains(id));
+        Some(Answer { parts: self.some_parts(contract, missing).ok()?, lacks, nodes })
     }
 
     /// Parts of a contract, as many as fit into a message.
@@ -62,6 +62,7 @@ impl OpenHome {
         }
         let own: BTreeSet<Id> = self.store.teams.ids(contract)?.into_iter().collect();
         let mut new: Vec<&Part> = parts.iter().filter(|part| !own.contains(&part.id())).collect();
+        self.drop_erased(contract, &mut new)?;
         new.sort_by_key(|part| part.rank());
         let mut is_new = false;
         if !own.contains(&contract) {

@@ -29,9 +29,13 @@ impl OpenHome {
             !urls.is_empty() && urls.iter().all(|url| hosted_at(url).is_some()) && seen.insert(urls)
         });
         self.recall(&all).await?;
-        let verifier = self.verifier();
+        let (verifier, vouching) = (self.verifier(), self.vouching());
         let row = |one: &Credential| {
-            (one.id().to_string(), one.text().to_owned(), !safe_needs(one, &verifier, &hubs).is_empty())
+            (
+                one.id().to_string(),
+                one.text().to_owned(),
+                !safe_needs(one, &verifier, &hubs, &vouching).is_empty(),
+            )
         };
         Ok(all.iter().filter(|one| one.status_checks(&verifier).fresh != Check::Pass).map(row).collect())
     }

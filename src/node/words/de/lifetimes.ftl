@@ -26,6 +26,11 @@ ending-job = Die Stelle „{ $label }“ ist bis zum { $day } ausgeschrieben.
 ending-job-advice = Danach kann sich niemand mehr bewerben.
 ending-job-renew = Noch 30 Tage anzeigen
 
+ending-project-subject = Ein Projekt von { $hub } endet bald
+ending-project = Das Projekt „{ $label }“ endet am { $day }.
+ending-project-advice = Die Mitglieder erhalten ihre Nachweise nur, wenn Sie es bis dahin als abgeschlossen markieren und sie das bestätigen.
+ending-project-renew = Projekte öffnen
+
 ending-course-subject = Ein Kursangebot von { $hub } läuft bald ab
 ending-course = Der Kurs „{ $label }“ wird bis zum { $day } angezeigt.
 ending-course-advice = Danach kann sich niemand mehr anmelden.

@@ -26,6 +26,11 @@ ending-job = The job “{ $label }” is open until { $day }.
 ending-job-advice = After that, nobody can apply.
 ending-job-renew = Keep it open for 30 days
 
+ending-project-subject = A project at { $hub } ends soon
+ending-project = The project “{ $label }” ends on { $day }.
+ending-project-advice = Its members get their certificates only if you mark it as completed, and they confirm that, by then.
+ending-project-renew = Open Projects
+
 ending-course-subject = A course at { $hub } closes soon
 ending-course = The course “{ $label }” is listed until { $day }.
 ending-course-advice = After that, nobody can enrol.

@@ -31,7 +31,7 @@ pub(super) fn gains_of(held: &Held, seat: usize) -> Vec<Gain> {
 }
 
 /// The credentials that the member of a seat was awarded for it.
-pub(super) fn awards_for(held: &Held, due: Outcome) -> impl Iterator<Item = &Credential> {
+pub(crate) fn awards_for(held: &Held, due: Outcome) -> impl Iterator<Item = &Credential> {
     let gains = gains_of(held, due.seat);
     held.outcomes().filter(move |credential| {
         let states = credential.skills();
@@ -42,7 +42,7 @@ pub(super) fn awards_for(held: &Held, due: Outcome) -> impl Iterator<Item = &Cre
 }
 
 /// How an award stands by the lists that are held; `None` without any.
-pub(super) fn standing_of(held: &Held, award: &Credential) -> Option<Standing> {
+pub(crate) fn standing_of(held: &Held, award: &Credential) -> Option<Standing> {
     if award.status().is_none() {
         return Some(Standing::NoStatus);
     }
@@ -150,6 +150,19 @@ impl OpenHome {
             self.recall_award_lists(std::slice::from_ref(award))?;
         }
         Ok(())
+    }
+
+    /// Whether the owner's profile has her awards. A better credential may back their skills in their place.
+    pub(super) fn has_published_awards(&self, held: &Held) -> Result<bool, Error> {
+        let awarded = self.store.teams.get(held.contract().id())?.unwrap_or_default().awarded;
+        let openings = self.store.published()?.publication.map(|one| one.openings).unwrap_or_default();
+        let is_chosen = self.decisions()?.get(&held.contract().body().sponsor().did()) == Some(&true);
+        let is_published = |award: &Credential| {
+            openings.iter().any(|one| one.credential == award.id())
+                || (is_chosen
+                    && award.skills().iter().all(|own| openings.iter().any(|one| one.skill == own.skill)))
+        };
+        Ok(!awarded.is_empty() && held.outcomes().filter(|one| awarded.contains(&one.id())).all(is_published))
     }
 
     fn award_lists(&self) -> Result<BTreeMap<Id, Vec<String>>, Error> {

@@ -1,6 +1,6 @@
 //! How a contract stands, for people: who has which seat, why somebody fits or does not, and what to do next.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 
 use knackmesh_protocol::{
     credential::{Achieved, Credential},
@@ -57,10 +57,13 @@ impl OpenHome {
     }
 
     pub(crate) fn staffing(&self, contract: Id) -> Result<Staffing, Error> {
-        let mut staffing = Staffing { seats: Vec::new(), views: BTreeMap::new() };
+        let mut staffing = Staffing::default();
         let Some(held) = self.held(contract)? else { return Ok(staffing) };
         staffing.seats = held.contract().body().seats().to_vec();
         staffing.seats.iter_mut().enumerate().for_each(|(at, seat)| seat.gains = gains_of(&held, at));
+        staffing.is_published = self.has_published_awards(&held)?;
+        let request = self.request_from(held.contract().body().sponsor())?;
+        staffing.request = request.map(|(number, one)| (number, one.undertaking().contact.clone()));
         let applicants: BTreeSet<Did> = held.joins().map(|join| join.body().member().did()).collect();
         if applicants.is_empty() {
             return Ok(staffing);
