@@ -33,6 +33,7 @@ mod outbox;
 mod phone;
 mod planning;
 mod precedence;
+mod projects;
 mod renewal;
 mod replica;
 mod roll;

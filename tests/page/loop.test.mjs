@@ -232,12 +232,11 @@ test("the employer staffs a project by that certificate, with an invitation from
   await employer.getByRole("heading", { name: PROJECT }).waitFor();
   await look(employer, "project-created");
 
-  await follow(employer, "Find people for this position");
-  await press(employer, /^Search$/);
+  await press(employer, "Find people for this position");
   await employer.getByRole("checkbox", { name: /^Select Candidate/ }).check();
   await press(employer, "Contact 1 person");
   await type(employer, "Job title", POSITION);
-  await employer.getByLabel("Invite to a project").selectOption({ label: PROJECT });
+  assert.equal(await employer.getByLabel("Invite to a project").locator(":checked").textContent(), PROJECT);
   await look(employer, "contact");
   await press(employer, "Send request");
 
@@ -288,7 +287,7 @@ test("they finish, and the employer's search finds her by what she earned, prove
 
   await search(EARNED);
   assert.equal(await employer.locator(".match").count(), 0);
-  await follow(nurse, "Show it to employers");
+  await follow(nurse, "Review and publish");
   await nurse.getByText("Who gets your certificates?").first().click();
   await nurse.getByRole("radio", { name: "Anyone who asks" }).check();
   await publish(EARNED);

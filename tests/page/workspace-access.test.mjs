@@ -101,6 +101,13 @@ test("each role reaches the entries of the table, and no other route", async () 
   assert.match((await as.owner.send("POST", "/api/v1/inquire", '{"ranks":[1],"role":"Nurse","contact":"a@example.org"}')).text, /may be a colleague's/);
 });
 
+test("a workspace sponsors projects, and follows no typed invitation", async () => {
+  for (const what of ["read", "join", "agree", "publish"]) assert.equal((await as.owner.post("/projects", { what })).status, 403, what);
+  const served = ROUTES.filter(({ path, access }) => /^\/(projects|api\/v1\/contracts)/.test(path) && access !== "Local");
+  assert.deepEqual(new Set(served.map(({ access }) => access)), new Set(["Recruiter"]));
+  assert.deepEqual(served.filter(({ path }) => /open|refresh|join|agree/.test(path)), []);
+});
+
 test("no screen links to one that its reader cannot open, and a reviewer sees only her job", async () => {
   for (const [role, visitor] of Object.entries(as)) {
     const paths = new Set(["/"]);

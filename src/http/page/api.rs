@@ -174,19 +174,19 @@ operations! {
     POST "/courses", Publish, Issuer [Logs("postings")] => courses::post, "Post courses, as `knack course publish`";
     POST "/courses/withdraw", Publish, Issuer [Ending, Logs("withdrew")] => courses::withdraw, "Withdraw courses, as `knack course withdraw`";
 
-    GET "/contracts", Team, Local => contracts::list, "The contracts of this home, as `knack team status`";
-    POST "/contracts", Team, Local => contracts::create, "Propose a contract, as `knack team new`";
+    GET "/contracts", Team, Recruiter => contracts::list, "The contracts of this home, as `knack team status`";
+    POST "/contracts", Team, Recruiter [Logs("project")] => contracts::create, "Propose a contract, as `knack team new`";
     POST "/contracts/open", Team, Local => contracts::open,
         "Fetch a contract by its invitation and replicate it, as `knack team join` without a seat; nothing is signed";
-    GET "/contracts/{id}", Team, Local => contracts::status, "A contract with its applicants, as `knack team status ID`";
+    GET "/contracts/{id}", Team, Recruiter => contracts::status, "A contract with its applicants, as `knack team status ID`";
     POST "/contracts/{id}/refresh", Team, Local => contracts::refresh,
         "Fetch the status of the presented credentials from their issuers, as `knack team status ID --fetch`";
     POST "/contracts/{id}/join", Team, Local => contracts::join,
         "Apply for a seat, which discloses the DID and the credentials that it needs, as `knack team join --seat`";
-    POST "/contracts/{id}/assign", Team, Local => contracts::assign, "Assign seats to applicants, as `knack team assign`";
-    POST "/contracts/{id}/finish", Team, Local => contracts::finish, "Declare success as the sponsor, as `knack team finish`";
+    POST "/contracts/{id}/assign", Team, Recruiter [Logs("project")] => contracts::assign, "Assign seats to applicants, as `knack team assign`";
+    POST "/contracts/{id}/finish", Team, Recruiter [Logs("project")] => contracts::finish, "Declare success as the sponsor, as `knack team finish`";
     POST "/contracts/{id}/agree", Team, Local => contracts::agree, "Confirm success as a member, as `knack team agree`";
-    POST "/contracts/{id}/forget", Team, Local => contracts::forget, "Delete a contract from this home, as `knack team forget`";
+    POST "/contracts/{id}/forget", Team, Recruiter [Ending, Logs("project")] => contracts::forget, "Delete a contract from this home, as `knack team forget`";
 
     GET "/demand", Read, Local => demand::current, "The skills that posted jobs ask for, as `knack job demand`";
     GET "/demand/trends", Read, Staff => demand::trends, "Which skills rise and fall, as `knack job demand --since`";

@@ -116,6 +116,7 @@ pub(super) fn of_phone() -> Vec<Route> {
         jobs::screens,
         issuer::screens,
         admin::screens,
+        super::tools::phone_screens,
         association::screens,
         super::lifetimes::screens,
     ]

@@ -33,18 +33,22 @@ fn members_join_in_one_visit_agree_to_a_result_and_prove_their_awards() {
     let file = sponsor.file("project.toml");
     fs::write(&file, format!("title = 'Payroll'\nends = '30days'\n{}{}", seat("lead"), seat("aide")))
         .expect("written");
+    let licence = sponsor.file("licence.toml");
+    let text_of_licence =
+        format!("title = 'Ward'\nends = '30days'\n{}", seat("lead").replace("kubernetes=4", "RN"));
+    fs::write(&licence, text_of_licence).expect("written");
+    assert!(sponsor.run(&["team", "new", &licence]).stderr.contains("cannot award a licence"));
     let contract = sponsor.json(&["team", "new", &file]);
     let (id, invitation) = (text(&contract["id"]), text(&contract["invitation"]));
 
     for (member, seat) in [(&ada, "lead"), (&ben, "aide")] {
         assert_eq!(member.json(&["team", "join", &invitation, "--seat", seat])["own"], "applicant");
     }
-    visit(&mut sponsor, &id, "/places/1/applicants/0/who/did", ben.did());
+    // Each command first fetches what waits at the hub.
     assert_eq!(sponsor.json(&["team", "assign"])["state"], "active");
     assert_eq!(sponsor.run(&["team", "finish", "--result", &"long ".repeat(60)]).code, Some(2));
     assert_eq!(sponsor.run(&["team", "finish", "--level", "nobody=3"]).code, Some(2));
     sponsor.json(&["team", "finish", "--result", "Late", "--level", "2"]);
-    visit(&mut ada, &id, "/result/text", "Late");
     let asked = ada.run(&["team", "agree"]);
     assert!(asked.code == Some(4) && asked.stdout.contains("Late"), "{asked:?}");
     ada.json(&["team", "agree", "--yes"]);
@@ -54,10 +58,9 @@ fn members_join_in_one_visit_agree_to_a_result_and_prove_their_awards() {
     let restated = sponsor.json(&["team", "finish", "--result", "On time", "--level", "lead=5"]);
     assert_eq!((&restated["agreed"], &restated["result"]["levels"]), (&json!([]), &json!([5, null])));
     assert_eq!(sponsor.json(&["team", "finish"])["result"], restated["result"]);
-    visit(&mut ada, &id, "/result/text", "On time");
+    assert!(ada.run(&["team", "agree", "--yes"]).stderr.contains("changed the result"));
     ada.json(&["team", "agree", "--yes"]);
     visit(&mut sponsor, &id, "/agreed/0", ada.did());
-    visit(&mut ben, &id, "/agreed/0", ada.did());
     let last = ben.json(&["team", "agree", "--yes"]);
     assert!(
         last["state"] == "complete" && text(&last["because"]).contains("waits for the sponsor"),

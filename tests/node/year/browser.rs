@@ -203,6 +203,21 @@ impl Browser {
         self.submit(self.named("button", words))
     }
 
+    /// Presses the last of several buttons with these words.
+    #[track_caller]
+    pub fn press_last(&mut self, words: &str) -> &mut Self {
+        let last = self.page.iter().rposition(|one| one.tag == "button" && one.words() == words);
+        self.submit(last.unwrap_or(self.named("button", words)))
+    }
+
+    /// Fills one of several fields with the same label.
+    #[track_caller]
+    pub fn fill_id(&mut self, id: &str, value: &str) -> &mut Self {
+        let field = self.find(id, |one| one.get("id") == Some(id));
+        self.page[field].attributes.insert("value".to_owned(), value.to_owned());
+        self
+    }
+
     /// The next form must come back with a fault.
     pub fn expect_refusal(&mut self) -> &mut Self {
         self.expects_refusal = true;

@@ -299,7 +299,7 @@ impl App {
             _ if visit.is_change() => return self.change(visit, obstacle).await,
             _ => {}
         }
-        let shows_news = ["/home", "/inbox", "/collect/", "/stay", "/settings"]
+        let shows_news = ["/home", "/inbox", "/collect/", "/projects", "/stay", "/settings"]
             .iter()
             .any(|start| visit.path().starts_with(start));
         if shows_news

@@ -55,7 +55,7 @@ pub(super) async fn unknown_issuers(
     let claims = one.and_then(|one| one.profile.as_ref()).into_iter().flat_map(|profile| &profile.claims);
     let issuers: BTreeMap<&str, &str> = claims
         .filter_map(|claim| Some((claim.proof.as_ref()?, claim.label.as_str())))
-        .filter(|(proof, _)| proof.state == Verification::UnknownIssuer)
+        .filter(|(proof, _)| proof.state == Verification::UnknownIssuer && proof.sponsor.is_none())
         .filter(|(proof, _)| !proof.caveat.as_ref().is_some_and(|caveat| caveat.is_warning()))
         .map(|(proof, label)| (proof.issuer.as_str(), label))
         .collect();

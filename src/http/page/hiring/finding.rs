@@ -39,7 +39,8 @@ use crate::{
     },
 };
 
-const FIELDS: [&str; 7] = ["skill", "town", "distance", "language", "level", "region", "advert"];
+const FIELDS: [&str; 9] =
+    ["skill", "town", "distance", "language", "level", "region", "advert", "project", "position"];
 /// How long the POST waits for the results. After that, their screen follows the search.
 const PATIENCE: Duration = Duration::from_secs(10);
 /// Names in one search. Each unknown one costs a search for similar names.
@@ -85,6 +86,12 @@ pub(crate) async fn repeat(site: &Site, number: u64) -> Result<(), Error> {
     }
 }
 
+/// The id of the project, and the name of its position, for which a search was begun.
+pub(crate) fn position_of(site: &Site, number: u64) -> Option<(String, String)> {
+    let [.., (_, project), (_, position)] = site.searches().get(number)?.values;
+    (!project.is_empty()).then_some((project, position))
+}
+
 impl Search {
     pub fn findings(&self) -> Option<Arc<Findings>> {
         self.outcome.borrow().as_ref()?.as_ref().ok().cloned()
@@ -109,6 +116,10 @@ pub(super) fn show(site: &Site, form: &Form, found: Option<(Markup, bool)>) -> O
         div.head { h1 { (title) } }
         (form.summary())
         form.panel method="post" action="/find" {
+            @if is_set("project") {
+                p { b { (language.with("project-finding", [("position", form.sent.get("position").into())])) } }
+                @for name in ["project", "position"] { input type="hidden" name=(name) value=(form.sent.get(name)); }
+            }
             (labels::picker(form, "skill", "find-what", Wanted::Either).hint("find-what-hint"))
             div.line {
                 (places::town_field(form, "town", "places-town"))

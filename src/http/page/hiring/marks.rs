@@ -48,6 +48,7 @@ impl Proof {
             | Backing::Evidence(_)
             | Backing::Checked { .. }
             | Backing::NoLicence { .. }
+            | Backing::Award { .. }
             | Backing::Dated(..) => Proof::Verified,
             Backing::Unverified(Verification::Invalid) => Proof::Invalid,
             Backing::SelfDeclared => Proof::Declared,

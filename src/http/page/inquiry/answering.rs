@@ -126,6 +126,15 @@ pub(super) async fn send_reply(site: &Site, number: u64, mut form: Form) -> Outc
         match inquiries.reply(number, reply.clone()).await {
             Ok(_) => {
                 reply::keep(site, reply).await;
+                // On a computer, opening a project dials its sponsor, and so takes a press of its own.
+                let text = inquiries.show(number, true).await?.text;
+                if crate::system::is_browser()
+                    && text.contains('@')
+                    && let Ok(Some(project)) =
+                        crate::page::tools::projects::invitations::open(site, &text).await
+                {
+                    return Ok(Answer::Go(project));
+                }
                 return Ok(Answer::Go(format!("/inbox/{number}")));
             }
             Err(error) => mark(&mut form, "", &error),

@@ -67,6 +67,17 @@ pub(super) async fn show(site: &Site, language: Language, asked: &Sent) -> Outco
     form.sent.set("purpose", language.say("ask-purpose-usual"));
     form.sent.set("reply", REPLY_DAYS[1].to_string());
     form.sent.set("keep", KEEP_DAYS[1].to_string());
+    let search = asked.get("search").parse().unwrap_or(0);
+    if let Some((project, position)) = crate::page::hiring::finding::position_of(site, search)
+        && let Ok(report) = site.client().team().status(&project).await
+    {
+        // The conversation has the member's name, so it is to last as long as the project.
+        let keep =
+            KEEP_DAYS[1..].iter().find(|days| report.row.ends <= now().plus_ms(u64::from(**days) * DAY_MS));
+        form.sent.set("keep", keep.unwrap_or(&KEEP_DAYS[KEEP_DAYS.len() - 1]).to_string());
+        form.sent.set("role", format!("{position} ({})", report.row.title));
+        form.sent.set("project", project);
+    }
     screen(site, &form).await
 }
 

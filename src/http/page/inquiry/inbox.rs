@@ -88,10 +88,12 @@ pub(super) async fn show(site: &Site, language: Language, asked: &Sent) -> Outco
     let rows = rows.chunks(PAGE).nth(page - 1).unwrap_or_default();
     let tracked = inquiries.track(rows.iter().map(|one| one.inquiry.number).collect()).await?;
     let applications = applying::pending(site, language, &names).await?;
+    let projects = crate::page::tools::projects::overview(site, language, true).await?;
     let body = html! {
         div.head { h1 { (title) } p { (language.say(if is_hiring { "inbox-how-hiring" } else { "inbox-how" })) } }
         div.flow #inquiries data-live="news" {
-            @if rows.is_empty() && applications.0.is_empty() {
+            (projects)
+            @if rows.is_empty() && applications.0.is_empty() && projects.0.is_empty() {
                 div.empty {
                     h2 { (language.say("inbox-none")) }
                     @if is_hiring { p { (language.say("inbox-none-hiring")) } a href="/hire" { (language.say("nav-jobs")) } }

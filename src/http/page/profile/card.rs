@@ -70,6 +70,11 @@ pub(crate) enum Backing {
     },
     /// One of those, by a status list of this date.
     Dated(Box<Backing>, Timestamp),
+    /// A project's award from a sponsor whom this hub has confirmed.
+    Award {
+        sponsor: String,
+        by: Option<String>,
+    },
     Certificate,
     /// A certificate that was seen, and why it does not count.
     Unverified(Verification),
@@ -81,6 +86,10 @@ pub(crate) enum Backing {
 
 impl Backing {
     pub(crate) fn of(claim: &CandidateClaim) -> Backing {
+        let sponsor = claim.proof.as_ref().and_then(|proof| proof.sponsor.as_deref());
+        if let Some(party) = sponsor {
+            return Backing::Award { sponsor: party.name.clone().unwrap_or_default(), by: party.by.clone() };
+        }
         let backing = match (&claim.proof, claim.support) {
             (Some(proof), _) if !proof.mentioned_licences.is_empty() => Backing::NoLicence {
                 issuer: proof.issuer_label(),
@@ -125,6 +134,10 @@ impl Backing {
             Backing::Unverified(Verification::StatusUnknown) => language.say("card-status-unknown"),
             Backing::Unverified(Verification::Invalid) => language.say("card-invalid"),
             Backing::Unverified(_) => language.say("card-unknown-issuer"),
+            Backing::Award { sponsor, by } => {
+                let by = by.clone().unwrap_or_else(|| language.say("party-hub"));
+                language.with("card-award", [("who", sponsor.as_str().into()), ("by", by.into())])
+            }
             Backing::Explained(caveat) => caveat.text(language),
             Backing::Certificate => language.say("card-certificate"),
             Backing::OnRequest => language.say("card-on-request"),

@@ -74,6 +74,7 @@ pub(crate) async fn show(site: &Site, language: Language) -> Outcome {
         (window)
         (collecting::arrived(site, language).await?)
         (waiting)
+        (projects::overview(site, language, false).await?)
         (crate::page::jobs::enrolling::overview(site, language).await?)
         (crate::page::lifetimes::notes(site, language).await?)
         (super::notifying::reminder(site, language).await?)
@@ -104,7 +105,6 @@ pub(crate) async fn show(site: &Site, language: Language) -> Outcome {
         @if !is_removed { (hubs::overview(language, &hubs)) }
         (codes)
         @if let Some(until) = status.published_until.filter(|_| !is_browser()) { (next(language, until, has_hub)) }
-        @if !is_browser() { (projects::overview(site, language).await?) }
         @if status.blank { p { a href="/restore" { (language.say("welcome-restore")) } } }
         @if status.credentials > 0 && status.backed_up.is_none() && !is_browser() {
             p.note { (language.say("home-backup-why")) " " a href="/settings#backup" { (language.say("home-backup")) } }

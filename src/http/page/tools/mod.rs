@@ -16,6 +16,11 @@ use super::{
     words::{self, Language, Translate},
 };
 
+/// The tools that the phone app has too.
+pub(super) fn phone_screens() -> Vec<super::routes::Route> {
+    projects::screens()
+}
+
 /// Each tool's address, and the name of its message.
 const TOOLS: [(&str, &str); 11] = [
     ("/courses", "tools-courses"),
@@ -38,11 +43,6 @@ screens! { v:
     post "/evidence/sign" Local => evidence::sign(&v.site, Form::of(v.language, v.sent)).await,
     get "/organisation" Recruiter => organisation::show(&v.site, Form::of(v.language, v.sent)).await,
     post "/organisation" Recruiter => organisation::look(&v.site, Form::of(v.language, v.sent)).await,
-    get "/projects" Local => projects::list(&v.site, Form::new(v.language)).await,
-    post "/projects" Local => projects::change(&v.site, Form::of(v.language, v.sent)).await,
-    get "/projects/new" Local => projects::drafting::begin(&v.site, v.language).await,
-    post "/projects/new" Local => projects::drafting::create(&v.site, Form::of(v.language, v.sent)).await,
-    get "/projects/{contract}" Local => projects::show(&v.site, &Form::new(v.language), v.segment(1)).await,
     get "/simulations" Local => simulating::show(&v.site, Form::of(v.language, v.sent)).await,
     post "/simulations" Local => simulating::act(&v.site, Form::of(v.language, v.sent)).await,
     get "/simulations/{run}" Local => simulating::one(&v.site, v.language, v.number(1)).await,

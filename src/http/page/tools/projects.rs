@@ -3,11 +3,16 @@
 mod completion;
 pub(super) mod drafting;
 pub(crate) mod invitations;
+mod overview;
 mod positions;
 
-use knackmesh_protocol::{id::Id, team::State};
+use knackmesh_protocol::{
+    id::Id,
+    team::{State, Why},
+};
 use maud::{Markup, html};
 
+pub(crate) use self::overview::overview;
 use self::positions::Positions;
 use super::{
     super::navigation::shared_place,
@@ -19,42 +24,34 @@ use super::{
     words::{Language, Translate},
 };
 use crate::{
-    api::{ContractReport, ContractRow, Error, Position, Standing},
-    client::team::invitation_in,
+    api::{ContractReport, ContractRow, Named, Position},
+    page::access::Access,
+    system::is_browser,
 };
 
 const PLACE: &str = "/projects";
+
+screens! { v:
+    get "/projects" Recruiter => list(&v.site, Form::new(v.language)).await,
+    post "/projects" Recruiter [Exclusive, Ending, Logs("project")] => change(&v.site, Form::of(v.language, v.sent)).await,
+    get "/projects/{contract}" Recruiter => show(&v.site, &Form::new(v.language), v.segment(1)).await,
+    ; computer:
+    get "/projects/new" Recruiter => drafting::begin(&v.site, v.language).await,
+    post "/projects/new" Recruiter [LogsAt("project", "/projects/")] => drafting::create(&v.site, Form::of(v.language, v.sent)).await,
+}
 
 fn is_running(state: State) -> bool {
     matches!(state, State::Open | State::Active | State::Suspended)
 }
 
-/// For Home: the running projects of others, each with what is next.
-pub(crate) async fn overview(site: &Site, language: Language) -> Result<Markup, Error> {
-    let (team, mut reports) = (site.client().team(), Vec::new());
-    let mut rows = team.list().await?;
-    rows.retain(|row| row.own != Position::Sponsor && is_running(row.state));
-    if rows.is_empty() {
-        return Ok(Markup::default());
-    }
-    for row in rows {
-        reports.extend(team.get(&row.id.to_string()).await?);
-    }
-    let names = Names::read(site).await?;
-    Ok(html! {
-        section {
-            h2 { (language.say("tools-projects")) }
-            ul.panel.ruled-list {
-                @for report in &reports {
-                    @let row = &report.row;
-                    li {
-                        div.row-head { h3 { a href={ (PLACE) "/" (row.id) } { (row.title) } } (state(language, row.state)) }
-                        @if let Some((sentence, _)) = next(language, report, &names) { p { (sentence) } }
-                    }
-                }
-            }
-        }
-    })
+/// A workspace tells an invitee only that a position is taken, and not by whom.
+fn is_filled_by_others(report: &ContractReport) -> bool {
+    matches!(report.row.own, Position::Invited | Position::Applicant)
+        && report.places.iter().all(|seat| seat.why == Some(Why::JoinUnknown))
+}
+
+fn place(site: &Site) -> &'static str {
+    if is_browser() { "/inbox" } else { shared_place(site, PLACE) }
 }
 
 /// Every contract of the home, and a field for the line by which somebody is invited.
@@ -64,7 +61,7 @@ pub(super) async fn list(site: &Site, form: Form) -> Outcome {
     let one = |row: &ContractRow| {
         html! {
             li {
-                div.row-head { h2 { a href={ (PLACE) "/" (row.id) } { (row.title) } } (state(language, row.state)) }
+                div.row-head { h2 { a href={ (PLACE) "/" (row.id) } { (row.title) } } (state_tag(language, row.state)) }
                 p {
                     (language.with("project-filled", [("filled", row.filled.into()), ("seats", row.seats.into())]))
                     " " (language.with("project-ends", [("day", dates::day(language, row.ends).into())]))
@@ -75,7 +72,7 @@ pub(super) async fn list(site: &Site, form: Form) -> Outcome {
     let body = html! {
         div.row-head {
             div.head { h1 { (title) } p { (language.say("projects-why")) } }
-            a.button.main-action href={ (PLACE) "/new" } { (language.say("project-new")) }
+            @if !is_browser() { a.button.main-action href={ (PLACE) "/new" } { (language.say("project-new")) } }
         }
         (form.summary())
         @if rows.is_empty() {
@@ -83,18 +80,24 @@ pub(super) async fn list(site: &Site, form: Form) -> Outcome {
         } @else {
             ul.panel.ruled-list { @for row in &rows { (one(row)) } }
         }
-        section.panel {
-            h2 { (language.say("project-read")) }
-            form.flow method="post" action=(PLACE) {
-                (form.field("line", "project-line").hint("project-line-hint").lines(2).required())
-                button name="what" value="read" { (language.say("project-read-now")) }
+        @if site.seat().is_none() {
+            section.panel {
+                h2 { (language.say("project-read")) }
+                form.flow method="post" action=(PLACE) {
+                    (form.field("line", "project-line").hint("project-line-hint").lines(2).required())
+                    button name="what" value="read" { (language.say("project-read-now")) }
+                }
             }
         }
     };
-    Screen::with_form(title, shared_place(site, PLACE), &form, body)
+    Screen::with_form(title, place(site), &form, body)
 }
 
-fn state(language: Language, state: State) -> Markup {
+fn state(language: Language, report: &ContractReport) -> Markup {
+    state_tag(language, if is_filled_by_others(report) { State::Active } else { report.row.state })
+}
+
+fn state_tag(language: Language, state: State) -> Markup {
     let (kind, name) = match state {
         State::Open => ("none", "project-open"),
         State::Active => ("good", "project-active"),
@@ -109,6 +112,9 @@ fn state(language: Language, state: State) -> Markup {
 /// One of them, once it has come.
 pub(super) async fn show(site: &Site, form: &Form, id: &str) -> Outcome {
     let (language, team) = (form.language, site.client().team());
+    if is_browser() {
+        team.refresh_own().await?;
+    }
     let Some(report) = team.get(id).await? else {
         let title = language.say("project-awaited");
         let body = html! {
@@ -118,7 +124,7 @@ pub(super) async fn show(site: &Site, form: &Form, id: &str) -> Outcome {
                 p { a.button href={ (PLACE) "/" (id) } { (language.say("project-look-again")) } }
             }
         };
-        return Screen::of(title, shared_place(site, PLACE), body);
+        return Screen::of(title, place(site), body);
     };
     let details = team.details(report).await?;
     let (report, result) = (&details.report, details.completion.result.as_ref());
@@ -127,38 +133,34 @@ pub(super) async fn show(site: &Site, form: &Form, id: &str) -> Outcome {
     let names = Names::read_for(site, [issuers.as_slice(), &[report.sponsor.as_str()]].concat()).await?;
     let issuers: Vec<String> = issuers.iter().map(|did| names.of(language, did)).collect();
     let staffing = team.staffing(row.id).await?;
+    let sponsor = names.of(language, report.sponsor.as_str());
+    let disclosure = positions::disclosure(site, form, report, &staffing, &sponsor).await?;
+    let awaits_award =
+        (row.own, row.state) == (Position::Member, State::Complete) && report.awarded.is_empty();
     let labels = Labels::new(site, language);
     let (positions, awards) = {
         let positions = Positions { language, labels, names: &names, report, staffing: &staffing };
-        (positions.list(), completion::awards(&positions, &details.completion))
+        (positions.list(&disclosure), completion::awards(&positions, &details.completion))
     };
-    let own = details.completion.awards.iter().filter(|award| names.is_own(award.to.did.as_str()));
-    let ended =
-        own.map(|award| award.standing).find(|one| matches!(one, Standing::Revoked | Standing::Suspended));
     let body = html! {
-        div.flow #project {
+        div.flow #project data-live=[awaits_award.then_some("progress")] {
             div.row-head {
                 div.head {
                     h1 { (row.title) }
                     p {
                         @if row.own != Position::Sponsor {
-                            (language.with("project-sponsor", [("who", names.of(language, report.sponsor.as_str()).into())])) " "
+                            (language.with("project-sponsor", [("who", sponsor.as_str().into())])) " "
                         }
                         (language.with("project-counts", [("who", issuers.join(", ").into())]))
                         " " (language.with("project-ends", [("day", dates::day(language, row.ends).into())]))
                     }
                 }
-                (state(language, row.state))
+                (state(language, report))
             }
             (form.summary())
             (completion::result(language, &details))
-            @if let Some(standing) = ended {
-                p.note { (language.say(if standing == Standing::Revoked { "project-yours-revoked" } else { "project-yours-suspended" })) }
-            } @else if !report.awarded.is_empty() {
-                div.done {
-                    p { (language.say("project-earned")) " " a href="/profile#certificates" { (language.say("nav-profile")) } "." }
-                    p { a.button.main-action href="/others-see" { (language.say("project-publish")) } }
-                }
+            @if let Some(award) = completion::own_award(language, &details, &staffing, &names) {
+                (award)
             } @else if let Some((sentence, step)) = next(language, report, &names) {
                 form.note method="post" action=(PLACE) {
                     p { (sentence) }
@@ -168,30 +170,33 @@ pub(super) async fn show(site: &Site, form: &Form, id: &str) -> Outcome {
                 }
             }
             (completion::form(form, &details))
-            (delivery(site, language, row.id).await)
+            @if site.seat().is_none() { (delivery(site, language, row.id).await) }
             (awards)
             (positions)
-            (options(language, report))
+            (options(site, language, report))
         }
     };
-    Screen::with_form(row.title.clone(), shared_place(site, PLACE), form, body)
+    Screen::with_form(row.title.clone(), place(site), form, body)
 }
 
 /// Whether the owner can quit without holding the others up.
 async fn delivery(site: &Site, language: Language, contract: Id) -> Markup {
     match site.client().hub().is_contract_at_hub(contract).await {
-        None => html! { p #delivery hidden {} },
-        Some(true) => html! { p.hint #delivery { (language.say("project-at-hub")) } },
+        Some(true) if !is_browser() => html! { p.hint #delivery { (language.say("project-at-hub")) } },
+        None | Some(true) => html! { p #delivery hidden {} },
         Some(false) => {
             html! { p.hint #delivery data-live="progress" { (language.say("project-not-at-hub")) } }
         }
     }
 }
 
-fn options(language: Language, report: &ContractReport) -> Markup {
+fn options(site: &Site, language: Language, report: &ContractReport) -> Markup {
     html! {
         section.panel {
-            @if is_running(report.row.state) {
+            @if is_running(report.row.state) && matches!(report.row.own, Position::Applicant | Position::Member) {
+                p { a href="/seen-by" { (language.say("project-withdraw")) } }
+            }
+            @if is_running(report.row.state) && site.seat().is_none() && !is_browser() {
                 details {
                     summary { (language.say("project-invite")) }
                     div.flow {
@@ -219,9 +224,21 @@ fn next(
     names: &Names,
 ) -> Option<(String, Option<(&'static str, &'static str)>)> {
     let has_agreed = report.agreed.iter().any(|did| names.is_own(did.as_str()));
-    let mut unfilled = report.places.iter().filter(|seat| seat.why.is_some());
-    let can_assign = unfilled.any(|seat| seat.applicants.iter().any(|one| one.why.is_none()));
+    // The button displaces no member, and gives nobody a second position.
+    let is_seated = |who: &Named| report.places.iter().any(|seat| seat.member.as_ref() == Some(who));
+    let can_assign = report.places.iter().filter(|seat| seat.why.is_some()).any(|seat| {
+        let mut fitting = seat.applicants.iter().filter(|one| one.why.is_none());
+        fitting.any(|one| seat.member.as_ref().map_or(!is_seated(&one.who), |member| *member == one.who))
+    });
+    let qualifies = report.places.iter().any(|seat| seat.needs.iter().all(|need| need.yours.is_some()));
+    let has_lapsed = report.places.iter().any(|seat| {
+        matches!(seat.why, Some(Why::Revoked | Why::Suspended | Why::Expired))
+            && seat.member.as_ref().is_some_and(|member| names.is_own(member.did.as_str()))
+    });
     let (message, step) = match (report.row.state, report.row.own, report.finished) {
+        _ if is_filled_by_others(report) => ("project-next-filled", None),
+        _ if has_lapsed => ("project-next-lapsed", None),
+        (State::Open, Position::Invited, _) if !qualifies => ("project-next-unqualified", None),
         (State::Open | State::Suspended, Position::Sponsor, _) if can_assign => {
             ("project-next-assign", Some(("assign", "project-assign")))
         }
@@ -249,7 +266,17 @@ pub(super) async fn change(site: &Site, mut form: Form) -> Outcome {
     let (team, sent) = (site.client().team(), &form.sent);
     let (contract, seat) = (sent.get("contract").to_owned(), sent.get("seat"));
     let address = |report: ContractReport| format!("{PLACE}/{}", report.row.id);
+    let here = format!("{PLACE}/{}", contract.replace(|c: char| !c.is_ascii_hexdigit(), ""));
+    // A workspace only sponsors: an invitation would make it contact a node that somebody typed.
+    if ["read", "join", "agree", "publish"].contains(&sent.get("what")) {
+        site.require(Access::Local)?;
+    }
     let changed = match sent.get("what") {
+        "assign" | "finish" | "revoke" if is_browser() => return Ok(Answer::Nothing),
+        "publish" => {
+            let published = team.publish_awards(&contract).await;
+            published.map(|is_published| if is_published { here } else { "/others-see".to_owned() })
+        }
         "read" => return follow(site, form).await,
         "forget" => team.forget(&contract).await.map(|_| PLACE.to_owned()),
         "join" => team.join(&contract, seat).await.map(address),
@@ -266,7 +293,7 @@ pub(super) async fn change(site: &Site, mut form: Form) -> Outcome {
             Ok(result) => team.agree_to(&contract, result).await.map(address),
             Err(_) => team.agree(&contract).await.map(address),
         },
-        "revoke" => revoke(site, &contract, sent.get("award")).await.map(address),
+        "revoke" => team.revoke_award(&contract, sent.get("award")).await.map(|()| here),
         _ => return Ok(Answer::Nothing),
     };
     match changed {
@@ -279,25 +306,12 @@ pub(super) async fn change(site: &Site, mut form: Form) -> Outcome {
     }
 }
 
-async fn revoke(site: &Site, contract: &str, award: &str) -> Result<ContractReport, Error> {
-    site.client().issuer().revoke(award, None).await?;
-    // What the hub does not get now, the node delivers later.
-    site.client().shares().deliver().await;
-    site.client().team().status(contract).await
-}
-
 /// Follows the invitation in a text.
 async fn follow(site: &Site, mut form: Form) -> Outcome {
-    match invitation_in(form.sent.get("line")) {
-        Some(invitation) => {
-            let to = format!("{PLACE}/{}", invitation.contract);
-            site.client().hub().note_invitation(form.sent.get("line")).await?;
-            match site.client().team().follow(invitation).await {
-                Ok(()) => return Ok(Answer::Go(to)),
-                Err(error) => form.error("line", &error),
-            }
-        }
-        None => form.fault("line", form.language.say("project-line-invalid")),
+    match invitations::open(site, form.sent.get("line")).await {
+        Ok(Some(to)) => return Ok(Answer::Go(to)),
+        Ok(None) => form.fault("line", form.language.say("project-line-invalid")),
+        Err(error) => form.error("line", &error),
     }
     list(site, form).await
 }

@@ -61,6 +61,7 @@ pub(super) async fn report_emergency(
 async fn waiting(server: &Server, workspace: &Workspace) -> Result<BTreeSet<Waiting>, Error> {
     let unread = workspace.client().workspace().unread().await?;
     let mut items: BTreeSet<Waiting> = unread.into_iter().map(Waiting::Conversation).collect();
+    items.extend(workspace.client().team().waiting().await?);
     if workspace.is_association {
         let schools = server.client.hosting().school_requests().await?;
         items.extend(schools.iter().map(|(hosted, _)| Waiting::School(hosted.created.unix_ms())));
@@ -129,6 +130,7 @@ fn mail(origin: &str, name: &str, account: &Account, items: &BTreeSet<Waiting>) 
         .map(|item| match item {
             Waiting::Conversation(_) => ("waiting-mail-conversations", "/inbox"),
             Waiting::Case(_) | Waiting::School(_) => ("waiting-mail-cases", "/console"),
+            Waiting::Project(_) => ("waiting-mail-projects", "/projects"),
             Waiting::Key(_) => ("waiting-mail-key", "/console"),
             Waiting::Licence(_) => ("waiting-mail-cases", "/console/licences"),
         })

@@ -9,11 +9,11 @@ use maud::{Markup, html};
 
 use super::{PLACE, positions::Positions};
 use crate::{
-    api::{Position, Standing},
+    api::{Position, Standing, team::Staffing},
     client::team::{Completion, ContractDetails, ResultOrder},
     page::{
         form::Form,
-        parts,
+        parts::{self, Names},
         words::{Language, Translate},
     },
 };
@@ -102,6 +102,34 @@ pub(super) fn read(form: &mut Form) -> Option<ResultOrder> {
     };
     order.seats = (0..TEAM_SEATS_MAX).filter_map(level).collect();
     Some(order)
+}
+
+/// What has become of the owner's award, with the button that publishes it. `None` until she has one.
+pub(super) fn own_award(
+    language: Language,
+    ContractDetails { report, completion, .. }: &ContractDetails,
+    staffing: &Staffing,
+    names: &Names,
+) -> Option<Markup> {
+    let own = || completion.awards.iter().filter(|award| names.is_own(award.to.did.as_str()));
+    (!report.awarded.is_empty()).then(|| {
+        html! {
+            @if own().any(|award| award.standing == Standing::Revoked) {
+                p.note { (language.say("project-yours-revoked")) }
+            } @else if own().any(|award| award.standing == Standing::Suspended) {
+                p.note { (language.say("project-yours-suspended")) }
+            } @else if staffing.is_published {
+                p.done { (language.say("project-published")) }
+            } @else {
+                form.done.flow method="post" action=(PLACE) {
+                    input type="hidden" name="contract" value=(report.row.id);
+                    p { (language.say("project-earned")) " " a href="/profile#certificates" { (language.say("nav-profile")) } "." }
+                    p { button.main-action name="what" value="publish" { (language.say("project-publish")) } }
+                    p { (language.say("project-publish-why")) }
+                }
+            }
+        }
+    })
 }
 
 /// The certificates that were issued, which their sponsor can revoke.

@@ -107,7 +107,7 @@ async fn draw(site: &Site, form: &Form) -> Outcome {
                     @if positions(form) > 1 { span.hint { (language.say("project-blank-position")) } }
                 }
             }
-            (issuers(form, known, &names))
+            (issuers(site, form, known, &names))
             p.actions {
                 button.main-action { (language.say("project-create")) }
                 span.hint { (language.say("project-create-why")) }
@@ -143,7 +143,7 @@ fn position(form: &Form, at: usize) -> Markup {
 }
 
 /// All trusted issuers, then the first of the schools that only post courses.
-fn issuers(form: &Form, mut known: Vec<KnownIssuer>, names: &Names) -> Markup {
+fn issuers(site: &Site, form: &Form, mut known: Vec<KnownIssuer>, names: &Names) -> Markup {
     let language = form.language;
     let name = |one: &KnownIssuer| names.stated(language, one.did.as_str(), one.stated.as_deref());
     let is_ticked = |one: &KnownIssuer| form.sent.all("issuer").any(|did| did == one.did.as_str());
@@ -167,8 +167,10 @@ fn issuers(form: &Form, mut known: Vec<KnownIssuer>, names: &Names) -> Markup {
             p.hint {
                 @if omitted > 0 { (language.with("project-issuers-more", [("n", omitted.into())])) " " }
                 (language.say("project-issuers-missing")) " "
-                a href="/courses" { (language.say("tools-courses")) } " · "
-                a href="/settings#recognised" { (language.say("trust")) }
+                @if site.seat().is_none() {
+                    a href="/courses" { (language.say("tools-courses")) } " · "
+                    a href="/settings#recognised" { (language.say("trust")) }
+                }
             }
         }
     }

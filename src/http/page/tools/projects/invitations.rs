@@ -50,6 +50,17 @@ pub(crate) async fn text(site: &Site, form: &mut Form) -> String {
     }
 }
 
+/// Follows the invitation in a text, if it has one, and returns the address of its project.
+pub(crate) async fn open(site: &Site, text: &str) -> Result<Option<String>, Error> {
+    let Some((invitation, written)) = invitation_in(text).zip(invitation_as_written(text)) else {
+        return Ok(None);
+    };
+    let to = format!("{PLACE}/{}", invitation.contract);
+    site.client().hub().note_invitation(written).await?;
+    site.client().team().follow(invitation).await?;
+    Ok(Some(to))
+}
+
 /// A line of a message, with a button in place of an invitation in it.
 pub(crate) fn line(language: Language, line: &str, is_own: bool) -> Markup {
     let Some((invitation, written)) = invitation_in(line).zip(invitation_as_written(line)) else {

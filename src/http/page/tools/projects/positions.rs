@@ -2,6 +2,7 @@
 
 use knackmesh_protocol::{
     growth::{Need, has_levels},
+    host_notice,
     key::Did,
     skill::{Level, SkillId},
     team::{Seat, Why},
@@ -11,14 +12,47 @@ use maud::{Markup, html};
 
 use super::{PLACE, is_running};
 use crate::{
-    api::{ContractReport, Position, Seating, team::Staffing},
+    api::{ContractReport, Error, InquiryState, Position, Seating, team::Staffing},
     page::{
+        form::Form,
+        inquiry::reply,
         jobs::growing::course_link,
         labels::Labels,
         parts::{self, Names},
+        site::Site,
         words::{Language, Translate},
     },
 };
+
+/// What an applicant reads above the button: who sees her application, and whether the sponsor knows her name.
+pub(super) async fn disclosure(
+    site: &Site,
+    form: &Form,
+    report: &ContractReport,
+    staffing: &Staffing,
+    sponsor: &str,
+) -> Result<Markup, Error> {
+    let language = form.language;
+    let Some((number, contact)) = staffing.request.as_ref().filter(|_| is_running(report.row.state)) else {
+        return Ok(html! { p.soft { (language.say("project-ask-why")) } });
+    };
+    let caution = site.client().privacy().caution(report.sponsor.as_str()).await?;
+    let hosted = reply::hosted(site, form, [sponsor, contact.as_str()], &caution).await?;
+    let requests = site.client().inquiry().list(false).await?;
+    let is_private = host_notice::split(contact).1.is_some();
+    Ok(html! {
+        p.soft { (language.say(if is_private { "project-ask-private" } else { "project-ask-why" })) }
+        // A reply has told her of the host already.
+        @match requests.iter().find(|row| row.number == *number).map(|row| row.state) {
+            Some(InquiryState::Accepted) => {}
+            Some(InquiryState::Waiting) => {
+                p { a href={ "/inbox/" (number) "/reply" } { (language.say("project-give-name")) } }
+                (hosted)
+            }
+            _ => { (hosted) }
+        }
+    })
+}
 
 /// What the positions of one project are shown from.
 pub(super) struct Positions<'p> {
@@ -30,24 +64,27 @@ pub(super) struct Positions<'p> {
 }
 
 impl Positions<'_> {
-    pub(super) fn list(&self) -> Markup {
+    pub(super) fn list(&self, disclosure: &Markup) -> Markup {
         let seats = self.report.places.iter().zip(&self.staffing.seats).enumerate();
-        html! { ul.list { @for (at, (seating, seat)) in seats { li.panel { (self.position(at, seating, seat)) } } } }
+        html! { ul.list { @for (at, (seating, seat)) in seats { li.panel { (self.position(at, seating, seat, disclosure)) } } } }
     }
 
-    fn position(&self, at: usize, seating: &Seating, seat: &Seat) -> Markup {
+    fn position(&self, at: usize, seating: &Seating, seat: &Seat, disclosure: &Markup) -> Markup {
         let (language, row) = (self.language, &self.report.row);
         let (is_sponsor, is_running) = (row.own == Position::Sponsor, is_running(row.state));
         let holder = seating.member.iter().map(|member| (&member.did, seating.why));
         let mut people = holder.chain(seating.applicants.iter().map(|one| (&one.who.did, one.why)));
         let has_applied = people.any(|(did, why)| why.is_none() && self.names.is_own(did.as_str()));
-        let can_apply = !is_sponsor && !has_applied && seating.needs.iter().all(|need| need.yours.is_some());
+        let is_taken = seating.why == Some(Why::JoinUnknown);
+        let is_candidate = !is_sponsor && is_running && !has_applied;
+        let lacking = seat.needs.iter().zip(&seating.needs).filter(|(_, row)| row.yours.is_none());
+        let lacking = Vec::from_iter(lacking.map(|(need, _)| self.labels.of(need.skill())));
         html! {
             div.row-head { h2 { (seating.name) } (because(language, seating.why)) }
             p {
                 @match &seating.member {
                     Some(member) => { (language.say("project-member")) ": " b { (self.person(&member.did)) } }
-                    None => { (language.say("project-nobody")) }
+                    None => { (language.say(if is_taken { "project-taken-why" } else { "project-nobody" })) }
                 }
             }
             h3 { (language.say("project-needs")) }
@@ -78,13 +115,20 @@ impl Positions<'_> {
                 }
             }
             @if is_sponsor && is_running && seating.why.is_some() {
-                p { a href={ "/find?skill=" (self.search(seat)) } { (language.say("project-find")) } }
+                form method="post" action="/find" {
+                    input type="hidden" name="skill" value=(self.search(seat));
+                    input type="hidden" name="project" value=(row.id);
+                    button name="position" value=(seating.name) { (language.say("project-find")) }
+                }
             }
-            @if can_apply && is_running {
+            @if is_candidate && !lacking.is_empty() && row.own == Position::Invited {
+                p.note { (language.with("project-lacking", [("lacking", lacking.join("; ").into())])) }
+            }
+            @if is_candidate && lacking.is_empty() {
                 (self.form(at, &html! {
                     div.flow {
-                        p.soft { (language.say("project-ask-why")) }
-                        button name="what" value="join" { (language.say("project-ask")) }
+                        (disclosure)
+                        button.main-action[row.own == Position::Invited && seating.why == Some(Why::Vacant)] name="what" value="join" { (language.say("project-ask")) }
                     }
                 }))
             }
@@ -139,14 +183,13 @@ impl Positions<'_> {
         }
     }
 
-    /// What to enter under Search for people who meet a position's requirements, encoded for an address.
+    /// What to enter under Search for people who meet a position's requirements.
     fn search(&self, seat: &Seat) -> String {
         let name = |need: &Need| match self.labels.of(need.skill()) {
             title if licence::is_named_credential(need.skill()) => format!("\"{title}\""),
             name => name,
         };
-        let names = seat.needs.iter().map(name).collect::<Vec<_>>().join("; ");
-        form_urlencoded::byte_serialize(names.as_bytes()).collect()
+        seat.needs.iter().map(name).collect::<Vec<_>>().join("; ")
     }
 }
 
@@ -158,7 +201,8 @@ fn because(language: Language, why: Option<Why>) -> Markup {
         Some(Why::Expired) => ("care", "project-expired"),
         Some(Why::Suspended) => ("care", "project-on-hold"),
         Some(Why::NeedUnproven) => ("care", "project-unproven"),
-        Some(Why::JoinUnknown | Why::PresentationUnknown) => ("none", "project-unheard"),
+        Some(Why::JoinUnknown) => ("none", "project-taken"),
+        Some(Why::PresentationUnknown) => ("none", "project-unheard"),
         Some(Why::JoinOtherSeat | Why::MemberTwice | Why::NotTheSubject) => ("bad", "project-misplaced"),
         Some(Why::SponsorContradicts) => ("bad", "project-void"),
         Some(Why::Ended) => ("none", "project-ended"),
