@@ -10,5 +10,5 @@ limits! {
     /// Events that a home's event log keeps.
     EVENTS_MAX: usize = 200_000;
     /// How long the event log keeps an event.
-    EVENT_TTL_MS: u64 = 90 * 24 * 3600 * 1000;
+    EVENT_TTL_MS: u64 = 7_776_000_000;
 }
