@@ -69,6 +69,7 @@ kinds! {
         ProjectAgreed "project.agreed",
         ProjectFinished "project.finished",
         ProjectUpdated "project.updated",
+        ProjectApplicantErased "project.applicant_erased",
     }
     Issuers {
         EnrolmentReceived "enrolment.received",

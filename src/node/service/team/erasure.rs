@@ -9,7 +9,14 @@ use knackmesh_protocol::{
 };
 
 use super::sponsorship::{SETTING, is_running};
-use crate::{clock::now, service::OpenHome, store::StoreError};
+use crate::{
+    clock::now,
+    service::OpenHome,
+    store::{
+        StoreError,
+        events::{EventData, EventKind},
+    },
+};
 
 fn is_presentation_of(part: &Part, holder: PublicKey) -> bool {
     let Part::Presentation(text) = part else { return false };
@@ -71,6 +78,10 @@ impl OpenHome {
         };
         let erased = Vec::from_iter(self.store.teams.parts(contract)?.iter().filter(is_hers).map(Part::id));
         erased.iter().try_for_each(|id| self.store.teams.drop_part(contract, *id))?;
+        if !erased.is_empty() {
+            let data = EventData { project: Some(contract.short()), ..EventData::default() };
+            self.store.record_event(EventKind::ProjectApplicantErased, data)?;
+        }
 
         let mut sponsorship = self.sponsorship(contract)?;
         let before = Vec::from_iter(held.roster().into_iter().flat_map(|roster| roster.body().joins()));
