@@ -118,7 +118,7 @@ impl ClassResults {
             has_skills: table.first(ColumnRole::Skill).is_some(),
             file: shown(file),
             table,
-            is_log: is_log || !has_names,
+            is_log,
             dates,
         };
         class.assessments = class.find_assessments();
