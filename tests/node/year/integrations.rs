@@ -7,13 +7,13 @@ use super::{licensing::settle, *};
 
 const APP: &str = "https://localhost:8443/app";
 
-struct System {
+pub struct System {
     token: String,
     cursor: u64,
 }
 
 impl System {
-    fn of(desk: &mut Browser, permissions: &[&str]) -> System {
+    pub fn of(desk: &mut Browser, permissions: &[&str]) -> System {
         desk.go(&format!("{WORK}/account/tokens"))
             .fill("What it is for", &format!("Sample {}", now().unix_ms()));
         for label in permissions {
@@ -41,7 +41,7 @@ impl System {
 
     /// The types of the new events, each with its stage, read in pages of two.
     #[track_caller]
-    fn news(&mut self) -> Vec<String> {
+    pub fn news(&mut self) -> Vec<String> {
         let mut types = Vec::new();
         loop {
             let page = self.call(&format!("events?limit=2&after={}", self.cursor), None);

@@ -213,6 +213,9 @@ fn a_seat_follows_revocation_and_erasure_and_a_second_project_works_on_day_400()
     let warning = guild.mail.read(RECRUITER, "ends soon");
     let mut desk = guild.sign_in_at_work(warning.link("/projects"), RECRUITER);
     desk.follow("Substation").sees("Applicants");
+    let events = super::integrations::System::of(&mut desk, &[]).news();
+    let count = |kind: &str| events.iter().filter(|one| *one == kind).count();
+    assert_eq!(["project.joined", "project.applicant_erased"].map(count), [2, 1], "{events:?}");
     assert_eq!([1, 6].map(|member| Member(&guild, member).mails()), [2, 1]);
 
     skip(&mut guild, 320);
