@@ -237,7 +237,10 @@ fn known(words: &[String], vocabulary: &Vocabulary) -> Option<SkillId> {
             .then(|| titles::look_up(&text))
             .filter(|reading| reading.overlap >= PREFERRED && reading.language == "en")?;
         // The overlap compares stems, and `production` has that of `product`. So the words must be the same too.
-        let spelt = with_plurals(words).find(|text| titles::is_preferred(text))?;
+        let same = words.iter().skip_while(|word| *word == "and");
+        let same: Vec<String> =
+            same.map(|word| if word == "it" { "ict".to_owned() } else { word.clone() }).collect();
+        let spelt = with_plurals(words).chain(with_plurals(&same)).find(|text| titles::is_preferred(text))?;
         labelled(&spelt, vocabulary)
             .or_else(|| Some(titles::look_up(&spelt).occupations.into_iter().next()?.0))
     };
@@ -433,6 +436,8 @@ mod tests {
             ("Production Manager", "Plant", "industrial production manager"),
             ("Product Manager", "Production", "product manager"),
             ("Communications Manager", "", "communication manager"),
+            ("IT Quality Assurance Manager", "", "ICT quality assurance manager"),
+            ("Management and Budget Analyst II", "", "budget analyst"),
             ("Buchhalterin", "", "bookkeeper"),
         ] {
             let title = with_service(title, department).unwrap_or_else(|| title.to_owned());

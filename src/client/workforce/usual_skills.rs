@@ -4,6 +4,7 @@ use std::{cmp::Reverse, collections::BTreeMap};
 
 use knackmesh_protocol::{
     growth::Need,
+    linking::Embedding,
     skill::{Level, SkillId, Tier},
     vocabulary::Vocabulary,
 };
@@ -20,6 +21,8 @@ use crate::{jobs::Offered, readers::catalogue::file::courses_of, service::workfo
 
 /// A skill is a gap if the other staff has it so many times as often.
 const RATIO: u32 = 2;
+/// The cosine, in thousandths, from which one occupation is near enough to learn the skills of another.
+const NEAR: i32 = 280;
 /// The gaps that are planned for each staff: so many that a course teaches, and so many that none does.
 const GAPS: usize = 10;
 /// The most skills of one occupation in a list, which its largest occupation would otherwise fill.
@@ -153,7 +156,7 @@ impl<'v> Merger<'v> {
         UsualSkills { overlap_percent: (100 * common / either.max(1)) as u64, skills }
     }
 
-    /// The skills that are much rarer in one staff, for the largest occupation there that can use each. So no plan retrains
+    /// The skills that are much rarer in one staff, for the largest related occupation that can use each. So no plan retrains
     /// people for work that only the other organisation does.
     pub fn gaps(&self, offers: &[Offered], unsettled: &[Unsettled<'_>]) -> Vec<Finding> {
         let (vocabulary, mut findings) = (self.vocabulary, Vec::new());
@@ -162,7 +165,7 @@ impl<'v> Merger<'v> {
         for (at, own) in self.sides.iter().enumerate() {
             let (mut per_job, mut per_side) = (BTreeMap::new(), BTreeMap::new());
             let mut jobs = BTreeMap::<&SkillId, Finding>::new();
-            for Gap { skill, job, in_job, had, deficit } in Gap::all(own, &self.sides[1 - at]) {
+            for Gap { skill, job, in_job, had, deficit } in Gap::all(own, &self.sides[1 - at], vocabulary) {
                 let is_taught = taught.contains(skill);
                 if !(admits(&mut per_job, (job, is_taught), PER_OCCUPATION)
                     && admits(&mut per_side, is_taught, GAPS))
@@ -217,13 +220,18 @@ struct Gap<'v> {
 
 impl<'v> Gap<'v> {
     /// Largest first.
-    fn all(own: &Profile<'v>, other: &Profile<'v>) -> Vec<Gap<'v>> {
+    fn all(own: &Profile<'v>, other: &Profile<'v>, vocabulary: &Vocabulary) -> Vec<Gap<'v>> {
         let mut gaps = Vec::new();
         for (&skill, jobs) in &own.optional {
             let target =
                 (u64::from(other.have(skill)) * u64::from(own.people) / u64::from(other.people)) as u32;
             let had = own.have(skill).max(own.stated.have(skill, Level::MIN));
-            if let Some(&(in_job, job)) = jobs.iter().max().filter(|_| target > had.saturating_mul(RATIO)) {
+            let holders = other.essential.get(skill).and_then(|jobs| jobs.iter().max());
+            let Some((_, holders)) = holders.filter(|_| target > had.saturating_mul(RATIO)) else { continue };
+            let work = Embedding::of_concept(holders, vocabulary);
+            let near =
+                jobs.iter().filter(|(_, job)| Embedding::of_concept(job, vocabulary).cosine(&work) >= NEAR);
+            if let Some(&(in_job, job)) = near.max() {
                 gaps.push(Gap { skill, job, in_job, had, deficit: target - had });
             }
         }

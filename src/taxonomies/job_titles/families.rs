@@ -65,8 +65,9 @@ impl Family {
         self.0.iter().any(|word| other.0.contains(word) && is_specific(word)) && self.tier() == other.tier()
     }
 
+    /// Whether both end in a word that names their work, such as `caseworker`.
     pub fn has_same_role(&self, other: &Family) -> bool {
-        self.0.last() == other.0.last()
+        self.0.last() == other.0.last() && self.0.last().is_some_and(|word| is_specific(word))
     }
 
     fn tier(&self) -> [bool; 2] {

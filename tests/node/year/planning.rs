@@ -7,7 +7,7 @@ use super::{Association, RECRUITER, TEACHER, WORK, licensing::settle};
 const STAFF: &str = "Department,Job Title,Headcount\nFire,Firefighter,30\nFire,Fire Private II,45\n\
     Fire,Fire Private I,5\nFire,Fire Private (Band),2\nParks,Zone 9,4\n";
 const COURSES: &str =
-    "Course title,Skills,Fee,Duration\nExtinguishing fires,extinguish fires=3,£100,2 days\n";
+    "Course title,Skills,Fee,Duration\nEvacuation,evacuate people from buildings=3,£100,2 days\n";
 
 #[test]
 #[virtual_time]
@@ -31,7 +31,7 @@ fn a_workspace_settles_a_family_of_titles_and_books_a_posted_course() {
     };
     plan(&mut desk);
     desk.sees("56 people have an unsettled job title").sees("The shortfall for firefighter is 8–60");
-    desk.sees("34 % of the staff").sees("Extinguishing fires (Sample College").sees("No course covers");
+    desk.sees("34 % of the staff").sees("Evacuation (Sample College").sees("No course covers");
     desk.untick("Fire Private (Band)").fill("Fire Private II: Meaning", "firefighter");
     desk.fill("Zone 9: Meaning", "No occupation").press("Save names");
     desk.sees("93 % of the staff").sees("The shortfall for firefighter is 8–10");

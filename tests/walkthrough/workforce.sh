@@ -1,0 +1,2 @@
+# A home, which remembers settled names.
+knack init
