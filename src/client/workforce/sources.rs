@@ -292,6 +292,16 @@ impl Question {
                 "{name}: it records no skills, so those that are usual for its occupations are assumed"
             ));
         }
+        for Mapped { census, .. } in maps.iter().filter(|map| map.census.side.source == Source::Employer) {
+            let untitled: u32 =
+                census.groups.iter().filter(|group| group.job.is_none()).map(|group| group.people).sum();
+            if untitled > 0 && !self.wanted.is_empty() {
+                let name = &census.side.organisation;
+                on_note(&format!(
+                    "{name}: people without a job title ({untitled}) count only by their stated skills"
+                ));
+            }
+        }
         let level = self.level.unwrap_or(Level::UNSTATED);
         let mut wants = Vec::new();
         for (wanted, people) in &self.wanted {
