@@ -34,7 +34,7 @@ const PERIODS: [&str; 5] = ["13w", "26w", "1y", "2y", "5y"];
 const ROWS: usize = 30;
 const CHARTS: usize = 6;
 /// Skills that the Jobs screen names.
-const NAMED: usize = 5;
+const NAMED: usize = 3;
 
 pub(super) async fn show(site: &Site, form: Form) -> Outcome {
     screen(site, PLACE, form, None).await
@@ -48,7 +48,7 @@ pub(in crate::page) async fn in_console(site: &Site, mut form: Form) -> Outcome 
 /// What employers ask for in the occupation of her published profile. Empty unless the hub names something.
 pub(super) async fn for_profile(site: &Site, language: Language) -> Markup {
     // Falling skills are among the first rows, and are not named here.
-    let report = site.client().jobs().scoped_trends(PERIODS[1], None, None, Scope::Profile, 2 * NAMED).await;
+    let report = site.client().jobs().scoped_trends(PERIODS[1], None, None, Scope::Profile, 3 * NAMED).await;
     let Ok(TrendReport { occupation: Some(occupation), mut skills, .. }) = report else {
         return Markup::default();
     };
@@ -63,7 +63,7 @@ pub(super) async fn for_profile(site: &Site, language: Language) -> Markup {
         @if !names.is_empty() {
             p.note #in-demand {
                 b { (language.with("trends-in-demand", [("occupation", labels.everyday(&occupation).into())])) }
-                " " (names.join(" · ")) br;
+                " " (names.join(" · ")) " " br;
                 a href={ (PLACE) "?occupation=" (query) } { (language.say("trends-more")) }
             }
         }
