@@ -6,7 +6,7 @@ use knackmesh_protocol::{id::Id, key::Did, skill::Level, team::State, text::show
 
 use super::{
     Client, Outcome, Screen, announced, client,
-    hub::member::{catch_up_briefly, send_or_say},
+    hub::member::send_or_say,
     screen::{BAD, GOOD, STRONG, WEAK, agrees, counted, instant, short, table},
     sound_did, source,
 };
@@ -182,7 +182,9 @@ impl Args {
             earlier = team.details(report).await?.completion.result.map(|result| result.id);
         }
         if fetches && team.has_any().await? {
-            catch_up_briefly(home, screen).await;
+            // What the home has counts all the same.
+            let troubles = session.hub().catch_up_briefly().await.unwrap_or_else(|error| vec![error.message]);
+            troubles.iter().for_each(|trouble| screen.say(trouble));
         }
         let report = match self.action {
             Action::New { file } => {

@@ -23,10 +23,10 @@ const address = (name) => `${name.toLowerCase()}@example.org`;
 before(async () => {
   [chromium] = await Promise.all([browser("--ignore-certificate-errors"), setting.start()]);
   const guild = await (await setting.hub()).up();
-  for (const [name, organisation, ...more] of [["Marta", "Sample Grid Works"], ["Noor", "Sample Harbour"], ["Sven", "Sample College", "--school"]]) {
+  for (const [name, organisation] of [["Marta", "Sample Grid Works"], ["Noor", "Sample Harbour"], ["Sven", "Sample College"]]) {
     staff[name] = await founded(setting, guild, organisation, name);
-    await eventually(() => guild.ask("hub", "organisation", organisation, "--confirm", ...more).catch(() => false));
   }
+  await eventually(() => guild.ask("hub", "organisation", "Sample College", "--confirm", "--school").catch(() => false));
   for (const name of [...HOLDERS, "Cleo"]) invitations[name] = guild.run("hub", "invite").link;
 });
 
