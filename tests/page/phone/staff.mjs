@@ -1,7 +1,7 @@
 // A hosted employer's live staff map, and employees who have only its link. Everybody is sample data.
 import assert from "node:assert/strict";
 import { after, test } from "node:test";
-import { accessible, browser, shot } from "../visit.mjs";
+import { accessible, browser, scan, shot } from "../visit.mjs";
 import { course, founded, Setting } from "../workspace.mjs";
 import { eventually, Phone } from "./phone.mjs";
 
@@ -27,6 +27,8 @@ test("employees without an account are counted, and one ends her consent", async
   await desk.getByRole("button", { name: "Upload the table" }).click();
   await desk.getByText("People in your table: 11").waitFor();
   const link = await desk.locator("#staff-link").innerText();
+  await desk.getByText("QR code").click();
+  assert.equal(await scan(desk), link);
 
   /** @param {string} address */
   async function agree(address) {
@@ -48,6 +50,14 @@ test("employees without an account are counted, and one ends her consent", async
   assert.match(await desk.getByRole("row", { name: "carry out wound care" }).innerText(), /3–5\s+0\s+2\s+0\s+3/);
   await accessible(desk);
   await shot(desk, "book-staff-map");
+
+  await desk.getByLabel("Band 4 Associate").and(desk.locator("input[type=text]")).fill("healthcare assistant");
+  await desk.getByRole("button", { name: "Save names" }).click();
+  await desk.locator("#staff-occupations").getByRole("row", { name: /healthcare assistant.* 3 / }).waitFor();
+  await desk.getByRole("link", { name: "Plan with these numbers" }).click();
+  await desk.locator("#role").fill("carry out wound care");
+  await desk.locator("button.main-action").click();
+  await desk.getByRole("row", { name: /carry out wound care.* 3 .*7 .*No course/ }).waitFor();
 
   await phone.press("End my consent");
   await eventually(async () => (await marta.api("/workforce/staff")).consents === 2);

@@ -79,7 +79,9 @@ pub(super) async fn give(site: &Site, mut form: Form) -> Outcome {
         stated: stated.into_iter().map(|(skill, level)| Claim { skill, level }).collect(),
         left_out: unticked.map(str::to_owned).collect(),
     };
-    if !is_adding {
+    if is_adding {
+        form.sent.set("adding", "yes");
+    } else {
         match site.client().workforce().give_staff_consent(&code, selection.clone()).await {
             Ok(_) => return Ok(Answer::Go(CONSENT_PATH.to_owned())),
             Err(error) => form.error("", &error),
@@ -114,6 +116,7 @@ async fn ask(site: &Site, mut form: Form, invitation: &Invitation, selection: &S
     let levels = (1..=5_u8).map(|number| (number.to_string(), language.say(&format!("level-{number}"))));
     let body = html! {
         div.head { h1 { (title) } p { (badge(language, &party, did.as_str())) } p { (language.say("counted-why")) } }
+        @if form.sent.all("adding").next().is_some() { p.note.care role="status" { (language.say("counted-unsent")) } }
         (form.summary())
         form.flow method="post" action=(CONSENT_PATH) {
             input type="hidden" name="link" value=(form.sent.get("link"));

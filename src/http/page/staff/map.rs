@@ -174,7 +174,7 @@ fn link_panel(language: Language, map: &StaffMap) -> Markup {
             @if let Some(link) = &map.link {
                 p { (language.say("staff-link-why")) }
                 (parts::copyable(language, "staff-link", link, "staff-link-copy"))
-                details { summary { (language.say("staff-link-qr")) } div.panel { (crate::qr::svg(link).unwrap_or_default()) } }
+                details { summary { (language.say("staff-link-qr")) } div.long-link { (crate::qr::svg(link).unwrap_or_default()) } }
                 details {
                     summary { (language.say("staff-link-leaked")) }
                     form.flow method="post" action="/staff/settings" {

@@ -50,6 +50,7 @@ counted-add-skill = Kenntnis oder Beruf ergänzen
 counted-level = Ihr Niveau darin
 counted-add-paper = Zertifikat oder Zulassung mit Namen ergänzen
 counted-add = Zur Liste hinzufügen
+counted-unsent = Diese Liste ist noch nicht gesendet. Prüfen Sie sie und stimmen Sie am Ende der Seite zu.
 counted-sees = Was Ihr Arbeitgeber erfährt
 counted-sees-counts = Er speichert diese Liste ohne Ihren Namen und Ihre Adresse und sieht Summen, sobald { $n } Personen teilnehmen. Ob Sie ein Profil haben, wird ihm nicht mitgeteilt.
 counted-sees-guess = Die Summen sind genau. An einer seltenen Kenntnis oder am Zeitpunkt einer Änderung kann er erraten, welche Liste Ihre ist.

@@ -50,6 +50,7 @@ counted-add-skill = Add a skill or your job
 counted-level = Your level in that skill
 counted-add-paper = Add a certificate or licence by its name
 counted-add = Add to the list
+counted-unsent = This list is not sent yet. Check it, and agree at the end of the page.
 counted-sees = What your employer learns
 counted-sees-counts = It stores this list without your name or address, and sees totals once { $n } people take part. It is not told whether you have a profile.
 counted-sees-guess = The totals are exact. From a rare skill, or from the moment at which they change, it may guess which list is yours.
