@@ -107,6 +107,17 @@ fn project_mails(guild: &Association) -> usize {
         .count()
 }
 
+/// The projects in the sponsor's answer to a candidate's data request.
+fn exported(guild: &Association, conversation: &str) -> serde_json::Value {
+    let all = guild.hub.json(&["hub", "workspace", "list"]);
+    let hosted =
+        all.as_array().into_iter().flatten().find(|one| one["name"] == SPONSOR).expect("a workspace");
+    let client = knackmesh::Client::open(guild.hub.home().join("workspaces").join(text(&hosted["id"])))
+        .expect("a home");
+    let export = world::block_on(client.privacy().export_candidate(conversation)).expect("an export");
+    export.sections.into_iter().find(|one| one.title == "Projects").expect("a section").data
+}
+
 fn skip(guild: &mut Association, days: u32) {
     guild.hub.stop();
     world::advance(days);
@@ -164,7 +175,10 @@ fn members_of_two_hubs_staff_a_project_and_a_partners_employer_finds_them_by_the
         member.publishes();
     }
     assert_eq!(search(&mut other, EARNED), 2, "{}", other.text());
-    assert_eq!(other.results_with("Verified by Sample Grid"), 0);
+    assert_eq!(
+        ["Verified by Sample Grid", "issuer not verified"].map(|words| other.results_with(words)),
+        [0, 0]
+    );
     assert_eq!([near, far, third].map(Member::mails), [3, 3, 0]);
 
     desk.follow("Projects").follow("Rewire").press("Revoke").sees("Revoked");
@@ -191,6 +205,10 @@ fn a_seat_follows_revocation_and_erasure_and_a_second_project_works_on_day_400()
     first.opens(NEWS).sees("You are on the team");
     second.accepts("Substation").press("Apply for this position");
     world::sleep(HOUR / 2);
+
+    let mut assigned = ["1", "2"].map(|conversation| exported(&guild, conversation)[0]["assigned"].as_bool());
+    assigned.sort();
+    assert_eq!(assigned, [Some(false), Some(true)]);
 
     let before = project_mails(&guild);
     school.go(&guild.work("/recipients/1")).press("Revoke permanently");
@@ -221,12 +239,16 @@ fn a_seat_follows_revocation_and_erasure_and_a_second_project_works_on_day_400()
     skip(&mut guild, 320);
     let mut desk = guild.sign_in_at_work(&guild.work("/projects"), RECRUITER);
     assert!(!desk.follow("Substation").sees("Expired").text().contains("Applicants"));
-    let member = Member(&guild, 11);
-    member.qualify(&mut guild.sign_in_at_work(&guild.work("/certificates/new"), TEACHER));
+    let mut lost = Vec::new();
+    Member(&guild, 11).qualify(&mut guild.sign_in_at_work(&guild.work("/certificates/new"), TEACHER));
     for (title, gain) in [("Windpark", EARNED), ("Tramline", "manage budgets")] {
         create(&mut desk, title, &["Lead"], gain, &["Sample College"]);
         invite(&mut desk, 1);
-        member.accepts(title).proceed();
+        Member(&guild, 11).accepts(title).proceed();
+        if lost.is_empty() {
+            lost.push(replica::restore(&mut guild));
+        }
+        let member = Member(&guild, 11);
         settle();
         desk.follow("Projects").follow(title).proceed().fill("Result", "On time").proceed();
         member.confirms("On time");

@@ -14,6 +14,7 @@ use super::{
     words::{Language, Translate},
 };
 use crate::{
+    api::search::proof::Verification,
     api::{CoverageRow, ResultRow},
     client::{
         hiring::{
@@ -208,9 +209,13 @@ fn result(
     let evidence: Vec<_> =
         row.claims.iter().filter(|claim| claim.proven && claim.tier == Tier::Evidence).collect();
     let is_own = !row.checks.is_empty() && row.checks.iter().all(|checks| names.is_own(&checks.issuer));
+    let proofs = || profile.claims.iter().filter_map(|claim| claim.proof.as_ref());
+    let is_awarded = proofs().any(|proof| proof.sponsor.is_some())
+        && proofs().all(|proof| proof.sponsor.is_some() || proof.state == Verification::Verified);
     let verdict = match (row.recognised, is_own) {
         (_, true) => "verdict-own",
         (true, false) => "verdict-recognised",
+        (false, false) if is_awarded => "verdict-award",
         (false, false) => "verdict-not-all",
     };
     html! {

@@ -16,7 +16,6 @@ pub(crate) use self::overview::overview;
 use self::positions::Positions;
 use super::{
     super::navigation::shared_place,
-    dates,
     form::Form,
     labels::Labels,
     parts::{self, Names},
@@ -64,7 +63,7 @@ pub(super) async fn list(site: &Site, form: Form) -> Outcome {
                 div.row-head { h2 { a href={ (PLACE) "/" (row.id) } { (row.title) } } (state_tag(language, row.state)) }
                 p {
                     (language.with("project-filled", [("filled", row.filled.into()), ("seats", row.seats.into())]))
-                    " " (language.with("project-ends", [("day", dates::day(language, row.ends).into())]))
+                    " " (language.with("project-ends", [("day", language.day(row.ends).into())]))
                 }
             }
         }
@@ -152,7 +151,7 @@ pub(super) async fn show(site: &Site, form: &Form, id: &str) -> Outcome {
                             (language.with("project-sponsor", [("who", sponsor.as_str().into())])) " "
                         }
                         (language.with("project-counts", [("who", issuers.join(", ").into())]))
-                        " " (language.with("project-ends", [("day", dates::day(language, row.ends).into())]))
+                        " " (language.with("project-ends", [("day", language.day(row.ends).into())]))
                     }
                 }
                 (state(language, report))

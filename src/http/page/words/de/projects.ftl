@@ -138,3 +138,4 @@ server-project-invite-why = Eingeladene sehen das Projekt, aber nicht einander. 
 server-project-forget-why = Auch die Bewerbungen werden gelöscht; die Mitglieder erfahren davon nichts. Ausgestellte Nachweise bleiben gültig und lassen sich hier nicht mehr widerrufen.
 phone-projects-none-why = Einladungen kommen unter Nachrichten an. Eine Einladung per E-Mail fügen Sie unten ein.
 phone-project-read-why = Ihre Nachweise zeigen Sie damit noch nicht.
+verdict-award = Signatur gültig; Auftraggeber bestätigt

@@ -138,3 +138,4 @@ server-project-invite-why = Invitees see the project, but not each other. Team m
 server-project-forget-why = Its applications are deleted too, and its members are not told. Certificates that you issued stay valid, and can no longer be revoked here.
 phone-projects-none-why = Invitations arrive under Messages. If you got one by e-mail, paste it below.
 phone-project-read-why = This shows none of your certificates.
+verdict-award = Signature valid; project sponsor confirmed

@@ -157,10 +157,10 @@ impl OpenHome {
         let awarded = self.store.teams.get(held.contract().id())?.unwrap_or_default().awarded;
         let openings = self.store.published()?.publication.map(|one| one.openings).unwrap_or_default();
         let is_chosen = self.decisions()?.get(&held.contract().body().sponsor().did()) == Some(&true);
+        // Without her choice of the sponsor they are published without a proof, which a discreet profile never has.
+        let is_settled = is_chosen || self.is_discreet()?;
         let is_published = |award: &Credential| {
-            openings.iter().any(|one| one.credential == award.id())
-                || (is_chosen
-                    && award.skills().iter().all(|own| openings.iter().any(|one| one.skill == own.skill)))
+            is_settled && award.skills().iter().all(|own| openings.iter().any(|one| one.skill == own.skill))
         };
         Ok(!awarded.is_empty() && held.outcomes().filter(|one| awarded.contains(&one.id())).all(is_published))
     }
