@@ -305,6 +305,10 @@ impl Hubs<'_> {
             }
             let messages = messages.iter().map(Encoded::of).collect();
             let answers = self.client.call(&AnswerRequests { messages }).await?;
+            // A collected certificate may be the first of a new status list, which its holder fetches at once.
+            if !crate::system::IS_BROWSER_BUILD && !answers.is_empty() {
+                self.client.shares().deliver_at(&own.hub.node).await;
+            }
             for answer in &answers {
                 self.order(&own.hub, key, answer.decode()?).await?;
             }

@@ -6,6 +6,7 @@ use futures::future::BoxFuture;
 use knackmesh_protocol::{
     credential::Format,
     hub::request::{Action, Response},
+    id::NodeId,
     limits::{FOLDER_BYTES_MAX, FOLDER_PAGE_MAX, MESSAGE_BYTES_MAX},
     share::FolderKey,
     wire,
@@ -145,6 +146,15 @@ impl<'a> Shares<'a> {
             .await?
             .iter()
             .any(|one| one.hub.node.to_string() == hub))
+    }
+
+    /// Uploads what is due at one hub. What fails is left to the next pass, which reports it.
+    pub(crate) async fn deliver_at(self, node: &NodeId) {
+        for hub in self.client.call_if_known(&ListFolderHubs {}).await.unwrap_or_default() {
+            if hub.hub.node == *node {
+                let _ = self.upload(&hub).await;
+            }
+        }
     }
 
     /// Uploads what is due, and now and then compares with the hubs.
