@@ -3,6 +3,7 @@
 use super::{
     Association, RECRUITER, TEACHER, address, browser::Browser, licensing::settle, name, phone, replica,
 };
+use crate::harness::text;
 
 const LOG: &str = "2024-03-04: I fitted four new tyres on the <b>van</b>. I changed the oil and the oil filter.\n\
                    2024-03-11: I replaced two tyres and balanced the wheels. I changed the coolant of the car.\n";
@@ -53,10 +54,11 @@ fn a_ticked_skill_of_a_logbook_reaches_a_phone_and_is_found_until_it_is_revoked(
     phone.sign_in(&guild.mail, &address(0)).press("Collect my certificate").sees("Work evidence");
     phone.follow("Home").follow("Review and publish").follow("Add your job and town");
     phone.fill("Job title", "tyre fitter").fill("Town", "Leeds").press("Continue").press("Save and continue");
+    phone.fill("Invitation link", &text(&guild.hub.json(&["hub", "invite"])["link"]));
     phone.sees("(Work evidence)").proceed().sees("You can be found until");
     drop(phone);
     let found = guild.tyre_fitters();
-    assert!(found.contains("Sample College") && found.contains("Work evidence"), "{found}");
+    assert!(found.contains("Work evidence, verified by Sample College"), "{found}");
 
     guild.upload_page().follow("Recipients").follow(&name(0)).press("Revoke");
     let found = guild.tyre_fitters();

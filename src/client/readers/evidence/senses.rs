@@ -20,7 +20,7 @@ use super::{
 use crate::files::is_in;
 
 /// Cosines in thousandths from which a word belongs to a field, and from which two words mean the same.
-const OF_FIELD: i32 = 380;
+const OF_FIELD: i32 = 400;
 const SYNONYMOUS: i32 = 500;
 
 /// How far words settle their own sense, the weakest first.

@@ -253,7 +253,7 @@ pub(in crate::page) fn choice(
                 }
                 span.hint { (language.with(counts, [("records", row.records.into()), ("days", row.days.into()), ("span", row.span_days.into())])) }
                 @if let Some(tally) = scan.tally(row) {
-                    span.hint { (language.with("evidence-results", [("passed", tally.passed.into()), ("failed", tally.failed.into())])) }
+                    " " span.hint { (language.with("evidence-results", [("passed", tally.passed.into()), ("failed", tally.failed.into())])) }
                 }
             }
         }

@@ -117,7 +117,7 @@ fn person(labels: Labels<'_>, form: &Form, at: usize, person: &Learner) -> Marku
             div.panel {
                 @if scan.report.rows.is_empty() { p { (language.say(if person.name.is_empty() { "evidence-none" } else { "evidence-no-pass" })) } }
                 div.choices { @for row in &scan.report.rows { (choice(labels, (form, skills.as_str()), scan, row, false)) } }
-                (parts::notes(&language.say("evidence-notes"), &scan.notes[..scan.notes.len().min(CSV_FAULTS_MAX)]))
+                (parts::notes(&language.say("evidence-uncounted"), &scan.notes[..scan.notes.len().min(CSV_FAULTS_MAX)]))
                 @if scan.notes.len() > CSV_FAULTS_MAX { p.hint { (language.with("columns-more", [("n", (scan.notes.len() - CSV_FAULTS_MAX).into())])) } }
                 @if reached(person).next().is_some() {
                     div.pass-mark { (form.field(&name, "certs-name")) (form.field(&email, "certs-email").kind("email")) }

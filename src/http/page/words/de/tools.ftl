@@ -105,6 +105,7 @@ evidence-fault-earlier = { $name } hat ein anderes oder widerrufenes Zertifikat 
 evidence-confirm = Kenntnisse bestätigen
 evidence-confirm-how = Knack kann sich verlesen. Prüfen Sie die Zitate, und kreuzen Sie nur an, was nach Ihrem Wissen stimmt. Ein Arbeitsbeleg zählt weniger als ein Kurszertifikat.
 evidence-no-level = Keine Kenntnis erreicht eine Stufe
+evidence-uncounted = Nicht gezählt
 evidence-no-pass = Kein Ergebnis ist bestanden.
 evidence-other-files = Andere Dateien hochladen
 evidence-by-class = Ein gewöhnliches Zertifikat ausstellen

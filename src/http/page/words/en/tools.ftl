@@ -105,6 +105,7 @@ evidence-fault-earlier = { $name } has a different or revoked certificate with t
 evidence-confirm = Confirm the skills
 evidence-confirm-how = Knack can misread. Check the quotations, and tick only what you know to be true. Work evidence ranks below a course certificate.
 evidence-no-level = No skill reaches a level
+evidence-uncounted = Not counted
 evidence-no-pass = No result passed.
 evidence-other-files = Upload other files
 evidence-by-class = Issue an ordinary certificate
