@@ -99,6 +99,7 @@ test("a visitor contacts sample people, gets replies, and switches to the nurse,
   const actions = new Actions();
   for (const at of [0, 1]) await actions.do(page.getByRole("checkbox").nth(at).check());
   await actions.do(page.getByRole("button", { name: "Contact 2 people" }).click());
+  await shot(page, "sample-contact");
   await actions.do(page.locator("main .main-action").click());
   await until(page, page.getByRole("link", { name: "Interested 4" }));
   await actions.do(page.getByRole("link", { name: "Interested 4" }).click());
@@ -185,6 +186,7 @@ test("a visitor contacts sample people, gets replies, and switches to the nurse,
   await page.getByRole("link", { name: /^Review ?: Asks for money/ }).click();
   await page.getByRole("radio", { name: "Bar the organisation" }).check();
   await page.getByRole("textbox", { name: "Reason" }).fill("It asks for a deposit.");
+  await shot(page, "sample-decision");
   await page.getByRole("button", { name: "Decide" }).click();
   await viewAs(page, "Nurse");
   await page.goto(new URL("/association", page.url()).href);

@@ -54,7 +54,7 @@ async function open(actions, organisation, email, button) {
   await actions.do(page.getByLabel("Organisation name").fill(organisation));
   await actions.do(page.getByLabel("Work e-mail").fill(email));
   await actions.do(page.getByLabel("Your name").fill("Marta Sample"));
-  await look(page, "new");
+  await look(page, `new-${email.split("@")[0]}`);
   await actions.do(press(page, button));
   await actions.do(page.getByLabel("Code").fill(await setting.code(email)));
   await look(page, "code");
@@ -70,6 +70,7 @@ test("from the invitation to a posted job in at most 12 actions", async (t) => {
   await actions.do(press(page, "Read the advert"));
   await actions.do(press(page, "Save and find matches"));
   await actions.do(page.getByRole("link", { name: "Post this job" }).click());
+  await shot(page, "workspace-post");
   await actions.do(press(page, "Post this job"));
   await page.getByRole("button", { name: /Withdraw/ }).waitFor();
   t.diagnostic(`${actions.count} actions`);
@@ -246,6 +247,7 @@ test("a school issues to 24 through the hub's relay, revokes one, and issues fro
   assert.doesNotMatch((await reader.get(link)).text, /Revoked/);
   await visit(office, "/recipients/2");
   await office.getByText("Revoke", { exact: true }).click();
+  await shot(office, "workspace-revoke");
   await press(office, "Revoke permanently");
   await eventually(async () => /Revoked/.test((await reader.get(link)).text));
 
