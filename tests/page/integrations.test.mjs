@@ -37,9 +37,11 @@ test("curl and a token post a course, record a pass, keep the roll and poll for 
   assert.equal(JSON.parse(await eventually(() => run(EVENTS))).type, "enrolment.received");
   assert.equal(await run(EVENTS), "");
 
+  // A running node could collect the certificate first, and then no e-mail is sent.
+  await student.down();
   assert.equal(JSON.parse(await run(RESULTS))[0].status, "recorded");
   assert.match(await setting.mail("maren@example.org"), /SQL in a week/);
-  assert.match(await run(EVENTS), /^[^\n]*"enrolment.passed"/);
+  assert.equal(JSON.parse(await run(EVENTS)).type, "enrolment.passed");
 
   assert.match(await run(ROLL), /"new": 1.*"number": "101",\s+"state": "current"/s);
   assert.match(await run(ROLL), /"unchanged": 1/);

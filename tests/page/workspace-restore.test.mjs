@@ -94,6 +94,9 @@ test("after a restore from the journal, sessions go on, and no revocation, erasu
 });
 
 test("without the log only owners sign in, and no old status list is served", async () => {
+  const { cursor, events } = await marta.api("/events");
+  const erased = events.filter((/** @type {{data: {conversation?: number}}} */ one) => one.data.conversation === 2);
+  assert.deepEqual([erased.length, erased[0].type], [1, "conversation.erased"]);
   const alone = join(setting.folder, "alone.age");
   copyFileSync(backup, alone);
   await guild.down();
@@ -102,6 +105,8 @@ test("without the log only owners sign in, and no old status list is served", as
   await replaceHub(alone, "--without-log");
   assert.match((await priya.signIn("priya@example.org")).text, /cannot sign in at present/);
   assert.match((await marta.signIn("marta@example.org")).text, /This workspace was restored/);
+  assert.match((await marta.get(`/api/v1/events?after=${cursor}`)).text, /"cursor_unknown"/);
+  assert.match((await marta.get(`/api/v1/events?after=${events[0].id}`)).text, /"message.received".*"home.restored"/);
   await eventually(async () => /Status unknown/.test(await check(links[1])));
   await marta.api("/pickups/2/revoke", {});
   await marta.post("/workspace/restored");

@@ -347,16 +347,16 @@ fn authorize(site: &Site, headers: &HeaderMap, needs: Permission) -> Result<(), 
     if authenticate(site, headers)?.contains(&needs) {
         return Ok(());
     }
-    Err(lacks_permission(needs))
+    Err(lacks_permission(needs, "make another with `knack node token new`"))
 }
 
 fn bearer(headers: &HeaderMap) -> Option<&str> {
     Some(headers.get(header::AUTHORIZATION)?.to_str().ok()?.strip_prefix("Bearer ")?.trim())
 }
 
-fn lacks_permission(needs: Permission) -> Failure {
+fn lacks_permission(needs: Permission, hint: &str) -> Failure {
     let message = format!("this token lacks the permission `{}`", needs.name());
-    Failure::refused(StatusCode::FORBIDDEN, &message, "make another with `knack node token new`")
+    Failure::refused(StatusCode::FORBIDDEN, &message, hint)
 }
 
 fn json_response(value: &impl Serialize) -> Result<Response, Failure> {

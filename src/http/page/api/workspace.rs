@@ -82,7 +82,7 @@ async fn call(
     let seat = site.seat().ok_or_else(not_allowed)?;
     let _slots = gate::admit(seat, (operation.access, operation.marks), asked).await?;
     if !permissions.contains(&operation.needs) {
-        return Err(lacks_permission(operation.needs));
+        return Err(lacks_permission(operation.needs, "make another at /account/tokens"));
     }
     let received = Received::read(request).await?;
     let files = received.files();
