@@ -276,7 +276,7 @@ fn side_by_side(
 /// Pairs of occupations of which each is the other reading of a title of the other.
 fn twins(maps: &[&Census]) -> BTreeSet<(SkillId, SkillId)> {
     let titled =
-        maps.iter().flat_map(|map| &map.groups).filter_map(|group| Some((&group.title, group.job.as_ref()?)));
+        maps.iter().flat_map(|map| &map.groups).filter_map(|group| Some((&group.title, group.occupation()?)));
     let other = |(title, job): (&String, &SkillId)| {
         let readings = titles::read(&job_titles::plain(title), None).occupations;
         Some((job.clone(), readings.into_iter().map(|(id, _)| id).find(|id| id != job)?))
