@@ -84,10 +84,12 @@ pub fn open(maps: &[Mapped], text: &str, vocabulary: &Vocabulary) -> Vec<NameQue
     all
 }
 
-/// The names with a meaning, largest first, for correction. The taxonomy's own names are listed only in a search.
+/// The names with a meaning, largest first, for correction. The taxonomy's own skill names are listed only in a search.
 pub fn answered(maps: &[Mapped], text: &str) -> Vec<NameQuestion> {
-    let is_listed =
-        |row: &NameRow| row.state != NameState::Open && (row.state != NameState::Exact || !text.is_empty());
+    let is_listed = |row: &NameRow| {
+        row.state != NameState::Open
+            && (row.state != NameState::Exact || row.kind == NameKind::Title || !text.is_empty())
+    };
     let meaning = |row: &NameRow| {
         (row.kind == NameKind::Title && row.department.is_none())
             .then(|| (row.label.clone(), (row.state != NameState::Settled).then(|| Family::of(&row.name))))

@@ -62,7 +62,11 @@ impl Family {
 
     /// Whether both have a word that names their work, and neither supervises or assists the other.
     pub fn resembles(&self, other: &Family) -> bool {
-        self.0.iter().any(|word| other.0.contains(word) && is_specific(word)) && self.tier() == other.tier()
+        // `Parking Enforcement Officer` and `Animal Enforcement Officer` each have a field of their own.
+        let adds = |a: &Family, b: &Family| a.0.iter().any(|word| !b.0.contains(word) && is_specific(word));
+        self.0.iter().any(|word| other.0.contains(word) && is_specific(word))
+            && self.tier() == other.tier()
+            && (self.has_same_role(other) || !(adds(self, other) && adds(other, self)))
     }
 
     /// Whether both end in a word that names their work, such as `caseworker`.
@@ -117,6 +121,7 @@ mod tests {
         ] {
             assert_eq!(Family::of(one) == Family::of(other), is_same, "{one}, {other}");
         }
+        assert!(!Family::of("Parking Enf Ofcr").resembles(&Family::of("Animal Enforcement Officer")));
         assert!(!Family::of("Field Officer").resembles(&Family::of("Technical Officer")));
     }
 

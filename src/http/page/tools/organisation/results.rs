@@ -30,7 +30,15 @@ fn table<const N: usize>(
     columns: [&str; N],
     rows: impl Iterator<Item = [String; N]>,
 ) -> Markup {
-    let (columns, rows) = (columns.map(|name| language.say(name)), rows.collect::<Vec<_>>());
+    headed(language, columns.map(|name| language.say(name)), rows)
+}
+
+fn headed<const N: usize>(
+    language: Language,
+    columns: [String; N],
+    rows: impl Iterator<Item = [String; N]>,
+) -> Markup {
+    let rows: Vec<_> = rows.collect();
     html! {
         table.table {
             thead { tr { @for column in &columns { th { (column) } } } }
@@ -93,7 +101,7 @@ pub(super) fn usual(language: Language, labels: Labels<'_>, analysis: &Analysis)
             @for (heading, skills) in headings.iter().zip(usual.highlights()).filter(|(_, skills)| !skills.is_empty()) {
                 h3 { (heading) }
                 @let rows = skills.iter().map(|one| [labels.of(&one.row.skill), labels.named(&one.occupation), one.row.first.to_string(), one.row.second.to_string()]);
-                (table(language, ["maps-skill", "maps-usual-for", "maps-first", "maps-second"], rows))
+                (headed(language, [language.say("maps-skill"), language.say("maps-usual-for"), analysis.first.organisation.clone(), second.organisation.clone()], rows))
             }
         }
     }
@@ -150,6 +158,7 @@ pub(super) fn plan(form: &Form, labels: Labels<'_>, analysis: &Analysis) -> Mark
             course,
         ]
     });
+    let is_range = analysis.courses.iter().any(|row| row.places_at_least < row.places);
     let has_usual_gaps = analysis.lacking.iter().any(|row| row.is_usual);
     html! {
         @if analysis.usual.is_some() && analysis.roles.is_empty() {
@@ -159,9 +168,9 @@ pub(super) fn plan(form: &Form, labels: Labels<'_>, analysis: &Analysis) -> Mark
         } @else if !analysis.lacking.is_empty() {
             section.panel {
                 @if let Some(cost) = analysis.cost.as_ref().filter(|_| !analysis.courses.is_empty()) {
-                    h2 { (language.with("maps-plan", [("cost", cost_text(cost, language).into())])) }
+                    h2 { (language.with(if is_range { "maps-plan-most" } else { "maps-plan" }, [("cost", cost_text(cost, language).into())])) }
                     (table(language, ["maps-course", "maps-for", "maps-places", "maps-price", "maps-cost"], courses))
-                    @if analysis.courses.iter().any(|row| row.places_at_least < row.places) { p.soft { (language.say("maps-plan-upper")) } }
+                    @if is_range { p.soft { (language.say("maps-plan-upper")) } }
                 } @else {
                     h2 { (language.say("maps-plan-title")) }
                     p { (language.say("maps-plan-empty")) }
@@ -183,7 +192,7 @@ pub(super) fn plan(form: &Form, labels: Labels<'_>, analysis: &Analysis) -> Mark
                 @if !has_usual_gaps { (table(language, ["maps-for", "maps-wanted", "maps-in-job", "maps-short"], roles)) }
                 @if analysis.roles.iter().any(|row| row.presumed > 0) { p.soft { (language.say("maps-presumed")) } }
                 @if !analysis.lacking.is_empty() {
-                    (table(language, ["maps-skill", "maps-for", "maps-have", "maps-most", "maps-course"], lacking))
+                    (table(language, ["maps-skill", "maps-for", if has_usual_gaps { "maps-have-usual" } else { "maps-have" }, "maps-most", "maps-course"], lacking))
                 }
             }
         }
