@@ -46,6 +46,14 @@ impl Language {
         }
     }
 
+    /// Its name in itself. As a message, it would make a phone download every language.
+    pub const fn name(self) -> &'static str {
+        match self {
+            Language::English => "English",
+            Language::German => "Deutsch",
+        }
+    }
+
     /// The language of a tag such as `de-AT`, or of a range such as `de;q=0.9`.
     pub fn of_tag(tag: &str) -> Option<Language> {
         let wanted = tag.trim().split(['-', ';']).next()?;

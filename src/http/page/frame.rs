@@ -216,7 +216,7 @@ impl Frame<'_> {
             form method="post" action="/language" {
                 input type="hidden" name="back" value=(self.here);
                 @for other in Language::ALL.into_iter().filter(|other| *other != self.language) {
-                    button.as-link name="language" value=(other.tag()) lang=(other.tag()) { (other.say("language-name")) }
+                    button.as-link name="language" value=(other.tag()) lang=(other.tag()) { (other.name()) }
                 }
             }
         }

@@ -75,7 +75,7 @@ pub(super) async fn show(site: &Site, form: Form) -> Outcome {
             form.panel method="post" action="/language" {
                 div.actions {
                     @for other in Language::ALL {
-                        button.slim name="language" value=(other.tag()) lang=(other.tag()) aria-pressed=(other == language) { (other.say("language-name")) }
+                        button.slim name="language" value=(other.tag()) lang=(other.tag()) aria-pressed=(other == language) { (other.name()) }
                     }
                 }
             }

@@ -179,7 +179,11 @@ impl Labels<'_> {
         if !(LETTERS_MIN..=LETTERS_MAX).contains(&typed.chars().count()) {
             return Vec::new();
         }
-        let meant = self.exact(typed, Wanted::Either).or_else(|| self.exact(typed, wanted));
+        // Any unfinished English word would make a phone download the German names.
+        let is_english = crate::system::IS_BROWSER_BUILD && !self.language.is_german();
+        let exact =
+            |wanted| if is_english { self.in_english(typed, wanted) } else { self.exact(typed, wanted) };
+        let meant = exact(Wanted::Either).or_else(|| exact(wanted));
         let job = meant.as_ref().and_then(|id| self.vocabulary.occupation(id));
         let is_wanted =
             |_: &SkillId| wanted == Wanted::Either || job.is_some() == (wanted == Wanted::Occupation);

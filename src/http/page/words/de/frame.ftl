@@ -30,4 +30,3 @@ form-faults = { $n ->
     [one] Es gibt ein Problem
    *[other] Es gibt { $n } Probleme
 }
-language-name = Deutsch

@@ -30,4 +30,3 @@ form-faults = { $n ->
     [one] There is a problem
    *[other] There are { $n } problems
 }
-language-name = English
