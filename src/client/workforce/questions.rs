@@ -57,8 +57,8 @@ pub fn open(maps: &[Mapped], text: &str, vocabulary: &Vocabulary) -> Vec<NameQue
         };
         let likely = family.likely(vocabulary);
         let larger = titles.iter().position(|(other, theirs, larger)| {
-            let common = likely.iter().filter(|id| theirs.contains(id)).count();
-            (common > 1 || (common == 1 && (likely.first() == theirs.first() || family.has_same_role(other))))
+            let compared = if family.has_same_role(other) { likely.len() } else { 1 };
+            likely.iter().take(compared).any(|id| theirs.contains(id))
                 && family.resembles(other)
                 && larger.has_room_for(&question)
         });
