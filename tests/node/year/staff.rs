@@ -164,11 +164,7 @@ fn five_employees_are_counted_and_each_change_shows_until_day_400() {
     world::advance(21);
     assert_eq!([row(&guild, RIGGING), row(&guild, LOCKOUT)], ["", ""]);
 
-    // Idle days cost CPU time. The hub trusts its clock again before the reminders are due.
-    guild.hub.stop();
-    world::advance(290);
-    guild.resume();
-    world::advance(34);
+    world::advance(324);
     for member in 1..4 {
         let reminder = guild.mail.read(&address(member), "A consent of yours");
         guild.sign_in(reminder.link("/ending"), member).proceed().sees("Renewed until");
