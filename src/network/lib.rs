@@ -59,6 +59,8 @@ mod reachability;
 #[cfg(not(target_os = "wasi"))]
 mod records;
 #[cfg(not(target_os = "wasi"))]
+mod relay_server;
+#[cfg(not(target_os = "wasi"))]
 mod requests;
 mod role;
 mod snapshot;

@@ -137,7 +137,7 @@ impl Driver {
             false => (kad::Mode::Client, relay::Status::Disable),
         };
         behaviour.kad.set_mode(Some(mode));
-        behaviour.relay.set_status(Some(status));
+        behaviour.relay.set_status(status);
         if serves {
             for (listener, _) in std::mem::take(&mut self.reached.places) {
                 self.swarm.remove_listener(listener);
