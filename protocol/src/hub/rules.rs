@@ -409,6 +409,7 @@ impl Hub {
             (Work::Leases, Announcing::Paused) => Ok(None),
             (Work::Leases, Announcing::Repeating { .. }) => Ok(Some(Timestamp::EPOCH)),
             (Work::Mails, _) if !self.settings.mail => Ok(None),
+            (Work::Mails, _) => clock::first_due(storage, work),
             (Work::Expiry, _) => {
                 let ahead_ms = clock::recorded_ahead_ms(storage)?;
                 Ok(storage.first_due(work)?.map(|at| at.plus_ms(ahead_ms)))

@@ -88,6 +88,25 @@ fn a_clock_that_jumps_a_year_deletes_nothing_and_all_goes_on_when_it_returns() {
 }
 
 #[test]
+fn an_email_that_a_jump_has_skipped_is_next_due_when_it_can_be_sent() {
+    let (mut bench, _) = settled(&key(1));
+    bench.now = start().plus_ms(YEAR_MS);
+    let jump = watch(&mut bench, None).unwrap();
+    let mut last = bench.now;
+    while let Some(next) = bench.hub.next_at(&bench.storage, Work::Mails).unwrap() {
+        bench.now = bench.now.max(next);
+        watch(&mut bench, None);
+        let due = bench.hub.due_mails(&bench.storage, bench.now, 9).unwrap();
+        assert!(!due.is_empty(), "nothing is due at {next:?}, so the sender would poll");
+        for mail in due {
+            bench.hub.mail_sent(&mut bench.storage, bench.now, &mail).unwrap();
+        }
+        last = bench.now;
+    }
+    assert_eq!(last, jump.until, "the reminder of the series' end waits until the clock is trusted");
+}
+
+#[test]
 fn a_jump_is_trusted_once_neighbours_confirm_it_or_nobody_has_contradicted_it_for_long() {
     let run = |days: u64, neighbours: Option<i64>| {
         let (mut bench, _) = settled(&key(1));

@@ -82,9 +82,21 @@ pub(super) fn due_rows<T: DeserializeOwned>(
     storage.with_rows(keys)
 }
 
+/// When [`due_rows`] first returns a row. A row that a jump has skipped is due by the trusted time, or when the doubt ends.
+pub(super) fn first_due(storage: &dyn Storage, work: Work) -> Result<Option<Timestamp>> {
+    let first = storage.first_due(work)?;
+    let Some(jump) = recorded_jump(storage)? else { return Ok(first) };
+    let skipped = first.filter(|at| *at < jump.to).map(|at| at.plus_ms(jump.ahead_ms).min(jump.until));
+    Ok(skipped.into_iter().chain(storage.first_due_from(work, jump.to)?).min())
+}
+
 /// How far a recorded jump is ahead, whether or not it has ended since.
 pub(super) fn recorded_ahead_ms(storage: &dyn Storage) -> Result<u64> {
-    Ok(storage.read::<Recorded>(&key())?.and_then(|recorded| recorded.jump).map_or(0, |jump| jump.ahead_ms))
+    Ok(recorded_jump(storage)?.map_or(0, |jump| jump.ahead_ms))
+}
+
+fn recorded_jump(storage: &dyn Storage) -> Result<Option<ClockJump>> {
+    Ok(storage.read::<Recorded>(&key())?.and_then(|recorded| recorded.jump))
 }
 
 impl Hub {

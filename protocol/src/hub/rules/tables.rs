@@ -317,9 +317,15 @@ impl dyn Storage + '_ {
     }
 
     pub(super) fn first_due(&self, work: Work) -> Result<Option<Timestamp>> {
-        let from = timers(work);
-        let Some((timer, _)) = self.range(&from, &end_of(&from), 1)?.pop() else { return Ok(None) };
-        Ok(Some(Timestamp::from_unix_ms(split(&timer[from.len()..])?.0)))
+        self.first_due_from(work, Timestamp::EPOCH)
+    }
+
+    /// The earliest due time that is `first` or later.
+    pub(super) fn first_due_from(&self, work: Work, first: Timestamp) -> Result<Option<Timestamp>> {
+        let prefix = timers(work);
+        let from = [prefix.as_slice(), first.unix_ms().to_be_bytes().as_slice()].concat();
+        let Some((timer, _)) = self.range(&from, &end_of(&prefix), 1)?.pop() else { return Ok(None) };
+        Ok(Some(Timestamp::from_unix_ms(split(&timer[prefix.len()..])?.0)))
     }
 
     pub(super) fn total(&self, table: Table) -> Result<u64> {
