@@ -81,6 +81,8 @@ limits! {
     STAFF_TICKETS_AT_ONCE_MAX: usize = 8192;
     /// Status tickets in one order to a hub.
     STATUS_TICKETS_MAX: usize = 128;
+    /// Decompressed status lists that a hub reads for one such order.
+    STATUS_TICKETS_READ_BYTES_MAX: usize = 32 * 1024 * 1024;
     /// The length of every status ticket.
     STATUS_TICKET_BYTES: usize = 512;
 }

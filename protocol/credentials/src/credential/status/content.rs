@@ -115,13 +115,26 @@ impl Credential {
 
 #[doc(hidden)]
 impl StatusList {
-    /// Whether one of [`Credential::status_indexes`] is set; `None` if the list has no such index.
-    pub fn is_set(&self, index: u64) -> Option<bool> {
-        if let Content::Bits { encoded, is_legacy, .. } = &self.content {
-            return Some(decode(encoded, *is_legacy, 1).ok()?.get(index)? != 0);
-        }
-        let standing = self.content.standing(&Entry::TokenPlace { index, list: String::new() }, None);
-        Some(standing.ok()? != Standing::Good)
+    /// Whether each of [`Credential::status_indexes`] is set, or `None` where the list has no such index. Also returns the
+    /// list's size in bytes, since it is decompressed for the call.
+    pub fn are_set(&self, indexes: &[u64]) -> (Vec<Option<bool>>, usize) {
+        let (bits, size) = match &self.content {
+            Content::Bits { encoded, is_legacy, .. } => {
+                let bits = decode(encoded, *is_legacy, 1).ok();
+                let size = bits.as_ref().map_or(0, |bits| bits.entries() / 8);
+                (bits, size as usize)
+            }
+            Content::Statuses { bytes, .. } => (None, bytes.len()),
+            Content::Revoked(_) => (None, 0),
+        };
+        let is_set = |&index: &u64| match &bits {
+            Some(bits) => Some(bits.get(index)? != 0),
+            None => {
+                let standing = self.content.standing(&Entry::TokenPlace { index, list: String::new() }, None);
+                Some(standing.ok()? != Standing::Good)
+            }
+        };
+        (indexes.iter().map(is_set).collect(), size)
     }
 }
 
