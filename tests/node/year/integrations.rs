@@ -22,7 +22,7 @@ impl System {
         System { token: desk.proceed().text_of("token"), cursor: 0 }
     }
 
-    fn send(&self, path: &str, body: Option<Value>) -> (u16, Value) {
+    pub fn send(&self, path: &str, body: Option<Value>) -> (u16, Value) {
         let request = Request::builder()
             .method(if body.is_some() { "POST" } else { "GET" })
             .uri(format!("{WORK}/api/v1/{path}"))

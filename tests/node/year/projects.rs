@@ -258,3 +258,37 @@ fn a_seat_follows_revocation_and_erasure_and_a_second_project_works_on_day_400()
     guild.hub.stop();
     crate::harness::records::assert_declared(guild.hub.home());
 }
+
+#[test]
+#[virtual_time]
+fn a_project_awards_no_named_certificate_and_keeps_no_member_if_it_expires() {
+    let _app = phone::install_app();
+    let (mut guild, mut console) = Association::found();
+    let mut desk = guild.open_workspace(&mut console, SPONSOR, RECRUITER, false);
+    let mut school = guild.open_workspace(&mut console, "Sample College", TEACHER, true);
+    Member(&guild, 1).qualify(&mut school);
+    create(&mut desk, "Substation", &["Lead"], EARNED, &["Sample College"]);
+    invite(&mut desk, 1);
+    Member(&guild, 1).accepts("Substation").proceed();
+    settle();
+    desk.follow("Projects").follow("Substation").proceed().sees("Fully staffed");
+    Member(&guild, 1).opens(NEWS).sees("You are on the team");
+
+    let mut system = super::integrations::System::of(&mut desk, &["Read and manage projects"]);
+    let gain = format!("credential:{}", CERTIFICATES[1]);
+    let seat = serde_json::json!({ "name": "Lead", "needs": [EARNED], "gains": [gain] });
+    let proposal = serde_json::json!({ "title": "Depot", "ends": "90days", "seats": [seat] });
+    let (status, answer) = system.send("contracts", Some(proposal));
+    assert!(status == 400 && answer.to_string().contains("named certificate"), "{answer}");
+    assert!(system.news().contains(&"project.joined".to_owned()));
+
+    skip(&mut guild, 100);
+    // Her phone offers all that it holds again.
+    guild.sign_in(&guild.url("/app/projects"), 1).sees("Substation");
+    settle();
+    let mut desk = guild.sign_in_at_work(&guild.work("/projects"), RECRUITER);
+    let seen = desk.follow("Substation").sees("Expired").text();
+    assert!(!seen.contains(&name(1)), "{seen}");
+    let events = super::integrations::System::of(&mut desk, &[]).news();
+    assert_eq!(events.iter().filter(|one| *one == "project.applicant_erased").count(), 1, "{events:?}");
+}

@@ -199,12 +199,17 @@ impl OpenHome {
                 "choose a later end date",
             ));
         }
-        if seats.iter().flat_map(|(.., gains)| gains).any(|gain| licence::get(&gain.skill).is_some()) {
-            return Err(Error::new(
-                Exit::Usage,
-                "a project cannot award a licence",
-                "name skills as its gains",
-            ));
+        let is_private = self.home.host().is_some() || !self.workspace_team()?.accounts.is_empty();
+        for gain in seats.iter().flat_map(|(.., gains)| gains) {
+            let refusal = if licence::get(&gain.skill).is_some() {
+                "a project cannot award a licence"
+            } else if is_private && licence::is_exact(&gain.skill) {
+                // A recruiter would otherwise sign what only the workspace's issuers may.
+                "a workspace's project cannot award a named certificate"
+            } else {
+                continue;
+            };
+            return Err(Error::new(Exit::Usage, refusal, "name skills as its gains"));
         }
         let mut nonce = [0; 32];
         crate::system::random::fill(&mut nonce).map_err(HomeError::Random)?;
@@ -215,7 +220,6 @@ impl OpenHome {
             .map_err(|e| Error::new(Exit::Usage, e.to_string(), "see `knack team new --help`"))?;
         let contract = Signed::sign(contract, &self.identity.root);
         self.store.teams.put(contract.id(), &Team { since: now(), ..Team::default() })?;
-        let is_private = self.home.host().is_some() || !self.workspace_team()?.accounts.is_empty();
         self.change_sponsorship(contract.id(), |own| own.is_private = is_private)?;
         self.say(contract.id(), &[Part::Contract(contract.clone())])?;
         Ok(contract.id())

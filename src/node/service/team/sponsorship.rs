@@ -122,11 +122,13 @@ impl OpenHome {
 
     /// The owner's contracts that are not closed.
     fn sponsored(&self) -> Result<Vec<Held>, StoreError> {
+        self.sponsored_by(|key| key == self.identity.root.public())
+    }
+
+    fn sponsored_by(&self, is_wanted: impl Fn(PublicKey) -> bool) -> Result<Vec<Held>, StoreError> {
         let mut all = Vec::new();
         for (contract, _) in self.store.teams.all()? {
-            if !self.sponsorship(contract)?.is_closed
-                && self.sponsor_of(contract)? == Some(self.identity.root.public())
-            {
+            if !self.sponsorship(contract)?.is_closed && self.sponsor_of(contract)?.is_some_and(&is_wanted) {
                 all.extend(self.held(contract)?);
             }
         }
@@ -179,12 +181,16 @@ impl OpenHome {
         known: &[Id],
         nodes: Vec<NodeId>,
     ) -> Result<Vec<NodeId>, StoreError> {
-        let Sponsorship { is_private, mut applicants, .. } = self.sponsorship(contract)?;
+        let Sponsorship { is_private, is_closed, mut applicants, .. } = self.sponsorship(contract)?;
         if !is_private && self.sponsor_of(contract)? != Some(self.identity.root.public()) {
             return self.meet(contract, nodes);
         }
         // After a restore, another member may have brought her join first. Only she and the team have ever had it.
-        let has_returned = is_private && applicants.iter().all(|(node, _)| node != from);
+        // In a closed contract, an unknown node with a known join is a former member who was erased.
+        let has_returned = is_private
+            && !is_closed
+            && self.store.restored()?.is_some()
+            && applicants.iter().all(|(node, _)| node != from);
         let kept = self.store.teams.ids(contract)?;
         for part in parts {
             if let Part::Join(join) = part
@@ -273,15 +279,19 @@ impl OpenHome {
     /// Adds fetched status lists to the owner's contracts, and closes those that are over. Returns whether any is running.
     pub(crate) async fn review_contracts(&mut self) -> Result<bool, Error> {
         let mut has_running = false;
-        for held in self.sponsored()? {
+        for held in self.sponsored_by(|key| self.root_for(key).public() == key)? {
             let contract = held.contract().id();
-            if is_running(&held) {
+            // Under a replaced key it cannot go on.
+            if is_running(&held) && held.contract().body().sponsor() == self.identity.root.public() {
                 has_running = true;
                 self.hold(contract).await?;
                 continue;
             }
             if self.sponsorship(contract)?.is_private {
-                let team = Vec::from_iter(seated(&held).iter().map(|join| join.body().member()));
+                // Awards rest on the team's joins, and there are none without a result.
+                let has_result = held.finish().is_some() || held.result().is_some();
+                let team = seated(&held).into_iter().filter(|_| has_result);
+                let team = Vec::from_iter(team.map(|join| join.body().member()));
                 for key in held.joins().map(|join| join.body().member()).filter(|key| !team.contains(key)) {
                     self.erase_applicant(&held, key)?;
                 }
