@@ -150,6 +150,13 @@ fn five_employees_are_counted_and_each_change_shows_until_day_400() {
     revoke(&works, lockout);
     assert_eq!(row(&guild, LOCKOUT), "1-1 [0, 1, 0, 0, 1]");
 
+    // A membership that she collects later is not counted.
+    guild.apply(&list(3..4), &[]);
+    let confirmation = guild.mail.read(&address(3), &guild.name);
+    guild.sign_in(confirmation.link("~"), 3).press("Collect my certificate").sees("Member of Sample Guild");
+    settle();
+    assert!(!desk.follow("Staff skills").text().to_lowercase().contains("member of"), "{}", desk.text());
+
     guild.sign_in(&guild.url("/app/seen-by"), 4).press("End my consent").sees("your list is deleted");
     assert_eq!(row(&guild, WIRING), "4-5 [1, 0, 0, 4, 0]");
     let census = world::block_on(works.workforce().live_census()).expect("read").expect("a map");
@@ -164,7 +171,11 @@ fn five_employees_are_counted_and_each_change_shows_until_day_400() {
     world::advance(21);
     assert_eq!([row(&guild, RIGGING), row(&guild, LOCKOUT)], ["", ""]);
 
-    world::advance(324);
+    // After this outage the hub distrusts its clock for 30 days, which end before the reminders are due.
+    guild.hub.stop();
+    world::advance(290);
+    guild.resume();
+    world::advance(34);
     for member in 1..4 {
         let reminder = guild.mail.read(&address(member), "A consent of yours");
         guild.sign_in(reminder.link("/ending"), member).proceed().sees("Renewed until");

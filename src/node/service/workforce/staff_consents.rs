@@ -220,7 +220,12 @@ impl OpenHome {
                 })
                 .map(|(skill, level)| Claim { skill, level: level.unwrap_or(Level::MIN) })
                 .collect();
-            if !claims.is_empty() {
+            // Membership of an association, which may be a union, is no skill, and its title names the issuer.
+            let is_membership = vouching.merged.associations.iter().any(|one| one.as_str() == issuer)
+                && claims.iter().all(|claim| {
+                    licence::is_named_credential(&claim.skill) && licence::statutory(&claim.skill).is_none()
+                });
+            if !claims.is_empty() && !is_membership {
                 let ticket = StatusTicket::seal(&credential.status_indexes(), &key, invitation.hub);
                 let until = credential.valid_until().map(start_of_week);
                 all.push((digest.id, shown(&credential.title()), Certified { claims, until, ticket }));
