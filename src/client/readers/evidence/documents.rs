@@ -207,6 +207,7 @@ impl<'a> Reader<'a> {
 
     fn document(&mut self, name: &str, bytes: &[u8]) -> Result<(), String> {
         let document = document::read(bytes).map_err(|e| e.to_string())?;
+        self.text_bytes += document.text.len().min(EXTRACTION_BYTES_MAX);
         if let Some(pages) = document.omission() {
             self.findings.note(name, format!("skipped: {pages}"));
         }
@@ -219,7 +220,6 @@ impl<'a> Reader<'a> {
         let text = document.text.as_str();
         let start = (0..=text.len().min(EXTRACTION_BYTES_MAX)).rev().find_map(|end| text.get(..end));
         let start = start.unwrap_or_default();
-        self.text_bytes += start.len();
         if start.len() < text.len() {
             self.findings.note(name, "it is too long: its end was not read");
         }
