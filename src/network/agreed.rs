@@ -190,7 +190,7 @@ mod tests {
                     }
                 }
             }
-            server.behaviour_mut().relay.set_status(Some(relay::Status::Enable));
+            server.behaviour_mut().relay.set_status(relay::Status::Enable);
             let serving = async {
                 loop {
                     server.select_next_some().await;
