@@ -1,9 +1,10 @@
 //! Tells the program which commit it is built from, for the manifests of results: `KNACK_COMMIT`, from the environment of the
 //! build or else from git, with `-dirty` where sources differ from it. Where neither knows, there is none; no build fails for it.
+//! It puts the built phone app into the program if `KNACK_EMBED_APP` names its folder.
 //! On Windows it also sets the size of the main stack, and on Linux how a debug build is linked.
 
 use std::{
-    env, fs,
+    env, fs, io,
     path::{Path, PathBuf},
     process::Command,
 };
@@ -26,7 +27,7 @@ const SOURCES: [&str; 12] = [
 /// No part of the program. Building it installs packages in this folder, which must not cause a rebuild of the program.
 const PHONE_APP: &str = "src/web";
 
-fn main() {
+fn main() -> io::Result<()> {
     reserve_stack();
     avoid_relocations();
     println!("cargo::rerun-if-env-changed=KNACK_COMMIT");
@@ -37,6 +38,43 @@ fn main() {
     if let Some(commit) = env::var("KNACK_COMMIT").ok().filter(|given| !given.is_empty()).or_else(commit) {
         println!("cargo::rustc-env=KNACK_COMMIT={commit}");
     }
+    fs::write(Path::new(&env::var_os("OUT_DIR").unwrap_or_default()).join("phone_app.rs"), phone_app()?)
+}
+
+/// The expression that `src/main.rs` includes.
+fn phone_app() -> io::Result<String> {
+    println!("cargo::rerun-if-env-changed=KNACK_EMBED_APP");
+    let Some(named) = env::var_os("KNACK_EMBED_APP").filter(|named| !named.is_empty()) else {
+        return Ok(r#"BuiltIn::SourceTree(env!("CARGO_MANIFEST_DIR"))"#.to_owned());
+    };
+    let (dir, version) = (std::path::absolute(named)?, env!("CARGO_PKG_VERSION"));
+    let shown = dir.display();
+    println!("cargo::rerun-if-changed={shown}");
+    if !fs::read_to_string(dir.join("app.json"))
+        .is_ok_and(|stated| stated.contains(&format!("\"{version}\"")))
+    {
+        println!(
+            "cargo::error=KNACK_EMBED_APP: {shown} has no phone app of version {version}; run src/web/build"
+        );
+        return Ok(String::new());
+    }
+    Ok(format!("BuiltIn::App(&[{}])", rows(&dir, "")?))
+}
+
+/// A row for each file below `dir`, sorted so that the same app gives the same program.
+fn rows(dir: &Path, prefix: &str) -> io::Result<String> {
+    let mut all = Vec::new();
+    for entry in fs::read_dir(dir)? {
+        let entry = entry?;
+        let (path, name) = (entry.path(), format!("{prefix}{}", entry.file_name().to_string_lossy()));
+        all.push(if path.is_dir() {
+            rows(&path, &format!("{name}/"))?
+        } else {
+            format!("({name:?}, include_bytes!({:?})),\n", path.to_string_lossy())
+        });
+    }
+    all.sort();
+    Ok(all.concat())
 }
 
 /// Cargo watches a folder with everything in it, so the one that holds the phone app is listed by its entries.

@@ -49,7 +49,6 @@ function add(name, bytes) {
     write(path, bytes);
     return bytes.length;
   }
-  write(`${path}.gz`, gzipped);
   write(`${path}.br`, brotli(bytes));
   return brotli(bytes).length;
 }

@@ -2,9 +2,8 @@
 
 use std::{
     collections::BTreeMap,
-    fs,
-    io::{self, Read},
-    path::Path,
+    io::Read,
+    sync::{Arc, OnceLock},
 };
 
 use axum::{
@@ -15,6 +14,7 @@ use axum::{
     response::{Html, IntoResponse, Response},
     routing::get,
 };
+use brotli_decompressor::Decompressor;
 use flate2::{Compression, read::GzEncoder};
 use knackmesh_protocol::{id::Id, vault::APP_PATH};
 use maud::{Markup, html};
@@ -28,6 +28,7 @@ use crate::{
     app_files::AppFiles,
     markup,
     page::asset,
+    system,
     words::{Language, Translate},
 };
 
@@ -38,6 +39,8 @@ const POLICY: &str = "default-src 'none'; script-src 'self' 'wasm-unsafe-eval'; 
 pub(super) const JOIN_POLICY: &str = "default-src 'none'; script-src 'self'; style-src 'self'; form-action 'none'; base-uri 'none'; frame-ancestors 'none'";
 /// A file's name has the hash of its content.
 const FOREVER: &str = "public, max-age=31536000, immutable";
+/// For reading a Brotli file.
+const BUFFER_BYTES: usize = 1 << 16;
 /// The messages that `app.js` says, without their prefix.
 const SCRIPT_WORDS: [&str; 9] =
     ["passkey", "label", "working", "downloading", "offline", "crashed", "unsupported", "file", "retry"];
@@ -45,16 +48,38 @@ const SCRIPT_WORDS: [&str; 9] =
 /// In memory, so that an upgrade of the package does not change them under a running hub.
 pub(super) struct Files {
     build: String,
-    by_path: BTreeMap<String, Bytes>,
+    by_path: BTreeMap<String, Stored>,
+}
+
+struct Stored {
+    bytes: Bytes,
+    /// Of a Brotli file, made when the first client asks that does not accept Brotli.
+    gzip: Arc<OnceLock<Option<Bytes>>>,
 }
 
 impl Files {
     pub(super) fn read() -> Option<Files> {
-        let AppFiles { dir, build, .. } = AppFiles::find().ok()?;
-        let mut by_path = BTreeMap::new();
-        let read = read_all(&dir.join("files"), "", &mut by_path);
-        read.inspect_err(|error| tracing::warn!(%error, "the phone app is not served")).ok()?;
-        Some(Files { build, by_path })
+        let app = AppFiles::find().ok()?;
+        let files =
+            app.read().inspect_err(|error| tracing::warn!(%error, "the phone app is not served")).ok()?;
+        let stored = |bytes| Stored { bytes: Bytes::from_owner(bytes), gzip: Arc::default() };
+        let by_path = files.into_iter().map(|(path, bytes)| (path, stored(bytes))).collect();
+        Some(Files { build: app.build, by_path })
+    }
+
+    /// A file in the best encoding that the client accepts, which is empty for none. Most exist only compressed.
+    async fn encoded(&self, path: &str, request: &HeaderMap) -> Option<(&'static str, Bytes)> {
+        let Some(brotli) = self.by_path.get(&format!("{path}.br")) else {
+            return Some(("", self.by_path.get(path)?.bytes.clone()));
+        };
+        let bytes = brotli.bytes.clone();
+        if accepts(request, "br") {
+            return Some(("br", bytes));
+        }
+        // Set on that thread, so that a client which hangs up cannot have the work done again.
+        let made = Arc::clone(&brotli.gzip);
+        let recode = move || made.get_or_init(|| gzip(Decompressor::new(&bytes[..], BUFFER_BYTES))).clone();
+        Some(("gzip", system::spawn_blocking(recode).await.ok()??))
     }
 
     fn url(&self, name: &str) -> String {
@@ -66,19 +91,6 @@ impl Files {
         let script = html! { script src=(self.url("join.js")) {} };
         ([(header::CONTENT_SECURITY_POLICY, JOIN_POLICY)], page(script)).into_response()
     }
-}
-
-fn read_all(dir: &Path, prefix: &str, files: &mut BTreeMap<String, Bytes>) -> io::Result<()> {
-    for entry in fs::read_dir(dir)? {
-        let (path, name) = entry.map(|entry| (entry.path(), entry.file_name()))?;
-        let name = format!("{prefix}{}", name.to_string_lossy());
-        if path.is_dir() {
-            read_all(&path, &format!("{name}/"), files)?;
-        } else {
-            files.insert(name, fs::read(path)?.into());
-        }
-    }
-    Ok(())
 }
 
 pub(super) fn routes() -> Router<State> {
@@ -135,13 +147,12 @@ async fn file(
     let Some(app) = &state.app else { return StatusCode::NOT_FOUND.into_response() };
     // The style sheet and the script are the web UI's own.
     let shared = path.strip_prefix(&app.build).and_then(|name| asset(name.strip_prefix('/')?));
-    let shared = match shared {
+    let response = match shared {
         Some(plain) if accepts(&headers, "gzip") => gzipped(plain).await,
-        other => other,
+        Some(plain) => Some(plain),
+        None => built(app, &path, &headers).await,
     };
-    let Some(mut response) = shared.or_else(|| built(app, &path, &headers)) else {
-        return StatusCode::NOT_FOUND.into_response();
-    };
+    let Some(mut response) = response else { return StatusCode::NOT_FOUND.into_response() };
     if response.status().is_success() {
         response.headers_mut().insert(header::CACHE_CONTROL, HeaderValue::from_static(FOREVER));
     }
@@ -154,22 +165,20 @@ fn accepts(request: &HeaderMap, encoding: &str) -> bool {
 }
 
 async fn gzipped(plain: Response) -> Option<Response> {
-    let ((parts, body), mut packed) = (plain.into_parts(), Vec::new());
-    let text = to_bytes(body, usize::MAX).await.ok()?;
-    GzEncoder::new(&text[..], Compression::default()).read_to_end(&mut packed).ok()?;
+    let (parts, body) = plain.into_parts();
+    let packed = gzip(&to_bytes(body, usize::MAX).await.ok()?[..])?;
     let headers = [(header::CONTENT_ENCODING, "gzip"), (header::VARY, "Accept-Encoding")];
     Some((parts, headers, packed).into_response())
 }
 
-/// A built file in the best encoding that the browser accepts. Large ones exist only compressed.
-fn built(app: &Files, path: &str, request: &HeaderMap) -> Option<Response> {
-    let takes_brotli = accepts(request, "br");
-    let stored = [("br", ".br"), ("", ""), ("gzip", ".gz")]
-        .into_iter()
-        .filter(|(encoding, _)| takes_brotli || *encoding != "br");
-    let (encoding, bytes) = stored
-        .filter_map(|(encoding, ending)| Some((encoding, app.by_path.get(&format!("{path}{ending}"))?)))
-        .next()?;
+fn gzip(plain: impl Read) -> Option<Bytes> {
+    let mut packed = Vec::new();
+    GzEncoder::new(plain, Compression::default()).read_to_end(&mut packed).ok()?;
+    Some(packed.into())
+}
+
+async fn built(app: &Files, path: &str, request: &HeaderMap) -> Option<Response> {
+    let (encoding, bytes) = app.encoded(path, request).await?;
     let kind = match path.rsplit('.').next() {
         Some("js") => "text/javascript; charset=utf-8",
         Some("wasm") => "application/wasm",
@@ -182,14 +191,15 @@ fn built(app: &Files, path: &str, request: &HeaderMap) -> Option<Response> {
         (header::VARY, "Accept-Encoding"),
         (header::CONTENT_SECURITY_POLICY, POLICY),
     ];
-    let tag = format!("\"{}\"", Id::of(format!("{path} {encoding}").as_bytes()));
+    // With the length, since another release may compress the same file differently.
+    let tag = format!("\"{}\"", Id::of(format!("{path} {encoding} {}", bytes.len()).as_bytes()));
     let encoding = (!encoding.is_empty()).then_some([(header::CONTENT_ENCODING, encoding)]);
     Some(
         (
             encoding,
             headers,
             [(header::ACCEPT_RANGES, "bytes"), (header::ETAG, &tag)],
-            ranged(bytes, &tag, request),
+            ranged(&bytes, &tag, request),
         )
             .into_response(),
     )
@@ -220,7 +230,8 @@ fn ranged(bytes: &Bytes, tag: &str, request: &HeaderMap) -> Response {
 
 /// Its address is its scope, and must not change.
 async fn service_worker(extract::State(state): extract::State<State>, headers: HeaderMap) -> Response {
-    let script = state.app.and_then(|app| built(&app, &format!("{}/offline.js", app.build), &headers));
+    let Some(app) = &state.app else { return StatusCode::NOT_FOUND.into_response() };
+    let script = built(app, &format!("{}/offline.js", app.build), &headers).await;
     script.unwrap_or_else(|| StatusCode::NOT_FOUND.into_response())
 }
 
