@@ -154,6 +154,7 @@ fn only_dated_reports_of_own_work_count() {
         ("advert.txt", "Welder, 2025-01-06\nWe welded 40 bridges.\nHow to apply: call us.", "a job advert"),
         ("book.txt", "Chapter 3\n2025-01-07\nThe frame was welded.", "teaching material"),
         ("bill.txt", "Invoice 2041\nDate: 2025-01-08\nThe gate was welded.", "an invoice"),
+        ("unclear.txt", "03/04/2024: I welded the gate.", "day and month cannot be told apart"),
         ("undated.txt", "I welded the frame.", "it is undated"),
         (
             "2025-01-09.txt",

@@ -34,6 +34,7 @@ use serde::{Serialize, Serializer};
 
 pub use self::{
     class::{Assessment, ClassResults, Learner, PassMark},
+    dates::AmbiguousDate,
     findings::{Passage, Tally, Unrated},
     results::Selection,
     rules::Rules,
@@ -49,6 +50,7 @@ use crate::{
     },
     batch::import::option,
     clock::now,
+    files::date::Order,
 };
 
 /// What recorded work gives for one skill.
@@ -172,14 +174,20 @@ impl Scan {
     }
 
     /// What one person's reports show, by the built-in policy. Their names are only quoted and searched for dates.
-    pub fn of_reports(files: &[(&str, &[u8])], vocabulary: &Vocabulary) -> Self {
+    ///
+    /// # Errors
+    /// A date for which the issuer must state the `order` of day and month.
+    pub fn of_reports(
+        files: &[(&str, &[u8])],
+        order: Option<Order>,
+        vocabulary: &Vocabulary,
+    ) -> Result<Self, AmbiguousDate> {
         let rules = Rules::default();
-        Scan::of_findings(
-            documents::read_uploads(files, &rules, vocabulary, today()),
-            Findings::default(),
-            &rules,
-            vocabulary,
-        )
+        let findings = documents::read_uploads(files, &rules, vocabulary, today(), order);
+        match findings.ambiguous.filter(|_| order.is_none()) {
+            Some(date) => Err(date),
+            None => Ok(Scan::of_findings(findings, Findings::default(), &rules, vocabulary)),
+        }
     }
 
     fn of_findings(

@@ -167,7 +167,17 @@ impl Table {
     /// Reads a column's cells as instants, by their rows; a day without a time is its start in UTC.
     #[doc(hidden)]
     pub fn days(&self, column: usize) -> impl Fn(usize) -> Result<Timestamp, String> {
-        let order = self.order(column);
+        self.days_in(column, None)
+    }
+
+    /// The same with an `order` of day and month for a column that shows none.
+    #[doc(hidden)]
+    pub fn days_in(
+        &self,
+        column: usize,
+        order: Option<Order>,
+    ) -> impl Fn(usize) -> Result<Timestamp, String> {
+        let order = self.order(column).or(order);
         move |row| {
             let text = self.date(row, column);
             let refuse = || format!("`{}` is not a date: write 2026-06-30", shown(text));
@@ -278,7 +288,13 @@ impl Table {
 
     /// The order in which the dates of a column are written, where it shows.
     pub(super) fn order(&self, column: usize) -> Option<Order> {
-        date::order(self.rows().map(|row| date::read(self.date(row, column))))
+        date::order(self.dates(column))
+    }
+
+    /// A column's cells as the dates that they may be.
+    #[doc(hidden)]
+    pub fn dates(&self, column: usize) -> impl Iterator<Item = date::Written> {
+        self.rows().map(move |row| date::read(self.date(row, column)))
     }
 
     /// Why a column that is needed is not there, and which one is meant for it, perhaps.

@@ -92,3 +92,26 @@ fn a_gradebook_certifies_those_who_met_the_issuers_pass_marks_once() {
     review().proceed().sees("2 issued").follow(&name(0)).press("Revoke");
     review().expect_refusal().proceed().sees("has a different or revoked certificate");
 }
+
+#[test]
+#[virtual_time]
+fn the_order_of_day_and_month_is_taken_from_the_files_or_asked() {
+    let (guild, mut console) = Association::found();
+    guild.open_workspace(&mut console, "Sample College", TEACHER, true);
+    let read = |second: &str| {
+        let (mut page, log) = (guild.upload_page(), LOG.replace("2024-03-04", "03/04/2024"));
+        page.attach("reports", "log.txt", &log.replace("2024-03-11", second)).press("Read the reports");
+        page
+    };
+    read("03/25/2024").sees("Days with work: 2 of 22");
+    read("03/11/2024")
+        .sees("The day: 3 April 2024")
+        .press("The month: 4 March 2024")
+        .sees("Days with work: 2 of 8");
+    read("2024-03-11").press("The day").sees("Days with work: 2 of 24");
+
+    let (mut page, results) =
+        (guild.upload_page(), "Date,Name,Score\n3/4/2024,Sample A,9\n3/11/2024,Sample A,8\n");
+    page.attach("Results of a class", "results.csv", results).press("Read the table").press("The month");
+    page.fill("#skill", "SQL").fill("#least-0", "6").proceed().sees("Days with work: 2 of 8");
+}

@@ -14,6 +14,7 @@ use knackmesh_protocol::{
 
 use super::{
     Rules, Scan, Selection,
+    dates::{AmbiguousDate, order_of},
     findings::Findings,
     result_columns::{self, is_blank},
     results::{self, Measured, Results},
@@ -28,6 +29,7 @@ use crate::{
         is_date,
         people::Columns,
     },
+    files::date::{self, Order},
 };
 
 /// A table that was read. Next: [`ClassResults::count`].
@@ -39,6 +41,8 @@ pub struct ClassResults {
     pub has_names: bool,
     /// Whether a column names the skill of each row.
     pub has_skills: bool,
+    /// The order of day and month for a column that shows none: that of the other columns, unless the issuer states one.
+    pub order: Option<Order>,
     file: String,
     table: Import,
     /// Whether a person can have several rows. Otherwise two rows with one name are two people.
@@ -116,6 +120,7 @@ impl ClassResults {
             reading: table.reading(),
             has_names,
             has_skills: table.first(ColumnRole::Skill).is_some(),
+            order: order_of(&table),
             file: shown(file),
             table,
             is_log,
@@ -126,6 +131,15 @@ impl ClassResults {
             return Err(too_large(EVIDENCE_ASSESSMENTS_MAX, "assessments"));
         }
         Ok(class)
+    }
+
+    /// A date of a result for which the issuer must state the `order`.
+    pub fn ambiguous_date(&self) -> Option<AmbiguousDate> {
+        let columns = BTreeSet::from_iter(self.dates.values().flatten().copied());
+        let unclear = columns
+            .into_iter()
+            .filter(|at| self.order.or_else(|| date::order(self.table.dates(*at))).is_none());
+        AmbiguousDate::among(unclear.flat_map(|at| self.table.dates(at)))
     }
 
     /// Everybody, in the table's order. `marks` are by the assessments' names.
@@ -148,8 +162,9 @@ impl ClassResults {
         for cell in self.cells().filter(|cell| marks.contains_key(&assessment_key(cell))) {
             people.entry(first_rows[&cell.row]).or_default().push(cell);
         }
-        let days =
-            BTreeMap::from_iter(self.dates.iter().filter_map(|(at, date)| Some((*at, table.days((*date)?)))));
+        let days = BTreeMap::from_iter(
+            self.dates.iter().filter_map(|(at, date)| Some((*at, table.days_in((*date)?, self.order)))),
+        );
         let day = |cell: &Measured<'_>| match days.get(&cell.column) {
             Some(day) => day(cell.row),
             None => marks[&assessment_key(cell)].day.ok_or_else(|| "it has no date".to_owned()),
@@ -285,6 +300,10 @@ mod tests {
             ),
             (
                 "Date;Trainee;Score\n15.01.2024;Ada Sample;6,5\n15.01.2024;Ben Sample;6,5\n16.01.2024;ADA SAMPLE;7\n17.01.2024;;9\n",
+                ["Ada Sample <> 2", "Ben Sample <> 1"],
+            ),
+            (
+                "Name,Lab 1,Lab 1 - Submitted,Lab 2,Lab 2 - Submitted\nAda Sample,9,3/4/2024,8,3/25/2024\nBen Sample,9,3/5/2024,2,3/26/2024\n",
                 ["Ada Sample <> 2", "Ben Sample <> 1"],
             ),
             ("Name,Essay,Oral\nAda Sample,B,B\nBen Sample,F,B\n", ["Ada Sample <> 2", "Ben Sample <> 1"]),

@@ -5,9 +5,10 @@ use std::collections::{BTreeMap, BTreeSet};
 use knackmesh_protocol::time::Timestamp;
 
 use crate::{
+    batch::{import::Import, is_date},
     drafting::letters,
     files::{
-        date::{self, Mention, Order},
+        date::{self, Mention, Order, Written},
         is_in,
     },
 };
@@ -28,11 +29,32 @@ pub fn iso(day: u32) -> String {
     Timestamp::from_unix_ms(u64::from(day) * DAY_MS).to_string().chars().take(10).collect()
 }
 
+/// A date such as `03/04/2026`, whose day and month nothing in its files tells apart.
+#[derive(Clone, Copy, Debug)]
+pub struct AmbiguousDate(Written);
+
+impl AmbiguousDate {
+    pub(super) fn among(mut dates: impl Iterator<Item = Written>) -> Option<Self> {
+        dates.find(|written| written.days(None).len() > 1).map(AmbiguousDate)
+    }
+
+    /// What it means in one order, as `2026-03-04`.
+    pub fn day(self, order: Order) -> String {
+        self.0.days(Some(order)).first().map(ToString::to_string).unwrap_or_default()
+    }
+}
+
+/// The order of day and month that all dates of a table show.
+pub(super) fn order_of(table: &Import) -> Option<Order> {
+    let columns = (0..table.columns().len()).filter(|at| table.is_mostly(*at, is_date));
+    date::order(columns.flat_map(|at| table.dates(at)))
+}
+
 /// Reads the dates of one document.
 pub struct Calendar {
     pub today: u32,
-    /// Whether it has a date such as `03/04/2026`.
-    pub is_ambiguous: bool,
+    /// Its first date such as `03/04/2026`.
+    pub ambiguous: Option<AmbiguousDate>,
     /// How such a date is read, where another date of the document shows it.
     pub order: Option<Order>,
     /// The letters and digits of each line that its source marks as a heading.
@@ -43,8 +65,8 @@ impl Calendar {
     pub fn of(text: &str, today: u32) -> Self {
         let lines = text.lines().filter(|line| line.contains(['/', '-', '_']));
         let dates = Vec::from_iter(lines.flat_map(date::mentions).map(|mention| mention.written));
-        let is_ambiguous = dates.iter().any(|written| written.days(None).len() > 1);
-        Calendar { today, is_ambiguous, order: date::order(dates), headings: BTreeSet::new() }
+        let ambiguous = AmbiguousDate::among(dates.iter().copied());
+        Calendar { today, ambiguous, order: date::order(dates), headings: BTreeSet::new() }
     }
 
     /// Takes note of the headings of a source in Markdown, which its text no longer marks.
@@ -98,6 +120,16 @@ impl Calendar {
             days[at] = Some(day);
         }
         days
+    }
+
+    /// A date that might date a line's work, and whose day and month cannot be told apart.
+    pub fn unclear(&self, line: &str) -> Option<Mention> {
+        self.ambiguous.filter(|_| !is_of_other_date(line))?;
+        let is_unclear = |mention: &Mention| mention.written.days(self.order).len() != 1;
+        date::mentions(line)
+            .into_iter()
+            .filter(is_unclear)
+            .find(|mention| mention.opens_line || is_short(line))
     }
 
     /// The date that opens a line, as in a logbook.

@@ -38,6 +38,8 @@ const DEPTH_MAX: usize = 8;
 const TABLE_EXTENSIONS: [&str; 5] = ["csv", "tsv", "xlsx", "xls", "ods"];
 const UNDATED: &str = "it is undated: neither its first lines, its name nor its metadata has an unambiguous past date \
                        such as 2026-06-30, so its skills earn no day";
+const UNCLEAR: &str = "it has a date such as 03/04/2026 whose day and month cannot be told apart, so that date was \
+                       not used; write it as 2026-03-04";
 /// A document in which the rules find fewer skills goes to the model.
 const SKILLS_OF_A_REPORT: usize = 2;
 /// The start of a passage by which its line is found.
@@ -69,10 +71,12 @@ pub(super) fn read_uploads(
     rules: &Rules,
     vocabulary: &Vocabulary,
     today: u32,
+    order: Option<Order>,
 ) -> Findings {
     let (mut findings, mut drafted, selection) =
         (Findings::default(), Findings::default(), Selection::default());
     let mut reader = Reader::new(rules, &selection, vocabulary, today, [&mut findings, &mut drafted]);
+    reader.stated_order = order;
     for (name, bytes) in files {
         let read = match reader.text_bytes < EVIDENCE_UPLOAD_TEXT_BYTES_MAX {
             true => reader.document(&shown(name), bytes),
@@ -98,6 +102,8 @@ struct Reader<'a> {
     model: Option<&'a Model>,
     /// Whether dates have the day first, by each document that shows it.
     orders: BTreeSet<Order>,
+    /// The issuer's answer, which counts for the others.
+    stated_order: Option<Order>,
     /// Documents that do not show it: name, text, the date of the metadata, and their calendar.
     waiting: Vec<(String, String, Option<u32>, Calendar)>,
     waiting_bytes: usize,
@@ -126,6 +132,7 @@ impl<'a> Reader<'a> {
             drafted,
             model: selection.model.as_deref(),
             orders: BTreeSet::new(),
+            stated_order: None,
             waiting: Vec::new(),
             waiting_bytes: 0,
             model_notes: BTreeMap::new(),
@@ -234,7 +241,7 @@ impl<'a> Reader<'a> {
             .with_headings(str::from_utf8(bytes).unwrap_or_default());
         self.orders.extend(calendar.order);
         if calendar.order.is_none()
-            && calendar.is_ambiguous
+            && calendar.ambiguous.is_some()
             && self.waiting_bytes < EXTRACTION_BYTES_MAX * WAITING_TEXTS
         {
             self.waiting_bytes += start.len();
@@ -254,7 +261,7 @@ impl<'a> Reader<'a> {
 
     /// Counts the documents with dates such as `03/04/2026`, in the order of day and month that all the others have.
     fn count_waiting(&mut self) {
-        let order = self.orders.first().copied().filter(|_| self.orders.len() == 1);
+        let order = self.stated_order.or(self.orders.first().copied().filter(|_| self.orders.len() == 1));
         for (name, text, embedded, mut calendar) in std::mem::take(&mut self.waiting) {
             calendar.order = order;
             if let Err(why) = self.count(&name, &text, embedded, &calendar) {
@@ -271,12 +278,16 @@ impl<'a> Reader<'a> {
         embedded: Option<u32>,
         calendar: &Calendar,
     ) -> Result<(), String> {
-        let mut day = calendar.document(text, name).or(embedded);
+        // The day on which a file was saved, or that of an earlier entry, does not stand in for an unclear date.
+        let unclear = Vec::from_iter(text.lines().map(|line| calendar.unclear(line)));
+        let is_unclear = unclear.iter().any(Option::is_some) || calendar.unclear(name).is_some();
+        let mut day = calendar.document(text, name).or(embedded.filter(|_| !is_unclear));
         let days: Vec<Option<u32>> = calendar
             .entries(text)
             .into_iter()
-            .map(|entry| {
-                day = entry.or(day);
+            .zip(unclear)
+            .map(|(entry, unclear)| {
+                day = entry.or(day.filter(|_| !unclear.is_some_and(|date| date.opens_line)));
                 day
             })
             .collect();
@@ -289,7 +300,11 @@ impl<'a> Reader<'a> {
                 _ => "it is not in English, and only English reports of work are recognised".to_owned(),
             });
         }
-        if days.contains(&None) {
+        if is_unclear {
+            self.findings.note(name, UNCLEAR);
+            self.findings.ambiguous =
+                self.findings.ambiguous.or(calendar.ambiguous.filter(|_| calendar.order.is_none()));
+        } else if days.contains(&None) {
             self.findings.note(name, UNDATED);
         }
         for (shown, findings) in [(by_rules, &mut *self.findings), (drafts, &mut *self.drafted)] {

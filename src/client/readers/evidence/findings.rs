@@ -80,6 +80,8 @@ impl fmt::Display for Tally {
 
 #[derive(Default)]
 pub(super) struct Findings {
+    /// The first date of a document that was left unread for want of an order.
+    pub ambiguous: Option<dates::AmbiguousDate>,
     /// Of the skills that have results.
     pub tallies: BTreeMap<SkillId, Tally>,
     /// How each table was read, by its file.

@@ -72,7 +72,7 @@ impl<'a> Results<'a> {
         }
         findings.tables.push((name.to_owned(), table.reading()));
         table.notes().iter().for_each(|note| findings.note(name, note));
-        let day = table.days(date?);
+        let day = table.days_in(date?, dates::order_of(&table));
         self.count(name, &table, cells(&table, measured(&table)), &|cell| day(cell.row), findings);
         Ok(())
     }

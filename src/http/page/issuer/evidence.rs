@@ -19,10 +19,14 @@ use super::{
 };
 use crate::{
     api::{Error, table::TableChoices},
-    client::readers::evidence::{ClassResults, Learner, Scan},
+    client::readers::evidence::{AmbiguousDate, ClassResults, Learner, Scan},
+    files::date::Order,
 };
 
 const PLACE: &str = "/work-evidence";
+/// The answers about a date such as `03/04/2026`. Each names its message too.
+const ORDERS: [(&str, Order); 2] =
+    [("evidence-month-first", Order::MonthFirst), ("evidence-day-first", Order::DayFirst)];
 
 /// What an upload shows.
 #[derive(Debug, Default)]
@@ -37,19 +41,20 @@ pub(super) struct Draft {
 struct Table {
     file: Upload,
     choices: TableChoices,
+    /// The order of day and month, if the issuer was asked for it.
+    order: Option<Order>,
     results: ClassResults,
 }
 
 impl Draft {
     /// Reads a table by the choices of columns in a form.
-    async fn of_table(site: &Site, file: Upload, sent: &Sent) -> Result<Draft, Error> {
+    async fn of_table(site: &Site, file: Upload, sent: &Sent, order: Option<Order>) -> Result<Draft, Error> {
         let choices = columns::choices(site.client(), sent).await?;
         let table = site
             .work(move |_| {
-                ClassResults::read(&file.name, &file.bytes, &choices).map(|results| Table {
-                    file,
-                    choices,
-                    results,
+                ClassResults::read(&file.name, &file.bytes, &choices).map(|mut results| {
+                    results.order = order.or(results.order);
+                    Table { file, choices, order, results }
                 })
             })
             .await??;
@@ -88,23 +93,55 @@ pub(super) fn begin(site: &Site, form: &Form) -> Outcome {
 }
 
 pub(super) async fn upload(site: &Site, mut form: Form) -> Outcome {
-    let files = std::mem::take(&mut form.sent.files);
+    let order = ORDERS.iter().find(|(name, _)| *name == form.sent.get("order")).map(|(_, order)| *order);
+    if form.sent.files.is_empty() && order.is_some() {
+        site.tables().keep_files(&mut form.sent);
+    }
+    let files = form.sent.files.clone();
     match files.first().cloned() {
+        None if order.is_some() => return lost(site, form.language),
         None => form.fault("", form.language.say("evidence-no-file")),
-        Some(file) if file.field == "table" => match Draft::of_table(site, file, &Sent::default()).await {
-            Ok(draft) => return draft.open(site),
-            Err(error) => form.error("table", &error),
-        },
+        Some(file) if file.field == "table" => {
+            match Draft::of_table(site, file, &Sent::default(), order).await {
+                Ok(draft) => {
+                    return match draft.table.as_ref().and_then(|table| table.results.ambiguous_date()) {
+                        Some(date) => ask_order(site, form, date),
+                        None => draft.open(site),
+                    };
+                }
+                Err(error) => form.error("table", &error),
+            }
+        }
         Some(_) => {
             let read = move |site: &Site| {
                 let files = Vec::from_iter(files.iter().map(|file| (file.name.as_str(), &file.bytes[..])));
-                Learner::from(Scan::of_reports(&files, site.vocabulary()))
+                Scan::of_reports(&files, order, site.vocabulary())
             };
-            let person = site.work(read).await?;
-            return Draft { people: vec![person], ..Draft::default() }.open(site);
+            return match site.work(read).await? {
+                Ok(scan) => Draft { people: vec![Learner::from(scan)], ..Draft::default() }.open(site),
+                Err(date) => ask_order(site, form, date),
+            };
         }
     }
     begin(site, &form)
+}
+
+/// Keeps the form's files, and asks how their dates are written.
+fn ask_order(site: &Site, mut form: Form, date: AmbiguousDate) -> Outcome {
+    site.tables().keep_files(&mut form.sent);
+    let (language, title) = (form.language, form.language.say("evidence-order"));
+    let body = html! {
+        div.head { h1 { (title) } p { (language.say("evidence-order-why")) } }
+        form.panel method="post" action=(PLACE) {
+            input type="hidden" name="upload" value=(form.sent.get("upload"));
+            p.actions {
+                @for (name, order) in ORDERS {
+                    button name="order" value=(name) { (language.with(name, [("day", language.date(&date.day(order)).into())])) }
+                }
+            }
+        }
+    };
+    Screen::of(title, PLACE, body)
 }
 
 /// After a restart, or several later uploads.

@@ -92,7 +92,7 @@ fn assessment(form: &Form, at: usize, one: &Assessment, has_skills: bool) -> Mar
 /// Reads the table again with other roles for its columns.
 pub(in crate::page) async fn correct(site: &Site, language: Language, draft: u64, sent: &Sent) -> Outcome {
     let Some((table, mut form)) = find(site, language, draft) else { return lost(site, language) };
-    match Draft::of_table(site, table.file.clone(), sent).await {
+    match Draft::of_table(site, table.file.clone(), sent, table.order).await {
         Ok(draft) => draft.open(site),
         Err(error) => {
             form.error("", &error);
