@@ -22,6 +22,7 @@ pub use crate::{
     page::places::{languages, read_country, read_languages, read_town, town_field},
     page::sent::Sent,
     page::tools::simulating::said,
+    page::waiting::Slow,
     page::workspace::throttle::Throttle,
     public::overload::Buffer,
     public::{BehindProxy, ClientAddress},

@@ -52,6 +52,8 @@ mod staff;
 mod suggesting;
 pub mod tokens;
 pub(crate) mod tools;
+#[cfg(not(target_os = "wasi"))]
+pub(crate) mod waiting;
 mod wallets;
 #[cfg(not(target_os = "wasi"))]
 pub(crate) mod workspace;

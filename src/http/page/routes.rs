@@ -99,6 +99,7 @@ screens! { v:
     ; computer:
     get "/" Anyone => navigation::first(&v.site, v.language).await,
     post "/role" Local => navigation::choose(&v.site, &v.sent).await,
+    get "/waiting" Anyone => super::waiting::show(&v.site, v.language, v.sent.get("for")).await,
     get "/welcome" Local => navigation::welcome(&v.site, v.language).await,
 }
 
@@ -156,16 +157,24 @@ pub(super) async fn respond(
     screen: impl FnOnce(Visit) -> BoxFuture<'static, Outcome> + Send + 'static,
 ) -> Response {
     let (language, limit) = (language(request.headers()), Duration::from_millis(API_TIMEOUT_MS));
-    let own = site.clone();
     let here = (request.method() == Method::GET).then(|| request.uri().to_string());
-    let work = tokio::spawn(async move { screen(visit(own, language, request).await?).await });
-    let outcome = match tokio::time::timeout(limit, work).await {
-        Ok(Ok(outcome)) => outcome,
-        Ok(Err(_)) => Err(Error::new(
-            Exit::Failed,
-            "something in it made the page fail",
-            "leave out what you sent last",
-        )),
+    let (own, (on_arrival, arrival)) = (site.clone(), tokio::sync::oneshot::channel::<()>());
+    let mut work = tokio::spawn(async move {
+        let visit = tokio::time::timeout(limit, visit(own, language, request)).await.map_err(|_| {
+            let message =
+                format!("the upload did not arrive within {} s, so nothing was done", limit.as_secs());
+            Error::new(Exit::Failed, message, "send a smaller file, or use a faster connection")
+        })??;
+        drop(on_arrival);
+        screen(visit).await
+    });
+    // An answer before the request's end would cut an upload off.
+    let _ = arrival.await;
+    let outcome = match tokio::time::timeout(limit, &mut work).await {
+        Ok(outcome) => outcome.unwrap_or_else(|_| Err(failed())),
+        #[cfg(not(target_os = "wasi"))]
+        Err(_) => super::waiting::keep(&site, language, work).await,
+        #[cfg(target_os = "wasi")]
         Err(_) => {
             let message = format!("it takes longer than {} s", limit.as_secs());
             Err(Error::new(Exit::Failed, message, "look again in a while: what was begun goes on")
@@ -173,6 +182,11 @@ pub(super) async fn respond(
         }
     };
     framed(&site, language, here, outcome).await
+}
+
+/// The error of a screen whose task has panicked.
+pub(super) fn failed() -> Error {
+    Error::new(Exit::Failed, "something in it made the page fail", "leave out what you sent last")
 }
 
 async fn visit(site: Site, language: Language, request: Request) -> Result<Visit, Error> {

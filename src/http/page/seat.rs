@@ -26,6 +26,8 @@ use crate::{
 pub(crate) struct Drafts {
     pub searches: Searches,
     pub tables: awarding::Tables,
+    #[cfg(not(target_os = "wasi"))]
+    pub(super) slow_screens: super::waiting::SlowScreens,
 }
 
 pub(crate) struct Seat {

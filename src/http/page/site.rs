@@ -83,7 +83,7 @@ pub(crate) enum Answer {
 }
 
 /// A screen without what stands around each of them.
-#[derive(Debug)]
+#[derive(Clone, Debug)]
 pub(crate) struct Screen {
     pub title: String,
     /// The address of its line in the menu.
@@ -178,6 +178,11 @@ impl Site {
 
     pub(super) fn tables(&self) -> &awarding::Tables {
         &self.drafts().tables
+    }
+
+    #[cfg(not(target_os = "wasi"))]
+    pub(super) fn slow_screens(&self) -> &super::waiting::SlowScreens {
+        &self.drafts().slow_screens
     }
 
     /// Hands on a backup that is to have this home's place, once the browser has had the time to get what its last screen needs; says

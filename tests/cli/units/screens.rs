@@ -220,3 +220,13 @@ fn fields_are_read_as_browsers_write_them() {
     assert!(Sent::of(&b"a&".repeat(PAGE_FIELDS_MAX)).is_ok());
     assert!(Sent::of(&b"a&".repeat(PAGE_FIELDS_MAX + 1)).is_err());
 }
+
+#[tokio::test(start_paused = true)]
+async fn slow_work_outlasts_the_requests_that_wait_for_it() {
+    let (finish, finished) = tokio::sync::oneshot::channel();
+    let slow = Slow::new(tokio::spawn(async { finished.await.ok() }));
+    let look = || tokio::time::timeout(std::time::Duration::from_secs(10), slow.result(|result| *result));
+    assert!(look().await.is_err() && look().await.is_err());
+    finish.send("plan").expect("it still runs");
+    assert_eq!([look().await.ok(), look().await.ok()], [Some(Some(Some("plan"))); 2]);
+}

@@ -102,7 +102,7 @@ impl Tables {
     }
 
     /// A form from before a restart must not get other files.
-    pub(super) fn new_number(&self) -> u64 {
+    pub(crate) fn new_number(&self) -> u64 {
         now().unix_ms() + self.kept.fetch_add(1, Ordering::Relaxed)
     }
 
