@@ -1,5 +1,6 @@
 //! Staff exports of HR systems.
 
+mod departments;
 pub(crate) mod export;
 pub(crate) mod headings;
 pub(crate) mod layout;

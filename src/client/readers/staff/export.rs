@@ -6,7 +6,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use knackmesh_protocol::{limits::CSV_ROWS_MAX, text::shown, vocabulary::Vocabulary};
 
 use super::{
-    headings,
+    departments, headings,
     layout::{Layout, has_left},
     naming,
     scales::Scales,
@@ -130,6 +130,8 @@ impl Export {
             .filter(|(_, rating)| *rating == Rating::Tick)
             .count();
         let remarks = [
+            departments::remove_codes(&mut staff)
+                .then(|| "departments were named without their codes".to_owned()),
             (!layout.is_keyed() && layout.count.is_none())
                 .then(|| "no column tells people apart, so each row was counted as one person".to_owned()),
             staff

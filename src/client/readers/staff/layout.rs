@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use knackmesh_protocol::{titles, vocabulary::Vocabulary};
 
-use super::{headings, naming};
+use super::{departments, headings, naming};
 use crate::{
     api::table::{ColumnRole, RowKind, TableReading},
     batch::{
@@ -79,8 +79,7 @@ impl Layout {
         let mut titles = named(table, ColumnRole::JobTitle);
         titles.retain(|at| !table.sample(*at).any(is_salutation) && !table.is_mostly(*at, is_number));
         table.suggest(ColumnRole::JobTitle, titles);
-        let mut departments = named(table, ColumnRole::Department);
-        departments.sort_by_key(|at| table.is_mostly(*at, is_number));
+        let departments = departments::columns(table, named(table, ColumnRole::Department));
         table.suggest(ColumnRole::Department, departments);
         let is_free = |at: usize| fields[at].is_none();
         suggest_by_content(table, &is_free, vocabulary);
