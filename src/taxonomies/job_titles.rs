@@ -3,6 +3,7 @@
 
 mod families;
 mod fields;
+mod spelling;
 
 use std::{collections::BTreeMap, sync::LazyLock};
 
@@ -11,7 +12,7 @@ use knackmesh_protocol::{
     keywords::rarities, linking::Embedding, skill::SkillId, titles, vocabulary::Vocabulary,
 };
 
-pub use self::families::Family;
+pub use self::{families::Family, spelling::Speller};
 use crate::german;
 
 /// The overlap of a preferred or everyday title, and the least of any known one.

@@ -439,3 +439,28 @@ fn a_merger_of_titles_trains_only_the_people_who_can_use_a_usual_skill() {
             && plan.lines().skip(1).all(|line| line.ends_with("usual for the occupation"))
     );
 }
+
+#[test]
+fn a_larger_share_of_the_same_occupation_is_no_gap() {
+    let hr = Knack::new("hr");
+    let staff = |name: &str, police: u32| {
+        let rows =
+            format!("Police Officer,{police}\nParking Enforcement Aide,10\nAccountant,{}", 90 - police);
+        written(&hr, name, &format!("Job Title,Headcount\n{rows}\n"))
+    };
+    let lacking = |own: &str| hr.json(&["whatif", own, &staff("south.csv", 60)])["lacking"].to_string();
+    assert!(!lacking(&staff("north.csv", 20)).contains("civil enforcement officer (north)"));
+    assert!(lacking(&staff("north.csv", 1)).contains("civil enforcement officer (north)"));
+}
+
+#[test]
+fn an_abbreviated_title_is_asked_about_with_the_suggestions_of_its_full_words() {
+    let hr = Knack::new("hr");
+    let staff =
+        "Department,Job Title,Headcount\nShops,Pntr,9\nGrid,Pwr Dispatcher,5\nGrid,Power Dispatcher II,2\n";
+    let report = hr.json(&["whatif", &written(&hr, "city.csv", staff), "--want", "electrician=1"]);
+    let questions = &report["questions"];
+    assert_eq!(report["titles"][0]["with_occupation"], 0, "a guess answers nothing");
+    assert!(questions[0]["suggestions"].to_string().contains("painter"), "{questions:#}");
+    assert_eq!(questions[1]["people"], 7, "{questions:#}");
+}

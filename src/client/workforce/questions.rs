@@ -1,12 +1,16 @@
 //! The questions that settle the names of one or two maps. One question covers a family of job titles.
 
-use std::{cmp::Reverse, collections::BTreeMap};
+use std::{cell::LazyCell, cmp::Reverse, collections::BTreeMap};
 
 use knackmesh_protocol::{skill::SkillId, vocabulary::Vocabulary};
 use schemars::JsonSchema;
 use serde::Serialize;
 
-use super::{analysis::WHOLE, sources::Mapped, unsettled::Departments};
+use super::{
+    analysis::WHOLE,
+    sources::Mapped,
+    unsettled::{self, Departments},
+};
 use crate::{
     api::workforce::{NameKind, name_key},
     readers::staff::naming::{NameRow, NameState},
@@ -17,7 +21,9 @@ use crate::{
 const NAMES: usize = 40;
 /// The largest families that are read and compared. Each costs a search of the taxonomy.
 const COMPARED: usize = 600;
-const SUGGESTIONS: usize = 7;
+/// Those among them that are read again with their department.
+const PLACED: usize = 100;
+const SUGGESTIONS: usize = 8;
 
 /// Names that probably mean the same.
 #[derive(Clone, Debug, Serialize, JsonSchema)]
@@ -47,7 +53,9 @@ impl NameQuestion {
 
 /// The questions about unsettled names that contain `text`, largest first.
 pub fn open(maps: &[Mapped], text: &str, vocabulary: &Vocabulary) -> Vec<NameQuestion> {
-    let family = |row: &NameRow| (row.kind == NameKind::Title).then(|| Family::of(&row.name));
+    let speller = LazyCell::new(|| unsettled::speller(maps.iter().map(|map| &map.census), vocabulary));
+    let family =
+        |row: &NameRow| (row.kind == NameKind::Title).then(|| Family::of(&speller.in_full(&row.name)));
     let families = grouped(names(maps, text, |row| row.state == NameState::Open), family);
     let (mut titles, mut all) = (Vec::<(Family, Vec<SkillId>, NameQuestion)>::new(), Vec::new());
     for (rank, (family, question)) in families.into_iter().enumerate() {
@@ -68,12 +76,15 @@ pub fn open(maps: &[Mapped], text: &str, vocabulary: &Vocabulary) -> Vec<NameQue
         }
     }
     let departments: Vec<_> = maps.iter().map(|map| Departments::of(&map.census)).collect();
-    for (_, mut likely, mut question) in titles {
+    for (rank, (family, mut likely, mut question)) in titles.into_iter().enumerate() {
         let beside: Vec<&SkillId> =
             departments.iter().flat_map(|all| all.beside(&question.names[0].name)).collect();
         likely.sort_by_key(|id| !beside.contains(&id));
+        let places = departments.iter().filter(|_| rank < PLACED);
+        let gist = places.filter_map(|all| all.gist(&question.names[0].name, &speller)).next();
+        let placed = gist.map(|gist| family.likely_in(&gist)).unwrap_or_default();
         question.suggestions.clear();
-        for label in likely.iter().chain(beside).map(|id| vocabulary.label(id).to_owned()) {
+        for label in likely.iter().chain(beside).chain(&placed).map(|id| vocabulary.label(id).to_owned()) {
             if question.suggestions.len() < SUGGESTIONS && !question.suggestions.contains(&label) {
                 question.suggestions.push(label);
             }

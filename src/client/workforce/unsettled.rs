@@ -1,12 +1,12 @@
 //! The people whose occupation is unknown, and which of them could fill a shortfall.
 
 use std::{
-    cell::OnceCell,
+    cell::{LazyCell, OnceCell},
     cmp::Reverse,
     collections::{BTreeMap, BTreeSet},
 };
 
-use knackmesh_protocol::{skill::SkillId, vocabulary::Vocabulary};
+use knackmesh_protocol::{linking::Embedding, skill::SkillId, vocabulary::Vocabulary};
 use schemars::JsonSchema;
 use serde::Serialize;
 
@@ -17,13 +17,16 @@ use super::{
 use crate::{
     api::workforce::{NameKind, name_key},
     readers::staff::naming::NameState,
-    taxonomies::job_titles::Family,
+    taxonomies::job_titles::{self, Family, Speller},
 };
 
 /// An occupation is a department's main work if one in so many of its settled staff has it.
 const MAIN_WORK: u32 = 4;
 /// The largest unsettled titles of a map that are read. The others count by their department alone.
 const READ: usize = 2000;
+/// The largest titles that describe a department, and how many of them its name weighs as.
+const DESCRIBING: usize = 12;
+const NAME_WEIGHT: usize = 4;
 
 /// How far the job titles of one staff are settled.
 #[derive(Clone, Debug, Serialize, JsonSchema)]
@@ -88,8 +91,15 @@ fn open_groups(map: &Mapped) -> Vec<&Group> {
     groups
 }
 
+/// The speller that knows the titles and departments of these staffs.
+pub(super) fn speller<'m>(staffs: impl Iterator<Item = &'m Census>, vocabulary: &Vocabulary) -> Speller {
+    let groups = staffs.flat_map(|census| &census.groups);
+    Speller::new(groups.flat_map(|group| [group.title.as_str(), group.department.as_str()]), vocabulary)
+}
+
 /// The main occupations of each department.
 pub(super) struct Departments<'m> {
+    census: &'m Census,
     main: BTreeMap<&'m str, Vec<&'m SkillId>>,
     /// For each title, its largest group.
     largest: BTreeMap<String, (u32, &'m str)>,
@@ -114,7 +124,7 @@ impl<'m> Departments<'m> {
             jobs.retain(|_, people| *people >= staff.div_ceil(MAIN_WORK));
             main.insert(department, Vec::from_iter(jobs.into_keys()));
         }
-        Departments { main, largest }
+        Departments { census, main, largest }
     }
 
     fn main(&self, department: &str) -> Vec<&'m SkillId> {
@@ -124,6 +134,18 @@ impl<'m> Departments<'m> {
     /// Those of the department in which most holders of a title work.
     pub fn beside(&self, title: &str) -> Vec<&'m SkillId> {
         self.largest.get(&name_key(title)).map(|(_, department)| self.main(department)).unwrap_or_default()
+    }
+
+    /// What that department is about, by its name and its largest titles.
+    pub fn gist(&self, title: &str, speller: &Speller) -> Option<Embedding> {
+        let &(_, department) = self.largest.get(&name_key(title))?;
+        let mut groups =
+            Vec::from_iter(self.census.groups.iter().filter(|group| group.department == department));
+        groups.sort_by_key(|group| Reverse(group.people));
+        let texts =
+            groups.iter().take(DESCRIBING).map(|group| group.title.as_str()).chain([department; NAME_WEIGHT]);
+        let texts = Vec::from_iter(texts.map(|text| job_titles::plain(&speller.in_full(text))));
+        Some(Embedding::of_sentences(texts.iter().map(String::as_str)))
     }
 }
 
@@ -150,11 +172,16 @@ impl<'m> Unsettled<'m> {
 
     fn read(&self, vocabulary: &Vocabulary) -> BTreeMap<SkillId, Vec<usize>> {
         let departments = Departments::of(self.census);
+        let speller = LazyCell::new(|| speller(std::iter::once(self.census), vocabulary));
         let (mut all, mut titles) = (BTreeMap::<SkillId, Vec<usize>>::new(), BTreeMap::new());
         for (at, group) in self.groups.iter().enumerate() {
             let is_read = titles.len() < READ;
             let likely: &Vec<SkillId> = titles.entry(&group.title).or_insert_with(|| {
-                if is_read { Family::of(&group.title).likely(vocabulary) } else { Vec::new() }
+                if is_read {
+                    Family::of(&speller.in_full(&group.title)).likely(vocabulary)
+                } else {
+                    Vec::new()
+                }
             });
             for job in likely.iter().chain(departments.main(&group.department)) {
                 all.entry(job.clone()).or_default().push(at);

@@ -23,6 +23,10 @@ use crate::{jobs::Offered, readers::catalogue::file::courses_of, service::workfo
 const RATIO: u32 = 2;
 /// The cosine, in thousandths, from which one occupation is near enough to learn the skills of another.
 const NEAR: i32 = 280;
+/// The same for a staff that has enough gaps among such close occupations. Police officers are only near to lawyers.
+const CLOSE: i32 = 400;
+/// An occupation that is at most so many times as common in the other staff differs in headcount, and brings no new skill.
+const SAME_WORK: u64 = 4;
 /// The gaps that are planned for each staff: so many that a course teaches, and so many that none does.
 const GAPS: usize = 10;
 /// The most skills of one occupation in a list, which its largest occupation would otherwise fill.
@@ -165,7 +169,10 @@ impl<'v> Merger<'v> {
         for (at, own) in self.sides.iter().enumerate() {
             let (mut per_job, mut per_side) = (BTreeMap::new(), BTreeMap::new());
             let mut jobs = BTreeMap::<&SkillId, Finding>::new();
-            for Gap { skill, job, in_job, had, deficit } in Gap::all(own, &self.sides[1 - at], vocabulary) {
+            let within = |cosine| Gap::all(own, &self.sides[1 - at], cosine, vocabulary);
+            let gaps =
+                Some(within(CLOSE)).filter(|close| close.len() >= GAPS).unwrap_or_else(|| within(NEAR));
+            for Gap { skill, job, in_job, had, deficit } in gaps {
                 let is_taught = taught.contains(skill);
                 if !(admits(&mut per_job, (job, is_taught), PER_OCCUPATION)
                     && admits(&mut per_side, is_taught, GAPS))
@@ -219,23 +226,38 @@ struct Gap<'v> {
 }
 
 impl<'v> Gap<'v> {
-    /// Largest first.
-    fn all(own: &Profile<'v>, other: &Profile<'v>, vocabulary: &Vocabulary) -> Vec<Gap<'v>> {
+    /// Those of occupations that have at least this `cosine` with the skill's holders. The largest and most specific come first.
+    fn all(own: &Profile<'v>, other: &Profile<'v>, cosine: i32, vocabulary: &Vocabulary) -> Vec<Gap<'v>> {
         let mut gaps = Vec::new();
         for (&skill, jobs) in &own.optional {
             let target =
                 (u64::from(other.have(skill)) * u64::from(own.people) / u64::from(other.people)) as u32;
             let had = own.have(skill).max(own.stated.have(skill, Level::MIN));
             let holders = other.essential.get(skill).and_then(|jobs| jobs.iter().max());
-            let Some((_, holders)) = holders.filter(|_| target > had.saturating_mul(RATIO)) else { continue };
+            let Some(&(theirs, holders)) = holders.filter(|_| target > had.saturating_mul(RATIO)) else {
+                continue;
+            };
+            let mut ours = own.essential.get(skill).into_iter().flatten().filter(|(_, job)| *job == holders);
+            let is_staffed = |(ours, _): &(u32, &SkillId)| {
+                SAME_WORK * u64::from(*ours) * u64::from(other.people)
+                    >= u64::from(theirs) * u64::from(own.people)
+            };
+            if ours.any(is_staffed) {
+                continue;
+            }
             let work = Embedding::of_concept(holders, vocabulary);
             let near =
-                jobs.iter().filter(|(_, job)| Embedding::of_concept(job, vocabulary).cosine(&work) >= NEAR);
+                jobs.iter().filter(|(_, job)| Embedding::of_concept(job, vocabulary).cosine(&work) >= cosine);
             if let Some(&(in_job, job)) = near.max() {
                 gaps.push(Gap { skill, job, in_job, had, deficit: target - had });
             }
         }
-        gaps.sort_by_key(|gap| Reverse((gap.deficit.min(gap.in_job), gap.deficit)));
+        gaps.sort_by_key(|gap| {
+            Reverse((
+                u64::from(gap.deficit.min(gap.in_job)) * u64::from(vocabulary.idf(gap.skill)),
+                gap.deficit,
+            ))
+        });
         gaps
     }
 }

@@ -1,7 +1,7 @@
 //! Titles that probably name the same work, so that one question covers them. A family decides no occupation.
 
 use knackmesh_files::is_in;
-use knackmesh_protocol::{skill::SkillId, titles, vocabulary::Vocabulary};
+use knackmesh_protocol::{linking::Embedding, skill::SkillId, titles, vocabulary::Vocabulary};
 
 use super::{
     DEPUTIES, NO_WORK, RANKS, VAGUE, doubts, known, labelled, parts, readings, service, without_deputies,
@@ -60,6 +60,12 @@ impl Family {
         all
     }
 
+    /// The same in a department, where `surroundings` is the gist of its name and its other titles.
+    pub fn likely_in(&self, surroundings: &Embedding) -> Vec<SkillId> {
+        let all = titles::read(&self.0.join(" "), Some(surroundings)).occupations;
+        all.into_iter().map(|(id, _)| id).take(LIKELY).collect()
+    }
+
     /// Whether both have a word that names their work, and neither supervises or assists the other.
     pub fn resembles(&self, other: &Family) -> bool {
         // `Parking Enforcement Officer` and `Animal Enforcement Officer` each have a field of their own.
@@ -88,7 +94,7 @@ fn is_specific(word: &str) -> bool {
 }
 
 /// `CommunEquipOp` as three words.
-fn spaced(title: &str) -> String {
+pub(super) fn spaced(title: &str) -> String {
     let (mut text, mut lower) = (String::new(), 0);
     for letter in title.chars() {
         if letter.is_uppercase() && lower >= 2 {
