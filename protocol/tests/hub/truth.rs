@@ -93,15 +93,16 @@ fn an_email_that_a_jump_has_skipped_is_next_due_when_it_can_be_sent() {
     bench.now = start().plus_ms(YEAR_MS);
     let jump = watch(&mut bench, None).unwrap();
     let mut last = bench.now;
-    while let Some(next) = bench.hub.next_at(&bench.storage, Work::Mails).unwrap() {
-        bench.now = bench.now.max(next);
+    while bench.now <= jump.until {
         watch(&mut bench, None);
+        let next = bench.hub.next_at(&bench.storage, Work::Mails).unwrap();
         let due = bench.hub.due_mails(&bench.storage, bench.now, 9).unwrap();
-        assert!(!due.is_empty(), "nothing is due at {next:?}, so the sender would poll");
+        assert_eq!(next.is_some_and(|at| at <= bench.now), !due.is_empty(), "at {:?}", bench.now);
         for mail in due {
             bench.hub.mail_sent(&mut bench.storage, bench.now, &mail).unwrap();
+            last = bench.now;
         }
-        last = bench.now;
+        bench.now = bench.now.plus_ms(DAY_MS);
     }
     assert_eq!(last, jump.until, "the reminder of the series' end waits until the clock is trusted");
 }

@@ -151,7 +151,7 @@ fn five_employees_are_counted_and_each_change_shows_until_day_400() {
     assert_eq!(row(&guild, LOCKOUT), "1-1 [0, 1, 0, 0, 1]");
 
     // A membership that she collects later is not counted.
-    guild.apply(&list(3..4), &[]);
+    guild.apply(&list(3..4), &["--membership"]);
     let confirmation = guild.mail.read(&address(3), &guild.name);
     guild.sign_in(confirmation.link("~"), 3).press("Collect my certificate").sees("Member of Sample Guild");
     settle();
