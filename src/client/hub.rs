@@ -30,6 +30,8 @@ mod sponsorship;
 mod stopped;
 mod subscription;
 mod syndication;
+#[doc(hidden)]
+pub mod systemd;
 pub(crate) mod transport;
 mod trends;
 

@@ -5,23 +5,28 @@ use std::process::ExitCode;
 use super::operator::print_invitation;
 use crate::{
     Outcome, Screen,
-    api::hub::site::{CertificateSource, LETS_ENCRYPT, SetUp, SetUpReport},
+    api::{
+        Error,
+        hub::site::{CertificateSource, LETS_ENCRYPT, SetUp, SetUpReport},
+    },
     client,
+    client::hub::Hubs,
     home::Home,
     https::{HttpsOptions, MailOptions},
-    hub_settings::Audience,
+    hub_settings::{Audience, HubSettings},
 };
 
 /// Set up a hub for your members, with HTTPS
 ///
-/// Creates the home, chooses fixed ports, writes a systemd service file, and prints the first invitation link. `knack
-/// up` then serves the hub, and gets its certificate from Let's Encrypt unless you choose otherwise; this accepts their
-/// terms (https://letsencrypt.org/repository/). Run it again to change an option: the others, the keys and the
-/// mailboxes stay.
+/// Creates the home, chooses fixed ports, writes a systemd service file, and prints the first invitation link. The
+/// service or `knack up` then serves the hub, and gets its certificate from Let's Encrypt unless you choose otherwise;
+/// this accepts their terms (https://letsencrypt.org/repository/). Run it again to change an option: the others, the
+/// keys and the mailboxes stay.
 #[derive(Debug, clap::Args)]
 #[allow(rustdoc::bare_urls)]
 #[command(after_help = "\
 Examples:
+  knack hub set-up guild.example --contact office@guild.example --workspaces work.guild.example --service
   knack hub set-up guild.example --contact office@guild.example
   knack hub set-up guild.example --backup-to /mnt/backup
   knack hub set-up guild.example --backup-to s3://guild-backup/hub
@@ -54,7 +59,7 @@ pub struct Args {
     #[command(flatten)]
     mail: MailOptions,
 
-    /// Host employers' and schools' workspaces at this second host name, which points to this machine too
+    /// Host your console, and employers' and schools' workspaces, at this second host name, which points to this machine too
     #[arg(long, value_name = "DOMAIN")]
     workspaces: Option<String>,
 
@@ -71,28 +76,40 @@ pub struct Args {
     /// The node's TCP and UDP port [default: 4001, or the port of an existing home]
     #[arg(long)]
     port: Option<u16>,
+
+    /// Also install the systemd service, and start or restart it; this uses sudo
+    #[arg(long)]
+    service: bool,
 }
 
 impl Args {
     pub async fn run(self, home: &Home, screen: &Screen) -> Outcome {
-        let report = client(home).hub().set_up(&self.options()).await?;
+        let (client, starts_service) = (client(home), self.service);
+        let report = client.hub().set_up(&self.options()).await?;
+        let service_command =
+            if starts_service { None } else { Some(client.hub().set_up_command(&["--service"])?) };
         screen.show(&report, || {
             screen.say(&format!("the hub {} is set up in {}", report.url, report.home));
             if let Some(invitation) = &report.invitation {
                 print_invitation(invitation, true, screen);
-            }
-            if let Some(link) = &report.console {
-                screen.say(&format!("once the hub runs, open its console: {link}"));
             }
             if let Some(passphrase) = &report.backup_passphrase {
                 screen.say(&format!(
                     "write the backups' passphrase down, since nothing else opens them: {passphrase}"
                 ));
             }
-            next_steps(&report).iter().for_each(|line| screen.say(line));
+            next_steps(&report, service_command.as_deref()).iter().for_each(|line| screen.say(line));
         });
         report.warnings.iter().for_each(|warning| screen.say(&format!("warning: {warning}")));
-        Ok(ExitCode::SUCCESS)
+        let started = if starts_service { start(client.hub(), &report, screen).await } else { Ok(()) };
+        // The report has secrets that are printed only once, so a failure to start does not take its place.
+        if let Err(error) = &started {
+            screen.advise(error);
+        }
+        if !screen.json {
+            screen.say(&way_to_console(client.hub(), home, &report, starts_service && started.is_ok())?);
+        }
+        Ok(if started.is_ok() { ExitCode::SUCCESS } else { ExitCode::FAILURE })
     }
 
     fn options(self) -> SetUp {
@@ -116,7 +133,35 @@ impl Args {
     }
 }
 
-fn next_steps(report: &SetUpReport) -> Vec<String> {
+async fn start(hub: Hubs<'_>, report: &SetUpReport, screen: &Screen) -> Result<(), Error> {
+    screen.say("installing and starting the service knackmesh-hub");
+    for fault in hub.start_service(report).await? {
+        screen.say(&format!("warning: {}: {}; try: {}", fault.check, fault.found, fault.hint));
+    }
+    screen.say("the hub runs, and starts with the server");
+    Ok(())
+}
+
+fn way_to_console(hub: Hubs<'_>, home: &Home, report: &SetUpReport, runs: bool) -> Result<String, Error> {
+    let settings = HubSettings::load(home)?.unwrap_or_default();
+    Ok(match (&report.console, settings.workspaces_url()) {
+        (Some(link), _) if runs => format!("open its console: {link}"),
+        (Some(link), _) => format!("once the hub runs, open its console: {link}"),
+        (None, Some(url)) => {
+            format!("`knack hub console` prints a new invitation to the console: {url}/console")
+        }
+        (None, None) => {
+            let name = format!("work.{}", settings.domain().unwrap_or_default());
+            format!(
+                "for a console, point a second name to this machine: {}",
+                hub.set_up_command(&["--workspaces", &name])?
+            )
+        }
+    })
+}
+
+/// `service_command` is `None` if this set-up starts the service.
+fn next_steps(report: &SetUpReport, service_command: Option<&str>) -> Vec<String> {
     let SetUpReport { url, listen, port, .. } = report;
     let mut lines = vec![match &report.certificate {
         CertificateSource::Acme { directory, .. } if directory == LETS_ENCRYPT => {
@@ -133,16 +178,22 @@ fn next_steps(report: &SetUpReport) -> Vec<String> {
         CertificateSource::Proxy => format!("open port {port} (TCP and UDP) in the firewall"),
         _ => format!("open the ports {} (TCP) and {port} (TCP and UDP) in the firewall", listen.port()),
     });
-    if report.needs_restart {
-        lines.push(
+    match service_command {
+        Some(_) if report.needs_restart => lines.push(
             "restart the running hub: `sudo systemctl restart knackmesh-hub`, or `knack down` and `knack up`"
                 .to_owned(),
-        );
-    } else {
-        let file = report.service_file.replace('\'', r"'\''");
-        lines.push("start it with `knack up`, or as a service, which may use port 443:".to_owned());
-        lines.push(format!("  sudo install -m 644 '{file}' /etc/systemd/system/"));
-        lines.push("  sudo systemctl daemon-reload && sudo systemctl enable --now knackmesh-hub".to_owned());
+        ),
+        Some(command) => lines.extend([
+            "start it with `knack up`, or as a service, which may use port 443:".to_owned(),
+            format!("  {command}"),
+            "that does the same as:".to_owned(),
+            format!(
+                "  sudo install -m 644 '{}' /etc/systemd/system/",
+                report.service_file.replace('\'', r"'\''")
+            ),
+            "  sudo systemctl daemon-reload && sudo systemctl enable --now knackmesh-hub".to_owned(),
+        ]),
+        None => {}
     }
     lines.push(format!("employers find the members of a public hub after `knack join {url}`"));
     lines.push("then check it with `knack doctor`; `knack hub invite` prints another invitation".to_owned());

@@ -1,0 +1,96 @@
+"""`knack hub set-up --service`, with stand-ins for sudo, install and systemctl that change nothing outside the test."""
+
+import json
+import os
+import shlex
+import shutil
+import socket
+import subprocess
+import unittest
+from pathlib import Path
+
+from harness import KNACK, PATIENCE_S, Case, Home, free_port
+
+CONTACT = "office@guild.example"
+SUDO = '#!/bin/sh\nexec "$@"\n'
+INSTALL = '#!/bin/sh\n[ "$1 $2 $4" = "-m 644 /etc/systemd/system/" ] && cp "$3" "$SYSTEM"\n'
+SYSTEMCTL = """#!/bin/sh
+cd "$SYSTEM"
+main=$(cat pid 2>/dev/null)
+runs() { [ -n "$main" ] && grep -qs . "/proc/$main/cmdline"; }
+stop() { runs && kill "$main"; while runs; do sleep 0.1; done; }
+case $1 in
+    show) if runs; then echo "$main"; else echo 0; fi ;;
+    daemon-reload) sed -n 's/^ExecStart=/exec /p' knackmesh-hub.service > loaded ;;
+    enable) touch enabled ;;
+    stop) stop ;;
+    restart) stop; sh loaded > journal 2>&1 < /dev/null & echo $! > pid ;;
+    *) exit 1 ;;
+esac
+"""
+
+
+class Service(Case):
+    def setUp(self) -> None:
+        super().setUp()
+        self.system = self.folder / "system"
+        self.system.mkdir()
+        for name, script in (("sudo", SUDO), ("install", INSTALL), ("systemctl", SYSTEMCTL)):
+            (self.system / name).write_text(script)
+            (self.system / name).chmod(0o755)
+        self.addCleanup(self.shell, "systemctl stop")
+        self.hub, self.port = Home(self, "the hub's home"), free_port()
+        self.domain = f"localhost:{self.port}"
+        self.options = f"--contact {CONTACT} --port {free_port()} --behind-proxy --listen 127.0.0.1:{self.port}"
+
+    def shell(self, line: str, code: int = 0) -> subprocess.CompletedProcess[str]:
+        env = {**os.environ, "SYSTEM": str(self.system), "PATH": f"{self.system}:{os.environ['PATH']}"}
+        done = subprocess.run(line, shell=True, env=env, check=False, input="", capture_output=True, text=True, timeout=PATIENCE_S)
+        self.assertEqual(done.returncode, code, done.stderr)
+        return done
+
+    def line(self, more: str, home: Home | None = None) -> str:
+        return f"{shlex.join((home or self.hub).command('hub', 'set-up', self.domain))} {self.options} {more}"
+
+    def main(self) -> str:
+        return self.shell("systemctl show").stdout.strip()
+
+    def test_one_command_starts_the_hub_and_ends_with_the_console(self) -> None:
+        last = self.shell(self.line("--workspaces work.localhost --service")).stderr.splitlines()[-1]
+        self.assertRegex(last, rf"^open its console: https://work\.{self.domain}/\S+$")
+        self.assertTrue(self.hub.json("hub", "status")["running"] and (self.system / "enabled").exists())
+
+        before = self.main()
+        said = self.shell(self.line(f"--smtp smtp://127.0.0.1:{free_port()} --mail-from {CONTACT} --service")).stderr
+        self.assertIn("warning: mail: ", said)
+        self.assertNotIn(self.main(), (before, "0"))
+
+    def test_the_printed_command_starts_it_and_a_replaced_program_is_run_after_a_restart(self) -> None:
+        self.hub.program = program = str(shutil.copy(KNACK, self.folder / "knack"))
+        said = self.shell(self.line("")).stderr.splitlines()
+        self.assertIn("--workspaces work.localhost", said[-1])
+        self.shell(next(line for line in said if line.endswith(" --service")))
+
+        os.replace(shutil.copy(KNACK, self.folder / "next"), program)
+        self.assertEqual(os.readlink(f"/proc/{self.main()}/exe"), f"{program} (deleted)")
+        self.shell(self.line("--service"))
+        self.assertEqual(os.readlink(f"/proc/{self.main()}/exe"), program)
+
+    def test_a_failed_start_is_reported_and_costs_no_secret(self) -> None:
+        with socket.create_server(("127.0.0.1", self.port)):
+            done = self.shell(self.line("--workspaces work.localhost --service --json"), code=1)
+        self.assertIn("the hub has stopped", done.stderr)
+        self.assertLessEqual({"invitation", "console"}, set(json.loads(done.stdout)))
+
+    def test_it_replaces_no_hub_that_runs(self) -> None:
+        self.shell(self.line(""))
+        node = self.hub.up()
+        self.assertIn("runs outside the service", self.shell(self.line("--service"), code=1).stderr)
+        node.stop()
+        self.shell(self.line("--service"))
+        self.assertIn("not with this home", self.shell(self.line("--service", Home(self, "other")), code=1).stderr)
+        self.assertIn(str(self.hub.path), Path(self.system, "knackmesh-hub.service").read_text())
+
+
+if __name__ == "__main__":
+    unittest.main(verbosity=2)
