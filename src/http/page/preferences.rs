@@ -1,6 +1,6 @@
 //! What the owner chose in the web UI. It is kept beside the store, so that choosing leaves a new home free for a restore.
 
-use std::{fs, io, path::PathBuf};
+use std::{collections::BTreeSet, fs, io, path::PathBuf};
 
 use knackmesh_protocol::recovery::Passkey;
 use serde::{Deserialize, Serialize};
@@ -25,6 +25,25 @@ pub(super) struct Preferences {
     pub is_visitor: bool,
     /// The collections whose certificate she has not seen arrive.
     pub awaited: Vec<String>,
+    /// In a hub's console.
+    #[serde(skip_serializing_if = "BTreeSet::is_empty")]
+    pub skipped_steps: BTreeSet<SetUpStep>,
+}
+
+/// A step of the console's checklist.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub(super) enum SetUpStep {
+    Mail,
+    Replica,
+    Look,
+    Imprint,
+    List,
+    Members,
+    Jobs,
+    Employer,
+    Partners,
+    Operator,
 }
 
 /// How somebody gets her sign-in key in an empty browser.

@@ -1,6 +1,7 @@
 //! The operator's console: in the association's workspace, and in the web UI of the hub's own home.
 
 mod cases;
+mod checklist;
 mod feeds;
 mod invitations;
 mod jobs;
@@ -48,6 +49,7 @@ macro_rules! page {
 screens! { v:
     get "/console" Owner => page!(v, overview::show),
     post "/console/test-mail" Owner [Fetches] => page!(v, overview::test_mail),
+    post "/console/skip" Owner => page!(v, checklist::skip),
     get "/console/statistics" Owner => page!(v, statistics::show),
     get "/console/statistics/csv" Owner => page!(v, statistics::download),
     get "/console/trends" Owner => page!(v, trends),

@@ -1,12 +1,14 @@
-//! What waits for the operator, the hub's health, and the first week.
+//! What waits for the operator, the hub's health, and the checklist.
 
-use knackmesh_protocol::hub::{directory::Kind, moderation::Status};
+use knackmesh_protocol::{
+    hub::{directory::Kind, moderation::Status},
+    time::Timestamp,
+};
 use maud::{Markup, html};
 
-use super::{Form, Outcome, Page, Translate, cases, jobs, licences, organisations};
+use super::{Form, Outcome, Page, Translate, cases, checklist, jobs, licences, organisations};
 use crate::{
-    api::{Error, State},
-    client::console::Desk,
+    api::{CheckRow, State},
     page::{frame, issuer::recipients, parts::tag},
 };
 
@@ -43,7 +45,25 @@ pub(super) async fn show(page: Page, form: Form) -> Outcome {
     let confirmed = |kind| {
         desk.organisations.iter().filter(|one| one.status == Status::Confirmed && one.kind == kind).count()
     };
-    let month = page.console().statistics().await?.pop().unwrap_or_default();
+    let mut months = page.console().statistics().await?;
+    let has_had_jobs = postings.iter().any(|one| one.is_hosted) || months.iter().any(|month| month.jobs > 0);
+    let month = months.pop().unwrap_or_default();
+    let (checks, recovered) = match page.hub.hub().health().await? {
+        Some(health) => (health.checks.clone(), health.recovered.filter(|_| health.is_healthy())),
+        None => (page.hub.admin().doctor().await?.checks, None),
+    };
+    let test_mail = html! {
+        @if page.console().settings()?.mail.is_some() {
+            form.test-mail method="post" action="/console/test-mail" {
+                button.slim { (page.say("console-test-mail")) }
+                @if form.sent.get("mailed") == "yes" { p role="status" { (page.say("console-test-mail-sent")) } }
+            }
+        }
+    };
+    let facts =
+        checklist::Facts { desk: &desk, checks: &checks, has_members: month.members > 0, has_had_jobs };
+    let checklist = checklist::section(&page, &facts, &test_mail).await?;
+    let health = health(&page, checks, recovered, checklist.is_none().then_some(test_mail));
     let figures = [
         ("members", month.members.into()),
         ("visitors", month.visitors.into()),
@@ -71,25 +91,25 @@ pub(super) async fn show(page: Page, form: Form) -> Outcome {
                     }
                 }
                 (super::licensing::question(&page, &desk))
-                (first_week(&page, &desk, month.members).await?)
+                (checklist.unwrap_or_default())
             }
-            div.pile { (health(&page, &form).await?) (super::statistics::this_month(page.language, &month)) }
+            div.pile { (health) (super::statistics::this_month(page.language, &month)) }
         }
     };
     page.screen(title, "/console", &form, body).await
 }
 
-async fn health(page: &Page, form: &Form) -> Result<Markup, Error> {
-    let (mut checks, recovered) = match page.hub.hub().health().await? {
-        Some(health) => (health.checks.clone(), health.recovered.filter(|_| health.is_healthy())),
-        None => (page.hub.admin().doctor().await?.checks, None),
-    };
+fn health(
+    page: &Page,
+    mut checks: Vec<CheckRow>,
+    recovered: Option<Timestamp>,
+    test_mail: Option<Markup>,
+) -> Markup {
     checks.retain(|one| {
         one.state == State::Wrong || (HEALTH.contains(&one.check.as_str()) && one.state != State::Skipped)
     });
     checks.sort_by_key(|one| one.state == State::Good);
-    let has_mail = page.console().settings()?.mail.is_some();
-    Ok(html! {
+    html! {
         section.box #health {
             h2 { (page.say("console-health")) }
             ul.lines {
@@ -110,43 +130,9 @@ async fn health(page: &Page, form: &Form) -> Result<Markup, Error> {
             @if let Some(at) = recovered {
                 p.pad.soft { (page.language.with("console-recovered", [("day", page.language.day(at).into())])) }
             }
-            @if has_mail {
-                form.pad method="post" action="/console/test-mail" {
-                    button.slim { (page.say("console-test-mail")) }
-                    @if form.sent.get("mailed") == "yes" { p role="status" { (page.say("console-test-mail-sent")) } }
-                }
-            }
+            (test_mail.unwrap_or_default())
         }
-    })
-}
-
-/// The steps tick themselves, and the box goes when all are done.
-async fn first_week(page: &Page, desk: &Desk, members: u64) -> Result<Markup, Error> {
-    let (look, settings) = (page.console().appearance().await?, page.console().settings()?);
-    let has_confirmed =
-        desk.organisations.iter().any(|one| one.status == Status::Confirmed && one.kind != Kind::Association);
-    let mut steps = vec![
-        ("look", "/console/site", !look.logo.is_empty() || !look.colour.is_empty()),
-        ("imprint", "/console/site#imprint", !look.imprint.is_empty() && !look.rules.is_empty()),
-        ("employer", "/console/invitations", has_confirmed),
-        ("members", "/console/members", members > 0),
-        ("backup", "#health", settings.backup.is_some()),
-    ];
-    steps.extend(page.site.seat().map(|seat| ("admin", "/team", seat.team.owners().count() > 1)));
-    let done = steps.iter().filter(|(.., is_done)| *is_done).count();
-    Ok(html! {
-        @if done < steps.len() {
-            section.box {
-                h2 { (page.say("console-week")) " " small.soft { (page.language.with("console-week-done", [("done", done.into()), ("all", steps.len().into())])) } }
-                ul.lines {
-                    @for (name, to, is_done) in steps {
-                        @let text = page.say(&format!("console-week-{name}"));
-                        li { @if is_done { (tag("good", &text)) span.quiet { (page.say("console-week-is-done")) } } @else { a href=(to) { (text) } } }
-                    }
-                }
-            }
-        }
-    })
+    }
 }
 
 pub(super) async fn test_mail(page: Page, mut form: Form) -> Outcome {
