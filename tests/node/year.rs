@@ -38,6 +38,7 @@ mod renewal;
 mod replica;
 mod roll;
 mod schools;
+mod set_up;
 mod staff;
 mod successors;
 mod syndication;
