@@ -1,6 +1,7 @@
 //! An association's first year, in virtual time: its hub, an employer and a school in workspaces, and 20 members with phones.
 //!
-//! Only the operator has a command line. A member comes back only when an e-mail asks, and each time in an empty browser.
+//! Anybody may begin something: post a job, upload a list, ask for a partner or a key. But each reply and each renewal follows
+//! from an e-mail, whose link opens in an empty browser. The command line serves only to set up, invite, restore and count.
 //! All people and organisations are samples.
 
 mod adverts;
@@ -64,6 +65,7 @@ const MEMBERS: usize = 20;
 /// The members who act on every reminder: a nurse and an electrician. The others let their profiles end.
 const FAITHFUL: [usize; 2] = [0, 1];
 const WARD_NURSE: &str = "Ward Nurse\nLocation: Leeds, United Kingdom\n\nRequirements:\n- Registered Nurse licence\n- carry out wound care\n";
+const NURSES_EVIDENCE: [&str; 2] = ["Verified by Sample Guild", "Verified by Sample College"];
 
 fn name(member: usize) -> String {
     format!("Sample {}", char::from(b'A' + member as u8))
@@ -168,8 +170,8 @@ impl Association {
         }
     }
 
-    /// The recruiter searches with an advert, contacts the best match, and hires that member after the reply.
-    fn hire(&self, advert: &str, member: usize, evidence: &[&str]) {
+    /// The recruiter searches with an advert, contacts the best match, and hires that member of `hers` after the reply.
+    fn hire(&self, advert: &str, member: usize, hers: &Association, evidence: &[&str]) {
         let title = advert.lines().next().expect("a title");
         let mut desk = self.sign_in_at_work(&self.work("/hire/new"), RECRUITER);
         desk.fill("Job advert", advert).press("Read the advert").press("Save and find matches");
@@ -180,15 +182,17 @@ impl Association {
 
         world::sleep(Duration::from_secs(3600));
         let mut phone =
-            self.sign_in(self.mail.read(&address(member), "has contacted you").link("/app/"), member);
+            hers.sign_in(hers.mail.read(&address(member), "has contacted you").link("/app/"), member);
         phone.follow(title).follow("I'm interested").fill("Your name", &name(member));
         phone.attach("CV", "cv.txt", "Sample CV").press("Send my reply").sees("You replied");
 
-        let mut desk =
-            self.sign_in_at_work(self.mail.read(RECRUITER, "waits for you").link("/inbox"), RECRUITER);
+        drop(phone);
+        // A workspace asks another hub for replies every five minutes.
+        world::sleep(Duration::from_secs(5 * 60));
+        let mut desk = self.opens_replies();
         desk.follow(&name(member)).sees("Download CV").follow("Jobs").follow(title).follow("Position filled");
         desk.tick(&name(member)).proceed().sees(&format!("Hired: {}", name(member)));
-        self.mail.read(&address(member), "new message");
+        hers.opens_news(member).follow(title).sees("Hired");
     }
 
     fn findable(&self) -> u64 {
@@ -221,22 +225,14 @@ fn an_associations_first_year() {
     guild.begin_daily_search();
     guild.advance_to(3);
     // One e-mail for the first applicant, and one for all of the next quarter of an hour.
-    (0..2).for_each(|_| drop(guild.mail.read(RECRUITER, "waits for you")));
+    for applicant in [MEMBERS, MEMBERS - 1] {
+        guild.opens_replies().sees(&name(applicant));
+    }
     assert_eq!(guild.findable(), 20);
-    school.fill("Title", "Modern Wound Care").fill("Skills", "wound care");
-    school
-        .attach("Upload your class list", "class.csv", &list(0..1))
-        .press("Preview")
-        .press("Issue ")
-        .press("Send ");
-    let certificate = guild.mail.read(&address(0), "Modern Wound Care");
-    let mut phone = guild.sign_in(certificate.link("/app/"), 0);
-    phone.press("Collect my certificate").sees("Modern Wound Care");
-    phone.follow("Review and publish").proceed().sees("You can be found until");
-    drop(phone);
+    let check_links = guild.certify_the_class(&mut school);
 
     guild.advance_to(10);
-    guild.hire(WARD_NURSE, 0, &["Verified by Sample Guild", "Verified by Sample College"]);
+    guild.hire(WARD_NURSE, 0, &guild, &NURSES_EVIDENCE);
 
     guild.upload_the_second_list(&mut console);
     guild.fill_the_job();
@@ -245,6 +241,18 @@ fn an_associations_first_year() {
     assert_eq!(guild.findable(), 2, "only those who renewed");
     // The session has ended.
     desk.follow("Jobs").sees("Sign in");
+
+    // The electrician has just renewed, so only the journal knows of that.
+    guild.advance_to(166);
+    let replica = guild.hub.file("backups");
+    let _backup_disk = guild.lose_the_disk();
+
+    guild.advance_to(170);
+    let mut union = guild.gain_a_partner();
+    union.hire(&WARD_NURSE.replace("Ward", "Night"), 0, &guild, &NURSES_EVIDENCE);
+    guild.replace_the_schools_key(&union, &check_links);
+    // Connected hubs talk every two minutes, so the partner's server is off until day 400.
+    union.hub.stop();
 
     guild.erase_the_applicants();
     guild.renew_the_nurses();
@@ -257,12 +265,16 @@ fn an_associations_first_year() {
     guild.hire(
         "Electrician\nLocation: Leeds, United Kingdom\n\nRequirements:\n- install electric switches\n",
         1,
+        &guild,
         &[],
     );
-    Browser::open(certificate.link("/c/")).sees("Modern Wound Care").sees("Not revoked");
+    union.resume();
+    world::sleep(Duration::from_secs(15 * 60));
+    guild.check_the_certificates(&union, &check_links);
+    assert_eq!(union.verified("RN"), 2);
+    union.end();
 
-    let names =
-        fs::read_dir(guild.hub.file("backups")).expect("a folder").flatten().map(|file| file.file_name());
+    let names = fs::read_dir(replica).expect("a folder").flatten().map(|file| file.file_name());
     let backups =
         Vec::from_iter(names.flat_map(|name| name.into_string()).filter(|name| name.ends_with(".age")));
     let yesterday = now().minus_ms(world::DAY.as_millis() as u64).to_rfc3339_seconds();
@@ -270,10 +282,11 @@ fn an_associations_first_year() {
     assert_eq!(backups.len(), HUB_BACKUPS_KEPT);
     guild.check_reminders_and_deletions();
     // Erasures are due on days 190, 250 and 380. The daily duty warns of them.
-    assert_eq!(guild.days_of(RECRUITER, "deleted soon"), [177, 237, 367]);
+    assert_eq!(guild.days_of(RECRUITER, "deleted soon"), [176, 236, 367]);
     assert_eq!(guild.days_of(RECRUITER, "closes soon"), [66]);
     assert_eq!(guild.days_of(RECRUITER, "waits for you"), [0, 0, 10, 55, 55, 400]);
-    assert_eq!(guild.mail.sent().len(), 232, "no e-mail is sent twice");
+    assert_eq!(guild.days_of(OFFICE, "partner"), [170, 171, 401], "its request, and each outage");
+    assert_eq!(guild.mail.sent().len(), 261, "no e-mail is sent twice");
 
     guild.hub.stop();
     crate::harness::records::assert_declared(guild.hub.home());

@@ -46,7 +46,11 @@ impl Association {
         self.sign_in_at_work(&format!("{WORK}/inbox"), RECRUITER)
     }
 
-    fn opens_news(&self, member: usize) -> Browser {
+    pub fn opens_replies(&self) -> Browser {
+        self.sign_in_at_work(self.mail.read(RECRUITER, "waits for you").link("/inbox"), RECRUITER)
+    }
+
+    pub fn opens_news(&self, member: usize) -> Browser {
         world::sleep(world::DAY / 24);
         self.sign_in(self.mail.read(&address(member), "new message").link("/app/"), member)
     }
@@ -88,11 +92,13 @@ impl Association {
             .sees("I agree that you keep my application");
 
         self.advance_to(60);
-        (0..2).for_each(|_| drop(self.mail.read(RECRUITER, "waits for you")));
-        desk.follow(&name(HIRED)).sees("Interview confirmed");
+        self.opens_replies().follow(&name(HIRED)).sees("Interview confirmed");
+        self.opens_replies().follow(&name(STAYS)).sees("I agree that you keep my application");
 
         self.advance_to(70);
-        desk.follow("Jobs").follow(TITLE).follow("Position filled").tick(&name(HIRED)).proceed();
+        let mut desk =
+            self.sign_in_at_work(self.mail.read(RECRUITER, "closes soon").link("/ending"), RECRUITER);
+        desk.sees(TITLE).follow("Jobs").follow(TITLE).follow("Position filled").tick(&name(HIRED)).proceed();
         self.visitor_reads("You were not selected");
         self.opens_news(HIRED).sees("Hired").follow("Home").sees("Hired");
         self.opens_news(STAYS).sees("Not selected");
@@ -105,7 +111,9 @@ impl Association {
     pub fn erase_the_applicants(&self) {
         self.advance_to(249);
         assert_eq!(self.held(), Vec::from_iter(WITHDRAWS + 1..=VISITOR));
-        self.messages().sees("13 applications are deleted soon");
+        // The first warning was about the ward nurse.
+        let [_, warning] = [(); 2].map(|()| self.mail.read(RECRUITER, "deleted soon"));
+        self.sign_in_at_work(warning.link("/inbox"), RECRUITER).sees("13 applications are deleted soon");
         self.advance_to(251);
         assert_eq!(self.held(), [STAYS]);
         // Her mailbox has outlasted 180 idle days.

@@ -77,9 +77,13 @@ impl Association {
 
     /// The operator signs in again.
     pub fn console(&self) -> Browser {
+        self.console_at(&self.work("/console"))
+    }
+
+    pub fn console_at(&self, link: &str) -> Browser {
         // An authenticator's code works once.
         world::sleep(Duration::from_secs(30));
-        let mut console = self.sign_in_at_work(&self.work("/console"), OFFICE);
+        let mut console = self.sign_in_at_work(link, OFFICE);
         console.fill("Code", &self.authenticator_code()).press("Continue");
         console
     }
@@ -93,6 +97,18 @@ impl Association {
         world::sleep(Duration::from_secs(10));
         other_console.go(&other.work("/console/partners")).sees(&self.name).press("Agree");
         settle();
+    }
+
+    /// A new hub with an employer asks to become a partner, and this operator agrees by the e-mail.
+    pub fn gain_a_partner(&self) -> Association {
+        let (union, mut console) = Association::numbered(1, "Sample Union");
+        union.open_workspace(&mut console, "Sample Clinic", RECRUITER, false);
+        console.follow("Partner hubs").fill("The hub’s domain", &self.domain());
+        console.tick("Accept the licences").press("Add partner");
+        let request = self.mail.read(OFFICE, "asks to become your partner");
+        self.console_at(request.link("/console/partners")).sees(&union.name).press("Agree");
+        settle();
+        union
     }
 
     /// Starts the stopped hub at the addresses that it had.

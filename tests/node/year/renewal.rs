@@ -73,7 +73,8 @@ impl Association {
         assert_eq!(self.mailboxes(), MEMBERS as u64 + 1, "with the visitor's");
         self.advance_to(403);
         assert_eq!(self.mailboxes(), 7, "of those who came after day 2");
-        self.visit(ABSENT[2], "/stay").proceed().sees(VISIBLE);
+        let reminder = self.mail.read(&address(ABSENT[2]), "cannot find you");
+        self.sign_in(reminder.link("/app/"), ABSENT[2]).proceed().sees(VISIBLE);
         // Of the four nurses, one acts on her reminders, and one returns.
         assert_eq!(self.daily_search.take().expect("begun").changes, [(1, 4), (90, 1), (368, 2)]);
     }

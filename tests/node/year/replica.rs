@@ -58,6 +58,16 @@ pub fn restore_without_journal(guild: &mut Association) -> Knack {
 }
 
 impl Association {
+    /// The home is gone, and the operator restores it. Returns the owner of the replica's folder.
+    pub fn lose_the_disk(&mut self) -> Knack {
+        let (replica, findable) = (destination(&self.hub), self.findable());
+        self.stop();
+        fs::remove_dir_all(self.hub.home()).expect("removed");
+        let lost = self.start(restored(&replica).0);
+        assert_eq!(self.findable(), findable);
+        lost
+    }
+
     fn stop(&mut self) {
         world::sleep(MINUTE);
         self.hub.stop();

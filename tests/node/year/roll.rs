@@ -10,8 +10,8 @@ use knackmesh_node::{
 use serde_json::{Value, json};
 
 use super::{
-    Association, MEMBERS, OFFICE, RECRUITER, TRADES, WORK, address, browser::Browser, hiring::date, name,
-    phone, replica::restore,
+    Association, MEMBERS, OFFICE, RECRUITER, TRADES, address, browser::Browser, hiring::date, name, phone,
+    replica::restore,
 };
 use crate::harness::{text, world};
 
@@ -21,6 +21,7 @@ const LEAVES: usize = 2;
 const DIES: usize = 3;
 const MOVES: usize = 4;
 const MEMBER: &str = "\"Member of Sample Guild\"";
+const MEMBERSHIP: &str = "confirm membership";
 const WARNING: &str = "lose their confirmation soon";
 
 fn list(rows: impl IntoIterator<Item = (usize, String, u64)>) -> String {
@@ -38,11 +39,11 @@ fn later_list(until: u64) -> String {
 }
 
 fn preview<'b>(console: &'b mut Browser, list: &str) -> &'b mut Browser {
-    console
-        .follow("Members")
-        .fill("Licence", "confirm membership")
-        .attach("Member list", "members.csv", list)
-        .press("Preview")
+    upload(console.follow("Members"), MEMBERSHIP, list)
+}
+
+fn upload<'b>(members: &'b mut Browser, licence: &str, list: &str) -> &'b mut Browser {
+    members.fill("Licence", licence).attach("Member list", "members.csv", list).press("Preview")
 }
 
 impl Association {
@@ -60,8 +61,18 @@ impl Association {
 
     /// How many people a recruiter's search shows as verified by the association.
     pub fn verified(&self, query: &str) -> usize {
-        let mut desk = self.sign_in_at_work(&format!("{WORK}/find"), RECRUITER);
-        desk.fill("skill", query).proceed().results_with("Verified by Sample Guild")
+        self.verified_by("Sample Guild", query)
+    }
+
+    pub fn verified_by(&self, issuer: &str, query: &str) -> usize {
+        let mut desk = self.sign_in_at_work(&self.work("/find"), RECRUITER);
+        desk.fill("skill", query).proceed().results_with(&format!("Verified by {issuer}"))
+    }
+
+    /// The operator follows the oldest unread warning, and applies a list.
+    fn heed_the_warning(&self, licence: &str, list: &str, changes: &str) {
+        let mut console = self.console_at(self.mail.read(OFFICE, WARNING).link("/console/members"));
+        upload(&mut console, licence, list).sees(changes).proceed().sees("The list is applied");
     }
 
     /// Day 0. The nurses get what 0.5.0 made of a list: a confirmation that expires, and no entry in a roll.
@@ -100,9 +111,8 @@ impl Association {
     /// Day 340: in time, after a warning.
     pub fn renew_the_nurses(&self) {
         self.advance_to(340);
-        self.mail.read(OFFICE, WARNING);
         let nurses = super::list((0..MEMBERS).step_by(TRADES.len()));
-        assert_eq!(self.apply(&nurses, &["--licence", "RN"]), json!({ "renewed": 4 }));
+        self.heed_the_warning("Registered Nurse licence (RN)", &nurses, "4 renewed");
     }
 
     /// Days 392 to 395. The grace period ends with day 393, and the electrician last came on day 332.
@@ -112,7 +122,7 @@ impl Association {
         assert_eq!([MEMBER, "RN"].map(|query| self.verified(query)), [1, 2]);
         self.advance_to(395);
         assert_eq!(self.verified(MEMBER), 0);
-        assert_eq!(self.apply(&later_list(730), &["--membership"]), json!({ "renewed": 9, "expired": 1 }));
+        self.heed_the_warning(MEMBERSHIP, &later_list(730), "9 renewed 1 left out as expired");
         assert_eq!(self.verified(MEMBER), 1);
     }
 

@@ -8,8 +8,58 @@ const ADVERT: &str =
     "Welder\nLocation: Leeds, United Kingdom\n\nRequirements:\n- operate welding equipment\n";
 const WELDER: usize = 4;
 
+const COLLEGE: &str = "Sample College";
+const WOUND_CARE: &str = "Modern Wound Care";
+const SKILL: &str = "carry out wound care";
+/// Nurses of the first year. The first publishes her certificate, the second only prints it, and the third has not earned it.
+const CLASS: [usize; 3] = [0, 10, 15];
+
 fn settle() {
     world::sleep(Duration::from_secs(120));
+}
+
+impl Association {
+    /// Day 3. Returns the check links.
+    pub fn certify_the_class(&self, school: &mut Browser) -> [String; 3] {
+        school.fill("Title", WOUND_CARE).fill("Skills", "wound care");
+        school.attach("Upload your class list", "class.csv", &list(CLASS.into_iter()));
+        school.press("Preview").press("Issue ").press("Send ");
+        let certificates = CLASS.map(|member| self.mail.read(&address(member), WOUND_CARE));
+        let mut phone = self.sign_in(certificates[0].link("/app/"), CLASS[0]);
+        phone.press("Collect my certificate").sees(WOUND_CARE);
+        phone.follow("Review and publish").proceed().sees("You can be found until");
+        certificates.map(|mail| mail.link("/c/").to_owned())
+    }
+
+    /// Day 170. The school reports a theft, and each further step follows from an e-mail.
+    pub fn replace_the_schools_key(&self, partner: &Association, check_links: &[String; 3]) {
+        let mut school = self.sign_in_at_work(WORK, TEACHER);
+        school.follow("Team").follow("Signing key").tick("Somebody else").press("Ask for a new key");
+        let mut console = self.console_at(self.mail.read(OFFICE, "waits for you").link("/console"));
+        console.follow(&format!(": {COLLEGE}")).tick("stolen key").proceed();
+        settle();
+        assert_eq!([self, partner].map(|hub| hub.verified_by(COLLEGE, SKILL)), [0, 0]);
+        Browser::open(&check_links[0]).sees("Signed with a replaced key");
+
+        let notice = self.mail.read(TEACHER, "key was replaced");
+        let mut school = self.sign_in_at_work(notice.link("/key"), TEACHER);
+        school.follow("Recipients").follow(&name(CLASS[2])).press("Revoke permanently");
+        school.follow("Review the certificates").press("Sign the certificates again");
+        world::sleep(Duration::from_secs(12 * 60));
+
+        let new_version = self.mail.read(&address(CLASS[0]), WOUND_CARE);
+        self.sign_in(new_version.link("/app/"), CLASS[0]).proceed().sees(WOUND_CARE);
+        settle();
+        self.check_the_certificates(partner, check_links);
+    }
+
+    /// What the recruiters of both hubs see, and the readers of printed certificates.
+    pub fn check_the_certificates(&self, partner: &Association, check_links: &[String; 3]) {
+        assert_eq!([self, partner].map(|hub| hub.verified_by(COLLEGE, SKILL)), [1, 1]);
+        for (link, state) in check_links.iter().zip(["Not revoked", "Not revoked", "Revoked"]) {
+            Browser::open(link).sees(WOUND_CARE).sees(state).sees("confirmed by Sample Guild");
+        }
+    }
 }
 
 #[test]
