@@ -274,6 +274,7 @@ fn a_project_awards_no_named_certificate_and_keeps_no_member_if_it_expires() {
     desk.follow("Projects").follow("Substation").proceed().sees("Fully staffed");
     Member(&guild, 1).opens(NEWS).sees("You are on the team");
 
+    let mut desk = guild.sign_in_at_work(&guild.work("/projects"), RECRUITER);
     let mut system = super::integrations::System::of(&mut desk, &["Read and manage projects"]);
     let gain = format!("credential:{}", CERTIFICATES[1]);
     let seat = serde_json::json!({ "name": "Lead", "needs": [EARNED], "gains": [gain] });
@@ -289,6 +290,6 @@ fn a_project_awards_no_named_certificate_and_keeps_no_member_if_it_expires() {
     let mut desk = guild.sign_in_at_work(&guild.work("/projects"), RECRUITER);
     let seen = desk.follow("Substation").sees("Expired").text();
     assert!(!seen.contains(&name(1)), "{seen}");
-    let events = super::integrations::System::of(&mut desk, &[]).news();
+    let events = system.news();
     assert_eq!(events.iter().filter(|one| *one == "project.applicant_erased").count(), 1, "{events:?}");
 }
