@@ -222,7 +222,14 @@ fn print_unsettled(report: &Analysis) {
     }
     let mut rows = table(["names to settle", "people", "may mean"]);
     for question in report.questions.iter().take(QUESTIONS) {
-        let names: Vec<String> = question.names.iter().map(|row| row.place()).collect();
+        let names: Vec<String> = question
+            .names
+            .iter()
+            .map(|row| {
+                row.place()
+                    + &question.holders(row).map(|all| format!(" [{}]", shown(&all))).unwrap_or_default()
+            })
+            .collect();
         rows.add_row([names.join("\n"), question.people.to_string(), question.suggestions.join("; ")]);
     }
     data!("{rows}");
@@ -274,7 +281,7 @@ fn print_needs(report: &Analysis) {
     if report.lacking.is_empty() {
         return;
     }
-    let mut rows = table(["for", "lacking", "wanted", "have it", "short by", "course"]);
+    let mut rows = table(["for", "lacking", "wanted", "staff who have it", "short by", "course"]);
     for row in report.lacking.iter().take(SHORTFALLS) {
         let mut had = range(row.had, row.had_at_most);
         for (count, what) in [(row.by_title, "by job title"), (row.below_level, "more at a lower level")] {
@@ -282,9 +289,15 @@ fn print_needs(report: &Analysis) {
                 had += &format!("; {count} {what}");
             }
         }
-        let short = range(row.lacking_at_least, row.lacking);
+        let among = row.in_job.map(|people| format!(" of {people} in the job")).unwrap_or_default();
+        let short = range(row.lacking_at_least, row.lacking) + &among;
+        let need = match (&row.usual_for, row.level) {
+            (Some(holders), _) => format!("{}, usual for {}", row.skill, shown(&holders.words())),
+            (None, Some(level)) => format!("{}, level {level}", row.skill),
+            (None, None) => row.skill.clone(),
+        };
         let course = row.course.as_deref().map_or_else(|| "-".to_owned(), shown);
-        rows.add_row([shown(&row.role), row.need.clone(), row.wanted.to_string(), had, short, course]);
+        rows.add_row([shown(&row.role), need, row.wanted.to_string(), had, short, course]);
     }
     data!("{rows}");
     if report.lacking.len() > SHORTFALLS || report.roles.len() > SHORTFALLS {
@@ -308,19 +321,27 @@ fn print_plan(report: &Analysis) {
         }
         data!("{rows}");
     }
+    for row in &report.courses {
+        if let Some(word) = &row.doubt {
+            data!("check {}: it may be for another field ({})", shown(&row.title), shown(word));
+        }
+    }
+    let (covered, all) = report.coverage();
     match &report.cost {
         Some(_) if report.courses.is_empty() && !report.lacking.is_empty() => {
             data!("no course fits, so there is no training plan")
         }
         Some(_) if report.roles.is_empty() => data!("no training plan was made, since nothing is wanted"),
         Some(_) if report.lacking.is_empty() => data!("nothing is lacking, so no training is needed"),
-        Some(cost) => data!("the training plan costs {GOOD}{cost}{GOOD:#}"),
+        Some(cost) => data!(
+            "the training plan costs {GOOD}{cost}{GOOD:#}, and covers {covered} of {all} lacking skills"
+        ),
         None if !report.lacking.is_empty() => {
             data!("for a costed training plan, add a course catalogue: --offers FILE")
         }
         None => {}
     }
     if !report.unoffered.is_empty() {
-        data!("{BAD}no course teaches{BAD:#} {}", report.unoffered.join(", "));
+        data!("{BAD}no course teaches{BAD:#}\n  {}", report.unoffered.join("\n  "));
     }
 }

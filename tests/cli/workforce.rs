@@ -272,7 +272,7 @@ fn grades_and_related_occupations_make_no_other_job() {
 }
 
 #[test]
-fn a_training_plan_takes_no_course_for_another_field() {
+fn a_training_plan_takes_a_course_for_another_field_only_if_no_other_teaches_the_skill() {
     let hr = Knack::new("hr");
     let staff = export(&[
         (3, "Finance", "Accountant", "Excel"),
@@ -288,6 +288,12 @@ fn a_training_plan_takes_no_course_for_another_field() {
         &written(&hr, "courses.csv", courses),
     ]);
     assert_eq!(plan["lacking"][0]["course"], "Mentoring at work", "{plan}");
+    assert_eq!(plan["courses"][0]["doubt"], Value::Null);
+
+    let only = written(&hr, "only.csv", &courses.lines().take(2).collect::<Vec<_>>().join("\n"));
+    let said = finish(&mut hr.command(&["whatif", &hr.file("staff.csv"), "--offers", &only])).ok().stdout;
+    assert!(said.contains("check Leading hospital wards: it may be for another field"), "{said}");
+    assert!(said.contains("270 GBP, and covers 1 of 1 lacking skills"), "{said}");
 }
 
 const TITLES: &str = "Employee ID,Department,Job Title\n1,IT,Cloud Infrastructure Architect\n2,IT,IT Coordinator\n\
@@ -433,10 +439,60 @@ fn a_merger_of_titles_trains_only_the_people_who_can_use_a_usual_skill() {
         json!([["First aid", 8, ["security guard (mall)"]]])
     );
     assert!(report["unoffered"].to_string().contains("fire safety regulations"), "{report:#}");
+    let guards = rows(&report["lacking"], &["need", "in_job", "usual_for"]);
+    let source = json!({"occupation": "firefighter", "organisation": "port", "people": 50});
+    assert!(guards.iter().any(|row| json!(row) == json!(["provide first aid", 8, source])), "{guards:?}");
     let plan = fs::read_to_string(plan).expect("written");
+    assert!(plan.contains("firefighter (50 in port)"), "{plan}");
     assert!(
         plan.contains("no course")
-            && plan.lines().skip(1).all(|line| line.ends_with("usual for the occupation"))
+            && plan
+                .lines()
+                .skip(1)
+                .all(|line| line.contains(",employer's own data,")
+                    && line.contains("usual for the occupation,"))
+    );
+}
+
+#[test]
+fn the_same_work_under_another_name_is_no_gap() {
+    let hr = Knack::new("hr");
+    hr.json(&[
+        "workforce",
+        "names",
+        "--title",
+        "Trial Attorney=prosecutor",
+        "--title",
+        "City Attorney=lawyer",
+    ]);
+    let sources = |north: &str, south: &str| {
+        let [north, south] = [("north.csv", north), ("south.csv", south)].map(|(name, rows)| {
+            written(&hr, name, &format!("Department,Job Title,Headcount\nKitchen,Cook,50\n{rows}\n"))
+        });
+        let report = hr.json(&["whatif", &north, &south]);
+        assert!(rows(&report["titles"], &["percent"]).iter().all(|row| row[0] == 100), "{report:#}");
+        json!(rows(&report["lacking"], &["usual_for"])).to_string()
+    };
+    let police = "Police,Police Officer,40";
+    for (north, south) in [
+        ("Waste,Refuse Vehicle Driver,20", "Streets,Refuse Collector,20"),
+        ("Law,City Attorney,20", "Courts,Trial Attorney,20"),
+        ("Care,Social Worker,20", "Care,Social Worker,20\nHealth,Clinical Social Worker,20"),
+        (police, &format!("{police}\nPolice,Crossing Guard,10")),
+    ] {
+        assert_eq!(sources(north, south), "[]", "{north}");
+    }
+    assert!(sources(police, &format!("{police}\nSchools,Crossing Guard,10")).contains("crossing guard"));
+}
+
+#[test]
+fn a_question_names_the_payrolls_that_have_its_titles() {
+    let hr = Knack::new("hr");
+    let north = written(&hr, "north.csv", "Job Title,Headcount\nZone Hand I,5\nZone Hand II,4\n");
+    let south = written(&hr, "south.csv", "Job Title,Headcount\nZone Hand I,3\n");
+    assert_eq!(
+        hr.json(&["whatif", &north, &south])["questions"][0]["organisations"],
+        json!({"Zone Hand I": ["north", "south"], "Zone Hand II": ["north"]})
     );
 }
 

@@ -62,7 +62,7 @@ test("two exports become a merger analysis with a costed training plan", async (
   await page.getByLabel("Course catalogue").setInputFiles(CATALOGUE);
   await show.click();
   await page.getByRole("heading", { name: /^Training plan: .*1,140/ }).waitFor();
-  await page.getByText(/^No course covers: .*Security 3/).waitFor();
+  await page.locator("#uncovered li").getByText(/^Security \(level: /).waitFor();
   await page.locator("#assumed summary").click();
   await page.getByText("bakery: leavers were not counted (1)").waitFor();
   await page.getByText("<b>IT</b> (4)", { exact: true }).waitFor();
@@ -125,15 +125,16 @@ test("two payrolls are settled by families of titles, and compared by their usua
   await page.getByRole("button", { name: "Show" }).click();
   await page.getByText("port: 40 % of the staff have an occupation").waitFor();
   assert.ok(await page.getByLabel("Fire Private I (15)").isChecked());
+  await page.getByText("Fire Private I (15) · port").waitFor();
   await page.getByLabel("Fire Private II: Meaning").selectOption("firefighter");
   await page.getByLabel("Zone 10: Meaning").selectOption({ label: "No occupation fits" });
   await accessible(page);
   await shot(page, "workforce-questions");
   await page.getByRole("button", { name: "Save names" }).click();
   await page.getByText("port: 100 % of the staff have an occupation").waitFor();
-  await page.getByRole("heading", { name: /^Training plan: .*4,000/ }).waitFor();
-  await page.getByRole("cell", { name: "provide first aid (usual for the occupation)" }).waitFor();
-  await page.getByText(/^No course covers: .*fire safety regulations/).waitFor();
+  await page.getByRole("heading", { name: /^Training plan: .*4,000.*, covers 1 of \d+ missing skills/ }).waitFor();
+  await page.getByRole("cell", { name: "provide first aid (usual for firefighter, of whom port has 90)" }).waitFor();
+  await page.locator("#uncovered li").getByText("fire safety regulations").waitFor();
   assert.equal(await page.locator("#unsettled").count(), 0);
   await accessible(page);
   await shot(page, "book-workforce");

@@ -3,7 +3,6 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use knackmesh_protocol::{
-    growth::Need,
     role::Cost,
     skill::{Level, SkillId},
     text::shown,
@@ -18,7 +17,7 @@ use super::{
     chart,
     maps::{SkillRow, csv},
     questions::NameQuestion,
-    shortfall::{self, JobRow, Shortfall, Want, in_words},
+    shortfall::{self, JobRow, Shortfall, UsualHolders, Want, in_words},
     training::{self, Booking},
     unsettled::{TitleProgress, Unsettled},
     usual_skills::{Merger, UsualSkills},
@@ -114,11 +113,9 @@ impl Analysis {
         }
         let courses = training::plan(&mut findings, offers, vocabulary);
         let amount = courses.iter().map(|booking| booking.cost.amount).fold(0, u64::saturating_add);
-        let untaught =
-            findings.iter().flat_map(|finding| &finding.open).filter(|(_, row)| row.course.is_none());
-        let mut seen = BTreeSet::new();
-        let untaught = untaught.filter(|(need, _)| !offers.is_empty() && seen.insert(need));
-        let with_nearest = |(need, row): &(Need, Shortfall)| {
+        let (mut seen, mut unoffered) = (BTreeSet::new(), Vec::new());
+        let open = findings.iter_mut().flat_map(|finding| &mut finding.open);
+        for (need, row) in open.filter(|(_, row)| row.course.is_none() && !offers.is_empty()) {
             let gains =
                 offers.iter().flat_map(|one| one.offer.gains().iter().map(move |gain| (gain, &one.offer)));
             let nearest = gains
@@ -134,8 +131,11 @@ impl Analysis {
             });
             let unfit = || row.passed_over.first().map(|course| format!(" ({})", course.words()));
             let name = if row.is_usual { row.need.clone() } else { in_words(need, &maps, vocabulary) };
-            name + &lower.or_else(unfit).unwrap_or_default()
-        };
+            row.remark = lower.or_else(unfit).unwrap_or_default();
+            if seen.insert(need.clone()) {
+                unoffered.push(name + &row.remark);
+            }
+        }
         Analysis {
             first: first.side.clone(),
             second: second.map(|map| map.side.clone()),
@@ -143,7 +143,7 @@ impl Analysis {
             overlap_percent: of_skills.or(of_jobs),
             is_overlap_of_jobs: of_skills.is_none() && of_jobs.is_some(),
             is_planned: !wants.is_empty(),
-            unoffered: untaught.map(with_nearest).collect(),
+            unoffered,
             roles: findings.iter().map(|finding| finding.job.clone()).collect(),
             lacking: findings.iter().flat_map(|finding| &finding.open).map(|(_, row)| row.clone()).collect(),
             cost: (!offers.is_empty()).then_some(Cost { amount, ..nothing }),
@@ -165,6 +165,20 @@ impl Analysis {
     #[doc(hidden)]
     pub fn has_stated_norms(&self) -> bool {
         !self.is_planned && (self.lacking.is_empty() || self.lacking.iter().any(|row| !row.is_usual))
+    }
+
+    /// One shortfall for each skill that the plan leaves open for some job.
+    #[doc(hidden)]
+    pub fn uncovered(&self) -> Vec<&Shortfall> {
+        let mut seen = BTreeSet::new();
+        self.lacking.iter().filter(|row| row.course.is_none() && seen.insert(&row.need)).collect()
+    }
+
+    /// How many of the lacking skills the plan covers, and how many there are.
+    #[doc(hidden)]
+    pub fn coverage(&self) -> (usize, usize) {
+        let all = BTreeSet::from_iter(self.lacking.iter().map(|row| &row.need)).len();
+        (all - self.uncovered().len(), all)
     }
 
     /// `skills` without the occupations.
@@ -196,11 +210,15 @@ impl Analysis {
 
     /// The training plan as a table: the courses, then what none of them teaches.
     pub fn plan_csv(&self) -> String {
-        let source = self.sides().iter().map(|side| side.source.words()).collect::<Vec<_>>().join("; ");
+        let mut sources: Vec<&str> = self.sides().iter().map(|side| side.source.words()).collect();
+        sources.dedup();
+        let source = sources.join("; ");
+        let holders = |row: &Shortfall| row.usual_for.as_ref().map(UsualHolders::words);
         let basis = |is_usual: bool| if is_usual { USUAL } else { "" };
         let booked = self.courses.iter().map(|booking| {
             let taught = self.lacking.iter().filter(|row| row.course.as_ref() == Some(&booking.title));
             let is_usual = taught.clone().any(|row| row.is_usual);
+            let usual_for: BTreeSet<String> = taught.clone().filter_map(holders).collect();
             let taught: BTreeSet<&str> = taught.map(|row| row.need.as_str()).collect();
             vec![
                 booking.title.clone(),
@@ -213,6 +231,12 @@ impl Analysis {
                 source.clone(),
                 booking.places_at_least.to_string(),
                 basis(is_usual).to_owned(),
+                Vec::from_iter(usual_for).join("; "),
+                booking
+                    .doubt
+                    .as_ref()
+                    .map(|word| format!("may be for another field ({word})"))
+                    .unwrap_or_default(),
             ]
         });
         let untaught = self.lacking.iter().filter(|row| row.course.is_none()).map(|row| {
@@ -227,6 +251,8 @@ impl Analysis {
                 source.as_str(),
                 row.lacking_at_least.to_string().as_str(),
                 basis(row.is_usual),
+                holders(row).unwrap_or_default().as_str(),
+                "",
             ]
             .map(str::to_owned)
             .to_vec()
@@ -243,6 +269,8 @@ impl Analysis {
                 "source",
                 "people_at_least",
                 "basis",
+                "usual_for",
+                "doubt",
             ],
             booked.chain(untaught),
         )

@@ -1,6 +1,10 @@
 //! The questions that settle the names of one or two maps. One question covers a family of job titles.
 
-use std::{cell::LazyCell, cmp::Reverse, collections::BTreeMap};
+use std::{
+    cell::LazyCell,
+    cmp::Reverse,
+    collections::{BTreeMap, BTreeSet},
+};
 
 use knackmesh_protocol::{skill::SkillId, vocabulary::Vocabulary};
 use schemars::JsonSchema;
@@ -34,14 +38,22 @@ pub struct NameQuestion {
     pub people: usize,
     /// What they may mean, best first.
     pub suggestions: Vec<String>,
+    /// For each name, the organisations that have it. It is empty for a single map.
+    pub organisations: BTreeMap<String, BTreeSet<String>>,
     /// The sum of its shares of each staff, so that a small organisation is asked about beside a large one.
     #[serde(skip)]
     share: u64,
 }
 
 impl NameQuestion {
+    /// The organisations that have one of its names, where two are compared.
+    pub fn holders(&self, row: &NameRow) -> Option<String> {
+        self.organisations.get(&row.name).map(|all| Vec::from_iter(all.iter().cloned()).join(", "))
+    }
+
     fn absorb(&mut self, other: NameQuestion) {
         self.names.extend(other.names);
+        self.organisations.extend(other.organisations);
         self.people += other.people;
         self.share += other.share;
     }
@@ -51,15 +63,22 @@ impl NameQuestion {
     }
 }
 
-/// The questions about unsettled names that contain `text`, largest first.
-pub fn open(maps: &[Mapped], text: &str, vocabulary: &Vocabulary) -> Vec<NameQuestion> {
+/// The questions about unsettled names that contain `text`, largest first. Each title of `apart` has its own.
+pub fn open(
+    maps: &[Mapped],
+    text: &str,
+    apart: &BTreeSet<String>,
+    vocabulary: &Vocabulary,
+) -> Vec<NameQuestion> {
     let speller = LazyCell::new(|| unsettled::speller(maps.iter().map(|map| &map.census), vocabulary));
-    let family =
-        |row: &NameRow| (row.kind == NameKind::Title).then(|| Family::of(&speller.in_full(&row.name)));
+    let family = |row: &NameRow| {
+        (row.kind == NameKind::Title).then(|| (Family::of(&speller.in_full(&row.name)), apart.get(&row.name)))
+    };
+    let is_apart = |question: &NameQuestion| apart.contains(&question.names[0].name);
     let families = grouped(names(maps, text, |row| row.state == NameState::Open), family);
     let (mut titles, mut all) = (Vec::<(Family, Vec<SkillId>, NameQuestion)>::new(), Vec::new());
     for (rank, (family, question)) in families.into_iter().enumerate() {
-        let Some(family) = family.filter(|_| rank < COMPARED) else {
+        let Some((family, _)) = family.filter(|_| rank < COMPARED) else {
             all.push(question);
             continue;
         };
@@ -69,6 +88,8 @@ pub fn open(maps: &[Mapped], text: &str, vocabulary: &Vocabulary) -> Vec<NameQue
             likely.iter().take(compared).any(|id| theirs.contains(id))
                 && family.resembles(other)
                 && larger.has_room_for(&question)
+                && !is_apart(larger)
+                && !is_apart(&question)
         });
         match larger {
             Some(at) => titles[at].2.absorb(question),
@@ -119,8 +140,13 @@ fn names(maps: &[Mapped], text: &str, is_wanted: impl Fn(&NameRow) -> bool) -> V
                 names: vec![row.clone()],
                 people: 0,
                 suggestions: row.suggestions.clone(),
+                organisations: BTreeMap::new(),
                 share: 0,
             });
+            if maps.len() > 1 {
+                let holders = question.organisations.entry(question.names[0].name.clone()).or_default();
+                holders.insert(map.census.side.organisation.clone());
+            }
             question.people += row.count;
             question.share += WHOLE * row.count as u64 / u64::from(map.census.side.people.max(1));
             question.names[0].count = question.people;

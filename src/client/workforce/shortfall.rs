@@ -16,7 +16,7 @@ use super::{
     usual_skills::is_usual,
 };
 use crate::{
-    api::workforce::name_key,
+    api::{schemas, workforce::name_key},
     jobs::PassedOver,
     service::workforce::tally::{Tally, substitutes},
 };
@@ -89,6 +89,33 @@ pub struct Shortfall {
     /// Without one, the courses that name the skill and do not fit the job.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub passed_over: Vec<PassedOver>,
+    /// `need` without its level.
+    pub skill: String,
+    /// The level that is needed; null where any counts.
+    #[schemars(with = "Option<schemas::Level>")]
+    pub level: Option<Level>,
+    /// The holders of the job, if `lacking` counts among them; null for planned work.
+    pub in_job: Option<u32>,
+    /// The people of the other organisation whose occupation causes this gap; null unless `is_usual`.
+    pub usual_for: Option<UsualHolders>,
+    /// Why the nearest course does not teach it, in parentheses after a space; or nothing.
+    #[serde(skip)]
+    pub remark: String,
+}
+
+/// The largest occupation of a staff for which a skill is usual.
+#[derive(Clone, Debug, Serialize, JsonSchema)]
+#[non_exhaustive]
+pub struct UsualHolders {
+    pub occupation: String,
+    pub organisation: String,
+    pub people: u32,
+}
+
+impl UsualHolders {
+    pub fn words(&self) -> String {
+        format!("{} ({} in {})", self.occupation, self.people, self.organisation)
+    }
 }
 
 /// One job with its shortfalls.
@@ -130,16 +157,15 @@ impl<'n> Accepted<'n> {
         self.need.any_of().contains(id) || self.substitutes.iter().any(|(other, _)| other == id)
     }
 
-    /// The need in words, with the substitute that more people have than the skill itself.
-    fn words(&self, groups: &[&Group], maps: &[&Census], vocabulary: &Vocabulary) -> String {
+    /// What follows the need's name: the substitute that more people have than the skill itself.
+    fn through(&self, groups: &[&Group], vocabulary: &Vocabulary) -> String {
         let have = |id: &SkillId| {
             groups.iter().map(|group| group.skills.have(id, self.need.level())).fold(0, u32::saturating_add)
         };
         let own = self.need.any_of().iter().map(have).max().unwrap_or_default();
-        let name = in_words(self.need, maps, vocabulary);
         match self.substitutes.iter().filter(|(id, _)| have(id) > own).max_by_key(|(id, _)| have(id)) {
-            Some((id, reason)) => format!("{name} (through {}: {reason})", vocabulary.label(id)),
-            None => name,
+            Some((id, reason)) => format!(" (through {}: {reason})", vocabulary.label(id)),
+            None => String::new(),
         }
     }
 }
@@ -203,9 +229,12 @@ pub(super) fn planned(
             plausible.iter().chain(&unstated).filter(|group| is_presumed || group.skills.0.is_empty());
         let perhaps = perhaps.map(|group| group.people.saturating_sub(accepted.count(group, Level::MIN)));
         let had_at_most = perhaps.chain([rounding]).fold(had, u32::saturating_add);
+        let through = accepted.through(&groups, vocabulary);
         let shortfall = Shortfall {
             role: want.title.clone(),
-            need: accepted.words(&groups, maps, vocabulary),
+            need: in_words(need, maps, vocabulary) + &through,
+            skill: names(need, maps, vocabulary) + &through,
+            level: level_of(need),
             wanted: want.people,
             had,
             had_at_most,
@@ -267,6 +296,9 @@ pub(super) fn usual(maps: &[&Census], level: Level, vocabulary: &Vocabulary) -> 
             let row = Shortfall {
                 role: role.clone(),
                 need: in_words(&need, maps, vocabulary),
+                skill: names(&need, maps, vocabulary),
+                level: level_of(&need),
+                in_job: Some(wanted),
                 wanted,
                 had,
                 had_at_most: had,
@@ -296,7 +328,13 @@ pub(super) fn usual(maps: &[&Census], level: Level, vocabulary: &Vocabulary) -> 
 }
 
 pub(super) fn in_words(need: &Need, maps: &[&Census], vocabulary: &Vocabulary) -> String {
-    let names: Vec<String> = need.any_of().iter().map(|skill| label(skill, maps, vocabulary)).collect();
-    let names = names.join(" or ");
-    if has_levels(need.skill()) { format!("{names} {}", need.level()) } else { names }
+    names(need, maps, vocabulary) + &level_of(need).map(|level| format!(" {level}")).unwrap_or_default()
+}
+
+fn names(need: &Need, maps: &[&Census], vocabulary: &Vocabulary) -> String {
+    need.any_of().iter().map(|skill| label(skill, maps, vocabulary)).collect::<Vec<_>>().join(" or ")
+}
+
+fn level_of(need: &Need) -> Option<Level> {
+    has_levels(need.skill()).then(|| need.level())
 }

@@ -259,7 +259,8 @@ impl Question {
         on_note: impl FnMut(&str),
     ) -> Result<Analysis, Error> {
         let analysis = self.analyse(maps, settled, vocabulary, on_note)?;
-        let questions = questions::open(maps, "", vocabulary).into_iter().take(QUESTIONS).collect();
+        let questions =
+            questions::open(maps, "", &Default::default(), vocabulary).into_iter().take(QUESTIONS).collect();
         Ok(Analysis { questions, ..analysis })
     }
 

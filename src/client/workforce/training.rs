@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use knackmesh_protocol::{
-    growth::{By, Course, Need},
+    growth::{By, Course, Need, path},
     role::{Cost, Offer},
     vocabulary::Vocabulary,
 };
@@ -15,7 +15,7 @@ use crate::{
     api::schemas,
     jobs::{Offered, PassedOver},
     readers::catalogue::file::courses_of,
-    taxonomies::relevance::Goal,
+    taxonomies::relevance::{Choice, Goal, Misfit},
 };
 
 /// A course of the training plan.
@@ -35,6 +35,22 @@ pub struct Booking {
     pub days: u32,
     /// The jobs whose people take it.
     pub roles: Vec<String>,
+    /// A word of its title that may name another field. It is booked since no other course teaches the skill.
+    pub doubt: Option<String>,
+}
+
+/// Lets a course count for a need that no other meets, although its title suggests another field, which is only a guess.
+fn admit_doubted(choice: &mut Choice, needs: &[Need], all: &[Course]) {
+    for ((place, at), verdict) in &choice.verdicts {
+        let need = &needs[*place];
+        if matches!(verdict, Err(Misfit::OtherField(_))) && choice.path.unoffered.contains(need) {
+            let gains = all[*at].gains.iter().filter(|gain| need.is_met_by(&gain.holding()));
+            choice.courses[*at].gains.extend(gains.cloned());
+        }
+    }
+    if !choice.path.unoffered.is_empty() {
+        choice.path = path(needs, &[], &choice.courses, By::Cost);
+    }
 }
 
 /// For each job, the fitting courses that are cheapest for one person who lacks everything, each for as many as lack what it teaches.
@@ -47,12 +63,14 @@ pub(super) fn plan(findings: &mut [Finding], offers: &[Offered], vocabulary: &Vo
     let (mut bookings, mut positions) = (Vec::<Booking>::new(), BTreeMap::new());
     for Finding { job, open, work } in findings {
         let needs: Vec<Need> = open.iter().map(|(need, _)| need.clone()).collect();
-        let choice = Goal::new(&job.role, work.iter().chain(&needs), vocabulary).choose(
+        let mut choice = Goal::new(&job.role, work.iter().chain(&needs), vocabulary).choose(
             &needs,
             &[],
             (&listed, &all),
             By::Cost,
         );
+        admit_doubted(&mut choice, &needs, &all);
+        let mut doubts = BTreeMap::new();
         let (order, courses) = (choice.path.order.clone(), &choice.courses);
         // For each step, the most and the fewest.
         let mut places = vec![(0_u32, 0_u32); order.len()];
@@ -62,6 +80,9 @@ pub(super) fn plan(findings: &mut [Finding], offers: &[Offered], vocabulary: &Vo
             if let Some(step) = steps.min_by_key(|step| courses[order[*step]].cost) {
                 places[step] = larger(places[step], (row.lacking, row.lacking_at_least));
                 row.course = Some(offers[order[step]].offer.title().to_owned());
+                if let Some(Err(Misfit::OtherField(word))) = choice.verdicts.get(&(number, order[step])) {
+                    doubts.insert(order[step], word.clone());
+                }
             } else {
                 row.passed_over = PassedOver::of(&choice, (number, &row.need), offers, None);
             }
@@ -88,6 +109,7 @@ pub(super) fn plan(findings: &mut [Finding], offers: &[Offered], vocabulary: &Vo
                     cost,
                     days: offer.days(),
                     roles: Vec::new(),
+                    doubt: None,
                 });
                 bookings.len() - 1
             });
@@ -95,6 +117,7 @@ pub(super) fn plan(findings: &mut [Finding], offers: &[Offered], vocabulary: &Vo
             booking.places = booking.places.saturating_add(places);
             booking.places_at_least = booking.places_at_least.saturating_add(fewest);
             booking.cost.amount = booking.price.amount.saturating_mul(u64::from(booking.places));
+            booking.doubt = booking.doubt.take().or(doubts.remove(&at));
             booking.roles.push(job.role.clone());
         }
     }

@@ -127,7 +127,7 @@ impl<'m> Departments<'m> {
         Departments { census, main, largest }
     }
 
-    fn main(&self, department: &str) -> Vec<&'m SkillId> {
+    pub fn main(&self, department: &str) -> Vec<&'m SkillId> {
         self.main.get(department).cloned().unwrap_or_default()
     }
 

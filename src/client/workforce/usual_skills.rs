@@ -1,6 +1,9 @@
 //! A merger of staffs whose skills are not stated. Each person counts with the essential skills of their occupation.
 
-use std::{cmp::Reverse, collections::BTreeMap};
+use std::{
+    cmp::Reverse,
+    collections::{BTreeMap, BTreeSet},
+};
 
 use knackmesh_protocol::{
     growth::Need,
@@ -12,12 +15,18 @@ use schemars::JsonSchema;
 use serde::Serialize;
 
 use super::{
-    census::Census,
+    analysis::WHOLE,
+    census::{Census, Group},
     maps::SkillRow,
-    shortfall::{Finding, JobRow, Shortfall},
-    unsettled::Unsettled,
+    shortfall::{Finding, JobRow, Shortfall, UsualHolders},
+    unsettled::{Departments, Unsettled},
 };
-use crate::{jobs::Offered, readers::catalogue::file::courses_of, service::workforce::tally::Tally};
+use crate::{
+    jobs::Offered,
+    readers::catalogue::file::courses_of,
+    service::workforce::tally::Tally,
+    taxonomies::job_titles::{self, Family},
+};
 
 /// A skill is a gap if the other staff has it so many times as often.
 const RATIO: u32 = 2;
@@ -31,6 +40,8 @@ const SAME_WORK: u64 = 4;
 const GAPS: usize = 10;
 /// The most skills of one occupation in a list, which its largest occupation would otherwise fill.
 const PER_OCCUPATION: usize = 3;
+/// Words of titles are compared by so many first letters, and shorter ones are not compared.
+const STEM: usize = 6;
 
 /// The skills that are usual for the occupations of two staffs. Nothing records that these people have them.
 #[derive(Clone, Debug, Serialize, JsonSchema)]
@@ -85,6 +96,9 @@ pub(super) fn is_usual(job: &SkillId, skills: &[SkillId], vocabulary: &Vocabular
 struct Profile<'v> {
     name: String,
     people: u32,
+    /// The groups of each occupation.
+    jobs: BTreeMap<&'v SkillId, Vec<&'v Group>>,
+    departments: Departments<'v>,
     /// For each skill, the occupations that need it with their headcounts.
     essential: BTreeMap<&'v SkillId, Vec<(u32, &'v SkillId)>>,
     /// The same for those that can use it.
@@ -93,10 +107,12 @@ struct Profile<'v> {
 }
 
 impl<'v> Profile<'v> {
-    fn of(census: &Census, vocabulary: &'v Vocabulary) -> Self {
+    fn of(census: &'v Census, vocabulary: &'v Vocabulary) -> Self {
         let mut profile = Profile {
             name: census.side.organisation.clone(),
             people: 0,
+            jobs: BTreeMap::new(),
+            departments: Departments::of(census),
             essential: BTreeMap::new(),
             optional: BTreeMap::new(),
             stated: census.skills(vocabulary),
@@ -111,7 +127,49 @@ impl<'v> Profile<'v> {
                 profile.optional.entry(&skill.id).or_default().push((people, &job.id));
             }
         }
+        for (job, group) in census.groups.iter().filter_map(|group| Some((group.occupation()?, group))) {
+            profile.jobs.entry(job).or_default().push(group);
+        }
         profile
+    }
+
+    fn groups(&self, job: &SkillId) -> impl Iterator<Item = &'v Group> {
+        self.jobs.get(job).into_iter().flatten().copied()
+    }
+
+    /// The share of the staff in an occupation, in millionths.
+    fn share(&self, job: &SkillId) -> u64 {
+        WHOLE * self.groups(job).map(|group| u64::from(group.people)).sum::<u64>() / u64::from(self.people)
+    }
+
+    /// The words of an occupation's name and of its job titles.
+    fn stems(&self, job: &SkillId, vocabulary: &Vocabulary) -> BTreeSet<String> {
+        let titles = self.groups(job).map(|group| job_titles::plain(&group.title));
+        let names: Vec<String> = titles.chain([vocabulary.label(job).to_lowercase()]).collect();
+        names
+            .iter()
+            .flat_map(|name| name.split(' '))
+            .filter_map(|word| word.get(..STEM))
+            .map(str::to_owned)
+            .collect()
+    }
+
+    /// Whether this staff does the work of the other's occupation `theirs`, under that name or a twin's. A twin is a close
+    /// occupation that has a like name, or is the main work of their department, or shares a title word and takes their place here.
+    fn does_work_of(&self, other: &Profile<'_>, theirs: &SkillId, vocabulary: &Vocabulary) -> bool {
+        let (work, stems) = (Embedding::of_concept(theirs, vocabulary), other.stems(theirs, vocabulary));
+        let family = Family::of(vocabulary.label(theirs));
+        let largest = other.groups(theirs).max_by_key(|group| group.people);
+        let beside = largest.map(|group| other.departments.main(&group.department)).unwrap_or_default();
+        let is_twin = |ours: &&SkillId| {
+            Embedding::of_concept(ours, vocabulary).cosine(&work) >= CLOSE
+                && (family.resembles(&Family::of(vocabulary.label(ours)))
+                    || beside.contains(ours)
+                    || self.share(ours) > u64::from(RATIO) * other.share(ours)
+                        && !self.stems(ours, vocabulary).is_disjoint(&stems))
+        };
+        let twins = self.jobs.keys().copied().filter(|ours| *ours == theirs || is_twin(ours));
+        SAME_WORK * twins.map(|ours| self.share(ours)).sum::<u64>() >= other.share(theirs)
     }
 
     fn have(&self, skill: &SkillId) -> u32 {
@@ -131,7 +189,7 @@ pub(super) struct Merger<'v> {
 
 impl<'v> Merger<'v> {
     /// `None` if both state their skills, or one has no known occupation.
-    pub fn of(maps: [&Census; 2], vocabulary: &'v Vocabulary) -> Option<Self> {
+    pub fn of(maps: [&'v Census; 2], vocabulary: &'v Vocabulary) -> Option<Self> {
         if !maps.iter().any(|map| map.has_titles_only()) {
             return None;
         }
@@ -165,14 +223,19 @@ impl<'v> Merger<'v> {
     pub fn gaps(&self, offers: &[Offered], unsettled: &[Unsettled<'_>]) -> Vec<Finding> {
         let (vocabulary, mut findings) = (self.vocabulary, Vec::new());
         let gains = courses_of(offers, vocabulary).into_iter().flat_map(|course| course.gains);
-        let taught: std::collections::BTreeSet<SkillId> = gains.map(|gain| gain.skill).collect();
+        let taught: BTreeSet<SkillId> = gains.map(|gain| gain.skill).collect();
         for (at, own) in self.sides.iter().enumerate() {
             let (mut per_job, mut per_side) = (BTreeMap::new(), BTreeMap::new());
             let mut jobs = BTreeMap::<&SkillId, Finding>::new();
-            let within = |cosine| Gap::all(own, &self.sides[1 - at], cosine, vocabulary);
+            let (other, mut done) = (&self.sides[1 - at], BTreeMap::new());
+            let within = |cosine| Gap::all(own, other, cosine, vocabulary);
             let gaps =
                 Some(within(CLOSE)).filter(|close| close.len() >= GAPS).unwrap_or_else(|| within(NEAR));
-            for Gap { skill, job, in_job, had, deficit } in gaps {
+            for Gap { skill, job, in_job, had, deficit, holders: (people, theirs) } in gaps {
+                // Twins are dropped only here, so that looser gaps do not take their place.
+                if *done.entry(theirs).or_insert_with(|| own.does_work_of(other, theirs, vocabulary)) {
+                    continue;
+                }
                 let is_taught = taught.contains(skill);
                 if !(admits(&mut per_job, (job, is_taught), PER_OCCUPATION)
                     && admits(&mut per_side, is_taught, GAPS))
@@ -198,6 +261,13 @@ impl<'v> Merger<'v> {
                     lacking,
                     lacking_at_least: lacking.saturating_sub(perhaps),
                     is_usual: true,
+                    skill: vocabulary.label(skill).to_owned(),
+                    in_job: Some(in_job),
+                    usual_for: Some(UsualHolders {
+                        occupation: vocabulary.label(theirs).to_owned(),
+                        organisation: other.name.clone(),
+                        people,
+                    }),
                     ..Shortfall::default()
                 };
                 let finding = jobs.entry(job).or_insert_with(|| Finding {
@@ -223,6 +293,8 @@ struct Gap<'v> {
     had: u32,
     /// How many more would make it as common as in the other staff.
     deficit: u32,
+    /// The largest occupation of the other staff that has it, after its headcount.
+    holders: (u32, &'v SkillId),
 }
 
 impl<'v> Gap<'v> {
@@ -249,7 +321,7 @@ impl<'v> Gap<'v> {
             let near =
                 jobs.iter().filter(|(_, job)| Embedding::of_concept(job, vocabulary).cosine(&work) >= cosine);
             if let Some(&(in_job, job)) = near.max() {
-                gaps.push(Gap { skill, job, in_job, had, deficit: target - had });
+                gaps.push(Gap { skill, job, in_job, had, deficit: target - had, holders: (theirs, holders) });
             }
         }
         gaps.sort_by_key(|gap| {

@@ -32,9 +32,18 @@ fn a_workspace_settles_a_family_of_titles_and_books_a_posted_course() {
     plan(&mut desk);
     desk.sees("56 people have an unsettled job title").sees("The shortfall for firefighter is 8–60");
     desk.sees("34 % of the staff").sees("Evacuation (Sample College").sees("No course covers");
+    desk.sees("covers 1 of ").sees("8–60 of 90 needed").sees("evacuate people from buildings (level: ");
     desk.untick("Fire Private (Band)").fill("Fire Private II: Meaning", "firefighter");
     desk.fill("Zone 9: Meaning", "No occupation").press("Save names");
     desk.sees("93 % of the staff").sees("The shortfall for firefighter is 8–10");
     plan(&mut desk);
     desk.sees("2 people have an unsettled job title");
+
+    // Two unticked titles of one family stay apart in the rounds that follow.
+    let staff =
+        "Job Title,Headcount,Status\nZone Hand I,9,On leave\nZone Hand II,5,Active\nZone Hand III,2,Active\n";
+    desk.go(&format!("{WORK}/organisation")).attach("One map file", "zones.csv", staff).press("Show");
+    desk.sees("Names to check: 1").sees("`on leave` was counted as current staff: line 2");
+    desk.untick("Zone Hand II (5)").untick("Zone Hand III (2)").press("Save names").sees("Names to check: 3");
+    desk.press("Save names").sees("Names to check: 3");
 }

@@ -15,7 +15,7 @@ use crate::{
     api::table::{ColumnRole, RowKind, TableChoices, TableKind, TableReading},
     batch::{
         Table,
-        import::{Import, Refused, option},
+        import::{Import, Refused},
         is_date, number,
         proficiency::{Rating, Scale},
         unquoted,
@@ -269,14 +269,8 @@ impl Layout {
                 }
             }
             for at in statuses.iter().filter(|at| said.is_empty() && !table.cell(row, **at).is_empty()) {
-                let (status, choice) = (
-                    shown(&table.cell(row, *at).to_lowercase()),
-                    option("only", &format!("{}=VALUE", table.key(*at))),
-                );
-                findings.add(
-                    &format!("the status `{status}` was counted as current staff ({choice} chooses)"),
-                    table.line(row),
-                );
+                let status = shown(&table.cell(row, *at).to_lowercase());
+                findings.add(&format!("the status `{status}` was counted as current staff"), table.line(row));
             }
             if said.contains(&true) && said.contains(&false) {
                 findings.add(
@@ -507,7 +501,7 @@ mod tests {
             export.notes,
             [
                 "skipped as a repeated person: row 4",
-                "the status `on leave` was counted as current staff (--only 'Status=VALUE' chooses): line 6"
+                "the status `on leave` was counted as current staff: line 6"
             ]
         );
     }

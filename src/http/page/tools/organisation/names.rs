@@ -94,7 +94,8 @@ pub(crate) fn panel(
     hidden: &Markup,
 ) -> Markup {
     let (language, text) = (form.language, form.sent.get("find-name"));
-    let (open, read) = (questions::open(maps, text, vocabulary), questions::answered(maps, text));
+    let apart = unticked(form);
+    let (open, read) = (questions::open(maps, text, &apart, vocabulary), questions::answered(maps, text));
     // Questions that were left for later make way for the next ones.
     let is_left = |at: &usize| {
         ["means", "other"].iter().all(|field| form.sent.get(&format!("{field}-{at}")).is_empty())
@@ -105,6 +106,9 @@ pub(crate) fn panel(
     let skipped = if skipped < open.len() && text.is_empty() { skipped } else { 0 };
     let (asked, listed) = (fitting(&open[skipped..], ASKED), fitting(&read, LISTED));
     let (visible, folded) = listed.split_at(listed.len().min(VISIBLE));
+    let families =
+        asked.iter().filter(|question| question.names.len() > 1).flat_map(|question| &question.names);
+    let tickable = Vec::from_iter(families.map(|row| &row.name).chain(&apart));
     let is_long = open.len() > asked.len() || read.len() > listed.len() || !text.is_empty();
     html! {
         @if !open.is_empty() || !read.is_empty() || is_long {
@@ -134,6 +138,7 @@ pub(crate) fn panel(
                         }
                     }
                     input type="hidden" name="skipped-names" value=(skipped);
+                    input type="hidden" name="tickable-names" value=(serde_json::to_string(&tickable).unwrap_or_default());
                     p {
                         button { (language.say("maps-names-save")) } " "
                         @if open.len() > asked.len() && text.is_empty() {
@@ -149,10 +154,26 @@ pub(crate) fn panel(
     }
 }
 
+/// The titles that were unticked in this round or an earlier one. A browser sends only the ticked ones, so the form lists all.
+fn unticked(form: &Form) -> BTreeSet<String> {
+    let mut names: BTreeSet<String> =
+        serde_json::from_str(form.sent.get("tickable-names")).unwrap_or_default();
+    for at in 0..ASKED {
+        let field = format!("name-{at}");
+        let ticked: Vec<&str> =
+            form.sent.all(&field).filter_map(|key| Some(key.split_once(':')?.1)).collect();
+        // A question of one title has no tick.
+        if form.sent.get(&format!("family-{at}")) == "1" {
+            names.retain(|name| !ticked.contains(&name.as_str()));
+        }
+    }
+    names
+}
+
 fn fitting(questions: &[NameQuestion], most: usize) -> &[NameQuestion] {
     let mut fields = 0;
     let fits = |question: &&NameQuestion| {
-        fields += question.names.len() + 3;
+        fields += question.names.len() + 4;
         fields <= FIELDS
     };
     &questions[..questions.iter().take(most).take_while(fits).count()]
@@ -218,16 +239,18 @@ fn subject(form: &Form, question: &NameQuestion, name: &str, at: usize) -> Marku
             (language.say(&format!("maps-kind-{}", first.kind.name()))) ", "
             (language.with("maps-names-people", [("n", question.people.into())]))
             @if (1..=3).contains(&places.len()) { ": " (places.join(", ")) }
+            @if let Some(holders) = question.holders(first).filter(|_| question.names.len() == 1) { " · " (holders) }
         }
         @if question.names.len() == 1 {
             input type="hidden" name={ "name-" (at) } value={ (first.kind.name()) ":" (first.name) };
         } @else {
+            input type="hidden" name={ "family-" (at) } value="1";
             details open[first.state == NameState::Open] {
                 summary { (language.with("maps-names-covers", [("n", question.names.len().into())])) }
                 @for row in &question.names {
                     label {
                         input type="checkbox" name={ "name-" (at) } value={ (row.kind.name()) ":" (row.name) } checked;
-                        span { (row.name) " (" (row.count) ")" }
+                        span { (row.name) " (" (row.count) ")" @if let Some(holders) = question.holders(row) { " · " (holders) } }
                     }
                 }
             }

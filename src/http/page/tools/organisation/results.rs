@@ -136,6 +136,12 @@ pub(super) fn plan(form: &Form, labels: Labels<'_>, analysis: &Analysis) -> Mark
             .provider
             .as_ref()
             .map_or_else(|| row.title.clone(), |provider| format!("{} ({provider})", row.title));
+        let title = match &row.doubt {
+            Some(word) => {
+                language.with("maps-doubt", [("course", title.into()), ("word", word.as_str().into())])
+            }
+            None => title,
+        };
         [
             title,
             row.roles.join(", "),
@@ -144,20 +150,38 @@ pub(super) fn plan(form: &Form, labels: Labels<'_>, analysis: &Analysis) -> Mark
             cost_text(&row.cost, language),
         ]
     });
+    let skill = |name: &str, level| match level {
+        Some(level) => language.with(
+            "maps-at-level",
+            [("skill", labels.named(name).into()), ("level", parts::level(language, level).into())],
+        ),
+        None => labels.named(name),
+    };
     let lacking = analysis.lacking.iter().map(|row| {
-        let need = match row.is_usual {
-            true => language.with("maps-usual-mark", [("skill", labels.named(&row.need).into())]),
-            false => row.need.clone(),
+        let need = match &row.usual_for {
+            Some(holders) => language.with(
+                "maps-usual-mark",
+                [
+                    ("skill", skill(&row.skill, row.level).into()),
+                    ("occupation", labels.named(&holders.occupation).into()),
+                    ("n", holders.people.into()),
+                    ("name", holders.organisation.as_str().into()),
+                ],
+            ),
+            None => skill(&row.skill, row.level),
         };
+        let among = if row.in_job.is_some() { "maps-of-job" } else { "maps-of-wanted" };
+        let short = language.with(
+            among,
+            [
+                ("range", range(row.lacking_at_least, row.lacking).into()),
+                ("n", row.in_job.unwrap_or(row.wanted).into()),
+            ],
+        );
         let course = row.course.clone().unwrap_or_else(|| language.say("maps-no-course"));
-        [
-            need,
-            row.role.clone(),
-            range(row.had, row.had_at_most),
-            range(row.lacking_at_least, row.lacking),
-            course,
-        ]
+        [need, row.role.clone(), range(row.had, row.had_at_most), short, course]
     });
+    let (covered, all) = analysis.coverage();
     let is_range = analysis.courses.iter().any(|row| row.places_at_least < row.places);
     let has_usual_gaps = analysis.lacking.iter().any(|row| row.is_usual);
     html! {
@@ -168,7 +192,7 @@ pub(super) fn plan(form: &Form, labels: Labels<'_>, analysis: &Analysis) -> Mark
         } @else if !analysis.lacking.is_empty() {
             section.panel {
                 @if let Some(cost) = analysis.cost.as_ref().filter(|_| !analysis.courses.is_empty()) {
-                    h2 { (language.with(if is_range { "maps-plan-most" } else { "maps-plan" }, [("cost", cost_text(cost, language).into())])) }
+                    h2 { (language.with(if is_range { "maps-plan-most" } else { "maps-plan" }, [("cost", cost_text(cost, language).into()), ("covered", covered.into()), ("n", all.into())])) }
                     (table(language, ["maps-course", "maps-for", "maps-places", "maps-price", "maps-cost"], courses))
                     @if is_range { p.soft { (language.say("maps-plan-upper")) } }
                 } @else {
@@ -176,7 +200,10 @@ pub(super) fn plan(form: &Form, labels: Labels<'_>, analysis: &Analysis) -> Mark
                     p { (language.say("maps-plan-empty")) }
                 }
                 @if !analysis.unoffered.is_empty() {
-                    p.note.care { (language.with("maps-unoffered", [("skills", analysis.unoffered.join("; ").into())])) }
+                    div.note.care #uncovered {
+                        p { (language.say("maps-unoffered")) }
+                        ul { @for row in analysis.uncovered() { li { (skill(&row.skill, row.level)) (row.remark) } } }
+                    }
                 }
                 form method="post" action=(PLACE) {
                     (carried(form))
