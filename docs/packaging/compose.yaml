@@ -1,7 +1,8 @@
 # A Knackmesh hub. In the folder of this file and the image:
 #
 #   docker load --input knack-@VERSION@-image-x86_64.tar
-#   docker compose run --rm hub hub set-up guild.example --contact office@guild.example --workspaces work.guild.example
+#   docker compose run --rm hub hub set-up guild.example --name "Sample Guild" --contact office@guild.example \
+#       --workspaces work.guild.example
 #   docker compose up --detach
 #
 # Set-up also writes a service for systemd, which a container does not need.

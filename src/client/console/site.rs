@@ -89,7 +89,7 @@ impl Console<'_> {
             self.client.hub().serve(&settings).await?;
             self.record("settings", "").await?;
         }
-        Ok(())
+        self.client.hosting().rename_association(&before.name, &settings.name).await
     }
 }
 

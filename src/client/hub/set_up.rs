@@ -75,6 +75,9 @@ impl Hubs<'_> {
             Some(_) => None,
         };
 
+        if let Some(earlier) = &earlier {
+            self.client.hosting().rename_association(&earlier.name, &hub.name).await?;
+        }
         let is_due = hub.workspaces.is_some() && self.client.hosting().association().await?.is_none();
         let console = if is_due { Some(self.client.hosting().invite_operator(None).await?) } else { None };
 

@@ -151,6 +151,21 @@ impl Hosting<'_> {
         self.link(&id, &secret)
     }
 
+    /// Gives the hub's new name to its association: in the directory, and as the issuer of later certificates.
+    pub(crate) async fn rename_association(&self, old: &str, new: &str) -> Result<(), Error> {
+        let all = if old == new { Vec::new() } else { self.all().await? };
+        let Some(mut hosted) = all.into_iter().find(|one| one.is_association) else { return Ok(()) };
+        let own = Client::open(self.home_of(&hosted.id)?.dir())?;
+        if let Some(mut profile) = own.inquiry().organisation().await? {
+            new.clone_into(&mut profile.name);
+            own.inquiry().set_organisation(profile).await?;
+        }
+        own.release().await;
+        new.clone_into(&mut hosted.name);
+        let named = Some(Named { name: new.to_owned(), kind: Kind::Association });
+        self.client.call(&AddHosted { hosted, code: None, named }).await
+    }
+
     async fn create_as(&self, founding: &Founding, kind: Kind) -> Result<(String, String), Error> {
         self.origin()?;
         let id = wire::hex(&random::<5>()?);

@@ -166,3 +166,27 @@ fn after_an_upgrade_a_phone_opens_its_vault_and_goes_on() {
     other.follow("Review and publish").sees("baker").proceed().sees("You can be found until");
     assert_eq!(findable(), before);
 }
+
+#[test]
+#[virtual_time]
+fn a_new_name_of_the_hub_is_on_its_invitations_and_confirmations() {
+    let _app = phone::install_app();
+    let (mut guild, mut console) = Association::numbered(0, "Sample Draft");
+    guild.hub.json(&["hub", "set-up", "localhost:8443", "--name", "Sample Second Draft"]);
+    console.go(&format!("{WORK}/console/site")).fill_id("name", "Sample Guild").proceed();
+    guild.name = "Sample Guild".to_owned();
+    let link =
+        console.follow("Invitations").fill("Organisation’s name", "Sample Works").press("Make its link");
+    assert!(
+        !Browser::open(&link.link_in("new-link")).sees("Sample Guild has invited").text().contains("Draft")
+    );
+    guild.open_workspace(&mut console, "Sample Hospital", RECRUITER, false);
+
+    guild.apply(&list(1..2), &["--membership"]);
+    let mut phone = guild.join(1);
+    assert!(!phone.follow("Home").text().contains("Draft"), "{}", phone.text());
+    let mut to_her = guild.mail.sent().into_iter().filter(|mail| mail.to == address(1));
+    assert!(to_her.all(|mail| !mail.text.contains("Draft")));
+    super::licensing::settle();
+    assert_eq!(guild.verified("\"Member of Sample Guild\""), 1);
+}

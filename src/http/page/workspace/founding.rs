@@ -121,7 +121,7 @@ pub(super) async fn accept(mut entry: Entry) -> Step {
 }
 
 pub(super) async fn show_new(entry: Entry) -> Step {
-    let Some(hub) = &entry.server.hub else { return Err(ended()) };
+    let Some(hub) = entry.server.hub_name() else { return Err(ended()) };
     let (form, language) = (&entry.form, entry.form.language);
     let body = html! {
         form.flow.job-form method="post" action="/new" {
@@ -134,15 +134,11 @@ pub(super) async fn show_new(entry: Entry) -> Step {
                 button.main-action name="for" value="hiring" { (entry.say("role-hire")) }
                 button name="for" value="issuing" { (entry.say("role-issue")) }
             }
-            p.hint { (language.with("founding-trust", [("hub", hub.name.as_str().into())])) " " (language.say("workspace-totals")) }
+            p.hint { (language.with("founding-trust", [("hub", hub.as_str().into())])) " " (language.say("workspace-totals")) }
             p.hint { (entry.say("founding-own")) }
         }
     };
-    entry.page(
-        entry.say("founding"),
-        &language.with("founding-how", [("hub", hub.name.as_str().into())]),
-        body,
-    )
+    entry.page(entry.say("founding"), &language.with("founding-how", [("hub", hub.as_str().into())]), body)
 }
 
 pub(super) async fn found(mut entry: Entry) -> Step {

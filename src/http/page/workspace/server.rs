@@ -134,6 +134,12 @@ impl Server {
         })
     }
 
+    /// The hub's name as it is now, since the console can change it; `None` on an organisation's own server.
+    pub(super) fn hub_name(&self) -> Option<String> {
+        let at_start = self.hub.as_ref()?;
+        Some(self.client.console("").settings().map_or_else(|_| at_start.name.clone(), |hub| hub.name))
+    }
+
     pub(super) fn hosting(&self) -> Option<&HostingSettings> {
         self.hub.as_ref()?.workspaces.as_ref()
     }

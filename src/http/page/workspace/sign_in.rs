@@ -184,7 +184,7 @@ impl Entry {
                 "signin-mail",
                 [("code", code.as_str().into()), ("site", server.origin.as_str().into())],
             );
-            let name = server.hub.as_ref().map(|hub| hub.name.clone()).filter(|name| !name.is_empty());
+            let name = server.hub_name().filter(|name| !name.is_empty());
             let name = name.unwrap_or_else(|| server.origin.replace("https://", ""));
             let subject = language.with("signin-mail-subject", [("name", name.into())]);
             // Waiting for the relay would tell which addresses have an account.
