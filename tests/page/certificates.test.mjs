@@ -238,12 +238,12 @@ test("the school corrects a row, resends and revokes, and a student waits while 
   await office.getByRole("button", { name: "Revoke permanently" }).click();
   await office.getByText("The code no longer works").waitFor();
   await collect(student, second);
-  await student.getByRole("link", { name: "The school has revoked this certificate" }).waitFor();
+  await student.getByRole("link", { name: "The issuer has revoked this certificate" }).waitFor();
   await office.getByRole("navigation").getByRole("link", { name: "Recipients" }).click();
   await look(office, "recipients");
 
   await school.down();
   await collect(student, evas);
-  await student.getByRole("heading", { name: "Your school cannot be reached right now" }).waitFor();
+  await student.getByRole("heading", { name: "The issuer cannot be reached right now" }).waitFor();
   await look(student, "collect-waiting");
 });

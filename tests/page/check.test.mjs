@@ -218,7 +218,7 @@ test("a portfolio keeps what issuers confirm apart from a self-issued licence an
   await go(own, "/profile/upload");
   await own.locator("#files").setInputFiles({ name: "mail.eml", mimeType: "message/rfc822", buffer: readFileSync(mailTo(1).file) });
   await own.getByRole("button", { name: "Collect my certificate" }).click();
-  await own.getByRole("heading", { name: "Your request is waiting for your school" }).waitFor();
+  await own.getByRole("heading", { name: "Your request is waiting for the issuer" }).waitFor();
   await school.up();
   await until(own, own.getByRole("heading", { name: "You have collected your certificate" }));
   for (const algorithm of ["EdDSA", "ES256"]) {

@@ -391,7 +391,7 @@ test("a second account's certificate is collected again into her profile, while 
   const key = await visit(link, async (phone) => {
     await signIn(phone, address);
     await phone.proceed(/Collect my certificate/);
-    await phone.proceed(/waiting for your school/);
+    await phone.proceed(/waiting for the issuer/);
     await phone.go("/key");
     return phone.saveKey();
   });

@@ -169,7 +169,7 @@ test("she collects a certificate from the school's link, and an employer verifie
     await phone.sees(/It is kept in your Knack profile/);
     await phone.look("collect");
     await phone.press("Collect my certificate");
-    await phone.sees(/Your request is waiting for your school/);
+    await phone.sees(/Your request is waiting for the issuer/);
     await phone.look("collect-waiting");
   }, address);
   await online(school, () => eventually(async () => (await school.ask("issuer", "pickup", "list", "--state", "collected")).length === 1));

@@ -139,6 +139,8 @@ changes-review = Prüfen und veröffentlichen
 changes-title = Noch nicht veröffentlicht
 changes-added = Hinzugefügt: { $name }
 changes-removed = Entfernt, aber noch sichtbar: { $name }
+changes-displaced = Kein Platz auf Ihrer Karte: { $name }
+changes-displaced-why = Ihre Karte ist voll, und Zertifikate haben Vorrang. Was nicht passt, bleibt in Ihrem Profil, aber Arbeitgeber sehen es nach dem Veröffentlichen nicht mehr. Damit es auf der Karte bleibt, entfernen Sie andere Kenntnisse aus Ihrem Profil.
 changes-altered = Neues Niveau oder neuer Nachweis: { $name }
 changes-place = Gegend: Arbeitgeber sehen noch den alten Stand
 changes-hours = Arbeitszeit: Arbeitgeber sehen noch den alten Stand
@@ -243,6 +245,8 @@ stay-period = Zeigen Sie Arbeitgebern Ihr zuletzt veröffentlichtes Profil für 
     }, bis { $until }.
 stay-every-visit = Mein Profil bei jedem Öffnen von Knack verlängern, solange es sichtbar ist
 stay-retention = Ihr Hub speichert Konto und E-Mail-Adresse bis { $days } Tage nach Ihrem letzten Besuch.
+stay-unpublished = „Auffindbar bleiben“ verlängert Ihr Profil ohne diese Änderungen.
+stay-review = Änderungen prüfen und verlängern
 stay-change = Profil oder Dauer ändern
 stay-other = Ihr Profil „{ $name }“ steht zur Verlängerung an.
 home-hidden = Ihr Profil ist nicht sichtbar

@@ -139,6 +139,8 @@ changes-review = Review and publish
 changes-title = Not published yet
 changes-added = Added: { $name }
 changes-removed = Removed, but still visible: { $name }
+changes-displaced = No room on your card: { $name }
+changes-displaced-why = Your card is full, and certificates come first. What does not fit stays in your profile, but employers do not see it once you publish. To keep it on the card, remove other skills from your profile.
 changes-altered = New level or certificate: { $name }
 changes-place = Area: employers still see it as it was
 changes-hours = Hours: employers still see them as they were
@@ -243,6 +245,8 @@ stay-period = Renew your profile for { $days ->
     }. Employers will find it, as you last published it, until { $until }.
 stay-every-visit = While my profile is visible, renew it whenever I open Knack
 stay-retention = Your hub keeps your account and e-mail address for { $days } days after your last visit.
+stay-unpublished = “Stay findable” renews your profile without these changes.
+stay-review = Review them and renew
 stay-change = Change my profile or the period
 stay-other = Your profile “{ $name }” is due for renewal.
 home-hidden = Nobody can find you
