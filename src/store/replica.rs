@@ -73,9 +73,9 @@ pub struct Progress {
     /// When the journal's base was made.
     pub based: Option<Timestamp>,
     pub waiting_bytes: u64,
-    /// Transactions whose answers wait for the replica, and how many of them were tried.
+    /// Transactions whose answers wait for the replica, and how many of them it has.
     endings: u64,
-    endings_tried: u64,
+    endings_shipped: u64,
 }
 
 /// What one process knows of a main home, its profiles and its workspaces. It journals only once it is configured.

@@ -26,6 +26,8 @@ use super::{Connection, Progress, Replica, Target, lock};
 use crate::system;
 
 const PAUSE: Duration = Duration::from_millis(JOURNAL_SEGMENT_MS);
+/// A single attempt also fails when a command sets up a workspace meanwhile, or a bucket drops a connection.
+const RETRY_SOON: Duration = Duration::from_millis(100);
 const RETRY_MAX: Duration = Duration::from_secs(30);
 /// How often an idle hub checks that the replica is there, and is its own.
 const PROBE_MS: u64 = 10_000;
@@ -42,14 +44,25 @@ impl Receipts {
         self.0.borrow().endings
     }
 
-    /// Waits briefly for the endings since `before`, unless the replica is failing.
+    /// Waits briefly for the endings since `before`, except during an outage of the replica.
     pub async fn wait(&self, before: u64) {
         let (after, mut progress) = (self.endings(), self.0.clone());
         if after > before {
-            let is_done =
-                |at: &Progress| at.endings_tried >= after || at.failure.is_some() || at.based.is_none();
+            let is_done = |at: &Progress| !at.delays(after, now());
             let _ = timeout(Duration::from_millis(JOURNAL_ENDING_WAIT_MS), progress.wait_for(is_done)).await;
         }
+    }
+}
+
+impl Progress {
+    /// Whether an answer still waits for the first `endings`.
+    pub(super) fn delays(&self, endings: u64, now: Timestamp) -> bool {
+        let is_outage = self.failing_ms(now).is_some_and(|ms| ms >= JOURNAL_ENDING_WAIT_MS);
+        self.endings_shipped < endings && self.based.is_some() && !is_outage
+    }
+
+    fn failing_ms(&self, now: Timestamp) -> Option<u64> {
+        self.failure.as_ref().map(|(since, _)| now.unix_ms().abs_diff(since.unix_ms()))
     }
 }
 
@@ -70,9 +83,10 @@ impl Replica {
             let (sender, done) = oneshot::channel();
             let _ = system::spawn_detached(move || drop(sender.send(replica.replicate(serves))));
             let _ = done.await;
-            let failing = self.progress.borrow().failure.as_ref().map(|(since, _)| now().since_ms(*since));
+            let failing = self.progress.borrow().failing_ms(now());
             if let Some(ms) = failing {
-                sleep(Duration::from_millis(ms / 10).clamp(PAUSE, RETRY_MAX)).await;
+                let shortest = if ms < JOURNAL_ENDING_WAIT_MS { RETRY_SOON } else { PAUSE };
+                sleep(Duration::from_millis(ms / 10).clamp(shortest, RETRY_MAX)).await;
                 continue;
             }
             let due = async {
@@ -106,7 +120,7 @@ impl Replica {
             Ok(spool.head().is_some() && !spool.is_held())
         });
         if let Ok(false) = is_active {
-            self.progress.send_modify(|progress| progress.endings_tried = endings);
+            self.progress.send_modify(|progress| progress.endings_shipped = endings);
             return Ok(());
         }
         self.progress.send_modify(|progress| progress.busy_since = Some(began));
@@ -116,9 +130,11 @@ impl Replica {
         });
         self.progress.send_modify(|progress| {
             let since = progress.failure.take().map_or(began, |(since, _)| since);
-            (progress.endings_tried, progress.busy_since) = (endings, None);
+            progress.busy_since = None;
             match &done {
-                Ok(()) => progress.replicated = progress.based.map(|_| began),
+                Ok(()) => {
+                    (progress.replicated, progress.endings_shipped) = (progress.based.map(|_| began), endings)
+                }
                 Err(error) => progress.failure = Some((since, error.to_string())),
             }
         });

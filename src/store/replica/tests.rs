@@ -3,6 +3,7 @@
 use std::fs;
 
 use knackmesh_host::backup;
+use knackmesh_protocol::limits::JOURNAL_ENDING_WAIT_MS;
 use tempfile::{NamedTempFile, TempDir};
 
 use super::{entries::Reader, *};
@@ -277,6 +278,29 @@ fn a_second_copy_is_refused_until_the_operator_chooses_it() {
     assert_eq!(restore(folder.path()).unwrap().contents(), second.contents());
     first.write(0, 0, 10);
     assert!(first.replica.replicate(true).is_err());
+}
+
+#[test]
+fn an_ending_waits_beyond_a_failed_attempt_but_not_during_an_outage() {
+    let dir = TempDir::new().unwrap();
+    let [folder, away] = ["folder", "away"].map(|name| dir.path().join(name));
+    fs::create_dir(&folder).unwrap();
+    let hub = Hub::new(&folder);
+    hub.stores[0].expedite();
+    hub.write(0, 0, 10);
+    let endings = hub.replica.receipts().endings();
+
+    fs::rename(&folder, &away).unwrap();
+    assert!(hub.replica.replicate(true).is_err());
+    let failed = hub.replica.progress();
+    let since = failed.failure.as_ref().unwrap().0;
+    assert!(failed.delays(endings, since.plus_ms(JOURNAL_ENDING_WAIT_MS - 1)));
+    assert!(!failed.delays(endings, since.plus_ms(JOURNAL_ENDING_WAIT_MS)));
+
+    fs::rename(&away, &folder).unwrap();
+    hub.replica.replicate(true).unwrap();
+    assert!(!hub.replica.progress().delays(endings, since));
+    assert_eq!(restore(&folder).unwrap().contents(), hub.contents());
 }
 
 #[test]
