@@ -175,6 +175,15 @@ fn stated_levels_are_read() {
                 "Skills\nWound care: expert\nSQL (advanced)\nInfection control 4/5\nPalliative care ★★★☆☆",
                 "carry out wound care=5; SQL=4; infection control=4; palliative care=3",
             ),
+            (
+                "## Skills\n\n**Expert**\nSQL, Java\n\n**Proficient**\nDocker\n\n**Familiar**\nPython\n\nLinux",
+                "SQL=5; Java=5; Docker=4; Python=2; Linux",
+            ),
+            (
+                "Skills\nAdvanced:\n- SQL\n- Java (basic)\nFamiliar with:\n- Docker\nExperience\nUsed Python",
+                "SQL=4; Java=1; Docker=2; Python",
+            ),
+            ("Skills\nSQL\nExpert\nJava\nBasic\nDocker", "SQL=5; Java=1; Docker"),
             ("Skills\nSQL\tExpert\nJava ●●○○○", "SQL=5; Java=2"),
             ("Expert in SQL and Java, basic knowledge of Docker", "SQL=5; Java=5; Docker=1"),
             ("Languages\nGerman (native), French B2", "German=5; French=3"),

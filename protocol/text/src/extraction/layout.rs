@@ -1,6 +1,6 @@
 //! From raw text to logical lines and sentences: markup removed, wrapped lines joined, flattened ones split.
 
-use super::{level, names, support, words};
+use super::{level, names, sections, support, words};
 
 /// A line of at least this many bytes may have been wrapped.
 const WRAPPED_BYTES: usize = 45;
@@ -38,6 +38,8 @@ pub(super) struct Line {
 pub(super) fn lines(text: &str) -> Vec<Line> {
     let mut lines: Vec<Line> = Vec::new();
     let (mut previous, mut follows_colon) = ("", false);
+    // Whether the levels of this section head their skills. Otherwise a level rates what stands before it.
+    let mut levels_lead = false;
     for (raw, number) in text.lines().map(str::trim).zip(1..) {
         let is_marked = raw.starts_with('#') || (raw.starts_with("**") && raw.ends_with("**"));
         let is_bullet =
@@ -66,7 +68,13 @@ pub(super) fn lines(text: &str) -> Vec<Line> {
                     _ => is_close && (is_lower || dangles || is_typo),
                 }
             };
-            match lines.last_mut() {
+            let is_level = n == 0 && !is_bullet && level::of_heading(&text).is_some();
+            levels_lead = match is_level {
+                true => levels_lead || lines.last().is_some_and(|last| sections::opens_skills(&last.text)),
+                false => levels_lead && !sections::is_heading(&text),
+            };
+            let is_heading = is_level && levels_lead;
+            match lines.last_mut().filter(|_| !is_heading) {
                 Some(last) if !is_bullet && level::of_text(&text).is_some() => {
                     last.text.extend([": ", &text])
                 }

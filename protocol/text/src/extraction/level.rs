@@ -182,6 +182,16 @@ pub(super) fn of_text(text: &str) -> Option<Level> {
     Level::try_from(*level).ok()
 }
 
+/// The level that a line gives to the skills below it: `Expert`, `Familiar with:`.
+pub(super) fn of_heading(text: &str) -> Option<Level> {
+    let text = text.trim_end_matches([':', ' ']);
+    let text = [" in", " with"].iter().find_map(|link| text.strip_suffix(link)).unwrap_or(text);
+    if text.eq_ignore_ascii_case("familiar") {
+        return Level::try_from(2).ok();
+    }
+    text.starts_with(char::is_alphabetic).then(|| of_text(text))?
+}
+
 #[cfg(test)]
 mod tests {
     #![allow(clippy::unwrap_used)]

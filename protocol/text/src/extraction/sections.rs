@@ -7,12 +7,14 @@ use std::ops::Range;
 use super::{
     Genre,
     layout::{self, Line},
+    level,
     patterns::Cues,
     personal::Screened,
     words::{self, Word},
 };
 use crate::{
     limits::{EXTRACTION_BYTES_MAX, EXTRACTION_SENTENCE_BYTES_MAX, LINKING_SENTENCES_MAX},
+    skill::Level,
     titles,
 };
 
@@ -69,6 +71,8 @@ pub(super) struct Sentence {
     pub line: usize,
     pub section: Section,
     pub part: Part,
+    /// That of the heading above it.
+    pub level: Option<Level>,
 }
 
 #[derive(Default)]
@@ -87,6 +91,8 @@ pub(super) struct Outline {
     pub year: Option<u16>,
     /// That of the line at hand.
     part: Part,
+    /// Likewise.
+    level: Option<Level>,
 }
 
 impl Part {
@@ -129,6 +135,9 @@ impl Outline {
         outline.title = title(&lines, genre);
         let mut section = Section::Opening;
         for (at, line) in lines.iter().enumerate() {
+            if genre == Genre::Cv && outline.note_level(line, &lines[..at], section) {
+                continue;
+            }
             let (next, is_advert) = (lines.get(at + 1), genre == Genre::Advert && at > 0);
             let follows_item = is_advert && lines[at - 1].is_bullet;
             let leads = |next: &Line| next.is_bullet || follows_item && is_paragraph(next);
@@ -153,6 +162,22 @@ impl Outline {
         outline
     }
 
+    /// Notes the level that holds in a line of a CV, and says whether the line is its heading. A level ends with its block.
+    fn note_level(&mut self, line: &Line, before: &[Line], section: Section) -> bool {
+        let is_listed = section == Section::Skills;
+        let stated = level::of_heading(&line.text).filter(|_| is_listed && !line.is_bullet);
+        let is_apart = |last: &Line| last.number + 1 < line.number && level::of_heading(&last.text).is_none();
+        let is_ended = || {
+            !line.is_bullet
+                && (line.is_marked
+                    || line.text.ends_with(':')
+                    || is_heading(&line.text)
+                    || before.last().is_some_and(is_apart))
+        };
+        self.level = stated.or(self.level.filter(|_| is_listed && !is_ended()));
+        stated.is_some()
+    }
+
     /// Adds the sentences of a line that count, and returns the section of the next line.
     fn add(&mut self, line: &Line, neighbours: Neighbours, mut lasting: Section, genre: Genre) -> Section {
         let (mut section, mut part) = (lasting, self.part);
@@ -171,6 +196,7 @@ impl Outline {
                 line: line.number,
                 section: Section::Work,
                 part,
+                level: None,
             }));
             return if is_counted && section == Section::Skills { Section::Work } else { lasting };
         }
@@ -228,7 +254,8 @@ impl Outline {
             }
             if is_about_work(text, section, genre) {
                 let text = if is_lead_in && !line.is_bullet { format!("{text}:") } else { text.to_owned() };
-                self.sentences.push(Sentence { text, line: line.number, section, part });
+                let level = self.level.filter(|_| section == Section::Skills);
+                self.sentences.push(Sentence { text, line: line.number, section, part, level });
             }
         }
         lasting
@@ -337,6 +364,11 @@ fn is_about_work(text: &str, section: Section, genre: Genre) -> bool {
 /// Whether a line of a CV is a known heading.
 pub(super) fn is_heading(text: &str) -> bool {
     heading(text, Genre::Cv).is_some()
+}
+
+/// Whether a line of a CV is the heading of its skills.
+pub(super) fn opens_skills(text: &str) -> bool {
+    heading(text, Genre::Cv) == Some(Section::Skills)
 }
 
 /// The section that a known heading opens: all its words are heading words.

@@ -59,7 +59,8 @@ impl Tally {
                 topic.vocabulary.get(&mention.skill).is_some_and(|skill| skill.kind == Kind::Language);
             let before =
                 clause.level_before(&span, mention.source <= Source::Homonym, topic.genre).or(carried);
-            let level = clause.level_after(&span, is_language).or(before.map(|(level, _)| level));
+            let level =
+                clause.level_after(&span, is_language).or(before.map(|(level, _)| level)).or(sentence.level);
             let mut alternatives: Vec<SkillId> = Vec::new();
             for other in &rest[1..count] {
                 if other.skill != mention.skill && !alternatives.contains(&other.skill) {

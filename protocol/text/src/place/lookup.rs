@@ -205,7 +205,7 @@ fn town_first(table: Table, text: &str) -> Vec<Named> {
         let regions: Vec<String> =
             rest.split(',').chain([&first[end..]]).map(key).filter(|key| !key.is_empty()).collect();
         let mut found = named(table, &first[..end]);
-        found.retain(|named| regions.iter().all(|region| lies_in(named.town, region)));
+        found.retain(|named| regions.iter().all(|region| lies_in_all(named.town, region)));
         found
     }))
 }
@@ -254,6 +254,15 @@ fn in_subdivision(text: &str) -> Option<Town> {
             distinct(found.filter(|named| regions.iter().all(|region| may_lie_in(named.town, region))), 2);
         towns.first().copied().filter(|_| towns.len() == 1)
     })
+}
+
+/// Whether a town lies in a region, or in both a state and a country that no comma separates: `ma usa`.
+fn lies_in_all(town: Town, regions: &str) -> bool {
+    let is_both = |(at, _): (usize, &str)| {
+        town.0.state().is_some_and(|state| names::is_name_of(&regions[..at], &state))
+            && names::is_name_of(&regions[at + 1..], town.0.country)
+    };
+    lies_in(town, regions) || regions.match_indices(' ').any(is_both)
 }
 
 fn lies_in(town: Town, region: &str) -> bool {

@@ -62,6 +62,9 @@ const MODE_LABELS: &str = "location workplace mode model arrangement standort ar
 const BEGINNERS: [&str; 6] =
     ["entry-level", "entry level", "0 to 2 years", "0-2 years", "0-1 year", "berufseinsteiger"];
 
+/// Weekly hours that mean part time. Fewer are more often those of one duty.
+const PART_TIME_HOURS: Range<u32> = 10..30;
+
 const CLOSING_CUES: [&str; 5] = ["apply", "application", "closing", "deadline", "bewerb"];
 const CLOSING_WORDS: &str =
     "by before until closing close closes deadline bis bewerbungsfrist bewerbungsschluss";
@@ -191,7 +194,28 @@ fn hours(lines: &[Line<'_>]) -> Found<Hours> {
     let named = named.filter_map(|line| Some((line, Hours::in_text(line.text)?)));
     named
         .min_by_key(|(line, _)| !is_stated(line))
+        .or_else(|| {
+            let own = lines.iter().filter(|line| line.zone != Zone::Aside || is_stated(line));
+            let weeks = own.filter_map(|line| Some((line, weekly_hours(line.text)?)));
+            let (line, most) = weeks.max_by_key(|(_, most)| *most)?;
+            PART_TIME_HOURS.contains(&most).then_some((line, Hours::PartTime))
+        })
         .map_or(Found::Nothing, |(line, hours)| Found::Value(hours, line.number))
+}
+
+/// The whole hours of `15-20 hours per week`, unless they are a share of the work: `10 hours a week on site`.
+fn weekly_hours(text: &str) -> Option<u32> {
+    let text = text.to_lowercase().replace('/', " per ");
+    let words = Vec::from_iter(text.split_whitespace());
+    let stated = |at: usize| {
+        let [number, unit, per, week, rest @ ..] = &words[at..] else { return None };
+        let is_share =
+            *week == "week" && rest.first().is_some_and(|next| has("of in on for at to with", next));
+        let is_weekly = has("hours hrs", unit) && has("per a", per) && week.starts_with("week");
+        let last = number.rsplit(['-', '–', '~']).next().filter(|_| is_weekly && !is_share)?;
+        last.split(['.', ',']).next()?.parse::<u32>().ok()
+    };
+    (0..words.len()).filter_map(stated).max().filter(|_| !text.contains("overtime"))
 }
 
 /// The last day for applications, in the order of day and month that the job's country has.
@@ -281,6 +305,21 @@ mod tests {
             ("Start by 1 March", ""),
         ] {
             assert_eq!(facts(text).closes, expected.parse().ok(), "{text}");
+        }
+    }
+
+    #[test]
+    fn few_weekly_hours_are_part_time() {
+        for (text, expected) in [
+            ("We need 15~20 hours per week from you.", Some(Hours::PartTime)),
+            ("Hours: 22.5 hrs/week", Some(Hours::PartTime)),
+            ("20 to 40 hours a week", None),
+            ("You teach 12 hours a week.\nThe post has 37.5 hours per week.", None),
+            ("You spend 16 hours a week on site.", None),
+            ("Overtime is at most 10 hours a week.", None),
+            ("Full time\nYou teach 20 hours a week.", Some(Hours::FullTime)),
+        ] {
+            assert_eq!(facts(&format!("Tutor\n{text}")).hours, expected, "{text}");
         }
     }
 
