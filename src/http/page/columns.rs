@@ -145,6 +145,21 @@ pub(super) fn panel(
     }
 }
 
+/// Asks which of these columns holds the departments. `file` tells several tables apart.
+pub(super) fn department(language: Language, file: &str, possible: &[&ColumnReading]) -> Markup {
+    html! {
+        p { (language.with("columns-no-department", [("file", file.into())])) }
+        label.bound {
+            (language.say("columns-department"))
+            select name="column" required {
+                option value="" { (language.say("licence-choose")) }
+                @for column in possible { option value={ (column.heading) "=" (ColumnRole::Department) } { (column.heading) } }
+            }
+        }
+        p.actions { button.slim { (language.say("columns-department-use")) } }
+    }
+}
+
 /// Columns with their roles and values. If they `are_guesses`, sending the form accepts their roles.
 fn table(
     language: Language,

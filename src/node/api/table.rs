@@ -285,6 +285,15 @@ pub struct TableReading {
 }
 
 impl TableReading {
+    /// In a staff table where no column is read as departments, the unread columns that may hold them.
+    #[doc(hidden)]
+    pub fn possible_departments(&self) -> Vec<&ColumnReading> {
+        let is_missing = self.kind == TableKind::Staff
+            && self.columns.iter().all(|column| column.role != ColumnRole::Department);
+        let is_possible = |column: &&ColumnReading| column.role == ColumnRole::Unread && !column.is_numeric;
+        self.columns.iter().filter(|column| is_missing && is_possible(column)).collect()
+    }
+
     /// Whether nothing is issued until a question is answered.
     pub fn is_open(&self) -> bool {
         self.questions.iter().any(|question| question.is_open)

@@ -347,10 +347,11 @@ impl Import {
     #[doc(hidden)]
     pub fn reading_without(&self, is_private: impl Fn(usize) -> bool) -> TableReading {
         let private: Vec<bool> = (0..self.keys.len()).map(is_private).collect();
-        let text = |at: usize, cell: &str| match cell.chars().next() {
-            Some(first) if private.get(at) == Some(&true) => shown(&format!("{first}…")),
+        let masked = |is_masked: bool, cell: &str| match cell.chars().next() {
+            Some(first) if is_masked => shown(&format!("{first}…")),
             _ => shown(cell),
         };
+        let text = |at: usize, cell: &str| masked(private.get(at) == Some(&true), cell);
         let mut counts = BTreeMap::<RowKind, usize>::new();
         let (mut skipped, names) = (Vec::new(), super::people::Columns::of(self).names);
         for (row, reason) in self.skipped() {
@@ -362,8 +363,14 @@ impl Import {
                 if reason == RowKind::NotChosen && !self.questions.is_empty() {
                     cells.sort_by_key(|(at, _)| !names.contains(at));
                 }
-                let cells: Vec<String> =
-                    cells.into_iter().take(SAMPLES).map(|(at, cell)| text(at, cell)).collect();
+                // Values that repeat, such as middle names, are still personal in one employee's row.
+                let is_employee =
+                    self.kind == TableKind::Staff && matches!(reason, RowKind::Repeated | RowKind::NotChosen);
+                let cell = |(at, cell): (usize, &str)| match self.roles.get(at) {
+                    Some((ColumnRole::Unread | ColumnRole::Ignore, _)) if is_employee => masked(true, cell),
+                    _ => text(at, cell),
+                };
+                let cells: Vec<String> = cells.into_iter().take(SAMPLES).map(cell).collect();
                 skipped.push(SkippedRow { row: self.number(row), reason, text: cells.join(", ") });
             }
         }

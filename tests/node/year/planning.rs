@@ -39,6 +39,16 @@ fn a_workspace_settles_a_family_of_titles_and_books_a_posted_course() {
     plan(&mut desk);
     desk.sees("2 people have an unsettled job title");
 
+    let staff = "Job Title,Where,Headcount\nFirefighter,North Apron,9\nFirefighter,South Apron,5\n";
+    desk.go(&format!("{WORK}/organisation")).attach("One map file", "aprons.csv", staff).press("Show");
+    desk.sees("No column of aprons.csv was recognised as departments").sees("No department");
+    desk.fill("Column with the departments", "Where").press("Use this column").sees("South Apron");
+    assert!(
+        !desk.text().contains("No column of") && !desk.text().contains("No department"),
+        "{}",
+        desk.text()
+    );
+
     // Two unticked titles of one family stay apart in the rounds that follow.
     let staff =
         "Job Title,Headcount,Status\nZone Hand I,9,On leave\nZone Hand II,5,Active\nZone Hand III,2,Active\n";

@@ -1,11 +1,14 @@
 //! Departments as people name them: the column with their names, and those names without accounting codes.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use super::{export::Person, headings};
 use crate::{
     api::table::ColumnRole,
-    batch::{import::Import, wording::Wording},
+    batch::{
+        import::{Import, option},
+        wording::Wording,
+    },
 };
 
 const CODES: &str = "id code no nr number nummer key";
@@ -14,20 +17,12 @@ const DASHES: [char; 4] = ['-', '–', ':', '|'];
 
 /// The columns that may hold departments, best first. `named` are those whose headings say so.
 pub(super) fn columns(table: &Import, named: Vec<usize>) -> Vec<usize> {
-    let stem = |at: usize, ends: &str| {
-        let heading = Wording::of(&table.columns()[at]);
-        let joined: String = heading.words().collect();
-        ends.split(' ').find_map(|end| joined.strip_suffix(end)).map(str::to_owned)
-    };
     // `DeptID, Descr` or `Agency, Agency Desc`: the column of names, and its column of codes.
     let coded = |at: usize| {
-        let own = stem(at, NAMES)?;
+        let own = stem(table, at, NAMES)?;
         (0..table.columns().len()).find(|other| {
-            let whole = || Wording::of(&table.columns()[*other]).words().collect();
-            let subject = stem(*other, CODES).unwrap_or_else(whole);
             let is_bare = own.is_empty() && other + 1 == at && table.is_mostly(*other, is_code);
-            (is_bare || own == subject)
-                && headings::field(&subject).is_some_and(|(role, _)| role == ColumnRole::Department)
+            subject(table, *other).is_some_and(|subject| is_bare || own == subject)
         })
     };
     let mut all = Vec::new();
@@ -41,27 +36,47 @@ pub(super) fn columns(table: &Import, named: Vec<usize>) -> Vec<usize> {
     all
 }
 
-/// Removes the codes that most departments have before or after their names. Returns whether there were any.
+/// Removes the codes that most departments have before or after their names. Returns a note if there were any.
 ///
-/// A bare number at the end stays, since it is all that tells `Ward 3` from `Ward 4`.
-pub(super) fn remove_codes(staff: &mut [Person]) -> bool {
-    let mut is_changed = false;
+/// A bare number at the end stays, since it is all that tells `Ward 3` from `Ward 4`. So does the code of `Store (101)` beside
+/// `Store (102)`, unless the codes have a column of their own, as the cost centres of a payroll do.
+pub(super) fn remove_codes(staff: &mut [Person], table: &Import) -> Option<String> {
+    let whole = BTreeSet::from_iter(staff.iter().map(|person| person.department.clone()));
+    let mut names = BTreeMap::from_iter(whole.iter().map(|name| (name.as_str(), name.as_str())));
     for without in [without_bracketed, without_leading, without_trailing] {
-        let names = BTreeSet::from_iter(staff.iter().map(|person| person.department.as_str()));
-        let shortened = |name: &str| {
-            without(name).map(str::trim).filter(|rest| rest.contains(char::is_alphabetic)).map(str::to_owned)
-        };
-        if 2 * names.iter().filter_map(|name| shortened(name)).count() <= names.len() {
-            continue;
-        }
-        is_changed = true;
-        for person in staff.iter_mut() {
-            if let Some(name) = shortened(&person.department) {
-                person.department = name;
-            }
+        let shortened = |name| without(name).map(str::trim).filter(|rest| rest.contains(char::is_alphabetic));
+        let present = BTreeSet::from_iter(names.values().copied());
+        if 2 * present.iter().copied().filter_map(shortened).count() > present.len() {
+            names.values_mut().for_each(|name| *name = shortened(*name).unwrap_or(*name));
         }
     }
-    is_changed
+    let mut uses = BTreeMap::<&str, usize>::new();
+    names.values().for_each(|name| *uses.entry(*name).or_default() += 1);
+    let codes = table.unread(|at| subject(table, at).is_some() && table.is_mostly(at, is_code));
+    let codes = codes.first().filter(|_| uses.len() < names.len());
+    names.retain(|whole, name| *whole != *name && (codes.is_some() || uses[*name] == 1));
+    for person in staff {
+        if let Some(name) = names.get(person.department.as_str()) {
+            (*name).clone_into(&mut person.department);
+        }
+    }
+    let merged = codes.map_or_else(String::new, |at| {
+        let choice = option("column", &format!("{}=department", table.key(*at)));
+        format!(", and those of one name were counted together; to keep them apart, add {choice}")
+    });
+    (!names.is_empty()).then(|| format!("departments were named without their codes{merged}"))
+}
+
+/// A heading without one of these last words, if it has one.
+fn stem(table: &Import, at: usize, ends: &str) -> Option<String> {
+    let joined: String = Wording::of(&table.columns()[at]).words().collect();
+    ends.split(' ').find_map(|end| joined.strip_suffix(end)).map(str::to_owned)
+}
+
+/// The word for departments in a heading such as `Agency` or `DeptID`.
+fn subject(table: &Import, at: usize) -> Option<String> {
+    let word = stem(table, at, CODES).unwrap_or_else(|| Wording::of(&table.columns()[at]).words().collect());
+    headings::field(&word).is_some_and(|(role, _)| role == ColumnRole::Department).then_some(word)
 }
 
 /// `410`, `A99416` or `10-200`, but not `B2B` or `Ward3`.
@@ -112,6 +127,8 @@ mod tests {
             ("Department", "410 - Police|A64-Fire|10-200 Parks", "Police|Fire|Parks"),
             ("Department", "Police - 410|Fire - 064", "Police|Fire"),
             ("Department", "911 Dispatch|Fire|Police", "911 Dispatch|Fire|Police"),
+            ("Department", "Store (101)|Store (102)|Office (900)", "Store (101)|Store (102)|Office"),
+            ("Department", "410 Police|411 Police|Police", "410 Police|411 Police|Police"),
             ("Department", "Ward 3|Ward 4", "Ward 3|Ward 4"),
             ("Department", "1st Shift|2nd Shift", "1st Shift|2nd Shift"),
             ("Department", "A99416|A64003", "A99416|A64003"),

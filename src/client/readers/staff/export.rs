@@ -15,7 +15,7 @@ use crate::{
     api::table::{ColumnRole, RowKind, TableChoices, TableKind, TableReading},
     batch::{
         Table,
-        import::{Import, Refused},
+        import::{Import, Refused, option},
         is_date, number,
         proficiency::{Rating, Scale},
         unquoted,
@@ -130,8 +130,7 @@ impl Export {
             .filter(|(_, rating)| *rating == Rating::Tick)
             .count();
         let remarks = [
-            departments::remove_codes(&mut staff)
-                .then(|| "departments were named without their codes".to_owned()),
+            departments::remove_codes(&mut staff, &table),
             (!layout.is_keyed() && layout.count.is_none())
                 .then(|| "no column tells people apart, so each row was counted as one person".to_owned()),
             staff
@@ -142,13 +141,19 @@ impl Export {
         ];
         let scale_notes = scales.notes(&table);
         table.skip(RowKind::Repeated, |_, row| repeated.contains(&row));
+        let reading = layout.reading(&table);
+        let unnamed = reading.possible_departments().first().map(|_| {
+            let choice = option("column", "HEADING=department");
+            format!("no column was read as departments; if one holds them, add {choice}")
+        });
         let notes = table
             .summary()
             .into_iter()
+            .chain(unnamed)
             .chain(findings.notes())
             .chain(scale_notes)
             .chain(remarks.into_iter().flatten());
-        Ok(Export { people: staff, leavers, notes: notes.collect(), reading: layout.reading(&table) })
+        Ok(Export { people: staff, leavers, notes: notes.collect(), reading })
     }
 
     /// The sum of a column of counts, to two decimals.
@@ -193,8 +198,12 @@ impl Layout {
         let (mut people, mut numbers, mut last) = (Vec::<Vec<usize>>::new(), BTreeMap::new(), None);
         // The latest name of each key.
         let mut names = BTreeMap::<String, String>::new();
+        let namesakes = self.namesakes(table);
         for row in table.rows() {
-            let number = match (self.key(table, row), last) {
+            let key = namesakes.get(&row).cloned().inspect(|_| {
+                findings.add("namesakes whose rows differ were counted as different people", table.line(row));
+            });
+            let number = match (key.or_else(|| self.key(table, row)), last) {
                 (Some(key), _) => {
                     let (name, known) = (self.name(table, row), names.entry(key.clone()).or_default());
                     if !name.is_empty() && name != *known {
@@ -547,6 +556,27 @@ mod tests {
             assert_eq!(export.people.len(), staff, "{text}");
             assert!(export.notes.concat().contains(note), "{:?}", export.notes);
         }
+    }
+
+    #[test]
+    fn namesakes_are_apart_unless_most_people_have_several_rows() {
+        for (rows, staff, note) in [
+            ("Ada Li,Cook,2019|Ada Li,Cook,2021|Ben Ng,Cook,2020", 3, "different people: line 2, 3"),
+            ("Ada Li,Cook,2019|Ada Li,Cook,2019|Ben Ng,Cook,2020", 2, "repeated person: row 3"),
+            ("Ada Li,Cook,2019|Ada Li,Cook,2020|Ben Ng,Cook,2019|Ben Ng,Cook,2020", 2, "repeated person"),
+        ] {
+            let export = read(&format!("Name,Job Title,Year\n{}\n", rows.replace('|', "\n"))).unwrap();
+            assert_eq!(export.people.len(), staff, "{rows}");
+            assert!(export.notes.concat().contains(note), "{:?}", export.notes);
+        }
+    }
+
+    #[test]
+    fn a_skipped_row_shows_no_middle_name_and_a_missing_department_is_noted() {
+        let rows = "Li,Marie,Cook\nLi,Marie,Cook\nNg,Marie,Cook\n";
+        let export = read(&format!("Last Name,Middle,Job Title\n{rows}")).unwrap();
+        assert_eq!(export.reading.skipped[0].text, "L…, M…, Cook");
+        assert!(export.notes.concat().contains("--column 'HEADING=department'"), "{:?}", export.notes);
     }
 
     #[test]

@@ -1,6 +1,6 @@
 //! Which columns of a staff export are read, by their headings and their cells.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use knackmesh_protocol::{titles, vocabulary::Vocabulary};
 
@@ -184,6 +184,26 @@ impl Layout {
         known
             .map(str::to_lowercase)
             .or_else(|| Some([&named()?, cell(self.department), cell(self.title)].join("\n")))
+    }
+
+    /// The rows that share a name and a job with a different row, each with all its cells as its key.
+    ///
+    /// There are none if a person may have several rows: one for each skill, or, as most people do, one for each year or payment.
+    pub fn namesakes(&self, table: &Table) -> BTreeMap<usize, String> {
+        if self.id.is_some() || self.email.is_some() || !self.lists.is_empty() {
+            return BTreeMap::new();
+        }
+        let mut named = BTreeMap::<String, Vec<usize>>::new();
+        for (key, row) in table.rows().filter_map(|row| Some((self.key(table, row)?, row))) {
+            named.entry(key).or_default().push(row);
+        }
+        let whole = |row| Vec::from_iter((0..table.columns().len()).map(|at| table.cell(row, at))).join("\n");
+        let differ = |rows: &&Vec<usize>| rows.windows(2).any(|pair| whole(pair[0]) != whole(pair[1]));
+        let shared = Vec::from_iter(named.values().filter(differ));
+        if 2 * shared.len() > named.len() {
+            return BTreeMap::new();
+        }
+        shared.into_iter().flatten().map(|row| (*row, whole(*row))).collect()
     }
 
     /// Reports and merged cells name a person in the first of their rows only.

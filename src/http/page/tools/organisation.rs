@@ -144,6 +144,15 @@ pub(super) async fn look(site: &Site, mut form: Form) -> Outcome {
         let names = names::panel(&form, &found.maps, labels, site.vocabulary(), PLACE, &carried(&form));
         let asks_first = found.analysis.titles.iter().any(|one| one.percent < SETTLED_PERCENT && one.unsettled > 0);
         let body = html! {
+            @for (file, reading) in &readings {
+                @let possible = reading.possible_departments();
+                @if !possible.is_empty() {
+                    form.note.care.flow method="post" action=(PLACE) {
+                        (carried(&form))
+                        (columns::department(form.language, file, &possible))
+                    }
+                }
+            }
             (results::uncertainty(form.language, &found.analysis))
             @if asks_first { (names) }
             (results::summary(form.language, &found.analysis))

@@ -1,5 +1,8 @@
 columns-title = So wird Ihre Tabelle gelesen
 columns-rows = Zeilen mit Daten: { $rows }.
+columns-no-department = In { $file } wurde keine Spalte mit Abteilungen erkannt. Daher werden alle Personen zusammen gezählt.
+columns-department = Spalte mit den Abteilungen
+columns-department-use = Diese Spalte verwenden
 columns-heading = Spalte
 columns-role = Gelesen als
 columns-values = Werte

@@ -1,5 +1,8 @@
 columns-title = How your table is read
 columns-rows = Rows with data: { $rows }.
+columns-no-department = No column of { $file } was recognised as departments, so all its people are counted together.
+columns-department = Column with the departments
+columns-department-use = Use this column
 columns-heading = Column
 columns-role = Read as
 columns-values = Values
