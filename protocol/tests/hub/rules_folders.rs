@@ -13,8 +13,12 @@ use knackmesh_protocol::{
     },
     id::Id,
     key::SecretKey,
-    limits::{MAILBOX_IDLE_MS, SHARE_BYTES_MAX, SHARE_TTL_MAX_MS},
+    limits::{
+        MAILBOX_IDLE_MS, SHARE_BYTES_MAX, SHARE_TTL_MAX_MS, STATUS_LIST_BYTES_MAX, STATUS_TICKETS_MAX,
+        STATUS_TICKETS_READ_BYTES_MAX,
+    },
     share::{ControlKey, FolderKey, Upload, status_list_id},
+    staff_map::StatusTicket,
     wire,
 };
 use serde_json::json;
@@ -31,11 +35,15 @@ fn share(id: Id, bytes: &[u8]) -> Upload {
 
 /// A signed status list with one entry set.
 fn signed(revoked: u64) -> String {
-    let (issuer, mut bits) = (key(9), Bitstring::new(0, 1).unwrap());
+    signed_at("https://hub.example/status/folder/revocation-1", 0, revoked)
+}
+
+fn signed_at(url: &str, entries: u64, revoked: u64) -> String {
+    let (issuer, mut bits) = (key(9), Bitstring::new(entries, 1).unwrap());
     bits.set(revoked, 1).unwrap();
     let document = json!({
         "@context": ["https://www.w3.org/ns/credentials/v2"],
-        "id": "https://hub.example/status/folder/revocation-1",
+        "id": url,
         "type": ["VerifiableCredential", "BitstringStatusListCredential"],
         "issuer": issuer.did(),
         "validFrom": start().to_rfc3339_seconds(),
@@ -131,6 +139,35 @@ fn a_folder_serves_only_status_lists_that_verify_and_never_under_a_documents_nam
         upload(&mut bench, &school, vec![Upload::StatusList { name: "token-1".to_owned(), text }]),
         DONE
     );
+}
+
+#[test]
+fn an_order_of_tickets_reads_the_most_used_lists_once_and_stops_at_its_bound() {
+    let (school, last) = (key(1), STATUS_TICKETS_READ_BYTES_MAX / STATUS_LIST_BYTES_MAX);
+    let mut bench = Bench::with_member(&school);
+    let url =
+        |list: usize| format!("{}/revocation-{list}", folder(&school).status_url("https://hub.example"));
+    for list in 0..=last {
+        let text = signed_at(&url(list), 8 * STATUS_LIST_BYTES_MAX as u64, 7);
+        let uploads = vec![Upload::StatusList { name: format!("revocation-{list}"), text }];
+        assert_eq!(upload(&mut bench, &school, uploads), DONE);
+    }
+    let mut ask = |entries: &[(usize, u64)]| {
+        let seal = |(list, index): &(usize, u64)| {
+            StatusTicket::seal(&[(url(*list), *index)], &key(2), hub_key().public()).unwrap()
+        };
+        bench.order(&school, Action::Tickets(entries.iter().map(seal).collect()))
+    };
+    // The last list has two tickets, so the one before it is left unread.
+    let entries = Vec::from_iter((0..=last).map(|list| (list, 0)).chain([(last, 7)]));
+    let valid = (0..last - 1).chain([last]).collect();
+    assert_eq!(ask(&entries), Response::Tickets { revoked: vec![last + 1], valid });
+    let all = (0..STATUS_TICKETS_MAX).collect();
+    assert_eq!(
+        ask(&[(last - 1, 0); STATUS_TICKETS_MAX]),
+        Response::Tickets { revoked: Vec::new(), valid: all }
+    );
+    assert_eq!(ask(&[(0, 0); STATUS_TICKETS_MAX + 1]), denied(Denial::Illegal));
 }
 
 #[test]

@@ -347,6 +347,22 @@ mod tests {
     use crate::node::skill_named;
 
     #[test]
+    fn refused_reports_count_towards_the_bound_on_an_uploads_text() {
+        use knackmesh_protocol::limits::{
+            EVIDENCE_UPLOAD_TEXT_BYTES_MAX, EXTRACTION_BYTES_MAX, IMPORT_BYTES_MAX,
+        };
+        let (most, vocabulary) =
+            (EVIDENCE_UPLOAD_TEXT_BYTES_MAX / EXTRACTION_BYTES_MAX, Vocabulary::sample());
+        for (bytes, why) in [(EXTRACTION_BYTES_MAX, "reads as an invoice"), (IMPORT_BYTES_MAX, "too large")] {
+            let text = format!("Invoice 2041\n{}", "x".repeat(bytes));
+            let files = vec![("sample.txt", text.as_bytes()); most + 1];
+            let notes = documents::read_uploads(&files, &Rules::default(), &vocabulary, 0, None).notes;
+            assert!(notes[..most].iter().all(|note| note.contains(why)), "{notes:?}");
+            assert_eq!(notes[most..], ["sample.txt: skipped: the files before it have over 2 MiB of text"]);
+        }
+    }
+
+    #[test]
     fn every_skill_of_the_package_table_is_a_label_of_the_vocabulary() {
         let vocabulary = Vocabulary::standard();
         for name in packages::skills() {

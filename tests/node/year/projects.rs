@@ -293,3 +293,25 @@ fn a_project_awards_no_named_certificate_and_keeps_no_member_if_it_expires() {
     let events = system.news();
     assert_eq!(events.iter().filter(|one| *one == "project.applicant_erased").count(), 1, "{events:?}");
 }
+
+#[test]
+#[virtual_time]
+fn a_running_project_of_a_replaced_key_is_closed_and_keeps_no_applicant() {
+    let _app = phone::install_app();
+    let (guild, mut console) = Association::found();
+    let mut desk = guild.open_workspace(&mut console, SPONSOR, RECRUITER, false);
+    let mut school = guild.open_workspace(&mut console, "Sample College", TEACHER, true);
+    Member(&guild, 1).qualify(&mut school);
+    create(&mut desk, "Substation", &["Lead"], EARNED, &["Sample College"]);
+    invite(&mut desk, 1);
+    Member(&guild, 1).accepts("Substation").proceed();
+    let applicants = || {
+        world::sleep(7 * HOUR);
+        let project = world::block_on(guild.client_of(SPONSOR).team().status("")).expect("a project");
+        project.places[0].applicants.len()
+    };
+    assert_eq!(applicants(), 1);
+    guild.run_at(SPONSOR, &["node", "replace-key", "--request"]).ok();
+    guild.hub.json(&["hub", "replace-key", SPONSOR]);
+    assert_eq!(applicants(), 0);
+}

@@ -213,7 +213,11 @@ impl<'a> Reader<'a> {
     }
 
     fn document(&mut self, name: &str, bytes: &[u8]) -> Result<(), String> {
-        let document = document::read(bytes).map_err(|e| e.to_string())?;
+        let document = document::read(bytes);
+        if matches!(document, Err(document::DocumentError::TooLarge)) {
+            self.text_bytes += EXTRACTION_BYTES_MAX;
+        }
+        let document = document.map_err(|e| e.to_string())?;
         self.text_bytes += document.text.len().min(EXTRACTION_BYTES_MAX);
         if let Some(pages) = document.omission() {
             self.findings.note(name, format!("skipped: {pages}"));

@@ -5,7 +5,7 @@ use knackmesh_client::workspace::{Founding, Host};
 
 use super::*;
 
-const ROWS: [&str; 7] = [
+const ROWS: [&str; 10] = [
     "profile at a workspace",
     "inquiry that names its host",
     "certificate of a workspace",
@@ -13,6 +13,9 @@ const ROWS: [&str; 7] = [
     "message of a workspace",
     "erasure request at a workspace",
     "signed deletion of a workspace",
+    "private contract",
+    "application for a seat at a workspace",
+    "assignment of a workspace",
 ];
 
 /// Makes a workspace at a running hub, and returns its id.
@@ -57,6 +60,14 @@ pub(super) async fn hosted_work_arrives(column: Column) -> Result<(), Error> {
     let mut certificate = Certificate::new("Sample Person", "person@example.org", "Rust basics");
     (certificate.skills, certificate.level) = (vec!["rust".to_owned()], Some(level));
     let code = workspace.issuer().create_pickup(certificate).await?.code.expect("a code");
+    let did = workspace.admin().status().await?.did;
+    let contract = format!(
+        "title = 'Sample project'\nends = '30days'\nissuers = ['{did}']\n\
+         [[seats]]\nname = 'lead'\nneeds = ['rust=3']\ngains = ['kubernetes=4']"
+    );
+    let contract = Input::new("project.toml", contract.as_bytes())?;
+    let invitation =
+        workspace.team().propose_from(&contract, &Vocabulary::standard(), |_| {}).await?.invitation;
 
     let person = story.begin(PERSON).await;
     let received = until!("the inquiry", about(&person, false, "Engineer").await?);
@@ -69,14 +80,19 @@ pub(super) async fn hosted_work_arrives(column: Column) -> Result<(), Error> {
     person.wallet().collect(&code).await?;
     arrives!(story, ROWS[2], person.wallet().collections().await?[0].state == CollectionState::Collected);
     person.inquiry().reply(received, reply(b"Sample CV.")).await?;
+    arrives!(story, ROWS[7], person.team().fetch(&invitation, || {}).await?.row.title == "Sample project");
+    person.team().join(&invitation, "lead").await?;
     story.end(PERSON, person).await;
 
     arrives!(story, ROWS[3], workspace.inquiry().cv(sent).await.map(|_| true)?);
     workspace.inquiry().write(sent, "Tuesday?").await?;
+    arrives!(story, ROWS[8], workspace.team().status("").await?.places[0].applicants.len() == 1);
+    workspace.team().assign("", Vec::new()).await?;
 
     let person = story.begin(PERSON).await;
     arrives!(story, ROWS[4], has_letter(&person, received, "Tuesday?").await?);
-    person.publication().request_erasure(Some(workspace.admin().status().await?.did)).await?;
+    arrives!(story, ROWS[9], person.team().status("").await?.places[0].member.is_some());
+    person.publication().request_erasure(Some(did)).await?;
     story.end(PERSON, person).await;
     arrives!(story, ROWS[5], workspace.inquiry().standings(&[sent]).await?[0].erased);
 
