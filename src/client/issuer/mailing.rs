@@ -150,7 +150,7 @@ impl Issuer<'_> {
             match tenancy.permit_mail(Some(number), &pickup.row.email).await? {
                 MailPermit::Granted(token) => {
                     papers.relayed = Some((token, self.reply_address(&papers).await?));
-                    if !pickup.row.has_update {
+                    if pickup.row.collected.is_none() {
                         papers.invitation = tenancy.invitation(number, pickup.row.code_expires).await?;
                     }
                 }

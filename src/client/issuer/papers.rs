@@ -3,7 +3,7 @@
 use std::path::Path;
 
 use base64::{Engine, engine::general_purpose::STANDARD};
-use knackmesh_protocol::{limits::HEADER_VALUE_BYTES_MAX, pickup::PREFIX, wire};
+use knackmesh_protocol::{limits::HEADER_VALUE_BYTES_MAX, pickup::PREFIX, time::Timestamp, wire};
 use mail_builder::{MessageBuilder, headers::raw::Raw};
 use maud::{Markup, html};
 
@@ -178,13 +178,18 @@ impl Papers {
     /// The e-mail as it is sent by a mailer; without one, as a draft.
     pub(super) fn message(&self, pickup: &Pickup, mailer: Option<&Mailer>) -> Result<String, Error> {
         let PickupRow { number, name, email, achievement, issuer_name, employment, .. } = &pickup.row;
-        if !pickup.is_mailed() {
+        let expiry = pickup.row.final_expiry().filter(|_| mailer.is_some());
+        if !pickup.is_mailed() && expiry.is_none() {
             let message = format!("pickup {number} has no valid code or no e-mail address");
             return Err(Error::new(Exit::Refused, message, "see `knack issuer pickup list`"));
         }
         let link = pickup.row.check.as_ref().filter(|link| link.is_open());
-        let subject =
-            if employment.is_some() { "email-reference-subject" } else { "email-certificate-subject" };
+        let subject = match (expiry, employment) {
+            (Some(_), _) => "email-expiry-subject",
+            (None, Some(_)) => "email-reference-subject",
+            (None, None) => "email-certificate-subject",
+        };
+        let paragraphs = expiry.map_or_else(|| self.handover(pickup), |end| self.warning(&pickup.row, end));
         let subject = self.language.with(subject, [("achievement", achievement.into())]);
         // People pass the attachment on to employers, so with a check link it has none of the secrets that the text has.
         let attached = match link {
@@ -196,7 +201,7 @@ impl Papers {
         let mut message = MessageBuilder::new()
             .header("To", mailbox(name, email))
             .header("Subject", Raw::new(encoded(&subject).unwrap_or(subject)))
-            .text_body(self.letter(pickup));
+            .text_body(self.letter(&pickup.row, &paragraphs));
         if let (Some(mailer), Some((_, reply_to))) = (mailer, &self.relayed) {
             let from = mailer.address();
             if [name, achievement, issuer_name].iter().any(|text| is_unfit_to_relay(text)) {
@@ -236,8 +241,28 @@ impl Papers {
         message.write_to_string().map_err(failed)
     }
 
-    /// The text of the e-mail.
-    fn letter(&self, pickup: &Pickup) -> String {
+    /// The text of an e-mail with these paragraphs.
+    fn letter(&self, row: &PickupRow, paragraphs: &[String]) -> String {
+        let language = self.language;
+        let greeting = language.with("email-greeting", [("name", (&row.name).into())]);
+        let (text, closing) = (paragraphs.join("\n\n"), language.say("email-closing"));
+        let ending =
+            self.unsubscribe_link().map(|url| format!("\n{}\n{url}\n", language.say("email-unsubscribe")));
+        format!("{greeting}\n\n{text}\n\n{closing}\n{}\n{}", row.issuer_name, ending.unwrap_or_default())
+    }
+
+    /// What the holder of a certificate reads before it expires.
+    fn warning(&self, row: &PickupRow, end: Timestamp) -> Vec<String> {
+        let values = [
+            ("achievement", (&row.achievement).into()),
+            ("issuer", (&row.issuer_name).into()),
+            ("day", self.language.day(end).into()),
+        ];
+        vec![self.language.with("email-expiry", values)]
+    }
+
+    /// What the recipient of a code reads.
+    fn handover(&self, pickup: &Pickup) -> Vec<String> {
         let (Pickup { row, code, wallet, personal_link, .. }, language) = (pickup, self.language);
         let opening = match (row.employment.is_some(), self.relayed.is_some()) {
             _ if row.is_released => "email-certificate-released",
@@ -250,13 +275,10 @@ impl Papers {
             (false, false) => "email-certificate",
             (_, true) => "email-certificate-linked",
         };
-        let mut paragraphs = vec![
-            language.with("email-greeting", [("name", (&row.name).into())]),
-            language.with(
-                opening,
-                [("achievement", (&row.achievement).into()), ("issuer", (&row.issuer_name).into())],
-            ),
-        ];
+        let mut paragraphs = vec![language.with(
+            opening,
+            [("achievement", (&row.achievement).into()), ("issuer", (&row.issuer_name).into())],
+        )];
         let joining =
             code.as_ref().filter(|_| self.invitation.is_some()).and_then(|code| self.app_link(code));
         if let Some(link) = &joining {
@@ -287,10 +309,8 @@ impl Papers {
             paragraphs.extend([language.say("email-for-wallet"), wallet.url.clone()]);
             paragraphs.extend(wallet.pin.as_ref().map(|_| language.say("certificate-pin")));
         }
-        paragraphs.extend([self.terms(pickup), language.say("email-closing")]);
-        let ending =
-            self.unsubscribe_link().map(|url| format!("\n{}\n{url}\n", language.say("email-unsubscribe")));
-        format!("{}\n{}\n{}", paragraphs.join("\n\n"), row.issuer_name, ending.unwrap_or_default())
+        paragraphs.push(self.terms(pickup));
+        paragraphs
     }
 
     fn unsubscribe_link(&self) -> Option<String> {

@@ -18,6 +18,7 @@ use crate::{
     api::{
         Error, Exit,
         inquiry::details::{GetOrganisation, domain_of, origin_of},
+        issuer::mailing::QueueExpiryMails,
         lifetimes::{GetWarned, SetLinkage, SetWarned, WarnMember},
         staff_map::EraseExpiredStaff,
     },
@@ -67,6 +68,7 @@ impl Lifetimes<'_> {
         pass.problems.extend(self.client.hub().renew_guests().await.err());
         pass.problems.extend(self.read_linkage().await.err());
         pass.problems.extend(self.client.call(&EraseExpiredStaff {}).await.err());
+        pass.problems.extend(self.client.call(&QueueExpiryMails {}).await.err());
 
         let before = self.client.call(&GetWarned {}).await?;
         let mut ledger = Ledger { sent: before.clone(), current: BTreeSet::new() };

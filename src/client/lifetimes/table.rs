@@ -190,6 +190,13 @@ pub const LIFETIMES: &[Lifetime] = &[
         warnings: &[warn(Kind::Roll, Owners, ROLL_WARNING_MS, "ending-roll", "/console/members")],
     },
     Lifetime {
+        what: "Certificate with an expiry",
+        lasts: ("as its issuer chooses", &[]),
+        at_end: "It leaves her profile.",
+        renewal: "Its issuer renews it. If Knack e-mailed it and she collected it, she is e-mailed before the end.",
+        warnings: &[],
+    },
+    Lifetime {
         what: "Status list at a hub",
         lasts: ("{}; {} with a member roll", &[HOSTED_STATUS_LIST_VALID_MS, STATUS_LIST_VALID_MS]),
         at_end: "Its certificates do not verify.",

@@ -8,7 +8,7 @@ use super::{ClaimsOrder, Publication, Publish};
 use crate::api::{
     Error, Exit, PreviewReport, ProofsOrder,
     publication::proofs::{AddIssuer, Issuers, OfferedPreview, PreviewProofs},
-    publication::state::{Change, PublicationState},
+    publication::state::{Change, ListOverLimit, PublicationState},
     wallet::checklist::SaveAnswers,
 };
 
@@ -179,6 +179,12 @@ impl Publication<'_> {
             && lease_ms >= LEASE_MIN_MS
             && !self.client.privacy().is_discreet().await?;
         Ok(is_safe.then_some(lease_ms))
+    }
+
+    /// The claims that the owner holds, and for which the draft has no room.
+    #[doc(hidden)]
+    pub async fn over_limit(&self) -> Result<Vec<SkillId>, Error> {
+        self.client.call_if_known(&ListOverLimit {}).await
     }
 
     /// The edits that are not published yet. Empty if nothing is published.

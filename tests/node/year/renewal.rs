@@ -4,7 +4,9 @@ use std::time::Duration;
 
 use knackmesh_node::clock::now;
 
-use super::{Association, FAITHFUL, MEMBERS, RECRUITER, WORK, address, browser::Browser, phone};
+use super::{
+    Association, FAITHFUL, MEMBERS, RECRUITER, TEACHER, WORK, address, browser::Browser, list, phone,
+};
 use crate::harness::world;
 
 const APP: &str = "https://localhost:8443/app";
@@ -175,4 +177,67 @@ fn a_member_whose_mailbox_was_closed_needs_no_invitation_and_gets_e_mails_again(
     drop(phone);
     assert_eq!(guild.findable_on(209), 1);
     assert_eq!(guild.days_of(&address(COOK), "expires soon"), [208]);
+}
+
+const COURSE: &str = "Sample Kitchen Course";
+
+impl Association {
+    /// The school e-mails these members a certificate that is valid for a year.
+    fn award_for_a_year(&self, console: &mut Browser, members: std::ops::Range<usize>) {
+        let mut school = self.open_workspace(console, "Sample College", TEACHER, true);
+        school.fill("Title", COURSE).fill("Skills", "use cooking techniques").fill_id("valid", "1y");
+        school.attach("Upload your class list", "class.csv", &list(members));
+        school.press("Preview").press("Issue ").press("Send ");
+    }
+
+    fn collect(&self, member: usize) -> Browser {
+        let mut phone = self.sign_in(self.mail.read(&address(member), COURSE).link("/app/"), member);
+        phone.press("Collect my certificate");
+        phone
+    }
+}
+
+#[test]
+#[virtual_time]
+fn an_unpublished_certificate_is_offered_at_a_renewal_and_its_holder_is_warned_of_its_end() {
+    let _app = phone::install_app();
+    let (guild, mut console) = Association::found();
+    drop(guild.join(COOK));
+    guild.award_for_a_year(&mut console, COOK..COOK + 2);
+    drop(guild.collect(COOK));
+    guild.advance_to(95);
+    let added = format!("Added: {COURSE}");
+    let mut phone = guild.sign_in(guild.mail.read(&address(COOK), "has expired").link("/app/stay"), COOK);
+    phone.sees(&added).sees("without these changes").press("Stay findable").sees(VISIBLE);
+    phone.go(&format!("{APP}/stay")).sees(&added).follow("Review them and renew").proceed().sees(VISIBLE);
+    assert!(!phone.go(&format!("{APP}/stay")).sees(COURSE).text().contains("Not published yet"));
+    drop(phone);
+
+    guild.advance_to(370);
+    let warning = guild.mail.read(&address(COOK), "certificate ends soon");
+    assert!((335..=337).contains(&warning.day) && warning.text.contains("Sample College"), "{warning:?}");
+    // The other has not collected hers.
+    assert_eq!([COOK, COOK + 1].map(|one| guild.days_of(&address(one), "ends soon").len()), [1, 0]);
+}
+
+#[test]
+#[virtual_time]
+fn a_skill_that_a_certificate_displaces_is_not_called_removed() {
+    let _app = phone::install_app();
+    let (guild, mut console) = Association::found();
+    let cv = "Sample CV\n\nExperience\nSoftware Developer, Sample Works, 2015 to now\n\nSkills\n\
+        Python, Java, JavaScript, TypeScript, PHP, Perl, Ruby, Erlang, Elixir, Haskell, Scala, Kotlin, Swift, C++\n\
+        SQL, MySQL, PostgreSQL, SQLite, MongoDB, Redis, Docker, Kubernetes, Ansible, Terraform, Jenkins, Git\n\
+        Linux, React, Angular, Django, Flask, CSS, HTML, MATLAB, COBOL, Lisp, Prolog, Groovy\n";
+    let mut phone = Browser::open(&crate::harness::text(&guild.hub.json(&["hub", "invite"])["link"]));
+    phone.follow("Create my profile").attach("Upload your CV", "sample-cv.txt", cv).press("Read my CV");
+    phone.sign_in(&guild.mail, &address(COOK));
+    phone.fill("Town", "Leeds").proceed().proceed().sees(VISIBLE);
+    drop(phone);
+    guild.award_for_a_year(&mut console, COOK..COOK + 1);
+    let mut phone = guild.collect(COOK);
+    for page in ["profile", "others-see", "stay"] {
+        phone.go(&format!("{APP}/{page}")).sees("No room on your card: ").sees("stays in your profile");
+        assert!(!phone.text().contains("Removed"), "{}", phone.text());
+    }
 }

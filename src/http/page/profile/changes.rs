@@ -81,9 +81,15 @@ pub(super) async fn list(
     let is_origin = |change: &Change| matches!(change, Change::Added(id) | Change::Removed(id) if origin::is_of_any(id, claims.iter()));
     let changes = &Vec::from_iter(changes.iter().filter(|change| !is_origin(change)).cloned());
     let titles = site.client().publication().titles(claims).await?;
+    let over_limit = match changes.iter().any(|change| matches!(change, Change::Removed(_))) {
+        true => site.client().publication().over_limit().await?,
+        false => Vec::new(),
+    };
+    let is_displaced = |change: &Change| matches!(change, Change::Removed(id) if over_limit.contains(id));
     let line = |change: &Change| {
         let (message, skill) = match change {
             Change::Added(skill) => ("changes-added", skill),
+            Change::Removed(skill) if is_displaced(change) => ("changes-displaced", skill),
             Change::Removed(skill) => ("changes-removed", skill),
             Change::Altered(skill) => ("changes-altered", skill),
             Change::Place => return language.say("changes-place"),
@@ -107,6 +113,7 @@ pub(super) async fn list(
             section.note.care aria-labelledby="changes" {
                 h2 #changes { (language.say("changes-title")) }
                 ul { @for change in changes { li { (line(change)) } } }
+                @if changes.iter().any(is_displaced) { p { (language.say("changes-displaced-why")) } }
             }
         }
     })

@@ -1,11 +1,11 @@
 //! "Stay findable": where the hub's reminders lead. Opening it renews nothing.
 
-use knackmesh_protocol::limits::MAILBOX_KEPT_MAX_MS;
+use knackmesh_protocol::{limits::MAILBOX_KEPT_MAX_MS, summary::Content};
 use maud::{Markup, html};
 
 use super::{
     card::Card,
-    dates,
+    changes, dates,
     form::Form,
     parts,
     sent::Sent,
@@ -30,6 +30,10 @@ pub(super) async fn show(site: &Site, form: &Form) -> Outcome {
     }
     let (status, title) = (site.status().await?, language.say("stay-title"));
     let titles = publication.titles_in(&[offer.as_ref().map(|(content, _)| content)]).await?;
+    let unpublished = match &offer {
+        Some((content, _)) => unpublished(site, language, content).await?,
+        None => Markup::default(),
+    };
     let label = language.with("person", [("code", parts::person(&status.view).into())]);
     // An e-mail does not say which profile it is about.
     let pointer = |name: &String| {
@@ -39,6 +43,7 @@ pub(super) async fn show(site: &Site, form: &Form) -> Outcome {
         div.head { h1 { (title) } }
         (form.summary())
         (profiles::pointers(language, others.iter().map(pointer)))
+        (unpublished)
         @if let Some((content, period_ms)) = &offer {
             form.flow.narrow method="post" action="/stay" {
                 p { (period(language, *period_ms)) }
@@ -54,6 +59,21 @@ pub(super) async fn show(site: &Site, form: &Form) -> Outcome {
         p { a href="/others-see" { (language.say("stay-change")) } }
     };
     Screen::with_form(title, "/home", form, body)
+}
+
+/// What a renewal would lack, such as a certificate that was collected since. Only a review publishes it.
+async fn unpublished(site: &Site, language: Language, renewed: &Content) -> Result<Markup, Error> {
+    let publication = site.client().publication();
+    let mut state = publication.state().await?;
+    state.published = Some(renewed.clone());
+    let changes = publication.changes(&state).await?;
+    Ok(html! {
+        @if !changes.is_empty() {
+            (changes::list(site, language, &state, &changes).await?)
+            p { (language.say("stay-unpublished")) }
+            p { a.button href="/others-see" { (language.say("stay-review")) } }
+        }
+    })
 }
 
 pub(super) async fn renew(site: &Site, mut form: Form) -> Outcome {

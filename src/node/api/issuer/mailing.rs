@@ -66,6 +66,8 @@ methods! {
     /// Queues those that are new or have failed; with `again`, all. Returns how many are queued.
     QueueMails "queue_mails" { numbers: Vec<u64>, is_german: MailLanguage, again: bool } -> u64 where Computer
         => |home, p| home.queue_mails(p);
+    /// Queues an e-mail to each holder whose certificate expires soon.
+    QueueExpiryMails "queue_expiry_mails" {} -> () where Computer, Internal => |home, _| home.queue_expiry_mails();
     /// The pickup whose e-mail is due, and its language.
     NextMail "next_mail" {} -> Option<(u64, MailLanguage)> where Computer => |home, _| home.next_mail();
     /// When the first queued e-mail is due.

@@ -258,6 +258,13 @@ impl PickupRow {
     pub fn has_code(&self) -> bool {
         self.state == PickupState::Waiting || self.has_update
     }
+
+    /// The expiry of a collected certificate that is in force, and has no newer version.
+    #[doc(hidden)]
+    pub fn final_expiry(&self) -> Option<Timestamp> {
+        let is_in_force = !matches!(self.standing, Some(Standing::Suspended | Standing::Revoked));
+        self.valid_until.filter(|_| self.state == PickupState::Collected && !self.has_update && is_in_force)
+    }
 }
 
 /// A pickup with its code.

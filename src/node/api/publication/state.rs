@@ -178,6 +178,8 @@ methods! {
     /// Signs the last series again. False if that needs a review.
     Renew "publication.renew" {} -> bool => |node, _| Box::pin(node.renew_series()).await;
     RenewAtEveryVisit "publication.renew_at_every_visit" { is_on: bool } -> () => |home, p| home.renew_at_every_visit(p.is_on);
+    /// The claims for which the draft has no room.
+    ListOverLimit "publication.over_limit" {} -> Vec<SkillId> => |home, _| Box::pin(home.claims_over_limit()).await;
     /// Asks for the [`PublicationState`].
     GetPublication "publication.get" () -> PublicationState => |home, p| home.publication_state(p);
 }

@@ -1,6 +1,6 @@
 //! The outbox of an issuer's e-mails, and its relay.
 
-use knackmesh_protocol::{pickup::Secret, time::Timestamp};
+use knackmesh_protocol::{limits::PICKUP_CODE_TTL_MS, pickup::Secret, time::Timestamp};
 
 use crate::{
     api::{
@@ -15,6 +15,7 @@ use crate::{
     service::OpenHome,
     store::{
         mails::{MailLanguage, MailRecord, MailStage},
+        pickups::{PickupQuery, PickupRecord, Stage},
         records,
     },
 };
@@ -105,6 +106,43 @@ impl OpenHome {
             }
         }
         Ok(())
+    }
+
+    /// Warns those who got their certificate by e-mail, as early as holders of a renewed one are told. An e-mail
+    /// within that period counts as the warning. The member roll has warnings of its own.
+    pub(crate) fn queue_expiry_mails(&self) -> Result<(), Error> {
+        let mails = self.store.mails();
+        let collected = PickupQuery { stage: Some(Stage::Collected), ..PickupQuery::default() };
+        for record in self.store.pickups().list(&collected, 0, u32::MAX.into())?.0 {
+            let Some(end) = record.valid_until else { continue };
+            let (number, due) = (record.number, end.minus_ms(PICKUP_CODE_TTL_MS));
+            if !(due..end).contains(&now()) {
+                continue;
+            }
+            let is_earlier = |mail: &MailRecord| {
+                matches!(mail.stage, MailStage::Sent | MailStage::HandedOver) && mail.at < due
+            };
+            if let Some(mail) = mails.get(number)?.filter(is_earlier)
+                && self.store.roll().of_pickup(number)?.is_none()
+                && !self.is_awarded_again(&record)?
+                && self.pickup_row(record)?.final_expiry().is_some()
+            {
+                let at = mails.next_at()?.unwrap_or_else(now);
+                mails.put(number, &MailRecord { stage: MailStage::Queued, at, problem: None, ..mail })?;
+            }
+        }
+        Ok(())
+    }
+
+    /// Whether the same person has a certificate of the same title that lasts longer.
+    fn is_awarded_again(&self, record: &PickupRecord) -> Result<bool, Error> {
+        let (achievement, text) = (Some(record.achievement.as_str()), Some(record.email.as_str()));
+        let same = PickupQuery { achievement, text, ..PickupQuery::default() };
+        Ok(self.store.pickups().list(&same, 0, u32::MAX.into())?.0.iter().any(|other| {
+            other.email == record.email
+                && other.stage != Stage::Revoked
+                && other.valid_until.is_none_or(|end| Some(end) > record.valid_until)
+        }))
     }
 
     /// Records that the holder has the current version, and needs no e-mail about it.

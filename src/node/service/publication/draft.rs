@@ -97,6 +97,8 @@ pub(crate) struct Draft {
     /// The credentials among them that the holder did not choose to leave out, with the remedy.
     pub unusable: Vec<String>,
     pub attached: Attached,
+    /// The claims for which there is no room.
+    pub over_limit: Vec<SkillId>,
 }
 
 impl OpenHome {
@@ -334,6 +336,7 @@ impl OpenHome {
             left_out.push(line.clone());
             unusable.push(line);
         }
+        let over_limit = excess.clone();
         let excess = (!excess.is_empty()).then(|| {
             let limit = format!("{} claims or {OCCUPATIONS_MAX} occupations", selection.room());
             format!(
@@ -374,7 +377,7 @@ impl OpenHome {
                 counted(outranked, "more credential")
             ));
         }
-        Ok((Draft { content, all, openings, left_out, unusable, attached }, chosen))
+        Ok((Draft { content, all, openings, left_out, unusable, attached, over_limit }, chosen))
     }
 
     pub(crate) async fn preview(
@@ -386,6 +389,13 @@ impl OpenHome {
         Ok(Reply::Preview(Box::new(
             self.offered_preview(present, proofs, claims, &Issuers::Remembered).await?.preview,
         )))
+    }
+
+    pub(crate) async fn claims_over_limit(&mut self) -> Result<Vec<SkillId>, Error> {
+        match self.draft(ProofsOrder::default(), &ClaimsOrder::default(), &Issuers::Proposed).await {
+            Err(error) if error.exit == Exit::NoConsent => Ok(Vec::new()),
+            drafted => Ok(drafted?.0.over_limit),
+        }
     }
 
     pub(crate) async fn offered_preview(
