@@ -220,7 +220,10 @@ impl Hiring<'_> {
         }));
         let details = details.unwrap_or_else(|| {
             update!(JobDetails {
-                place: advert.town.map(|town| town.name(false).to_owned()).unwrap_or_default(),
+                place: JobDetails::place_of(
+                    advert.town.map(|town| town.name(false).to_owned()),
+                    &advert.modes
+                ),
                 hours: advert.hours.map(|hours| hours.as_str().to_owned()).unwrap_or_default(),
                 pay: advert.pay_text().unwrap_or_default(),
                 ..JobDetails::default()

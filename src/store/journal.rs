@@ -19,6 +19,9 @@ pub struct Journal {
     /// Outgoing items that a member fetched from a hub. It does not say when.
     #[serde(default, skip_serializing_if = "BTreeSet::is_empty")]
     pub fetched: BTreeSet<Id>,
+    /// Outgoing letters for which a hub sends no e-mail.
+    #[serde(default, skip_serializing_if = "BTreeSet::is_empty")]
+    pub quiet: BTreeSet<Id>,
     /// Why an outgoing item was given up.
     pub failed: BTreeMap<Id, String>,
     /// Why a hub has not taken what is queued.

@@ -12,6 +12,7 @@ use crate::{
     notice::{Announced, IllegalNotice, Notice, NoticeItem},
     posting::Details,
     signed::{Signed, Statement},
+    terms::WorkMode,
     time::Timestamp,
 };
 
@@ -162,11 +163,14 @@ pub fn last_sequence(present: &Notice) -> u64 {
     renewals(present).take(SERIES_LENGTH_MAX - 1).last().map_or(present.sequence(), |last| last.sequence)
 }
 
-/// Whether a posting has what a job board needs: it is a job with an advert, an employer's name, and a town or a region.
+/// Whether a posting has what a job board needs: it is a job with an advert and an employer's name, and it is remote or has
+/// a town or a region.
 pub fn suits_board(content: &Announced) -> bool {
     let Announced::Role(role) = content else { return false };
     let details = Details::split(role.apply().unwrap_or_default()).1;
-    let has_place = details.town.is_some() || role.terms().region.is_some();
+    let terms = role.terms();
+    let has_place =
+        details.town.is_some() || terms.region.is_some() || terms.modes.contains(&WorkMode::Remote);
     has_place && details.text.is_some() && details.organisation.is_some()
 }
 

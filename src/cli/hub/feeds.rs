@@ -33,6 +33,10 @@ pub struct Feeds {
     #[arg(long, value_name = "NAME", requires = "add")]
     employer: Option<String>,
 
+    /// All jobs of the feed are remote, so a town in their text is not their place
+    #[arg(long, requires = "add")]
+    remote: bool,
+
     /// Read a feed now
     #[arg(long, value_name = "ID|URL", group = "action")]
     read: Option<String>,
@@ -51,7 +55,7 @@ impl Feeds {
         }
         let feeds = match (self.add, self.read) {
             (Some(url), _) => vec![report(
-                console.add_feed(&url, &self.employer.unwrap_or_default(), usize::MAX).await?,
+                console.add_feed(&url, &self.employer.unwrap_or_default(), self.remote, usize::MAX).await?,
                 screen,
             )?],
             (_, Some(which)) => vec![report(console.read_feed(&which, usize::MAX).await?, screen)?],

@@ -100,7 +100,14 @@ impl Console<'_> {
     }
 
     /// Adds a feed or a careers page, unless it cannot be read, and imports `most` of its jobs. A known one is read again.
-    pub async fn add_feed(&self, url: &str, employer: &str, most: usize) -> Result<Feed, Error> {
+    /// `remote` says that all its jobs are remote.
+    pub async fn add_feed(
+        &self,
+        url: &str,
+        employer: &str,
+        remote: bool,
+        most: usize,
+    ) -> Result<Feed, Error> {
         let (url, feeds) = (list_url(url)?, self.feeds().await?);
         let known = feeds.iter().find(|feed| feed.url == url.as_str()).cloned();
         if known.is_none() && feeds.len() >= FEEDS_MAX {
@@ -113,6 +120,7 @@ impl Console<'_> {
         let mut feed =
             known.unwrap_or(Feed::new(Id(random()?).to_string()[..12].to_owned(), url.to_string()));
         feed.employer = Some(shown(employer)).filter(|name| !name.is_empty()).or(feed.employer);
+        feed.remote = remote;
         let entries = self.fetch_feed(feed.clone()).await?;
         // First, so that an interruption leaves no job without its feed.
         self.client.call(&SaveFeed { feed: feed.clone() }).await?;

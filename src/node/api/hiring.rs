@@ -99,6 +99,10 @@ pub struct SavedJob {
     pub questions: Vec<String>,
     /// The key of its latest posting, which may have closed since.
     pub posting: Option<String>,
+    /// When that posting ends or has ended, also by its withdrawal.
+    #[serde(default, with = "rfc3339::optional")]
+    #[schemars(with = "Option<schemas::DateTime>")]
+    pub posting_ends: Option<Timestamp>,
     /// When it was last searched.
     #[serde(with = "rfc3339::optional")]
     #[schemars(with = "Option<schemas::DateTime>")]

@@ -43,6 +43,8 @@ struct Record {
     draft: JobDraft,
     /// Every key under which it was posted, the latest last.
     postings: Vec<PublicKey>,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    posting_ends: Option<Timestamp>,
     searched: Option<Timestamp>,
     filled: Option<Timestamp>,
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
@@ -69,6 +71,7 @@ impl OpenHome {
                 let record = Record {
                     draft,
                     postings,
+                    posting_ends: None,
                     searched: None,
                     filled: None,
                     is_partial: false,
@@ -103,9 +106,21 @@ impl OpenHome {
         let mut record = self.open_record(number)?;
         record.postings.retain(|known| *known != key);
         record.postings.push(key);
+        let own = self.own_notices()?;
+        record.posting_ends = own.notices.iter().find(|own| own.key() == key).map(|own| own.ends());
         self.put_record(number, &record)?;
         let early = self.store.answers(Some(&key))?;
         Ok(early.iter().try_for_each(|(inquiry, key)| self.store.link_applicant(*inquiry, key))?)
+    }
+
+    /// The home forgets a posting that has ended, so its job keeps the time.
+    pub(crate) fn set_posting_end(&self, posting: &PublicKey, end: Timestamp) -> Result<(), Error> {
+        let Some(number) = self.store.saved_jobs().job_of_posting(posting)? else { return Ok(()) };
+        let record = self.job_record(number)?;
+        if record.postings.last() != Some(posting) {
+            return Ok(());
+        }
+        self.put_record(number, &Record { posting_ends: Some(end), ..record })
     }
 
     pub(crate) fn relink_posting(&self, number: u64, old: PublicKey, new: PublicKey) -> Result<(), Error> {
@@ -198,6 +213,7 @@ impl OpenHome {
             pay: advert.pay_text(),
             questions: advert.questions.iter().map(ToString::to_string).collect(),
             posting: record.postings.last().map(ToString::to_string),
+            posting_ends: record.posting_ends,
             searched: record.searched,
             filled: record.filled,
             counts,

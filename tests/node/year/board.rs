@@ -6,7 +6,9 @@ use axum::http::{Request, header};
 use knackmesh_node::clock::now;
 use serde_json::{Value, json};
 
-use super::{Association, MEMBERS, RECRUITER, WORK, browser::Browser, hiring, name, phone, replica::restore};
+use super::{
+    Association, MEMBERS, RECRUITER, WORK, address, browser::Browser, hiring, name, phone, replica::restore,
+};
 use crate::harness::{text, world};
 
 const SITE: &str = "https://localhost:8443";
@@ -77,6 +79,60 @@ fn an_edit_keeps_the_short_url_and_moves_the_sitemaps_date() {
     desk.press("Save and find matches").follow("Post this job").proceed();
     desk.go(&format!("{WORK}/hire/2/delete")).press("Delete");
     assert_eq!(guild.totals(), ["2027-01,0,0,2,2,0,0"], "a job counts however soon it is gone");
+}
+
+#[test]
+#[virtual_time]
+fn a_remote_job_needs_no_town_and_its_end_sends_no_mail_to_those_who_did_not_answer() {
+    const ADVERT: &str = "Welder\n\nRequirements:\n- operate welding equipment\n";
+    const NEEDS_TOWN: &str = "needs the job's town, unless the job is remote";
+    let _app = phone::install_app();
+    let (guild, mut console) = Association::found();
+    let mut desk = guild.open_workspace(&mut console, "Sample Hospital", RECRUITER, false);
+    let welders = [4, 9, 14];
+    welders.into_iter().for_each(|member| drop(guild.join(member)));
+    let sees_need =
+        |desk: &mut Browser| assert!(desk.text().replace('’', "'").contains(NEEDS_TOWN), "{}", desk.text());
+    desk.fill("Job advert", ADVERT).press("Read the advert").press("Save and find matches");
+    sees_need(desk.sees("No town was recognised").follow("Post this job"));
+    desk.tick("public job board").expect_refusal().proceed();
+    assert_eq!(desk.text().matches("unless the job is remote").count(), 2, "as the fault and as the hint");
+    sees_need(desk.untick("public job board").fill("Closing date", &hiring::date(2)).proceed());
+    assert!(!desk.text().contains("Show on the public job board"));
+    desk.follow("Add it").fill("#mode", "remote").press("Save");
+    assert!(!desk.text().contains("No town was recognised"));
+    desk.press("Show on the public job board").sees("On the job board");
+    let page = request("GET", &Browser::open(&format!("{SITE}/jobs")).sees("Remote").target("Welder"), "");
+    let posting: Value = serde_json::from_str(between(&page, "ld+json\">", "</script>")).expect("JSON");
+    assert_eq!([&posting["jobLocationType"], &posting["jobLocation"]], [&json!("TELECOMMUTE"), &Value::Null]);
+
+    for _ in welders {
+        desk.go(&format!("{WORK}/hire/1?tab=matches")).press("Contact").press("Send to 1 person");
+    }
+    world::advance(1);
+    let [hired, silent, absent] = welders;
+    let opens =
+        |member| guild.sign_in(guild.mail.read(&address(member), "has contacted you").link("/app/"), member);
+    opens(silent).follow("Welder").sees("Place Remote");
+    opens(hired)
+        .follow("Welder")
+        .follow("I'm interested")
+        .fill("Your name", &name(hired))
+        .press("Send my reply");
+    world::advance(3);
+    desk.go(&format!("{WORK}/hire/1")).sees("The posting ended on 6 January 2027");
+    desk.follow("Post this job").fill("Closing date", "").proceed().sees("On the job board");
+    desk.follow("Position filled").tick(&name(hired)).proceed().follow("Messages").sees("Waiting 0");
+    world::advance(1);
+    let mut phone = guild.sign_in(&format!("{SITE}/app/inbox"), silent);
+    phone.follow("Welder").sees("has been filled");
+    drop(phone);
+    let days = |subject| welders.map(|member| guild.days_of(&address(member), subject));
+    assert_eq!(days("has contacted you"), [[0], [0], [0]]);
+    assert_eq!(days("new message"), [vec![4], vec![], vec![]]);
+
+    world::advance(31);
+    opens(absent).sees("lapses if you do not open Knack within 30 days");
 }
 
 impl Association {

@@ -116,8 +116,11 @@ impl Association {
         self.sign_in_at_work(warning.link("/inbox"), RECRUITER).sees("13 applications are deleted soon");
         self.advance_to(251);
         assert_eq!(self.held(), [STAYS]);
+        self.messages().follow("Jobs").follow(TITLE).sees("Hired: one person whose data has been deleted");
+        assert_eq!(self.days_of(&address(HIRED), "new message"), [55, 70], "an erasure is no message");
         // Her mailbox has outlasted 180 idle days.
-        self.opens_news(HIRED).sees("Hired").follow(TITLE).sees("Ended the conversation");
+        let mut phone = self.sign_in("https://localhost:8443/app/inbox", HIRED);
+        phone.sees("Hired").follow(TITLE).sees("Ended the conversation");
     }
 
     /// Days 380 and 381.

@@ -38,6 +38,9 @@ pub(super) fn identify(feed: &Feed, url: &Url, mut entries: Vec<FeedEntry>) -> V
     if feed.employer.is_none() {
         split_titles(&mut entries);
     }
+    for entry in entries.iter_mut().filter(|entry| feed.remote && entry.mode.is_empty()) {
+        entry.mode = "Remote";
+    }
     let mut uses = BTreeMap::<String, usize>::new();
     for name in entries.iter().flat_map(|entry| [format!("id {}", entry.id), format!("link {}", entry.link)])
     {
@@ -147,7 +150,8 @@ fn drop_guesses(advert: &mut Advert, stated: usize, main: &str) {
     if in_prose(advert.sources.pay).is_some_and(|line| !advert.line(line).is_some_and(is_labelled)) {
         (advert.pay, advert.pay_wording) = (None, None);
     }
-    if !main.is_empty() && (advert.town.is_none() || in_prose(advert.sources.town).is_some()) {
+    let is_placed = !main.is_empty() || advert.modes == [WorkMode::Remote];
+    if is_placed && (advert.town.is_none() || in_prose(advert.sources.town).is_some()) {
         advert.town = place::find(main)
             .found()
             .filter(|_| advert.modes != [WorkMode::Remote] && place::country(main).found().is_none());
@@ -192,14 +196,30 @@ mod tests {
     use super::*;
 
     fn drafts(items: &[(&str, &str, &str)]) -> Vec<OutsideDraft> {
+        drafts_of(items, false)
+    }
+
+    fn drafts_of(items: &[(&str, &str, &str)], remote: bool) -> Vec<OutsideDraft> {
         let items: Vec<String> = items.iter().map(|(title, region, text)| {
             format!("<item><title>{title}</title><region>{region}</region><description>{text}</description></item>")
         }).collect();
         let rss = format!("<rss><channel><title>Sample Board</title>{}</channel></rss>", items.concat());
         let url = Url::parse("https://board.example/rss").expect("a URL");
         let entries = crate::files::document::feed::read(rss.as_bytes()).expect("a feed");
-        let all = identify(&Feed::new("1".to_owned(), url.to_string()), &url, entries).into_iter();
+        let all = identify(&Feed { remote, ..Feed::new("1".to_owned(), url.to_string()) }, &url, entries)
+            .into_iter();
         all.map(|one| one.read(&mut Linker::new(), &Vocabulary::standard())).collect()
+    }
+
+    #[test]
+    fn a_job_of_a_remote_feed_is_not_at_its_head_office() {
+        let place = |remote| {
+            let advert =
+                drafts_of(&[("Cook", "", "Location: Boston, MA\nWe are hiring.")], remote).remove(0).advert;
+            (advert.title, advert.town.map(|town| town.name(false)), advert.modes)
+        };
+        assert_eq!(place(false), ("Cook".to_owned(), Some("Boston"), vec![]));
+        assert_eq!(place(true), ("Cook".to_owned(), None, vec![WorkMode::Remote]));
     }
 
     #[test]

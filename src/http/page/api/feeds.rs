@@ -25,6 +25,9 @@ pub(super) struct NewFeed {
     /// The employer of the jobs for which the feed names none.
     #[serde(default)]
     employer: String,
+    /// Whether all its jobs are remote.
+    #[serde(default)]
+    remote: bool,
 }
 
 #[derive(Deserialize, JsonSchema)]
@@ -68,7 +71,7 @@ pub(super) async fn list(client: Client) -> Result<Vec<Feed>, Error> {
 }
 
 pub(super) async fn add(client: Client, Body(new): Body<NewFeed>) -> Result<Feed, Error> {
-    client.operated_hub().await?.console(BY).add_feed(&new.url, &new.employer, FIRST_JOBS).await
+    client.operated_hub().await?.console(BY).add_feed(&new.url, &new.employer, new.remote, FIRST_JOBS).await
 }
 
 pub(super) async fn read(client: Client, Body(name): Body<FeedName>) -> Result<Feed, Error> {

@@ -1,6 +1,6 @@
 //! Job feeds, and posting a job for an employer.
 
-use knackmesh_protocol::{hub::moderation::Objection, notice::Announced};
+use knackmesh_protocol::{hub::moderation::Objection, notice::Announced, terms::WorkMode};
 use maud::{Markup, html};
 
 use super::{Answer, Form, Outcome, Page, Translate, jobs::PLACE};
@@ -45,6 +45,10 @@ pub(super) async fn list(page: Page, form: Form) -> Outcome {
                 div.pad.flow {
                     (form.field("url", "feeds-url").hint("feeds-url-hint").required())
                     (form.field("employer", "feeds-employer").hint("feeds-employer-hint"))
+                    label.pick {
+                        input type="checkbox" name="remote" checked[!form.sent.get("remote").is_empty()];
+                        (page.say("feeds-remote"))
+                    }
                     p.soft { (page.say("feeds-how")) }
                     button.main-action { (page.say("feeds-add")) }
                 }
@@ -63,6 +67,7 @@ fn row(page: &Page, feed: &Feed) -> Markup {
                 @if let Some(name) = &feed.employer { b { bdi { (name) } } br; }
                 code { (feed.url) } br;
                 small { (count("feeds-jobs", feed.jobs)) " · " (dates::ago(language, feed.checked)) }
+                @if feed.remote { br; small { (page.say("feeds-remote")) } }
                 @if feed.waiting > 0 { br; small { (count("feeds-waiting", feed.waiting)) } }
             }
             @if let Some(failure) = &feed.failure {
@@ -89,7 +94,11 @@ pub(super) async fn change(page: Page, mut form: Form) -> Outcome {
     let (console, sent) = (page.console(), &form.sent);
     let (field, changed) = match (sent.get("read"), sent.get("remove")) {
         ("", "") => {
-            ("url", console.add_feed(sent.get("url"), sent.get("employer"), FIRST_JOBS).await.map(drop))
+            let remote = !sent.get("remote").is_empty();
+            (
+                "url",
+                console.add_feed(sent.get("url"), sent.get("employer"), remote, FIRST_JOBS).await.map(drop),
+            )
         }
         ("", id) => ("", console.remove_feed(id).await),
         (id, _) => ("", console.read_feed(id, FIRST_JOBS).await.map(drop)),
@@ -142,12 +151,14 @@ pub(super) async fn own_job(page: &Page, listing: &Listing) -> Result<Markup, Er
     }
     let has_pay = details.pay_wording.is_some()
         || matches!(&listing.row.content, Announced::Role(role) if role.pay().is_some());
+    let is_remote = matches!(&listing.row.content, Announced::Role(role) if role.terms().modes.contains(&WorkMode::Remote));
+    let no_town = if is_remote { "mode-remote" } else { "feeds-no-town" };
     let until = details.closes.map(|day| crate::page::day_text(day, page.language)).unwrap_or_default();
     Ok(html! {
         @if !has_pay { p.note { (page.say("feeds-no-pay")) } }
         form.actions method="post" action="/console/post/close" {
             span {
-                (details.town.map_or_else(|| page.say("feeds-no-town"), |town| places::town(page.language, town)))
+                (details.town.map_or_else(|| page.say(no_town), |town| places::town(page.language, town)))
                 " · " (page.language.with("announce-until", [("day", until.into())]))
             }
             button.slim name="key" value=(listing.key) { (page.say("feeds-close")) }

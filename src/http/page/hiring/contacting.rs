@@ -58,7 +58,7 @@ pub(super) async fn send(site: &Site, number: u64, mut form: Form) -> Outcome {
 /// Hours travel by their name, which each reader's screen translates.
 fn details(language: Language, advert: &Advert) -> JobDetails {
     update!(JobDetails {
-        place: advert.town.map(|town| places::town(language, town)).unwrap_or_default(),
+        place: JobDetails::place_of(advert.town.map(|town| places::town(language, town)), &advert.modes),
         hours: advert.hours.map(|hours| hours.as_str().to_owned()).unwrap_or_default(),
         pay: facts::stated_pay(advert.pay.as_ref(), advert.pay_wording.as_deref(), language)
             .unwrap_or_default(),
@@ -73,7 +73,10 @@ pub(super) fn job_facts(language: Language, employer: &str, advert: &Advert) -> 
     let facts = [
         ("hire-employer", employer),
         ("hire-title", &advert.title),
-        ("places-town", &place),
+        (
+            if advert.town.is_some() { "places-town" } else { "request-place" },
+            &facts::request_place(&place, language),
+        ),
         ("places-hours", &hours),
         ("hire-pay", &pay),
     ];

@@ -19,7 +19,7 @@ use super::{
     words::{Language, Translate},
 };
 use crate::{
-    api::{Code, Error},
+    api::{Code, Error, jobs::hosting::BoardNeed},
     client::{
         hiring::JobDraft,
         jobs::{Advert, AdvertAnswer, BoardState, PostingOptions},
@@ -236,6 +236,12 @@ fn mark(form: &mut Form, error: &Error) {
     form.error(if error.code == Code::CLOSING_DATE_PASSED { "closes" } else { other }, error);
 }
 
+/// What the board would lack. The form is shown only to a home that has an organisation.
+fn board_need(advert: &Advert) -> Option<BoardNeed> {
+    let has_place = advert.town.is_some() || advert.modes.contains(&WorkMode::Remote);
+    (advert.text.is_empty() || !has_place).then(|| BoardNeed::first(!advert.text.is_empty(), true))
+}
+
 pub(super) async fn show_posting(site: &Site, language: Language, number: u64) -> Outcome {
     let (advert, mut form) = (site.client().hiring().draft(number).await?.advert, Form::new(language));
     form.sent.set("closes", advert.closes.map(|day| day.to_string()).unwrap_or_default());
@@ -245,7 +251,7 @@ pub(super) async fn show_posting(site: &Site, language: Language, number: u64) -
     let hiring = site.client().hiring();
     let is_on_board = match hiring.posting(&hiring.job(number).await?).await? {
         Some(open) => open.hub.is_some_and(|hub| hub.board != BoardState::Off),
-        None => hosting::is_hosted_with_board(site)? && advert.town.is_some() && !advert.text.is_empty(),
+        None => hosting::is_hosted_with_board(site)? && board_need(&advert).is_none(),
     };
     form.sent.set("board", if is_on_board { "on" } else { "" });
     revision::stamp(site, &mut form, &["apply", "closes", "period", "text"]);
@@ -282,7 +288,10 @@ async fn posting_screen(site: &Site, number: u64, advert: &Advert, form: &Form) 
             (form.field("closes", "hire-closes").hint("hire-closes-hint").kind("date"))
             (link_field(form))
             (period_field(form))
-            @if has_hub { (hosting::board_checkbox(form)) }
+            @if has_hub {
+                (hosting::board_checkbox(form))
+                @if let Some(need) = board_need(advert) { p.hint { (hosting::lacking(language, need, &format!("/hire/{number}/edit"))) } }
+            }
             p.actions {
                 button.main-action { (title) }
                 a href={ "/hire/" (number) "/edit" } { (language.say("hire-edit")) }
@@ -322,9 +331,9 @@ pub(super) async fn post(site: &Site, number: u64, mut form: Form) -> Outcome {
             }
             hiring.post_with(number, board).await
         };
-        match posted.await {
-            Ok(_) => return to_job(number),
-            Err(error) => mark(&mut form, &error),
+        let Err(error) = posted.await else { return to_job(number) };
+        if !hosting::mark_incomplete(site, &mut form, &error).await? {
+            mark(&mut form, &error);
         }
     }
     posting_screen(site, number, &draft.advert, &form).await

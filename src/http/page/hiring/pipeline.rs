@@ -3,6 +3,7 @@
 use knackmesh_protocol::{
     limits::SAVED_JOB_MATCHES_MAX,
     place::{self, Within},
+    terms::{Availability, WorkMode},
 };
 use maud::{Markup, html};
 
@@ -24,7 +25,7 @@ use super::{
     words::{Language, Translate},
 };
 use crate::{
-    api::{Code, Error},
+    api::{Code, Error, jobs::hosting::BoardNeed},
     client::{
         hiring::{Candidate, CandidatePage, JobDraft, Milestone, SavedJob, Selection, Stage},
         jobs::OwnPosting,
@@ -78,6 +79,14 @@ pub(super) async fn show(site: &Site, number: u64, mut form: Form) -> Outcome {
         return Ok(Answer::Go(view.address(&["page"], &[("page", &rows.div_ceil(ROWS).to_string())])));
     }
     let (draft, posting) = (hiring.draft(number).await?, hiring.posting(job).await?);
+    let need = match &posting {
+        Some(posting) if posting.hub.is_some() => {
+            let own = site.client().jobs().own_listings().await?;
+            own.iter().find(|own| own.key == posting.key).and_then(|own| BoardNeed::of(&own.row.content))
+        }
+        _ => None,
+    };
+    let erased_hires = job.counts.milestones.hired.saturating_sub(hires.len());
     let (names, is_connected) = (Names::read(site).await?, site.status().await?.peers > 0);
     let opened = candidates
         .iter()
@@ -122,7 +131,7 @@ pub(super) async fn show(site: &Site, number: u64, mut form: Form) -> Outcome {
     });
     let body = html! {
         @if recruits {
-            (head(language, job, &draft, posting.as_ref()))
+            (head(language, job, &draft, posting.as_ref(), need))
             (hosting::unconfirmed(site, language).await?)
             (crate::page::inquiry::retention::reminders(site, language, None).await?)
         } @else {
@@ -138,6 +147,7 @@ pub(super) async fn show(site: &Site, number: u64, mut form: Form) -> Outcome {
                 @if let Some(inquiry) = one.inquiry.filter(|_| one.state.stage() != Stage::Closed) { a href={ "/inbox/" (inquiry) } { (language.say("hire-hired-write")) } }
             }
         }
+        @if erased_hires > 0 { p.done { (language.with("hire-hired-erased", [("people", erased_hires.into())])) } }
         (super::conditions::uncompared(language, &draft.advert, (recruits && job.filled.is_none()).then_some(number)))
         nav.stages aria-label=(language.say("hire-stages")) {
             @for other in Stage::ALL {
@@ -223,10 +233,17 @@ fn undo(language: Language, sent: &Sent, names: &Names) -> Markup {
     }
 }
 
-fn head(language: Language, job: &SavedJob, draft: &JobDraft, posting: Option<&OwnPosting>) -> Markup {
+fn head(
+    language: Language,
+    job: &SavedJob,
+    draft: &JobDraft,
+    posting: Option<&OwnPosting>,
+    need: Option<BoardNeed>,
+) -> Markup {
     let (advert, here) = (&draft.advert, format!("/hire/{}", job.number));
     let hours = advert.hours.map(|hours| places::hours(language, hours));
     let about: Vec<String> = std::iter::once(saved::location(language, job)).chain(hours).collect();
+    let lacking = need.map(|need| hosting::lacking(language, need, &format!("{here}/edit")));
     html! {
         div.job-head {
             div.title {
@@ -253,9 +270,13 @@ fn head(language: Language, job: &SavedJob, draft: &JobDraft, posting: Option<&O
                         (hosting::posted_tag(language, day, posting.hub.as_ref()))
                         button.as-link { (language.say("hire-withdraw")) }
                     }
-                    @if let Some(hub) = &posting.hub { (hosting::standing(language, hub, Some(posting.key), &here)) }
+                    @if let Some(hub) = &posting.hub { (hosting::standing(language, hub, Some(posting.key), lacking, &here)) }
+                } @else if let Some(end) = job.posting_ends.filter(|_| job.filled.is_none()) {
+                    // A closing date ends at the following midnight.
+                    @let day = facts::day_text(Availability::from_now(end.minus_ms(1)), language);
+                    p { (language.with("hire-posting-ended", [("day", day.into())])) }
                 }
-                @if job.town.is_none() && job.filled.is_none() {
+                @if job.town.is_none() && advert.modes != [WorkMode::Remote] && job.filled.is_none() {
                     p { (language.say("hire-no-town")) " " a href={ (here) "/edit" } { (language.say("hire-add-town")) } }
                 }
             }

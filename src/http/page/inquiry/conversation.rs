@@ -104,7 +104,7 @@ impl Conversation<'_> {
         let hours = hours.parse().map_or(hours, |hours| frame::sentence(&places::hours(language, hours)));
         let facts = [
             ("request-employer", employer),
-            ("request-place", place),
+            ("request-place", facts::request_place(&place, language)),
             ("request-hours", hours),
             ("request-pay", facts::request_pay(&pay, language)),
         ];

@@ -60,7 +60,7 @@ pub(super) async fn show(site: &Site, form: &Form, said: &Markup) -> Outcome {
         @if site.allows(Access::Recruiter) {
             details open[is_about_job] {
                 summary { (language.say("announce-new-job")) }
-                form.panel method="post" action="/announce/job/draft" enctype="multipart/form-data" {
+                form.panel #new-job method="post" action="/announce/job/draft" enctype="multipart/form-data" {
                     (form.field("text", "grow-text").lines(8))
                     (form.field("jobs", "announce-file").kind("file"))
                     (labels::picker(form, "role", "announce-occupation", Wanted::Occupation))
@@ -86,6 +86,8 @@ fn line(language: Language, own: &Listing) -> Markup {
         }),
         own.row.page().map(shown),
     ];
+    let need = crate::api::jobs::hosting::BoardNeed::of(&own.row.content);
+    let lacking = need.map(|need| hosting::lacking(language, need, &format!("{PLACE}#new-job")));
     html! {
         li {
             form.row-head method="post" action="/announce/withdraw" {
@@ -93,7 +95,7 @@ fn line(language: Language, own: &Listing) -> Markup {
                 button.slim.grave name="key" value=(own.key) { (language.say("announce-withdraw")) span.quiet { ": " (title) } }
             }
             p.soft { (parts.into_iter().flatten().collect::<Vec<_>>().join(" · ")) }
-            @if let Some(hub) = &own.hub { (hosting::standing(language, hub, own.row.content.is_role().then_some(own.key), PLACE)) }
+            @if let Some(hub) = &own.hub { (hosting::standing(language, hub, own.row.content.is_role().then_some(own.key), lacking, PLACE)) }
         }
     }
 }

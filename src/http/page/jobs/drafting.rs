@@ -134,7 +134,11 @@ pub(super) async fn change(site: &Site, language: Language, sent: Sent) -> Outco
     if is_final && !form.has_faults() {
         match post(site, &role, options).await {
             Ok(()) => return Ok(Answer::Go(PLACE.to_owned())),
-            Err(error) => announcing::refused(&mut form, "apply", &error),
+            Err(error) => {
+                if !hosting::mark_incomplete(site, &mut form, &error).await? {
+                    announcing::refused(&mut form, "apply", &error);
+                }
+            }
         }
     }
     show(site, &form, &role, &Markup::default(), hosting::has_hub(site).await?)

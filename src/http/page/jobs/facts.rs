@@ -111,6 +111,15 @@ pub(crate) fn day_text(day: Availability, language: Language) -> String {
     language.date(&day.to_string())
 }
 
+/// The place that a request states, with remote work in the reader's language.
+pub(crate) fn request_place(place: &str, language: Language) -> String {
+    match place.strip_suffix(knackmesh_protocol::terms::WorkMode::Remote.name()) {
+        Some("") => crate::page::frame::sentence(&language.say("mode-remote")),
+        Some(town) if town.ends_with(", ") => town.to_owned() + &language.say("mode-remote"),
+        _ => place.to_owned(),
+    }
+}
+
 /// The town or else the region, and the modes of work.
 pub(super) fn location(language: Language, town: Option<Town>, terms: &Terms) -> Vec<String> {
     let region = || terms.region.as_ref().map(|region| places::region(language, region));

@@ -12,7 +12,7 @@ use super::{
     words::{Language, Translate},
 };
 use crate::{
-    api::Error,
+    api::{Code, Error, jobs::hosting::BoardNeed},
     client::jobs::{BoardState, HostingState, PostingAtHub},
     hub_settings::{Audience, HubSettings},
 };
@@ -41,6 +41,34 @@ pub(crate) fn wants_board(form: &Form) -> bool {
     !form.sent.get("board").is_empty()
 }
 
+/// Names what the board lacks, and leads to `form`, where the job is edited.
+pub(crate) fn lacking(language: Language, need: BoardNeed, form: &str) -> Markup {
+    let to = match need {
+        BoardNeed::Organisation => format!("/our-organisation?next={form}"),
+        _ => form.to_owned(),
+    };
+    html! { span { (need_text(language, need)) " " a href=(to) { (language.say("board-complete")) } } }
+}
+
+fn need_text(language: Language, need: BoardNeed) -> String {
+    language.say(match need {
+        BoardNeed::Advert => "board-needs-advert",
+        BoardNeed::Organisation => "board-needs-organisation",
+        BoardNeed::Place => "board-needs-place",
+    })
+}
+
+/// Says in a form why the board has refused its job. Returns whether that is the error.
+pub(crate) async fn mark_incomplete(site: &Site, form: &mut Form, error: &Error) -> Result<bool, Error> {
+    if error.code != Code::BOARD_INCOMPLETE {
+        return Ok(false);
+    }
+    let has_organisation = site.client().inquiry().organisation_name().await?.is_some();
+    let need = BoardNeed::first(!form.sent.get("text").is_empty(), has_organisation);
+    form.fault(if need == BoardNeed::Advert { "text" } else { "" }, need_text(form.language, need));
+    Ok(true)
+}
+
 /// That a posting is open until `day`, or that it is not posted.
 pub(crate) fn posted_tag(language: Language, day: String, at_hub: Option<&PostingAtHub>) -> Markup {
     match at_hub.is_some_and(PostingAtHub::is_blocked) {
@@ -49,11 +77,13 @@ pub(crate) fn posted_tag(language: Language, day: String, at_hub: Option<&Postin
     }
 }
 
-/// What the hub does with a posting. A job has a button for the board, which leads back to `here`.
+/// What the hub does with a posting. A job has a button for the board, which leads back to `here`. If it is [`lacking`]
+/// something, that is shown in place of the button that would fail.
 pub(crate) fn standing(
     language: Language,
     at_hub: &PostingAtHub,
     job: Option<PublicKey>,
+    lacking: Option<Markup>,
     here: &str,
 ) -> Markup {
     let with_hub = |name: &str| language.with(name, [("hub", at_hub.hub.as_str().into())]);
@@ -67,7 +97,6 @@ pub(crate) fn standing(
     let board = match at_hub.board {
         BoardState::Shown => Some(language.say("board-shown")),
         BoardState::Held => Some(with_hub("board-held")),
-        BoardState::Incomplete => Some(language.say("error-board-incomplete")),
         BoardState::Unavailable => Some(with_hub("board-none")),
         _ => None,
     };
@@ -82,10 +111,13 @@ pub(crate) fn standing(
                 @if let Some(board) = board {
                     span { (board) @if let Some(url) = &at_hub.board_url { " " code { (url) } } }
                 }
+                @if let Some(lacking) = &lacking { (lacking) }
                 input type="hidden" name="key" value=(key);
                 input type="hidden" name="next" value=(here);
-                button.as-link.slim name="board" value=(if is_off { "on" } else { "" }) {
-                    (language.say(if is_off { "board-show" } else { "board-hide" }))
+                @if !is_off || lacking.is_none() {
+                    button.as-link.slim name="board" value=(if is_off { "on" } else { "" }) {
+                        (language.say(if is_off { "board-show" } else { "board-hide" }))
+                    }
                 }
             }
         }

@@ -26,6 +26,9 @@ pub struct Feed {
     pub url: String,
     /// The employer of the jobs for which the feed names none.
     pub employer: Option<String>,
+    /// Whether the operator says that all its jobs are remote.
+    #[serde(default)]
+    pub remote: bool,
     /// When it was last asked.
     #[serde(with = "rfc3339")]
     #[schemars(with = "schemas::DateTime")]
@@ -48,6 +51,7 @@ impl Feed {
             id,
             url,
             employer: None,
+            remote: false,
             checked: crate::clock::now(),
             jobs: 0,
             waiting: 0,

@@ -10,6 +10,7 @@ use knackmesh_protocol::{
     limits::{ATTACHMENT_BYTES_MAX, CONTACT_BYTES_MAX, HEADER_VALUE_BYTES_MAX, LETTER_TEXT_BYTES_MAX},
     signed::Signed,
     summary::Summary,
+    terms::WorkMode,
     text::shown,
     time::Timestamp,
 };
@@ -122,6 +123,13 @@ pub struct JobDetails {
 }
 
 impl JobDetails {
+    /// The place of a job. Remote work travels by its name, after any town, and each reader's screen translates it.
+    #[doc(hidden)]
+    pub fn place_of(town: Option<String>, modes: &[WorkMode]) -> String {
+        let remote = modes.contains(&WorkMode::Remote).then(|| WorkMode::Remote.name().to_owned());
+        Vec::from_iter(town.into_iter().chain(remote)).join(", ")
+    }
+
     /// What the inquiry that answers an application states. Employer and applicant must arrive at the same.
     #[doc(hidden)]
     pub fn of_posting(

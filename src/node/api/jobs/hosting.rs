@@ -1,9 +1,14 @@
 //! Postings at hubs: how the home's own stand there, what a hub lists, and the hub's job board.
 
 use knackmesh_protocol::{
-    hub::{moderation::Partner, postings::Hosted},
+    hub::{
+        moderation::Partner,
+        postings::{Hosted, suits_board},
+    },
     id::NodeId,
     key::{Did, PublicKey},
+    notice::Announced,
+    posting::Details,
     terms::Region,
     time::Timestamp,
 };
@@ -70,7 +75,7 @@ pub enum BoardState {
     Shown,
     /// It will once the hub has the posting.
     Waiting,
-    /// The posting lacks an advert, an organisation's name, or a town or region.
+    /// The posting lacks an advert, an organisation's name, or a town or region although it is not remote.
     Incomplete,
     /// The hub is members-only, or has no web site.
     Unavailable,
@@ -101,14 +106,50 @@ impl PostingAtHub {
                 let error = Error::new(Exit::Refused, message, "the job is posted, but on no board");
                 Some(error.with_code(Code::BOARD_UNAVAILABLE))
             }
-            BoardState::Incomplete => Some(incomplete()),
+            BoardState::Incomplete => Some(incomplete(
+                "a job with its advert, your organisation's name, and a town, a region or remote work",
+            )),
             BoardState::Off | BoardState::Shown | BoardState::Waiting | BoardState::Held => None,
         }
     }
 }
 
-pub(crate) fn incomplete() -> Error {
-    let message = "a job board needs a job with its advert, your organisation's name, and a town or region";
+/// What keeps a posting off a job board.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum BoardNeed {
+    Advert,
+    Organisation,
+    Place,
+}
+
+impl BoardNeed {
+    /// The first thing that a posting lacks.
+    pub fn of(content: &Announced) -> Option<BoardNeed> {
+        let details = Details::split(content.page().unwrap_or_default()).1;
+        let has_advert = content.is_role() && details.text.is_some();
+        (!suits_board(content)).then(|| BoardNeed::first(has_advert, details.organisation.is_some()))
+    }
+
+    /// The same, for a job that is known to lack something.
+    pub fn first(has_advert: bool, has_organisation: bool) -> BoardNeed {
+        match (has_advert, has_organisation) {
+            (false, _) => BoardNeed::Advert,
+            (_, false) => BoardNeed::Organisation,
+            _ => BoardNeed::Place,
+        }
+    }
+
+    pub(crate) fn error(self) -> Error {
+        incomplete(match self {
+            BoardNeed::Advert => "a job with its advert",
+            BoardNeed::Organisation => "your organisation's name",
+            BoardNeed::Place => "the town or region of a job that is not remote",
+        })
+    }
+}
+
+fn incomplete(needs: &str) -> Error {
+    let message = format!("a job board needs {needs}");
     Error::new(Exit::Usage, message, "add what is missing, and post it again: `knack job save FILE --town TOWN --replace N`, `knack inquiry organisation`")
         .with_code(Code::BOARD_INCOMPLETE)
 }

@@ -397,10 +397,13 @@ impl Node {
         let (identity, requests) = (&self.own.identity, OpenHome::requests_in(&parcel));
         let (action, steps) = match self.own.way(&parcel)? {
             Way::Put(route) => {
-                // An inquiry that came accepted, with an application, is no news to its applicant.
-                let thread = self.own.store.inquiries.of_inquiry(parcel.inquiry)?;
-                let is_quiet = parcel.item() == parcel.inquiry
-                    && thread.is_some_and(|(_, thread)| thread.acceptance().is_some());
+                let (inquiries, item) = (&self.own.store.inquiries, parcel.item());
+                let is_quiet = match inquiries.of_inquiry(parcel.inquiry)? {
+                    // An inquiry that came accepted, with an application, is no news to its applicant.
+                    Some((_, thread)) if item == parcel.inquiry => thread.acceptance().is_some(),
+                    Some((number, _)) => inquiries.journal(number)?.quiet.contains(&item),
+                    None => false,
+                };
                 let member = route.view;
                 let put = |message| match is_quiet {
                     true => Action::Receipt { member, message },

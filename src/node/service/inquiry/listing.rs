@@ -5,7 +5,7 @@ use serde::{Deserialize, Serialize};
 use crate::{
     api::{
         Error,
-        hiring::{CandidateState, Stage},
+        hiring::{CandidateState, Stage, applicants::Milestone},
         inquiry::{
             details::Standing,
             inbox::{Conversation, ConversationPage, ConversationQuery, DeliveryState},
@@ -32,7 +32,9 @@ fn folders(one: &Conversation) -> u8 {
     let is_in = [
         true,
         one.is_your_turn || one.inquiry.news,
-        !one.is_your_turn && one.stage.is_some_and(|state| state.stage() != Stage::Closed),
+        !one.is_your_turn
+            && one.milestone != Some(Milestone::Hired)
+            && one.stage.is_some_and(|state| state.stage() != Stage::Closed),
         matches!(one.delivery, Some(DeliveryState::Queued | DeliveryState::Failed)),
     ];
     is_in.into_iter().rev().fold(0, |bits, is_in| bits << 1 | u8::from(is_in))

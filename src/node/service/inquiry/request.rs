@@ -1,6 +1,7 @@
 //! The employer's side: sending requests, their states, and closing them.
 
 use knackmesh_protocol::{
+    decision::Decision,
     extension,
     inquiry::{Inquiry, Nonce, Undertaking},
     letter::{Invitation, Tidings},
@@ -174,6 +175,14 @@ impl OpenHome {
             // An erasure may have removed the summary, which names the candidate's node.
             if thread.summary.is_some() {
                 let is_erased = self.store.inquiries.journal(number)?.erased.is_some();
+                // Nobody waits for the end of a request that she has not answered, or for a bare ending after her hire.
+                let is_quiet = match thread.state {
+                    Progress::Accepted => {
+                        text.is_empty() && thread.stated_decision() == Some(Decision::Hired)
+                    }
+                    _ => !self.store.is_answer_to_application(number)?,
+                };
+                let earlier = thread.letters.len();
                 if !text.is_empty() && !is_erased {
                     let is_accepted = thread.state == Progress::Accepted;
                     self.queue_letter(&mut thread, Tidings::Wrote { text: text.clone() }, |letter| {
@@ -188,6 +197,10 @@ impl OpenHome {
                 self.queue_letter(&mut thread, Tidings::Ended, |letter| {
                     PeerRequest::Letter { letter: Box::new(letter), disclosure: None }.encode()
                 })?;
+                if is_quiet {
+                    let closing = thread.letters[earlier..].iter().map(|letter| letter.id());
+                    self.store.inquiries.record(number, |journal| journal.quiet.extend(closing))?;
+                }
             }
             thread.state = Progress::Ended;
             self.store.inquiries.put(number, &thread)?;

@@ -50,12 +50,12 @@ impl OpenHome {
             .try_for_each(|one| self.store.inquiries.record(*one, |journal| journal.keep_days = Some(days)))
     }
 
-    /// Moves the start of the employer's period for the applicants of an open posting.
-    pub(crate) fn set_closing(&self, posting: &PublicKey, closes: Timestamp) -> Result<(), StoreError> {
+    /// Moves the start of the employer's period for the applicants of an open posting, and tells its saved job.
+    pub(crate) fn set_closing(&self, posting: &PublicKey, closes: Timestamp) -> Result<(), Error> {
         for (number, _) in self.store.answers(Some(posting))? {
             self.store.inquiries.record(number, |journal| journal.closes = Some(closes))?;
         }
-        Ok(())
+        self.set_posting_end(posting, closes)
     }
 
     pub(crate) fn request_extension(

@@ -22,8 +22,8 @@ use crate::{
         hub::site::{JOBS_PATH, job_code},
         jobs::{
             hosting::{
-                BoardState, HostingDuties, HostingDuty, HostingReceipt, HostingState, ListCursor,
-                NoteHosting, PostingAtHub, Version, WithdrawnPosting, incomplete,
+                BoardNeed, BoardState, HostingDuties, HostingDuty, HostingReceipt, HostingState, ListCursor,
+                NoteHosting, PostingAtHub, Version, WithdrawnPosting,
             },
             postings::Listing,
         },
@@ -216,7 +216,7 @@ impl OpenHome {
         if self.used_hubs()?.iter().any(|one| one.hub.node == hub && one.members_only) {
             return unavailable("your hub is members-only, and has no public job board", "post without it");
         }
-        if suits_board(content) { Ok(()) } else { Err(incomplete()) }
+        BoardNeed::of(content).map_or(Ok(()), |need| Err(need.error()))
     }
 
     /// The latest comes last.

@@ -77,6 +77,7 @@ band-distant = Geringe Ähnlichkeit
 hire-edit = Bearbeiten
 hire-post = Stelle ausschreiben
 hire-posted-until = Ausgeschrieben bis { $day }
+hire-posting-ended = Die Ausschreibung endete am { $day }.
 hire-withdraw = Ausschreibung zurückziehen
 hire-required = Erforderlich
 hire-preferred = Wünschenswert
@@ -207,6 +208,10 @@ hire-fill-who-hint = Wer eingestellt ist, erfährt das, und die Unterhaltung ble
 hire-fill-nobody = Keine dieser Personen
 hire-fill-choose = Kreuzen Sie an, wer die Stelle bekommt, oder „Keine dieser Personen“.
 hire-hired = Eingestellt: { $who }.
+hire-hired-erased = Eingestellt: { $people ->
+        [one] eine Person
+       *[other] { $people } Personen
+    }, deren Daten gelöscht sind.
 hire-hired-write = Nachricht schreiben
 hire-fill-to-others = Nachricht an alle anderen
 hire-fill-message = Die Stelle ist inzwischen besetzt. Vielen Dank für Ihre Zeit.

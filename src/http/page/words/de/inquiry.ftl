@@ -1,8 +1,8 @@
 inbox-title = Nachrichten
 inbox-how = Arbeitgeber, die Ihr Profil finden, schreiben Ihnen hier. Sie sehen Ihr Profil ohne Ihren Namen.
 inbox-how-hiring = Ihre Anfragen sowie eingegangene Antworten und Bewerbungen.
-inbox-none = Noch keine Nachrichten
-inbox-none-why = Anfragen von Arbeitgebern erscheinen hier, sobald Ihr Profil veröffentlicht ist.
+inbox-none = Keine Nachrichten
+inbox-none-why = Arbeitgeber können Ihnen Anfragen senden, solange Ihr Profil veröffentlicht ist. Eine Anfrage oder Nachricht, die bei einem Hub wartet, verfällt, wenn Sie Knack nicht innerhalb von { $days } Tagen öffnen.
 inbox-none-hiring = Kontaktieren Sie Personen zu einer Ihrer Stellen. Die Antworten erscheinen hier.
 inbox-waiting = Wartet auf Ihre Antwort
 inbox-open = Gespräche

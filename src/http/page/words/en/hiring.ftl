@@ -77,6 +77,7 @@ band-distant = Low similarity
 hire-edit = Edit
 hire-post = Post this job
 hire-posted-until = Posted until { $day }
+hire-posting-ended = The posting ended on { $day }.
 hire-withdraw = Withdraw the posting
 hire-required = Required
 hire-preferred = Preferred
@@ -207,6 +208,10 @@ hire-fill-who-hint = They read that they are hired, and your conversation stays 
 hire-fill-nobody = None of these people
 hire-fill-choose = Tick who got the job, or “None of these people”.
 hire-hired = Hired: { $who }.
+hire-hired-erased = Hired: { $people ->
+        [one] one person
+       *[other] { $people } people
+    } whose data has been deleted.
 hire-hired-write = Write to them
 hire-fill-to-others = Message to everybody else
 hire-fill-message = The position has been filled. Thank you for your time.

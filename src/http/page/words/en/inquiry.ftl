@@ -1,8 +1,8 @@
 inbox-title = Messages
 inbox-how = Employers who find your profile contact you here. They see your profile without your name.
 inbox-how-hiring = Your requests, and the replies and applications that you received.
-inbox-none = No messages yet
-inbox-none-why = Requests from employers appear here once your profile is published.
+inbox-none = No messages
+inbox-none-why = Employers can send you requests while your profile is published. A request or message that waits at a hub lapses if you do not open Knack within { $days } days.
 inbox-none-hiring = Contact candidates for one of your jobs. Their replies appear here.
 inbox-waiting = Waiting for your reply
 inbox-open = Conversations
