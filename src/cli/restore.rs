@@ -11,7 +11,7 @@ use super::{
 };
 use crate::{
     api::{Error, Exit},
-    client::admin::HubRestore,
+    client::{Client, admin::HubRestore},
     home::Home,
     hub_settings::HubSettings,
 };
@@ -87,10 +87,16 @@ impl Args {
             }
             None => client.admin().restore_key(&words("knack node backup --recovery-words")?)?,
         };
+        let is_hub = HubSettings::path(home).exists();
+        // The restore has succeeded, even if this count fails.
+        let hosted = if is_hub && !screen.json { hosted(&client).await.ok() } else { None };
         screen.show(&report, || {
             data!("{}", report.did);
-            screen.say(&format!("{} has {} and {} issued", report.home, counted(report.credentials, "credential"), report.issued));
-            if HubSettings::path(home).exists() {
+            hosted.iter().for_each(|hosted| screen.say(&format!("{} has {hosted}", report.home)));
+            if !is_hub || report.credentials > 0 || report.issued > 0 {
+                screen.say(&format!("{} has {} and {} issued", report.home, counted(report.credentials, "credential"), report.issued));
+            }
+            if is_hub {
                 screen.say("it is a hub: `knack hub set-up DOMAIN` writes its service file for this machine, and `knack up` serves it");
                 screen.say("start it only once the original is off for good; after a drill, delete this home instead");
                 let backup = HubSettings::load(home).ok().flatten().and_then(|hub| hub.backup);
@@ -131,4 +137,14 @@ impl Args {
         });
         Ok(ExitCode::SUCCESS)
     }
+}
+
+/// What a hub holds, as its console counts it.
+async fn hosted(client: &Client) -> Result<String, Error> {
+    let members = client.console("").statistics().await?.pop().unwrap_or_default().members;
+    let workspaces = client.hosting().all().await?;
+    let open = workspaces.iter().filter(|one| !one.is_closed && !one.is_association).count();
+    let own =
+        if workspaces.iter().any(|one| one.is_association) { ", besides the association's own" } else { "" };
+    Ok(format!("{} and {}{own}", counted(members, "member"), counted(open, "workspace")))
 }

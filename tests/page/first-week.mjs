@@ -81,7 +81,7 @@ async function invite(organisation, name, purpose) {
   if (purpose === "Issue certificates") await Olga.getByLabel("It is").selectOption("school");
   await press(Olga, "Make its link");
   const page = await open(name, await Olga.locator("#new-link code").innerText());
-  await page.getByLabel("Organisation name").fill(organisation);
+  assert.equal(await page.locator("#organisation[readonly]").inputValue(), organisation);
   await page.getByLabel("Work e-mail").fill(email);
   await page.getByLabel("Your name").fill(`${name} Sample`);
   await press(page, purpose);

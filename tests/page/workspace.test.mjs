@@ -81,6 +81,16 @@ test("from the invitation to a posted job in at most 12 actions", async (t) => {
   assert.match((await board.get(address)).text, /mailto:marta@example.org".*The people who run localhost host this employer/s);
 });
 
+test("a named invitation fills in its organisation, and offers a school its own button first", async () => {
+  for (const [options, first] of [[[], "Hire people"], [["--school"], "Issue certificates"]]) {
+    const page = await fresh();
+    await page.goto(guild.run("hub", "invite", "--employer", "--name", "Sample <b>Named</b>", ...options).link, { waitUntil: "commit" });
+    assert.equal(await page.locator("#organisation[readonly]").inputValue(), "Sample <b>Named</b>");
+    for (const buttons of ["button[name=for]", ".main-action"]) assert.equal(await page.locator(buttons).first().innerText(), first);
+    await page.context().close();
+  }
+});
+
 test("the owner adds a recruiter and a reviewer", async () => {
   for (const name of ["Priya", "Jon"]) {
     const email = `${name.toLowerCase()}@example.org`;

@@ -3,7 +3,10 @@
 use std::{process::ExitCode, time::Duration};
 
 use knackmesh_protocol::{
-    hub::moderation::{InvitationRecord, Measure},
+    hub::{
+        directory::Kind,
+        moderation::{InvitationRecord, Measure},
+    },
     share::ShareKey,
 };
 use serde_json::json;
@@ -13,7 +16,7 @@ use crate::{
     Outcome, Screen,
     api::{Code, Error, Exit, hub::site::InvitationLink},
     client,
-    client::console::named,
+    client::console::{Desk, named},
     home::Home,
     hub_settings::HubSettings,
     invite::qr_code,
@@ -127,7 +130,10 @@ pub struct Status {}
 impl Status {
     pub async fn run(self, home: &Home, screen: &Screen) -> Outcome {
         let Some(settings) = HubSettings::load(home)? else { return super::member::list(home, screen).await };
-        let status = client(home).hub().status().await?;
+        let client = client(home);
+        let status = client.hub().status().await?;
+        // A node of an earlier release may have no console.
+        let desk = if screen.json { None } else { client.console(BY).desk().await.ok() };
         screen.show(&status, || {
             let line = |name: &str, value: &str| data!("{name:<12} {value}");
             line("hub", if status.running { "running" } else { "not running" });
@@ -135,7 +141,13 @@ impl Status {
             settings.url.iter().chain(&status.addresses).for_each(|address| line("address", address));
             line("mailboxes", &format!("{} of {}", status.mailboxes, status.mailboxes_max));
             line("findable", &status.series.to_string());
-            line("employers", &status.employers.to_string());
+            if let Some(desk) = &desk {
+                line("employers", &format!("{} confirmed", desk.confirmed(Kind::Employer)));
+                line("schools", &format!("{} confirmed", desk.confirmed(Kind::School)));
+            }
+            let is_own = |desk: &Desk| desk.confirmed(Kind::Association) > 0;
+            let own = if desk.as_ref().is_some_and(is_own) { ", including the association" } else { "" };
+            line("admitted", &format!("{}{own}", counted(status.employers, "organisation")));
             line(
                 "messages",
                 &format!("{}, in {} of {} MiB", status.messages, status.bytes >> 20, status.bytes_max >> 20),

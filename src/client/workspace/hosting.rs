@@ -6,6 +6,7 @@ use knackmesh_protocol::{
     hub::{directory::Kind, moderation::Named},
     id::NodeId,
     limits::WORKSPACE_LEAVING_MS,
+    text::shown,
     time::Timestamp,
     wire,
 };
@@ -152,15 +153,22 @@ impl Hosting<'_> {
     }
 
     /// Gives the hub's new name to its association: in the directory, and as the issuer of later certificates.
+    /// Where the association has another name than the hub's former one, it keeps that.
     pub(crate) async fn rename_association(&self, old: &str, new: &str) -> Result<(), Error> {
         let all = if old == new { Vec::new() } else { self.all().await? };
         let Some(mut hosted) = all.into_iter().find(|one| one.is_association) else { return Ok(()) };
         let own = Client::open(self.home_of(&hosted.id)?.dir())?;
-        if let Some(mut profile) = own.inquiry().organisation().await? {
+        let is_former = |name: &str| shown(name) == shown(old);
+        if let Some(mut profile) = own.inquiry().organisation().await?.filter(|own| is_former(&own.name)) {
             new.clone_into(&mut profile.name);
             own.inquiry().set_organisation(profile).await?;
         }
         own.release().await;
+        let organisations = self.client.console("").desk().await?.organisations;
+        let listed = organisations.iter().find(|one| one.kind == Kind::Association);
+        if !is_former(listed.map_or(&hosted.name, |one| &one.name)) {
+            return Ok(());
+        }
         new.clone_into(&mut hosted.name);
         let named = Some(Named { name: new.to_owned(), kind: Kind::Association });
         self.client.call(&AddHosted { hosted, code: None, named }).await

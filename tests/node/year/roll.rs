@@ -70,9 +70,10 @@ impl Association {
     }
 
     /// The operator follows the oldest unread warning, and applies a list.
-    fn heed_the_warning(&self, licence: &str, list: &str, changes: &str) {
+    fn heed_the_warning(&self, licence: &str, list: &str, counts: &str) {
         let mut console = self.console_at(self.mail.read(OFFICE, WARNING).link("/console/members"));
-        upload(&mut console, licence, list).sees(changes).proceed().sees("The list is applied");
+        assert_eq!(upload(&mut console, licence, list).text_of("counts"), counts);
+        console.proceed().sees("The list is applied");
     }
 
     /// Day 0. The nurses get what 0.5.0 made of a list: a confirmation that expires, and no entry in a roll.
@@ -145,11 +146,13 @@ fn paid_until(members: &[usize], day: u64) -> String {
 #[virtual_time]
 fn no_list_lifts_what_a_person_decided_and_no_person_lifts_what_the_list_ended() {
     let _app = phone::install_app();
-    let (guild, _) = Association::found();
+    let (guild, mut console) = Association::found();
     let apply =
         |members: &[usize], day| guild.apply(&paid_until(members, day), &["--membership", "--complete"]);
     assert_eq!(apply(&[1, 2], 100), json!({ "new": 2 }));
     assert_eq!(apply(&[1, 2], 100), json!({ "unchanged": 2 }));
+    let later = paid_until(&[1, 2], 200) + "103,Sample D,,2020-01-31\n";
+    assert_eq!(preview(&mut console, &later).text_of("counts"), "2 renewed 1 left out as expired");
     drop(guild.join(1));
     let (office, id) = (guild.office(), text(&guild.confirmation(&address(1))["credential"]));
 

@@ -175,6 +175,7 @@ fn a_new_name_of_the_hub_is_on_its_invitations_and_confirmations() {
     guild.hub.json(&["hub", "set-up", "localhost:8443", "--name", "Sample Second Draft"]);
     console.go(&format!("{WORK}/console/site")).fill_id("name", "Sample Guild").proceed();
     guild.name = "Sample Guild".to_owned();
+    assert!(!overview(&mut console).sees("Sample Guild").text().contains("Draft"), "{}", console.text());
     let link =
         console.follow("Invitations").fill("Organisation’s name", "Sample Works").press("Make its link");
     assert!(
@@ -189,4 +190,62 @@ fn a_new_name_of_the_hub_is_on_its_invitations_and_confirmations() {
     assert!(to_her.all(|mail| !mail.text.contains("Draft")));
     super::licensing::settle();
     assert_eq!(guild.verified("\"Member of Sample Guild\""), 1);
+}
+
+#[test]
+#[virtual_time]
+fn an_association_keeps_a_name_of_its_own_when_its_hub_is_renamed() {
+    let (guild, mut console) = Association::numbered(0, "Sample Draft");
+    let rename = |name: &str| {
+        guild.hub.json(&["hub", "set-up", "localhost:8443", "--name", name]);
+        let hub = knackmesh::Client::open(guild.hub.home()).expect("a home");
+        let office = world::block_on(hub.roll()).expect("a roll").office;
+        let own = world::block_on(office.inquiry().organisation_name()).expect("read").expect("a name");
+        [own, world::block_on(hub.console("").desk()).expect("read").organisations.remove(0).name]
+    };
+    assert_eq!(rename("Sample Hub"), ["Sample Hub", "Sample Hub"]);
+    console.go(&format!("{WORK}/our-organisation")).fill("Organisation name", "Sample Society").press("Save");
+    super::licensing::settle();
+    assert_eq!(rename("Sample Jobs")[0], "Sample Society");
+    assert_eq!(rename("Sample Careers")[0], "Sample Society");
+}
+
+#[test]
+#[virtual_time]
+fn the_console_the_status_and_a_restore_count_alike_and_expired_profiles_are_not_findable() {
+    let _app = phone::install_app();
+    let (mut guild, mut console) = Association::found();
+    guild.open_workspace(&mut console, "Sample College", TEACHER, true);
+    // The operator has named it, so its owner does not.
+    console.follow("Invitations").fill("Organisation’s name", "Sample Hospital");
+    let mut desk = Browser::open(&console.press("Make its link").link_in("new-link"));
+    desk.fill("Work e-mail", RECRUITER).fill("Your name", "Sample Owner").press("Hire people");
+    desk.fill("Code", guild.mail.read(RECRUITER, "sign-in code").code()).press("Continue");
+    desk.sees("Sample Hospital");
+    drop(guild.join(1));
+    overview(&mut console)
+        .sees("Members: 1 · Visitors: 0 · Findable profiles: 1 · Employers: 1 · Schools: 1");
+    let status = guild.hub.run(&["hub", "status"]).ok().stdout;
+    let counts = "findable     1\nemployers    1 confirmed\nschools      1 confirmed\n\
+                  admitted     3 organisations, including the association\n";
+    assert!(status.contains(counts), "{status}");
+
+    console.press("Add a partner hub");
+    world::sleep(Duration::from_secs(60));
+    guild.hub.stop();
+    let restored = Knack::new("restored");
+    fs::remove_dir_all(restored.home()).expect("emptied");
+    let (replica, phrase) = (guild.hub.file("backups"), restored.file("phrase"));
+    fs::write(&phrase, "insecure passphrase for tests").expect("written");
+    let said = restored.run(&["node", "restore", &replica, "--passphrase-file", &phrase]).ok().stderr;
+    assert!(said.contains(" has 1 member and 2 workspaces, besides the association's own\n"), "{said}");
+    assert!(!said.contains("0 issued"), "{said}");
+    let _lost = std::mem::replace(&mut guild.hub, restored);
+
+    world::advance(100);
+    guild.resume();
+    world::sleep(Duration::from_secs(600));
+    let mut console = guild.console_at(&guild.work("/console"));
+    overview(&mut console).sees("Members: 1 · Visitors: 0 · Findable profiles: 0");
+    assert_eq!(console.text_of("step-partners"), "Add a partner hub (skipped)");
 }

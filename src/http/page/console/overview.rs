@@ -1,9 +1,6 @@
 //! What waits for the operator, the hub's health, and the checklist.
 
-use knackmesh_protocol::{
-    hub::{directory::Kind, moderation::Status},
-    time::Timestamp,
-};
+use knackmesh_protocol::{hub::directory::Kind, time::Timestamp};
 use maud::{Markup, html};
 
 use super::{Form, Outcome, Page, Translate, cases, checklist, jobs, licences, organisations};
@@ -42,9 +39,6 @@ pub(super) async fn show(page: Page, form: Form) -> Outcome {
         ("console-to-check", "/console/licences", licences::rows(&page, &desk)),
         ("console-partners", super::partners::PLACE, super::partners::rows(&page).await?),
     ];
-    let confirmed = |kind| {
-        desk.organisations.iter().filter(|one| one.status == Status::Confirmed && one.kind == kind).count()
-    };
     let mut months = page.console().statistics().await?;
     let has_had_jobs = postings.iter().any(|one| one.is_hosted) || months.iter().any(|month| month.jobs > 0);
     let month = months.pop().unwrap_or_default();
@@ -67,8 +61,9 @@ pub(super) async fn show(page: Page, form: Form) -> Outcome {
     let figures = [
         ("members", month.members.into()),
         ("visitors", month.visitors.into()),
-        ("employers", confirmed(Kind::Employer).into()),
-        ("schools", confirmed(Kind::School).into()),
+        ("findable", page.hub.hub().status().await?.series.into()),
+        ("employers", desk.confirmed(Kind::Employer).into()),
+        ("schools", desk.confirmed(Kind::School).into()),
         ("jobs", postings.iter().filter(|one| one.is_on_board).count().into()),
     ];
     let title = page

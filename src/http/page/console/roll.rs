@@ -171,7 +171,7 @@ pub(super) async fn show(page: Page, number: u64, form: Form) -> Outcome {
         details { summary { (page.say("roll-answers")) } (questions) (parts::notes(&page.say("award-notes"), &plan.notes)) }
         form.class-list method="post" action=(here) {
             (decision(&page, &plan, &here))
-            p.actions {
+            p.actions #counts {
                 @for change in plan.counts.keys() {
                     a href={ (here) "?from=" (plan.rows.partition_point(|row| row.change < *change)) "#people" } { (counted(*change)) }
                 }

@@ -45,7 +45,7 @@ pub(super) struct Entry {
 pub(super) type Step = Result<Response, Error>;
 type Handler = fn(Entry) -> BoxFuture<'static, Step>;
 
-const ENTRANCES: [(Method, &str, Handler); 10] = [
+const ENTRANCES: [(Method, &str, Handler); 11] = [
     (Method::GET, "/sign-in", |entry| Box::pin(sign_in::show(entry))),
     (Method::POST, "/sign-in", |entry| Box::pin(sign_in::begin(entry))),
     (Method::GET, "/sign-in/code", |entry| Box::pin(sign_in::show_code(entry))),
@@ -55,6 +55,7 @@ const ENTRANCES: [(Method, &str, Handler); 10] = [
     (Method::POST, "/invitation/{workspace}/{secret}", |entry| Box::pin(founding::accept(entry))),
     (Method::GET, "/new", |entry| Box::pin(founding::show_new(entry))),
     (Method::POST, "/new", |entry| Box::pin(founding::found(entry))),
+    (Method::POST, "/new/invited", |entry| Box::pin(founding::tell_invited(entry))),
     (Method::POST, "/language", |entry| Box::pin(async move { Ok(routes::with_language(&entry.form.sent)) })),
 ];
 

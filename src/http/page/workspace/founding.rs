@@ -4,8 +4,13 @@
 
 use std::time::Duration;
 
-use knackmesh_protocol::limits::HEADER_VALUE_BYTES_MAX;
+use axum::{Json, response::IntoResponse};
+use knackmesh_protocol::{
+    hub::{directory::Kind, moderation::Named},
+    limits::HEADER_VALUE_BYTES_MAX,
+};
 use maud::{Markup, html};
+use serde_json::json;
 
 use super::{
     entrance::{Entry, Step},
@@ -141,12 +146,29 @@ pub(super) async fn show_new(entry: Entry) -> Step {
     entry.page(entry.say("founding"), &language.with("founding-how", [("hub", hub.as_str().into())]), body)
 }
 
-pub(super) async fn found(mut entry: Entry) -> Step {
+/// The code in the form's invitation, and the organisation that the operator named for it.
+async fn invited(entry: &Entry) -> Result<(String, Option<Named>), Error> {
     entry.server.hosting().ok_or_else(ended)?;
     let code = entry.form.sent.get("invitation").rsplit('#').next().unwrap_or_default().to_owned();
+    let named = entry.server.client.console("").invited_name(&code).await?;
+    Ok((code, named))
+}
+
+/// The form is drawn without the link's fragment, so its script asks for this.
+pub(super) async fn tell_invited(entry: Entry) -> Step {
+    let (code, named) = invited(&entry).await?;
+    let is_valid = entry.server.client.hosting().is_invited(&code).await?;
+    let told = |named: Named| json!({ "name": named.name, "is_school": named.kind == Kind::School });
+    Ok(Json(named.filter(|_| is_valid).map(told)).into_response())
+}
+
+pub(super) async fn found(mut entry: Entry) -> Step {
+    let (code, named) = invited(&entry).await?;
     if !entry.server.client.hosting().is_invited(&code).await? {
         let contact = entry.server.hub.as_ref().map(|hub| hub.contact.clone()).unwrap_or_default();
         refuse(&mut entry, "invitation", &contact);
+    } else if let Some(named) = named {
+        entry.form.sent.set("organisation", named.name);
     }
     let organisation = entry.form.required("organisation");
     limit(&mut entry.form, "organisation", HEADER_VALUE_BYTES_MAX);

@@ -7,9 +7,10 @@ use knackmesh_protocol::{
     hub::{
         HubAddress,
         cases::{Decision, Ground, Reported},
+        directory::Kind,
         moderation::{
             Case, Entry, InvitationRecord, Matter, MemberRecord, Named, Objection, OrganisationRecord,
-            Partner, Ruling, Target,
+            Partner, Ruling, Status, Target,
         },
     },
     id::Id,
@@ -75,6 +76,13 @@ pub struct Desk {
     pub invitations: Vec<InvitationRecord>,
     pub partners: Vec<Partner>,
     pub members: u64,
+}
+
+impl Desk {
+    /// How many organisations of a kind are confirmed.
+    pub fn confirmed(&self, kind: Kind) -> usize {
+        self.organisations.iter().filter(|one| one.status == Status::Confirmed && one.kind == kind).count()
+    }
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
