@@ -82,7 +82,7 @@ pub(super) async fn show(site: &Site, number: u64, mut form: Form) -> Outcome {
     let need = match &posting {
         Some(posting) if posting.hub.is_some() => {
             let own = site.client().jobs().own_listings().await?;
-            own.iter().find(|own| own.key == posting.key).and_then(|own| BoardNeed::of(&own.row.content))
+            own.iter().find(|own| own.key == posting.key).and_then(hosting::board_need)
         }
         _ => None,
     };

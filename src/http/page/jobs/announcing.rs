@@ -86,7 +86,7 @@ fn line(language: Language, own: &Listing) -> Markup {
         }),
         own.row.page().map(shown),
     ];
-    let need = crate::api::jobs::hosting::BoardNeed::of(&own.row.content);
+    let need = hosting::board_need(own);
     let lacking = need.map(|need| hosting::lacking(language, need, &format!("{PLACE}#new-job")));
     html! {
         li {

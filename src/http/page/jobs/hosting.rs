@@ -12,7 +12,10 @@ use super::{
     words::{Language, Translate},
 };
 use crate::{
-    api::{Code, Error, jobs::hosting::BoardNeed},
+    api::{
+        Code, Error,
+        jobs::{hosting::BoardNeed, postings::Listing},
+    },
     client::jobs::{BoardState, HostingState, PostingAtHub},
     hub_settings::{Audience, HubSettings},
 };
@@ -39,6 +42,12 @@ pub(crate) fn board_checkbox(form: &Form) -> Markup {
 
 pub(crate) fn wants_board(form: &Form) -> bool {
     !form.sent.get("board").is_empty()
+}
+
+/// What keeps one of the home's postings off the board. Its row has the page without the details.
+pub(crate) fn board_need(own: &Listing) -> Option<BoardNeed> {
+    let signed = own.row.content.clone().with_page(own.url.clone());
+    BoardNeed::of(signed.as_ref().unwrap_or(&own.row.content))
 }
 
 /// Names what the board lacks, and leads to `form`, where the job is edited.
