@@ -128,7 +128,11 @@ fn a_remote_job_needs_no_town_and_its_end_sends_no_mail_to_those_who_did_not_ans
     phone.follow("Welder").sees("has been filled");
     drop(phone);
     let days = |subject| welders.map(|member| guild.days_of(&address(member), subject));
-    assert_eq!(days("has contacted you"), [[0], [0], [0]]);
+    assert_eq!(
+        days("has contacted you"),
+        [vec![0], vec![0], vec![0, 3]],
+        "one reminder of an unread request"
+    );
     assert_eq!(days("new message"), [vec![4], vec![], vec![]]);
 
     world::advance(31);

@@ -232,7 +232,7 @@ fn a_skill_that_a_certificate_displaces_is_not_called_removed() {
     let mut phone = Browser::open(&crate::harness::text(&guild.hub.json(&["hub", "invite"])["link"]));
     phone.follow("Create my profile").attach("Upload your CV", "sample-cv.txt", cv).press("Read my CV");
     phone.sign_in(&guild.mail, &address(COOK));
-    phone.fill("Town", "Leeds").proceed().proceed().sees(VISIBLE);
+    phone.fill("Town", "Leeds").press("Continue with these words").proceed().sees(VISIBLE);
     drop(phone);
     guild.award_for_a_year(&mut console, COOK..COOK + 1);
     let mut phone = guild.collect(COOK);

@@ -242,9 +242,8 @@ fn the_console_the_status_and_a_restore_count_alike_and_expired_profiles_are_not
     assert!(!said.contains("0 issued"), "{said}");
     let _lost = std::mem::replace(&mut guild.hub, restored);
 
-    world::advance(100);
     guild.resume();
-    world::sleep(Duration::from_secs(600));
+    world::advance(100);
     let mut console = guild.console_at(&guild.work("/console"));
     overview(&mut console).sees("Members: 1 · Visitors: 0 · Findable profiles: 0");
     assert_eq!(console.text_of("step-partners"), "Add a partner hub (skipped)");
