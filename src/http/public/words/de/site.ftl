@@ -1,7 +1,7 @@
 # A hub's front page, search and forms.
 
 site-headline = Stellen von Arbeitgebern, die wir kennen
-site-promise = { $hub } hat alle eingeladen oder freigegeben, die hier ausschreiben.
+site-promise = { $hub } wählt die Arbeitgeber und Stellen-Feeds hier selbst aus.
 site-sign-in = Anmelden
 site-imprint = Impressum
 site-rules = Regeln

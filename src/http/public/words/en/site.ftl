@@ -1,7 +1,7 @@
 # A hub's front page, search and forms.
 
 site-headline = Jobs from employers we know
-site-promise = { $hub } has invited or approved everybody who posts here.
+site-promise = { $hub } chooses the employers and job feeds shown here.
 site-sign-in = Sign in
 site-imprint = Imprint
 site-rules = Rules
