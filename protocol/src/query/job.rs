@@ -69,7 +69,11 @@ impl Job {
     #[must_use]
     pub fn with_words(self, title: &str, text: &str, vocabulary: &Vocabulary) -> Job {
         let title = if titles::is_title(title) { title } else { "" };
-        let keywords = (!text.is_empty()).then(|| extraction::advert_keywords(text, vocabulary));
+        // A saved job is searched again and again.
+        static RECENT: Memo<Vec<(String, u32)>> = Memo::new(64);
+        let key = format!("{} {} {text}", vocabulary.digest(), vocabulary.weights());
+        let keywords =
+            (!text.is_empty()).then(|| RECENT.get(&key, || extraction::advert_keywords(text, vocabulary)));
         self.clone().titled(title, keywords.as_deref()).unwrap_or(self)
     }
 

@@ -19,6 +19,8 @@ use crate::{id::Id, skill::SkillId};
 pub mod import;
 pub mod licence;
 mod names;
+#[doc(hidden)]
+pub mod namesakes;
 mod nearest;
 mod occupation;
 mod precomputed;

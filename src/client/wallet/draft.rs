@@ -12,6 +12,7 @@ use knackmesh_protocol::{
     terms::Language,
     text::shown,
     titles,
+    vocabulary::namesakes::has_words,
     vocabulary::{Vocabulary, licence},
 };
 use serde::{Deserialize, Serialize};
@@ -200,7 +201,7 @@ impl ProfileDraft {
         offers.titles = Vec::from_iter(title::publishable(&self.own_title));
         // No keyword may say what only the owner ticks.
         let is_left_out = |keyword: &str| {
-            let jobs = self.jobs.iter().filter(|job| title::has_words(&job.title, keyword));
+            let jobs = self.jobs.iter().filter(|job| has_words(&job.title, keyword));
             let is_mentioned = |id: &SkillId| self.skills.iter().any(|one| one.skill == *id);
             jobs.map(|job| job.is_stated).max() == Some(false)
                 || licence::named(keyword).is_some_and(|one| is_mentioned(&one.id))

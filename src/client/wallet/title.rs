@@ -1,13 +1,14 @@
 //! A typed job title: the occupation that it is filed under, and the form in which it is published.
 
-use std::cmp::Reverse;
-
 use knackmesh_protocol::{
     keywords::OwnWords,
     limits::TITLE_BYTES_MAX,
     skill::SkillId,
     titles,
-    vocabulary::{Meaning, Occupation, Vocabulary, licence},
+    vocabulary::{
+        Meaning, Occupation, Vocabulary, licence,
+        namesakes::{has_words, namesakes, words},
+    },
 };
 
 use crate::taxonomies::german;
@@ -81,29 +82,8 @@ impl Filing {
     }
 }
 
-/// The occupations with a name that has all words of a title: first by their label, then by how many names do.
-fn namesakes<'v>(title: &str, all: &'v [Occupation]) -> Vec<&'v SkillId> {
-    let rank = |one: &'v Occupation| {
-        let names = one.alternatives.iter().filter(|name| has_words(name, title)).count();
-        let is_label = has_words(&one.label, title);
-        (is_label || names > 0).then_some((Reverse((is_label, names)), &one.id))
-    };
-    let mut ranked: Vec<_> = all.iter().filter_map(rank).collect();
-    ranked.sort_unstable();
-    ranked.into_iter().map(|(_, id)| id).collect()
-}
-
-fn words(text: &str) -> impl Iterator<Item = &str> {
-    text.split(|c: char| !c.is_alphanumeric() && !"+#".contains(c)).filter(|word| !word.is_empty())
-}
-
 fn is_kind_of(label: &str, word: &str) -> bool {
     label.rsplit_once(' ').is_some_and(|(_, last)| last.eq_ignore_ascii_case(word))
-}
-
-/// Whether a name has every word of `part`.
-pub fn has_words(name: &str, part: &str) -> bool {
-    words(part).all(|word| words(name).any(|own| own.eq_ignore_ascii_case(word)))
 }
 
 /// Whether an uncertain reading is a regulated profession that the title does not name: a Member Advocate is no lawyer.

@@ -9,7 +9,7 @@ use knackmesh_protocol::{
     skill::{Level, SkillId},
     summary::Terms,
     terms::WorkMode,
-    vocabulary::licence,
+    vocabulary::{licence, namesakes::has_words},
 };
 use maud::{Markup, html};
 
@@ -27,7 +27,6 @@ use crate::{
     client::wallet::{
         draft::{ConfirmedProfile, ProfileDraft},
         profile::is_keyword,
-        title::has_words,
     },
     page::revision,
 };
