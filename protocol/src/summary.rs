@@ -31,6 +31,7 @@ use crate::{
 mod identifiers;
 mod introduction;
 mod month;
+mod reduction;
 mod renewal;
 mod selection;
 
@@ -291,51 +292,6 @@ impl Content {
         view: &SecretKey,
     ) -> Result<(Content, Vec<Opening>), SummaryError> {
         Selection::new(credentials, bare, vocabulary, view).content(terms, vocabulary)
-    }
-
-    /// The same with no other claims than those that `keep` names, and a headline of these without own words.
-    ///
-    /// # Errors
-    /// When nothing is left to publish.
-    pub fn showing(
-        self,
-        keep: impl Fn(&SkillId) -> bool,
-        vocabulary: &Vocabulary,
-    ) -> Result<Content, SummaryError> {
-        let mut claims: Vec<Claim> =
-            self.claims().iter().filter(|claim| keep(&claim.skill)).cloned().collect();
-        let headline = selection::headline(&claims, &OwnWords::default(), vocabulary);
-        if !claims.is_empty() {
-            claims.extend_from_slice(self.place_claims());
-        }
-        ContentDraft { claims, headline, terms: self.terms, proofs: Vec::new() }.try_into()
-    }
-
-    /// The same with only the own words in its headline.
-    pub(crate) fn without_labels(self) -> Content {
-        let words = self.own_words();
-        Content { headline: if words.is_empty() { String::new() } else { words.to_string() }, ..self }
-    }
-
-    /// The same without these claims and their proofs. Own words, the introduction, the place and the terms stay.
-    ///
-    /// # Errors
-    /// When no claim is left.
-    pub fn without(
-        &self,
-        skills: &BTreeSet<SkillId>,
-        vocabulary: &Vocabulary,
-    ) -> Result<Content, SummaryError> {
-        let kept: Vec<&Claim> = self.claims().iter().filter(|claim| !skills.contains(&claim.skill)).collect();
-        let proofs = self.proofs_of(&kept);
-        let mut claims: Vec<Claim> =
-            kept.iter().map(|&claim| Claim { proof: None, ..claim.clone() }).collect();
-        let headline = selection::headline(&claims, &self.own_words(), vocabulary);
-        if !claims.is_empty() {
-            claims.extend_from_slice(&self.claims[self.skills..]);
-        }
-        Content::try_from(ContentDraft { claims, headline, terms: self.terms.clone(), proofs: Vec::new() })?
-            .with_proofs(proofs)
     }
 
     /// The proofs that `claims` refer to, each with their skills.

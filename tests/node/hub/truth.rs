@@ -327,7 +327,7 @@ fn a_credential_that_expires_ends_its_claims_and_not_the_profile() {
     let award = award.sign(&site.signer(), Format::Jcs, now()).expect("issued");
     fs::write(member.file("award.json"), award.text()).expect("written");
     member.json(&["import", &member.file("award.json")]);
-    member.json(&["profile", "--claim", "python=3"]);
+    member.json(&["profile", "--claim", "python=3", "--drop", "rust"]);
     let published = member.json(&["publish", "--for", "90d"]);
     assert_eq!((&published["expiring"], published.get("ends_with")), (&json!(["Systems programming"]), None));
     assert!(member.status()["published"].to_string().contains("rust"));
@@ -340,6 +340,34 @@ fn a_credential_that_expires_ends_its_claims_and_not_the_profile() {
     fixture::start_hub(&mut hub);
     finds(&hub, "python", 1);
     finds(&hub, "rust", 0);
+}
+
+#[test]
+#[virtual_time]
+fn a_skill_that_she_also_claims_stays_self_declared_after_its_credential_expires() {
+    let (site, hub) = (Site::keyed(), fixture::hub("hub"));
+    let mut member = fixture::member("member", &hub);
+    let mut award = site::issuance(site.did(), &member.did(), Vec::new());
+    award.valid_until = Some(now().plus_ms(5 * 86_400_000));
+    let award = award.sign(&site.signer(), Format::Jcs, now()).expect("issued");
+    fs::write(member.file("award.json"), award.text()).expect("written");
+    member.json(&["import", &member.file("award.json")]);
+    member.json(&["profile", "--claim", "rust=1"]);
+    let is_backed = |member: &Knack| {
+        let claims = member.status()["published"]["claims"].as_array().cloned().expect("claims");
+        let claim =
+            claims.iter().find(|claim| claim["skill"].to_string().contains("rust")).expect("her skill");
+        !claim["backing"].is_null()
+    };
+    assert_eq!(member.json(&["publish", "--for", "90d"]).get("ends_with"), None);
+    assert!(is_backed(&member));
+    member.stop();
+
+    crate::harness::world::advance(6);
+    finds(&hub, "rust", 1);
+    fixture::start_member(&mut member);
+    assert!(!is_backed(&member));
+    finds(&hub, "rust", 1);
 }
 
 #[test]

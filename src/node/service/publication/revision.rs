@@ -122,7 +122,11 @@ impl OpenHome {
         self.recall(&credentials).await?;
         ended.retain(|backer| self.has_ended(&backer.credential));
 
-        let is_published = |skill: &SkillId| published.as_ref().is_some_and(|one| one.claim(skill).is_some());
+        // A self-declared remainder of a backed claim does not count.
+        let is_published = |skill: &SkillId| {
+            let claims = published.as_ref().and_then(|one| one.claim(skill)).zip(all.claim(skill));
+            claims.is_some_and(|(now, approved)| now.backing().is_some() || approved.backing().is_none())
+        };
         // A claim that a series has dropped ahead of its expiry still has its opening.
         let returns = |skill: &SkillId| {
             let opening = approved.openings.iter().find(|one| one.skill == *skill && !before.contains(one));
@@ -140,7 +144,7 @@ impl OpenHome {
         let expiries = credentials.iter().filter_map(Credential::valid_until).filter(|at| now() <= *at);
         let until = expiries.fold(now().plus_ms(WALLET_DIGEST_AGE_MAX_MS), Timestamp::min);
         let revision = Revision {
-            content: all.without(&out, &self.vocabulary).ok(),
+            content: all.without_backing(&out, &self.claimed()?, &self.vocabulary).ok(),
             openings: approved.openings.iter().filter(|one| !out.contains(&one.skill)).cloned().collect(),
             removed: ended.into_iter().map(|backer| backer.name).collect(),
             approved,

@@ -51,12 +51,16 @@ impl OpenHome {
                 .map(|_| Obstacle::Clock),
         };
         let published = publication.as_ref().filter(|_| current.is_some());
+        let mut removed = published.map(|one| self.expired_backers(one)).transpose()?.unwrap_or_default();
+        let mut expiring = series.as_ref().map(|series| series.expiring.clone()).unwrap_or_default();
+        expiring.retain(|name| !removed.contains(name));
+        removed.extend(self.store.get(records::REMOVED_CLAIMS)?.unwrap_or_default());
         Ok(PublicationState {
             published: published.map(|one| self.published_content(one)).transpose()?,
             obstacle,
             paused: current.is_none() && self.publication_pause()?.is_some(),
-            expiring: series.as_ref().map(|series| series.expiring.clone()).unwrap_or_default(),
-            removed: Vec::from_iter(self.store.get(records::REMOVED_CLAIMS)?.unwrap_or_default()),
+            expiring,
+            removed: Vec::from_iter(removed),
             shared: current.is_some() && shared,
             deposited_at: hubs,
             members_only: series.as_ref().is_some_and(|series| series.members_only),

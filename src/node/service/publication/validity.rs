@@ -82,12 +82,13 @@ impl OpenHome {
         let mut expiring: Vec<_> = self.backers(content, openings)?.into_iter().filter_map(expiry).collect();
         expiring.sort_by_key(|(at, _)| *at);
         let (mut expiries, mut ended) = (Expiries::default(), BTreeSet::new());
+        let own = self.claimed()?;
         for (at, Backer { name, skills, .. }) in expiring {
             if skills.is_subset(&ended) {
                 continue;
             }
             ended.extend(skills);
-            let Ok(rest) = content.without(&ended, &self.vocabulary) else {
+            let Ok(rest) = content.without_backing(&ended, &own, &self.vocabulary) else {
                 expiries.last = Some((at, name));
                 break;
             };
@@ -95,6 +96,15 @@ impl OpenHome {
             expiries.names.push(name);
         }
         Ok(expiries)
+    }
+
+    /// The titles of a publication's credentials that have expired.
+    pub(super) fn expired_backers(&self, publication: &Publication) -> Result<BTreeSet<String>, StoreError> {
+        let Some(leases) = self.staged_leases(publication)? else { return Ok(BTreeSet::new()) };
+        let has_expired =
+            |backer: &Backer| backer.credential.valid_until().is_some_and(|until| until < now());
+        let backers = self.backers(leases.first().content(), &publication.openings)?;
+        Ok(backers.into_iter().filter(has_expired).map(|backer| backer.name).collect())
     }
 
     pub(super) fn backers(&self, content: &Content, openings: &[Opening]) -> Result<Vec<Backer>, StoreError> {
