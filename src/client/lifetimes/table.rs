@@ -111,7 +111,7 @@ pub const LIFETIMES: &[Lifetime] = &[
         what: "Waiting message",
         lasts: ("{}", &[MAILBOX_MESSAGE_TTL_MS]),
         at_end: "It is deleted.",
-        renewal: "Its sender reads **Not delivered**, and can write again.",
+        renewal: "Its sender reads **Not delivered**, or that no receipt came, and can write again.",
         warnings: &[],
     },
     Lifetime {

@@ -334,7 +334,37 @@ fn an_unanswered_request_ends_for_both_sides() {
     };
     assert_eq!([1, 36, 38].map(can_accept), [true, true, false]);
     // The employer must not learn who has read it.
-    guild.desk_at("/inbox").sees("Not delivered 2").sees("No reply in time");
+    guild
+        .desk_at("/inbox")
+        .sees("No reply in time")
+        .sees("Not delivered 0")
+        .sees("use cooking techniques Sent");
+}
+
+#[test]
+#[virtual_time]
+fn a_reply_does_not_read_as_lost_after_its_receipt_has_expired() {
+    let _app = phone::install_app();
+    let (guild, mut console) = Association::found();
+    let mut desk = guild.open_workspace(&mut console, "Sample Works", RECRUITER, false);
+    guild.join(3);
+    desk.fill("Job advert", COOK).press("Read the advert").press("Save and find matches");
+    desk.press("Contact").press("Send to 1 person");
+    world::sleep(HOUR);
+    let mut phone = guild.sign_in(guild.mail.read(&address(3), "has contacted you").link("/app/"), 3);
+    phone.follow("Canteen Cook").follow("I'm interested").fill("Your name", &name(3));
+    phone.attach("CV", "cv.txt", "Sample CV").press("Send my reply").sees("You replied");
+    drop(phone);
+
+    wait_for(20);
+    let mut desk = guild.opens_replies();
+    desk.follow(&name(3)).sees("Download CV").follow("Jobs").follow("Canteen Cook").follow("Position filled");
+    desk.tick(&name(3)).proceed();
+    wait_for(35);
+    let mut phone = guild.opens_news(3);
+    for text in [phone.sees("Hired").text(), phone.follow("Canteen Cook").sees("Delivered").text()] {
+        assert!(!text.contains("Not delivered") && !text.contains("did not arrive"), "{text}");
+    }
 }
 
 #[test]

@@ -110,7 +110,8 @@ impl Conversation<'_> {
         ];
         html! {
             dl.facts {
-                @for (name, value) in facts {
+                // An application for a remote job has no place.
+                @for (name, value) in facts.iter().filter(|(name, value)| *name != "request-place" || !value.is_empty()) {
                     div {
                         dt { (language.say(name)) }
                         @if value.is_empty() { dd.soft { (language.say("request-not-stated")) } } @else { dd { (value) } }
@@ -237,6 +238,7 @@ impl Conversation<'_> {
                 // The answer's own state is shown below it.
                 (Delivery::AtHub { .. }, false) if matches!(self.tracking.letter(0), Some(Delivery::AtHub { .. })) => {}
                 (Delivery::Queued | Delivery::AtHub { .. }, false) => { (inbox::delivery(language, Some(&cv.delivery))) }
+                (failed, _) if failed.is_unconfirmed() => {}
                 (Delivery::Failed { reason }, is_employer) => {
                     p { (tag("bad", &language.say("letter-cv-failed"))) }
                     @if !is_employer { p { (language.say("letter-cv-failed-why")) } }

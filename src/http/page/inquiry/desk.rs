@@ -112,6 +112,7 @@ fn row(language: Language, one: &Conversation, names: &Names, query: &str, is_op
         _ if one.is_your_turn => ("due", "dot", "inbox-tab-yours"),
         _ if one.last.as_ref().is_none_or(|last| !last.is_own) => ("", "", ""),
         Some(DeliveryState::AtHub) => ("", "hub", "delivery-at-hub"),
+        Some(DeliveryState::Unconfirmed) => ("", "hub", "delivery-unconfirmed"),
         _ => ("", "sent", "delivery-delivered"),
     };
     html! {

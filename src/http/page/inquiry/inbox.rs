@@ -172,7 +172,10 @@ fn line(language: Language, one: &Conversation, tracking: &Tracking, names: &Nam
             p { (names::badge(language, party, &row.with)) }
         };
     }
-    let has_lost_cv = details.cv.as_ref().is_some_and(|cv| matches!(cv.delivery, Delivery::Failed { .. }));
+    let has_lost_cv = details
+        .cv
+        .as_ref()
+        .is_some_and(|cv| matches!(cv.delivery, Delivery::Failed { .. }) && !cv.delivery.is_unconfirmed());
     html! {
         div.row-head {
             h3 {
@@ -217,6 +220,9 @@ pub(crate) fn delivery(language: Language, delivery: Option<&Delivery>) -> Marku
                 p.hint { b { (language.say("delivery-at-hub")) } " " (language.say("delivery-at-hub-why")) }
             }
             Some(Delivery::Delivered { .. }) => { p.hint { (language.say("delivery-delivered")) } }
+            Some(failed) if failed.is_unconfirmed() => {
+                p.hint { b { (language.say("delivery-unconfirmed")) } " " (language.say("delivery-unconfirmed-why")) }
+            }
             Some(Delivery::Failed { reason }) => {
                 p { (tag("bad", &language.say("delivery-failed"))) }
                 (frame::technical(language, Some(reason)))

@@ -37,12 +37,25 @@ pub enum Delivery {
     },
 }
 
+impl Delivery {
+    /// The reason of an item that may have arrived. It is no variant, since programs match this enum exhaustively.
+    pub(crate) const UNCONFIRMED: &str =
+        "a hub took it, but no receipt came within 30 days; it may have arrived";
+
+    /// Whether a hub took it, and nothing shows what became of it.
+    #[doc(hidden)]
+    pub fn is_unconfirmed(&self) -> bool {
+        matches!(self, Delivery::Failed { reason } if reason == Delivery::UNCONFIRMED)
+    }
+}
+
 impl fmt::Display for Delivery {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Delivery::Queued => f.write_str("queued, not delivered yet"),
             Delivery::AtHub { .. } => f.write_str("at the hub"),
             Delivery::Delivered { .. } => f.write_str("delivered"),
+            _ if self.is_unconfirmed() => f.write_str("sent, not confirmed"),
             Delivery::Failed { reason } => write!(f, "failed: {reason}"),
         }
     }

@@ -144,6 +144,8 @@ pub enum DeliveryState {
     Delivered,
     /// It was given up.
     Failed,
+    /// A hub took it, and no receipt came. It may have arrived.
+    Unconfirmed,
 }
 
 /// A message that is sent often. `{name}` stands for the other party's name, and `{job}` for the job title.

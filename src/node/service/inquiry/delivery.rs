@@ -85,10 +85,22 @@ impl OpenHome {
                     .at_hub
                     .get(&id)
                     .is_some_and(|left| is_unanswered(left) && left.plus_ms(MAILBOX_MESSAGE_TTL_MS) <= now());
+            let has_timed_out = match journal.failed.get(&id) {
+                Some(reason) => reason == TIMED_OUT,
+                None => deadlines.get(&id).is_some_and(|until| *until <= now()),
+            };
+            // A receipt expires like any message, so a member who stays away gets none.
+            let lacks_receipt = journal.at_hub.get(&id).filter(|_| !thread.sent && has_timed_out);
+            let unconfirmed = || Delivery::Failed { reason: Delivery::UNCONFIRMED.to_owned() };
             match (deadlines.get(&id), journal.failed.get(&id).or(unattributed)) {
                 _ if at.is_some() || is_answered || journal.fetched.contains(&id) => {
                     Delivery::Delivered { at }
                 }
+                _ if lacks_receipt.is_some_and(|left| has_employer_fetched(thread, id, *left)) => {
+                    Delivery::Delivered { at }
+                }
+                _ if lacks_receipt.is_some() => unconfirmed(),
+                (_, None) if has_expired && id == thread.inquiry.id() => unconfirmed(),
                 (_, None) if has_expired => Delivery::Failed { reason: EXPIRED.to_owned() },
                 (Some(until), _) if can_time_out && *until <= now() => {
                     Delivery::Failed { reason: TIMED_OUT.to_owned() }
@@ -177,6 +189,19 @@ impl OpenHome {
         }
         Ok(events)
     }
+}
+
+/// Whether the employer's messages show that a candidate's item, which a hub took at `left`, has arrived. An employer
+/// writes only after the acceptance, and fetches the mailbox when writing.
+fn has_employer_fetched(thread: &Thread, item: Id, left: Timestamp) -> bool {
+    let is_acceptance =
+        |one: &Signed<Letter>| one.id() == item && matches!(one.body().tidings(), Tidings::Accepted { .. });
+    let is_answer = item == attachment_item(thread.inquiry.id()) || thread.letters.iter().any(is_acceptance);
+    thread.letters.iter().map(Signed::body).any(|letter| {
+        letter.from() == thread.inquiry.body().seeker()
+            && matches!(letter.tidings(), Tidings::Wrote { .. })
+            && (is_answer || (left..left.plus_ms(MAILBOX_MESSAGE_TTL_MS)).contains(&letter.written()))
+    })
 }
 
 fn event(id: Id, kind: &str, at: Timestamp, data: &Value) -> Event {

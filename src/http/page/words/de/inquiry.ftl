@@ -31,6 +31,8 @@ unsealed-agree = Meine Antworten senden, obwohl mein Hub sie lesen kann
 error-answer-unsealed = Ihr Hub könnte diese Antwort lesen. Setzen Sie das Häkchen, um sie trotzdem zu senden.
 error-cv-unsupported = Dieser Arbeitgeber nutzt eine ältere Version, die keinen Lebenslauf empfangen kann. Senden Sie Ihre Antwort ohne ihn.
 delivery-delivered = Zugestellt
+delivery-unconfirmed = Gesendet
+delivery-unconfirmed-why = (in 30 Tagen kam keine Empfangsbestätigung; es kann trotzdem gelesen worden sein)
 delivery-failed = Nicht zugestellt
 
 names-unnamed = Organisation ohne Namen { $code }

@@ -31,6 +31,8 @@ unsealed-agree = Send my answers although my hub can read them
 error-answer-unsealed = Your hub could read this answer. Tick the box to send it anyway.
 error-cv-unsupported = This employer uses an older version, which cannot receive a CV. Send your reply without one.
 delivery-delivered = Delivered
+delivery-unconfirmed = Sent
+delivery-unconfirmed-why = (no receipt came within 30 days, but it may have been read)
 delivery-failed = Not delivered
 
 names-unnamed = Unnamed organisation { $code }
