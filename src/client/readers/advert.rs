@@ -38,6 +38,8 @@ use crate::{
 
 /// A line with a closing date says nothing else up to this length.
 const LABEL_BYTES_MAX: usize = 64;
+/// A title of one word is ambiguous if its best reading has less of the weight of all readings.
+const CLEAR_TITLE_PERCENT: u32 = 30;
 
 /// An advert with what a person needs to check it: where its requirements come from, and what was left out.
 #[derive(Default)]
@@ -84,6 +86,26 @@ impl Reading {
         reading.quote(&found, &doubtful);
         reading.ask_for_occupation(&found);
         reading
+    }
+
+    /// The advert for somebody who reviews it. A title such as "Designer" becomes a question, unless nothing else is asked for.
+    pub(crate) fn for_review(self) -> Advert {
+        let mut advert = self.advert;
+        let readings = &advert.weights.occupations;
+        let total: u32 = readings.iter().map(|(_, weight)| weight).sum();
+        let is_ambiguous = advert.occupation.is_some()
+            && !advert.title.contains(' ')
+            && readings.first().is_some_and(|(_, best)| 100 * best < CLEAR_TITLE_PERCENT * total)
+            && titles::is_english(&advert.title)
+            && !titles::is_certain(&advert.title, Some("en"));
+        if is_ambiguous && !(advert.required.is_empty() && advert.preferred.is_empty()) {
+            let answers = readings.iter().take(facts::QUESTION_ANSWERS);
+            let answers = answers.map(|(id, _)| AdvertAnswer::Occupation(id.clone())).collect();
+            let (doubt, line) = (Doubt::Occupation, advert.sources.title);
+            advert.questions.push(build!(AdvertQuestion { doubt, line, answers }));
+            advert.occupation = None;
+        }
+        advert
     }
 
     fn quote(&mut self, found: &Extraction, doubtful: &[usize]) {

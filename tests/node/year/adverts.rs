@@ -11,6 +11,9 @@ fn a_settled_requirement_reaches_the_posting_which_keeps_the_words_of_its_advert
     let _app = phone::install_app();
     let (guild, mut console) = Association::found();
     let mut desk = guild.open_workspace(&mut console, "Sample Books", RECRUITER, false);
+    let ambiguous = "Designer (Full-Time, Leeds)\n\nRequirements:\n- graphic design\n- CSS\n";
+    desk.go(&format!("{WORK}/hire/new")).fill("Job advert", ambiguous).press("Read the advert");
+    desk.sees("Which occupation is this job?").sees("graphic designer");
     desk.go(&format!("{WORK}/hire/new")).fill("Job advert", ADVERT).press("Read the advert");
     desk.press("Save and find matches").follow("Post this job").proceed();
     desk.sees("Not compared").follow("Review requirements").sees("Compared already: month-end close");

@@ -246,7 +246,18 @@ fn title(headline: &str, town: Option<Town>) -> String {
     let is_town = |name: &str| town.is_some() && place::find(name).found() == town;
     let cut =
         |text: &str| [", ", " - ", " – ", " — ", " | "].into_iter().filter_map(|mark| text.find(mark)).min();
-    // Nor does a broad word without its field: `Manager, Clinical Trials`.
+    // Brackets are kept or dropped whole: `Designer (Full-Time, San Francisco)`.
+    let is_fact = |part: &str| Hours::in_text(part).is_some() || is_town(part.trim());
+    let title = match title.strip_suffix(')').and_then(|rest| rest.split_once(" (")) {
+        Some((head, inner)) if cut(head).is_none() && cut(inner).is_some() && !inner.contains(')') => {
+            if !inner.split([',', '|']).any(is_fact) {
+                return title.to_string();
+            }
+            head.to_owned()
+        }
+        _ => title.to_string(),
+    };
+    // A broad word needs its field: `Manager, Clinical Trials`.
     let with_field = title.split_once(", ").and_then(|(head, rest)| {
         let field = &rest[..cut(rest).unwrap_or(rest.len())];
         let is_field = field.starts_with(char::is_uppercase)
@@ -305,6 +316,17 @@ mod tests {
             ("Start by 1 March", ""),
         ] {
             assert_eq!(facts(text).closes, expected.parse().ok(), "{text}");
+        }
+    }
+
+    #[test]
+    fn a_title_is_never_cut_within_brackets() {
+        for (headline, expected) in [
+            ("Designer (Full-Time, San Francisco)", "Designer"),
+            ("Engineer (Backend, Rust)", "Engineer (Backend, Rust)"),
+            ("Staff Nurse (Band 5) - Leeds", "Staff Nurse (Band 5)"),
+        ] {
+            assert_eq!(title(headline, None), expected);
         }
     }
 
