@@ -206,3 +206,23 @@ fn a_hub_without_mail_asks_for_her_link_before_it_creates_an_account() {
     invited(&guild, "cook").fill("Sign-in key", &link).press("Sign in").sees("You can be found until");
     assert_eq!(mailboxes(&guild), 1);
 }
+
+#[test]
+#[virtual_time]
+fn only_a_valid_invitation_tells_its_organisations_name() {
+    let (_guild, mut console) = Association::found();
+    console.follow("Invitations").fill("Organisation’s name", "Sample Works");
+    let link = console.press("Make its link").link_in("new-link");
+    let told = |code: &str| {
+        let form = form_urlencoded::Serializer::new(String::new()).append_pair("invitation", code).finish();
+        let request = axum::http::Request::post(format!("{WORK}/new/invited"))
+            .header("content-type", "application/x-www-form-urlencoded")
+            .header("origin", WORK);
+        String::from_utf8(world::request(request.body(form.into()).expect("a request")).into_body())
+            .expect("text")
+    };
+    assert!(told(&link).contains("Sample Works"));
+    assert_eq!([told(""), told(&link[..link.len() - 4])], ["null"; 2]);
+    world::advance(31);
+    assert_eq!(told(&link), "null");
+}

@@ -118,7 +118,7 @@ impl Association {
         assert_eq!(self.held(), [STAYS]);
         self.messages().follow("Jobs").follow(TITLE).sees("Hired: one person whose data has been deleted");
         assert_eq!(self.days_of(&address(HIRED), "new message"), [55, 70], "an erasure is no message");
-        // Her mailbox has outlasted 180 idle days.
+        // No e-mail asks her, so she only looks. Her mailbox has outlasted 180 idle days.
         let mut phone = self.sign_in("https://localhost:8443/app/inbox", HIRED);
         phone.sees("Hired").follow(TITLE).sees("Ended the conversation");
     }
