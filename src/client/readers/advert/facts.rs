@@ -237,6 +237,16 @@ fn closes(lines: &[Line<'_>], countries: &[String], today: Availability) -> Foun
     Found::asking(Doubt::Closes, Some(line), days.map(AdvertAnswer::Closes).collect())
 }
 
+/// Where the first part of a headline ends. Separators within brackets do not count.
+fn cut(text: &str) -> Option<usize> {
+    let mut depth = 0_usize;
+    text.char_indices().find_map(|(at, letter)| {
+        depth = (depth + usize::from(letter == '(')).saturating_sub(usize::from(letter == ')'));
+        let is_separator = [", ", " - ", " – ", " — ", " | "].iter().any(|mark| text[at..].starts_with(mark));
+        (depth == 0 && is_separator).then_some(at)
+    })
+}
+
 /// The job title in an advert's headline: without `(m/f/d)`, and without a department or town behind it.
 fn title(headline: &str, town: Option<Town>) -> String {
     let title = titles::without_gender_marks(headline.trim_end_matches("- job post"));
@@ -244,19 +254,6 @@ fn title(headline: &str, town: Option<Town>) -> String {
     let is_whole =
         |head: &str| titles::is_title(head) && (head.len() > 4 || head.contains(char::is_lowercase));
     let is_town = |name: &str| town.is_some() && place::find(name).found() == town;
-    let cut =
-        |text: &str| [", ", " - ", " – ", " — ", " | "].into_iter().filter_map(|mark| text.find(mark)).min();
-    // Brackets are kept or dropped whole: `Designer (Full-Time, San Francisco)`.
-    let is_fact = |part: &str| Hours::in_text(part).is_some() || is_town(part.trim());
-    let title = match title.strip_suffix(')').and_then(|rest| rest.split_once(" (")) {
-        Some((head, inner)) if cut(head).is_none() && cut(inner).is_some() && !inner.contains(')') => {
-            if !inner.split([',', '|']).any(is_fact) {
-                return title.to_string();
-            }
-            head.to_owned()
-        }
-        _ => title.to_string(),
-    };
     // A broad word needs its field: `Manager, Clinical Trials`.
     let with_field = title.split_once(", ").and_then(|(head, rest)| {
         let field = &rest[..cut(rest).unwrap_or(rest.len())];
@@ -268,6 +265,12 @@ fn title(headline: &str, town: Option<Town>) -> String {
     });
     let end = cut(&title).filter(|at| is_whole(&title[..*at])).map(|at| with_field.unwrap_or(at));
     let title = &title[..end.unwrap_or(title.len())];
+    // Brackets are kept or dropped whole: `Designer (Full-Time, San Francisco)`.
+    let is_fact = |part: &str| Hours::in_text(part).is_some() || is_town(part.trim());
+    let title = match title.strip_suffix(')').and_then(|rest| rest.rsplit_once(" (")) {
+        Some((head, inner)) if cut(inner).is_some() && inner.split([',', '|']).any(is_fact) => head,
+        _ => title,
+    };
     title.rsplit_once(" in ").filter(|(_, name)| is_town(name)).map_or(title, |(head, _)| head).to_owned()
 }
 
@@ -324,6 +327,8 @@ mod tests {
         for (headline, expected) in [
             ("Designer (Full-Time, San Francisco)", "Designer"),
             ("Engineer (Backend, Rust)", "Engineer (Backend, Rust)"),
+            ("Engineer (Backend, Rust) - Leeds", "Engineer (Backend, Rust)"),
+            ("Designer (Full-Time, San Francisco) | Sample Works", "Designer"),
             ("Staff Nurse (Band 5) - Leeds", "Staff Nurse (Band 5)"),
         ] {
             assert_eq!(title(headline, None), expected);
