@@ -192,11 +192,14 @@ impl OpenHome {
 }
 
 /// Whether the employer's messages show that a candidate's item, which a hub took at `left`, has arrived. An employer
-/// writes only after the acceptance, and fetches the mailbox when writing.
+/// writes only after the acceptance, and fetches the mailbox when writing. It may write although it could not store a CV.
 fn has_employer_fetched(thread: &Thread, item: Id, left: Timestamp) -> bool {
+    if item == attachment_item(thread.inquiry.id()) {
+        return false;
+    }
     let is_acceptance =
         |one: &Signed<Letter>| one.id() == item && matches!(one.body().tidings(), Tidings::Accepted { .. });
-    let is_answer = item == attachment_item(thread.inquiry.id()) || thread.letters.iter().any(is_acceptance);
+    let is_answer = thread.letters.iter().any(is_acceptance);
     thread.letters.iter().map(Signed::body).any(|letter| {
         letter.from() == thread.inquiry.body().seeker()
             && matches!(letter.tidings(), Tidings::Wrote { .. })
