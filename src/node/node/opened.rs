@@ -32,6 +32,7 @@ enum State {
     Closed,
 }
 
+#[knackmesh_macros::boxed]
 impl Opened {
     /// Opens a home.
     ///
