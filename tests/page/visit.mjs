@@ -3,6 +3,7 @@ import assert from "node:assert/strict";
 import { mkdirSync, readFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { join } from "node:path";
+import { setTimeout as pause } from "node:timers/promises";
 import { chromium } from "playwright-core";
 
 /** @typedef {import("playwright-core").Page} Page */
@@ -12,7 +13,13 @@ const SHOTS = process.env.SHOTS ?? "";
 const AXE = readFileSync(createRequire(import.meta.url).resolve("axe-core/axe.min.js"), "utf8");
 const JSQR = readFileSync(createRequire(import.meta.url).resolve("jsqr"), "utf8");
 
-const args = ["--disable-gpu", "--disable-quic", "--disable-background-networking", "--disable-component-update", "--disable-sync"];
+const args = [
+  ...["--disable-gpu", "--disable-quic", "--disable-background-networking", "--disable-component-update", "--disable-sync"],
+  // A navigation keeps its frame, which saves a fifth of the CPU time. The switch replaces Playwright's, so it repeats its feature.
+  "--enable-features=CDPScreenshotNewSurface,RenderDocument:level/crashed-frame",
+  // Playwright and axe load their scripts into every page.
+  "--js-flags=--no-flush-bytecode",
+];
 
 let areLocatorsExtended = false;
 
@@ -115,7 +122,11 @@ export async function shot(page, name) {
  * @param {import("playwright-core").Locator} wanted
  */
 export async function until(page, wanted) {
-  for (const end = Date.now() + 30_000; Date.now() < end && (await wanted.count()) === 0; ) await page.reload();
+  for (const start = Date.now(); Date.now() < start + 30_000 && (await wanted.count()) === 0; ) {
+    // Reloading must leave the processor to the nodes.
+    await pause(Math.min((Date.now() - start) / 2, 1000));
+    await page.reload();
+  }
   try {
     await wanted.first().waitFor();
   } catch (cause) {
