@@ -100,7 +100,8 @@ fn a_remote_job_needs_no_town_and_its_end_sends_no_mail_to_those_who_did_not_ans
     sees_need(desk.untick("public job board").fill("Closing date", &hiring::date(2)).proceed());
     assert!(!desk.text().contains("Show on the public job board"));
     desk.follow("Add it").fill("#mode", "remote").press("Save");
-    assert!(!desk.text().contains("No town was recognised"));
+    let shown = desk.sees("Welder Remote").text();
+    assert!(!shown.contains("No town was recognised") && !shown.contains("any location"), "{shown}");
     desk.press("Show on the public job board").sees("On the job board");
     let page = request("GET", &Browser::open(&format!("{SITE}/jobs")).sees("Remote").target("Welder"), "");
     let posting: Value = serde_json::from_str(between(&page, "ld+json\">", "</script>")).expect("JSON");
@@ -120,7 +121,8 @@ fn a_remote_job_needs_no_town_and_its_end_sends_no_mail_to_those_who_did_not_ans
         .fill("Your name", &name(hired))
         .press("Send my reply");
     world::advance(3);
-    desk.go(&format!("{WORK}/hire/1")).sees("The posting ended on 6 January 2027");
+    let ended = "The posting ended on 6 January 2027";
+    desk.follow("Jobs").sees(ended).go(&format!("{WORK}/hire/1")).sees(ended);
     desk.follow("Post this job").fill("Closing date", "").proceed().sees("On the job board");
     desk.follow("Position filled").tick(&name(hired)).proceed().follow("Messages").sees("Waiting 0");
     world::advance(1);

@@ -3,7 +3,7 @@
 use knackmesh_protocol::{
     limits::SAVED_JOB_MATCHES_MAX,
     place::{self, Within},
-    terms::{Availability, WorkMode},
+    terms::WorkMode,
 };
 use maud::{Markup, html};
 
@@ -242,7 +242,11 @@ fn head(
 ) -> Markup {
     let (advert, here) = (&draft.advert, format!("/hire/{}", job.number));
     let hours = advert.hours.map(|hours| places::hours(language, hours));
-    let about: Vec<String> = std::iter::once(saved::location(language, job)).chain(hours).collect();
+    let place = match job.town.is_none() && advert.modes == [WorkMode::Remote] {
+        true => super::frame::sentence(&language.say("mode-remote")),
+        false => saved::location(language, job),
+    };
+    let about: Vec<String> = std::iter::once(place).chain(hours).collect();
     let lacking = need.map(|need| hosting::lacking(language, need, &format!("{here}/edit")));
     html! {
         div.job-head {
@@ -272,9 +276,7 @@ fn head(
                     }
                     @if let Some(hub) = &posting.hub { (hosting::standing(language, hub, Some(posting.key), lacking, &here)) }
                 } @else if let Some(end) = job.posting_ends.filter(|_| job.filled.is_none()) {
-                    // A closing date ends at the following midnight.
-                    @let day = facts::day_text(Availability::from_now(end.minus_ms(1)), language);
-                    p { (language.with("hire-posting-ended", [("day", day.into())])) }
+                    (saved::posting_ended(language, end))
                 }
                 @if job.town.is_none() && advert.modes != [WorkMode::Remote] && job.filled.is_none() {
                     p { (language.say("hire-no-town")) " " a href={ (here) "/edit" } { (language.say("hire-add-town")) } }

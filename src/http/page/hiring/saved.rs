@@ -1,9 +1,10 @@
 //! The saved jobs, and the form that makes one from an advert.
 
+use knackmesh_protocol::{terms::Availability, time::Timestamp};
 use maud::{Markup, html};
 
 use super::{
-    Access, JOBS,
+    Access, JOBS, facts,
     form::Form,
     parts::tag,
     places,
@@ -18,6 +19,7 @@ use crate::{
         inquiry::OrganisationProfile,
         jobs::Input,
     },
+    clock::now,
 };
 
 pub(super) async fn list(site: &Site, language: Language) -> Outcome {
@@ -66,11 +68,18 @@ fn line(language: Language, job: &SavedJob) -> Markup {
             p { (tag("good", &language.say("hire-filled"))) }
         } @else {
             p { @if counts.new > 0 { b { (matches) } } @else { (matches) } ", " (replies) ", " (waiting) }
+            @if let Some(end) = job.posting_ends.filter(|end| *end <= now()) { (posting_ended(language, end)) }
         }
         @if counts.unread > 0 {
             p { a href=(if counts.unread == counts.unread_applicants { format!("/hire/{}", job.number) } else { "/inbox".to_owned() }) { (language.with("hire-count-unread", [("n", counts.unread.into())])) } }
         }
     }
+}
+
+pub(super) fn posting_ended(language: Language, end: Timestamp) -> Markup {
+    // A closing date ends at the following midnight.
+    let day = facts::day_text(Availability::from_now(end.minus_ms(1)), language);
+    html! { p { (language.with("hire-posting-ended", [("day", day.into())])) } }
 }
 
 /// "Bremen + 30 km".
