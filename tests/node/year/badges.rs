@@ -36,7 +36,11 @@ impl Association {
     fn found_for(&self, words: &str) -> String {
         let mut desk = self.sign_in_at_work(&format!("{WORK}/hire/new"), RECRUITER);
         let advert = format!("Electrician\nLocation: Leeds, United Kingdom\n\nRequirements:\n- {words}\n");
-        desk.fill("Job advert", &advert).press("Read the advert").press("Save and find matches").text()
+        desk.fill("Job advert", &advert).press("Read the advert").press("Save and find matches");
+        let found = desk.text();
+        // An open job would search again every day.
+        desk.follow("Position filled").proceed();
+        found
     }
 
     pub(super) fn member_at_home(&self, code: &str) -> Knack {
