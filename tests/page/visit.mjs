@@ -15,7 +15,7 @@ const JSQR = readFileSync(createRequire(import.meta.url).resolve("jsqr"), "utf8"
 
 const args = [
   ...["--disable-gpu", "--disable-quic", "--disable-background-networking", "--disable-component-update", "--disable-sync"],
-  // A navigation keeps its frame, which saves a fifth of the CPU time. The switch replaces Playwright's, so it repeats its feature.
+  // A navigation reuses its frame, and so costs less. The switch replaces Playwright's, so it repeats its feature.
   "--enable-features=CDPScreenshotNewSurface,RenderDocument:level/crashed-frame",
   // Playwright and axe load their scripts into every page.
   "--js-flags=--no-flush-bytecode",
