@@ -37,6 +37,9 @@ use crate::{
 
 /// An unused connection is closed after this time; one in a gossip mesh is in use.
 const IDLE: Duration = Duration::from_secs(120);
+/// libp2p reports the second failure in a row. With its 15 s between pings, and 10 s to open a stream, a dead connection is
+/// closed within 50 s.
+const PING_TIMEOUT: Duration = Duration::from_secs(10);
 /// A look-up gives up after this time.
 const LOOKUP_TIMEOUT: Duration = Duration::from_secs(10);
 /// Between two times that every bucket of the routing table is looked up, as long as in Kademlia's paper (tRefresh). Each dials some
@@ -199,7 +202,7 @@ fn behaviour(
         limits: connection_limits::Behaviour::new(role.capacity().limits()),
         groups: groups::Behaviour::new(config.crowding),
         identify: Agreed(identify(config, key.public())),
-        ping: ping::Behaviour::default(),
+        ping: ping::Behaviour::new(ping::Config::new().with_timeout(PING_TIMEOUT)),
         kad: kad(protocol(&config.protocols.kad)?, key.public().to_peer_id(), &config.trial),
         gossipsub: gossipsub(&config.topics, counters)?,
         rpc: speaking(if answering.is_some() { ProtocolSupport::Outbound } else { ProtocolSupport::Full }),
