@@ -120,6 +120,7 @@ macro_rules! arrives {
 mod associations;
 mod badges;
 mod enrolments;
+mod expiries;
 mod hosted_costs;
 mod index_hubs;
 mod links;
