@@ -118,9 +118,9 @@ impl Association {
         assert_eq!(self.held(), [STAYS]);
         self.messages().follow("Jobs").follow(TITLE).sees("Hired: one person whose data has been deleted");
         assert_eq!(self.days_of(&address(HIRED), "new message"), [55, 70], "an erasure is no message");
-        // No e-mail asks her, so she only looks. Her mailbox has outlasted 180 idle days.
-        let mut phone = self.sign_in("https://localhost:8443/app/inbox", HIRED);
-        phone.sees("Hired").follow(TITLE).sees("Ended the conversation");
+        // She opens her last reminder late. Her mailbox has outlasted 180 idle days.
+        let mut phone = self.sign_in(self.mail.read(&address(HIRED), "cannot find you").link("/app/"), HIRED);
+        phone.follow("Messages").sees("Hired").follow(TITLE).sees("Ended the conversation");
     }
 
     /// Days 380 and 381.
