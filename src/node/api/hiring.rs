@@ -77,6 +77,9 @@ pub struct SavedJob {
     pub title: String,
     /// Where the work is.
     pub town: Option<String>,
+    /// Whether all of the work is remote.
+    #[serde(default)]
+    pub is_remote: bool,
     /// How far from there people may live; null for any distance.
     pub distance_km: Option<u32>,
     /// The names of the required skills.

@@ -18,6 +18,7 @@ use knackmesh_protocol::{
     key::PublicKey,
     limits::{PURPOSE_BYTES_MAX, SAVED_JOB_BYTES_MAX, SAVED_JOBS_MAX},
     place::Within,
+    terms::WorkMode,
     time::Timestamp,
 };
 use serde::{Deserialize, Serialize};
@@ -199,6 +200,7 @@ impl OpenHome {
             number,
             title: advert.title.clone(),
             town: advert.town.map(|town| town.label(false)),
+            is_remote: advert.modes == [WorkMode::Remote],
             distance_km: record.draft.within().map(|within| within.km),
             required: names(&advert.required),
             preferred: names(&advert.preferred),

@@ -103,6 +103,7 @@ fn a_remote_job_needs_no_town_and_its_end_sends_no_mail_to_those_who_did_not_ans
     let shown = desk.sees("Welder Remote").text();
     assert!(!shown.contains("No town was recognised") && !shown.contains("any location"), "{shown}");
     desk.press("Show on the public job board").sees("On the job board");
+    desk.follow("Jobs").sees("Welder Remote").follow("Welder");
     let page = request("GET", &Browser::open(&format!("{SITE}/jobs")).sees("Remote").target("Welder"), "");
     let posting: Value = serde_json::from_str(between(&page, "ld+json\">", "</script>")).expect("JSON");
     assert_eq!([&posting["jobLocationType"], &posting["jobLocation"]], [&json!("TELECOMMUTE"), &Value::Null]);

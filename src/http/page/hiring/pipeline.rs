@@ -3,7 +3,6 @@
 use knackmesh_protocol::{
     limits::SAVED_JOB_MATCHES_MAX,
     place::{self, Within},
-    terms::WorkMode,
 };
 use maud::{Markup, html};
 
@@ -242,11 +241,7 @@ fn head(
 ) -> Markup {
     let (advert, here) = (&draft.advert, format!("/hire/{}", job.number));
     let hours = advert.hours.map(|hours| places::hours(language, hours));
-    let place = match job.town.is_none() && advert.modes == [WorkMode::Remote] {
-        true => super::frame::sentence(&language.say("mode-remote")),
-        false => saved::location(language, job),
-    };
-    let about: Vec<String> = std::iter::once(place).chain(hours).collect();
+    let about: Vec<String> = std::iter::once(saved::location(language, job)).chain(hours).collect();
     let lacking = need.map(|need| hosting::lacking(language, need, &format!("{here}/edit")));
     html! {
         div.job-head {
@@ -278,7 +273,7 @@ fn head(
                 } @else if let Some(end) = job.posting_ends.filter(|_| job.filled.is_none()) {
                     (saved::posting_ended(language, end))
                 }
-                @if job.town.is_none() && advert.modes != [WorkMode::Remote] && job.filled.is_none() {
+                @if job.town.is_none() && !job.is_remote && job.filled.is_none() {
                     p { (language.say("hire-no-town")) " " a href={ (here) "/edit" } { (language.say("hire-add-town")) } }
                 }
             }

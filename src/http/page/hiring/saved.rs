@@ -89,6 +89,7 @@ pub(super) fn location(language: Language, job: &SavedJob) -> String {
         (Some(town), None) => {
             language.with("hire-any-distance", [("town", places::town(language, town).into())])
         }
+        (None, _) if job.is_remote => super::frame::sentence(&language.say("mode-remote")),
         (None, _) => language.say("hire-anywhere"),
     }
 }
