@@ -1,7 +1,7 @@
 //! The field of an unknown title, from the skills that it names. In "Data Pipeline Developer" the first two words belong
 //! together, and say more than "pipeline" does alone.
 
-use super::{CENTRED_ROWS, language::words};
+use super::{CENTRED_ROWS, ENGLISH, Title, is_among, language::words};
 use crate::{
     extraction::phrased,
     linking::{Embedding, occupation_number},
@@ -12,6 +12,23 @@ use crate::{
 const NAME_WORDS: usize = 3;
 /// The least cosine of a product's occupations with their mixture. Office software has no field.
 const FOCUSED: i32 = 500;
+/// The ids of O*NET's development environments, which include its programming languages.
+const DEVELOPMENT_TOOLS: &str = "urn:knackmesh:onet:43232402:";
+
+/// `software developer` for an unknown title whose programming language is also an everyday word, as in "Rust Engineer".
+pub(super) fn of_programmer(title: &Title) -> Option<Title> {
+    let (first, head) = title.text.split_once(' ')?;
+    let is_tool = || {
+        matches!(Vocabulary::standard().meaning(first),
+            Some(Meaning::Skill(skill)) if skill.id.as_str().starts_with(DEVELOPMENT_TOOLS))
+    };
+    let is_unknown = title.language == ENGLISH && !title.overlaps.is_known;
+    (is_unknown
+        && is_among("developer engineer programmer", head)
+        && super::is_title_word(first)
+        && is_tool())
+    .then(|| Title::new("software developer", Some(ENGLISH)))
+}
 
 /// The mixture of the occupations that need a skill which a normalised title names; `None` if it names none.
 pub(super) fn of(title: &str) -> Option<Embedding> {
@@ -45,4 +62,23 @@ fn of_skill(skill: &Skill, vocabulary: &Vocabulary) -> Option<Embedding> {
     let field = Embedding::mixture(rows.iter().map(|row| (*row, 1)));
     let focus = rows.iter().map(|row| field.cosine(row)).sum::<i32>() / rows.len() as i32;
     (focus >= FOCUSED).then_some(field)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_programming_language_is_not_read_as_the_everyday_word() {
+        let vocabulary = Vocabulary::standard();
+        let is_programmer = |title: &str| {
+            vocabulary.label(&super::super::read(title, None).occupations[0].0) == "software developer"
+        };
+        for title in ["Rust Developer", "Senior Rust Engineer", "Go Engineer"] {
+            assert!(is_programmer(title), "{title}");
+        }
+        for title in ["Rust Proofer", "Jet Engineer", "Property Developer"] {
+            assert!(!is_programmer(title), "{title}");
+        }
+    }
 }

@@ -151,6 +151,7 @@ pub struct Reading {
 /// Reads a job title. `gist` is that of the English advert that it heads.
 pub fn read(title: &str, gist: Option<&Embedding>) -> Reading {
     let title = Title::leading(title).unwrap_or_else(|| Title::new(title, None));
+    let title = field::of_programmer(&title).unwrap_or(title);
     let mut points = title.points();
     let mut is_known = title.overlaps.best > 0;
     if let Some(gist) = gist {
