@@ -159,7 +159,7 @@ impl Jobs<'_> {
     /// # Errors
     /// [`Code::ADVERT_WITHOUT_SKILLS`] when it names no occupation and no skill; when the input is no readable document.
     pub fn read_advert(&self, input: &Input, vocabulary: &Vocabulary) -> Result<Advert, Error> {
-        Ok(Reading::of_job(input, vocabulary)?.for_review())
+        Ok(Reading::of_job(input, vocabulary)?.advert)
     }
 
     /// As [`Jobs::read_advert`], but an advert that names nothing is returned too, with a question about its occupation.
@@ -173,7 +173,7 @@ impl Jobs<'_> {
         occupation: Option<&str>,
         vocabulary: &Vocabulary,
     ) -> Result<Advert, Error> {
-        let mut advert = Reading::of(input, &mut Linker::new(), vocabulary)?.for_review();
+        let mut advert = Reading::of(input, &mut Linker::new(), vocabulary)?.advert;
         if let Some(name) = occupation {
             advert.answer(self.occupation_answer(name, vocabulary)?);
         }

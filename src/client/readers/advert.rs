@@ -16,7 +16,7 @@ use knackmesh_protocol::{
     limits::{NEED_SKILLS_MAX, ROLE_NEEDS_MAX},
     linking::Linker,
     place,
-    role::{Draft, Drafted, RoleDraft},
+    role::{Draft, Drafted, Omissions, RoleDraft},
     skill::SkillId,
     terms::Language,
     text::shown,
@@ -38,7 +38,7 @@ use crate::{
 
 /// A line with a closing date says nothing else up to this length.
 const LABEL_BYTES_MAX: usize = 64;
-/// A title of one word is ambiguous if its best reading has less of the weight of all readings.
+/// A title is ambiguous if its occupation has less of the weight of all readings.
 const CLEAR_TITLE_PERCENT: u32 = 30;
 
 /// An advert with what a person needs to check it: where its requirements come from, and what was left out.
@@ -82,30 +82,13 @@ impl Reading {
         relax_remarks(&mut found);
         let doubtful = licences::relax(&mut found);
         accept_practice(&mut found, vocabulary);
-        reading.read_requirements(&found, vocabulary);
+        let drafted = Draft::of_advert(&found, vocabulary);
+        let without = without_ambiguous_title(&mut found, &drafted.0, &reading.advert.title, vocabulary);
+        let readings = if without.is_some() { facts::QUESTION_ANSWERS } else { facts::QUESTION_ANSWERS / 2 };
+        reading.read_requirements(&found, without.unwrap_or(drafted), vocabulary);
         reading.quote(&found, &doubtful);
-        reading.ask_for_occupation(&found);
+        reading.ask_for_occupation(&found, readings);
         reading
-    }
-
-    /// The advert for somebody who reviews it. A title such as "Designer" becomes a question, unless nothing else is asked for.
-    pub(crate) fn for_review(self) -> Advert {
-        let mut advert = self.advert;
-        let readings = &advert.weights.occupations;
-        let total: u32 = readings.iter().map(|(_, weight)| weight).sum();
-        let is_ambiguous = advert.occupation.is_some()
-            && !advert.title.contains(' ')
-            && readings.first().is_some_and(|(_, best)| 100 * best < CLEAR_TITLE_PERCENT * total)
-            && titles::is_english(&advert.title)
-            && !titles::is_certain(&advert.title, Some("en"));
-        if is_ambiguous && !(advert.required.is_empty() && advert.preferred.is_empty()) {
-            let answers = readings.iter().take(facts::QUESTION_ANSWERS);
-            let answers = answers.map(|(id, _)| AdvertAnswer::Occupation(id.clone())).collect();
-            let (doubt, line) = (Doubt::Occupation, advert.sources.title);
-            advert.questions.push(build!(AdvertQuestion { doubt, line, answers }));
-            advert.occupation = None;
-        }
-        advert
     }
 
     fn quote(&mut self, found: &Extraction, doubtful: &[usize]) {
@@ -117,13 +100,14 @@ impl Reading {
         self.notes.extend(others.map(|text| format!("not compared: {text}")));
     }
 
-    fn ask_for_occupation(&mut self, found: &Extraction) {
+    /// Offers so many `readings` of the title, and then the closest occupations.
+    fn ask_for_occupation(&mut self, found: &Extraction, readings: usize) {
         let advert = &mut self.advert;
         if advert.occupation.is_some() {
             return;
         }
         let closest = titles::closest(&advert.title, Some(found.language), facts::QUESTION_ANSWERS);
-        let read = found.occupations.iter().take(facts::QUESTION_ANSWERS / 2).map(|one| one.skill.clone());
+        let read = found.occupations.iter().take(readings).map(|one| one.skill.clone());
         let mut answers = Vec::new();
         for answer in read.chain(closest).map(AdvertAnswer::Occupation) {
             answers.extend(
@@ -182,8 +166,13 @@ impl Reading {
         );
     }
 
-    fn read_requirements(&mut self, found: &Extraction, vocabulary: &Vocabulary) {
-        let (Draft { mut must, nice, .. }, omissions) = Draft::of_advert(found, vocabulary);
+    fn read_requirements(
+        &mut self,
+        found: &Extraction,
+        drafted: (Draft, Omissions),
+        vocabulary: &Vocabulary,
+    ) {
+        let (Draft { mut must, nice, .. }, omissions) = drafted;
         let source = |one: &Drafted| (one.need.skill().clone(), one.because.clone());
         self.sources = must.iter().chain(&nice).map(source).collect();
         let read =
@@ -230,6 +219,31 @@ impl Reading {
         self.notes.extend(cut.clone());
         advert.unread = omissions.unread.into_iter().chain(cut).chain(past_limit).collect();
     }
+}
+
+/// The requirements without an occupation, for a title such as "Designer" or "Operations Specialist" that has no clear reading.
+/// `None` also if no skill can stand in for it.
+fn without_ambiguous_title(
+    found: &mut Extraction,
+    draft: &Draft,
+    title: &str,
+    vocabulary: &Vocabulary,
+) -> Option<(Draft, Omissions)> {
+    let need = &draft.must.first().filter(|one| one.need.skill().is_occupation())?.need;
+    // Readings of the same work support each other, but one word does not say enough for that.
+    let counts = |id: &SkillId| id == need.skill() || title.contains(' ') && need.any_of().contains(id);
+    let own: u32 = found.occupations.iter().filter(|one| counts(&one.skill)).map(|one| one.weight).sum();
+    let total: u32 = found.occupations.iter().map(|one| one.weight).sum();
+    if 100 * own >= CLEAR_TITLE_PERCENT * total
+        || !titles::is_english(title)
+        || titles::is_certain(title, Some("en"))
+    {
+        return None;
+    }
+    let readings = std::mem::take(&mut found.occupations);
+    let without = Draft::of_advert(found, vocabulary);
+    found.occupations = readings;
+    Some(without).filter(|(draft, _)| !draft.must.is_empty())
 }
 
 /// Updates the quotations of a job whose text was edited. Its needs stay, so what the text now requires besides is not compared.

@@ -14,6 +14,14 @@ fn a_settled_requirement_reaches_the_posting_which_keeps_the_words_of_its_advert
     let ambiguous = "Designer (Full-Time, Leeds)\n\nRequirements:\n- graphic design\n- CSS\n";
     desk.go(&format!("{WORK}/hire/new")).fill("Job advert", ambiguous).press("Read the advert");
     desk.sees("Which occupation is this job?").sees("graphic designer");
+    for (title, is_asked) in
+        [("Operations Specialist", true), ("Go Developer", false), ("Rust Developer", false)]
+    {
+        let advert = format!("{title}\n\nRequirements:\n- SQL\n");
+        let text =
+            desk.go(&format!("{WORK}/hire/new")).fill("Job advert", &advert).press("Read the advert").text();
+        assert_eq!(text.contains("Which occupation is this job?"), is_asked, "{text}");
+    }
     desk.go(&format!("{WORK}/hire/new")).fill("Job advert", ADVERT).press("Read the advert");
     desk.press("Save and find matches").follow("Post this job").proceed();
     desk.sees("Not compared").follow("Review requirements").sees("Compared already: month-end close");
