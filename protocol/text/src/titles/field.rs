@@ -67,6 +67,10 @@ fn of_skill(skill: &Skill, vocabulary: &Vocabulary) -> Option<Embedding> {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::{
+        extraction::{Genre, extract},
+        linking::Linker,
+    };
 
     #[test]
     fn a_programming_language_is_not_read_as_the_everyday_word() {
@@ -80,5 +84,8 @@ mod tests {
         for title in ["Rust Proofer", "Jet Engineer", "Property Developer"] {
             assert!(!is_programmer(title), "{title}");
         }
+        let cv = "Sample CV\n\nExperience\nRust Developer, Sample Works, 2019 to now\n";
+        let found = extract(cv, Genre::Cv, &mut Linker::new(), &vocabulary);
+        assert_eq!(vocabulary.label(&found.occupations[0].skill), "software developer");
     }
 }

@@ -202,6 +202,8 @@ fn is_unclear(title: &Title) -> bool {
 }
 
 fn readings(title: &Title, topical: &[i32], is_whole_cv: bool) -> Vec<(usize, u32)> {
+    let programmer = super::field::of_programmer(title);
+    let title = programmer.as_ref().unwrap_or(title);
     let (mut points, percent) = (title.points(), title.gist_percent());
     points.iter_mut().zip(topical).for_each(|(points, cosine)| *points += cosine * percent / 100);
     let span = if title.is_exact() { EXACT_SPAN } else { SPAN };
