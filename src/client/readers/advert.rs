@@ -234,10 +234,10 @@ fn without_ambiguous_title(
     let counts = |id: &SkillId| id == need.skill() || title.contains(' ') && need.any_of().contains(id);
     let own: u32 = found.occupations.iter().filter(|one| counts(&one.skill)).map(|one| one.weight).sum();
     let total: u32 = found.occupations.iter().map(|one| one.weight).sum();
-    if 100 * own >= CLEAR_TITLE_PERCENT * total
-        || !titles::is_english(title)
-        || titles::is_certain(title, Some("en"))
-    {
+    // A plant electrician is some kind of electrician.
+    let names_one =
+        || title.rsplit(' ').take(1).chain([title]).any(|name| titles::is_certain(name, Some("en")));
+    if 100 * own >= CLEAR_TITLE_PERCENT * total || !titles::is_english(title) || names_one() {
         return None;
     }
     let readings = std::mem::take(&mut found.occupations);
