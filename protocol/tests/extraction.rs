@@ -122,6 +122,9 @@ fn a_requirement_ends_with_its_clause_and_takes_its_examples() {
             ("Clerk\nRequirements:\nSQL, with Docker a plus", "!SQL; ?Docker"),
             ("Clerk\nRequirements:\nPython/Java", "!Python|Java"),
             ("Clerk\nRequirements:\nPython, Java, Kotlin, etc.", "!Python|Java|Kotlin"),
+            ("Clerk\nRequirements:\nPython, Java and Kotlin etc", "!Python|Java|Kotlin"),
+            ("Clerk\nRequirements:\nPython, Java and Kotlin", "!Python; !Java; !Kotlin"),
+            ("Clerk\nRequirements:\nPython, Java etc. would be a plus", "?Python|Java"),
             ("Clerk\nRequirements:\nAt least one of Python, Java", "!Python|Java"),
             (
                 "Clerk\nRequirements:\nCloud platforms (e.g. Azure), SQL",

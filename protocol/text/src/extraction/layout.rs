@@ -181,9 +181,10 @@ fn starts_item(before: &str, after: &str) -> bool {
                 .is_some_and(|word| if is_name { word.is_in(OPENERS) } else { opens(word) }))
 }
 
-/// Whether a dot is the last of an abbreviation within a sentence: `C.P.M. certificate`.
+/// Whether a dot is the last of an abbreviation within a sentence: `C.P.M. certificate`, `Java etc. is useful`.
 fn ends_with_initial(before: &str, after: &str) -> bool {
-    matches!(before.as_bytes(), [.., b'.', b'A'..=b'Z']) && after.trim_start().starts_with(char::is_lowercase)
+    (matches!(before.as_bytes(), [.., b'.', b'A'..=b'Z']) || ends_with_one_of(before, "etc"))
+        && after.trim_start().starts_with(char::is_lowercase)
 }
 
 fn ends_with_one_of(text: &str, list: &str) -> bool {

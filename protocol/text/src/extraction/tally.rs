@@ -235,10 +235,10 @@ fn choices(mentions: &[Mention], clause: &Clause<'_>, is_english: bool) -> usize
         let (end, start) = (pair[0].span().end, pair[1].span().start);
         let Some(between) = clause.words.get(end..start).filter(|between| between.len() <= 3) else { break };
         let are_names = pair.iter().all(is_name);
-        let is_open_ended = clause
-            .words
-            .get(pair[1].span().end)
-            .is_some_and(|word| word.is_in(or) || are_names && word.is_in("etc"));
+        let is_open_ended = clause.words.get(pair[1].span().end).is_some_and(|next| {
+            next.is_in(or) && between.is_empty()
+                || are_names && next.is_in("etc") && between.iter().all(|word| word.is_in("and"))
+        });
         let is_or = between.iter().any(|word| word.is_in(or))
             && !between.iter().any(|word| word.is_in("equivalent similar with in"));
         // In `Registered Nurse (RGN/RMN)` the first licence is named twice.
@@ -247,7 +247,7 @@ fn choices(mentions: &[Mention], clause: &Clause<'_>, is_english: bool) -> usize
             .all(|word| licence::entry_named(word.text).is_some_and(|same| same.id == pair[0].skill))
             && clause.words[start].follows_slash
             && (are_names || pair.iter().all(|one| one.source == Source::Licence));
-        if is_or || is_slashed || are_examples || (between.is_empty() && is_open_ended && count == 1) {
+        if is_or || is_slashed || are_examples || (is_open_ended && count == 1) {
             count = n + 2;
         } else if !between.is_empty() || count > 1 {
             break;
