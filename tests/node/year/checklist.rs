@@ -31,6 +31,20 @@ fn is_found_for(guild: &Association, skill: &str) -> bool {
 
 #[test]
 #[virtual_time]
+fn a_name_that_only_qualifies_the_adverts_word_replaces_it() {
+    let _app = phone::install_app();
+    let (guild, mut console) = Association::found();
+    let mut desk = guild.open_workspace(&mut console, "Sample Bottling", RECRUITER, false);
+    post(&mut desk, &format!("{ADVERT}- Java\n"));
+    let mut phone = guild.join(1);
+    lacks(
+        phone.follow("Jobs").follow(TITLE).sees(QUESTION).sees("Java (computer programming)"),
+        &["Java (Java"],
+    );
+}
+
+#[test]
+#[virtual_time]
 fn an_electrician_is_asked_once_and_gets_courses_only_for_what_she_cannot_do() {
     let _app = phone::install_app();
     let (guild, mut console) = Association::found();

@@ -148,7 +148,14 @@ fn is_ticked(sent: &Sent, question: &Question) -> bool {
 /// A stranger wrote the wording, so the name that a tick puts into the profile is always visible too.
 fn item(labels: Labels<'_>, question: &Question, is_ticked: bool) -> Markup {
     let (language, name) = (labels.language, labels.of(&question.skill));
-    let text = question.wording.as_deref().map_or_else(|| name.clone(), shown);
+    // `Java (computer programming)` says all that `Java` does.
+    let is_qualified = |text: &String| name.to_lowercase().starts_with(&format!("{} (", text.to_lowercase()));
+    let text = question
+        .wording
+        .as_deref()
+        .map(shown)
+        .filter(|text| !is_qualified(text))
+        .unwrap_or_else(|| name.clone());
     let notes = [
         (!text.to_lowercase().contains(&name.to_lowercase())).then_some(name),
         (question.level > usual_level()).then(|| parts::level(language, question.level)),
