@@ -242,6 +242,20 @@ fn a_first_grade_keeps_an_offline_member_verified_and_another_grade_is_fetched()
 
 #[test]
 #[virtual_time]
+fn a_match_names_a_membership_with_a_grade_once() {
+    let _app = phone::install_app();
+    let (guild, mut console) = Association::found();
+    let mut desk = guild.open_workspace(&mut console, "Sample Hospital", RECRUITER, false);
+    let list = format!("Name,Email,Member type\n{},{},Fellow\n", name(0), address(0));
+    guild.apply(&list, &["--membership", "--everybody"]);
+    drop(guild.join(0));
+    desk.go(&format!("{WORK}/hire/new")).fill("Job advert", WARD_NURSE).press("Read the advert");
+    let text = desk.press("Save and find matches").sees("Fellow: Verified by Sample Guild").text();
+    assert!(!text.contains("Member of Sample Guild, "), "{text}");
+}
+
+#[test]
+#[virtual_time]
 fn a_restore_keeps_a_corrected_name_and_a_later_ending() {
     let (mut guild, _) = Association::found();
     let (ada, ben) = ("ada@example.org", "ben@example.org");

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use knackmesh_protocol::{summary::CareerStage, vocabulary::licence};
+use knackmesh_protocol::{skill::SkillId, summary::CareerStage, vocabulary::licence};
 use maud::{Markup, html};
 
 use super::{
@@ -113,9 +113,11 @@ impl Proof {
 pub(crate) fn verifiers(site: &Site, language: Language, profile: &CandidateProfile) -> Option<String> {
     let mut verified = BTreeMap::<Backing, Vec<String>>::new();
     let claims = || profile.claims.iter().filter(|claim| Proof::of(claim) == Proof::Verified);
-    let mut shown = Vec::from_iter(
-        claims().filter(|claim| !origin::is_of_any(&claim.skill, claims().map(|one| &one.skill))),
-    );
+    let mut shown = Vec::from_iter(claims().filter(|claim| {
+        !origin::is_of_any(&claim.skill, claims().map(|one| &one.skill))
+            && !claims()
+                .any(|one| Backing::of(one) == Backing::of(claim) && extends(&one.skill, &claim.skill))
+    }));
     let asked = || profile.required.iter().chain(&profile.preferred).flat_map(|fit| &fit.met_by);
     shown.sort_by_key(|claim| {
         (licence::get(&claim.skill).is_none(), !asked().any(|one| one.skill == claim.skill))
@@ -134,6 +136,12 @@ pub(crate) fn verifiers(site: &Site, language: Language, profile: &CandidateProf
         format!("{}: {}", skills.join(", "), backing.say(language))
     });
     said.reduce(|all, one| format!("{all} · {one}"))
+}
+
+/// Whether a certificate's title begins with another's, as a membership's with a grade does.
+fn extends(long: &SkillId, short: &SkillId) -> bool {
+    let names = licence::credential_name(long).zip(licence::credential_name(short));
+    names.is_some_and(|(long, short)| long.starts_with(&format!("{short} ")))
 }
 
 /// The name given for this job, which is the one that [`warnings`] speaks of.
