@@ -107,6 +107,19 @@ fn outside_jobs_reach_the_board_and_the_phone_and_lead_to_their_employers() {
 
 #[test]
 #[virtual_time]
+fn a_feeds_job_with_an_ambiguous_title_requires_its_skills_and_no_guessed_occupation() {
+    let _app = super::phone::install_app();
+    let (guild, _console) = Association::found();
+    let skills = "<h2>Requirements</h2><ul><li>graphic design</li><li>CSS</li></ul>";
+    let site = FeedSite::start(9444, feed(&[&job(1, "Designer", "Leeds", skills)]));
+    guild.hub.json(&["hub", "feed", "--add", &site.url]);
+    settle();
+    let text = guild.join(2).follow("Jobs").follow("Designer").sees("CSS").text();
+    assert!(!text.contains("designer"), "{text}");
+}
+
+#[test]
+#[virtual_time]
 fn an_alert_names_ten_jobs_of_a_feed_and_counts_the_others() {
     let _app = super::phone::install_app();
     let (guild, _console) = Association::found();

@@ -8,8 +8,12 @@ use knackmesh_node::api::inquiry::delivery::Delivery;
 
 use super::*;
 
-const ROWS: [&str; 3] =
-    ["own skill after its certificate's expiry", "delivered reply without a receipt", "CV without a receipt"];
+const ROWS: [&str; 4] = [
+    "own skill after its certificate's expiry",
+    "notice that the certificate has left the profile",
+    "delivered reply without a receipt",
+    "CV without a receipt",
+];
 const DAY_MS: u64 = 86_400_000;
 
 async fn found(client: &Client, query: &str) -> Result<usize, Error> {
@@ -34,6 +38,8 @@ async fn expiries_arrive(column: Column) -> Result<(), Error> {
     let mut publish = Publish::default();
     publish.lease_ms = 90 * DAY_MS;
     person.publication().publish(publish).await?;
+    let expiring = person.publication().state().await?.expiring;
+    assert_eq!(expiring.len(), 1, "the warning comes while the person is there");
     story.end(PERSON, person).await;
 
     let organisation = story.begin(ORGANISATION).await;
@@ -53,6 +59,8 @@ async fn expiries_arrive(column: Column) -> Result<(), Error> {
 
     let person = story.begin(PERSON).await;
     let received = until!("the inquiry", about(&person, false, "Engineer").await?);
+    let state = person.publication().state().await?;
+    arrives!(story, ROWS[1], state.removed == expiring && state.expiring.is_empty());
     person.inquiry().reply(received, reply(b"Sample CV")).await?;
     story.end(PERSON, person).await;
 
@@ -71,8 +79,8 @@ async fn expiries_arrive(column: Column) -> Result<(), Error> {
     let person = story.begin(PERSON).await;
     until!("the message", has_letter(&person, received, "Tuesday?").await?.then_some(()));
     let tracking = person.inquiry().track(vec![received]).await?.of(received).clone();
-    arrives!(story, ROWS[1], matches!(tracking.latest, Some(Delivery::Delivered { .. })));
-    arrives!(story, ROWS[2], tracking.details.cv.as_ref().is_some_and(|cv| cv.delivery.is_unconfirmed()));
+    arrives!(story, ROWS[2], matches!(tracking.latest, Some(Delivery::Delivered { .. })));
+    arrives!(story, ROWS[3], tracking.details.cv.as_ref().is_some_and(|cv| cv.delivery.is_unconfirmed()));
     story.end(PERSON, person).await;
 
     assert_eq!(story.seen, BTreeSet::from(ROWS));
