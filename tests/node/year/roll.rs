@@ -10,8 +10,8 @@ use knackmesh_node::{
 use serde_json::{Value, json};
 
 use super::{
-    Association, MEMBERS, OFFICE, RECRUITER, TRADES, address, browser::Browser, hiring::date, name, phone,
-    replica::restore,
+    Association, MEMBERS, OFFICE, RECRUITER, TRADES, WARD_NURSE, WORK, address, browser::Browser,
+    hiring::date, name, phone, replica::restore,
 };
 use crate::harness::{text, world};
 
