@@ -9,6 +9,8 @@ import { brotliCompressSync, constants, gunzipSync, gzipSync } from "node:zlib";
 const PART_BYTES = 1024 * 1024;
 /** Text shrinks to a fifth. */
 const TEXT_PART_BYTES = 5 * PART_BYTES;
+/** The largest window, and the smallest blocks, with which the table of towns is 3 % smaller. */
+const BROTLI = { params: { [constants.BROTLI_PARAM_LGWIN]: 24, [constants.BROTLI_PARAM_LGBLOCK]: 16 } };
 const MESSAGES = "src/http/page/words";
 const SHIM = "src/web/node_modules/@bjorn3/browser_wasi_shim";
 
@@ -33,8 +35,8 @@ function write(path, bytes) {
  * @param {Buffer} bytes
  */
 function brotli(bytes) {
-  const kept = join(web, "brotli", hash([bytes]));
-  if (!existsSync(kept)) write(kept, brotliCompressSync(bytes, { params: { [constants.BROTLI_PARAM_LGWIN]: 24 } }));
+  const kept = join(web, "brotli", hash([bytes, Buffer.from(JSON.stringify(BROTLI))]));
+  if (!existsSync(kept)) write(kept, brotliCompressSync(bytes, BROTLI));
   return readFileSync(kept);
 }
 
