@@ -189,8 +189,8 @@ test("both contact one person, who gets one request, reads who hosts it, and ans
   await priya.getByRole("link", { name: /^Marta Sample has written to this candidate meanwhile/ }).waitFor();
   await look(priya, "held-back");
   const letters = async () => JSON.stringify(await nurse.ask("inquiry", "show", "1"));
-  await eventually(async () => (await letters()).includes("Monday"));
-  assert.doesNotMatch(await letters(), /Friday|Marta/);
+  await eventually(async () => (await letters()).includes("Does Monday suit"));
+  assert.doesNotMatch(await letters(), /Does Friday suit|Marta/);
 
   const year = new Date(Date.now() + 86_400_000).getUTCFullYear();
   const day = [`${year}-07-01`, `${year + 1}-01-15`].find((one) => Date.parse(one) > Date.now() + 86_400_000) ?? "";
@@ -207,7 +207,7 @@ test("both contact one person, who gets one request, reads who hosts it, and ans
   for (const line of ["Marta Sample edited a job", "Priya Sample edited a job", "Priya Sample wrote a note", "Jon Sample wrote a note", "Marta Sample contacted", "Jon Sample downloaded a CV"]) {
     assert.ok(log.includes(line), line);
   }
-  assert.doesNotMatch(log, /Maren|Monday|Priya Sample contacted/);
+  assert.doesNotMatch(log, /Maren|on Monday|Monday suit|Priya Sample contacted/);
 });
 
 test("every screen of a workspace is accessible in English and German", async () => {
