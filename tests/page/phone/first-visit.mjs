@@ -49,6 +49,16 @@ async function online(home, work) {
 }
 
 /**
+ * Runs the school until its answer has replaced the request at the hub, which is later than its own record changes.
+ * @param {() => Promise<unknown>} isRecorded
+ */
+async function schoolAnswers(isRecorded) {
+  const stored = async () => (await guild.ask("hub", "status")).bytes;
+  const before = await stored();
+  await online(school, () => eventually(async () => (await isRecorded()) && (await stored()) !== before));
+}
+
+/**
  * @template T
  * @param {string} address
  * @param {(phone: Phone) => Promise<T>} work
@@ -284,6 +294,8 @@ test("a CV's card survives a reload, asks for a missing town, and no screen is l
     }
     await phone.fill(/^Town/, "Bristol");
     await phone.confirm();
+    // The candidate code is random, and its width decides where a line wraps.
+    await phone.page.getByText(/^Candidate \w+-\w+$/).evaluate((/** @type {Element} */ code) => code.replaceChildren("Candidate PKV-C1"));
     await phone.look("tell", 3);
     await phone.proceed(/Save your sign-in link/);
     await phone.proceed();
@@ -348,7 +360,7 @@ test("a school's link admits its student, and Home says when the certificate has
     await phone.proceed(/Save your sign-in link/);
     return phone.saveKey();
   });
-  await online(school, () => eventually(async () => (await school.ask("issuer", "pickup", "list", "--state", "collected")).length === 1));
+  await schoolAnswers(async () => (await school.ask("issuer", "pickup", "list", "--state", "collected")).length === 1);
   await visit(link, async (phone) => {
     await phone.sees(/Your certificate has arrived\s+Wound Course/);
     await phone.look("home-certificate");
@@ -364,7 +376,7 @@ test("a second account's certificate is collected again into her profile, while 
   const mail = readFileSync(join(out, readdirSync(out).find((name) => name.endsWith(".eml")) ?? ""), "utf8").replace(/=\r?\n/g, "");
   const link = /http\S+\/app\/collect#\S+/.exec(mail)?.[0] ?? assert.fail(mail);
   /** @param {(row: {state: string, is_released?: boolean}) => unknown} holds */
-  const answers = (holds) => online(school, () => eventually(async () => holds((await school.ask("issuer", "pickup", "list")).find((/** @type {{email: string}} */ row) => row.email === address))));
+  const answers = (holds) => schoolAnswers(async () => holds((await school.ask("issuer", "pickup", "list")).find((/** @type {{email: string}} */ row) => row.email === address)));
   await visit(guild.invite(), async (phone) => {
     await phone.follow("Create my profile");
     await signIn(phone, address);
