@@ -1,5 +1,6 @@
 //! The one reader of job adverts. The query, the saved job, the posting and the gap all derive from its [`Advert`].
 
+mod ambiguity;
 mod facts;
 mod licences;
 mod lines;
@@ -38,8 +39,6 @@ use crate::{
 
 /// A line with a closing date says nothing else up to this length.
 const LABEL_BYTES_MAX: usize = 64;
-/// A title is ambiguous if its occupation has less of the weight of all readings.
-const CLEAR_TITLE_PERCENT: u32 = 30;
 
 /// An advert with what a person needs to check it: where its requirements come from, and what was left out.
 #[derive(Default)]
@@ -83,11 +82,11 @@ impl Reading {
         let doubtful = licences::relax(&mut found);
         accept_practice(&mut found, vocabulary);
         let drafted = Draft::of_advert(&found, vocabulary);
-        let without = without_ambiguous_title(&mut found, &drafted.0, &reading.advert.title, vocabulary);
-        let readings = if without.is_some() { facts::QUESTION_ANSWERS } else { facts::QUESTION_ANSWERS / 2 };
+        let without = ambiguity::without_title(&mut found, &drafted.0, &reading.advert.title, vocabulary);
+        let is_ambiguous = without.is_some();
         reading.read_requirements(&found, without.unwrap_or(drafted), vocabulary);
         reading.quote(&found, &doubtful);
-        reading.ask_for_occupation(&found, readings);
+        reading.ask_for_occupation(&found, is_ambiguous);
         reading
     }
 
@@ -100,19 +99,22 @@ impl Reading {
         self.notes.extend(others.map(|text| format!("not compared: {text}")));
     }
 
-    /// Offers so many `readings` of the title, and then the closest occupations.
-    fn ask_for_occupation(&mut self, found: &Extraction, readings: usize) {
+    /// Offers the readings of the title, and then the closest occupations.
+    fn ask_for_occupation(&mut self, found: &Extraction, is_ambiguous: bool) {
         let advert = &mut self.advert;
         if advert.occupation.is_some() {
             return;
         }
         let closest = titles::closest(&advert.title, Some(found.language), facts::QUESTION_ANSWERS);
+        let readings = if is_ambiguous { facts::QUESTION_ANSWERS } else { facts::QUESTION_ANSWERS / 2 };
         let read = found.occupations.iter().take(readings).map(|one| one.skill.clone());
-        let mut answers = Vec::new();
-        for answer in read.chain(closest).map(AdvertAnswer::Occupation) {
-            answers.extend(
-                (!answers.contains(&answer) && answers.len() < facts::QUESTION_ANSWERS).then_some(answer),
-            );
+        let mut offered = Vec::new();
+        for id in read.chain(closest) {
+            offered.extend((!offered.contains(&id) && offered.len() < facts::QUESTION_ANSWERS).then_some(id));
+        }
+        let answers = offered.iter().cloned().map(AdvertAnswer::Occupation).collect();
+        if is_ambiguous {
+            advert.weights.meanings = offered;
         }
         let (doubt, line) = (Doubt::Occupation, advert.sources.title);
         advert.questions.push(build!(AdvertQuestion { doubt, line, answers }));
@@ -219,31 +221,6 @@ impl Reading {
         self.notes.extend(cut.clone());
         advert.unread = omissions.unread.into_iter().chain(cut).chain(past_limit).collect();
     }
-}
-
-/// The requirements without an occupation, for a title such as "Designer" or "Operations Specialist" that has no clear reading.
-/// `None` also if no skill can stand in for it.
-fn without_ambiguous_title(
-    found: &mut Extraction,
-    draft: &Draft,
-    title: &str,
-    vocabulary: &Vocabulary,
-) -> Option<(Draft, Omissions)> {
-    let need = &draft.must.first().filter(|one| one.need.skill().is_occupation())?.need;
-    // Readings of the same work support each other, but one word does not say enough for that.
-    let counts = |id: &SkillId| id == need.skill() || title.contains(' ') && need.any_of().contains(id);
-    let own: u32 = found.occupations.iter().filter(|one| counts(&one.skill)).map(|one| one.weight).sum();
-    let total: u32 = found.occupations.iter().map(|one| one.weight).sum();
-    // A plant electrician is some kind of electrician.
-    let names_one =
-        || title.rsplit(' ').take(1).chain([title]).any(|name| titles::is_certain(name, Some("en")));
-    if 100 * own >= CLEAR_TITLE_PERCENT * total || !titles::is_english(title) || names_one() {
-        return None;
-    }
-    let readings = std::mem::take(&mut found.occupations);
-    let without = Draft::of_advert(found, vocabulary);
-    found.occupations = readings;
-    Some(without).filter(|(draft, _)| !draft.must.is_empty())
 }
 
 /// Updates the quotations of a job whose text was edited. Its needs stay, so what the text now requires besides is not compared.

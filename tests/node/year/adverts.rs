@@ -1,6 +1,6 @@
 //! An advert's words, from a hosted workspace to the board and a member's phone.
 
-use super::*;
+use super::{licensing::settle, *};
 
 const ADVERT: &str = "Accountant\nLocation: Leeds, United Kingdom\nSalary: from £40,000 a year\n\nRequirements:\n\
     - Three years of experience in month-end close\n";
@@ -32,4 +32,41 @@ fn a_settled_requirement_reaches_the_posting_which_keeps_the_words_of_its_advert
     let mut phone = guild.join(1);
     phone.follow("Jobs").sees("from £40,000 a year").follow("Accountant").sees("SQL");
     phone.sees("month-end close (accounting department processes)");
+}
+
+#[test]
+#[virtual_time]
+fn people_of_every_meaning_of_a_title_match_until_one_is_chosen() {
+    let _app = phone::install_app();
+    let (guild, mut console) = Association::found();
+    let mut desk = guild.open_workspace(&mut console, "Sample Software", RECRUITER, false);
+    let mut phone = Browser::open(&text(&guild.hub.json(&["hub", "invite"])["link"]));
+    phone
+        .follow("Create my profile")
+        .fill("Job title", "software tester")
+        .fill("Town", "Leeds")
+        .press("Continue");
+    phone
+        .sign_in(&guild.mail, &address(1))
+        .press("Save and continue")
+        .proceed()
+        .sees("You can be found until");
+    drop(phone);
+    drop(guild.join(2));
+    settle();
+
+    for (title, is_asked) in [
+        ("Software Engineer - Test Automation", true),
+        ("Automation QA Engineer", true),
+        ("Software Engineer - Leeds", false),
+        ("Theatre Nurse (Part Time)", false),
+    ] {
+        let advert = format!("{title}\n\nRequirements:\n- JavaScript\n- Docker\n");
+        let read =
+            desk.go(&format!("{WORK}/hire/new")).fill("Job advert", &advert).press("Read the advert").text();
+        assert_eq!(read.contains("Which occupation is this job?"), is_asked, "{read}");
+        if is_asked {
+            desk.sees("software tester").press("Save and find matches").sees("Matches 1");
+        }
+    }
 }

@@ -27,3 +27,41 @@ fn a_school_with_an_employers_invitation_and_its_operator_are_told() {
         .press("Send ");
     assert!(!guild.mail.read(&address(1), "Safe Wiring").text.contains("/app/"), "this hub has no phone app");
 }
+
+#[test]
+#[virtual_time]
+fn a_synonym_of_an_occupation_is_not_certified_unasked() {
+    let (guild, mut console) = Association::found();
+    let mut school = guild.open_workspace(&mut console, "Sample College", TEACHER, true);
+    school
+        .go(&guild.work("/certificates/new"))
+        .fill("Title", "Sample Course")
+        .fill("Skills", "SQL; Playwright");
+    school.attach("Upload your class list", "class.csv", &list(1..2)).expect_refusal().press("Preview");
+    school
+        .sees("Type the standard name for “Playwright”")
+        .sees("dramaturge")
+        .sees("tools for ICT test automation");
+    school.fill("Skills", "tools for ICT test automation; dramaturge; staff accountant");
+    school.attach("Upload your class list", "class.csv", &list(1..2)).press("Preview").sees("Issue 1");
+}
+
+#[test]
+#[virtual_time]
+fn a_match_names_a_certificate_whose_title_begins_another() {
+    let _app = phone::install_app();
+    let (guild, mut console) = Association::found();
+    let mut desk = guild.open_workspace(&mut console, "Sample Hospital", RECRUITER, false);
+    let mut school = guild.open_workspace(&mut console, "Sample College", TEACHER, true);
+    let mut phone = guild.join(0);
+    for title in ["Sample Lifting", "Sample Lifting Refresher"] {
+        school.go(&guild.work("/certificates/new")).fill("Title", title);
+        school.attach("Upload your class list", "class.csv", &list(0..1));
+        school.press("Preview").press("Issue ").press("Send ");
+        phone.go(guild.mail.read(&address(0), title).link("/app/")).press("Collect my certificate");
+    }
+    phone.follow("Review and publish").proceed().sees("You can be found until");
+    settle();
+    desk.go(&format!("{WORK}/hire/new")).fill("Job advert", WARD_NURSE).press("Read the advert");
+    desk.press("Save and find matches").sees("Sample Lifting, Sample Lifting Refresher: Verified by");
+}

@@ -116,7 +116,7 @@ pub(crate) fn verifiers(site: &Site, language: Language, profile: &CandidateProf
     let mut shown = Vec::from_iter(claims().filter(|claim| {
         !origin::is_of_any(&claim.skill, claims().map(|one| &one.skill))
             && !claims()
-                .any(|one| Backing::of(one) == Backing::of(claim) && extends(&one.skill, &claim.skill))
+                .any(|one| Backing::of(one) == Backing::of(claim) && is_grade_of(&one.skill, &claim.skill))
     }));
     let asked = || profile.required.iter().chain(&profile.preferred).flat_map(|fit| &fit.met_by);
     shown.sort_by_key(|claim| {
@@ -138,10 +138,12 @@ pub(crate) fn verifiers(site: &Site, language: Language, profile: &CandidateProf
     said.reduce(|all, one| format!("{all} · {one}"))
 }
 
-/// Whether a certificate's title begins with another's, as a membership's with a grade does.
-fn extends(long: &SkillId, short: &SkillId) -> bool {
-    let names = licence::credential_name(long).zip(licence::credential_name(short));
-    names.is_some_and(|(long, short)| long.starts_with(&format!("{short} ")))
+/// Whether a certificate is the same membership as another, with a grade.
+fn is_grade_of(graded: &SkillId, membership: &SkillId) -> bool {
+    let extends = |long: &SkillId, short: &SkillId| long.as_str().starts_with(&format!("{short}-"));
+    let opening = |language: Language| licence::slug_id(&language.with("roll-title", [("hub", "".into())]));
+    extends(graded, membership)
+        && Language::ALL.into_iter().filter_map(opening).any(|opening| extends(membership, &opening))
 }
 
 /// The name given for this job, which is the one that [`warnings`] speaks of.

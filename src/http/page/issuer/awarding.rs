@@ -232,6 +232,7 @@ pub(crate) async fn check(site: &Site, language: Language, mut sent: Sent) -> Ou
     site.tables().keep_files(&mut sent);
     let (mut form, mut read) = (Form::of(language, sent), None);
     form.required("badge");
+    super::skills::check_occupations(site, &mut form, "skill");
     let typed = form.sent.get("skill").to_owned();
     let mut checked = plan(site, &mut form, &typed, &mut read).await;
     let names_skill = |fault: &TableFault| fault.code == Code::TABLE_SKILL_UNKNOWN;

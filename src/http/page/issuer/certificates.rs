@@ -235,7 +235,7 @@ pub(super) async fn save_school(site: &Site, form: &mut Form) -> Result<(), Erro
 /// What the certificates of a class have in common.
 fn read_class(site: &Site, form: &mut Form) -> Certificate {
     let (language, achievement) = (form.language, form.required("title"));
-    let skills = Labels::new(site, language).read_all(form, "skills", Wanted::Either);
+    let skills = super::skills::read(site, form, "skills");
     let awarded = award_date(form.sent.get("date"), now());
     let level = form.sent.get("level").parse::<u8>().ok().and_then(|level| Level::try_from(level).ok());
     if level.is_none() {

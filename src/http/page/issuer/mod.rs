@@ -13,6 +13,7 @@ pub(super) mod recipients;
 mod reference;
 pub(super) mod results;
 mod revocation;
+mod skills;
 
 use super::{columns, dates, form, labels, parts, sent, site, words};
 

@@ -6,7 +6,7 @@ use maud::html;
 use super::{
     certificates::save_school,
     form::Form,
-    labels::{self, Labels, Wanted},
+    labels::{self, Wanted},
     parts,
     site::{Answer, Outcome, Screen, Site},
     words::{Language, Translate},
@@ -58,7 +58,7 @@ async fn draw(site: &Site, form: &Form) -> Outcome {
 pub(super) async fn issue(site: &Site, mut form: Form) -> Outcome {
     save_school(site, &mut form).await?;
     let (name, role, language) = (form.required("name"), form.required("role"), form.language);
-    let skills = Labels::new(site, language).read_all(&mut form, "skills", Wanted::Either);
+    let skills = super::skills::read(site, &mut form, "skills");
     let [from, until] = ["from", "until"].map(|field| {
         let (text, is_needed) = (form.sent.get(field), field == "from" || !form.sent.get(field).is_empty());
         let day = award_date(text, now()).filter(|_| !text.is_empty());

@@ -113,6 +113,9 @@ pub struct Weights {
     pub occupation: Option<Need>,
     /// Every reading of the title, also one too doubtful to require.
     pub occupations: Vec<(SkillId, u32)>,
+    /// The occupations that an ambiguous title may mean. Each counts until one is chosen.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub meanings: Vec<SkillId>,
     pub skills: BTreeMap<SkillId, u32>,
     /// Languages as skills, which rank and are never required. With its code, one counts while the job has that language.
     pub languages: Vec<(SkillId, u32, Option<Language>)>,
@@ -261,7 +264,7 @@ impl Advert {
     /// a text skills weigh by rarity.
     #[doc(hidden)]
     pub fn query(&self, vocabulary: &Vocabulary) -> Option<Job> {
-        let Weights { headline, occupation, occupations, skills, languages } = &self.weights;
+        let Weights { headline, occupation, occupations, skills, languages, .. } = &self.weights;
         let is_as_read = self.occupation.as_ref() == occupation.as_ref().map(Need::skill);
         let mut occupations = if is_as_read { occupations.clone() } else { Vec::new() };
         // A typed title counts with all its readings, as in a query.

@@ -142,7 +142,8 @@ impl<'a> Criteria<'a> {
     }
 
     fn does_the_work(&self, coverage: &Coverage<'_>, holdings: &[Holding], band: Option<Band>) -> bool {
-        if band > Some(Band::Distant) && self.work.is_some() {
+        let meanings = &self.advert.weights.meanings;
+        if band > Some(Band::Distant) && (self.work.is_some() || !meanings.is_empty()) {
             return true;
         }
         let asks_more = self.work.is_some() || !self.advert.required.iter().all(is_general_licence);
@@ -153,7 +154,8 @@ impl<'a> Criteria<'a> {
         let RequirementCount { met, required, .. } = telling(&self.advert.required);
         let meets_any = met + telling(&self.advert.preferred).met > 0;
         let Some((occupation, work)) = &self.work else {
-            return meets_any && (2 * met >= required || band > Some(Band::Distant));
+            return main_occupations(holdings).any(|id| meanings.contains(id))
+                || meets_any && (2 * met >= required || band > Some(Band::Distant));
         };
         let cosine = |held: &&Holding| work.cosine(&Embedding::of_concept(&held.skill, self.vocabulary));
         let (occupations, skills): (Vec<_>, Vec<_>) =

@@ -15,6 +15,7 @@ certs-certificate = Das Zertifikat
 certs-title = Titel
 certs-skills = Kenntnisse (optional)
 certs-skills-hint = Trennen Sie mehrere mit Semikolon. Arbeitgeber können Ihre Teilnehmenden damit finden.
+certs-skills-doubtful = Geben Sie für „{ $name }“ die Standardbezeichnung ein.
 certs-level = Niveau
 certs-date = Datum
 certs-years = { $years ->

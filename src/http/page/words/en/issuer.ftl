@@ -15,6 +15,7 @@ certs-certificate = The certificate
 certs-title = Title
 certs-skills = Skills (optional)
 certs-skills-hint = Separate several with semicolons. Employers can find your students by them.
+certs-skills-doubtful = Type the standard name for “{ $name }”.
 certs-level = Level
 certs-date = Date
 certs-years = { $years ->
