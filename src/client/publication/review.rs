@@ -191,7 +191,18 @@ impl Publication<'_> {
     #[doc(hidden)]
     pub async fn changes(&self, state: &PublicationState) -> Result<Vec<Change>, Error> {
         let Some(published) = &state.published else { return Ok(Vec::new()) };
-        let draft = self.review_with(None, Vec::new(), Issuers::Proposed).await?;
+        let review = || self.review_with(None, Vec::new(), Issuers::Proposed);
+        let mut draft = review().await?;
+        let is_backed = |id: &SkillId| {
+            draft.as_ref().is_some_and(|draft| {
+                draft.preview.content.claim(id).is_some_and(|one| one.backing().is_some())
+            })
+        };
+        // An empty browser has no status lists yet, and a draft lacks the credentials that need one.
+        if published.claims().iter().any(|claim| claim.backing().is_some() && !is_backed(claim.skill())) {
+            self.client.wallet().refresh_stale().await?;
+            draft = review().await?;
+        }
         let mut changes = state.changes(draft.as_ref().map(|draft| &draft.preview.content));
         let lacks_proof = |id: &SkillId| {
             published.claim(id).is_some_and(|claim| claim.backing().is_some() && claim.proof().is_none())

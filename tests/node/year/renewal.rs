@@ -18,6 +18,11 @@ const RETURNS: usize = 5;
 const ABSENT: [usize; 3] = [2, 3, 4];
 /// A cook for whom [`Association::advance_to`] reads no e-mail.
 const COOK: usize = 3;
+/// It has more skills than fit on a card.
+const FULL_CV: &str = "Sample CV\n\nExperience\nSoftware Developer, Sample Works, 2015 to now\n\nSkills\n\
+    Python, Java, JavaScript, TypeScript, PHP, Perl, Ruby, Erlang, Elixir, Haskell, Scala, Kotlin, Swift, C++\n\
+    SQL, MySQL, PostgreSQL, SQLite, MongoDB, Redis, Docker, Kubernetes, Ansible, Terraform, Jenkins, Git\n\
+    Linux, React, Angular, Django, Flask, CSS, HTML, MATLAB, COBOL, Lisp, Prolog, Groovy\n";
 
 /// A recruiter who searches for nurses on every day.
 pub struct DailySearch {
@@ -225,12 +230,8 @@ fn an_unpublished_certificate_is_offered_at_a_renewal_and_its_holder_is_warned_o
 fn a_skill_that_a_certificate_displaces_is_not_called_removed() {
     let _app = phone::install_app();
     let (guild, mut console) = Association::found();
-    let cv = "Sample CV\n\nExperience\nSoftware Developer, Sample Works, 2015 to now\n\nSkills\n\
-        Python, Java, JavaScript, TypeScript, PHP, Perl, Ruby, Erlang, Elixir, Haskell, Scala, Kotlin, Swift, C++\n\
-        SQL, MySQL, PostgreSQL, SQLite, MongoDB, Redis, Docker, Kubernetes, Ansible, Terraform, Jenkins, Git\n\
-        Linux, React, Angular, Django, Flask, CSS, HTML, MATLAB, COBOL, Lisp, Prolog, Groovy\n";
     let mut phone = Browser::open(&crate::harness::text(&guild.hub.json(&["hub", "invite"])["link"]));
-    phone.follow("Create my profile").attach("Upload your CV", "sample-cv.txt", cv).press("Read my CV");
+    phone.follow("Create my profile").attach("Upload your CV", "sample-cv.txt", FULL_CV).press("Read my CV");
     phone.sign_in(&guild.mail, &address(COOK));
     phone.fill("Town", "Leeds").press("Continue with these words").proceed().sees(VISIBLE);
     drop(phone);
@@ -240,4 +241,29 @@ fn a_skill_that_a_certificate_displaces_is_not_called_removed() {
         phone.go(&format!("{APP}/{page}")).sees("No room on your card: ").sees("stays in your profile");
         assert!(!phone.text().contains("Removed"), "{}", phone.text());
     }
+}
+
+#[test]
+#[virtual_time]
+fn an_empty_browser_reports_no_changes_that_nobody_made() {
+    let _app = phone::install_app();
+    let (guild, _console) = Association::found();
+    guild.apply(
+        &format!("Name,Email,Member type\nSample Member,{},Fellow\n", address(COOK)),
+        &["--membership", "--everybody"],
+    );
+    world::sleep(Duration::from_secs(5));
+    let mut phone = Browser::open(guild.mail.read(&address(COOK), &guild.name).link("~"));
+    phone.sign_in(&guild.mail, &address(COOK)).press("Collect my certificate");
+    phone
+        .go(&format!("{APP}/start/cv"))
+        .attach("Upload your CV", "sample-cv.txt", FULL_CV)
+        .press("Read my CV");
+    phone.fill("Town", "Leeds").press("Continue with these words").sees("do not fit on the card");
+    phone.proceed().sees(VISIBLE);
+    drop(phone);
+    world::advance(85);
+    let mut phone = guild.sign_in(guild.mail.read(&address(COOK), "expires soon").link("/app/"), COOK);
+    let page = phone.sees("Member of Sample Guild (Fellow)").text();
+    assert!(!page.contains("not published yet"), "{page}");
 }
