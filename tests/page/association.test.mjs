@@ -230,10 +230,11 @@ test("a licence is confirmed on request, and the credential says what was checke
   await sheSees("/profile", /licence seen by Sample Guild/);
   const [{ id }] = await homes.nurse.ask("credential", "list");
   assert.match(printed(homes.nurse, "credential", "export", id), /That the holder is this person was not checked\. Sample Guild is not the licensing body/);
+  let seen = "";
   await eventually(async () => {
-    await homes.nurse.ask("publish", "--proofs");
-    return /verified by Sample Guild/i.test(printed(homes.hospital, "query", "wound care"));
-  });
+    seen = JSON.stringify(await homes.nurse.ask("publish", "--proofs")) + printed(homes.hospital, "query", "wound care");
+    return /verified by Sample Guild/i.test(seen);
+  }).catch((error) => assert.fail(`${error}: ${seen}`));
   assert.doesNotMatch(printed(homes.hospital, "query", "wound care"), /Seen By/);
 });
 

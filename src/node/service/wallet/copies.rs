@@ -2,6 +2,9 @@
 //!
 //! They are bound to this home's pseudonym, so every publication of it can have them again.
 
+#[cfg(test)]
+mod tests;
+
 use std::collections::BTreeMap;
 
 use knackmesh_protocol::{
@@ -143,18 +146,27 @@ impl OpenHome {
             return Ok(());
         };
         self.recall(std::slice::from_ref(&original)).await?;
-        let key = self.copy_key(id, &self.fetched_copies()?.remove(&id).unwrap_or_default()).public();
         let template = Template::of(&original, now());
         texts.truncate(2);
-        texts.retain(|text| {
+        let is_bound = |text: &str, topic: Id| {
+            let key = copy::key(&self.identity.view, topic).public();
             text.len() <= 4 * SUMMARY_PROOF_BYTES_MAX
-                && template
-                    .as_ref()
-                    .is_some_and(|template| template.accept(text, key, &self.verifier()).is_some())
-        });
+                && template.as_ref().is_some_and(|one| one.accept(text, key, &self.verifier()).is_some())
+        };
+        let noted = self.fetched_copies()?.remove(&id).and_then(|one| one.topic);
+        let is_valid = |text: &String| is_bound(text, noted.unwrap_or(id));
+        // A request that began before the source was noted has another key. The request to the source replaces it.
+        if noted.is_some() && texts.iter().any(|text| !is_valid(text) && is_bound(text, id)) {
+            return Ok(());
+        }
+        texts.retain(is_valid);
         if let Some(issuer) = original.issuer_did().filter(|_| !texts.is_empty()) {
             self.note_new_copies(issuer)?;
         }
-        self.change_copies(id, |fetched| fetched.texts = Some(texts))
+        self.change_copies(id, |fetched| {
+            if !texts.is_empty() || fetched.texts.is_none() {
+                fetched.texts = Some(texts);
+            }
+        })
     }
 }
