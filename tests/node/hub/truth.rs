@@ -285,6 +285,12 @@ fn a_message_reads_failed_after_thirty_days_unless_it_was_fetched() {
     fixture::start_employer(&mut employer, &hub);
     sees(&employer, &["inquiries", "1"], "/letters/1/delivery/state", "delivered");
     sees(&employer, &["inquiries", "1"], "/letters/2/delivery/state", "failed");
+
+    member.environment.clone_from(&later);
+    fixture::start_member(&mut member);
+    member.json(&["message", "1", "Any news?"]);
+    sees(&employer, &["inquiries", "1"], "/letters/3/text", "Any news?");
+    assert_eq!(employer.json(&["inquiries", "1"])["letters"][2]["delivery"]["state"], "failed");
 }
 
 #[test]

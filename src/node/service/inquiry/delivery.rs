@@ -78,7 +78,13 @@ impl OpenHome {
             let at_hub = journal.at_hub.get(&id).map(|at| Delivery::AtHub { at: *at });
             // A member sends no read receipts, so a searcher's item that is at the hub lasts as long as the hub keeps it.
             let can_time_out = !thread.sent || at_hub.is_none();
-            let is_unanswered = |left: &Timestamp| journal.heard.is_none_or(|heard| heard < *left);
+            // What she writes after it has expired does not show that she got it.
+            let is_unanswered = |left: &Timestamp| {
+                let theirs =
+                    thread.letters.iter().map(Signed::body).filter(|one| one.from() == thread.other());
+                let mut signs = theirs.map(Letter::written).chain(journal.heard);
+                !signs.any(|at| (*left..left.plus_ms(MAILBOX_MESSAGE_TTL_MS)).contains(&at))
+            };
             let has_expired = thread.sent
                 && deadlines.get(&id).is_none_or(|until| *until <= now())
                 && journal
