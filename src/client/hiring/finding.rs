@@ -6,7 +6,7 @@ use knackmesh_protocol::{
     place::Within,
     skill::{Level, Tier},
     terms::{Language, Region},
-    vocabulary::{Vocabulary, licence},
+    vocabulary::{Meaning, Vocabulary, licence},
 };
 
 use super::{CandidateClaim, CandidateProfile, Hiring, Support};
@@ -31,7 +31,7 @@ pub const TOP: usize = 200;
 pub struct Find {
     /// The occupation and the skills.
     pub advert: Advert,
-    /// Words that name neither. They are looked for in the text of profiles.
+    /// Words that are looked for in the text of profiles, even if they name an occupation.
     pub words: Vec<String>,
     pub within: Option<Within>,
     pub region: Option<Region>,
@@ -79,7 +79,11 @@ impl Find {
         // Several plain words are an unknown title, which ranks by its words.
         let is_plain =
             |word: &str| word.chars().all(char::is_alphanumeric) && !["AND", "OR", "NOT"].contains(&word);
+        let is_occupation = |words: &str| {
+            matches!(vocabulary.meaning(words), Some(Meaning::Occupation(_) | Meaning::Occupations(_)))
+        };
         let term = |words: &String| match words.contains(' ') && words.split(' ').all(is_plain) {
+            _ if is_occupation(words) => format!("text:{}", quoted(words)),
             true => format!("AND ({words})"),
             false => quoted(words),
         };

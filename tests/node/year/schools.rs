@@ -65,3 +65,29 @@ fn a_match_names_a_certificate_whose_title_begins_another() {
     desk.go(&format!("{WORK}/hire/new")).fill("Job advert", WARD_NURSE).press("Read the advert");
     desk.press("Save and find matches").sees("Sample Lifting, Sample Lifting Refresher: Verified by");
 }
+
+#[test]
+#[virtual_time]
+fn a_search_finds_a_tool_that_has_the_name_of_an_occupation() {
+    let _app = phone::install_app();
+    let (guild, mut console) = Association::found();
+    let mut desk = guild.open_workspace(&mut console, "Sample Hospital", RECRUITER, false);
+    let mut school = guild.open_workspace(&mut console, "Sample College", TEACHER, true);
+    let (mut phone, title) = (guild.join(0), "Test Automation with Playwright");
+    school.go(&guild.work("/certificates/new")).fill("Title", title);
+    school.attach("Upload your class list", "class.csv", &list(0..1));
+    school.press("Preview").press("Issue ").press("Send ");
+    phone.go(guild.mail.read(&address(0), title).link("/app/")).press("Collect my certificate");
+    phone.follow("Review and publish").proceed().sees("You can be found until");
+    settle();
+    let as_text = "Searched as text, not as a job title or skill: Playwright";
+    for (typed, people, reading) in [
+        ("Playwright", "1 person", as_text),
+        ("nurse, Playwright", "1 person", as_text),
+        ("nurse, barman", "0 people", "Occupation: nurse"),
+        ("barman", "0 people", "Occupation: bartender"),
+    ] {
+        desk.go(&format!("{WORK}/find")).fill("Job title or skills", typed).press("Search");
+        desk.sees(people).sees(reading);
+    }
+}

@@ -67,6 +67,13 @@ impl Searches {
         searches.iter().find(|search| search.number == number).cloned()
     }
 
+    fn reread(&self, number: u64, find: Find) {
+        let mut searches = self.0.lock().unwrap_or_else(PoisonError::into_inner);
+        if let Some(search) = searches.iter_mut().find(|search| search.number == number) {
+            search.find = find;
+        }
+    }
+
     fn add(&self, search: Search) -> u64 {
         let mut searches = self.0.lock().unwrap_or_else(PoisonError::into_inner);
         let number = searches.back().map_or(1, |last| last.number + 1);
@@ -194,9 +201,9 @@ pub(super) async fn begin(site: &Site, mut form: Form) -> Outcome {
             (find, read)
         })
         .await?;
-    let unknown = read.unwrap_or_else(|sentence| {
+    let Names { unknown, as_text } = read.unwrap_or_else(|sentence| {
         form.fault("skill", sentence);
-        Vec::new()
+        Names::default()
     });
     if !form.has_faults() && !find.advert.text.is_empty() && find.advert.check_searchable().is_err() {
         form.fault("skill", language.say("hire-occupation-needed"));
@@ -206,27 +213,56 @@ pub(super) async fn begin(site: &Site, mut form: Form) -> Outcome {
     }
 
     let (done, mut outcome) = watch::channel(None);
-    let (asking, wanted) = (site.clone(), find.clone());
+    let values = FIELDS.map(|name| (name, form.sent.get(name).to_owned()));
+    let number = site.searches().add(Search {
+        number: 0,
+        values,
+        find: find.clone(),
+        unknown,
+        outcome: outcome.clone(),
+    });
+    let site = site.clone();
     tokio::spawn(async move {
-        done.send_replace(Some(
-            asking.client().hiring().find(&wanted, asking.vocabulary()).await.map(Arc::new),
-        ));
+        done.send_replace(Some(run(&site, number, &find, as_text).await.map(Arc::new)));
     });
     let _ = tokio::time::timeout(PATIENCE, outcome.changed()).await;
-    let values = FIELDS.map(|name| (name, form.sent.get(name).to_owned()));
-    Ok(Answer::Go(format!(
-        "/find/{}",
-        site.searches().add(Search { number: 0, values, find, unknown, outcome })
-    )))
+    Ok(Answer::Go(format!("/find/{number}")))
 }
 
-/// Adds typed titles and skills to a search. Returns the sentences about unknown words, or that of a fault.
+/// Searches, and takes the reading `as_text` if only that finds a match.
+async fn run(site: &Site, number: u64, find: &Find, as_text: Option<Find>) -> Result<Findings, Error> {
+    let (client, vocabulary) = (site.client(), site.vocabulary());
+    let findings = client.hiring().find(find, vocabulary).await?;
+    let Some(as_text) = as_text.filter(|_| findings.listing.matches() == 0) else { return Ok(findings) };
+    let mentions = client.hiring().find(&as_text, vocabulary).await?;
+    if mentions.listing.matches() > 0 {
+        site.searches().reread(number, as_text);
+        return Ok(mentions);
+    }
+    // Only people of the last query can be contacted.
+    if findings.listing.entries.is_empty() {
+        Ok(findings)
+    } else {
+        client.hiring().find(find, vocabulary).await
+    }
+}
+
+/// What typed names come to, besides the search.
+#[derive(Default)]
+struct Names {
+    /// A sentence for each unknown word.
+    unknown: Vec<String>,
+    /// If the job title is only a synonym, the same search with it as text.
+    as_text: Option<Find>,
+}
+
+/// Adds typed titles and skills to a search. A fault is returned as a sentence.
 fn read_names(
     labels: Labels<'_>,
     language: Language,
     typed: &[(String, Level)],
     find: &mut Find,
-) -> Result<Vec<String>, String> {
+) -> Result<Names, String> {
     let mut names = Vec::new();
     for (text, level) in typed {
         let parts = match text.contains(',') && labels.resolve(text, Wanted::Either).is_ok() {
@@ -238,9 +274,10 @@ fn read_names(
     if names.len() > NAMES_MAX || (names.is_empty() && !typed.is_empty()) {
         return Err(language.with("find-names-count", [("most", NAMES_MAX.into())]));
     }
-    let (mut unknown, mut occupations) = (Vec::new(), Vec::new());
+    let (mut unknown, mut occupations, mut synonyms) = (Vec::new(), Vec::new(), Vec::new());
     for (name, level) in &names {
         match labels.requirement(name, Wanted::Either) {
+            Ok(picked) if labels.is_only_synonym(name, &picked) => synonyms.push((name.clone(), picked.id)),
             Ok(Picked { id, is_occupation: true, .. }) => occupations.push(id),
             Ok(Picked { id, .. }) => {
                 let level = if licence::is_exact(&id) { Level::MIN } else { *level };
@@ -261,6 +298,16 @@ fn read_names(
             },
         }
     }
+    let mut as_text = None;
+    if occupations.is_empty() {
+        if !synonyms.is_empty() {
+            as_text.insert(find.clone()).words.extend(synonyms.iter().map(|(name, _)| name.clone()));
+        }
+        occupations.extend(synonyms.into_iter().map(|(_, id)| id));
+    } else {
+        find.words
+            .extend(synonyms.into_iter().filter(|(_, id)| !occupations.contains(id)).map(|(name, _)| name));
+    }
     occupations.dedup();
     if occupations.len() > 1 {
         return Err(language.say("find-one-title"));
@@ -268,8 +315,9 @@ fn read_names(
     find.advert.occupation = occupations.pop().or(find.advert.occupation.take());
     if let Some((first, _)) = names.first().filter(|_| find.advert.title.is_empty()) {
         find.advert.title = sentence(first);
+        as_text.iter_mut().for_each(|other| other.advert.title = sentence(first));
     }
-    Ok(unknown)
+    Ok(Names { unknown, as_text })
 }
 
 /// Saves a search as a job.

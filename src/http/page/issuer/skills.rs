@@ -3,7 +3,6 @@
 use knackmesh_protocol::{
     linking::{Confidence, Linker},
     text::shown,
-    vocabulary::namesakes::{has_words, words},
 };
 
 use super::{
@@ -23,16 +22,13 @@ pub(super) fn read(site: &Site, form: &mut Form, field: &str) -> Vec<Picked> {
     skills
 }
 
-/// Marks the field if a name is only an occupation's synonym, since it may mean a product: Playwright is a test tool too.
+/// Marks the field if a name is only an occupation's synonym.
 pub(super) fn check_occupations(site: &Site, form: &mut Form, field: &str) {
     let (labels, language) = (Labels::new(site, form.language), form.language);
     let question = form.sent.get(field).split(['\n', ';', ',']).map(str::trim).find_map(|name| {
-        let picked = labels.resolve(name, Wanted::Either).ok().filter(|picked| picked.is_occupation)?;
+        let picked =
+            labels.resolve(name, Wanted::Either).ok().filter(|one| labels.is_only_synonym(name, one))?;
         let label = labels.of(&picked.id);
-        let is_in_label = |word: &str| has_words(&label, word) || has_words(&picked.label, word);
-        if name == picked.id.as_str() || words(name).any(is_in_label) {
-            return None;
-        }
         let linked = Linker::new().link(name, OFFERS);
         let likely = linked.iter().filter(|one| one.confidence >= Confidence::Medium);
         let names = Vec::from_iter([label].into_iter().chain(likely.map(|one| labels.of(&one.skill))));

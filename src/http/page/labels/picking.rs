@@ -8,7 +8,10 @@ use knackmesh_protocol::{
     skill::SkillId,
     text::shown,
     titles,
-    vocabulary::{Kind, Meaning, Names, Occupation, Skill},
+    vocabulary::{
+        Kind, Meaning, Names, Occupation, Skill,
+        namesakes::{has_words, words},
+    },
 };
 
 use super::Labels;
@@ -106,6 +109,13 @@ impl Labels<'_> {
             }
         }
         all
+    }
+
+    /// Whether a name shares no word with its occupation's label. It may then mean a product: Playwright is a test tool too.
+    pub(crate) fn is_only_synonym(&self, name: &str, picked: &Picked) -> bool {
+        let label = self.of(&picked.id);
+        let is_in_label = |word: &str| has_words(&label, word) || has_words(&picked.label, word);
+        picked.is_occupation && name != picked.id.as_str() && !words(name).any(is_in_label)
     }
 
     /// What an English or German name or a URI means; else a sentence with close names.
