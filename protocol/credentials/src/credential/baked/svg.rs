@@ -28,7 +28,7 @@ pub(super) fn extract(svg: &str) -> Result<Option<Baked>, BakedError> {
     root_tag(svg)?;
     let nodes_limit = u32::try_from(SVG_MARKUP_MAX).unwrap_or(u32::MAX);
     // A document type may be named; that it declares nothing was checked.
-    let options = ParsingOptions { allow_dtd: true, nodes_limit, entity_resolver: None };
+    let options = ParsingOptions { allow_dtd: true, nodes_limit, ..ParsingOptions::default() };
     let document = Document::parse_with_options(svg, options).map_err(|e| match e {
         Error::NodesLimitReached => BakedError::SvgTooComplex,
         e => BakedError::SvgSyntax(shown(&e.to_string())),
