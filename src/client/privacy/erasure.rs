@@ -9,7 +9,7 @@ use tokio::time::{Instant, sleep};
 
 use super::{Erase, ErasePlan, EraseReport, Privacy, Step, Unconfirmed};
 use crate::{
-    Client, Connection,
+    Client,
     admin::reserve,
     api::{
         Code, Error, Exit, inquiry::delivery::Delivery, jobs::applications::ApplicationState,
@@ -161,9 +161,10 @@ impl ProfileErasure {
     /// Signs and sends everything. Where other profiles stay, those that a request affects record it.
     async fn begin(&mut self, has_survivors: bool) -> Result<(), Error> {
         let client = self.client.clone();
-        if matches!(client.connection, Connection::Home(_)) && client.admin().node_status().await?.is_none() {
-            let config = Config { listen: Vec::new(), ..client.home()?.config()? };
-            self.node = Some(client.run(&config).await?);
+        if let Some(node) = client.open_node().await? {
+            let home = client.home()?;
+            let config = Config { listen: Vec::new(), ..home.config()? };
+            self.node = Some(Client::run_node(home, node, &config).await?);
         }
         for row in client.jobs().applications().await? {
             if row.state != ApplicationState::Waiting {
@@ -279,4 +280,33 @@ async fn delete(home: Home) -> Result<Vec<String>, Error> {
     crate::system::spawn_blocking(delete)
         .await
         .map_err(|e| Error::new(Exit::Failed, e.to_string(), "report this"))?
+}
+
+#[cfg(test)]
+mod tests {
+    #![allow(clippy::unwrap_used)]
+
+    use super::*;
+    use crate::{node::Node, settings};
+
+    /// `knack up` holds a new profile's home like this while it starts that profile's node.
+    #[tokio::test]
+    async fn an_erasure_waits_for_a_home_that_is_held_by_a_node_without_a_socket() {
+        let dir = tempfile::tempdir().unwrap();
+        let client = Client::init(dir.path().join("home")).unwrap();
+        client.release().await;
+        let homes = [client.home().unwrap().clone()];
+        for key in ["network.upnp", "network.lan"] {
+            settings::set(&homes[0], key, "false").unwrap();
+        }
+        let starting = Node::open(&homes[0]).unwrap();
+        let close = async move {
+            sleep(Duration::from_millis(200)).await;
+            drop(starting);
+        };
+        let (privacy, erase) = (client.privacy(), Erase::default());
+        let report = tokio::join!(privacy.erase_homes(&homes, &erase), close).0.unwrap();
+        assert_eq!(report.unconfirmed, []);
+        assert!(report.erased && !homes[0].dir().exists());
+    }
 }

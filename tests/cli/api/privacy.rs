@@ -46,7 +46,8 @@ fn a_script_takes_profiles_from_their_creation_to_their_erasure() {
 
     assert_eq!(own.get("erase")["profiles"], json!(["main", "main-2"]));
     assert_eq!(own.refused("post", "erase", &json!({"confirm": "yes"})).0, 400);
-    assert_eq!(own.post("erase", json!({"confirm": "everything"}))["erased"], true);
+    let report = own.post("erase", json!({"confirm": "everything"}));
+    assert_eq!(report["erased"], true, "{report:#}");
     assert!(ann.stop().success() && !ann.home().exists());
     Story::Privacy.assert_covered(&[&own, &theirs]);
 }
