@@ -1,9 +1,11 @@
 // `node src/web/profile.js` rewrites `deferred.txt` from the calls in the browser's tests. Run it after `.ci/run web`.
 
 import { execFileSync } from "node:child_process";
+import { once } from "node:events";
 import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
-import { tmpdir } from "node:os";
+import { availableParallelism, tmpdir } from "node:os";
 import { join } from "node:path";
+import { Worker } from "node:worker_threads";
 import { DEFERRED, DEFERRED_BYTES_MIN, readFunctions } from "./functions.js";
 
 const HEAD = `# Written by \`node src/web/profile.js\`: deferred functions, by their keys in functions.js. [profile] are called only for a first
@@ -27,7 +29,13 @@ const files = join(app, "files", JSON.parse(readFileSync(join(app, "app.json"), 
 for (const name of ["knack.wasm.br", "worker.js.br"]) rmSync(join(files, name), { force: true });
 writeFileSync(join(files, "worker.js"), PROBE + readFileSync("src/web/worker.js", "utf8"));
 execFileSync(join(web, "toolchain/bin/wasm-split"), ["--instrument", linked, "-o", join(files, "knack.wasm")]);
-execFileSync("tests/page/run", ["--test-name-pattern=without a CV she|from an invitation and a PDF|she answers with|she collects a|in German, a first", "phone/budget.mjs", "phone/first-visit.mjs", "phone/journey.mjs"], { env: { ...process.env, KNACK_APP_DIR: app, CALLS: folder }, stdio: "inherit" });
+const runTests = () => execFileSync("tests/page/run", ["--test-name-pattern=without a CV she|from an invitation and a PDF|she answers with|she collects a|in German, a first", "phone/budget.mjs", "phone/first-visit.mjs", "phone/journey.mjs"], { env: { ...process.env, KNACK_APP_DIR: app, CALLS: folder }, stdio: "inherit" });
+runTests();
+// Again on a busy processor. A slow visit runs other timers and destructors, and one missed function costs a whole chunk.
+const busy = Array.from({ length: 3 * availableParallelism() }, () => new Worker("for (;;);", { eval: true }));
+await Promise.all(busy.map((one) => once(one, "online")));
+runTests();
+await Promise.all(busy.map((one) => one.terminate()));
 
 const { functions } = readFunctions(readFileSync(linked));
 /** @param {string} purpose */
