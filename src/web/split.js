@@ -15,8 +15,9 @@ const binaryen = (/** @type {string} */ tool, /** @type {string[]} */ ...args) =
 
 const [, forProfile, forInquiry, forCv, seldom] = readFileSync(DEFERRED, "utf8").split(/^\[\w+\]$/m).map((keys) => new Set(keys.split(/\s+/)));
 const { functions, renamed } = readFunctions(readFileSync(linked));
-// Which arithmetic routines run, and who frees a shared value, depends on the clock, so a profile can miss them.
-const large = functions.filter(({ bytes, name }) => bytes >= DEFERRED_BYTES_MIN && !/compiler_builtins|drop_slow|5Dying/.test(name));
+// A profile can miss what depends on the clock: arithmetic routines, who frees a shared value, and the zeros of "09:05".
+const clockDependent = /compiler_builtins|drop_slow|5Dying|9Formatter7padding|11PostPadding/;
+const large = functions.filter(({ bytes, name }) => bytes >= DEFERRED_BYTES_MIN && !clockDependent.test(name));
 const chunks = [forProfile, forInquiry, forCv].map((keys) => large.filter(({ key }) => keys.has(key)));
 // What belongs to one module is likely to be called together.
 const subject = (/** @type {string} */ name) => name.replace(/Cs[0-9A-Za-z]*_/g, "").replace(/^.*?(?=knackmesh_)/, "");

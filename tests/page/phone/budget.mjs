@@ -17,6 +17,12 @@ let chromium;
 let guild;
 let sent = 0;
 
+/** A zone where it is five in the morning. A time with a leading zero runs more code than one without. */
+function earlyZone() {
+  const hoursWest = ((new Date().getUTCHours() + 7) % 24) - 12;
+  return `Etc/GMT${hoursWest < 0 ? "" : "+"}${hoursWest}`;
+}
+
 const counter = createServer((phone) => {
   const hub = connect(Number(new URL(guild.origin).port), "127.0.0.1").on("data", (bytes) => {
     sent += bytes.length;
@@ -53,7 +59,7 @@ for (const [title, town, home] of /** @type {const} */ ([
 ])) {
   test(`without a CV she is findable in 10 actions and 6 MB: ${title}`, async (t) => {
     sent = 0;
-    const phone = await Phone.open(chromium, guild.run("hub", "invite").link);
+    const phone = await Phone.open(chromium, guild.run("hub", "invite").link, "en-GB", earlyZone());
     t.after(() => phone.close());
     await phone.follow("Create my profile");
     const address = `${title.split(" ").at(-1)}@example.org`;

@@ -40,9 +40,10 @@ export class Phone {
    * @param {import("playwright-core").Browser} browser
    * @param {string} link
    * @param {string} [locale]
+   * @param {string} [timezoneId]
    */
-  static async open(browser, link, locale = "en-GB") {
-    const options = { viewport: { width: 360, height: 740 }, hasTouch: true, locale, timezoneId: "Europe/Berlin" };
+  static async open(browser, link, locale = "en-GB", timezoneId = "Europe/Berlin") {
+    const options = { viewport: { width: 360, height: 740 }, hasTouch: true, locale, timezoneId };
     const phone = new Phone(await (await browser.newContext(options)).newPage());
     await phone.page.addInitScript(RECORD_PROGRESS);
     await phone.actions.do(phone.page.goto(link));
