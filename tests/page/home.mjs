@@ -43,6 +43,9 @@ export class Home {
   listen = [];
   /** Whether its node listens where its settings say, and so keeps its addresses across restarts. */
   hasFixedPort = false;
+  /** A `RUST_LOG` for its node, whose output is then collected in `log`. */
+  logFilter = "";
+  log = "";
 
   constructor() {
     assert.ok(PROGRAM, "KNACK names the program; tests/page/run sets it");
@@ -71,7 +74,10 @@ export class Home {
     const joined = others.flatMap((address) => ["--bootstrap", address]);
     const listen = this.hasFixedPort ? [] : ["--listen", "/ip4/127.0.0.1/tcp/0"];
     const args = ["--home", this.folder, "--json", "up", ...listen, ...joined];
-    const node = spawn(PROGRAM, args, { stdio: ["ignore", "pipe", "ignore"] });
+    const node = spawn(PROGRAM, args, { stdio: ["ignore", "pipe", "pipe"], env: { ...process.env, ...(this.logFilter && { RUST_LOG: this.logFilter }) } });
+    node.stderr.on("data", (part) => {
+      if (this.logFilter) this.log += part;
+    });
     this.node = node;
     let said = "";
     for await (const part of node.stdout) {

@@ -49,13 +49,16 @@ async function online(home, work) {
 }
 
 /**
- * Runs the school until its answer has replaced the request at the hub, which is later than its own record changes.
+ * Runs the school until its answers are at the hub. A pass records them and then sends them, and has ended when the next begins.
  * @param {() => Promise<unknown>} isRecorded
  */
 async function schoolAnswers(isRecorded) {
-  const stored = async () => (await guild.ask("hub", "status")).bytes;
-  const before = await stored();
-  await online(school, () => eventually(async () => (await isRecorded()) && (await stored()) !== before));
+  school.logFilter = "knackmesh_client::duties=trace";
+  await online(school, async () => {
+    await eventually(isRecorded);
+    school.log = "";
+    await eventually(() => /a pass begins.*"requests"/.test(school.log));
+  });
 }
 
 /**
