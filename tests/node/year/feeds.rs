@@ -3,7 +3,7 @@
 use std::sync::{Arc, Mutex};
 
 use axum::{Router, http::StatusCode};
-use knackmesh_node::fetch::memory::Listening;
+use knackmesh_node::{clock::now, fetch::memory::Listening};
 use serde_json::{Value, json};
 
 use super::{Association, OFFICE, RECRUITER, WARD_NURSE, browser::Browser, licensing::settle};
@@ -132,6 +132,32 @@ fn an_alert_names_ten_jobs_of_a_feed_and_counts_the_others() {
     assert!(mail.text.contains("12 new jobs fit"), "{mail:?}");
     assert_eq!(mail.text.matches("Sample Foods · Leeds").count(), 10);
     assert_eq!(guild.days_of(&mail.to, "New jobs"), [1], "neither readings nor renewals make a job new");
+}
+
+#[test]
+#[virtual_time]
+fn a_job_that_stays_in_its_feed_closes_on_the_date_that_the_feed_states() {
+    let (guild, _console) = Association::found();
+    let day = now().plus_ms(3 * 86_400_000).to_rfc3339_seconds()[..10].to_owned();
+    let jobs = [
+        ("Baker", "expires_at", format!("{day}T10:00:00+00:00")),
+        ("Cook", "expirydate", day.clone()),
+        ("Driver", "closing_date", day.clone()),
+        ("Porter", "validThrough", day.clone()),
+        ("Waiter", "expirationdate", day.clone()),
+        ("Joiner", "expires_at", "Mon, 04 May 2020 10:00:00 +0000".to_owned()),
+        ("Welder", "pubDate", day.clone()),
+    ];
+    let jobs = String::from_iter(jobs.iter().enumerate().map(|(id, (title, element, date))| {
+        job(id, title, "Leeds", "").replace("</job>", &format!("<{element}>{date}</{element}></job>"))
+    }));
+    let site = FeedSite::start(9444, feed(&[&jobs]));
+    guild.hub.json(&["hub", "feed", "--add", &site.url]);
+    settle();
+    assert_eq!(titles(&guild.hub), ["Baker", "Cook", "Driver", "Porter", "Waiter", "Welder"]);
+    world::advance(5);
+    settle();
+    assert_eq!(titles(&guild.hub), ["Welder"]);
 }
 
 #[test]

@@ -19,6 +19,18 @@ const FORMATS: [(&str, &str); 6] = [
     ("workzag-jobs", "position"),
 ];
 
+/// The elements that state a job's closing date.
+const CLOSING_DATES: [&str; 8] = [
+    "expirationdate",
+    "expiration_date",
+    "expirydate",
+    "expiry_date",
+    "expires_at",
+    "closingdate",
+    "closing_date",
+    "validthrough",
+];
+
 pub(super) fn entries(source: &str) -> Result<Vec<FeedEntry>, DocumentError> {
     let source = well_formed(source);
     let document = office::parse(&source)
@@ -48,7 +60,7 @@ fn entry(job: Node<'_, '_>) -> FeedEntry {
         hours: text(&["jobtype", "job_type", "type", "schedule"])
             .replace("ltime", "l time")
             .replace("ttime", "t time"),
-        closes: text(&["expirationdate", "expiration_date"]),
+        closes: text(&CLOSING_DATES),
         ..FeedEntry::default()
     };
     let lists =
