@@ -36,7 +36,7 @@ pub enum Place {
 /// Why the phone app visits its hub. A visit includes the duties of those below it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Visit {
-    /// The owner has opened the app.
+    /// The owner has opened the app, or has left it open for hours.
     Opening,
     /// The owner has changed something.
     Change,

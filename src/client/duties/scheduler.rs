@@ -15,6 +15,8 @@ use crate::{Client, api::Error, backoff::Backoff, clock::now, system::is_browser
 
 /// The longest pause after a failed pass, unless the duty's interval is longer.
 const RETRY_MAX: Duration = Duration::from_secs(60);
+/// How often a phone app that stays open repeats the duties of its opening.
+const OPENING_EVERY_MS: u64 = 6 * 3_600_000;
 
 /// What one pass of a duty works with, and what it leaves.
 pub(crate) struct Pass<'a> {
@@ -138,13 +140,14 @@ pub(super) use duty;
 /// The duties of one home, each with its state.
 pub struct Scheduler {
     tasks: Vec<(&'static Duty, Box<dyn Task>)>,
-    has_visited: bool,
+    /// By the wall clock, since the monotonic one may stop while a phone sleeps.
+    last_opening: Option<Timestamp>,
 }
 
 impl Default for Scheduler {
     fn default() -> Self {
         let tasks = DUTIES.iter().filter_map(|duty| Some((duty, duty.start?()))).collect();
-        Scheduler { tasks, has_visited: false }
+        Scheduler { tasks, last_opening: None }
     }
 }
 
@@ -160,10 +163,15 @@ impl Scheduler {
 
 #[knackmesh_macros::boxed]
 impl Scheduler {
-    /// The phone app's duties, once. Its first visit after a change is the [`Visit::Opening`].
+    /// The phone app's duties, once. Its first visit after a change is the [`Visit::Opening`], and so is the first
+    /// after `OPENING_EVERY_MS`.
     pub async fn visit(&mut self, client: &Client, visit: Visit) -> Result<Vec<Error>, Error> {
-        let is_first = visit < Visit::Poll && !std::mem::replace(&mut self.has_visited, true);
-        self.run_once(client, Place::Phone(if is_first { Visit::Opening } else { visit })).await
+        let is_due = self.last_opening.is_none_or(|last| now().since_ms(last) >= OPENING_EVERY_MS);
+        let visit = if is_due && visit < Visit::Poll { Visit::Opening } else { visit };
+        if visit == Visit::Opening {
+            self.last_opening = Some(now());
+        }
+        self.run_once(client, Place::Phone(visit)).await
     }
 
     /// One pass of each duty of a place, until one fails. Returns what else could not be done.
