@@ -227,6 +227,32 @@ fn an_unpublished_certificate_is_offered_at_a_renewal_and_its_holder_is_warned_o
 
 #[test]
 #[virtual_time]
+fn an_app_that_stays_open_fetches_the_status_again_and_an_expired_certificate_is_called_so() {
+    let _app = phone::install_app();
+    let (guild, mut console) = Association::found();
+    drop(guild.join(COOK));
+    guild.award_for_a_year(&mut console, COOK..COOK + 1);
+    let mut phone = guild.collect(COOK);
+    phone.follow("Review and publish").proceed().sees(VISIBLE);
+    let recipients = || guild.sign_in_at_work(&guild.work("/recipients"), TEACHER).text();
+
+    // A status list is valid for 180 days, and its last 14 cause a warning.
+    for day in [170, 340] {
+        guild.advance_to(day);
+        phone.go(&format!("{APP}/stay")).proceed().sees(VISIBLE);
+        let home = phone.go(&format!("{APP}/home")).text();
+        assert!(!home.contains("stopped confirming"), "day {day}: {home}");
+    }
+    assert!(recipients().contains("Collected on"));
+
+    guild.advance_to(370);
+    phone.go(&format!("{APP}/home")).sees(&format!("No longer in your profile: {COURSE}. It has expired"));
+    let page = recipients();
+    assert!(page.contains("Expired on 4 January 2028") && !page.contains("Collected on"), "{page}");
+}
+
+#[test]
+#[virtual_time]
 fn a_skill_that_a_certificate_displaces_is_not_called_removed() {
     let _app = phone::install_app();
     let (guild, mut console) = Association::found();

@@ -18,6 +18,7 @@ use crate::{
     api::{Code, Error, Standing},
     client::issuer::{PickupFilter, PickupPage, PickupRow, PickupState, status_lists::Health},
     client::share::LinkState,
+    clock::now,
     network::Audience,
     page::wallets::scannable,
     wallet_settings::{Served, WalletSettings},
@@ -275,12 +276,13 @@ fn email(language: Language, row: &PickupRow) -> String {
 
 fn state(language: Language, row: &PickupRow) -> Markup {
     let dated = |name: &str, at| language.with(name, [("day", dates::day(language, at).into())]);
-    match (row.state, row.collected) {
-        (PickupState::Revoked, _) => tag("bad", &language.say("standing-cancelled")),
+    match (row.state, row.collected, row.valid_until.filter(|end| *end < now())) {
+        (PickupState::Revoked, ..) => tag("bad", &language.say("standing-cancelled")),
+        (.., Some(end)) => tag("care", &dated("certs-expired-on", end)),
         _ if row.standing == Some(Standing::Suspended) => tag("care", &language.say("check-on-hold")),
-        (_, Some(at)) => tag("good", &dated("certs-collected-on", at)),
-        (PickupState::Expired, _) => tag("care", &language.say("certs-state-expired")),
-        (PickupState::Restored, _) => tag("care", &language.say("certs-state-restored")),
+        (_, Some(at), _) => tag("good", &dated("certs-collected-on", at)),
+        (PickupState::Expired, ..) => tag("care", &language.say("certs-state-expired")),
+        (PickupState::Restored, ..) => tag("care", &language.say("certs-state-restored")),
         _ => tag("none", &language.say("certs-state-waiting")),
     }
 }

@@ -96,6 +96,7 @@ certs-download = Zertifikat herunterladen
 certs-download-email = E-Mail herunterladen
 certs-state-collected = Abgeholt
 certs-collected-on = Abgeholt am { $day }
+certs-expired-on = Abgelaufen am { $day }
 certs-state-waiting = Noch nicht abgeholt
 certs-state-expired = Code abgelaufen
 certs-state-restored = Code nach Wiederherstellung gesperrt

@@ -96,6 +96,7 @@ certs-download = Download certificate
 certs-download-email = Download e-mail
 certs-state-collected = Collected
 certs-collected-on = Collected on { $day }
+certs-expired-on = Expired on { $day }
 certs-state-waiting = Not collected yet
 certs-state-expired = Code expired
 certs-state-restored = Code stopped by a restore
