@@ -167,6 +167,9 @@ const FORM: Form = Form {
             own_files::TABLES,
             last_query::TABLES,
         ],
+        &[
+            // Format 11.
+        ],
     ],
     convert: saved_jobs::conversion::convert,
 };
