@@ -3,11 +3,13 @@
 //! Specification: `spec/pickup.md`.
 
 mod address;
+mod proof;
 
 use std::fmt;
 
 use serde::{Deserialize, Serialize};
 
+pub use self::proof::{AddressCode, AddressProof, Voucher};
 use crate::{
     base58,
     extension::Extension,
@@ -148,7 +150,13 @@ impl CollectionCode {
 
     /// The request by which `holder` collects.
     pub fn claim(&self, holder: &SecretKey) -> Collect {
-        Collect(Signed::sign(Claim { holder: holder.public(), node: self.node, secret: self.secret }, holder))
+        self.claim_with(holder, None)
+    }
+
+    /// The same with a proof of the pickup's address.
+    pub fn claim_with(&self, holder: &SecretKey, proof: Option<AddressProof>) -> Collect {
+        let claim = Claim { holder: holder.public(), node: self.node, secret: self.secret, proof };
+        Collect(Signed::sign(claim, holder))
     }
 }
 
@@ -174,11 +182,14 @@ pub struct Claim {
     pub node: PublicKey,
     /// The secret of the code.
     pub secret: Secret,
+    /// That the holder reads mail at the pickup's address.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub proof: Option<AddressProof>,
 }
 
 impl Statement for Claim {
     const DOMAIN: &'static str = "pickup";
-    const BYTES_MAX: usize = 256;
+    const BYTES_MAX: usize = 512;
 
     fn signer(&self) -> PublicKey {
         self.holder
@@ -217,4 +228,7 @@ pub enum Handover {
     Restored,
     /// The issuer cannot sign now. The code stays valid.
     Unavailable,
+    /// The claim does not prove the pickup's address, of which this is the first letter and the domain. Unless the claim
+    /// had a code, the issuer sends one there. The collection code stays valid.
+    Unproven(String),
 }

@@ -4,7 +4,7 @@ use knackmesh_protocol::{
     extension::{self, Envelope},
     id::NodeId,
     key::SecretKey,
-    pickup::{CodeError, Collect, CollectionCode, PREFIX, Secret},
+    pickup::{AddressCode, AddressProof, CodeError, Collect, CollectionCode, PREFIX, Secret, Voucher},
 };
 use proptest::prelude::*;
 
@@ -52,8 +52,34 @@ fn a_claim_names_its_holder_and_the_issuers_node() {
     );
 }
 
+#[test]
+fn a_voucher_covers_one_address_for_one_claim() {
+    let [hub, holder, other] = [2, 3, 4].map(|seed| SecretKey::from_seed([seed; 32]));
+    let subject = |secret, key: &SecretKey| Voucher::subject(&Secret::new([secret; 16]), &key.public());
+    let voucher = Voucher::sign(&hub, subject(1, &holder), "Kay@Example.org");
+    assert!(voucher.body().covers(subject(1, &holder), "kay@example.org"));
+    for (subject, address) in [
+        (subject(1, &other), "kay@example.org"),
+        (subject(2, &holder), "kay@example.org"),
+        (subject(1, &holder), "may@example.org"),
+        (subject(1, &holder), "\u{212a}ay@example.org"),
+    ] {
+        assert!(!voucher.body().covers(subject, address));
+    }
+    let proof = Some(AddressProof::Voucher(voucher));
+    let sent = extension::request(&code(&USUAL, [1; 16]).claim_with(&holder, proof.clone()));
+    assert_eq!(Envelope::decode(&sent).unwrap().open::<Collect>().unwrap().0.body().proof, proof);
+}
+
 proptest! {
     #![proptest_config(ProptestConfig { rng_seed: proptest::test_runner::RngSeed::Fixed(1), ..ProptestConfig::default() })]
+
+    #[test]
+    fn an_address_code_is_read_however_it_is_typed(hash: [u8; 32], gap in "[ -]{0,2}", other in ".{0,20}") {
+        let code = AddressCode::of(knackmesh_protocol::id::Id::of(&hash));
+        prop_assert!(code.is(&code.to_string().to_uppercase().replace('-', &gap)));
+        prop_assert!(!code.is(&other) && !code.is(&code.to_string()[1..]));
+    }
 
     #[test]
     fn a_code_survives_mail_programs(

@@ -62,7 +62,7 @@ pub struct Args {
     #[arg(long)]
     all: bool,
 
-    /// The transaction code that came with a link for a wallet
+    /// The code that the issuer has e-mailed to confirm your address, or the PIN of a link for a wallet
     #[arg(long, value_name = "PIN")]
     pin: Option<String>,
 }
@@ -85,7 +85,9 @@ impl Args {
         let has_file = self.files.iter().any(|one| one.is_file());
         let text = mailed.or_else(|| (!has_file).then(typed)).unwrap_or_default();
         match InvitationKind::of(&text) {
-            InvitationKind::Collection => return super::collect::run(&text, home, screen).await,
+            InvitationKind::Collection => {
+                return super::collect::run(&text, self.pin.as_deref(), home, screen).await;
+            }
             InvitationKind::Wallet { .. } => {
                 let report = wallet_link::collect(&text, self.pin, home, screen).await?;
                 return Ok(conclude(&report, self.all, screen));

@@ -38,7 +38,7 @@ pub struct Args {
     #[arg(long)]
     yes: bool,
 
-    /// The transaction code that came with an issuer's link
+    /// The code that the issuer has e-mailed to confirm your address, or the PIN of its link
     #[arg(long, value_name = "PIN")]
     pin: Option<String>,
 }

@@ -45,9 +45,9 @@ use crate::{
         Code, Error, Exit,
         hub::{
             console::{
-                FindMembers, GetCase, GetDesk, GetDirectoryDue, GetInvitedName, GetLog, GetPassedPosting,
-                GetVisitorCase, ListPassedPostings, NameInvitation, NoteDomain, OpenVisitorCase, Rule,
-                TendDirectory,
+                AddressInvitation, FindMembers, GetCase, GetDesk, GetDirectoryDue, GetInvitedAddress,
+                GetInvitedName, GetLog, GetPassedPosting, GetVisitorCase, ListPassedPostings, NameInvitation,
+                NoteDomain, OpenVisitorCase, Rule, TendDirectory,
             },
             site::InvitationLink,
         },
@@ -468,6 +468,16 @@ impl Console<'_> {
         self.client.call(&GetInvitedName { code: code.to_owned() }).await
     }
 
+    /// Fails if a code was sent to another address than this one.
+    pub async fn check_invited(&self, code: &str, address: &str) -> Result<(), Error> {
+        match self.client.call(&GetInvitedAddress { code: code.to_owned() }).await? {
+            Some(invited) if !invited.trim().eq_ignore_ascii_case(address.trim()) => {
+                Err(knackmesh_protocol::hub::request::Denial::Unproven.into())
+            }
+            _ => Ok(()),
+        }
+    }
+
     /// Grants an organisation's request: its address gets a named invitation, which shows that the address is its own.
     pub async fn grant_request(
         &self,
@@ -481,7 +491,11 @@ impl Console<'_> {
         if case.closed.is_some() {
             return Err(Objection::Settled.into());
         }
-        let link = self.create_invitation((1, INVITATION_TIME, true), Some(named)).await?.link;
+        let InvitationLink { link, invitation, .. } =
+            self.create_invitation((1, INVITATION_TIME, true), Some(named)).await?;
+        if !case.email.is_empty() {
+            self.client.call(&AddressInvitation { code: invitation.code, address: case.email }).await?;
+        }
         self.rule(Measure::Close(Outcome::Confirmed, None), reason, "", Some(number), Some(link)).await
     }
 

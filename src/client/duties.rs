@@ -96,6 +96,7 @@ const DUTIES: &[Duty] = &[
     duty!("partner jobs" [Node] seconds(5), [Served] => |pass| pass.client.hub().partner_jobs_pass(pass)),
     duty!("applicant mail" [Workspace] seconds(2), [Store] => |pass| pass.client.inquiry().applicant_mail_pass(pass)),
     duty!("school mail" [Node, Workspace] seconds(2), [Store] => |pass| pass.client.issuer().mail_pass(pass)),
+    duty!("address codes" [Node, Workspace, Command] seconds(2), [Store] => |pass| pass.client.issuer().address_pass(pass)),
     duty!("key replacement" [Node, Workspace] seconds(2), [Store] => |pass| pass.client.key_replacement().pass(pass)),
     duty!("member roll" [Workspace] seconds(2), [Store] => |pass, state| pass.client.roll_pass(pass, state)),
     duty!("lifetimes" [Node, Workspace] seconds(3600), [] => |pass, state| pass.client.lifetimes().pass(pass, state)),

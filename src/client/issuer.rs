@@ -1,5 +1,6 @@
 //! Issuing and revoking credentials.
 
+mod address_codes;
 pub(crate) mod awards;
 mod badge;
 mod batch;

@@ -167,7 +167,7 @@ fn router(client: Client, url: &str, scope: Scope) -> Result<Router, Error> {
         work: Arc::new(Semaphore::new(WALLET_WORK_MAX)),
     }));
     let mut routes = Router::new()
-        .route("/interactions/{id}", get(interactions::show))
+        .route("/interactions/{id}", get(interactions::show).post(interactions::prove))
         .route("/interactions/{id}/result", get(openid4vp::result))
         .route("/exchanges/{id}", post(interactions::exchange))
         .route("/requests/{state}", get(openid4vp::request))

@@ -4,6 +4,7 @@
 //! from an e-mail, whose link opens in an empty browser. The command line serves only to set up, invite, restore and count.
 //! All people and organisations are samples.
 
+mod addresses;
 mod adverts;
 mod alerts;
 mod badges;

@@ -280,7 +280,8 @@ test("a school asks on the site with an address at its domain, and gets a named 
   await press(visitor, "Ask to be confirmed");
   await task("Organisations", review("Sample College"), ...decide("Confirm Members see", ""));
   const school = setting.home();
-  await school.ask("join", found(await setting.mail("office@college.example"), /(https:\S+#\S+)/));
+  await assert.rejects(school.ask("join", found(await setting.mail("office@college.example"), /(https:\S+#\S+)/)), { code: 5 });
+  await school.ask("join", found(await setting.mail("office@college.example"), /(https:\S+#\S+~\S+)/));
   await school.ask("inquiry", "organisation", "--name", "Another Name", "--contact", "office@college.example");
   const { did } = await school.ask("status");
   await eventually(() => printed(homes.nurse, "hub", "directory") && JSON.stringify(homes.nurse.run("trust", "list")).includes(did));
@@ -306,7 +307,7 @@ test("each of a list of 50 members gets one e-mail, whose link invites and confi
   const mails = await Promise.all(addresses.map((address) => setting.mail(address)));
   assert.deepEqual(addresses.filter((address) => setting.unread(address)), []);
   const member = setting.home();
-  await member.ask("join", found(mails[49], /(https:\S+#\S+~\S+)/));
+  await setting.collect(member, found(mails[49], /(https:\S+#\S+~\S+)/), addresses[49]);
   await eventually(async () => (await member.ask("inquiry", "inbox")) && /licence seen by Sample Guild/.test(printed(member, "credential", "list")));
 });
 

@@ -59,6 +59,9 @@ before(async () => {
     home.run("node", "config", "set", "fetch.allow_loopback", "true");
     await home.ask("hub", "use", guild.invite());
   }
+  // The hub then vouches for her address, so the school sends her no code.
+  await student.ask("hub", "use", guild.origin, "--mail", "student1@example.org");
+  await student.ask("hub", "confirm", /^\d{8}/m.exec(guild.codes("student1@example.org")())?.[0] ?? assert.fail("no code"));
   await Promise.all([school.up(), student.up()]);
   chromium = await browser();
   office = await enter(chromium, school);

@@ -109,7 +109,7 @@ async function graduate(home, firstName, job, skill) {
     const node = setting.home();
     await node.ask("join", link);
     await node.ask("profile", "--town", "Leeds, GB", "--claim", job);
-    await (await node.up()).ask("import", code);
+    await setting.collect(await node.up(), code, email);
     await eventually(async () => (await node.ask("credential", "list", "--fetch"))[0]?.verified);
     await node.ask("publish", "--proofs-from", "all");
     device = new Computer(await enter(chromium, node));

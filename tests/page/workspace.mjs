@@ -151,6 +151,18 @@ export class Setting {
     return () => this.unread(address);
   }
 
+  /**
+   * Collects on the command line, in a home that has not confirmed the certificate's address.
+   * @param {Home} home
+   * @param {string} link or a collection code
+   * @param {string} address
+   */
+  async collect(home, link, address) {
+    await assert.rejects(home.ask("import", link));
+    const pin = found(await this.mail(address), /^([0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{4})$/m);
+    await eventually(() => home.ask("import", link, "--pin", pin).catch(() => false));
+  }
+
   /** @param {string} address */
   async invitation(address) {
     return found(await this.mail(address), /(https:\S+\/invitation\/\S+)/);

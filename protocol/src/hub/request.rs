@@ -259,6 +259,8 @@ pub enum Response {
     Denied(Denial),
     /// An invitation code.
     Invitation(String),
+    /// The hub's word on the member's confirmed address.
+    Voucher(Signed<crate::pickup::Voucher>),
     /// How a vault stands.
     Vault(vault::State),
     /// The hub's backup lacked the last version of a vault.
@@ -378,6 +380,9 @@ pub enum Denial {
     /// The code is missing, wrong, used up or expired.
     #[error("the code is missing, wrong, used up or expired")]
     Code,
+    /// The invitation is for an e-mail address, which the signer has not proven.
+    #[error("this invitation works only for the e-mail address that it was sent to")]
+    Unproven,
     /// The signer has no mailbox, or is not admitted.
     #[error("the hub does not know you as a member")]
     NotMember,

@@ -278,6 +278,7 @@ fn name_of(denial: Denial) -> &'static str {
         Denial::Full => "full",
         Denial::TooLarge => "too_large",
         Denial::Code => "code",
+        Denial::Unproven => "unproven",
         Denial::NotMember => "not_member",
         Denial::Unsupported => "unsupported",
         Denial::Unreachable => "unreachable",

@@ -13,6 +13,12 @@ limits! {
     PICKUP_FAILURES_BURST: u64 = 1000;
     /// The time until that party may send one more.
     PICKUP_FAILURES_EVERY_MS: u64 = 100;
+    /// The time in which the code for a pickup's address is not sent again.
+    ADDRESS_CODE_PAUSE_MS: u64 = 60_000;
+    /// The pause after a relay has put that e-mail off.
+    ADDRESS_CODE_RETRY_MS: u64 = 120_000;
+    /// Mailboxes that the link to one person of a member list opens until she has collected.
+    PERSONAL_INVITATION_USES: u32 = 4;
     /// Collection codes that a holder's home remembers.
     COLLECTIONS_MAX: usize = 64;
     /// Enrolments in courses that a student's home remembers.

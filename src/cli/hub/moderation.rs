@@ -400,7 +400,7 @@ impl Member {
 #[command(after_help = "\
 Examples:
   knack hub licences
-  knack hub licences 7 --confirm register
+  knack hub licences 7 --confirm person
   knack hub licences --members members.csv --licence 'Registered Nurse'
   knack hub licences --members members.csv --membership --complete --send")]
 pub struct Licences {
@@ -416,7 +416,7 @@ pub struct Licences {
     #[arg(long, requires = "number", conflicts_with_all = ["confirm", "decline"])]
     accept_issuer: bool,
 
-    /// Confirm it, and say what you checked
+    /// Confirm it, and say what you checked; `register` needs a sender who is on a member list under that name
     #[arg(long, value_name = "METHOD", requires = "number", value_parser = ["register", "photo", "badge", "person"])]
     confirm: Option<String>,
 

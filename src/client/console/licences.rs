@@ -22,7 +22,7 @@ use super::{
 use crate::{
     Client,
     api::hub::confirmations::{Confirmation, ListConfirmations, Requester, SetConfirmation, origin},
-    api::issuer::pickup::{PickupFilter, PickupRow},
+    api::issuer::pickup::{PickupFilter, PickupRow, PickupState},
     api::{Code, Error, Exit},
     clock::now,
     files::picture,
@@ -191,6 +191,18 @@ impl Console<'_> {
         Ok(found)
     }
 
+    /// Whether the association has the sender's confirmed address under the name that she gave. Only then does an entry in a
+    /// public register say anything about her.
+    pub async fn knows_sender(&self, file: &LicenceFile) -> Result<bool, Error> {
+        let address = file.requester.as_ref().and_then(|her| her.address.as_deref()).unwrap_or_default();
+        let name = words(&file.check.name);
+        // A name that is an address came from a badge, and nobody has checked it.
+        let is_hers = |row: &PickupRow| {
+            row.state != PickupState::Revoked && !row.name.contains('@') && words(&row.name) == name
+        };
+        Ok(!name.is_empty() && self.confirmations_of(address).await?.iter().any(is_hers))
+    }
+
     /// Of its digits without leading zeros, since people write a number with and without its prefix.
     fn number_digest(&self, number: &str) -> Result<Option<Id>, Error> {
         let has_digits = number.contains(|c: char| c.is_ascii_digit());
@@ -239,6 +251,12 @@ impl Console<'_> {
         language: Language,
     ) -> Result<Decided, Error> {
         let file = self.licence(number).await?;
+        if method == Method::Register && !self.knows_sender(&file).await? {
+            let message = "anybody can copy a name and a number from a register, and no member list has the sender under that name";
+            let error =
+                Error::new(Exit::Refused, message, "compare the licence with the sender's identity document");
+            return Err(error.with_code(Code::LICENCE_SENDER_UNKNOWN));
+        }
         let badge = if method == Method::Badge && file.has_badge() {
             self.examine_badge(&file).await.ok()
         } else {

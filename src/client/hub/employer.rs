@@ -47,8 +47,16 @@ impl Hubs<'_> {
     async fn become_admitted(&self, hub: HubAddress, code: String) -> Result<JoinedHub, Error> {
         let info = self.info(&hub).await?;
         let key = self.client.home()?.keys()?.node;
-        if self.order(&hub, &key, Action::Join { code }).await? != Response::Done {
-            return Err(unexpected());
+        match self.order(&hub, &key, Action::Join { code: code.clone() }).await {
+            Ok(Response::Done) => {}
+            Ok(_) => return Err(unexpected()),
+            Err(error) if error.code == Code::INVITATION_ADDRESS => {
+                self.order(&hub, &key, Action::MailInvitation { code }).await?;
+                let hint =
+                    "the hub has sent a new link there, which works only in this home: join with that one";
+                return Err(Error::new(Exit::Refused, error.message, hint).with_code(Code::INVITATION_MAILED));
+            }
+            Err(error) => return Err(error),
         }
         let admission =
             Admission { hub, name: info.name, joined: now(), is_guest: false, mail: Default::default() };

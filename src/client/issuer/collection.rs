@@ -4,10 +4,13 @@ use knackmesh_protocol::{
     copies::Original,
     credential::Credential,
     extension,
-    hub::HubAddress,
-    limits::{MESSAGE_BYTES_MAX, PICKUP_CODE_TTL_MAX_MS},
-    pickup::{Collect, CollectionCode, Handover},
-    wire,
+    hub::{
+        HubAddress,
+        request::{Action, Response},
+    },
+    limits::PICKUP_CODE_TTL_MAX_MS,
+    pickup::{AddressCode, AddressProof, Collect, CollectionCode, Handover, Voucher},
+    text::shown,
 };
 use tracing::{debug, warn};
 
@@ -17,7 +20,7 @@ use crate::{
         Code, Error, Exit, ImportOrder, Request,
         issuer::pickup::{
             Collection, CollectionState, KeptCollection, ListCollections, NoteCollectionAtHub, SetCollection,
-            SignClaim, refusal_of,
+            refusal_of, wrong_address_code,
         },
         publication::proofs::{NoteSource, Source},
         workspace::Wake,
@@ -29,7 +32,6 @@ use crate::{
         outbox::{Dial, NodeRequest},
         pacing,
     },
-    mismatch,
     network::check_entry,
     service::issuer::collections::find_code,
     settings,
@@ -43,47 +45,109 @@ const RETRY: Backoff = Backoff::seconds(10, 10 * 60).with_percent(110);
 const BUSY: Backoff = Backoff::seconds(1, 9).with_percent(300);
 const BUSY_RETRIES: u32 = 3;
 
+/// What an attempt does about the certificate's e-mail address.
+#[derive(Clone, Copy, Default)]
+struct Asking {
+    /// The code that was sent there.
+    address_code: Option<AddressCode>,
+    /// Whether the issuer is to send that code again, although a hub still has its answer.
+    again: bool,
+}
+
+enum Fetched {
+    /// With its id in the wallet.
+    Certificate(Box<Credential>, String),
+    AtHub,
+    Unproven(String),
+}
+
 #[knackmesh_macros::boxed]
 impl Wallet<'_> {
     /// Collects the certificate whose code is in `text`, which may be a whole e-mail, and joins its issuer's network.
     ///
     /// While the issuer is not reached the result is [`CollectionState::Waiting`], and [`Client::upkeep`] tries again.
-    /// Without a running node, one runs for as long as this call.
+    /// With [`CollectionState::NeedsCode`], go on with [`Wallet::collect_with`]. Without a running node, one runs for as
+    /// long as this call.
     ///
     /// # Errors
     /// [`Code::COLLECTION_INVALID`], or the issuer's refusal: [`Code::COLLECTION_EXPIRED`], [`Code::COLLECTION_TAKEN`]
     /// and their like.
     pub async fn collect(&self, text: &str) -> Result<Collection, Error> {
+        self.collect_with(text, None).await
+    }
+
+    /// The same with the code that the issuer has sent to the certificate's e-mail address.
+    ///
+    /// # Errors
+    /// As [`Wallet::collect`], and [`Code::COLLECTION_ADDRESS_CODE`], after which she can try again.
+    pub async fn collect_with(&self, text: &str, address_code: Option<&str>) -> Result<Collection, Error> {
+        let address_code = address_code.map(|typed| AddressCode::read(typed).ok_or_else(wrong_address_code));
+        let (address_code, id) = (address_code.transpose()?, find_code(text)?.secret().id().short());
         if let Some(invitation) = crate::invitation::beside_code(text)
             && !self.client.hub().is_member().await?
         {
-            self.client
-                .hub()
-                .use_hub(&crate::hub::UseHub::new(invitation))
-                .await
-                .map_err(explain_used_link)?;
+            match self.client.hub().use_hub(&crate::hub::UseHub::new(invitation)).await {
+                // The certificate does not depend on it, and its issuer replaces an expired link.
+                Err(error) if error.code == Code::HUB_CODE => {
+                    warn!(
+                        "the invitation in this link has ended, so it does not make you a member of the hub"
+                    )
+                }
+                joined => drop(joined?),
+            }
         }
-        let ((code, waiting), home) = (self.expect_collection(text).await?, self.client.home()?);
+        let earlier = self.kept_collection(&id).await?;
+        let asking = Asking {
+            again: earlier.as_ref().is_some_and(|kept| kept.collection.state == CollectionState::NeedsCode),
+            address_code: address_code.or_else(|| AddressCode::read(&earlier?.address_code?)),
+        };
+        let ((code, waiting), home) =
+            (self.expect_with(text, asking.address_code).await?, self.client.home()?);
         let may_start = matches!(self.client.connection, Connection::Home(_));
         let collection = if may_start && self.client.admin().node_status().await?.is_none() {
             let node = self.client.start(&home.config()?).await?;
-            let collection = Client::of_node(home, &node).wallet().collect_and_join(&code, waiting).await;
+            let collection =
+                Client::of_node(home, &node).wallet().collect_and_join(&code, waiting, asking).await;
             node.stop().await?;
             collection?
         } else {
-            self.collect_and_join(&code, waiting).await?
+            self.collect_and_join(&code, waiting, asking).await?
         };
         match collection {
             Collection { state: CollectionState::Refused, error: Some(error), id, .. } => {
                 self.forget_collection(&id).await?;
                 Err(error)
             }
+            Collection { state: CollectionState::NeedsCode, error: Some(error), .. } => Err(error),
             collection => Ok(collection),
         }
     }
 
+    /// Goes on with a collection that needs a code. Without one, the issuer sends it again. `None` if it has ended.
+    #[doc(hidden)]
+    pub async fn resume_collection(
+        &self,
+        id: &str,
+        address_code: Option<&str>,
+    ) -> Result<Option<Collection>, Error> {
+        let Some(code) = self.kept_collection(id).await?.and_then(|kept| kept.code) else { return Ok(None) };
+        self.collect_with(&code, address_code).await.map(Some)
+    }
+
+    async fn kept_collection(&self, id: &str) -> Result<Option<KeptCollection>, Error> {
+        Ok(self.client.call(&ListCollections {}).await?.into_iter().find(|kept| kept.collection.id == id))
+    }
+
     /// Keeps a code, which the duty then collects.
     pub(crate) async fn expect_collection(&self, text: &str) -> Result<(CollectionCode, Collection), Error> {
+        self.expect_with(text, None).await
+    }
+
+    async fn expect_with(
+        &self,
+        text: &str,
+        address_code: Option<AddressCode>,
+    ) -> Result<(CollectionCode, Collection), Error> {
         let code = find_code(text)?;
         if let Some(e) = code.addresses().iter().find_map(|address| check_entry(address).err()) {
             let error =
@@ -98,10 +162,11 @@ impl Wallet<'_> {
             issuer_name: None,
             credential: None,
             at_hub: false,
+            code_sent_to: None,
             error: None,
             since: now(),
         });
-        self.keep_collection(&waiting, Some(code.to_string())).await?;
+        self.keep_collection(&waiting, Some(&code), address_code).await?;
         Ok((code, waiting))
     }
 
@@ -129,13 +194,15 @@ impl Wallet<'_> {
     ) -> Result<(), Error> {
         let all = self.client.call(&ListCollections {}).await;
         let mut waiting = pass.or_retry(all);
-        waiting.retain(|kept| kept.code.is_some());
-        for KeptCollection { collection, code } in
+        waiting.retain(|kept| kept.code.is_some() && kept.collection.state != CollectionState::NeedsCode);
+        for KeptCollection { collection, code, address_code } in
             retries.due(pass, waiting, |kept| kept.collection.id.clone())
         {
             let Some(code) = code.and_then(|code| find_code(&code).ok()) else { continue };
             let id = collection.id.clone();
-            if let Err(error) = self.try_collecting(&code, collection).await {
+            let asking =
+                Asking { address_code: address_code.as_deref().and_then(AddressCode::read), again: false };
+            if let Err(error) = self.attempt(&code, collection, asking).await {
                 warn!(%error, "a certificate was not collected");
             }
             retries.back_off(pass, id, RETRY);
@@ -148,8 +215,9 @@ impl Wallet<'_> {
         &self,
         code: &CollectionCode,
         waiting: Collection,
+        asking: Asking,
     ) -> Result<Collection, Error> {
-        let (collection, addresses) = (self.try_collecting(code, waiting).await?, code.addresses());
+        let (collection, addresses) = (self.attempt(code, waiting, asking).await?, code.addresses());
         let is_relayed = addresses.iter().any(|address| address.contains("/p2p-circuit"));
         let hub =
             hub_in(code).filter(|_| collection.at_hub || collection.state == CollectionState::Collected);
@@ -158,11 +226,11 @@ impl Wallet<'_> {
             None => addresses,
         };
         match collection.state {
-            CollectionState::Refused => {}
+            CollectionState::Refused | CollectionState::NeedsCode => {}
             // Only joining dials through a relay.
             CollectionState::Waiting if is_relayed && !collection.at_hub => {
                 match self.client.admin().join(&addresses.join(" ")).await {
-                    Ok(_) => return self.try_collecting(code, collection).await,
+                    Ok(_) => return self.attempt(code, collection, asking).await,
                     Err(error) if error.exit == Exit::Network || error.code == Code::HUB_MEMBER => {}
                     Err(error) => return Err(error),
                 }
@@ -181,20 +249,35 @@ impl Wallet<'_> {
         code: &CollectionCode,
         waiting: Collection,
     ) -> Result<Collection, Error> {
+        self.attempt(code, waiting, Asking::default()).await
+    }
+
+    async fn attempt(
+        &self,
+        code: &CollectionCode,
+        waiting: Collection,
+        asking: Asking,
+    ) -> Result<Collection, Error> {
         let is_hopeless = now().since_ms(waiting.since) > PICKUP_CODE_TTL_MAX_MS;
-        let collection = match self.fetch_certificate(code).await {
-            Ok(None) if !is_hopeless => {
+        let collection = match self.fetch_certificate(code, asking).await {
+            Ok(Fetched::Unproven(address)) => update!(Collection {
+                state: CollectionState::NeedsCode,
+                code_sent_to: Some(shown(&address)),
+                error: asking.address_code.map(|_| wrong_address_code()),
+                ..waiting
+            }),
+            Ok(Fetched::AtHub) if !is_hopeless => {
                 let collection = update!(Collection { at_hub: true, error: None, ..waiting.clone() });
                 if !waiting.at_hub {
                     self.client.call(&NoteCollectionAtHub { id: waiting.id }).await?;
                 }
                 return Ok(collection);
             }
-            Ok(None) => {
+            Ok(Fetched::AtHub) => {
                 let error = Some(refusal_of(&Handover::Expired));
                 update!(Collection { state: CollectionState::Refused, error, ..waiting })
             }
-            Ok(Some((credential, id))) => update!(Collection {
+            Ok(Fetched::Certificate(credential, id)) => update!(Collection {
                 state: CollectionState::Collected,
                 achievement: credential.name(),
                 issuer: Some(credential.issuer().to_owned()),
@@ -211,18 +294,37 @@ impl Wallet<'_> {
             }
         };
         let collection = update!(Collection { at_hub: false, ..collection });
-        self.keep_collection(&collection, None).await?;
+        let kept = Some(code).filter(|_| collection.state == CollectionState::NeedsCode);
+        self.keep_collection(&collection, kept, None).await?;
         Ok(collection)
     }
 
-    /// Asks the issuer and stores the credential. Also returns its id in the wallet. `None` while a hub keeps the claim.
-    async fn fetch_certificate(&self, code: &CollectionCode) -> Result<Option<(Credential, String)>, Error> {
-        let claim = wire::unhex(&self.client.call(&SignClaim { code: code.to_string() }).await?);
-        let claim: Collect =
-            wire::decode(&claim.ok_or_else(mismatch)?, MESSAGE_BYTES_MAX).map_err(|_| mismatch())?;
+    /// The word of the issuer's hub on the address that this home has confirmed there, which spares her a code.
+    async fn voucher(&self, code: &CollectionCode) -> Result<Option<AddressProof>, Error> {
+        let (named, hubs) = (self.hubs_for(code).await?, self.client.hub());
+        let own =
+            hubs.memberships().await?.into_iter().find(|own| {
+                own.is_used() && own.offers_mail && named.iter().any(|hub| hub.node == own.hub.node)
+            });
+        let Some(own) = own else { return Ok(None) };
+        let subject = Voucher::subject(&code.secret(), &self.client.home()?.keys()?.root.public());
+        match hubs.order_as_member(&own.hub, Action::Vouch(subject)).await {
+            Ok(Response::Voucher(voucher)) => Ok(Some(AddressProof::Voucher(voucher))),
+            Err(error) if error.exit == Exit::Network => Err(error),
+            _ => Ok(None),
+        }
+    }
+
+    /// Asks the issuer and stores the credential.
+    async fn fetch_certificate(&self, code: &CollectionCode, asking: Asking) -> Result<Fetched, Error> {
+        let proof = match asking.address_code {
+            Some(given) => Some(AddressProof::Code(given.to_string())),
+            None => self.voucher(code).await?,
+        };
+        let claim = code.claim_with(&self.client.home()?.keys()?.root, proof);
         let mut pauses = (0..BUSY_RETRIES).map(|earlier| BUSY.pause(earlier));
         let handover = loop {
-            match (self.ask_issuer(code, &claim).await, pauses.next()) {
+            match (self.ask_issuer(code, &claim, asking.again).await, pauses.next()) {
                 (Err(error), Some(pause)) if error.code == Code::PEER_BUSY => {
                     tokio::time::sleep(pacing::jittered(pause)).await;
                 }
@@ -239,9 +341,10 @@ impl Wallet<'_> {
         let text = match handover {
             None => {
                 note(self.order_copies(&source, original, topic).await);
-                return Ok(None);
+                return Ok(Fetched::AtHub);
             }
             Some(Handover::Issued(text)) => text,
+            Some(Handover::Unproven(address)) => return Ok(Fetched::Unproven(address)),
             Some(refused) => return Err(refusal_of(&refused)),
         };
         let own = claim.0.body().holder.did();
@@ -255,7 +358,7 @@ impl Wallet<'_> {
         self.fetch_status(&credential).await?;
         note(self.collect_copies(NoteSource { id: credential.id(), topic, source }, original).await);
         note(self.fetch_updates_from(Some(&code.node())).await);
-        Ok(Some((credential, stored.credential.checks.id)))
+        Ok(Fetched::Certificate(Box::new(credential), stored.credential.checks.id))
     }
 
     /// Fetches the status of collected certificates.
@@ -308,7 +411,12 @@ impl Wallet<'_> {
     }
 
     /// Asks at the hub that the code names. Otherwise it asks directly, and then through a hub of this home.
-    async fn ask_issuer(&self, code: &CollectionCode, claim: &Collect) -> Result<Option<Handover>, Error> {
+    async fn ask_issuer(
+        &self,
+        code: &CollectionCode,
+        claim: &Collect,
+        again: bool,
+    ) -> Result<Option<Handover>, Error> {
         let hubs = self.hubs_for(code).await?;
         if crate::system::is_browser() && !code.addresses().is_empty() {
             let mut issuer = HubAddress::of(code.node());
@@ -320,25 +428,26 @@ impl Wallet<'_> {
         let request =
             NodeRequest { dial, ..NodeRequest::new(code.node(), hubs, from, code.secret().id(), bytes) };
         let hubs = self.client.hub();
-        let through_hub =
-            hubs.ask_node::<Collect>(&request, |answer| *answer != Handover::Unavailable, async {});
+        let is_final = |answer: &Handover| match answer {
+            Handover::Unavailable => false,
+            Handover::Unproven(_) => !again,
+            _ => true,
+        };
+        let through_hub = hubs.ask_node::<Collect>(&request, is_final, async {});
         hubs.send(&request, through_hub, self.client.extension(code.node(), code.addresses(), claim)).await
     }
 
-    async fn keep_collection(&self, collection: &Collection, code: Option<String>) -> Result<(), Error> {
-        let kept = Some(KeptCollection { collection: collection.clone(), code });
+    async fn keep_collection(
+        &self,
+        collection: &Collection,
+        code: Option<&CollectionCode>,
+        address_code: Option<AddressCode>,
+    ) -> Result<(), Error> {
+        let (code, address_code) =
+            (code.map(ToString::to_string), address_code.map(|given| given.to_string()));
+        let kept = Some(KeptCollection { collection: collection.clone(), code, address_code });
         self.client.call(&SetCollection { id: collection.id.clone(), kept }).await
     }
-}
-
-/// The invitation in an association's e-mail works once, also for somebody to whom it was forwarded.
-fn explain_used_link(error: Error) -> Error {
-    if error.code != Code::HUB_CODE {
-        return error;
-    }
-    let message = "this link was already used, or has expired; whoever opened it first got your certificate";
-    let hint = "if that was you, go on with that profile; otherwise ask its sender to revoke the certificate and send a new link";
-    Error::new(error.exit, message, hint).with_code(Code::HUB_CODE)
 }
 
 /// The addresses of a member's codes: through its hub, as through a relay.

@@ -198,7 +198,10 @@ impl Jobs<'_> {
         let wallet = self.client.wallet();
         let collection =
             wallet.collections().await?.into_iter().find(|known| Some(&known.id) == one.collection.as_ref());
-        if collection.as_ref().is_some_and(|known| known.state == CollectionState::Waiting) {
+        if collection
+            .as_ref()
+            .is_some_and(|known| matches!(known.state, CollectionState::Waiting | CollectionState::NeedsCode))
+        {
             return Ok(None);
         }
         let Some(id) = collection.and_then(|known| known.credential) else {

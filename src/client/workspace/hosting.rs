@@ -189,7 +189,10 @@ impl Hosting<'_> {
         home.init()?;
         let own = Client::lazy(home, |repair| warn!(repair));
         let invited = match &founding.code {
-            Some(code) => self.client.console("").invited_name(code).await?,
+            Some(code) => {
+                self.client.console("").check_invited(code, &founding.owner).await?;
+                self.client.console("").invited_name(code).await?
+            }
             None => None,
         };
         let (name, contact) = (

@@ -26,8 +26,8 @@ use crate::{
         hub::employer::{AddJoinedHub, Admission},
         hub::statistics::{HiringTotals, ReportHiringTotals},
         workspace::{
-            AnswerHosted, AwaitArrivals, CountMail, GetNextEnding, HoldsEverybody, InviteWithPickup,
-            ListUnread, MailPermit, PermitMail, RecallEndings, ReplayEndings, Wake,
+            AnswerHosted, AwaitArrivals, CountMail, EndPickupInvitation, GetNextEnding, HoldsEverybody,
+            InviteWithPickup, ListUnread, MailPermit, PermitMail, RecallEndings, ReplayEndings, Wake,
         },
     },
     clock::now,
@@ -249,6 +249,10 @@ impl Tenancy {
     /// The member's invitation that goes with a pickup of the association.
     pub async fn invitation(&self, pickup: u64, until: Timestamp) -> Result<Option<String>, Error> {
         self.host.hub.call(&InviteWithPickup { id: self.id.clone(), pickup, until }).await
+    }
+
+    pub async fn end_invitation(&self, pickup: u64) -> Result<(), Error> {
+        self.host.hub.call(&EndPickupInvitation { id: self.id.clone(), pickup }).await
     }
 
     pub async fn count_mail(&self, pickup: Option<u64>, is_refused: bool) -> Result<(), Error> {

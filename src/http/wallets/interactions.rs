@@ -5,7 +5,7 @@ use axum::{
     body::Bytes,
     extract::{self, Path},
     http::{HeaderMap, header},
-    response::{IntoResponse, Response},
+    response::{IntoResponse, Redirect, Response},
 };
 use knackmesh_protocol::credential::Format;
 use serde_json::{Value, json};
@@ -19,7 +19,7 @@ use crate::{
     },
     clock::now,
     openid::{
-        Denial, asking, issuing,
+        Denial, asking, issuing, link,
         tickets::Kind,
         vcalm::{self, OFFER_PROTOCOLS, REQUEST_PROTOCOLS},
     },
@@ -53,6 +53,9 @@ pub(super) async fn show(
             Ok(Interaction::Pickup(offered)) if offered.is_collected => {
                 Ok(pages::collected(language, url, &id, &offered))
             }
+            Ok(Interaction::Pickup(offered)) if offered.unproven.is_some() => {
+                Ok(pages::address_code(language, &offered, None))
+            }
             Ok(Interaction::Pickup(offered)) => Ok(pages::offer(language, url, &id, &offered)),
             Ok(Interaction::Request(ask)) => openid4vp::begin(&ask, &headers, language),
             Err(error) => Err(error),
@@ -62,8 +65,8 @@ pub(super) async fn show(
     let exchange = vcalm::exchange_url(url, &id);
     let protocols = match found.map_err(Refusal::not_found)? {
         Interaction::Pickup(Offered { redelivery: Some(_), .. }) => vcalm::protocols(Some(exchange), None),
-        Interaction::Pickup(Offered { has_pin, is_collected, .. }) => vcalm::protocols(
-            (!has_pin && !is_collected).then_some(exchange),
+        Interaction::Pickup(Offered { has_pin, is_collected, unproven, .. }) => vcalm::protocols(
+            (!has_pin && !is_collected && unproven.is_none()).then_some(exchange),
             Some((OFFER_PROTOCOLS, issuing::offer_link(url, &id, None))),
         ),
         Interaction::Request(ask) => {
@@ -72,6 +75,32 @@ pub(super) async fn show(
         }
     };
     Ok(Json(protocols).into_response())
+}
+
+/// Sends the code to the pickup's address, or takes it and leads to links that hold it. An exchange could not ask for it.
+pub(super) async fn prove(
+    extract::State(state): extract::State<State>,
+    Path(id): Path<String>,
+    Accepted(language): Accepted,
+    body: Bytes,
+) -> Response {
+    let typed =
+        form_urlencoded::parse(&body).find(|(name, _)| name == "code").map(|(_, code)| code.into_owned());
+    let (issuer, proven) =
+        (state.client().issuer(), typed.as_deref().and_then(|typed| link::with_address_code(&id, typed)));
+    let id = proven.unwrap_or(id);
+    let page = async {
+        let offered = issuer.offered(&id).await?;
+        Ok::<_, Error>(match (&offered.unproven, &typed) {
+            (None, _) => Redirect::to(&link::interaction(state.url(), &id)).into_response(),
+            (Some(_), Some(_)) => pages::address_code(language, &offered, Some("offer-code-wrong")),
+            (Some(_), None) => {
+                issuer.send_address_code(&id).await?;
+                pages::address_code(language, &offered, Some("offer-code-sent"))
+            }
+        })
+    };
+    page.await.unwrap_or_else(|error| pages::closed(language, error))
 }
 
 pub(super) async fn exchange(
@@ -88,6 +117,12 @@ pub(super) async fn exchange(
         }
         (Interaction::Pickup(Offered { has_pin: true, .. }), _) => {
             return Err(Denial::invalid_request("this certificate has a PIN, which needs OpenID4VCI").into());
+        }
+        (Interaction::Pickup(Offered { unproven: Some(_), .. }), _) => {
+            return Err(Denial::invalid_request(
+                "open the link in a browser, and confirm your e-mail address",
+            )
+            .into());
         }
         (Interaction::Pickup(_), None) => {
             vcalm::presentation_request(&state.tickets().mint(Kind::Nonce, "", now()), url, None)

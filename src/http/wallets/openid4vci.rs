@@ -17,6 +17,7 @@ use crate::{
     openid::{
         Denial,
         issuing::{self, CredentialRequest, LDP, SD_JWT, TokenRequest},
+        link,
         tickets::{Kind, Ticket},
     },
 };
@@ -63,18 +64,28 @@ async fn offer(state: &State, id: &str, configuration: Option<&str>) -> Answer {
         return Err(Denial::new("not_found", "this certificate was already collected").into());
     }
     let code = state.tickets().mint(Kind::Code, id, now());
-    Ok(Json(issuing::offer(state.url(), &configurations, &code, offered.has_pin)))
+    let mut offer = issuing::offer(state.url(), &configurations, &code, offered.has_pin);
+    if let Some(address) = &offered.unproven {
+        state.client().issuer().send_address_code(id).await.map_err(Refusal::not_found)?;
+        issuing::ask_for_address_code(&mut offer, address);
+    }
+    Ok(Json(offer))
 }
 
 pub(super) async fn token(extract::State(state): extract::State<State>, body: Bytes) -> Answer {
     let request = TokenRequest::parse(&body)?;
     let code = state.tickets().read(Kind::Code, &request.code, now())?;
+    let proven = request.pin.as_deref().and_then(|typed| link::with_address_code(&code.subject, typed));
     state.client().issuer().check_pin(&code.subject, request.pin).await.map_err(|error| {
         Refusal::of(if error.exit == Exit::Usage { "invalid_request" } else { "invalid_grant" }, error)
     })?;
     let mut tickets = state.tickets();
     tickets.spend(&[&code], now())?;
-    Ok(Json(issuing::token_response(&tickets.mint(Kind::AccessToken, &code.subject, now()))))
+    Ok(Json(issuing::token_response(&tickets.mint(
+        Kind::AccessToken,
+        proven.as_ref().unwrap_or(&code.subject),
+        now(),
+    ))))
 }
 
 pub(super) async fn nonce(extract::State(state): extract::State<State>) -> Json<Value> {

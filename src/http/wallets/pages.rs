@@ -91,6 +91,24 @@ pub(super) fn offer(language: Language, url: &str, id: &str, offered: &Offered) 
     page(language, Some(&offered.issuer_name), &offered.achievement, body)
 }
 
+/// Before the offer of a pickup whose address is not proven. `said` is the result of the last step.
+pub(super) fn address_code(language: Language, offered: &Offered, said: Option<&str>) -> Response {
+    let address = offered.unproven.as_deref().unwrap_or_default();
+    let body = html! {
+        p { (language.with("offer-code-why", [("address", address.into())])) }
+        @if let Some(said) = said {
+            p.note role="status" { (language.say(said)) }
+            form.flow method="post" {
+                label.ask { (language.say("offer-code")) input name="code" autocomplete="one-time-code" required; }
+                button.main-action { (language.say("offer-code-continue")) }
+            }
+        } @else {
+            form method="post" { button.main-action { (language.say("offer-code-send")) } }
+        }
+    };
+    page(language, Some(&offered.issuer_name), &offered.achievement, body)
+}
+
 /// For a wallet whose connection dropped while it collected.
 pub(super) fn collected(language: Language, url: &str, id: &str, offered: &Offered) -> Response {
     let formats = if offered.preferred == Format::SdJwt { [SD_JWT, LDP] } else { [LDP, SD_JWT] };

@@ -27,7 +27,7 @@ impl Code {
     pub const PIN_WRONG: Code = Code::new("pin_wrong");
 }
 
-/// How a phone wallet collects a pickup. Whoever has one of the links, and the PIN if there is one, can collect.
+/// How a phone wallet collects a pickup. It also takes the PIN, or a code that is e-mailed to the recipient.
 #[derive(Clone, Debug, Serialize, Deserialize, JsonSchema)]
 #[non_exhaustive]
 pub struct WalletLinks {
@@ -57,6 +57,9 @@ pub struct Offered {
     /// Whether it is work evidence, which has no form as an SD-JWT.
     #[serde(default)]
     pub is_evidence: bool,
+    /// The first letter and the domain of the address whose code the link still lacks.
+    #[serde(default)]
+    pub unproven: Option<String>,
 }
 
 /// A wallet that has proven control of a DID.
@@ -98,6 +101,8 @@ pub struct KeyProof {
 
 methods! {
     GetOffered "get_offered_pickup" { id: String } -> Offered where Computer => |home, p| home.offered(&p.id);
+    AskForAddressCode "ask_for_address_code" { id: String } -> () where Computer
+        => |home, p| home.ask_for_address_code(&p.id);
     /// A wrong code is the inner error, since the attempt has to be committed.
     CheckPin "check_pickup_pin" { id: String, pin: Option<String> } -> Result<(), Error> where Computer
         => |home, p| home.check_pin(p);

@@ -386,6 +386,9 @@ methods! {
     /// The member's invitation that goes with a pickup, if the workspace is the association's.
     InviteWithPickup "hosting.invite" { id: String, pickup: u64, until: Timestamp } -> Option<String> where Computer, Internal
         => |home, p| home.invite_with_pickup(&p.id, p.pickup, p.until);
+    /// Ends that invitation.
+    EndPickupInvitation "hosting.end_invitation" { id: String, pickup: u64 } -> () where Computer, Internal
+        => |home, p| home.end_pickup_invitation(&p.id, p.pickup);
     /// A workspace's name and standing in the directory.
     GetMailStanding "hosting.mail_standing" { id: String } -> (String, MailStanding) where Computer, Internal
         => |home, p| home.mail_standing(&p.id);

@@ -50,7 +50,7 @@ impl Node {
         if self.own.node_keys().all(|key| key.public() != claim.node) {
             return None;
         }
-        let handover = self.own.hand_over(&claim.secret, claim.holder.did());
+        let handover = self.own.answer_claim(claim);
         let handover = self.own.commit(handover).unwrap_or_else(|error| {
             warn!(%error, hint = error.hint, "a certificate could not be issued to the person who collects it");
             Handover::Unavailable

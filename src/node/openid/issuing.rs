@@ -39,6 +39,12 @@ pub fn offer(url: &str, configurations: &[&str], code: &str, has_pin: bool) -> V
     json!({"credential_issuer": url, "credential_configuration_ids": configurations, "grants": {PRE_AUTHORIZED: grant}})
 }
 
+/// Has the wallet ask for the code that was sent to an address.
+pub fn ask_for_address_code(offer: &mut Value, address: &str) {
+    let description = format!("The code that was just e-mailed to {address}");
+    offer["grants"][PRE_AUTHORIZED]["tx_code"] = json!({"input_mode": "text", "description": description});
+}
+
 pub fn issuer_metadata(url: &str, name: Option<&str>) -> Value {
     let names =
         |id| json!(Language::ALL.map(|language| json!({"name": language.say(id), "locale": language.tag()})));

@@ -139,7 +139,23 @@ pub fn digest(secret: &str) -> String {
 
 /// The secret in the link of a pickup.
 pub fn secret(id: &str) -> Option<Secret> {
-    Some(Secret::new(BASE64_URL_SAFE_NO_PAD.decode(id).ok()?.try_into().ok()?))
+    let (secret, code) = id.split_once('.').unwrap_or((id, ""));
+    let bytes = BASE64_URL_SAFE_NO_PAD.decode(secret).ok()?.try_into().ok()?;
+    code.bytes().all(|sign| sign.is_ascii_hexdigit() || sign == b'-').then(|| Secret::new(bytes))
+}
+
+/// The id of a link that also proves the pickup's address, if `typed` is the right code. It is never e-mailed.
+pub fn with_address_code(id: &str, typed: &str) -> Option<String> {
+    Some(format!(
+        "{}.{}",
+        token(secret(id)?.as_bytes()),
+        knackmesh_protocol::pickup::AddressCode::read(typed)?
+    ))
+}
+
+/// The code in such an id.
+pub fn address_code(id: &str) -> &str {
+    id.split_once('.').map_or("", |(_, code)| code)
 }
 
 /// The host of a URL, with its port. `None` if it names a user, who could pass for the host.

@@ -1,5 +1,6 @@
 //! Issuing credentials, and their status.
 
+mod addresses;
 mod authority;
 mod check_links;
 mod classes;

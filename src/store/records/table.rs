@@ -206,6 +206,8 @@ records! {
         /// The same for the pages with copies.
         COPY_PAGES: Key<BTreeSet<u32>> = "status_copy_pages", WithHome, Internal, Keep;
         COPY_SLOTS: Prefix<Vec<Option<Id>>> = "copy_slots ", By("erase_pickup"), Internal, Keep;
+        /// How far the proof of a pickup's address has come.
+        ADDRESS_CHECKS: Prefix = "address_check ", With(Pickup), Internal, Keep;
         /// The suspension of a pickup that has no status index yet.
         SUSPENDED_PICKUPS: Prefix<Mark> = "suspended_pickup ", With(Pickup), OnRequest(RECIPIENT), Keep;
         MAIL_RELAY: Key<Option<MailSettings>> = "mail_relay", WithHome, Secret, Keep;

@@ -258,7 +258,7 @@ fn a_member_is_warned_and_renews_and_a_visitor_with_her_name_stands_out() {
         phone.fill("Name on the licence", "Dana Sample").fill("Licence number", "RN 004711").proceed();
     };
     send(guild.join(1).go("https://localhost:8443/app/licence").fill("Licence", NURSE));
-    guild.hub.json(&["hub", "licences", "1", "--confirm", "register", "--for", "28d"]);
+    guild.hub.json(&["hub", "licences", "1", "--confirm", "person", "--for", "28d"]);
     guild.publish_confirmation(1);
 
     let hub = knackmesh::Client::open(guild.hub.home()).expect("a home");
@@ -280,7 +280,7 @@ fn a_member_is_warned_and_renews_and_a_visitor_with_her_name_stands_out() {
         .go(&format!("{WORK}/console/licences/3"))
         .sees("What the member sent")
         .sees("This sender holds it");
-    console.tick("Confirm the licence").proceed();
+    console.tick("Confirm the licence").fill("What you checked", "ID document").proceed();
     guild.publish_confirmation(1);
     guild.advance_to(30);
     let found = guild.found_for(NURSE);

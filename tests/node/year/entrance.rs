@@ -55,7 +55,8 @@ fn job(guild: &Association, console: &mut Browser) -> (Browser, String) {
 /// A second account of member 1, which gets her address only after it has collected.
 fn collect_in_a_duplicate(guild: &Association, link: &str) {
     let mut phone = Browser::open(link);
-    phone.skip_sign_in().proceed().fill("Your e-mail address", &address(1)).proceed();
+    phone.skip_sign_in().proceed().prove(&guild.mail, &address(1));
+    phone.fill("Your e-mail address", &address(1)).proceed();
     guild.enter_code(&mut phone, 1);
     phone.sees(COURSE);
 }

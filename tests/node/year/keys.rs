@@ -119,8 +119,8 @@ fn a_replacement_resumes_after_each_step_and_only_the_register_counts() {
     let [honest, suspended, waiting, dishonest] = [0, 1, 2, 3].map(|member| award(&tenant(&guild), member));
     let [holder, other] = [0, 1].map(|_| guild.member_at_home(""));
     let first = key_of(&guild, COLLEGE, &[]);
-    for (home, award) in [(&holder, &honest), (&other, &suspended)] {
-        home.run(&["import", &award.code]).ok();
+    for (home, award, member) in [(&holder, &honest, 0), (&other, &suspended, 1)] {
+        guild.mail.collect(home, &award.code, &address(member));
         holds_one_of(home, &first);
     }
     guild.run_at(COLLEGE, &["issuer", "suspend", &address(1)]).ok();
@@ -169,7 +169,7 @@ fn a_replacement_resumes_after_each_step_and_only_the_register_counts() {
     assert!(guild.mail.read(&address(2), COURSE).text.contains("any earlier code"));
     assert_eq!(key_of(&guild, COLLEGE, &[])["certificates"]["signed"], 3);
     holds_one_of(&holder, &second);
-    other.run(&["import", &pickup(&guild).code.expect("a new code")]).ok();
+    guild.mail.collect(&other, &pickup(&guild).code.expect("a new code"), &address(2));
     holds_one_of(&other, &second);
 
     // The second time, the hub ends between the key file and its register.
@@ -277,7 +277,7 @@ fn the_association_replaces_its_own_key_and_its_roll_and_licence_checks_go_on() 
     assert!(!accepts(&nurse, &forged));
 
     let case = guild.hub.json(&["hub", "licences"])[0]["number"].to_string();
-    guild.hub.json(&["hub", "licences", &case, "--confirm", "register"]);
+    guild.hub.json(&["hub", "licences", &case, "--confirm", "person"]);
     holds_one_of(&nurse, &key);
     let hub = Client::open(guild.hub.home()).expect("a home");
     let rows = world::block_on(hub.console("").confirmations_of(&address(1))).expect("issued");

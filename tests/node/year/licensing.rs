@@ -47,7 +47,7 @@ impl Association {
     /// The holder collects a workspace's certificate, and publishes its proof.
     pub(super) fn certify(&self, issuer: &str, holder: &Knack, what: &[&str]) -> Value {
         let pickup = self.offer_pickup(issuer, holder, what).ok().json();
-        holder.json(&["import", &text(&pickup["code"])]);
+        self.mail.collect(holder, &text(&pickup["code"]), &text(&pickup["email"]));
         settle();
         holder.json(&["inquiry", "inbox"]);
         holder.json(&["publish", "--proofs-from", "all"]);

@@ -146,7 +146,7 @@ fn both_are_told_of_a_licence_that_is_confirmed_for_45_days_and_either_renews_it
     let (guild, mut console) = Association::found();
     let ask = |phone: &mut Browser, case: &str| {
         phone.fill("Name on the licence", &name(0)).fill("Licence number", "RN 4711").proceed();
-        guild.hub.json(&["hub", "licences", case, "--confirm", "register", "--for", "45d"]);
+        guild.hub.json(&["hub", "licences", case, "--confirm", "person", "--for", "45d"]);
         guild.sign_in(&format!("{HUB}/app/home"), 0).sees("has confirmed your licence");
     };
     ask(guild.join(0).go(&format!("{HUB}/app/licence")).fill("Licence", NURSE), "1");

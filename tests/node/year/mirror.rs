@@ -40,7 +40,7 @@ fn a_certificate_outlives_the_hub_of_its_school() {
     let order = ["issue", "--pickup", "--name", &name(0), "--email", &address(0), "--out", &out];
     let pickup = first.run_at(SCHOOL, &[&order[..], &course].concat()).ok().json();
     phone.go(&guild.url("/app/collect")).fill("Collection code", &text(&pickup["code"]));
-    phone.press("Collect my certificate").sees(COURSE);
+    phone.press("Collect my certificate").prove(&first.mail, &address(0)).sees(COURSE);
     phone.follow("Review and publish").proceed().sees("You can be found until");
     drop(phone);
     settle();

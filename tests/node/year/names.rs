@@ -49,7 +49,7 @@ fn a_corrected_name_reaches_the_check_link_and_the_next_reply() {
 
 #[test]
 #[virtual_time]
-fn a_forwarded_link_shows_whose_licence_it_is_and_its_owner_learns_what_to_do() {
+fn a_reply_under_another_name_shows_whose_licence_it_is() {
     let _app = phone::install_app();
     let (guild, mut console) = Association::found();
     let mut desk = guild.open_workspace(&mut console, "Sample Hospital", RECRUITER, false);
@@ -68,13 +68,6 @@ fn a_forwarded_link_shows_whose_licence_it_is_and_its_owner_learns_what_to_do() 
     assert!(!desk.text().contains("Sample Guild (confirmed by"));
     let job = desk.go(&format!("{WORK}/hire/1?tab=interested")).text();
     assert_eq!(job.matches("A certificate has another name").count(), 2, "in the row and the panel: {job}");
-
-    let mail = guild.mail.sent().into_iter().find(|mail| mail.to == address(0)).expect("her e-mail");
-    Browser::open(mail.link("~"))
-        .expect_refusal()
-        .skip_sign_in()
-        .sees("This link was already used")
-        .sees("revoke it");
 }
 
 #[test]

@@ -123,8 +123,9 @@ fn is_verified(home: &Knack) -> bool {
     home.run(&["credential", "list", "--fetch", "--json"]).json()[0]["verified"] == true
 }
 
-fn collect(home: &Knack, award: &Award) {
-    home.run(&["import", &award.code]).ok();
+fn collect(guild: &Association, homes: &[Knack], member: usize, award: &Award) {
+    let home = &homes[member];
+    guild.mail.collect(home, &award.code, &address(member));
     until("the credential verifies", || is_verified(home).then_some(()));
 }
 
@@ -197,8 +198,8 @@ fn codes_links_and_the_power_to_revoke_outlive_a_restore() {
     let [waiting, earlier] = [0, 1].map(|member| guild.award(member));
     world::sleep(world::DAY * 3 / 2);
     let later = guild.award(2);
-    collect(&homes[1], &earlier);
-    collect(&homes[2], &later);
+    collect(&guild, &homes, 1, &earlier);
+    collect(&guild, &homes, 2, &later);
 
     let _lost = restore(&mut guild);
     for (home, award) in homes[1..].iter().zip([earlier, later]) {
@@ -208,7 +209,7 @@ fn codes_links_and_the_power_to_revoke_outlive_a_restore() {
         Browser::open(&award.link).sees("Revoked");
         assert!(!is_verified(home));
     }
-    collect(&homes[0], &waiting);
+    collect(&guild, &homes, 0, &waiting);
 }
 
 #[test]

@@ -77,7 +77,7 @@ fn one_visit_verifies_a_partners_member_again_after_two_replacements() {
     let certificate = guild.mail.read(&address(WELDER), COURSE);
     let mut phone = union.join(WELDER);
     phone.go(&certificate.link("/app/").replacen(&guild.domain(), &union.domain(), 1));
-    phone.press("Collect my certificate").sees(COURSE);
+    phone.press("Collect my certificate").prove(&guild.mail, &address(WELDER)).sees(COURSE);
     phone.follow("Review and publish").proceed().sees("You can be found until");
     settle();
     desk.fill("Job advert", ADVERT).press("Read the advert").press("Save and find matches");

@@ -182,6 +182,14 @@ pub enum Action {
         /// The code from the e-mail.
         code: String,
     },
+    /// Asks for the hub's word on the member's confirmed address, for a [`subject`](crate::pickup::Voucher::subject).
+    /// Answered by [`Response::Voucher`], or [`Response::Absent`].
+    Vouch(Id),
+    /// Has the hub send an employer's invitation to its address again, in a form that admits only the signer.
+    MailInvitation {
+        /// The invitation's code.
+        code: String,
+    },
     /// Has the hub send a request now, so that its receiver sees no address of the member. Answered by [`Response::Forwarded`].
     Forward {
         /// The receiver.
@@ -360,6 +368,7 @@ impl Action {
                 | Action::Decisions { .. }
                 | Action::Keep { .. }
                 | Action::Remind(_)
+                | Action::Vouch(_)
                 | Action::Tickets(_)
         )
     }
@@ -375,7 +384,7 @@ impl Action {
             Upload { .. } | Folder { .. } | StatusList { .. } | Invite | Vault { .. } | Watch { .. }
         );
         !has_key
-            && !matches!(self, Action::Escrow { .. } | Action::Recover(_))
+            && !matches!(self, Action::Escrow { .. } | Action::Recover(_) | Action::MailInvitation { .. })
             && !matches!(
                 self,
                 Open { .. }

@@ -3,7 +3,7 @@
 use serde::{Deserialize, Serialize};
 
 use super::{
-    Failure, Hub, Result, folders, hosting,
+    Failure, Hub, Next, Result, folders, hosting,
     marks::DAY_MS,
     node_key, require,
     restoration::{Replay, kind},
@@ -17,13 +17,19 @@ use crate::{
     },
     id::{Id, NodeId},
     key::PublicKey,
-    limits::{MEMBER_INVITATION_EVERY_MS, MEMBER_INVITATION_TTL_MS},
+    limits::{
+        MAIL_CODES_PER_DAY, MEMBER_INVITATION_EVERY_MS, MEMBER_INVITATION_TTL_MS, PERSONAL_INVITATION_USES,
+    },
+    pickup::AddressCode,
     time::Timestamp,
     wire,
 };
 
 /// How an invitation code for employers begins.
 pub const EMPLOYER_CODE_PREFIX: &str = "employer-";
+
+/// What separates an employer's code from the proof of its address.
+const BEFORE_PROOF: char = '~';
 
 /// Whom a code invites.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -45,6 +51,15 @@ struct Invitation {
     is_by_member: bool,
     #[serde(default, skip_serializing_if = "Option::is_none")]
     named: Option<Named>,
+    /// The e-mail address that it was sent to, and for which alone it works.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    address: Option<String>,
+}
+
+impl Invitation {
+    fn new(invited: Invited, uses: u32, expires: Timestamp, is_by_member: bool) -> Self {
+        Invitation { invited, uses, expires, is_by_member, named: None, address: None }
+    }
 }
 
 /// An invitation that the operator has ended, with its key.
@@ -131,10 +146,65 @@ impl Hub {
         node: &NodeId,
         code: &str,
     ) -> Result<(), Failure> {
+        let (code, proof) = code.split_once(BEFORE_PROOF).unwrap_or((code, ""));
+        // A hub without mail has not sent the link: its operator has handed it over.
+        if self.settings.mail && self.invited_address(storage, now, code)?.is_some() {
+            require(self.invitation_proof(node, code).is(proof), Denial::Unproven)?;
+        }
         if !has_joined(storage, node)? || self.named_by(storage, now, code)?.is_some() {
             require(self.admit_hosted(storage, now, node, Some(code))?, Denial::Code)?;
         }
         Ok(())
+    }
+
+    fn invitation_proof(&self, node: &NodeId, code: &str) -> AddressCode {
+        AddressCode::of(self.keyed("invitation proof", &[&node_key(node), &invitation_key(code)]))
+    }
+
+    /// The e-mail with the link that admits `node`, and no other.
+    pub(super) fn mail_invitation(
+        &self,
+        storage: &mut dyn Storage,
+        now: Timestamp,
+        node: &NodeId,
+        code: &str,
+    ) -> Result<Next, Failure> {
+        require(self.settings.mail, Denial::Unsupported)?;
+        let code = code.split(BEFORE_PROOF).next().unwrap_or_default();
+        let address = self.invited_address(storage, now, code)?.ok_or(Denial::Code)?;
+        let sent =
+            self.allowance(now, "codes of invitation", &[&invitation_key(code)], MAIL_CODES_PER_DAY.into());
+        require(storage.spend(&[sent])?, Denial::Busy)?;
+        // What was typed goes into the e-mail, so only the signs that count do.
+        let digits: String = code.to_ascii_lowercase().chars().filter(char::is_ascii_alphanumeric).collect();
+        let digits = digits.trim_start_matches(EMPLOYER_CODE_PREFIX.trim_end_matches('-'));
+        let (site, proof) = (
+            self.settings.address.url.as_deref().ok_or(Denial::Unsupported)?,
+            self.invitation_proof(node, code),
+        );
+        let code = format!("{site}/join#{EMPLOYER_CODE_PREFIX}{digits}{BEFORE_PROOF}{proof}");
+        Ok(Next::SendCode { address, language: "en".to_owned(), code })
+    }
+
+    /// The address for which alone a valid code works.
+    #[doc(hidden)]
+    pub fn invited_address(
+        &self,
+        storage: &dyn Storage,
+        now: Timestamp,
+        code: &str,
+    ) -> Result<Option<String>> {
+        let found = storage.read::<Invitation>(&invitation_key(code))?;
+        Ok(found.filter(|found| now < found.expires).and_then(|found| found.address))
+    }
+
+    /// Has an employer's code work only for the address that it is sent to.
+    #[doc(hidden)]
+    pub fn address_invitation(&self, storage: &mut dyn Storage, code: &str, address: String) -> Result<()> {
+        let key = invitation_key(code);
+        let Some(invitation) = storage.read::<Invitation>(&key)? else { return Ok(()) };
+        let expires = invitation.expires;
+        storage.write(&key, &Invitation { address: Some(address), ..invitation }, Some(expires))
     }
 
     /// The organisation that a valid code confirms.
@@ -262,12 +332,13 @@ impl Hub {
     ) -> Result<String> {
         let prefix = if invited == Invited::Employers { EMPLOYER_CODE_PREFIX } else { "" };
         let code = format!("{prefix}{}", code_of(Id::of(&random)));
-        let invitation = Invitation { invited, uses, expires, is_by_member: false, named: None };
+        let invitation = Invitation::new(invited, uses, expires, false);
         storage.write(&invitation_key(&code), &invitation, Some(expires))?;
         Ok(code)
     }
 
-    /// A single-use code for one person of a member list. The same `subject` and end give the same code, which is made once.
+    /// A code for one person of a member list, with spare uses, so that a stranger who opens her link does not shut her out.
+    /// The same `subject` and end give the same code, which is made once. Another end replaces it.
     #[doc(hidden)]
     pub fn invite_personally(
         &self,
@@ -275,16 +346,29 @@ impl Hub {
         subject: &[u8],
         expires: Timestamp,
     ) -> Result<String> {
-        let parts: [&[u8]; 2] = [&expires.unix_ms().to_be_bytes(), subject];
-        let (code, made) =
-            (code_of(self.keyed("personal invitation", &parts)), self.mark("invited personally", &parts));
+        let made = self.mark("invited personally", &[&expires.unix_ms().to_be_bytes(), subject]);
+        let code = self.personal_code(subject, expires.unix_ms());
         if !storage.contains(&made)? {
+            self.end_personal_invitation(storage, subject)?;
             storage.remember(&made, expires)?;
-            let invitation =
-                Invitation { invited: Invited::Members, uses: 1, expires, is_by_member: true, named: None };
+            storage.write(&self.mark("personal end", &[subject]), &expires.unix_ms(), Some(expires))?;
+            let invitation = Invitation::new(Invited::Members, PERSONAL_INVITATION_USES, expires, true);
             storage.write(&invitation_key(&code), &invitation, Some(expires))?;
         }
         Ok(code)
+    }
+
+    /// Ends the latest code for a `subject`.
+    #[doc(hidden)]
+    pub fn end_personal_invitation(&self, storage: &mut dyn Storage, subject: &[u8]) -> Result<()> {
+        if let Some(end_ms) = storage.read::<u64>(&self.mark("personal end", &[subject]))? {
+            storage.remove(&invitation_key(&self.personal_code(subject, end_ms)))?;
+        }
+        Ok(())
+    }
+
+    fn personal_code(&self, subject: &[u8], end_ms: u64) -> String {
+        code_of(self.keyed("personal invitation", &[&end_ms.to_be_bytes(), subject]))
     }
 
     /// A member's code for another mailbox. Until it is used, a repeated request gets the same one.
@@ -305,8 +389,7 @@ impl Hub {
             return Ok(code);
         }
         self.note_invitation(storage, now, member)?;
-        let invitation =
-            Invitation { invited: Invited::Members, uses: 1, expires, is_by_member: true, named: None };
+        let invitation = Invitation::new(Invited::Members, 1, expires, true);
         storage.write(&invitation_key(&code), &invitation, Some(expires))?;
         Ok(code)
     }

@@ -15,13 +15,14 @@ use super::{
 use crate::{
     hub::{
         moderation::MemberRecord,
-        request::{Denial, Mailbox},
+        request::{Denial, Mailbox, Response},
         storage::Storage,
     },
-    id::NodeId,
+    id::{Id, NodeId},
     key::PublicKey,
     limits::{HUB_OPENINGS_PER_PARTY, MAILBOX_IDLE_MS, MAILBOX_KEPT_MAX_MS, MAILBOX_MESSAGE_TTL_MS},
     peer::{Contact, party::Party},
+    pickup::Voucher,
     time::Timestamp,
 };
 
@@ -197,6 +198,16 @@ impl Hub {
         view: &PublicKey,
     ) -> Result<Option<(Option<String>, bool)>> {
         Ok(Account::load(storage, view)?.map(|one| (one.recipient.map(|to| to.address), one.is_visitor)))
+    }
+
+    /// Somebody who has stopped her e-mails still has the address with which she signs in.
+    pub(super) fn vouch(&self, storage: &dyn Storage, account: &Account, subject: Id) -> Result<Response> {
+        let address = match &account.recipient {
+            Some(recipient) => Some(recipient.address.clone()),
+            None => self.vault_record(storage, &account.view)?.and_then(|vault| vault.recovery_address),
+        };
+        Ok(address
+            .map_or(Response::Absent, |own| Response::Voucher(Voucher::sign(&self.node, subject, &own))))
     }
 
     /// The members for whose view and address, for notifications or for recovery, `is_meant` holds.

@@ -66,6 +66,10 @@ impl Hub {
                 self.join(storage, now, &NodeId::of(&signer), &code)?;
                 done(Vec::new())
             }
+            Action::MailInvitation { code } => {
+                self.mail_invitation(storage, now, &NodeId::of(&signer), &code)?.into()
+            }
+            Action::Vouch(subject) => self.vouch(storage, &account?, subject)?.into(),
             Action::Guest => {
                 self.receive_guest(storage, now, from, &NodeId::of(&signer))?;
                 done(Vec::new())

@@ -67,6 +67,9 @@ pub(super) struct PickupRevocation {
 pub(super) struct PastedCode {
     /// A collection code, or a text that holds one.
     code: String,
+    /// After the state `needs_code`: the code that the issuer has sent to the certificate's e-mail address.
+    #[serde(default)]
+    address_code: Option<String>,
 }
 
 pub(super) async fn list(client: Client, Which { text, batch, from }: Which) -> Result<PickupPage, Error> {
@@ -110,7 +113,7 @@ pub(super) async fn revoke(
 }
 
 pub(super) async fn collect(client: Client, Body(pasted): Body<PastedCode>) -> Result<Collection, Error> {
-    client.wallet().collect(&pasted.code).await
+    client.wallet().collect_with(&pasted.code, pasted.address_code.as_deref()).await
 }
 
 pub(super) async fn collections(client: Client) -> Result<Vec<Collection>, Error> {

@@ -115,6 +115,7 @@ fn is_visitor(file: &LicenceFile) -> bool {
 async fn evidence(page: &Page, number: u64, file: &LicenceFile) -> Result<Markup, Error> {
     let (language, register) = (page.language, page.console().appearance().await?.register);
     let before = page.console().confirmed_before(file).await?;
+    let is_unknown = !file.check.number.is_empty() && !page.console().knows_sender(file).await?;
     let examined = if file.has_badge() { page.console().examine_badge(file).await.ok() } else { None };
     // A bundle, or a credential without an achievement.
     let badge = if file.has_badge() && examined.is_none() {
@@ -123,7 +124,7 @@ async fn evidence(page: &Page, number: u64, file: &LicenceFile) -> Result<Markup
         None
     };
     Ok(html! {
-        @if is_visitor(file) { p.note.care { (page.say("console-visitor-why")) } }
+        @if is_unknown { p.note.care { (page.say("console-sender-unknown")) } }
         @if file.name_differs() { p.note.care { (page.say("badge-other-name")) } }
         dl.known {
             @for whom in file.recipient().iter().chain(examined.iter().flat_map(|badge| &badge.addresses)) {
@@ -178,8 +179,8 @@ async fn evidence(page: &Page, number: u64, file: &LicenceFile) -> Result<Markup
 
 pub(super) async fn show(page: Page, number: u64, form: Form) -> Outcome {
     let (language, opened) = (page.language, page.console().licence(number).await);
-    let is_offered = |method: Method, file: &LicenceFile| match method {
-        Method::Register => !file.check.number.is_empty(),
+    let is_offered = |method: Method, file: &LicenceFile, is_known: bool| match method {
+        Method::Register => is_known && !file.check.number.is_empty(),
         Method::Photo => file.has_photo(),
         Method::Badge => file.has_badge(),
         Method::Person => true,
@@ -187,9 +188,15 @@ pub(super) async fn show(page: Page, number: u64, form: Form) -> Outcome {
     };
     let (title, shown, actions, fields): (_, _, &[&str], _) = match &opened {
         Ok(file) => {
-            let methods = Method::ALL.into_iter().filter(|(method, _)| is_offered(*method, file));
-            let methods =
-                methods.map(|(_, name)| (name.to_owned(), page.say(&format!("console-method-{name}"))));
+            let is_known = page.console().knows_sender(file).await?;
+            let offered = Method::ALL.into_iter().filter(|(method, _)| is_offered(*method, file, is_known));
+            let mut methods = Vec::from_iter(
+                offered.map(|(_, name)| (name.to_owned(), page.say(&format!("console-method-{name}")))),
+            );
+            // That an ID document was seen is never preselected.
+            if methods.len() == 1 {
+                methods.insert(0, (String::new(), page.say("console-method-none")));
+            }
             let fields =
                 html! { (form.field("method", "console-method").options(methods)) (validity(&form)) };
             (file.label.clone(), evidence(&page, number, file).await?, &["accept", "refuse"], fields)
@@ -220,6 +227,10 @@ pub(super) async fn decide(page: Page, number: u64, mut form: Form) -> Outcome {
     let decided = match (form.sent.get("do"), Method::named(form.sent.get("method"))) {
         ("accept", Some(method)) => {
             page.console().confirm_licence(number, method, until(&form), page.language).await
+        }
+        ("accept", None) => {
+            form.fault("method", page.say("console-method-needed"));
+            return show(page, number, form).await;
         }
         ("refuse", _) => page.console().decline_licence(number, form.sent.get("reason")).await,
         _ => return Ok(Answer::Nothing),

@@ -13,8 +13,12 @@ use super::{
     words::{Language, Translate},
 };
 use crate::{
-    api::Error,
-    client::{invitation::InvitationKind, issuer::CollectionState, wallet::source::Fetching},
+    api::{Code, Error},
+    client::{
+        invitation::InvitationKind,
+        issuer::{Collection, CollectionState},
+        wallet::source::Fetching,
+    },
     page::{preferences::Preferences, profile::notifying},
 };
 
@@ -62,20 +66,7 @@ pub(crate) async fn collect(site: &Site, language: Language, text: &str) -> Outc
         return links::open(site, language, text).await;
     }
     match site.client().wallet().collect(text).await {
-        Ok(collection) => {
-            let next = format!("/collect/{}", collection.id);
-            if collection.state == CollectionState::Waiting {
-                Preferences::change(site.home(), |preferences| {
-                    preferences.awaited.push(collection.id.clone())
-                })?;
-            }
-            match collection.state {
-                CollectionState::Waiting | CollectionState::Collected => {
-                    notifying::after(site, "collecting", &next)
-                }
-                _ => Ok(Answer::Go(next)),
-            }
-        }
+        Ok(collection) => go_on(site, &collection),
         Err(error) => {
             let mut form = Form::new(language);
             form.sent.set("code", text);
@@ -85,10 +76,69 @@ pub(crate) async fn collect(site: &Site, language: Language, text: &str) -> Outc
     }
 }
 
+/// Leads to what became of an attempt.
+fn go_on(site: &Site, collection: &Collection) -> Outcome {
+    let next = format!("/collect/{}", collection.id);
+    if collection.state == CollectionState::Waiting {
+        Preferences::change(site.home(), |preferences| preferences.awaited.push(collection.id.clone()))?;
+    }
+    match collection.state {
+        CollectionState::Waiting | CollectionState::Collected => notifying::after(site, "collecting", &next),
+        _ => Ok(Answer::Go(next)),
+    }
+}
+
+/// Takes the code that was sent to the certificate's address, or has it sent again.
+pub(super) async fn prove(site: &Site, id: &str, mut form: Form) -> Outcome {
+    let (client, typed) = (site.client(), form.sent.get("address-code").to_owned());
+    let typed = Some(typed.as_str()).filter(|_| form.sent.get("again").is_empty());
+    let error = match client.wallet().resume_collection(id, typed).await {
+        Ok(Some(collection)) => return go_on(site, &collection),
+        Ok(None) => return Ok(Answer::Go(format!("/collect/{id}"))),
+        Err(error) => error,
+    };
+    let all = client.wallet().collections().await?;
+    match all.iter().find(|one| one.id == id && error.code == Code::COLLECTION_ADDRESS_CODE) {
+        Some(collection) => {
+            form.error("address-code", &error);
+            ask_for_code(collection, &form)
+        }
+        None => {
+            form.error("code", &error);
+            show(site, form).await
+        }
+    }
+}
+
+fn ask_for_code(collection: &Collection, form: &Form) -> Outcome {
+    let (language, here) = (form.language, format!("/collect/{}", collection.id));
+    let (title, address) =
+        (language.say("collect-prove"), collection.code_sent_to.as_deref().unwrap_or_default());
+    let body = html! {
+        div.head { h1 { (title) } p { (language.with("collect-prove-why", [("address", address.into())])) } }
+        (form.summary())
+        form.flow.narrow method="post" action={ (here) "/code" } {
+            (form.field("address-code", "collect-address-code").hint("collect-address-code-hint").complete("one-time-code").required())
+            button.main-action { (language.say("collect-now")) }
+        }
+        p.hint { (language.say("collect-prove-help")) }
+        div.actions {
+            form method="post" action={ (here) "/code" } { button.as-link name="again" value="yes" { (language.say("collect-prove-again")) } }
+            form method="post" action=(here) { button.as-link { (language.say("collect-give-up")) } }
+        }
+    };
+    Screen::with_form(title, PLACE, form, body)
+}
+
 /// What became of a code.
 pub(super) async fn result(site: &Site, language: Language, id: &str) -> Outcome {
     let all = site.client().wallet().collections().await?;
     let Some(collection) = all.into_iter().find(|one| one.id == id) else { return Ok(Answer::Nothing) };
+    if collection.state == CollectionState::NeedsCode {
+        let mut form = Form::new(language);
+        collection.error.iter().for_each(|error| form.error("address-code", error));
+        return ask_for_code(&collection, &form);
+    }
     let title = language.say(match collection.state {
         CollectionState::Collected => "collect-done",
         CollectionState::Waiting if collection.at_hub => "collect-at-hub",
@@ -180,10 +230,18 @@ pub(crate) async fn waiting(site: &Site, language: Language) -> Result<Markup, E
     let all = site.client().wallet().collections().await?;
     Ok(html! {
         @for one in all.iter().filter(|one| one.state != CollectionState::Collected) {
-            @let said = if one.state == CollectionState::Waiting { "collect-note-waiting" } else { "collect-refused" };
+            @let said = note_on(one.state);
             p.note.care { a href={ "/collect/" (one.id) } { (language.say(said)) } }
         }
     })
+}
+
+fn note_on(state: CollectionState) -> &'static str {
+    match state {
+        CollectionState::Waiting => "collect-note-waiting",
+        CollectionState::NeedsCode => "collect-note-code",
+        _ => "collect-refused",
+    }
 }
 
 /// For Home: the certificates that came after she had left.

@@ -24,6 +24,7 @@ screens! { v:
     post "/collected" Local => collecting::note_seen(&v.site, &v.sent),
     get "/collect/{code}" Local => collecting::result(&v.site, v.language, v.segment(1)).await,
     post "/collect/{code}" Local => collecting::forget(&v.site, v.segment(1)).await,
+    post "/collect/{code}/code" Local => collecting::prove(&v.site, v.segment(1), form::Form::of(v.language, v.sent.clone())).await,
     ; computer:
     get "/certificates" Issuer => certificates::show(&v.site, v.language, &v.sent).await,
     get "/certificates/new" Issuer => certificates::begin(&v.site, v.language, &v.sent).await,

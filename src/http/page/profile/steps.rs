@@ -74,6 +74,9 @@ pub(super) async fn connect(site: &Site, mut form: Form) -> Outcome {
     let failure = match InvitationKind::of(&text) {
         InvitationKind::Wallet { .. } => return collecting::collect(site, form.language, &text).await,
         InvitationKind::Collection => match site.client().wallet().collect(&text).await {
+            Ok(collection) if collection.state == CollectionState::NeedsCode => {
+                return go(&format!("/collect/{}", collection.id));
+            }
             Ok(collection) => collection.error.filter(|_| collection.state == CollectionState::Refused),
             Err(error) => Some(error),
         },

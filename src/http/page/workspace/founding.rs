@@ -175,6 +175,8 @@ pub(super) async fn found(mut entry: Entry) -> Step {
     let email = workspace::address(entry.form.sent.get("email")).unwrap_or_default();
     if email.is_empty() {
         entry.fault("email", "signin-no-address");
+    } else if let Err(error) = entry.server.client.console("").check_invited(&code, &email).await {
+        entry.form.error("email", &error);
     }
     let founding = Founding {
         organisation,

@@ -307,6 +307,10 @@ methods! {
         => |node, p| node.moderate(|hub, table| Ok(hub.case_of_token(table, p.token)?.as_ref().map(Into::into)));
     NameInvitation "console.name_invitation" { code: String, named: Named } -> () where Computer, WithoutIndex
         => |node, p| node.moderate(|hub, table| hub.name_invitation(table, &p.code, p.named));
+    AddressInvitation "console.address_invitation" { code: String, address: String } -> () where Computer, WithoutIndex
+        => |node, p| node.moderate(|hub, table| hub.address_invitation(table, &p.code, p.address));
+    GetInvitedAddress "console.invited_address" { code: String } -> Option<String> where Computer, WithoutIndex
+        => |node, p| node.moderate(|hub, table| hub.invited_address(table, crate::clock::now(), &p.code));
     GetInvitedName "console.invited_name" { code: String } -> Option<Named> where Computer, WithoutIndex
         => |node, p| node.moderate(|hub, table| hub.named_by(table, crate::clock::now(), &p.code));
     /// Without an encoded signed directory, the partner is removed.

@@ -24,6 +24,8 @@ impl Code {
     pub const ORGANISATION_BARRED: Code = Code::new("organisation_barred");
     /// A report names nothing that the home holds, or is too long.
     pub const REPORT_INVALID: Code = Code::new("report_invalid");
+    /// A licence was found in a register, and nothing shows that its sender is that person.
+    pub const LICENCE_SENDER_UNKNOWN: Code = Code::new("licence_sender_unknown");
     /// A licence check lacks a licence, a name, or a number or document.
     pub const LICENCE_CHECK_INVALID: Code = Code::new("licence_check_invalid");
     /// A file is not a PNG or JPEG picture that can be read.

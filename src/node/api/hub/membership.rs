@@ -13,6 +13,10 @@ use super::observed::{Clocks, Observed};
 use crate::api::{ClockRow, Code, Error, Exit, method::methods, rfc3339, schemas};
 
 impl Code {
+    /// The invitation works only for the e-mail address that it was sent to.
+    pub const INVITATION_ADDRESS: Code = Code::new("invitation_address");
+    /// The hub has sent a link for this home to the invitation's e-mail address.
+    pub const INVITATION_MAILED: Code = Code::new("invitation_mailed");
     /// The hub did not answer.
     pub const HUB_UNREACHABLE: Code = Code::new("hub_unreachable");
     /// Another hub answers at the hub's address.
@@ -54,6 +58,7 @@ impl From<Denial> for Error {
             Denial::Code => {
                 (Exit::Refused, "copy the whole code or link, or ask for a new one", Code::HUB_CODE)
             }
+            Denial::Unproven => (Exit::Refused, "use that address", Code::INVITATION_ADDRESS),
             Denial::NotMember => (Exit::Refused, "ask its operator for an invitation", Code::HUB_NOT_MEMBER),
             Denial::Unsupported => (Exit::Refused, "ask its operator", Code::HUB_UNSUPPORTED),
             Denial::Unreachable => (Exit::Network, "try again later", Code::PEER_UNREACHABLE),

@@ -60,7 +60,34 @@ pub struct MailDelivery {
     pub problem: Option<String>,
 }
 
+/// What the proof of a pickup's address leaves to do.
+#[derive(Clone, Debug, Serialize, Deserialize)]
+pub enum AddressTask {
+    SendCode(CodeMail),
+    /// Ends the hub's invitation that went with the pickup of this number.
+    EndInvitation(u64),
+}
+
+/// The e-mail with the code that proves a pickup's address.
+#[derive(Clone, Debug, Serialize, Deserialize)]
+pub struct CodeMail {
+    pub number: u64,
+    pub address: String,
+    pub code: String,
+    pub issuer_name: String,
+    /// What the holder's home calls the collection.
+    pub collection: String,
+    /// That of the pickup's own e-mail, if Knack has sent that.
+    pub language: Option<String>,
+    pub was_mailed: bool,
+}
+
 methods! {
+    /// The task that is due, else when the next one is.
+    TakeAddressTask "take_address_task" {} -> Result<AddressTask, Option<Timestamp>> where Computer
+        => |home, _| home.take_address_task();
+    FinishAddressTask "finish_address_task" { number: u64, is_code: bool } -> () where Computer
+        => |home, p| home.finish_address_task(p.number, p.is_code);
     GetRelay "get_relay" {} -> Option<MailSettings> where Computer => |home, _| home.mail_relay();
     SetRelay "set_relay" { relay: Option<MailSettings> } -> () where Computer => |home, p| home.set_mail_relay(p.relay);
     /// Queues those that are new or have failed; with `again`, all. Returns how many are queued.

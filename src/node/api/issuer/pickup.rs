@@ -52,6 +52,8 @@ impl Code {
     pub const COLLECTION_TAKEN: Code = Code::new("collection_taken");
     /// The issuer was restored from a backup, and has to send a new code.
     pub const COLLECTION_RESTORED: Code = Code::new("collection_restored");
+    /// The code that was to prove the certificate's e-mail address is wrong.
+    pub const COLLECTION_ADDRESS_CODE: Code = Code::new("collection_address_code");
     /// Too many codes wait in this home.
     pub const COLLECTIONS_FULL: Code = Code::new("collections_full");
 }
@@ -274,7 +276,7 @@ pub struct Pickup {
     /// The pickup.
     #[serde(flatten)]
     pub row: PickupRow,
-    /// The collection code, while it is valid. Whoever has it can collect.
+    /// The collection code, while it is valid. If the home can send e-mail, collecting also takes a proof of `email`.
     pub code: Option<String>,
     /// The links for phone wallets, while they are valid, if the home has a wallet server.
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -393,6 +395,8 @@ pub enum CollectionState {
     Collected,
     /// It was refused.
     Refused,
+    /// The issuer has sent a code to the certificate's e-mail address, and waits for it.
+    NeedsCode,
 }
 
 /// A code that this home's owner pasted.
@@ -414,6 +418,9 @@ pub struct Collection {
     /// Whether a hub keeps the claim for the issuer while it waits.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub at_hub: bool,
+    /// The first letter and the domain of the address that the issuer sends its code to.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub code_sent_to: Option<String>,
     /// Why it was refused, or why the last attempt failed.
     pub error: Option<Error>,
     /// When it was pasted.
@@ -427,6 +434,16 @@ pub struct Collection {
 pub struct KeptCollection {
     pub collection: Collection,
     pub code: Option<String>,
+    /// The code from the e-mail to the certificate's address, until the issuer has answered.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub address_code: Option<String>,
+}
+
+/// The refusal of a code that was to prove an address.
+pub fn wrong_address_code() -> Error {
+    let hint = "enter the code from the issuer's latest e-mail, such as 4d1f-a93c-77e0";
+    Error::new(Exit::Refused, "this is not the code that was sent to the certificate's address", hint)
+        .with_code(Code::COLLECTION_ADDRESS_CODE)
 }
 
 /// Why an issuer hands nothing over.
@@ -485,6 +502,4 @@ methods! {
     SetCollection "set_collection" { id: String, kept: Option<KeptCollection> } -> () => |home, p| home.set_collection(p);
     /// Records that a hub has taken the claim for a waiting code.
     NoteCollectionAtHub "note_collection_at_hub" { id: String } -> () => |home, p| home.note_collection_at_hub(&p.id);
-    /// The signed request for a code, as hexadecimal CBOR.
-    SignClaim "sign_pickup_claim" { code: String } -> String => |home, p| home.sign_pickup_claim(&p.code);
 }

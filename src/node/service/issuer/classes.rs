@@ -133,7 +133,11 @@ impl OpenHome {
             }
             Some(kept) if request.since == kept.since => Ok(match kept.stage {
                 Stage::Open { .. } => Progress::Enrolled,
-                Stage::Passed { pickup } => Progress::Passed(self.pickup_record(pickup)?.secret),
+                Stage::Passed { pickup } => {
+                    let record = self.pickup_record(pickup)?;
+                    self.expect_student(&record, student)?;
+                    Progress::Passed(record.secret)
+                }
                 Stage::Failed => Progress::Failed,
                 Stage::Declined => Progress::Closed,
             }),

@@ -5,7 +5,6 @@ use knackmesh_protocol::{
     id::Id,
     limits::COLLECTIONS_MAX,
     pickup::{CodeError, CollectionCode},
-    wire,
 };
 
 use crate::{
@@ -57,10 +56,6 @@ impl OpenHome {
                 (Some(new.id().to_string()), new.name());
         }
         Ok(self.store.put(records::COLLECTIONS, &serde_json::to_string(&all).map_err(not_understood)?)?)
-    }
-
-    pub(crate) fn sign_pickup_claim(&self, code: &str) -> Result<String, Error> {
-        Ok(wire::hex(&wire::encode(&find_code(code)?.claim(&self.identity.root))))
     }
 }
 

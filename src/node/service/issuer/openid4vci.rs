@@ -8,11 +8,14 @@ use knackmesh_protocol::{
     pickup::Handover,
 };
 
-use super::issuance::{ToWallet, random_number};
+use super::{
+    addresses::masked,
+    issuance::{ToWallet, random_number},
+};
 use crate::{
     api::{
         Code, Error, Exit, Standing, StatusOrder,
-        issuer::pickup::refusal_of,
+        issuer::pickup::{refusal_of, wrong_address_code},
         openid4vci::{CheckPin, Offered, WalletClaim, WalletLinks},
     },
     clock::now,
@@ -66,6 +69,7 @@ impl OpenHome {
             Some(_) => return Err(collected()),
         };
         Ok(Offered {
+            unproven: self.lacks_address_code(&record, id)?.then(|| masked(&record.email)),
             is_collected: is_repeatable(&record),
             is_evidence: !record.evidence.is_empty(),
             achievement: record.achievement,
@@ -77,8 +81,23 @@ impl OpenHome {
         })
     }
 
+    pub(crate) fn ask_for_address_code(&self, id: &str) -> Result<(), Error> {
+        let record = self.collectable_pickup(id)?;
+        if self.lacks_address_code(&record, id)? { self.queue_address_code(&record) } else { Ok(()) }
+    }
+
+    fn lacks_address_code(&self, record: &PickupRecord, id: &str) -> Result<bool, Error> {
+        Ok(self.needs_address_proof(record)? && !self.address_code(record).is(link::address_code(id)))
+    }
+
     pub(crate) fn check_pin(&self, params: CheckPin) -> Result<Result<(), Error>, Error> {
         let mut record = self.collectable_pickup(&params.id)?;
+        match params.pin.as_deref() {
+            Some(given) if self.address_code(&record).is(given) => return Ok(Ok(())),
+            _ if !self.lacks_address_code(&record, &params.id)? => {}
+            Some(_) => return Err(wrong_address_code().with_code(Code::PIN_WRONG)),
+            None => return Err(Error::new(Exit::Usage, "tx_code is missing", "give the e-mailed code")),
+        }
         let wrong =
             |message: String| Error::new(Exit::Refused, message, "ask the issuer").with_code(Code::PIN_WRONG);
         let pin = match (&mut record.pin, params.pin) {
@@ -106,6 +125,9 @@ impl OpenHome {
     /// The credential always gets a status, which the wallet server publishes.
     pub(crate) fn hand_over_to_wallet(&mut self, claim: WalletClaim) -> Result<String, Error> {
         let mut record = self.collectable_pickup(&claim.id)?;
+        if self.lacks_address_code(&record, &claim.id)? {
+            return Err(wrong_address_code());
+        }
         if claim.by_exchange && record.pin.is_some() {
             let message = "this certificate has a PIN, which only a wallet with OpenID4VCI can enter";
             return Err(Error::new(Exit::Refused, message, "use another wallet").with_code(Code::PIN_NEEDED));

@@ -246,6 +246,7 @@ impl OpenHome {
             }
         }
         self.store.mails().remove(record.number)?;
+        self.reset_address_check(record.number)?;
         self.store.expedite();
         record.expires = code_expiry(params.code_valid_for_ms, record.valid_until)?;
         (record.stage, record.secret) = (Stage::Waiting, Secret::new(random_id()?));
@@ -267,6 +268,7 @@ impl OpenHome {
             self.store.expedite();
             self.store.pickups().put(&mut record)?;
             self.store.record_event(EventKind::CertificateRevoked, EventData::of_pickup(number))?;
+            self.close_address_check(number)?;
             self.mark_check_links(
                 &record,
                 &Purpose::Revocation,
@@ -303,7 +305,7 @@ impl OpenHome {
         self.pickup_row(record)
     }
 
-    /// Issues the credential behind a secret to a DID whose control the transport has checked. The caller commits.
+    /// Issues the credential behind a secret to a DID whose claim [`Self::answer_claim`] has accepted.
     pub(crate) fn hand_over(&mut self, secret: &Secret, holder: Did) -> Result<Handover, Error> {
         let record = match self.pickup_behind(secret)? {
             // Its link holds the same secret, and a collection code would get around the PIN.
@@ -358,6 +360,7 @@ impl OpenHome {
         record.collected = Some(Collected { at: now(), holder, credential: issued.id, channel });
         self.store.pickups().put(&mut record)?;
         self.store.record_event(EventKind::CertificateCollected, EventData::of_pickup(record.number))?;
+        self.close_address_check(record.number)?;
         if suspension.is_some() {
             self.suspend_pickup(&record, suspension.as_ref())?;
         }

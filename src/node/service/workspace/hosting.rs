@@ -234,6 +234,12 @@ impl OpenHome {
         Ok(Some(code))
     }
 
+    pub(crate) fn end_pickup_invitation(&self, id: &str, pickup: u64) -> Result<(), Error> {
+        let mut table = self.store.mailboxes();
+        self.hub_rules().end_personal_invitation(&mut table, format!("{id} {pickup}").as_bytes())?;
+        Ok(table.commit()?)
+    }
+
     pub(crate) fn count_mail(&self, CountMail { id, pickup, is_refused }: &CountMail) -> Result<(), Error> {
         let mut today = self.mail_day(id)?;
         (today.count, today.refused) = (today.count + 1, today.refused + u32::from(*is_refused));

@@ -33,6 +33,14 @@ certificate-claim-description = Beschreibung
 email-certificate-subject = Ihr Zertifikat: { $achievement }
 email-reference-subject = Ihr Tätigkeitsnachweis: { $achievement }
 email-greeting = Guten Tag { $name },
+email-address-code-subject = Bestätigen Sie Ihre Adresse, um ein Zertifikat abzuholen
+email-address-code =
+    Um Ihr Zertifikat von { $issuer } abzuholen, geben Sie diesen Code ein:
+
+    { $code }
+
+    Geben Sie ihn nicht weiter. Wenn Sie ihn nicht angefordert haben, hat jemand anderes Ihren Link geöffnet. Ohne diesen Code erhält die Person nichts, und Ihr Link gilt weiter.
+email-address-code-back = Wenn Sie auf dem Handy begonnen und die Seite geschlossen haben, geht es hier weiter:
 email-certificate = herzlichen Glückwunsch! Ihr Zertifikat „{ $achievement }“ von { $issuer } finden Sie im Anhang. Öffnen Sie ihn zum Drucken.
 email-certificate-released = Sie möchten Ihr Zertifikat „{ $achievement }“ von { $issuer } in ein anderes Ihrer Konten übernehmen. Holen Sie es dort ab; das erste wird dann widerrufen. Wenn Sie das nicht veranlasst haben, teilen Sie es dem Absender mit.
 certificate-released-terms = Der Code gilt nur in dem Konto, das Sie gewählt haben.

@@ -33,6 +33,14 @@ certificate-claim-description = Description
 email-certificate-subject = Your certificate: { $achievement }
 email-reference-subject = Your employment reference: { $achievement }
 email-greeting = Dear { $name },
+email-address-code-subject = Confirm your address to collect a certificate
+email-address-code =
+    To collect your certificate from { $issuer }, enter this code:
+
+    { $code }
+
+    Do not give it to anybody. If you did not ask for it, somebody else has opened your link. That person gets nothing without this code, and your link still works.
+email-address-code-back = If you began on your phone and have closed that page, go on here:
 email-certificate = Congratulations! Your certificate "{ $achievement }" from { $issuer } is attached. Open it to print it.
 email-certificate-released = You asked to move your certificate "{ $achievement }" from { $issuer } to another of your accounts. Collect it there; the first one is then revoked. If you did not ask for this, tell the sender.
 certificate-released-terms = The code works only in the account that you chose.
