@@ -35,6 +35,7 @@ mod phone;
 mod planning;
 mod precedence;
 mod projects;
+mod released;
 mod renewal;
 mod replica;
 mod roll;

@@ -4,10 +4,12 @@
 //! `member` uses `hub`, where an inquiry of `seeker` waits for her, and `issuer` has a pickup that nobody has collected.
 //! 0.4.0 adds `guild`, a hub with a web site, and its users `college`, `worker` and `firm`. 0.5.0 adds `association`, a hub
 //! with workspaces, and its members. The name of the folder in which homes were written was replaced by `/srv/sample/knack-VERSION`.
+//! `tests/node/year/released.rs` runs the `association` of 0.6.0.
 
 mod hosted;
 mod partners;
 mod records;
+mod samples;
 mod upgrade;
 
 use std::{
@@ -47,7 +49,23 @@ struct Release {
     methods: usize,
 }
 
-static RELEASES: [Release; 3] = [
+const THIRTEEN_HOMES: &[&str] = &[
+    "issuer",
+    "holder",
+    "seeker",
+    "member",
+    "hub",
+    "college",
+    "worker",
+    "firm",
+    "guild",
+    "association",
+    "ada",
+    "ben",
+    "eva",
+];
+
+static RELEASES: [Release; 4] = [
     // Commit 7edfd4f, home format 8.
     Release {
         version: "0.3.0",
@@ -75,21 +93,7 @@ static RELEASES: [Release; 3] = [
     // Commit 6f4a510, home format 9. Only the methods that 0.4.0 lacks are listed.
     Release {
         version: "0.5.0",
-        homes: &[
-            "issuer",
-            "holder",
-            "seeker",
-            "member",
-            "hub",
-            "college",
-            "worker",
-            "firm",
-            "guild",
-            "association",
-            "ada",
-            "ben",
-            "eva",
-        ],
+        homes: THIRTEEN_HOMES,
         backed_up: "worker",
         restored: ["profile", "--profile evenings profile", "hub list", "inquiry interview 1"],
         written_unix_seconds: 1_798_815_541,
@@ -98,8 +102,21 @@ static RELEASES: [Release; 3] = [
         commands: 246,
         methods: 62,
     },
+    // Commit 8dcebda5, home format 10. Its socket methods are not promised.
+    Release {
+        version: "0.6.0",
+        homes: THIRTEEN_HOMES,
+        backed_up: "worker",
+        restored: ["profile", "--profile evenings profile", "hub list", "inquiry interview 1"],
+        written_unix_seconds: 1_799_402_777,
+        seconds_back: OnceLock::new(),
+        outputs: 90,
+        commands: 262,
+        methods: 0,
+    },
 ];
-static LATEST: &Release = &RELEASES[2];
+static FIRST_WITH_WORKSPACES: &Release = &RELEASES[2];
+static LATEST: &Release = &RELEASES[3];
 
 impl Release {
     fn fixture(&self, name: &str) -> String {
@@ -361,6 +378,7 @@ fn a_hub_still_has_its_pages_its_vault_and_the_inquiry_for_a_second_profile() {
     for (release, did, level) in [
         (&RELEASES[1], "did:key:z6Mkq8yT953UNhv9cy7goQwrbniWZHMXUuM9urL1ad7oM17r", 4),
         (&RELEASES[2], "did:key:z6MkmuBgmDmVi3gJLMLQpPLk5zTyqZ1RKsAsDx4pUxXccSGH", 3),
+        (&RELEASES[3], "did:key:z6MkfdtoCmnM1Z5ikB62fVCwA6toNfp4FaU9n2DSpU19k5Xc", 3),
     ] {
         let guild = release.running("guild", &[]);
         let site = Site::of(&guild);
@@ -498,7 +516,7 @@ fn a_second_wait_for_sought_nodes_does_not_end_the_first() {
 /// Each line has a call, and the error code or the shape of the result that a node of the release answered with.
 #[test]
 fn their_typed_methods_are_answered_as_their_commands_expect() {
-    for release in &RELEASES {
+    for release in RELEASES.iter().filter(|release| release.methods > 0) {
         let mut methods = BTreeSet::new();
         let calls = release.homes.iter().map(|name| (name, release.lines_of("methods.jsonl", name)));
         for (name, lines) in calls.filter(|(_, lines)| !lines.is_empty()) {

@@ -127,7 +127,7 @@ impl Association {
         self.hub.stop();
     }
 
-    fn authenticator_code(&self) -> String {
+    pub fn authenticator_code(&self) -> String {
         let secret = totp_rs::Secret::try_from_base32(&self.authenticator).expect("a secret");
         let authenticator = totp_rs::Builder::new().with_secret(secret).build().expect("an authenticator");
         authenticator.generate(now().unix_ms() / 1000).to_string()

@@ -7,7 +7,7 @@ use std::fs;
 
 use serde_json::json;
 
-use super::{LATEST, Site, holds, use_again};
+use super::{FIRST_WITH_WORKSPACES as RELEASE, Site, holds, use_again};
 use crate::{
     api::script::{Script, Story},
     harness::{Knack, finish, until},
@@ -75,7 +75,7 @@ fn assert_sample_works(site: &Site) {
 
 #[test]
 fn its_workspaces_keep_their_colleagues_sessions_tokens_and_conversations() {
-    let hub = LATEST.running("association", &[]);
+    let hub = RELEASE.running("association", &[]);
     let site = site_of(&hub);
     assert_sample_works(&site);
     assert_shows(&site, MARTAS_SESSION, "/hire", "State the pay.");
@@ -84,24 +84,24 @@ fn its_workspaces_keep_their_colleagues_sessions_tokens_and_conversations() {
     assert!(site.page("/api/v1/saved-jobs", &headers).contains(r#""title":"Nurse""#));
     assert_shows(&site, &sign_in(&site, "office@example.org"), "/sign-in/code", "your authenticator app");
 
-    let eva = LATEST.running("eva", &[]);
+    let eva = RELEASE.running("eva", &[]);
     use_again(&eva, &[], &hub);
     let reply = || eva.json(&["inquiry", "show", "1"])["letters"].get(1).cloned();
     assert_eq!(until("the reply arrives", reply)["text"], "This waited at the hub.");
 }
 
 fn restored_with(log: &str) -> Knack {
-    let mut hub = LATEST.fresh("association");
-    let mut restore = hub.command(&["node", "restore", &LATEST.fixture("association.age"), "--log", log]);
+    let mut hub = RELEASE.fresh("association");
+    let mut restore = hub.command(&["node", "restore", &RELEASE.fixture("association.age"), "--log", log]);
     finish(restore.env("KNACK_PASSPHRASE", "square guide office paper frown canvas wagon")).ok();
-    LATEST.start(&mut hub, &[]);
+    RELEASE.start(&mut hub, &[]);
     hub
 }
 
 #[test]
 fn its_daily_backup_is_restored_with_what_only_the_log_has_and_in_doubt_once_that_log_was_continued() {
     const DOUBT: &str = "This workspace was restored";
-    let mut hub = restored_with(&LATEST.fixture("association-endings.log"));
+    let mut hub = restored_with(&RELEASE.fixture("association-endings.log"));
     let site = site_of(&hub);
     assert_sample_works(&site);
     assert!(!assert_shows(&site, &sign_in(&site, "marta@example.org"), "/hire", "Nurse").contains(DOUBT));
@@ -113,7 +113,8 @@ fn its_daily_backup_is_restored_with_what_only_the_log_has_and_in_doubt_once_tha
     let mut files =
         fs::read_dir(hub.file("")).expect("a folder").flatten().map(|one| one.path().display().to_string());
     let log = files.find(|name| name.ends_with("-endings.log")).expect("the log");
-    let parts = [&LATEST.fixture("association-endings.log"), &log].map(|file| fs::read(file).expect("a log"));
+    let parts =
+        [&RELEASE.fixture("association-endings.log"), &log].map(|file| fs::read(file).expect("a log"));
     fs::write(&log, parts.concat()).expect("written");
 
     let again = restored_with(&log);
@@ -126,7 +127,7 @@ fn its_daily_backup_is_restored_with_what_only_the_log_has_and_in_doubt_once_tha
 
 #[test]
 fn a_member_list_continues_the_confirmation_that_it_made_on_request() {
-    let hub = LATEST.running("association", &[]);
+    let hub = RELEASE.running("association", &[]);
     site_of(&hub);
     let mut script = Script::of(&hub);
     let table = json!({ "text": "Name,Email,Licence expires\nAda Sample,ada@example.org,2031-01-31\n" });

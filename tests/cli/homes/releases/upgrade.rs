@@ -7,13 +7,13 @@ use std::{
 
 use knackmesh::home::Home;
 
-use super::{LATEST, RELEASES, hosted::assert_barred};
+use super::{FIRST_WITH_WORKSPACES, LATEST, RELEASES, hosted::assert_barred};
 use crate::{
     harness::{Knack, finish, machine::preload},
     homes::{json, trouble::on_a_small_disk},
 };
 
-const FORMAT: u8 = 10;
+const FORMAT: u8 = 11;
 
 /// The formats of a home, its further profiles and its workspaces.
 fn formats(home: &Knack) -> Vec<u8> {
@@ -42,7 +42,7 @@ fn backed_up_formats(hub: &Knack) -> Vec<u8> {
 fn a_home_migrates_with_its_profiles_whichever_is_opened_first() {
     for profile in ["main", "evenings"] {
         let worker = LATEST.home("worker");
-        assert_eq!(formats(&worker), [9, 9]);
+        assert_eq!(formats(&worker), [10, 10]);
         worker.json(&["--profile", profile, "trust", "list"]);
         assert_eq!(formats(&worker), [FORMAT; 2]);
         assert!(!folder(&worker).exists(), "only a hub backs itself up");
@@ -51,9 +51,12 @@ fn a_home_migrates_with_its_profiles_whichever_is_opened_first() {
 
 #[test]
 fn a_hub_first_backs_itself_up_in_the_format_that_it_had() {
-    for (release, name, before) in
-        [(&RELEASES[0], "hub", &[8][..]), (&RELEASES[1], "guild", &[9]), (LATEST, "association", &[9; 5])]
-    {
+    for (release, name, before) in [
+        (&RELEASES[0], "hub", &[8][..]),
+        (&RELEASES[1], "guild", &[9]),
+        (FIRST_WITH_WORKSPACES, "association", &[9; 5]),
+        (LATEST, "association", &[10; 5]),
+    ] {
         let hub = release.home(name);
         let mailboxes = hub.json(&["hub", "status"])["mailboxes"].clone();
         assert_eq!(formats(&hub), vec![FORMAT; before.len()]);
@@ -70,7 +73,7 @@ fn a_hub_first_backs_itself_up_in_the_format_that_it_had() {
 
 #[test]
 fn a_workspace_that_is_opened_first_has_its_hub_backed_up_and_a_damaged_one_is_left_out() {
-    let hub = LATEST.home("association");
+    let hub = FIRST_WITH_WORKSPACES.home("association");
     let workspaces = hub.home().join("workspaces");
     fs::write(workspaces.join("3fa3117dc3/own.db"), "damaged".repeat(1000)).expect("written");
     json(&workspaces.join("34a77d2bf4"), &["trust", "list"]);
@@ -108,7 +111,7 @@ fn a_hub_and_its_backup_are_whole_wherever_the_upgrade_was_killed() {
     let tools = Knack::new("tools");
     let killer = preload(&tools, KILLER);
     for sync in 1.. {
-        let hub = LATEST.home("association");
+        let hub = FIRST_WITH_WORKSPACES.home("association");
         let clock = &hub.environment.iter().find(|(name, _)| *name == "LD_PRELOAD").expect("a clock").1;
         let mut first = hub.command(&["hub", "organisation"]);
         first.env("LD_PRELOAD", format!("{clock} {killer}")).env("KILL_AT", sync.to_string());
@@ -129,7 +132,7 @@ fn a_hub_and_its_backup_are_whole_wherever_the_upgrade_was_killed() {
 
 #[test]
 fn a_hub_without_room_for_its_backup_is_not_migrated_and_a_read_only_one_is_read() {
-    let homes = LATEST.fixture("homes.tar.gz");
+    let homes = FIRST_WITH_WORKSPACES.fixture("homes.tar.gz");
     on_a_small_disk(&format!(
         r#"
         knack() {{ "$K" --home "$D/association" "$@"; }}

@@ -1,0 +1,31 @@
+//! Signed statements of 0.6.0 that carry data in a text, a URL or a claim. They cannot be signed again, so they must stay readable.
+//!
+//! Each line of `printed.jsonl` says under `sample` what it shows. `tests/node/year/released.rs` runs these homes.
+
+use std::sync::OnceLock;
+
+use super::Release;
+use crate::harness::records::assert_declared;
+
+static SAMPLES: Release = Release {
+    version: "0.6.0/samples",
+    homes: &["chamber", "bakery", "ines", "jon", "kim"],
+    backed_up: "",
+    restored: [""; 4],
+    written_unix_seconds: 1_799_408_239,
+    seconds_back: OnceLock::new(),
+    outputs: 24,
+    commands: 0,
+    methods: 0,
+};
+
+#[test]
+fn the_signed_samples_print_all_that_they_printed() {
+    let compared = SAMPLES.homes.iter().map(|name| {
+        let home = SAMPLES.home(name);
+        let compared = SAMPLES.prints_as_released(&home, |_| true);
+        assert_declared(home.home());
+        compared
+    });
+    assert_eq!(compared.sum::<usize>(), SAMPLES.outputs);
+}

@@ -1,0 +1,149 @@
+//! Two hubs that 0.6.0 wrote, after the upgrade: their people come back at the addresses that they had.
+//!
+//! At `association`, Sample Works has a job and Eva's application, Sample School has issued certificates, and Fay has a profile
+//! in the phone app. A bar, a revocation, Ben's withdrawal and the removal of the colleague Rene are only in the replica's
+//! journal. At `chamber`, messages wait for `bakery` and `jon`. All people, keys and passwords are samples.
+
+use std::{fs, process::Command, time::Duration};
+
+use axum::http::Request;
+use knackmesh_node::clock::now;
+use knackmesh_protocol::time::Timestamp;
+
+use super::{Association, RECRUITER, TEACHER, browser::Browser, mail::Relay, phone};
+use crate::harness::{Knack, finish, text, until, world};
+
+const RELEASE: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/cli/former/0.6.0");
+const WRITTEN: Timestamp = Timestamp::from_unix_ms(1_799_408_239_000);
+/// It gives the port 18640.
+const NUMBER: u16 = 18_640 - 8443;
+const AUTHENTICATOR: &str = "QX35HF2IU3ENTCC3CRHVWTPNSAZYKGEA";
+const MARTAS_SESSION: &str = "__Host-session=zbZZURt79Ii0CqiJMvDRqA";
+const MARTAS_TOKEN: &str =
+    "knack_b6ea92569a_41fbc5e198bfce02f07acf71d40c81b8d981ad351f87cb65e1c5da5d91d5ce80";
+const OPEN_CODE: &str = "KNACK1-384mCoVsUbQcphTEPNssJYqeeLF8B6t2u52AU7Yt2EYGCqJDNEhh9k7aCRY7WpBbjofEJ1JTaiKXFJoUpGZ1UxvB8iqDNo23AKDU9FoHnktRWBwQ2n4vgjCzNWsWN";
+const ADA: &str = "did:key:z6MkkC68eRqoYmgFeD1od4Det8AzfoA9HiPcsqaSAZ94YksF";
+const BEN: &str = "did:key:z6MkfFbyTrTkS4Tst7jP6TTmEP6AJDmHNkyNxD4JdnAbzwmG";
+const FAY: &str = "fay@example.org";
+
+/// A folder of an archive, as a home.
+fn unpacked(archive: &str, name: &str) -> Knack {
+    world::sleep(Duration::from_millis(WRITTEN.since_ms(now())));
+    let home = Knack::new(name);
+    fs::remove_dir_all(home.home()).and_then(|()| fs::create_dir(home.home())).expect("an empty folder");
+    let mut tar = Command::new("tar");
+    tar.args(["-xzf", &format!("{RELEASE}/{archive}"), "--strip-components=1", "-C"]).arg(home.home());
+    finish(tar.arg(name)).ok();
+    home
+}
+
+fn running(archive: &str, name: &str) -> Knack {
+    let mut home = unpacked(archive, name);
+    home.up_with(&[]);
+    home
+}
+
+/// Starts the association without the certificate, the mail relay and the backup folder of its day.
+fn start(mut hub: Knack, has_mail: bool) -> Association {
+    let (file, mail) = (hub.home().join("hub.toml"), Relay::start());
+    let mut settings: toml::Table = fs::read_to_string(&file).expect("settings").parse().expect("TOML");
+    settings.retain(|section, _| !["https", "mail", "backup"].contains(&section));
+    let mut settings = format!("{settings}[https]\nlisten = '127.0.0.1:18640'\nbehind_proxy = true\n");
+    if has_mail {
+        settings += &format!("[mail]\nfrom = 'hub@example.org'\nsmtp = '{}'\n", mail.url);
+    }
+    fs::write(file, settings).expect("written");
+    hub.up_with(&[]);
+    world::sleep(Duration::from_secs(60));
+    let guild = Association::of(NUMBER, "Sample Association", hub, mail);
+    Association { authenticator: AUTHENTICATOR.to_owned(), ..guild }
+}
+
+#[track_caller]
+fn assert_whole(guild: &Association, marta: &mut Browser) {
+    Browser::open(&guild.url("/jobs")).sees("Sample Works");
+    Browser::open(&guild.url("/c/0FGX-2VFR-0X3G-9AWG-1P8R")).sees("Not revoked");
+    Browser::open(&guild.url("/c/Y96D-Z41E-W0HQ-1A41-AX3M")).sees("Revoked");
+    let agency = &guild.hub.json(&["hub", "organisation"])["organisations"][0];
+    assert_eq!([&agency["name"], &agency["status"]].map(text), ["Sample Agency", "barred"]);
+    let found = guild.hub.finds("wound care");
+    assert_eq!([ADA, BEN].map(|view| found.iter().any(|one| one == view)), [true, false]);
+
+    marta.go(&guild.work("/inbox/1")).sees("Eva Sample").follow("Download CV").sees("Ten years of practice.");
+    marta.go(&guild.work("/hire")).sees("State the pay.");
+    marta.go(&guild.work("/hire/1")).sees("Verified by Sample School");
+    assert!(!marta.go(&guild.work("/team")).sees("priya@example.org").text().contains("rene@"));
+}
+
+#[test]
+#[virtual_time]
+fn its_colleagues_and_members_come_back_with_what_they_had() {
+    let _app = phone::install_app();
+    let guild = start(unpacked("homes.tar.gz", "association"), true);
+    assert_whole(&guild, &mut guild.sign_in_at_work(&guild.work("/hire"), RECRUITER));
+    let token = format!("Bearer {MARTAS_TOKEN}");
+    for (path, name, value) in
+        [("/hire", "cookie", MARTAS_SESSION), ("/api/v1/saved-jobs", "authorization", token.as_str())]
+    {
+        let request = Request::get(guild.work(path)).header(name, value).body(Vec::new()).expect("a request");
+        let response = world::request(request);
+        assert!(String::from_utf8_lossy(response.body()).contains("Nurse"), "{path}: {}", response.status());
+    }
+    let mut console = guild.sign_in_at_work(&guild.work("/console/licences"), "office@example.org");
+    console.fill("Code", &guild.authenticator_code()).press("Continue").sees("Licences");
+    guild.sign_in_at_work(&guild.work("/recipients"), TEACHER).sees("Sample Course");
+
+    let eva = running("homes.tar.gz", "eva");
+    let reply = until("the reply arrives", || eva.json(&["inquiry", "show", "1"])["letters"].get(1).cloned());
+    assert_eq!(reply["text"], "This waited at the hub.");
+    eva.json(&["import", OPEN_CODE]);
+    until("the open certificate is collected", || eva.json(&["credentials"]).get(0).cloned());
+
+    let mut fay = Browser::open(&guild.url("/app/home"));
+    fay.fill("Your e-mail address", FAY).press("Send me a code");
+    fay.fill("Code from the e-mail", guild.mail.read(FAY, "code").code()).proceed();
+    fay.sees("You can be found until").go(&guild.url("/app/profile"));
+    assert!(fay.text().to_lowercase().contains("florist"), "{}", fay.text());
+}
+
+#[test]
+#[virtual_time]
+fn its_replica_is_restored_with_what_only_the_journal_has() {
+    let (replica, hub) = (unpacked("replica.tar.gz", "backups"), Knack::new("association"));
+    fs::remove_dir_all(hub.home()).expect("emptied");
+    let (folder, phrase) = (replica.home().display().to_string(), hub.file("phrase"));
+    fs::write(&phrase, "hotel naive smile timber taxi elder renew").expect("written");
+    let report = hub.json(&["node", "restore", &folder, "--passphrase-file", &phrase]);
+    assert_eq!(report["journal_until"], "2027-01-08T10:05:48.713Z");
+    let guild = start(hub, false);
+    let mut marta = Browser::open(&guild.work("/hire"));
+    marta.fill("mail", RECRUITER).fill("Password", "four sample words here").proceed();
+    assert_whole(&guild, &mut marta);
+}
+
+#[test]
+#[virtual_time]
+fn what_waits_at_a_hub_arrives_and_absent_members_and_postings_stay() {
+    const HOMES: &str = "samples/homes.tar.gz";
+    let chamber = running(HOMES, "chamber");
+    // Nobody returns for longer than a lease or a posting is signed for.
+    world::advance(9);
+    let mut board = Browser::open("http://127.0.0.1:18770/jobs");
+    board.sees("Sample Foods").follow("Baker").sees("Sample Bakery").sees("Leeds").sees("£28,000");
+    board.sees("Part time").sees("17 February 2027").sees("This is a sample advert.");
+    assert_eq!(chamber.finds("baker").len(), 2);
+
+    let jon = running(HOMES, "jon");
+    let message =
+        until("the message arrives", || jon.json(&["inquiry", "show", "1"])["letters"].get(1).cloned());
+    assert_eq!(message["text"], "This waited at the hub.");
+    let bakery = running(HOMES, "bakery");
+    until("the application arrives", || bakery.json(&["inquiry", "list"]).get(4).cloned());
+    let application = bakery.json(&["inquiry", "show", "5"]);
+    assert_eq!([&application["name"], &application["role"]].map(text), ["Kim Sample", "Baker"]);
+    assert!(text(&application["letters"][0]["text"]).ends_with("This application waited at the hub."));
+    until("her CV arrives", || {
+        (bakery.run(&["inquiry", "cv", "5", "--out", &bakery.file("cv")]).code == Some(0)).then_some(())
+    });
+    assert_eq!(fs::read_to_string(bakery.file("cv")).expect("saved"), "Sample CV\n");
+}
