@@ -12,6 +12,7 @@ use crate::{
     letter::Letter,
     limits::{ATTACHMENT_BYTES_MAX, ATTACHMENT_PART_BYTES, HEADER_VALUE_BYTES_MAX},
     signed::{Signed, Statement},
+    text::is_visible,
     time::Timestamp,
     wire,
 };
@@ -120,15 +121,23 @@ impl Extension for Resend {
 /// Endings of documents and pictures. Any other could start a program or a script when the file is opened.
 const HARMLESS: [&str; 11] = ["pdf", "docx", "doc", "odt", "rtf", "txt", "md", "json", "png", "jpg", "jpeg"];
 
-/// A name under which a stranger's file can be saved: ASCII letters, digits, `-` and `_`, and one harmless ending.
+/// Whether a file's name ends as that of a document or a picture.
+pub fn is_document(name: &str) -> bool {
+    name.rsplit_once('.')
+        .is_some_and(|(_, ending)| HARMLESS.iter().any(|one| one.eq_ignore_ascii_case(ending)))
+}
+
+/// A name under which a stranger's file can be saved on any system. An ordinary name, in any script, stays as it is.
+///
+/// It names no folder and no hidden file, has no invisible character, and ends as a [document](is_document) or in `.bin`.
 pub fn safe_name(name: &str) -> String {
     let name = name.rsplit(['/', '\\']).next().unwrap_or_default();
-    let known = |(stem, ending): (_, &str)| {
-        HARMLESS.into_iter().find(|known| known.eq_ignore_ascii_case(ending)).map(|ending| (stem, ending))
-    };
-    let (stem, ending) = name.rsplit_once('.').and_then(known).unwrap_or((name, "bin"));
-    let plain = |c: char| if c.is_ascii_alphanumeric() || c == '-' { c } else { '_' };
-    let stem: String = stem.chars().take(80).map(plain).collect();
-    let stem = stem.trim_matches(['_', '-']);
-    format!("{}.{ending}", if stem.is_empty() { "cv" } else { stem })
+    let name = name.replace(|c: char| !is_visible(c) || "<>:\"|?*\u{2028}\u{2029}".contains(c), "_");
+    let known = name.rsplit_once('.').filter(|(_, ending)| *ending == "bin" || is_document(&name));
+    let (stem, ending) = known.unwrap_or((name.as_str(), "bin"));
+    let stem = stem.trim_start_matches(|c: char| c == '.' || c.is_whitespace());
+    let room = HEADER_VALUE_BYTES_MAX - ending.len() - 1;
+    let stem: String =
+        stem.char_indices().take_while(|(at, c)| at + c.len_utf8() <= room).map(|(_, c)| c).collect();
+    format!("{}.{ending}", if stem.is_empty() { "cv" } else { stem.as_str() })
 }

@@ -2,12 +2,14 @@
 //!
 //! Released nodes refuse unknown kinds of letters, but display any text. Specification: `spec/letter.md`, "Interviews".
 
+use std::collections::BTreeMap;
+
 use jiff::tz::Offset;
 use serde::{Deserialize, Serialize};
 
 use crate::{
-    limits::{HEADER_VALUE_BYTES_MAX, INTERVIEW_MINUTES_MAX, INTERVIEW_ROUND_MAX},
-    text::shown,
+    letter::line,
+    limits::{INTERVIEW_MINUTES_MAX, INTERVIEW_PLACE_BYTES_MAX, INTERVIEW_ROUND_MAX},
     time::Timestamp,
 };
 
@@ -55,11 +57,11 @@ impl Slot {
     /// A slot that begins on a whole minute; `None` when a value is out of bounds.
     pub fn new(round: u32, start: Timestamp, offset_minutes: i32, minutes: u32, place: &str) -> Option<Slot> {
         let start = start.minus_ms(start.unix_ms() % 60_000);
-        let slot = Slot { round, start, offset_minutes, minutes, place: shown(place) };
+        let slot = Slot { round, start, offset_minutes, minutes, place: line(place) };
         let is_legal = (1..=INTERVIEW_ROUND_MAX).contains(&round)
             && (1..=INTERVIEW_MINUTES_MAX).contains(&minutes)
             && offset_minutes.unsigned_abs() < 24 * 60
-            && place.trim().len() <= HEADER_VALUE_BYTES_MAX;
+            && place.trim().len() <= INTERVIEW_PLACE_BYTES_MAX;
         (is_legal && slot.time().is_some()).then_some(slot)
     }
 
@@ -134,6 +136,41 @@ impl Agreement {
     }
 }
 
+/// The interview that the latest proposal is for. A proposal moves an interview, unless its agreed time had already come.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Occasion {
+    /// The round of its first proposal, which tells it from the conversation's other interviews.
+    pub first_round: u32,
+    /// The start that was last agreed for it before the latest proposal.
+    pub replaced: Option<Timestamp>,
+}
+
+impl Occasion {
+    /// From the letters as for [`Agreement::of`], each with the time at which it was written.
+    pub fn of<'t>(letters: impl Iterator<Item = (bool, Timestamp, &'t str)>) -> Occasion {
+        let steps: Vec<_> = letters.filter_map(|(by, at, text)| Some((by, at, Slot::read(text)?))).collect();
+        let mut proposals: Vec<_> = steps.iter().filter(|(.., (step, ..))| *step == Step::Proposed).collect();
+        // Of two proposals that crossed, the employer's counts.
+        proposals.sort_by_key(|(by, ..)| *by);
+        let rounds: BTreeMap<_, _> =
+            proposals.into_iter().map(|(by, at, (_, slot, _))| (slot.round, (*by, *at, slot))).collect();
+        let (mut occasion, mut agreed) = (Occasion { first_round: 1, replaced: None }, None);
+        for (round, (proposer, written, slot)) in rounds {
+            match agreed {
+                Some(start) if start <= written => occasion = Occasion { first_round: round, replaced: None },
+                Some(start) => occasion.replaced = Some(start),
+                None => {}
+            }
+            let is_accepted = steps
+                .iter()
+                .any(|(by, _, (step, other, _))| *step == Step::Accepted && other == slot && *by != proposer);
+            agreed = is_accepted.then_some(slot.start);
+        }
+        occasion
+    }
+}
+
 #[cfg(test)]
 mod tests {
     #![allow(clippy::unwrap_used)]
@@ -185,6 +222,43 @@ mod tests {
             Some((slot(1, 9), Cancelled))
         );
         assert_eq!(result(&[(false, Accepted, 1, 9)]), None);
+    }
+
+    #[test]
+    fn a_proposal_moves_an_interview_until_its_agreed_time_has_come() {
+        let at = |hour| slot(1, hour).start;
+        // By the employer or not, written at which hour, the step, its round and its hour.
+        let result = |letters: &[(bool, u64, Step, u32, u64)]| {
+            let texts: Vec<_> = letters
+                .iter()
+                .map(|(by, now, step, round, hour)| (*by, at(*now), slot(*round, *hour).write(*step, "")))
+                .collect();
+            let letters = texts.iter().map(|(by, now, text)| (*by, *now, text.as_str()));
+            assert_eq!(Occasion::of(letters.clone()), Occasion::of(letters.clone().rev()));
+            let Occasion { first_round, replaced } = Occasion::of(letters);
+            (first_round, replaced)
+        };
+        let (first, yes) = ((true, 1, Proposed, 1, 9), (false, 2, Accepted, 1, 9));
+        let (moved, second) = ((true, 8, Proposed, 2, 20), (false, 9, Proposed, 2, 20));
+        assert_eq!(result(&[first, yes]), (1, None));
+        assert_eq!(result(&[first, yes, moved]), (1, Some(at(9))));
+        assert_eq!(result(&[first, yes, moved, (true, 12, Proposed, 3, 30)]), (1, Some(at(9))));
+        assert_eq!(result(&[first, second]), (1, None), "nobody had agreed");
+        assert_eq!(result(&[first, yes, second]), (2, None));
+        assert_eq!(result(&[first, yes, second, moved]), (1, Some(at(9))), "the letters crossed");
+        let later = [(true, 10, Accepted, 2, 20), (true, 11, Proposed, 3, 30)];
+        assert_eq!(result(&[first, yes, second, later[0], later[1]]), (2, Some(at(20))));
+    }
+
+    #[test]
+    fn a_place_is_whole_or_refused() {
+        let place = |bytes| Slot::new(1, slot(1, 9).start, 0, 45, &"a".repeat(bytes));
+        let longest = place(INTERVIEW_PLACE_BYTES_MAX).unwrap();
+        assert_eq!(
+            Slot::read(&longest.write(Proposed, "")).unwrap().1.place.len(),
+            INTERVIEW_PLACE_BYTES_MAX
+        );
+        assert_eq!(place(INTERVIEW_PLACE_BYTES_MAX + 1), None);
     }
 
     proptest! {

@@ -12,7 +12,7 @@ use crate::{
     key::{Did, PublicKey},
     limits::{CONTACT_BYTES_MAX, LETTER_BYTES_MAX, LETTER_TEXT_BYTES_MAX, ORGANISATION_BYTES_MAX},
     signed::{Signed, Statement},
-    text::shown,
+    text::is_visible,
     time::Timestamp,
 };
 
@@ -223,28 +223,15 @@ fn is_text(text: &str) -> bool {
     text.len() <= LETTER_TEXT_BYTES_MAX && !text.chars().any(|c| c.is_control() && c != '\n')
 }
 
-/// A text of several lines that another wrote, fit to be shown to a person: each line as [`shown`] has it, none cut.
+/// A text of several lines that another wrote, fit to be shown to a person. No line is cut or broken.
 pub fn lines(text: &str) -> Vec<String> {
-    text.lines()
-        .flat_map(|line| {
-            let mut parts = vec![String::new()];
-            for word in line.split_whitespace() {
-                // A word that is longer than a line of `shown` is cut there, as anywhere.
-                let word = shown(word);
-                let last = parts.last().map_or(0, String::len);
-                if last + 1 + word.len() > 200 && last > 0 {
-                    parts.push(String::new());
-                }
-                if let Some(part) = parts.last_mut() {
-                    if !part.is_empty() {
-                        part.push(' ');
-                    }
-                    part.push_str(&word);
-                }
-            }
-            parts
-        })
-        .collect()
+    text.lines().map(line).collect()
+}
+
+/// A text on one line, as [`shown`](crate::text::shown) has it, but whole: a link that is cut leads nowhere.
+pub(crate) fn line(text: &str) -> String {
+    let visible = text.replace(|c: char| !c.is_whitespace() && !is_visible(c), "");
+    Vec::from_iter(visible.split_whitespace()).join(" ")
 }
 
 #[cfg(test)]
@@ -271,8 +258,8 @@ mod tests {
         assert!(Letter::try_from(draft(accepted("bea@example.org"))).is_ok());
         assert_eq!(Letter::try_from(draft(accepted("a\nb"))), Err(LetterError::Text));
         assert_eq!(lines("a\u{202e}b  c\n\nd"), ["ab c", "", "d"]);
-        let long = "word ".repeat(100);
-        assert_eq!(lines(&long).join(" "), long.trim());
+        let long = format!("{}https://example.org/{}", "word ".repeat(100), "a".repeat(2000));
+        assert_eq!(lines(&long), [long]);
     }
 
     #[test]

@@ -1,7 +1,7 @@
 //! Header lines and attached files: what people type stays what it is.
 
 use knackmesh_protocol::{
-    follow_up::{File, safe_name},
+    follow_up::{File, is_document, safe_name},
     headers::Headers,
     id::Id,
     key::SecretKey,
@@ -43,7 +43,15 @@ fn a_part_is_whole_and_inside_its_file() {
 #[test]
 fn a_saved_file_names_no_folder_and_no_program() {
     let names = ["cv-nurse.txt", "../../My CV.PDF", "cv.pdf.exe", "\"\r\n.html", ".."].map(safe_name);
-    assert_eq!(names, ["cv-nurse.txt", "My_CV.pdf", "cv_pdf_exe.bin", "html.bin", "cv.bin"]);
+    assert_eq!(names, ["cv-nurse.txt", "My CV.PDF", "cv.pdf.exe.bin", "___.html.bin", "cv.bin"]);
+    assert_eq!(safe_name("cv\u{202e}fdp.txt"), "cv_fdp.txt");
+}
+
+#[test]
+fn an_ordinary_name_stays() {
+    for name in ["Lebenslauf Müller.pdf", "O'Neil, CV (2027) v1.2.docx", "履歴書.JPG", "R&D 100%.txt"] {
+        assert_eq!(safe_name(name), name);
+    }
 }
 
 proptest! {
@@ -59,9 +67,11 @@ proptest! {
     }
 
     #[test]
-    fn any_name_becomes_a_safe_one(name in any::<String>()) {
+    fn any_name_becomes_a_safe_one(name in r"(\PC|[./\\ :\n]|ü{60}){0,9}(\.pdf|\.exe|\.bin|)") {
         let safe = safe_name(&name);
-        prop_assert!(safe.bytes().all(|b| b.is_ascii_alphanumeric() || b"-_.".contains(&b)));
-        prop_assert!(safe.matches('.').count() == 1 && !safe.starts_with(['.', '-']) && safe.len() <= 85);
+        prop_assert!(!safe.contains(['/', '\\', ':', '"', '\n']) && !safe.starts_with(['.', ' ']));
+        prop_assert!(is_document(&safe) || safe.rsplit('.').next() == Some("bin"));
+        prop_assert!(safe.len() <= 200);
+        prop_assert_eq!(&safe_name(&safe), &safe, "each party would see another name");
     }
 }

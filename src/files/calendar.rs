@@ -1,20 +1,31 @@
-//! Writing one event as an iCalendar file (RFC 5545).
+//! Writing one event as an iCalendar file (RFC 5545), which publishes or cancels it (RFC 5546).
 
 use knackmesh_protocol::time::Timestamp;
 
 /// The bytes of a line, without its break.
 const LINE_BYTES_MAX: usize = 75;
 
+/// Calendars match an update by its organiser too. With a real address they would send e-mails, or ignore their owner's file.
+const ORGANISER: &str = "mailto:no-reply@knackmesh.invalid";
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum Status {
+    Tentative,
+    Confirmed,
+    Cancelled,
+}
+
 pub struct Event<'a> {
     /// The same for every version of the event, so that a calendar replaces the earlier one.
     pub uid: &'a str,
+    /// The organiser's name; may be empty.
+    pub organiser: &'a str,
     /// Grows with each version.
     pub sequence: u32,
     pub written: Timestamp,
     pub start: Timestamp,
     pub end: Timestamp,
-    /// `TENTATIVE`, `CONFIRMED` or `CANCELLED`.
-    pub status: &'a str,
+    pub status: Status,
     pub summary: &'a str,
     pub location: &'a str,
     pub description: &'a str,
@@ -23,17 +34,29 @@ pub struct Event<'a> {
 impl Event<'_> {
     pub fn to_ics(&self) -> String {
         let instant = |at: Timestamp| at.to_rfc3339_seconds().replace(['-', ':'], "");
+        let (method, status) = match self.status {
+            Status::Tentative => ("PUBLISH", "TENTATIVE"),
+            Status::Confirmed => ("PUBLISH", "CONFIRMED"),
+            Status::Cancelled => ("CANCEL", "CANCELLED"),
+        };
+        // Not every calendar reads the escapes of a parameter (RFC 6868).
+        let organiser = match self.organiser.replace(|c: char| c.is_control() || "\"^\\".contains(c), "") {
+            name if name.is_empty() => "ORGANIZER".to_owned(),
+            name => format!("ORGANIZER;CN=\"{name}\""),
+        };
         let properties = [
             ("BEGIN", "VCALENDAR".to_owned()),
             ("VERSION", "2.0".to_owned()),
             ("PRODID", "-//Knackmesh//Knack//EN".to_owned()),
+            ("METHOD", method.to_owned()),
             ("BEGIN", "VEVENT".to_owned()),
             ("UID", escaped(self.uid)),
+            (organiser.as_str(), ORGANISER.to_owned()),
             ("SEQUENCE", self.sequence.to_string()),
             ("DTSTAMP", instant(self.written)),
             ("DTSTART", instant(self.start)),
             ("DTEND", instant(self.end)),
-            ("STATUS", escaped(self.status)),
+            ("STATUS", status.to_owned()),
             ("SUMMARY", escaped(self.summary)),
             ("LOCATION", escaped(self.location)),
             ("DESCRIPTION", escaped(self.description)),
@@ -75,11 +98,12 @@ mod tests {
         );
         let event = Event {
             uid: "1@example.org",
+            organiser: &text,
             sequence: 4,
             written: at,
             start: at,
             end: at.plus_ms(2_700_000),
-            status: "CONFIRMED",
+            status: Status::Confirmed,
             summary: &text,
             location: "",
             description: "",

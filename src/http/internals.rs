@@ -5,6 +5,7 @@ pub use maud::Render;
 pub use crate::{
     advert_markup::{folded as folded_advert, render as advert_markup},
     guard::Hosts,
+    links::linked,
     listener::{Capacity, Counted, lock},
     page::admin::recognising::issuer,
     page::api::input::json,

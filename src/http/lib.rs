@@ -15,6 +15,7 @@ extern crate knackmesh_node;
 
 mod advert_markup;
 mod keeper;
+mod links;
 pub mod page;
 mod words;
 

@@ -5,6 +5,7 @@
 mod advert_markup;
 mod cli;
 mod lab;
+mod links;
 mod metrics;
 mod screens;
 mod servers;

@@ -52,6 +52,11 @@ fn a_cv_of_several_megabytes_outlives_a_kill_and_arrives_whole() {
         (candidate.file("My CV.pdf"), (0..3_000_001_u32).map(|n| (n % 251) as u8).collect::<Vec<_>>());
     fs::write(&cv, []).expect("written");
     assert_eq!(candidate.run(&["inquiry", "accept", "1", "--cv", &cv]).code, Some(2));
+    for (name, words) in [("cv.pages", "a CV is a PDF"), ("cv?.pdf", "`cv_.pdf` would do")] {
+        fs::write(candidate.file(name), "A CV").expect("written");
+        let refused = candidate.run(&["inquiry", "accept", "1", "--cv", &candidate.file(name)]);
+        assert!(refused.code == Some(2) && refused.stderr.contains(words), "{}", refused.stderr);
+    }
     fs::write(&cv, &bytes).expect("written");
     candidate.kill();
     let queued = candidate.json(&["inquiry", "accept", "1", "--name", "Marta Q", "--cv", &cv]);
@@ -61,11 +66,11 @@ fn a_cv_of_several_megabytes_outlives_a_kill_and_arrives_whole() {
 
     sees(&firm, &["inquiries", "1"], "/letters/1/text", "It follows the CV.");
     assert_eq!(firm.json(&["inquiries"])[0]["name"], "Marta Q");
-    assert_eq!(firm.json(&["inquiry", "cv", "1", "--out", &firm.file("saved")])["name"], "My_CV.pdf");
+    assert_eq!(firm.json(&["inquiry", "cv", "1", "--out", &firm.file("saved")])["name"], "My CV.pdf");
     assert!(fs::read(firm.file("saved")).expect("saved") == bytes);
     sees(&candidate, &["inbox", "1"], "/cv/delivery/state", "delivered");
     let shared = &candidate.json(&["seen-by"])[0]["shown"];
-    assert_eq!((&shared[1], &shared[2]), (&json!("name: Marta Q"), &json!("CV: My_CV.pdf")));
+    assert_eq!((&shared[1], &shared[2]), (&json!("name: Marta Q"), &json!("CV: My CV.pdf")));
 }
 
 #[test]

@@ -477,6 +477,30 @@ test("every screen of the console and the site is accessible, and fits a phone",
   }
 });
 
+test("a German job page with large text breaks no name and no place", async () => {
+  const page = await (await chromium.newContext({ locale: "de-DE", ignoreHTTPSErrors: true })).newPage();
+  await page.setViewportSize({ width: 360, height: 740 });
+  await page.goto(`${guild.origin}/jobs`);
+  await page.getByRole("link", { name: "Ward Nurse" }).click();
+  const broken = await page.locator("body").evaluate((/** @type {HTMLElement} */ body) => {
+    document.documentElement.style.fontSize = "200%";
+    const [texts, words] = [document.createTreeWalker(body, NodeFilter.SHOW_TEXT), new Range()];
+    const found = [];
+    while (texts.nextNode()) {
+      if (!texts.currentNode.parentElement?.closest("header, dd")) continue;
+      for (const word of texts.currentNode.textContent?.matchAll(/\p{L}+/gu) ?? []) {
+        words.setStart(texts.currentNode, word.index);
+        words.setEnd(texts.currentNode, word.index + word[0].length);
+        if (words.getClientRects().length > 1) found.push(word[0]);
+      }
+    }
+    return found;
+  });
+  await shot(page, "association-job-large");
+  assert.deepEqual(broken, []);
+  assert.ok(await page.evaluate("document.documentElement.scrollWidth <= innerWidth"));
+});
+
 test("reports from one address are rate-limited, and the first stays in the list", async () => {
   const reader = new Visitor(setting, guild.origin);
   const statuses = [];

@@ -132,7 +132,7 @@ test("a named employer asks, a nurse replies with name and CV, and her data is d
   await actions.do(person.getByRole("link", { name: "I'm interested" }).click());
   await actions.do(person.getByLabel("Your name").fill("Maren Petersen"));
   await actions.do(person.getByLabel("E-mail or phone").fill("maren@petersen.example"));
-  await actions.do(person.getByLabel("CV", { exact: true }).setInputFiles(CV));
+  await actions.do(person.getByLabel("CV", { exact: true }).setInputFiles({ name: "Lebenslauf Müller 100%.txt", mimeType: "text/plain", buffer: readFileSync(CV) }));
   await person.getByRole("checkbox", { name: /first aid.*Weser Nursing School \(not verified\)/i }).uncheck();
   await person.getByRole("checkbox", { name: /^palliative care/ }).check();
   assert.equal(await person.getByRole("checkbox").count(), 3, "a certificate's title needs no tick");
@@ -151,7 +151,7 @@ test("a named employer asks, a nurse replies with name and CV, and her data is d
   const saving = employer.waitForEvent("download");
   await employer.getByRole("link", { name: "Download CV" }).click();
   const saved = await saving;
-  assert.equal(saved.suggestedFilename(), "cv-nurse.txt");
+  assert.equal(saved.suggestedFilename(), "Lebenslauf Müller 100%.txt");
   assert.deepEqual(readFileSync(await saved.path()), readFileSync(CV));
   await look(employer, "answer");
   await employer.getByLabel("Notes").fill(STRANGE);
@@ -167,7 +167,7 @@ test("a named employer asks, a nurse replies with name and CV, and her data is d
 
   await person.getByRole("navigation").getByRole("link", { name: "Privacy" }).click();
   await person.getByText("Maren Petersen").first().waitFor();
-  await person.getByText("cv-nurse.txt").first().waitFor();
+  await person.getByText("Lebenslauf Müller 100%.txt").first().waitFor();
   await person.getByRole("button", { name: `Ask ${EMPLOYER} (not verified) to delete my data` }).click();
   await until(employer, employer.getByText("The candidate asked for deletion"));
   await employer.reload();
@@ -176,7 +176,7 @@ test("a named employer asks, a nurse replies with name and CV, and her data is d
   assert.equal((await employer.request.get(new URL("/inbox/1/cv", employer.url()).href)).status(), 422);
   for (const path of ["/inbox/1", "/inbox", "/shortlist"]) {
     await go(employer, path);
-    assert.doesNotMatch(await employer.content(), /Petersen|cv-nurse/i, path);
+    assert.doesNotMatch(await employer.content(), /Petersen|Lebenslauf/i, path);
   }
 });
 

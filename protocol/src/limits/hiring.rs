@@ -25,6 +25,8 @@ limits! {
     INTRODUCTION_PARTS_MAX: usize = 4;
     /// The length of an interview, in minutes.
     INTERVIEW_MINUTES_MAX: u32 = 1440;
+    /// The place of an interview, which may be the link of a video call.
+    INTERVIEW_PLACE_BYTES_MAX: usize = 4096;
     /// The number of a proposal for an interview.
     INTERVIEW_ROUND_MAX: u32 = 9999;
     /// Conversations in one `watch` order.

@@ -236,7 +236,12 @@ impl<'l> Job<'l> {
             (language.say("job-pay-label"), self.pay(language)),
             (language.say("hire-closes"), self.details.closes.map(|day| day_text(day, language))),
         ];
-        html! { dl { dt { (language.say("vacancies-employer")) } dd { (self.employer(language)) } @for (name, value) in facts { @if let Some(value) = value { dt { (name) } dd { bdi { (value) } } } } } }
+        html! {
+            dl {
+                div { dt { (language.say("vacancies-employer")) } dd { (self.employer(language)) } }
+                @for (name, value) in facts { @if let Some(value) = value { div { dt { (name) } dd { bdi { (value) } } } } }
+            }
+        }
     }
 
     /// Its short URL, which edits keep.

@@ -229,8 +229,7 @@ pub(super) async fn framed(
             return ([(header::CONTENT_TYPE, "application/json")], data.to_string()).into_response();
         }
         Ok(Answer::File(kind, name, bytes)) => {
-            // Names are made here, of letters and points.
-            let name = format!("attachment; filename=\"{name}\"");
+            let name = disposition(&name);
             let headers = [(header::CONTENT_TYPE, kind.to_owned()), (header::CONTENT_DISPOSITION, name)];
             return (headers, bytes).into_response();
         }
@@ -311,4 +310,14 @@ pub(super) fn language(headers: &HeaderMap) -> Language {
         |name| headers.get(name).and_then(|value: &HeaderValue| value.to_str().ok()).unwrap_or_default();
     let chosen = text(header::COOKIE).split(';').find_map(|pair| pair.trim().strip_prefix("knack-language="));
     chosen.and_then(Language::of_tag).unwrap_or_else(|| Language::accepted(text(header::ACCEPT_LANGUAGE)))
+}
+
+/// The header that saves a file under `name`. A name that is not plain ASCII is also given in UTF-8 (RFC 6266).
+fn disposition(name: &str) -> String {
+    let plain = name.replace(|c: char| !(' '..='~').contains(&c) || "\"\\%".contains(c), "_");
+    if plain == name {
+        return format!("attachment; filename=\"{name}\"");
+    }
+    let encoded = String::from_iter(form_urlencoded::byte_serialize(name.as_bytes())).replace('+', "%20");
+    format!("attachment; filename=\"{plain}\"; filename*=UTF-8''{encoded}")
 }

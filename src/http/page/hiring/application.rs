@@ -11,6 +11,7 @@ use crate::{
     api::Error,
     client::hiring::{Candidate, Milestone},
     files::picture,
+    links::linked,
 };
 
 pub(super) async fn render(
@@ -40,7 +41,7 @@ pub(super) async fn render(
         @if letter.contact.is_some() || !message.is_empty() {
             section {
                 h3 { (language.say("applicants-message")) }
-                @for line in lines(message) { p { (line) } }
+                @for line in lines(message) { p { (linked(&line)) } }
                 @if let Some(contact) = &letter.contact { p.soft { (contact) } }
                 @if one.milestone == Some(Milestone::Rejected) && !one.can_be_contacted && letter.contact.is_some() {
                     p.soft { (language.say("applicants-write-there")) }

@@ -346,6 +346,9 @@ pub(super) async fn act(site: &Site, language: Language, sent: Sent) -> Outcome 
             ("text", sent.map(drop))
         }
         "propose" | "accept-time" | "cancel-time" => {
+            if !interview::fits(&mut form) {
+                return show(site, number, &form).await;
+            }
             to.push_str("#interview");
             (if action == "propose" { "day" } else { "" }, interview::act(site, number, &action, &form).await)
         }

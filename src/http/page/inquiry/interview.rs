@@ -2,11 +2,13 @@
 
 use knackmesh_protocol::{
     interview::{Slot, Step},
+    limits::INTERVIEW_PLACE_BYTES_MAX,
     time::Timestamp,
 };
 use maud::{Markup, html};
 
 use super::{
+    conversation::limit,
     dates,
     form::Form,
     parts::tag,
@@ -17,6 +19,7 @@ use crate::{
     api::Error,
     client::inquiry::{Interview, Proposal},
     clock::now,
+    links::linked,
 };
 
 const MINUTES: [u32; 6] = [15, 30, 45, 60, 90, 120];
@@ -39,13 +42,15 @@ pub(super) fn when(language: Language, start: Timestamp, minutes: u32, offset_mi
 pub(super) fn step(language: Language, step: Step, slot: &Slot) -> Markup {
     html! {
         p { b { (language.say(&format!("interview-{}", step.as_str()))) ": " } (when(language, slot.start, slot.minutes, slot.offset_minutes)) }
-        @if step == Step::Proposed && !slot.place.is_empty() { p { (slot.place) } }
+        @if step == Step::Proposed && !slot.place.is_empty() { p { (linked(&slot.place)) } }
     }
 }
 
 pub(super) fn card(language: Language, number: u64, interview: Option<&Interview>, is_open: bool) -> Markup {
     let Some(one) = interview else { return html! { div #interview data-live="news" {} } };
     let is_to_come = now() < one.start;
+    // A calendar may still have that time as confirmed.
+    let replaced = one.replaced_start.filter(|at| one.state != Step::Accepted && (is_to_come || now() < *at));
     let (kind, message) = match one.state {
         Step::Accepted => ("good", "interview-accepted"),
         Step::Proposed if !is_to_come => ("none", "interview-passed"),
@@ -59,10 +64,11 @@ pub(super) fn card(language: Language, number: u64, interview: Option<&Interview
                 input type="hidden" name="round" value=(one.round);
                 p { @if kind == "none" { b { (language.say(message)) } } @else { (tag(kind, &language.say(message))) } }
                 h2 { (when(language, one.start, one.minutes, one.offset_minutes)) }
-                @if !one.place.is_empty() { p { (one.place) } }
+                @if !one.place.is_empty() { p { (linked(&one.place)) } }
+                @if let Some(at) = replaced { p.soft { (language.with("interview-replaced", [("at", dates::moment(language, at).into())])) } }
                 div.actions {
                     @if is_open && one.can_be_accepted { button.main-action name="do" value="accept-time" { (language.say("interview-accept")) } }
-                    @if is_to_come && one.state != Step::Proposed {
+                    @if replaced.is_some() || (is_to_come && one.state != Step::Proposed) {
                         a.button href={ "/inbox/" (number) "/interview.ics" } download {
                             (language.say(if one.state == Step::Accepted { "interview-calendar" } else { "interview-calendar-cancel" }))
                         }
@@ -77,7 +83,7 @@ pub(super) fn card(language: Language, number: u64, interview: Option<&Interview
 }
 
 pub(super) fn proposing(form: &Form, number: u64, interview: Option<&Interview>) -> Markup {
-    let (language, is_refused) = (form.language, form.is_faulty("day"));
+    let (language, is_refused) = (form.language, form.is_faulty("day") || form.is_faulty("where"));
     let mut first = Form::new(language);
     first.sent.set("minutes", interview.map_or(Proposal::MINUTES, |one| one.minutes).to_string());
     first.sent.set("where", interview.map(|one| one.place.clone()).unwrap_or_default());
@@ -99,6 +105,12 @@ pub(super) fn proposing(form: &Form, number: u64, interview: Option<&Interview>)
             }
         }
     }
+}
+
+/// Marks a place that is too long, and says whether the proposal can be sent.
+pub(super) fn fits(form: &mut Form) -> bool {
+    limit(form, "where", INTERVIEW_PLACE_BYTES_MAX);
+    !form.has_faults()
 }
 
 pub(super) async fn act(site: &Site, number: u64, action: &str, form: &Form) -> Result<(), Error> {

@@ -12,7 +12,7 @@ use super::{
 };
 use crate::{
     api::hub::confirmations::origin,
-    api::{Error, ShowableRow, wallet::versions::OwnName},
+    api::{Error, ShowableRow, inquiry::details::CvFault, wallet::versions::OwnName},
     client::{
         inquiry::{Acceptance, Attachment},
         privacy::Caution,
@@ -28,7 +28,8 @@ pub(crate) async fn prefilled(
     caution: &Caution,
 ) -> Result<Form, Error> {
     let (mut form, kept) = (Form::new(language), site.client().inquiry().kept_reply().await?);
-    form.sent.set("kept-cv", kept.cv.map(|cv| cv.name).unwrap_or_default());
+    let cv = kept.cv.filter(|cv| cv.cv_fault().is_none());
+    form.sent.set("kept-cv", cv.map(|cv| cv.name).unwrap_or_default());
     if !caution.applies() {
         form.sent.set("name", kept.name);
         form.sent.set("contact", kept.contact);
@@ -197,6 +198,13 @@ pub(crate) async fn read(site: &Site, form: &mut Form) -> Result<Acceptance, Err
             _ => form.language.with("reply-too-long", [("most", most.into())]),
         };
         form.fault(field, sentence);
+    }
+    match reply.cv.as_ref().and_then(Attachment::cv_fault) {
+        Some(CvFault::Format) => form.fault("cv", form.language.say("reply-cv-format")),
+        Some(CvFault::Name(safe)) => {
+            form.fault("cv", form.language.with("reply-cv-name", [("name", safe.into())]))
+        }
+        None => {}
     }
     Ok(reply)
 }

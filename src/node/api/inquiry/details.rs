@@ -4,7 +4,7 @@ use std::{collections::BTreeMap, fmt};
 
 use knackmesh_protocol::{
     did::Origin,
-    follow_up::{File, safe_name},
+    follow_up::{File, is_document, safe_name},
     headers::{Headers, TooLong},
     letter::Letter,
     limits::{ATTACHMENT_BYTES_MAX, CONTACT_BYTES_MAX, HEADER_VALUE_BYTES_MAX, LETTER_TEXT_BYTES_MAX},
@@ -82,6 +82,15 @@ impl Attachment {
         File::after(acceptance, safe_name(&self.name), self.bytes.len())
     }
 
+    /// Why it would not arrive as a CV under its own name.
+    #[doc(hidden)]
+    pub fn cv_fault(&self) -> Option<CvFault> {
+        if !is_document(&self.name) {
+            return Some(CvFault::Format);
+        }
+        Some(safe_name(&self.name)).filter(|safe| *safe != self.name).map(CvFault::Name)
+    }
+
     /// `image/png` or `image/jpeg`, by the first bytes.
     pub fn image_type(&self) -> Option<&'static str> {
         match self.bytes.as_slice() {
@@ -90,6 +99,15 @@ impl Attachment {
             _ => None,
         }
     }
+}
+
+/// Why a file is refused as a CV.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum CvFault {
+    /// It is no document or picture of a usual kind.
+    Format,
+    /// Not every system can save a file of its name. This one would do.
+    Name(String),
 }
 
 mod base64_text {
@@ -208,10 +226,18 @@ impl Acceptance {
 
     #[doc(hidden)]
     pub fn check(&self) -> Result<(), Error> {
-        let Some((field, most)) = self.faults().into_iter().next() else { return Ok(()) };
-        let message = match field {
-            "cv" => format!("the CV is empty or larger than {} MiB", most >> 20),
-            _ => format!("the {field} is longer than {most} bytes, or has control characters"),
+        let message = match (self.faults().first(), self.cv.as_ref().and_then(Attachment::cv_fault)) {
+            (Some(("cv", most)), _) => format!("the CV is empty or larger than {} MiB", most >> 20),
+            (Some((field, most)), _) => {
+                format!("the {field} is longer than {most} bytes, or has control characters")
+            }
+            (None, Some(CvFault::Format)) => {
+                "a CV is a PDF, Word, OpenDocument, RTF or text file, or a JPEG or PNG picture, with that ending".to_owned()
+            }
+            (None, Some(CvFault::Name(safe))) => {
+                format!("the CV's name is too long, or has characters that not every system allows; `{safe}` would do")
+            }
+            (None, None) => return Ok(()),
         };
         Err(Error::new(Exit::Usage, message, "correct it; nothing was sent").with_code(Code::REPLY_INVALID))
     }

@@ -38,6 +38,10 @@ pub struct Interview {
     pub minutes: u32,
     /// An address or a link; may be empty.
     pub place: String,
+    /// The start that was agreed before, if this proposal moved the interview.
+    #[serde(default, with = "rfc3339::optional", skip_serializing_if = "Option::is_none")]
+    #[schemars(with = "Option<schemas::DateTime>")]
+    pub replaced_start: Option<Timestamp>,
 }
 
 /// A time for an interview. It replaces an earlier one, also one that was accepted.

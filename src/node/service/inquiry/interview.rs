@@ -2,10 +2,11 @@
 
 use knackmesh_protocol::{
     id::Id,
-    interview::{Agreement, Slot, Step},
+    interview::{Agreement, Occasion, Slot, Step},
     letter::Tidings,
-    limits::{HEADER_VALUE_BYTES_MAX, INTERVIEW_MINUTES_MAX, INTERVIEW_ROUND_MAX},
+    limits::{INTERVIEW_MINUTES_MAX, INTERVIEW_PLACE_BYTES_MAX, INTERVIEW_ROUND_MAX},
     text::shown,
+    time::Timestamp,
     wire,
 };
 
@@ -13,23 +14,37 @@ use crate::{
     api::{
         Code, Error, Exit, InquiryReport,
         inquiry::{
-            details::{Attachment, normalised},
+            details::{Attachment, JobDetails, normalised},
             interview::{AnswerInterview, GetCalendar, Interview, ProposeInterview},
         },
         search::number::person,
     },
     clock::now,
-    files::calendar::Event,
+    files::calendar::{Event, Status},
     service::OpenHome,
     store::{Progress, Thread},
 };
 
-fn agreement(thread: &Thread) -> Option<Agreement> {
+/// Each message with whether the employer wrote it, and when.
+fn messages(thread: &Thread) -> impl Iterator<Item = (bool, Timestamp, &str)> {
     let employer = thread.inquiry.body().seeker();
-    Agreement::of(thread.letters.iter().filter_map(|letter| match letter.body().tidings() {
-        Tidings::Wrote { text } => Some((letter.body().from() == employer, text.as_str())),
+    thread.letters.iter().map(|letter| letter.body()).filter_map(move |letter| match letter.tidings() {
+        Tidings::Wrote { text } => Some((letter.from() == employer, letter.written(), text.as_str())),
         _ => None,
-    }))
+    })
+}
+
+fn agreement(thread: &Thread) -> Option<Agreement> {
+    Agreement::of(messages(thread).map(|(by, _, text)| (by, text)))
+}
+
+/// The name of the latest interview in calendars. Both parties compute the same.
+fn uid(thread: &Thread) -> String {
+    let conversation = wire::hex(&Id::of(&thread.inquiry.id().0).0[..16]);
+    match Occasion::of(messages(thread)).first_round {
+        1 => format!("{conversation}@knackmesh"),
+        round => format!("{conversation}-{round}@knackmesh"),
+    }
 }
 
 /// After an erasure the employer knows nothing of it.
@@ -40,7 +55,18 @@ pub(super) fn of(thread: &Thread, is_erased: bool) -> Option<Interview> {
         if (is_erased || thread.state == Progress::Ended) && is_to_come { Step::Cancelled } else { step };
     let Slot { round, start, offset_minutes, minutes, place, .. } = slot;
     let can_be_accepted = state == Step::Proposed && !is_own && is_to_come;
-    Some(Interview { state, round, is_own, can_be_accepted, start, offset_minutes, minutes, place })
+    let replaced_start = Occasion::of(messages(thread)).replaced;
+    Some(Interview {
+        state,
+        round,
+        is_own,
+        can_be_accepted,
+        start,
+        offset_minutes,
+        minutes,
+        place,
+        replaced_start,
+    })
 }
 
 fn not_open(number: u64) -> Error {
@@ -64,7 +90,7 @@ impl OpenHome {
         let slot = slot.filter(|slot| now() < slot.start).ok_or_else(|| {
             let message = format!(
                 "an interview lies in the future, lasts 1 to {INTERVIEW_MINUTES_MAX} minutes, and its place has at most \
-                 {HEADER_VALUE_BYTES_MAX} bytes"
+                 {INTERVIEW_PLACE_BYTES_MAX} bytes"
             );
             Error::new(Exit::Usage, message, "correct it; nothing was sent").with_code(Code::INTERVIEW_INVALID)
         })?;
@@ -122,14 +148,15 @@ impl OpenHome {
             contact = format!("{contact}\n{retention} {:.10}", end.to_rfc3339_seconds());
         }
         let (status, version) = match interview.state {
-            Step::Proposed => ("TENTATIVE", 0),
-            Step::Accepted => ("CONFIRMED", 1),
-            _ => ("CANCELLED", 2),
+            Step::Proposed => (Status::Tentative, 0),
+            Step::Accepted => (Status::Confirmed, 1),
+            _ => (Status::Cancelled, 2),
         };
         // Outlook shows a cancelled event only as free time.
-        let title = cancelled.filter(|_| status == "CANCELLED").unwrap_or(title);
+        let title = cancelled.filter(|_| status == Status::Cancelled).unwrap_or(title);
         let event = Event {
-            uid: &format!("{}@knackmesh", wire::hex(&Id::of(&thread.inquiry.id().0).0[..16])),
+            uid: &uid(&thread),
+            organiser: &JobDetails::read(&report.text).0.employer,
             sequence: 3 * (interview.round - 1) + version,
             written: now(),
             start: interview.start,

@@ -1,6 +1,9 @@
 //! The name, contact and CV of the owner's last reply, which the next form offers.
 
-use knackmesh_protocol::limits::KEPT_CV_BYTES_MAX;
+use knackmesh_protocol::{
+    follow_up::{is_document, safe_name},
+    limits::KEPT_CV_BYTES_MAX,
+};
 
 use crate::{
     api::{
@@ -41,10 +44,12 @@ impl OpenHome {
         Ok(())
     }
 
-    /// What a reply leaves out stays as it was, and so does the CV if the new one is too large to keep.
+    /// What a reply leaves out stays as it was, and so does the CV if the new one is too large to keep, or could not be sent.
     pub(crate) fn keep_reply(&self, reply: Acceptance) -> Result<(), Error> {
         let old = self.kept_names()?;
-        let mut cv = reply.cv.filter(|cv| cv.bytes.len() <= KEPT_CV_BYTES_MAX);
+        let cv = reply.cv.filter(|cv| cv.bytes.len() <= KEPT_CV_BYTES_MAX && is_document(&cv.name));
+        // A CV that was uploaded for the profile may have any name. The form offers it under the one that would arrive.
+        let mut cv = cv.map(|cv| Attachment::new(safe_name(&cv.name), cv.bytes));
         self.store_cv(SETTING.name().as_bytes(), &mut cv)?;
         let newer = |new: String, old: &String| if new.is_empty() { old.clone() } else { new };
         let kept = KeptReply {

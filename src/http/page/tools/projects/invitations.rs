@@ -7,6 +7,7 @@ use super::PLACE;
 use crate::{
     api::{Error, Position},
     client::team::{invitation_as_written, invitation_in},
+    links::linked,
     page::{
         form::Form,
         site::Site,
@@ -64,11 +65,11 @@ pub(crate) async fn open(site: &Site, text: &str) -> Result<Option<String>, Erro
 /// A line of a message, with a button in place of an invitation in it.
 pub(crate) fn line(language: Language, line: &str, is_own: bool) -> Markup {
     let Some((invitation, written)) = invitation_in(line).zip(invitation_as_written(line)) else {
-        return html! { p { (line) } };
+        return html! { p { (linked(line)) } };
     };
     let rest = line.replace(written, "");
     html! {
-        @if rest.contains(char::is_alphanumeric) { p { (rest) } }
+        @if rest.contains(char::is_alphanumeric) { p { (linked(&rest)) } }
         @if is_own {
             p { a href={ (PLACE) "/" (invitation.contract) } { (language.say("project-read-now")) } }
         } @else {
