@@ -2,13 +2,14 @@
 
 use std::process::ExitCode;
 
+use knackmesh_protocol::text::shown;
 use serde::Serialize;
 
 use crate::{
     Outcome, Screen,
-    api::hub::site::CertificateSource,
+    api::{Error, hub::site::CertificateSource},
     client,
-    client::workspace::{Founding, OwnServer},
+    client::workspace::{Founding, Hosting, OwnServer},
     home::Home,
     https::{HttpsOptions, MailOptions},
     screen::{instant, table},
@@ -128,6 +129,10 @@ enum Action {
         /// The workspace's id
         #[arg(value_name = "ID")]
         id: String,
+
+        /// Do not ask for confirmation
+        #[arg(long)]
+        yes: bool,
     },
 }
 
@@ -136,6 +141,9 @@ struct Changed {
     id: String,
     #[serde(skip_serializing_if = "Option::is_none")]
     invitation: Option<String>,
+    /// It is deleted once its applicants are told.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    closing: bool,
 }
 
 impl Hosted {
@@ -147,12 +155,14 @@ impl Hosted {
                 let (id, secret) = hosting
                     .create(&Founding { organisation: name, owner, is_school: school, code: None })
                     .await?;
-                Changed { invitation: Some(hosting.link(&id, &secret)?), id }
+                Changed { invitation: Some(hosting.link(&id, &secret)?), id, closing: false }
             }
             Action::Owner { id, email } => {
-                Changed { invitation: Some(hosting.invite_owner(&id, &email).await?), id }
+                Changed { invitation: Some(hosting.invite_owner(&id, &email).await?), id, closing: false }
             }
-            Action::Close { id } => hosting.close(&id).await.map(|()| Changed { id, invitation: None })?,
+            Action::Close { id, yes } => {
+                Changed { closing: !close(hosting, &id, yes, screen).await?, id, invitation: None }
+            }
             Action::List => {
                 let rows = hosting.list().await?;
                 screen.show(&rows, || {
@@ -185,8 +195,34 @@ impl Hosted {
                 ));
                 data!("{link}");
             }
+            None if changed.closing => screen.say(&format!(
+                "the workspace {} is closed; the running hub deletes it once its applicants are told, within a day",
+                changed.id
+            )),
             None => screen.say(&format!("the workspace {} is deleted", changed.id)),
         });
         Ok(ExitCode::SUCCESS)
     }
+}
+
+/// Says what ends, and asks. Returns whether the workspace is deleted already.
+async fn close(hosting: Hosting<'_>, id: &str, is_confirmed: bool, screen: &Screen) -> Result<bool, Error> {
+    let hosted = hosting.registered(id).await?;
+    // The association's is refused, and a deleted one has nothing to lose.
+    if !hosted.is_association && !hosted.is_closed {
+        let loss = if hosted.arrived.is_some() {
+            "it has moved to its own server, where its jobs, conversations and check links go on"
+        } else if hosted.is_closing {
+            "it is still telling its applicants, and those whom it has not reached will hear nothing"
+        } else {
+            "its jobs end, its applications are closed, and its certificates can no longer be checked or revoked"
+        };
+        screen.say(&format!(
+            "this deletes the workspace of {} with its keys and data, for good",
+            shown(&hosted.name)
+        ));
+        screen.say(loss);
+        crate::erase::confirm(is_confirmed, "delete")?;
+    }
+    if hosted.is_closing { hosting.delete(&hosted).await.map(|()| true) } else { hosting.close(id).await }
 }

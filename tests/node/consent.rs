@@ -188,6 +188,32 @@ fn asking_first_is_the_default_and_shows_nobody_anything() {
 }
 
 #[test]
+fn a_consent_to_present_ends_with_its_publication() {
+    let (holder, seeker, lease_ms) = (Holder::new(1, 2), identity(3), 3_600_000);
+    // The same question is asked at the same instant, once before the consent's end and once after it.
+    let is_answered = |left_ms: u64| {
+        let start = NOW.plus_ms(left_ms).minus_ms(lease_ms);
+        let mut world =
+            World::new(holder.identity.clone(), Default::default(), vec![holder.credential.clone()], start);
+        let (content, openings) = crate::people::draft(&holder.identity, &holder.credential);
+        let command = Command::Publish { content, openings, present: Present::Anyone, lease_ms };
+        let summary =
+            world.handle(start, Input::Command(CommandId(1), command)).iter().find_map(|o| match o {
+                Output::Gossip { bytes, .. } => match Item::decode(bytes) {
+                    Ok(Item::Summary(summary)) => Some(summary),
+                    _ => None,
+                },
+                _ => None,
+            });
+        let bytes =
+            Request::Inquire(inquiry(&seeker, &summary.expect("published"), "recruitment", 1)).encode();
+        let input = Input::Request { from: seeker.node_id.clone().into(), channel: ChannelId(1), bytes };
+        matches!(responses(&world.handle(NOW.plus_ms(2_000), input))[..], [Ok(Response::Disclosed(_))])
+    };
+    assert_eq!([is_answered(3_000), is_answered(1_000)], [true, false]);
+}
+
+#[test]
 fn the_consent_to_a_publication_never_leaves() {
     let mut holder = Holder::new(1, 2);
     let mut world =

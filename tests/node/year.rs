@@ -11,6 +11,7 @@ mod bars;
 mod board;
 mod browser;
 mod checklist;
+mod closing;
 mod devices;
 mod entrance;
 mod evidence;

@@ -74,7 +74,7 @@ test("after a restore from the journal, sessions go on, and no revocation, erasu
   await eventually(async () => (await nurses[0].ask("inquiry", "inbox"))[0].delivery.state === "delivered");
   await marta.api("/pickups/2/revoke", {});
   await marta.post("/team/2", { do: "remove" });
-  await guild.ask("hub", "workspace", "close", closed.id);
+  await guild.ask("hub", "workspace", "close", closed.id, "--yes");
   await nurses[1].ask("withdraw", "--all");
   await eventually(async () => !(await marta.get("/inbox")).text.includes("Erased Sample"));
   await marta.post("/hire/1/search");
@@ -129,6 +129,7 @@ test("moved to its own server, it keeps its identity, its links and its conversa
 
   const home = restored(setting, file, PHRASE);
   const { url } = await setting.serve(home, "--smtp", setting.smtp, "--mail-from", "jobs@example.org");
+  await eventually(async () => (await marta.get("/workspace")).text.includes("Only the copy on this hub"));
   assert.match((await marta.post("/workspace/close", { confirm: "sample hospital" })).text, /The workspace is deleted/);
   assert.ok(!existsSync(join(guild.folder, "workspaces", marta.id)));
   assert.equal(identity(home.folder), before);

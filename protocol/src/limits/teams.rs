@@ -69,8 +69,8 @@ limits! {
     STAFF_CERTIFICATES_MAX: usize = 64;
     /// Staff maps in which one person is counted.
     STAFF_MAPS_JOINED_MAX: usize = 8;
-    /// The fewest consents whose skills a staff map shows.
-    STAFF_CONSENTS_MIN: usize = 3;
+    /// The step of a staff map's counts from consents, and how many lists must change before they do.
+    STAFF_CONSENTS_MIN: usize = 5;
     /// All consents that one employer holds.
     STAFF_CONSENTS_BYTES_MAX: usize = 64 * 1024 * 1024;
     /// The stored counts of a staff table.

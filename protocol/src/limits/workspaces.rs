@@ -39,7 +39,9 @@ limits! {
     WORKSPACE_INVITATION_TTL_MS: u64 = 604_800_000;
     /// How long the activity log keeps an entry.
     WORKSPACE_ACTIVITY_TTL_MS: u64 = 31_536_000_000;
-    /// How long a hub keeps a workspace that is moving out.
+    /// How long a workspace that is closing tries to tell its applicants.
+    WORKSPACE_CLOSING_MS: u64 = 86_400_000;
+    /// How long a hub keeps a workspace that has moved out.
     WORKSPACE_LEAVING_MS: u64 = 2_592_000_000;
     /// How long before that ends its owners are warned.
     WORKSPACE_LEAVING_WARNING_MS: u64 = 604_800_000;

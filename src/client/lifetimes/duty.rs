@@ -127,15 +127,28 @@ impl Lifetimes<'_> {
         Ok(())
     }
 
-    /// A paused workspace runs no duties, so its hub warns.
+    /// A paused workspace runs no duties, so its hub warns: of its deletion, or monthly that its move is unfinished.
     async fn warn_movers(&self, ledger: &mut Ledger) -> Result<(), Error> {
-        let mut outcome = Ok(());
-        for hosted in self.client.hosting().all().await? {
-            let end = hosted.leaving.map(|since| since.plus_ms(WORKSPACE_LEAVING_MS));
-            if let Some(end) = end.filter(|end| !hosted.is_closed && is_soon(Kind::Move, *end)) {
-                let workspace = Client::of_socket(&self.client.hosting().home_of(&hosted.id)?);
-                let endings = [Ending::new(Kind::Move, hosted.id, hosted.name, end)];
-                outcome = outcome.and(workspace.lifetimes().warn_team(&endings, ledger).await);
+        let (hosting, mut outcome) = (self.client.hosting(), Ok(()));
+        for hosted in hosting.all().await? {
+            let Some(since) = hosted.leaving.filter(|_| !hosted.is_closed && !hosted.is_closing) else {
+                continue;
+            };
+            if let Some(end) = hosting.deletion_due(&hosted).await {
+                if is_soon(Kind::Move, end) {
+                    let workspace = Client::of_socket(&hosting.home_of(&hosted.id)?);
+                    let endings = [Ending::new(Kind::Move, hosted.id, hosted.name, end)];
+                    outcome = outcome.and(workspace.lifetimes().warn_team(&endings, ledger).await);
+                }
+            } else if let Some(late_ms) = now().since_ms(since).checked_sub(WEEK_MS) {
+                let month = since.plus_ms(late_ms - late_ms % WORKSPACE_LEAVING_MS);
+                if let Some(digest) = ledger.unsent("paused", &Ending::new(Kind::Move, &hosted.id, "", month))
+                {
+                    let told =
+                        hosting.tell_owners(&hosted, "workspace-still-paused", Some("/workspace")).await;
+                    ledger.sent.extend(told.is_ok().then_some(digest));
+                    outcome = outcome.and(told);
+                }
             }
         }
         outcome

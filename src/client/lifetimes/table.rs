@@ -304,10 +304,10 @@ pub const LIFETIMES: &[Lifetime] = &[
         warnings: &[],
     },
     Lifetime {
-        what: "Workspace that is moving out",
+        what: "Workspace that has moved out",
         lasts: ("{}", &[WORKSPACE_LEAVING_MS]),
         at_end: "The hub deletes it.",
-        renewal: "An owner downloads its backup, or resumes it.",
+        renewal: "An owner resumes it. An unfinished move has no end.",
         warnings: &[warn(Kind::Move, Owners, WORKSPACE_LEAVING_WARNING_MS, "ending-move", "/workspace")],
     },
 ];

@@ -10,7 +10,7 @@ use std::{
 use knackmesh_protocol::{
     hub::request::{Action, Response},
     id::Id,
-    limits::{STAFF_TABLE_BYTES_MAX, STATUS_TICKETS_MAX},
+    limits::{STAFF_CONSENTS_MIN, STAFF_TABLE_BYTES_MAX, STATUS_TICKETS_MAX},
     skill::{Level, SkillId},
     time::Timestamp,
     vault::APP_PATH,
@@ -54,7 +54,8 @@ pub struct StaffMap {
     pub counts_issued: bool,
     /// The people with a valid one.
     pub holders: u32,
-    /// The employees who consent. Their skills are counted once there are three.
+    /// The employees who consent. Every count from consents is rounded down to a multiple of five, and changes only
+    /// when five lists have changed.
     pub consents: u32,
     /// False if the hub could not be asked about other issuers' revocations, so that its last answers were used.
     pub is_status_current: bool,
@@ -87,7 +88,7 @@ pub struct StaffMapRow {
     pub certified: u32,
     /// Consenting employees who only state it.
     pub stated: u32,
-    /// By how many `issued` and `certified` fall within 90 days, unless certificates are renewed.
+    /// Those of `issued` and `certified` who have no valid certificate for it in 90 days, unless one is renewed.
     pub expiring: u32,
 }
 
@@ -108,15 +109,18 @@ impl StaffSources {
         let jobs = census.map(Census::jobs).unwrap_or_default();
         let mut listed = census.map(|census| census.skills(vocabulary)).unwrap_or_default();
         listed.0.extend(jobs.0.clone());
-        let [issued, consented, certified, own_lasting, other_lasting] =
-            [&counts.issued, &counts.consented, &counts.certified, &counts.lasting[0], &counts.lasting[1]]
+        let (own, others) = (&counts.issued, &counts.consented);
+        let [issued, consented, certified, stated, own_expiring, other_expiring] =
+            [&own.all, &others.all, &others.certified, &others.stated, &own.expiring, &others.expiring]
                 .map(|rows| Tally::of_rows(rows));
+        let (holders, consents, counts_issued) = (own.people, others.people, counts.counts_issued);
         let headcount = census.map(|census| census.side.people);
         // A table with fewer people than another source is not the whole staff.
-        let ceiling = headcount.filter(|all| *all >= counts.holders.max(counts.consents)).unwrap_or(u32::MAX);
+        let ceiling = headcount.filter(|all| *all >= holders.max(consents)).unwrap_or(u32::MAX);
         let row = |id: &SkillId| {
             let of = |tally: &Tally| tally.have(id, Level::MIN);
             let sources = [of(&listed), of(&issued), of(&consented)];
+            let rounding = if of(&consented) > 0 { STAFF_CONSENTS_MIN as u32 - 1 } else { 0 };
             StaffMapRow {
                 id: id.clone(),
                 label: label(id, census.as_slice(), vocabulary),
@@ -128,20 +132,18 @@ impl StaffSources {
                     StaffRowKind::Skill
                 },
                 at_least: sources.into_iter().max().unwrap_or_default(),
-                at_most: sources.iter().sum::<u32>().min(ceiling),
+                at_most: (sources.iter().sum::<u32>() + rounding).min(ceiling),
                 in_table: of(&listed),
                 issued: of(&issued),
                 certified: of(&certified),
-                stated: of(&consented).saturating_sub(of(&certified)),
-                expiring: (of(&issued) + of(&certified))
-                    .saturating_sub(of(&own_lasting) + of(&other_lasting)),
+                stated: of(&stated),
+                expiring: of(&own_expiring) + of(&other_expiring),
             }
         };
         let ids =
             BTreeSet::from_iter([&listed, &issued, &consented].into_iter().flat_map(|tally| tally.0.keys()));
         let mut rows = Vec::from_iter(ids.into_iter().map(row));
         rows.sort_by_cached_key(|row| (Reverse(row.at_least), row.label.to_lowercase()));
-        let StaffCounts { counts_issued, holders, consents, .. } = counts;
         let (in_table, uploaded) = (headcount.unwrap_or_default(), census.map(|census| census.side.issued));
         Ok((
             StaffMap { link, in_table, uploaded, counts_issued, holders, consents, is_status_current, rows },
@@ -178,16 +180,18 @@ impl Workforce<'_> {
             let both = group.skills.0.iter().chain(&group.pooled.0);
             listed.add(&Tally(both.map(|(id, counts)| (id.clone(), *counts)).collect()));
         }
+        let (own, others) = (counts.issued, counts.consented);
+        let (all, pooled) = ([own.all, others.all].concat(), [own.pooled, others.pooled].concat());
         // A stated occupation is that of somebody in the table, whose title may be settled later.
         if census.groups.iter().any(|group| group.job.is_some()) {
-            let stated = counts.consented.iter().chain(&counts.issued).chain(&counts.pooled);
+            let stated = all.iter().chain(&pooled);
             listed.0.extend(
                 stated.filter(|row| row.skill.is_occupation()).map(|row| (row.skill.clone(), [u32::MAX; 5])),
             );
         }
-        let people = counts.holders.max(counts.consents).saturating_sub(census.side.people);
-        let skills = excess(Tally::of_rows(&[counts.issued, counts.consented].concat()), &listed);
-        let pooled = excess(Tally::of_rows(&counts.pooled), &listed);
+        let people = own.people.max(others.people).saturating_sub(census.side.people);
+        let skills = excess(Tally::of_rows(&all), &listed);
+        let pooled = excess(Tally::of_rows(&pooled), &listed);
         if people > 0 || !skills.0.is_empty() {
             census.groups.push(Group { people, skills, pooled, ..Group::default() });
             census.side.people += people;

@@ -1,11 +1,10 @@
-//! Creating, listing and closing the workspaces of a hub.
+//! Creating and listing the workspaces of a hub.
 
-use std::{fs, time::Duration};
+use std::fs;
 
 use knackmesh_protocol::{
     hub::{directory::Kind, moderation::Named},
     id::NodeId,
-    limits::WORKSPACE_LEAVING_MS,
     text::shown,
     time::Timestamp,
     wire,
@@ -29,9 +28,6 @@ use crate::{
     system::control,
 };
 
-const CLOSE_ATTEMPTS: usize = 50;
-const CLOSE_PAUSE: Duration = Duration::from_millis(200);
-
 /// The workspaces that this home's hub hosts.
 #[derive(Clone, Copy, Debug)]
 pub struct Hosting<'a> {
@@ -53,7 +49,7 @@ pub struct Founding {
 pub struct HostedRow {
     pub id: String,
     pub name: String,
-    /// `running`, `stopped` or `leaving`.
+    /// `running`, `stopped`, `leaving` or `closing`.
     pub state: &'static str,
     #[serde(with = "rfc3339")]
     pub created: Timestamp,
@@ -69,8 +65,6 @@ impl Founding {
 #[knackmesh_macros::boxed]
 impl Hosting<'_> {
     pub fn home_of(&self, id: &str) -> Result<Home, Error> {
-        let unknown =
-            || Error::new(Exit::Usage, "this hub hosts no such workspace", "see `knack hub workspace list`");
         self.client.home()?.workspace(id).ok_or_else(unknown)
     }
 
@@ -86,14 +80,19 @@ impl Hosting<'_> {
         Ok(self.client.call_if_known(&ListHosted {}).await?.into_values().collect())
     }
 
+    pub async fn registered(&self, id: &str) -> Result<Hosted, Error> {
+        self.all().await?.into_iter().find(|one| one.id == id).ok_or_else(unknown)
+    }
+
     /// The open ones, oldest first.
     pub async fn list(&self) -> Result<Vec<HostedRow>, Error> {
         let mut rows = Vec::new();
-        for Hosted { id, name, created, leaving, .. } in
+        for Hosted { id, name, created, leaving, is_closing, .. } in
             self.all().await?.into_iter().filter(|one| !one.is_closed && !one.is_association)
         {
             let home = self.home_of(&id)?;
             let state = match leaving {
+                _ if is_closing => "closing",
                 Some(_) => "leaving",
                 None if control::is_listening(&home.socket()) => "running",
                 None => "stopped",
@@ -180,7 +179,7 @@ impl Hosting<'_> {
         let home = self.home_of(&id)?;
         let created = self.fill(&home, &id, founding, kind).await;
         if created.is_err() {
-            delete(&home)?;
+            remove_folder(&home)?;
         }
         Ok((id, created?))
     }
@@ -211,6 +210,8 @@ impl Hosting<'_> {
             node,
             created: now(),
             leaving: None,
+            arrived: None,
+            is_closing: false,
             is_closed: false,
             is_association,
             asks_as_school: founding.is_school && founding.code.is_some(),
@@ -234,51 +235,17 @@ impl Hosting<'_> {
         self.client.call(&ChangeHosted { id: id.to_owned(), change }).await
     }
 
-    /// Stops a workspace, and deletes it. Its jobs and links end, unless it has moved out.
-    pub async fn close(&self, id: &str) -> Result<(), Error> {
-        let home = self.home_of(id)?;
-        self.change(id, HostedChange::Close).await?;
-        // The hub sees the register and closes it too, so files may appear until both have stopped its node.
-        for _ in 1..CLOSE_ATTEMPTS {
-            if stop_and_delete(&home).await.is_ok() {
-                return Ok(());
-            }
-            tokio::time::sleep(CLOSE_PAUSE).await;
-        }
-        stop_and_delete(&home).await
-    }
-
-    /// Closes those that have been leaving for too long, deletes what closed ones have left, and returns the others.
-    pub async fn tidy(&self) -> Result<Vec<Hosted>, Error> {
-        let is_over = |one: &Hosted| {
-            one.is_closed || one.leaving.is_some_and(|since| now().since_ms(since) > WORKSPACE_LEAVING_MS)
-        };
-        let (over, open): (Vec<_>, Vec<_>) = self.all().await?.into_iter().partition(is_over);
-        for one in over {
-            // A restore brings back the name and the home of one that was closed after the backup.
-            if !one.name.is_empty() || self.home_of(&one.id)?.dir().exists() {
-                self.close(&one.id).await?;
-            }
-        }
-        Ok(open)
-    }
-
     /// Whether the token of an unsubscribe link is genuine. With `acts`, its e-mails end.
     pub async fn stop_mails(&self, token: &str, acts: bool) -> Result<bool, Error> {
         self.client.call(&StopMails { token: token.to_owned(), acts }).await
     }
 }
 
-async fn stop_and_delete(home: &Home) -> Result<(), Error> {
-    if control::is_listening(&home.socket())
-        && let Err(error) = Client::of_socket(home).admin().stop().await
-    {
-        tracing::debug!(%error, "a closed workspace did not confirm that it stops");
-    }
-    delete(home)
+fn unknown() -> Error {
+    Error::new(Exit::Usage, "this hub hosts no such workspace", "see `knack hub workspace list`")
 }
 
-fn delete(home: &Home) -> Result<(), Error> {
+pub(super) fn remove_folder(home: &Home) -> Result<(), Error> {
     match fs::remove_dir_all(home.dir()) {
         Err(e) if home.dir().exists() => Err(HomeError::Io(home.dir().to_owned(), e).into()),
         _ => Ok(()),

@@ -113,6 +113,15 @@ impl Host {
         }
     }
 
+    /// Resolves when a workspace's deletion is confirmed.
+    pub async fn closing(&self, id: &str) {
+        let mut register = self.register.subscribe();
+        while !self.hub.hosting().registered(id).await.is_ok_and(|hosted| hosted.is_closing) {
+            // The sender lives as long as this host.
+            let _ = register.changed().await;
+        }
+    }
+
     /// Starts a workspace's node without its duties, and replays what a restore has undone.
     pub async fn start(self: &Arc<Self>, id: &str, home: &Home) -> Result<(Running, Client), Error> {
         let Connection::Node(hub) = &self.hub.connection else { return Err(crate::socket::stopped()) };

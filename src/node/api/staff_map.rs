@@ -1,12 +1,13 @@
 //! The live staff map: the employer's counts, and an employee's consents.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use knackmesh_protocol::{
     id::Id,
     key::PublicKey,
     staff_map::Receipt,
     time::Timestamp,
+    wire,
     workforce::{Claim, Row},
 };
 use serde::{Deserialize, Serialize};
@@ -27,15 +28,23 @@ pub struct StaffCounts {
     pub table: Option<String>,
     pub counts_issued: bool,
     /// The people with a valid certificate of the organisation.
-    pub holders: u32,
-    pub issued: Vec<Row>,
-    pub consents: u32,
+    pub issued: SourceCounts,
+    /// Rounded down, and as of the last time that enough lists had changed.
+    pub consented: SourceCounts,
+}
+
+/// The counts of one source.
+#[derive(Clone, Debug, Default, Serialize, Deserialize)]
+pub struct SourceCounts {
+    pub people: u32,
     /// Stated or certified.
-    pub consented: Vec<Row>,
+    pub all: Vec<Row>,
     pub certified: Vec<Row>,
-    /// `issued` and `certified` without the certificates that expire soon.
-    pub lasting: [Vec<Row>; 2],
-    /// `issued` and `consented` with narrower skills and substitutes, if that was asked for.
+    /// Without a certificate.
+    pub stated: Vec<Row>,
+    /// Certified only by certificates that expire soon.
+    pub expiring: Vec<Row>,
+    /// `all` with narrower skills and substitutes, if that was asked for.
     pub pooled: Vec<Row>,
 }
 
@@ -44,24 +53,47 @@ pub enum StaffChange {
     /// Stores the map file of a table, or deletes it.
     Table(Option<String>),
     CountIssued(bool),
-    ReplaceLink {
-        deletes_consents: bool,
-    },
+    /// Deletes all consents too: nobody can tell which are those of outsiders and leavers.
+    ReplaceLink,
 }
 
 /// What an employee has chosen to be counted with.
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
 pub struct Selection {
     pub stated: Vec<Claim>,
-    /// The titles of the certificates that are not counted. A title outlasts a renewal.
+    /// Whether each certificate is counted, by its [`CountableCertificate::key`].
+    #[serde(default)]
+    pub certificates: BTreeMap<String, bool>,
+    /// The titles that she unticked in a consent without `certificates`.
     pub left_out: BTreeSet<String>,
+}
+
+impl Selection {
+    /// Whether a certificate is counted; `None` if she has not been asked about it.
+    pub fn answer(&self, certificate: &CountableCertificate) -> Option<bool> {
+        let by_title = self.left_out.contains(&certificate.title).then_some(false);
+        self.certificates.get(&certificate.key()).copied().or(by_title)
+    }
+}
+
+/// Another issuer's valid certificate, as she is asked about it.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+pub struct CountableCertificate {
+    pub title: String,
+    pub claims: Vec<Claim>,
+}
+
+impl CountableCertificate {
+    /// It outlasts a renewal with the same title and claims.
+    pub fn key(&self) -> String {
+        wire::hex(&Id::of(&wire::encode(self)).0)
+    }
 }
 
 /// What she can choose from.
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
 pub struct Countable {
-    /// Other issuers' valid certificates, by title.
-    pub certificates: Vec<(String, Vec<Claim>)>,
+    pub certificates: BTreeSet<CountableCertificate>,
     /// The claims of her profile.
     pub suggested: Vec<Claim>,
 }
@@ -76,6 +108,9 @@ pub struct Participation {
     pub selection: Selection,
     /// The names of all that is counted.
     pub counted: BTreeSet<String>,
+    /// The titles of later certificates, which wait for her answer.
+    #[serde(default)]
+    pub unanswered: BTreeSet<String>,
     pub given: Timestamp,
     pub until: Timestamp,
     pub is_ended: bool,

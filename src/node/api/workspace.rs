@@ -281,6 +281,12 @@ pub struct Hosted {
     pub created: Timestamp,
     /// Since when it is paused, to be moved elsewhere.
     pub leaving: Option<Timestamp>,
+    /// When the organisation's own server first called during that pause, which completes the move.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub arrived: Option<Timestamp>,
+    /// Whether its deletion is confirmed, and it only tells its applicants.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub is_closing: bool,
     pub is_closed: bool,
     /// Whether it is the association's own, which has the console.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
@@ -297,7 +303,8 @@ pub struct Hosted {
 pub enum HostedChange {
     Leave,
     Stay,
-    /// One that is leaving stays an employer of the hub.
+    BeginClosing,
+    /// One that has moved stays an employer of the hub.
     Close,
 }
 
@@ -359,6 +366,9 @@ methods! {
         => |node, p| { node.wake_duties(p.conversations, p.is_for_node); Ok(()) };
     /// The numbers of the conversations with candidates that have news.
     ListUnread "workspace.unread" {} -> Vec<u64> where Computer, Internal => |home, _| home.store.inquiries.unread_sent();
+    /// Ends all conversations with candidates, undecided ones with this message. Returns the numbers of all.
+    CloseConversations "workspace.close_conversations" { message: String } -> Vec<u64> where Computer, Internal
+        => |home, p| home.close_conversations(&p.message);
 
     ListHosted "hosting.list" {} -> BTreeMap<String, Hosted> where Computer => |home, _| home.hosted_workspaces();
     /// The workspaces that are confirmed as employers, and whose certificates the hub does not recognise.

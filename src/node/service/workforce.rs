@@ -4,6 +4,7 @@ mod counters;
 mod following;
 mod settled;
 mod staff_consents;
+mod staff_counts;
 mod staff_map;
 pub(crate) mod survey;
 pub mod tally;

@@ -232,6 +232,8 @@ records! {
         STAFF_TABLE: Key<String> = "staff/table", WithHome, Internal, Keep;
         /// The employer cannot tell whose a consent is, so its giver has it in her own export.
         STAFF_CONSENTS: Prefix = "staff/consent/", By("record_staff_consent"), Internal, Keep;
+        /// The counts that the employer sees of the consents.
+        STAFF_SNAPSHOT: Key = "staff/snapshot", By("forget_staff_lists"), Internal, Keep;
         STAFF_TICKETS: Key = "staff/tickets", By("note_tickets"), Internal, Keep;
         STAFF_MAPS_JOINED: Key = "staff/joined", WithHome, Owner(Section::StaffMaps), Keep;
 

@@ -151,7 +151,7 @@ class Workspace(Subject):
 
     def end(self) -> None:
         [listed] = self.listed()
-        self.hub.run(self.hub.home, "hub", "workspace", "close", listed["id"])
+        self.hub.run(self.hub.home, "hub", "workspace", "close", listed["id"], "--yes")
 
     def listed(self) -> list[Record]:
         return [one for one in self.hub.ask("workspace", "list") if one["name"] == self.name]

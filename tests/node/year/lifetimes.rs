@@ -185,13 +185,10 @@ fn each_licence_request_and_each_move_has_one_warning_also_across_a_restart() {
         wait_for(start + 12);
         guild.skip_to(start + 12);
         guild.warning(OFFICE, "lapse soon", (start + 11, start + 14)).link("/console/licences");
-        let mail = guild.warning(RECRUITER, "will be deleted", (start + 23, start + 30));
-        if start == 0 {
-            guild.sign_in_at_work(mail.link("/workspace"), RECRUITER).press("Resume it here");
-        }
+        let mail = guild.mail.read(RECRUITER, "still paused");
+        assert!(mail.day == start + 7 && guild.mail.unread(RECRUITER, "still paused").is_none(), "{mail:?}");
+        guild.sign_in_at_work(mail.link("/workspace"), RECRUITER).press("Resume it here");
     }
-    wait_for(431);
-    assert_eq!(guild.hub.json(&["hub", "workspace", "list"]), json!([]));
 }
 
 #[test]

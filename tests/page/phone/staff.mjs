@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { after, test } from "node:test";
 import { accessible, browser, scan, shot } from "../visit.mjs";
 import { course, founded, Setting } from "../workspace.mjs";
-import { eventually, Phone } from "./phone.mjs";
+import { Phone } from "./phone.mjs";
 
 const TABLE = "Job Title,Skills,Headcount\nStaff Nurse,infection control,6\nHospital Porter,,2\nBand 4 Associate,,3\n";
 const setting = new Setting();
@@ -42,12 +42,12 @@ test("employees without an account are counted, and one ends her consent", async
     await phone.awaits("/seen-by", /You are counted until/);
     return phone;
   }
-  for (const address of ["one@example.org", "two@example.org"]) await (await agree(address)).close();
-  const phone = await agree("three@example.org");
+  for (const address of ["one", "two", "three", "four"]) await (await agree(`${address}@example.org`)).close();
+  const phone = await agree("five@example.org");
   await phone.look("staff-privacy");
 
   await desk.goto(`${guild.work}/staff`);
-  assert.match(await desk.getByRole("row", { name: "carry out wound care" }).innerText(), /3–5\s+0\s+2\s+0\s+3/);
+  assert.match(await desk.getByRole("row", { name: "carry out wound care" }).innerText(), /5–11\s+0\s+2\s+<5\s+5\+/);
   await accessible(desk);
   await shot(desk, "book-staff-map");
 
@@ -57,9 +57,10 @@ test("employees without an account are counted, and one ends her consent", async
   await desk.getByRole("link", { name: "Plan with these numbers" }).click();
   await desk.locator("#role").fill("carry out wound care");
   await desk.locator("button.main-action").click();
-  await desk.getByRole("row", { name: /carry out wound care.* 3 .*7 .*No course/ }).waitFor();
+  await desk.getByRole("row", { name: /carry out wound care.* 5 .*5 .*No course/ }).waitFor();
 
   await phone.press("End my consent");
-  await eventually(async () => (await marta.api("/workforce/staff")).consents === 2);
+  await phone.awaits("/seen-by", /your list is deleted/);
+  assert.equal((await marta.api("/workforce/staff")).consents, 5);
   await phone.close();
 });

@@ -76,6 +76,7 @@ pub(crate) async fn show(site: &Site, language: Language) -> Outcome {
         (waiting)
         (projects::overview(site, language, false).await?)
         (crate::page::jobs::enrolling::overview(site, language).await?)
+        (crate::page::staff::consent::questions(site, language).await?)
         (crate::page::lifetimes::notes(site, language).await?)
         (super::notifying::reminder(site, language).await?)
         (profiles::pointers(language, others.iter().map(|name| (name.clone(), language.with("profiles-visible", [("name", profiles::called(language, name).into())])))))

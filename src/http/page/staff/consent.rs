@@ -36,7 +36,9 @@ pub(super) async fn show(site: &Site, mut form: Form) -> Outcome {
     let (language, all) = (form.language, site.client().workforce().staff_consents().await?);
     if let Some((invitation, _)) = Invitation::read(form.sent.get("link")) {
         let earlier = all.into_iter().find(|one| one.employer == invitation.key);
-        return ask(site, form, &invitation, &earlier.map(|one| one.selection).unwrap_or_default()).await;
+        let is_first = !earlier.as_ref().is_some_and(Participation::is_active);
+        return ask(site, form, &invitation, &earlier.map(|one| one.selection).unwrap_or_default(), is_first)
+            .await;
     } else if !form.sent.get("link").is_empty() {
         form.fault("link", language.say("counted-link-broken"));
     }
@@ -73,11 +75,11 @@ pub(super) async fn give(site: &Site, mut form: Form) -> Outcome {
     }
     stated.extend(licence::credential_id(form.sent.get("paper")).map(|id| (id, Level::MIN)));
     form.sent.remove("paper");
-    let unticked =
-        form.sent.all("listed").filter(|title| form.sent.all("certificate").all(|one| one != *title));
+    let answer = |key: &str| (key.to_owned(), form.sent.all("certificate").any(|one| one == key));
     let selection = Selection {
         stated: stated.into_iter().map(|(skill, level)| Claim { skill, level }).collect(),
-        left_out: unticked.map(str::to_owned).collect(),
+        certificates: form.sent.all("listed").map(answer).collect(),
+        left_out: BTreeSet::new(),
     };
     if is_adding {
         form.sent.set("adding", "yes");
@@ -87,7 +89,7 @@ pub(super) async fn give(site: &Site, mut form: Form) -> Outcome {
             Err(error) => form.error("", &error),
         }
     }
-    ask(site, form, &invitation, &selection).await
+    ask(site, form, &invitation, &selection, false).await
 }
 
 pub(super) async fn end(site: &Site, sent: &Sent) -> Outcome {
@@ -104,7 +106,35 @@ pub(in crate::page) async fn section(site: &Site, language: Language) -> Result<
     Ok(list(site, language, &site.client().workforce().staff_consents().await?))
 }
 
-async fn ask(site: &Site, mut form: Form, invitation: &Invitation, selection: &Selection) -> Outcome {
+/// For Home: the questions about later certificates.
+pub(in crate::page) async fn questions(site: &Site, language: Language) -> Result<Markup, Error> {
+    if !site.client().workforce().has_staff_consents().await? {
+        return Ok(Markup::default());
+    }
+    let all = site.client().workforce().staff_consents().await?;
+    Ok(html! { @for one in &all { (question(language, one)) } })
+}
+
+fn question(language: Language, one: &Participation) -> Markup {
+    let titles = Vec::from_iter(one.unanswered.iter().map(String::as_str)).join(", ");
+    html! {
+        @if one.is_active() && !titles.is_empty() {
+            div.note {
+                p { (language.with("counted-later", [("who", one.name.as_str().into()), ("titles", titles.as_str().into())])) }
+                p { a href={ (CONSENT_PATH) "?link=" (one.code) } { (language.say("counted-later-choose")) } }
+            }
+        }
+    }
+}
+
+/// Only in a first consent are certificates ticked that she has not been asked about.
+async fn ask(
+    site: &Site,
+    mut form: Form,
+    invitation: &Invitation,
+    selection: &Selection,
+    is_first: bool,
+) -> Outcome {
     let (language, did) = (form.language, invitation.key.did());
     let countable = site.client().workforce().countable(form.sent.get("link")).await?;
     site.client().associations().look_up(vec![did.clone()]).await;
@@ -122,7 +152,7 @@ async fn ask(site: &Site, mut form: Form, invitation: &Invitation, selection: &S
             input type="hidden" name="link" value=(form.sent.get("link"));
             section.panel.flow {
                 h2 { (language.say("counted-what")) }
-                (choices(site, language, &countable, selection))
+                (choices(site, language, &countable, selection, is_first))
                 (picker(&form, "add", "counted-add-skill", Wanted::Either))
                 (form.field("level", "counted-level").options(levels))
                 (form.field("paper", "counted-add-paper"))
@@ -141,13 +171,14 @@ async fn ask(site: &Site, mut form: Form, invitation: &Invitation, selection: &S
     Screen::with_form(title, PLACE, &form, body)
 }
 
-fn choices(site: &Site, language: Language, countable: &Countable, selection: &Selection) -> Markup {
+fn choices(
+    site: &Site,
+    language: Language,
+    countable: &Countable,
+    selection: &Selection,
+    is_first: bool,
+) -> Markup {
     let labels = Labels::new(site, language);
-    let mut certificates = BTreeMap::<&String, BTreeSet<String>>::new();
-    for (title, claims) in &countable.certificates {
-        let skills = claims.iter().filter(|one| !licence::is_named_credential(&one.skill));
-        certificates.entry(title).or_default().extend(skills.map(|one| labels.of(&one.skill)));
-    }
     let is_new = |one: &&Claim| selection.stated.iter().all(|chosen| chosen.skill != one.skill);
     let suggested = Vec::from_iter(countable.suggested.iter().filter(is_new));
     let skill = |one: &Claim, is_ticked: bool| {
@@ -159,12 +190,14 @@ fn choices(site: &Site, language: Language, countable: &Countable, selection: &S
         }
     };
     html! {
-        @if certificates.is_empty() && selection.stated.is_empty() { p { (language.say("counted-nothing")) } }
-        @for title in certificates.keys().copied().chain(&selection.left_out) { input type="hidden" name="listed" value=(title); }
-        @for (title, skills) in certificates {
+        @if countable.certificates.is_empty() && selection.stated.is_empty() { p { (language.say("counted-nothing")) } }
+        @for one in &countable.certificates {
+            @let skills = one.claims.iter().filter(|claim| !licence::is_named_credential(&claim.skill));
+            @let skills = BTreeSet::from_iter(skills.map(|claim| labels.of(&claim.skill)));
+            input type="hidden" name="listed" value=(one.key());
             label.choice {
-                input type="checkbox" name="certificate" value=(title) checked[!selection.left_out.contains(title)];
-                span { b { (title) } " " span.soft { (Vec::from_iter(skills).join(", ")) } }
+                input type="checkbox" name="certificate" value=(one.key()) checked[selection.answer(one).unwrap_or(is_first)];
+                span { b { (one.title) } " " span.soft { (Vec::from_iter(skills).join(", ")) } }
             }
         }
         @for one in &selection.stated { (skill(one, true)) }
@@ -194,6 +227,7 @@ fn list(site: &Site, language: Language, all: &[Participation]) -> Markup {
                 h2 { (language.with("counted-at", [("who", one.name.as_str().into())])) }
                 p role="status" { (language.with(state(one), [("day", last_day(language, one.until).into())])) }
                 @if one.is_active() && !one.counted.is_empty() { ul.skills { @for name in &one.counted { li { (labels.named(name)) } } } }
+                (question(language, one))
                 @if !one.is_ended {
                     form.actions method="post" action="/staff-consent/end" {
                         @if one.is_active() { a.button href={ (CONSENT_PATH) "?link=" (one.code) } { (language.say("counted-change")) } }

@@ -28,6 +28,7 @@ use crate::{
 const PLACE: &str = "/staff";
 /// Rows of each kind before "Show all".
 const LISTED: usize = 30;
+const STEP: u32 = STAFF_CONSENTS_MIN as u32;
 const KINDS: [(StaffRowKind, &str); 3] = [
     (StaffRowKind::Certificate, "staff-certificates"),
     (StaffRowKind::Skill, "staff-skills"),
@@ -99,7 +100,7 @@ pub(super) async fn settle(site: &Site, mut form: Form) -> Outcome {
 
 pub(super) async fn change(site: &Site, sent: &Sent) -> Outcome {
     let change = match sent.get("do") {
-        "replace" => StaffChange::ReplaceLink { deletes_consents: !sent.get("delete").is_empty() },
+        "replace" => StaffChange::ReplaceLink,
         "delete-table" => StaffChange::Table(None),
         "count-issued" => StaffChange::CountIssued(true),
         "omit-issued" => StaffChange::CountIssued(false),
@@ -116,10 +117,8 @@ fn sources_panel(language: Language, map: &StaffMap) -> Markup {
             ul {
                 li { (count("staff-source-table", map.in_table)) }
                 li {
-                    (count("staff-source-consents", map.consents))
-                    @if (1..STAFF_CONSENTS_MIN).contains(&(map.consents as usize)) {
-                        " " (language.with("staff-too-few", [("n", STAFF_CONSENTS_MIN.into())]))
-                    }
+                    @if map.consents > 0 { (count("staff-source-consents", map.consents)) } @else { (count("staff-too-few", STEP)) }
+                    " " (count("staff-rounded", STEP))
                 }
                 li {
                     @if !map.counts_issued {
@@ -141,7 +140,18 @@ fn counts(form: &Form, labels: Labels<'_>, map: &StaffMap, kind: StaffRowKind, h
     let (language, rows) = (form.language, Vec::from_iter(map.rows.iter().filter(|row| row.kind == kind)));
     let most = if form.sent.get("all").is_empty() { LISTED } else { usize::MAX };
     let (people, columns) = (language.say("staff-people"), COLUMNS.map(|id| language.say(id)));
-    let cells = |row: &StaffMapRow| [row.in_table, row.issued, row.certified, row.stated, row.expiring];
+    // Rounding hides up to four consents, so their columns never claim that there is nobody.
+    let rounded = |n: u32| (n, if n > 0 { format!("{n}+") } else { format!("<{STEP}") });
+    let exact = |n: u32| (n, n.to_string());
+    let cells = |row: &StaffMapRow| {
+        [
+            exact(row.in_table),
+            exact(row.issued),
+            rounded(row.certified),
+            rounded(row.stated),
+            exact(row.expiring),
+        ]
+    };
     let listed = rows.iter().enumerate().filter(|(at, row)| *at < most || row.expiring > 0);
     html! {
         @if !rows.is_empty() {
@@ -154,7 +164,7 @@ fn counts(form: &Form, labels: Labels<'_>, map: &StaffMap, kind: StaffRowKind, h
                             tr {
                                 th scope="row" { (labels.named(&row.label)) }
                                 td data-name=(people) { b { (row.at_least) @if row.at_most > row.at_least { "–" (row.at_most) } } }
-                                @for (column, count) in columns.iter().zip(cells(row)) { td.soft[count == 0] data-name=(column) { (count) } }
+                                @for (column, (count, text)) in columns.iter().zip(cells(row)) { td.soft[count == 0] data-name=(column) { (text) } }
                             }
                         }
                     }
@@ -179,7 +189,6 @@ fn link_panel(language: Language, map: &StaffMap) -> Markup {
                     summary { (language.say("staff-link-leaked")) }
                     form.flow method="post" action="/staff/settings" {
                         p { (language.say("staff-link-replace-why")) }
-                        label.choice { input type="checkbox" name="delete" value="yes"; span { (language.say("staff-link-delete")) } }
                         button.grave name="do" value="replace" { (language.say("staff-link-replace")) }
                     }
                 }

@@ -45,7 +45,7 @@ screens! { v:
     get "/team/{account}" Owner [Recent] => team::colleague(seat(&v.site)?, v.number(1), Form::new(v.language)).await,
     post "/team/{account}" Owner [Recent, Ending] => team::change(seat(&v.site)?, v.number(1), Form::of(v.language, v.sent)).await,
     get "/activity" Owner [Basic] => activity::show(seat(&v.site)?, v.language, &v.sent).await,
-    get "/workspace" Owner [Basic, Recent] => settings::show(seat(&v.site)?, Form::new(v.language)),
+    get "/workspace" Owner [Basic, Recent] => settings::show(seat(&v.site)?, Form::new(v.language)).await,
     post "/workspace/sign-in" Owner [Recent, Fetches, Logs("sign-in")] => settings::set_sign_in(seat(&v.site)?, Form::of(v.language, v.sent)).await,
     post "/workspace/backup" Owner [Basic, Recent, Logs("backup")] => settings::back_up(seat(&v.site)?, Form::of(v.language, v.sent)).await,
     get "/workspace/key" Owner [Basic, Recent] => key::show(seat(&v.site)?, Form::new(v.language)).await,

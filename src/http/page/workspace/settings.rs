@@ -63,10 +63,12 @@ fn sign_in(seat: &Seat, form: &mut Form) -> Markup {
     }
 }
 
-pub(super) fn show(seat: &Seat, mut form: Form) -> Outcome {
+pub(super) async fn show(seat: &Seat, mut form: Form) -> Outcome {
     let (language, is_hosted) =
         (form.language, seat.place.server.hub.is_some() && !seat.place.workspace.is_association);
     let is_leaving = *seat.place.workspace.is_leaving.borrow();
+    let hosting = seat.place.server.client.hosting();
+    let has_moved = is_leaving && hosting.registered(&seat.place.workspace.id).await?.arrived.is_some();
     let title = language.say("workspace-settings");
     let body = html! {
         div.head { h1 { (title) } @if is_hosted { p { (language.say("workspace-totals")) } } }
@@ -105,7 +107,8 @@ pub(super) fn show(seat: &Seat, mut form: Form) -> Outcome {
         @if is_hosted {
             form.panel.flow.job-form method="post" action={ (HERE) "/close" } {
                 h2 { (language.say("workspace-close")) }
-                p { (language.say(if is_leaving { "workspace-close-moved" } else { "workspace-close-why" })) }
+                @if is_leaving && !has_moved { p.note.care { (language.say("workspace-close-unmoved")) } }
+                p { (language.say(if has_moved { "workspace-close-moved" } else { "workspace-close-why" })) }
                 (form.field("confirm", "workspace-close-confirm").required())
                 button.grave { (language.say("workspace-close")) }
             }
@@ -139,7 +142,7 @@ pub(super) async fn set_sign_in(seat: &Seat, mut form: Form) -> Outcome {
         }
     }
     if form.has_faults() {
-        return show(seat, form);
+        return show(seat, form).await;
     }
     let is_newly_required = is_required && !earlier.is_some_and(|earlier| earlier.is_required);
     let save = |team: &mut Team| {
@@ -180,7 +183,7 @@ pub(super) async fn set_leaving(seat: &Seat, is_leaving: bool) -> Outcome {
 pub(super) async fn back_up(seat: &Seat, mut form: Form) -> Outcome {
     if form.sent.verbatim("phrase") != form.sent.verbatim("again") {
         form.fault("again", form.language.say("backup-differ"));
-        return show(seat, form);
+        return show(seat, form).await;
     }
     let no_room = |e: std::io::Error| {
         Error::new(Exit::Failed, format!("the backup was not written: {e}"), "try again later")
@@ -194,7 +197,7 @@ pub(super) async fn back_up(seat: &Seat, mut form: Form) -> Outcome {
         Ok(report) => report.bytes,
         Err(error) => {
             form.error(if error.code == Code::PASSPHRASE_TOO_SHORT { "phrase" } else { "" }, &error);
-            return show(seat, form);
+            return show(seat, form).await;
         }
     };
     seat.client.key_replacement().record_download(seat.account.number).await?;
@@ -226,10 +229,10 @@ pub(super) async fn close(seat: &Seat, mut form: Form) -> Outcome {
     let name = workspace.name().await?;
     if form.sent.get("confirm").to_lowercase() != name.to_lowercase() {
         form.fault("confirm", language.with("workspace-close-name", [("name", name.into())]));
-        return show(seat, form);
+        return show(seat, form).await;
     }
-    server.client.hosting().close(&workspace.id).await?;
-    let title = language.say("workspace-closed");
+    let is_deleted = server.client.hosting().close(&workspace.id).await?;
+    let title = language.say(if is_deleted { "workspace-closed" } else { "workspace-closing" });
     let body =
         html! { div.done role="status" { h1 { (title) } p { (language.say("workspace-closed-why")) } } };
     Ok(Answer::Document(Screen { title, place: Screen::NO_MENU, body }))

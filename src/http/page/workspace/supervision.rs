@@ -223,15 +223,27 @@ async fn serve(
         Err(error) => return running.stop().await.map_err(Error::from).and(Err(error)),
     };
     drop(starting);
+    let (hub, own_id) = (host.clone(), id.to_owned());
     running.attach(async move {
         let workspace = client.workspace();
-        // While it is leaving, what arrives waits at the hub for its new server.
-        while is_leaving.wait_for(|is_leaving| !is_leaving).await.is_ok() {
-            tokio::select! {
-                () = workspace.upkeep() => {}
-                () = notifications::run(&server, &open) => {}
-                () = async { drop(is_leaving.wait_for(|is_leaving| *is_leaving).await) } => {}
+        let serving = async {
+            // While it is leaving, what arrives waits at the hub for its new server.
+            while is_leaving.wait_for(|is_leaving| !is_leaving).await.is_ok() {
+                tokio::select! {
+                    () = workspace.upkeep() => {}
+                    () = notifications::run(&server, &open) => {}
+                    () = async { drop(is_leaving.wait_for(|is_leaving| *is_leaving).await) } => {}
+                }
             }
+        };
+        tokio::select! {
+            () = serving => return,
+            () = hub.closing(&own_id) => {}
+        }
+        server.close(&own_id);
+        while let Err(error) = workspace.wind_up().await {
+            warn!(%error, "workspace {own_id} is not deleted yet");
+            tokio::time::sleep(TIDY_EVERY).await;
         }
     });
     let mut has_new_keys = false;

@@ -77,6 +77,8 @@ pub(in crate::node) struct Server {
     pub(super) applied_directories: Vec<(PublicKey, Timestamp)>,
     /// The addresses of partners that the network has been given.
     pub(super) joined_partners: BTreeMap<NodeId, BTreeSet<String>>,
+    /// The ids of the paused workspaces whose own servers have not called yet.
+    pub(super) awaited: BTreeMap<NodeId, String>,
     /// How many requests and rulings have changed something.
     pub(super) served: u64,
     /// How many uploads have changed the entries of a status list.
@@ -123,6 +125,7 @@ impl Server {
             has_moved: false,
             applied_directories: Vec::new(),
             joined_partners: BTreeMap::new(),
+            awaited: BTreeMap::new(),
             served: 0,
             statuses: 0,
             statistics: Default::default(),
@@ -162,9 +165,11 @@ impl Server {
 
     /// Tells the rules which organisations act only through their workspaces.
     pub(super) fn read_register(&mut self, own: &OpenHome) -> Result<(), Error> {
-        let staying =
-            own.hosted_workspaces()?.into_values().filter(|one| !one.is_closed && one.leaving.is_none());
-        self.hub.set_workspaces(staying.map(|one| one.node).collect());
+        let open = own.hosted_workspaces()?.into_values().filter(|one| !one.is_closed);
+        let (staying, leaving): (Vec<_>, Vec<_>) = open.partition(|one| one.leaving.is_none());
+        self.hub.set_workspaces(staying.into_iter().map(|one| one.node).collect());
+        self.awaited =
+            leaving.into_iter().filter(|one| one.arrived.is_none()).map(|one| (one.node, one.id)).collect();
         Ok(())
     }
 
@@ -329,6 +334,9 @@ impl Node {
 
     /// Answers the body of the extension `hub`, or of `POST /hub/1`.
     pub(in crate::node) async fn answer_hub(&mut self, from: &Contact, bytes: &[u8], requester: Requester) {
+        if matches!(requester, Requester::Peer(_)) {
+            self.notice_arrival(&from.node);
+        }
         let Some(server) = &mut self.hub_server else { return };
         let rows = self.own.store.changes();
         let Outcome { next, effects, search, errand, recipient, lists, .. } =

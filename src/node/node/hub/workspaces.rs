@@ -152,6 +152,17 @@ impl Node {
         Ok(())
     }
 
+    /// A paused workspace's node key on the network shows that its backup was restored on another server.
+    pub(super) fn notice_arrival(&mut self, node: &NodeId) {
+        let Some(id) = self.hub_server.as_ref().and_then(|server| server.awaited.get(node).cloned()) else {
+            return;
+        };
+        let noted = self.change_register(|home| home.note_arrival(&id));
+        if let Err(error) = self.own.commit(noted) {
+            tracing::warn!(%error, id, "a workspace's move was not recorded");
+        }
+    }
+
     /// Each workspace is a party of its own, with its own budgets.
     pub(in crate::node) async fn answer_hosted(
         &mut self,

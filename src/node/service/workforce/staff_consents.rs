@@ -1,5 +1,5 @@
-//! The employee's side of a live staff map. Her consent follows her certificates, and never her profile: skills that
-//! arrived with a new profile would tell her employer that she is looking for a job.
+//! The employee's side of a live staff map. Her consent follows the certificates that she chose, and never her profile:
+//! skills that arrived with a new profile would tell her employer that she is looking for a job.
 
 use std::collections::BTreeSet;
 
@@ -24,7 +24,7 @@ use crate::{
         Error, Exit,
         hub::requests::Bytes,
         lifetimes::{Ending, Kind},
-        staff_map::{Countable, Participation, Selection},
+        staff_map::{Countable, CountableCertificate, Participation, Selection},
     },
     clock::now,
     service::OpenHome,
@@ -85,7 +85,7 @@ impl OpenHome {
         let mut claimed = self.claimed()?;
         claimed.extend(self.held_badges().await?.into_iter().map(|badge| (badge.claim, Level::MIN)));
         Ok(Countable {
-            certificates: certificates.into_iter().map(|(_, title, one)| (title, one.claims)).collect(),
+            certificates: certificates.into_iter().map(|(_, certificate, _)| certificate).collect(),
             suggested: claimed.into_iter().map(|(skill, level)| Claim { skill, level }).collect(),
         })
     }
@@ -111,6 +111,13 @@ impl OpenHome {
             ));
         }
         selection.stated.sort();
+        // Her answers about certificates that are not valid today hold for their renewals.
+        if let Some(Joined { own, .. }) = earlier.as_ref().filter(|one| one.own.is_active()) {
+            for (key, is_counted) in &own.selection.certificates {
+                selection.certificates.entry(key.clone()).or_insert(*is_counted);
+            }
+            selection.left_out.clone_from(&own.selection.left_out);
+        }
         let until = start_of_day(now()).plus_ms(STAFF_CONSENT_MS);
         let (version, credentials) =
             earlier.map(|one| (one.sent.version, one.credentials)).unwrap_or_default();
@@ -121,6 +128,7 @@ impl OpenHome {
             name: shown(&invitation.name),
             selection,
             counted: BTreeSet::new(),
+            unanswered: BTreeSet::new(),
             given: now(),
             until,
             is_ended: false,
@@ -143,7 +151,8 @@ impl OpenHome {
             .filter(|one| !one.own.is_ended && employer.is_none_or(|key| key == one.own.employer))
         {
             (one.sent.until, one.sent.stated, one.sent.certificates) = (None, Vec::new(), Vec::new());
-            (one.own.is_ended, one.own.counted) = (true, BTreeSet::new());
+            (one.own.is_ended, one.own.counted, one.own.unanswered) =
+                (true, BTreeSet::new(), BTreeSet::new());
             one.note_change();
             self.store.expedite();
         }
@@ -178,15 +187,23 @@ impl OpenHome {
         let (before, mut claims) = (std::mem::take(&mut sent.certificates), sent.stated.len());
         own.counted =
             sent.stated.iter().map(|one| self.vocabulary.display_name(&one.skill).into_owned()).collect();
-        credentials.clear();
-        for (id, title, mut one) in valid {
+        let counted = std::mem::take(credentials);
+        own.unanswered.clear();
+        for (id, certificate, mut one) in valid {
+            let Some(is_chosen) =
+                own.selection.answer(&certificate).or(counted.contains(&id).then_some(true))
+            else {
+                own.unanswered.insert(certificate.title);
+                continue;
+            };
+            own.selection.certificates.insert(certificate.key(), is_chosen);
             let fits =
                 claims + one.claims.len() <= SURVEY_CLAIMS_MAX && credentials.len() < STAFF_CERTIFICATES_MAX;
-            if fits && !own.selection.left_out.contains(&title) {
+            if fits && is_chosen {
                 claims += one.claims.len();
                 one.until = one.until.filter(|until| until.since_ms(own.until) <= STAFF_EXPIRING_MS);
                 credentials.insert(id);
-                own.counted.insert(title);
+                own.counted.insert(certificate.title);
                 sent.certificates.push(one);
             }
         }
@@ -199,7 +216,7 @@ impl OpenHome {
         &mut self,
         invitation: &Invitation,
         counted: &BTreeSet<Id>,
-    ) -> Result<Vec<(Id, String, Certified)>, Error> {
+    ) -> Result<Vec<(Id, CountableCertificate, Certified)>, Error> {
         let (digests, employer) = (self.digests().await?, invitation.key.did());
         let (key, vouching) = (pseudonym(&self.identity.root, invitation.key, &employer), self.vouching());
         let mut all = Vec::new();
@@ -228,7 +245,9 @@ impl OpenHome {
             if !claims.is_empty() && !is_membership {
                 let ticket = StatusTicket::seal(&credential.status_indexes(), &key, invitation.hub);
                 let until = credential.valid_until().map(start_of_week);
-                all.push((digest.id, shown(&credential.title()), Certified { claims, until, ticket }));
+                let certificate =
+                    CountableCertificate { title: shown(&credential.title()), claims: claims.clone() };
+                all.push((digest.id, certificate, Certified { claims, until, ticket }));
             }
         }
         Ok(all)

@@ -6,17 +6,15 @@ use knackmesh_protocol::{
     id::{Id, NodeId},
     key::PublicKey,
     limits::{
-        MAILBOX_MESSAGE_TTL_MS, STAFF_CONSENTS_BYTES_MAX, STAFF_CONSENTS_MIN, STAFF_EXPIRING_MS,
-        STAFF_TICKETS_AT_ONCE_MAX, SURVEY_PEOPLE_MAX,
+        MAILBOX_MESSAGE_TTL_MS, STAFF_CONSENTS_BYTES_MAX, STAFF_TICKETS_AT_ONCE_MAX, SURVEY_PEOPLE_MAX,
     },
-    staff_map::{Certified, Invitation, Receipt, StaffConsent, StatusTicket, Token, start_of_day},
+    staff_map::{Invitation, Receipt, StaffConsent, StatusTicket, Token, start_of_day},
     time::Timestamp,
     wire,
-    workforce::{Claim, Row},
 };
 use serde::{Deserialize, Serialize};
 
-use super::tally::{Tally, covering};
+use super::staff_counts::SkillList;
 use crate::{
     api::{
         Error,
@@ -65,19 +63,6 @@ fn ticket_id(ticket: &StatusTicket) -> Id {
     Id::of(&wire::encode(ticket))
 }
 
-/// Each person's claims from the certificates that are valid at an instant.
-fn valid_at(people: &[Vec<Certified>], at: Timestamp) -> Vec<Vec<Claim>> {
-    let is_valid = |one: &&Certified| one.until.is_none_or(|until| at < until);
-    people
-        .iter()
-        .map(|all| all.iter().filter(is_valid).flat_map(|one| one.claims.clone()).collect())
-        .collect()
-}
-
-fn rows(people: &[Vec<Claim>]) -> Vec<Row> {
-    Tally::count(&Vec::from_iter(people.iter().map(Vec::as_slice)), |skill| vec![skill.clone()]).rows()
-}
-
 impl OpenHome {
     pub(crate) fn staff_code(&self, hub: PublicKey) -> Result<Option<String>, Error> {
         let Some(organisation) = self.read_organisation(false)? else { return Ok(None) };
@@ -94,22 +79,25 @@ impl OpenHome {
     }
 
     pub(crate) fn change_staff_map(&mut self, change: StaffChange) -> Result<(), Error> {
-        let mut settings = self.staff_settings()?;
+        let (mut settings, erases) = (self.staff_settings()?, matches!(change, StaffChange::ReplaceLink));
         match change {
             StaffChange::Table(Some(file)) => self.store.put(records::STAFF_TABLE, &file)?,
             StaffChange::Table(None) => self.store.remove(records::STAFF_TABLE)?,
             StaffChange::CountIssued(counts) => settings.omits_issued = !counts,
-            StaffChange::ReplaceLink { deletes_consents } => {
-                settings.generation = Some(Id::of(&random_id()?));
-                if deletes_consents {
-                    self.store.remove_between(CONSENTS, "", "~")?;
-                    self.store.remove(TICKETS)?;
-                    settings.bytes = 0;
-                }
+            StaffChange::ReplaceLink => {
+                (settings.generation, settings.bytes) = (Some(Id::of(&random_id()?)), 0);
+                let held = self.store.settings_under(CONSENTS)?;
+                self.forget_staff_lists(&Vec::from_iter(held.into_iter().map(|(name, _)| name)))?;
+                self.store.remove_between(CONSENTS, "", "~")?;
+                self.store.remove(TICKETS)?;
             }
         }
         self.store.expedite();
-        Ok(self.store.put(SETTINGS, &settings)?)
+        self.store.put(SETTINGS, &settings)?;
+        if erases {
+            self.store.flush_erased()?;
+        }
+        Ok(())
     }
 
     /// Takes a consent or its withdrawal from a pseudonym that the transport has checked. The caller commits.
@@ -118,7 +106,8 @@ impl OpenHome {
         from: &NodeId,
         consent: StaffConsent,
     ) -> Result<Receipt, Error> {
-        let (row, key) = (CONSENTS.at(Id::of(from.as_bytes())), self.identity.root.public());
+        let name = Id::of(from.as_bytes()).to_string();
+        let (row, key) = (CONSENTS.at(&name), self.identity.root.public());
         let (earlier, mut settings) = (self.store.get(&row)?, self.staff_settings()?);
         let is_withdrawal = consent.until.is_none();
         let is_invited = blake3::hash(&consent.token.0) == blake3::hash(&self.staff_token(&settings).0);
@@ -140,20 +129,27 @@ impl OpenHome {
         self.store.put(&row, &held)?;
         self.store.put(SETTINGS, &settings)?;
         if is_withdrawal {
+            self.forget_staff_lists(&[name])?;
             self.store.expedite();
             self.store.flush_erased()?;
         }
         Ok(Receipt::Recorded)
     }
 
-    pub(crate) fn erase_expired_staff(&self) -> Result<(), Error> {
+    pub(crate) fn erase_expired_staff(&mut self) -> Result<(), Error> {
+        let mut erased = Vec::new();
         for (name, held) in self.store.settings_under(CONSENTS)? {
             if held.kept_until <= now() || held.key != self.identity.root.public() {
                 let mut settings = self.staff_settings()?;
                 settings.bytes = settings.bytes.saturating_sub(held.bytes());
                 self.store.put(SETTINGS, &settings)?;
-                self.store.remove(&CONSENTS.at(name))?;
+                self.store.remove(&CONSENTS.at(&name))?;
+                erased.push(name);
             }
+        }
+        if !erased.is_empty() {
+            self.forget_staff_lists(&erased)?;
+            self.store.flush_erased()?;
         }
         Ok(())
     }
@@ -179,41 +175,22 @@ impl OpenHome {
     }
 
     pub(crate) fn count_staff(&self, pools: bool) -> Result<StaffCounts, Error> {
-        let (mut consents, known) = (self.counted_consents()?, self.store.get(TICKETS)?.unwrap_or_default());
-        let (consenting, counts_issued) = (consents.len(), !self.staff_settings()?.omits_issued);
-        if consenting < STAFF_CONSENTS_MIN {
-            consents.clear();
-        }
+        let (known, counts_issued) =
+            (self.store.get(TICKETS)?.unwrap_or_default(), !self.staff_settings()?.omits_issued);
         let is_revoked = |ticket: &StatusTicket| known.get(&ticket_id(ticket)).is_some_and(|(_, is)| *is);
-        let (mut consented, mut of_others) = (Vec::new(), Vec::new());
-        for StaffConsent { stated, mut certificates, .. } in consents {
+        let mut lists = BTreeMap::new();
+        for (name, StaffConsent { stated, mut certificates, .. }) in self.counted_consents()? {
             certificates.retain(|one| !one.ticket.as_ref().is_some_and(is_revoked));
-            consented.push(stated);
-            of_others.push(certificates);
+            lists.insert(name, SkillList::new(&stated, &certificates, now()));
         }
         let own = if counts_issued { self.certificates_by_holder()? } else { Vec::new() };
-        let (issued, certified) = (valid_at(&own, now()), valid_at(&of_others, now()));
-        consented.iter_mut().zip(&certified).for_each(|(claims, more)| claims.extend_from_slice(more));
-        let mut pooled = Vec::new();
-        for people in [&issued, &consented].into_iter().filter(|_| pools) {
-            let people = Vec::from_iter(people.iter().map(Vec::as_slice));
-            let covered = covering(&people, &self.vocabulary);
-            pooled.extend(
-                Tally::count(&people, |skill| covered.get(skill).cloned().unwrap_or_default()).rows(),
-            );
-        }
+        let own = Vec::from_iter(own.iter().map(|certificates| SkillList::new(&[], certificates, now())));
         Ok(StaffCounts {
             organisation: self.read_organisation(false)?.map(|own| own.name).unwrap_or_default(),
             table: self.store.get(records::STAFF_TABLE)?,
             counts_issued,
-            holders: own.len() as u32,
-            issued: rows(&issued),
-            consents: consenting as u32,
-            consented: rows(&consented),
-            certified: rows(&certified),
-            lasting: [&own, &of_others]
-                .map(|people| rows(&valid_at(people, now().plus_ms(STAFF_EXPIRING_MS)))),
-            pooled,
+            issued: self.count_lists(&Vec::from_iter(&own), 1, pools),
+            consented: self.disclosed_counts(&lists)?,
         })
     }
 
@@ -230,13 +207,13 @@ impl OpenHome {
         held.key == self.identity.root.public() && held.consent.until.is_some_and(|until| now() < until)
     }
 
-    fn counted_consents(&self) -> Result<Vec<StaffConsent>, Error> {
+    fn counted_consents(&self) -> Result<Vec<(String, StaffConsent)>, Error> {
         let all = self.store.settings_under(CONSENTS)?.into_iter();
-        Ok(all.filter(|(_, held)| self.is_counted(held)).map(|(_, held)| held.consent).collect())
+        Ok(all.filter(|(_, held)| self.is_counted(held)).map(|(name, held)| (name, held.consent)).collect())
     }
 
     fn held_tickets(&self) -> Result<BTreeMap<Id, StatusTicket>, Error> {
-        let certificates = self.counted_consents()?.into_iter().flat_map(|consent| consent.certificates);
+        let certificates = self.counted_consents()?.into_iter().flat_map(|(_, consent)| consent.certificates);
         Ok(certificates.filter_map(|one| one.ticket).map(|ticket| (ticket_id(&ticket), ticket)).collect())
     }
 }

@@ -74,9 +74,16 @@ impl OpenHome {
             if let Some(since) = self.remembered(&format!("leaving {}", hosted.id))? {
                 hosted.leaving = (since > 0).then(|| Timestamp::from_unix_ms(since));
             }
+            let arrived = self.remembered(&format!("arrived {}", hosted.id))?.map(Timestamp::from_unix_ms);
+            hosted.arrived = arrived.filter(|at| hosted.leaving.is_some_and(|since| since <= *at));
             all.insert(hosted.id.clone(), hosted);
         }
         Ok(all)
+    }
+
+    /// The own server of a paused workspace has called.
+    pub(crate) fn note_arrival(&mut self, id: &str) -> Result<(), Error> {
+        self.remember([(format!("arrived {id}"), now().unix_ms())], u64::MAX)
     }
 
     pub(crate) fn set_school_request(&self, id: &str, asks_as_school: bool) -> Result<(), Error> {
@@ -133,8 +140,11 @@ impl OpenHome {
                     u64::MAX,
                 )?;
             }
+            HostedChange::BeginClosing => hosted.is_closing = true,
             HostedChange::Close => {
-                if hosted.leaving.is_none() {
+                // After a restore, the log of endings repeats a removal.
+                let has_moved = hosted.arrived.is_some() || (hosted.is_closed && hosted.leaving.is_some());
+                if !has_moved {
                     let mut table = self.store.mailboxes();
                     self.hub_rules().remove_employer(&mut table, &hosted.node)?;
                     table.commit()?;

@@ -65,6 +65,14 @@ ending-move-subject = Der angehaltene Arbeitsbereich von { $hub } wird gelöscht
 ending-move = Der Hub bewahrt den angehaltenen Arbeitsbereich von { $label } bis zum { $day } auf.
 ending-move-advice = Läuft er schon auf Ihrem Server, müssen Sie nichts tun. Laden Sie sonst die Sicherung herunter, oder setzen Sie ihn fort.
 ending-move-renew = Fortsetzen oder Sicherung herunterladen
+workspace-still-paused-subject = Der Arbeitsbereich von { $name } ist noch angehalten
+workspace-still-paused = Der Umzug von { $name } auf den eigenen Server ist nicht abgeschlossen, deshalb bewahrt der Hub den Arbeitsbereich auf. Solange er angehalten ist, kann dort niemand Bewerbungen beantworten oder ein Zertifikat widerrufen. Laden Sie die Sicherung herunter und stellen Sie sie auf Ihrem Server wieder her, oder setzen Sie ihn fort:
+workspace-deleted-subject = Der Arbeitsbereich von { $name } ist gelöscht
+workspace-deleted = Ein Inhaber oder der Betreiber des Hubs hat den Arbeitsbereich von { $name } mit seinen Schlüsseln und Daten gelöscht. Seine Stellen und Bewerbungen sind beendet, und seine Zertifikate lassen sich nicht mehr prüfen.
+workspace-deleted-moved-subject = Die Kopie des Arbeitsbereichs von { $name } auf dem Hub ist gelöscht
+workspace-deleted-moved = Der Arbeitsbereich von { $name } ist auf den eigenen Server umgezogen, und der Hub hat seine Kopie gelöscht. Gedruckte Links bleiben gültig.
+workspace-hub-contact = Bei Fragen schreiben Sie an { $contact }.
+workspace-last-message = Unser Arbeitsbereich bei Knack wird gelöscht. Deshalb endet diese Unterhaltung.
 
 ending-issued-subject = Von { $hub } bestätigte Zulassungen laufen bald ab
 ending-issued = „{ $label }“ ist für ein Mitglied bis zum { $day } bestätigt.

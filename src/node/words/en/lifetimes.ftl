@@ -65,6 +65,14 @@ ending-move-subject = The paused workspace of { $hub } will be deleted
 ending-move = The hub keeps the paused workspace of { $label } until { $day }.
 ending-move-advice = If it runs on your own server, you need not do anything. Otherwise download its backup, or resume it.
 ending-move-renew = Resume it, or download the backup
+workspace-still-paused-subject = The workspace of { $name } is still paused
+workspace-still-paused = The move of { $name } to its own server is not finished, so the hub keeps the workspace. While it is paused, nobody there can answer applicants or revoke a certificate. Download its backup and restore it on your server, or resume it:
+workspace-deleted-subject = The workspace of { $name } is deleted
+workspace-deleted = An owner or the hub's operator has deleted the workspace of { $name }, with its keys and data. Its jobs and applications have ended, and its certificates can no longer be checked.
+workspace-deleted-moved-subject = The hub's copy of the workspace of { $name } is deleted
+workspace-deleted-moved = The workspace of { $name } has moved to its own server, and the hub has deleted its copy. Printed links keep working.
+workspace-hub-contact = If you have questions, write to { $contact }.
+workspace-last-message = Our workspace on Knack is being deleted, so this conversation ends.
 
 ending-issued-subject = Licence confirmations of { $hub } end soon
 ending-issued = A member’s “{ $label }” is confirmed until { $day }.
