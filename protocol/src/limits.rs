@@ -238,6 +238,10 @@ limits! {
     PAGE_SESSION_TTL_MS: u64 = 2_592_000_000;
     /// Searches that the page can be asked for again.
     PAGE_SEARCHES_MAX: usize = 16;
+    /// How long the page shows a result whose profile neither the node nor its host holds.
+    PAGE_RESULT_UNCHECKED_MS: u64 = 900_000;
+    /// The age from which a query states the date of its status lists.
+    STATUS_DATE_SHOWN_MS: u64 = 60_000;
     /// Tables of people that the page has checked and keeps for signing.
     PAGE_BATCHES_MAX: usize = 4;
     /// Runs of a simulation that the page begins at once.

@@ -207,6 +207,14 @@ pub enum Upload {
     },
     /// Ends a share.
     End(Id),
+    /// Ends a certificate's share, and keeps its status entries, so that the link still shows a revocation.
+    Retire {
+        /// [`ShareKey::id`].
+        id: Id,
+        /// The entries, which name nobody, by [`ShareKey::seal`].
+        #[serde(with = "wire::bytes")]
+        sealed: Vec<u8>,
+    },
     /// Adds or replaces a status list.
     StatusList {
         /// The last part of its URL.

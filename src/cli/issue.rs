@@ -128,7 +128,7 @@ struct One {
     #[arg(long, value_name = "ALG", default_value = "EdDSA", value_parser = algorithms())]
     alg: Algorithm,
 
-    /// Add a status list entry, so that it can be revoked and suspended
+    /// Make it revocable at `issuer.status_url`; where your hub or site serves status lists, it always is
     #[arg(long)]
     status: bool,
 

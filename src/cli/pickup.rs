@@ -263,8 +263,7 @@ impl Args {
                     _ if issuer.is_status_served(&row).await? => SERVED,
                     None => "it was not collected, and its code no longer works",
                     Some(Standing::NoStatus) => {
-                        "it was collected without a status, so others cannot see this: the credential still verifies; \
-                         ask its holder to delete it"
+                        "it was collected without a status, so the credential itself still verifies; ask its holder to delete it"
                     }
                     Some(_) if row.in_wallet => SERVED,
                     Some(_) => PUBLISH,

@@ -91,7 +91,7 @@ pub struct Args {
     #[arg(long, value_name = "DAYS", default_value_t = Query::RETENTION_DAYS)]
     retention: u32,
 
-    /// Fetch missing status lists and keys from the servers that the candidates' credentials name; these learn that somebody
+    /// Fetch the current status lists, and missing keys, from the servers that the candidates' credentials name; these learn that somebody
     /// is verifying
     #[arg(long)]
     fetch: bool,

@@ -385,6 +385,9 @@ pub fn print_compared(
         }
     }
     print_fetched(&report.fetched, screen);
+    if let Some(at) = report.status_as_of {
+        screen.say(&format!("revocations as of {}; --fetch asks the issuers now", at.to_rfc3339_seconds()));
+    }
     if screen.verbose {
         print_coverage(&report.coverage, report.elapsed_ms);
         for hub in &report.hubs {

@@ -81,12 +81,9 @@ impl Issuer<'_> {
     /// Signs an achievement credential, and returns its text.
     #[doc(hidden)]
     pub async fn sign_badge(&self, order: IssueOrder) -> Result<String, Error> {
-        let has_status = order.status;
-        self.find_site(has_status).await?;
+        self.find_site(order.status).await?;
         let text = reply!(self, Request::Issue(Box::new(order)), Reply::Issued(text) => text);
-        if has_status {
-            self.client.shares().deliver().await;
-        }
+        self.client.shares().deliver().await;
         text
     }
 
@@ -138,16 +135,21 @@ impl Issuer<'_> {
         dry: bool,
     ) -> Result<Vec<Result<Issued, Refusal>>, Error> {
         let asked = orders.len();
-        self.find_site(orders.iter().any(|order| order.status)).await?;
+        self.find_site(orders.iter().all(|order| order.status)).await?;
         match self.client.request(Request::IssueMany { orders, dry }).await? {
-            Reply::IssuedMany(all) if all.len() == asked => Ok(all),
+            Reply::IssuedMany(all) if all.len() == asked => {
+                if !dry {
+                    self.client.shares().deliver().await;
+                }
+                Ok(all)
+            }
             _ => Err(mismatch()),
         }
     }
 
     /// Checks each order, and issues nothing.
     async fn check_badges(&self, orders: Vec<IssueOrder>) -> Result<Vec<Result<Issued, Rejection>>, Error> {
-        self.find_site(orders.iter().any(|order| order.status)).await?;
+        self.find_site(orders.iter().all(|order| order.status)).await?;
         let check = CheckBadges { orders };
         match self.client.call(&check).await {
             Err(error) if compat::lacks_method(&error) => {
@@ -161,14 +163,10 @@ impl Issuer<'_> {
         }
     }
 
-    /// Without a configured URL, status lists are served by the home's site or hub.
-    async fn find_site(&self, has_status: bool) -> Result<(), Error> {
-        if has_status
-            && self
-                .client
-                .home()
-                .is_ok_and(|home| home.config().is_ok_and(|config| config.issuer.status_url.is_none()))
-        {
+    /// Status lists are served by the home's site or hub, unless an order asks for a status at a configured URL.
+    async fn find_site(&self, asks_for_status: bool) -> Result<(), Error> {
+        let config = self.client.home().ok().and_then(|home| home.config().ok());
+        if config.is_some_and(|config| !asks_for_status || config.issuer.status_url.is_none()) {
             self.client.shares().confirm_site().await?;
         }
         Ok(())

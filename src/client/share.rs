@@ -19,11 +19,11 @@ use crate::{
         Error,
         share::{
             CreatePortfolio, EndPortfolio, EndShare, GetHostedStatusList, GetPortfolio, GetShareFolder,
-            ListPortfolios, OpenShare,
+            ListPortfolios, OpenEndedShare, OpenShare,
         },
     },
     clock::now,
-    verify::{Asker, Examination, status_urls},
+    verify::{Asker, Examination, status_of_stub, status_urls},
     wallet_settings::STATUS_PATH,
 };
 
@@ -127,19 +127,36 @@ impl Shares<'_> {
         if !report.unconfirmed.iter().any(|one| one.validity == Validity::StatusUnknown) {
             return Ok(report);
         }
-        let beside = match self.client.call_if_known(&GetShareFolder { key: key.to_string() }).await? {
-            Some(folder) => format!("{}/{folder}", share::STATUS_PATH),
-            None => STATUS_PATH.to_owned(),
-        };
-        self.check_with(text, Some(origin), Some(&beside)).await
+        self.check_with(text, Some(origin), Some(&self.lists_beside(key).await?)).await
     }
 
-    async fn check_with(
+    /// Whether the certificate behind an ended link of this home's site is revoked or suspended.
+    #[doc(hidden)]
+    pub async fn check_ended(&self, key: &share::ShareKey, origin: &str) -> Result<Option<Validity>, Error> {
+        let Some(stub) = self.client.call(&OpenEndedShare { key: key.to_string() }).await? else {
+            return Ok(None);
+        };
+        let served = self.served_lists(&stub, Some(origin), Some(&self.lists_beside(key).await?)).await;
+        self.client.release().await;
+        let asker = Asker::new(&source::fetcher(Some(self.client.home()?), false)?, &|_| {});
+        Ok(status_of_stub(&stub, &served, &asker).await)
+    }
+
+    /// The path of the status lists that this home's site serves for the owner of a link.
+    async fn lists_beside(&self, key: &share::ShareKey) -> Result<String, Error> {
+        Ok(match self.client.call_if_known(&GetShareFolder { key: key.to_string() }).await? {
+            Some(folder) => format!("{}/{folder}", share::STATUS_PATH),
+            None => STATUS_PATH.to_owned(),
+        })
+    }
+
+    /// The URL and the text of each status list of a document that this home's site serves.
+    async fn served_lists(
         &self,
         text: &str,
         origin: Option<&str>,
         beside: Option<&str>,
-    ) -> Result<ShareReport, Error> {
+    ) -> Vec<(String, String)> {
         let credentials =
             Credential::parse(text).map(|one| vec![one]).or_else(|_| presentation::credentials(text));
         let mut served = Vec::new();
@@ -163,6 +180,16 @@ impl Shares<'_> {
                 }
             }
         }
+        served
+    }
+
+    async fn check_with(
+        &self,
+        text: &str,
+        origin: Option<&str>,
+        beside: Option<&str>,
+    ) -> Result<ShareReport, Error> {
+        let served = self.served_lists(text, origin, beside).await;
         let own = self.client.issuer().identifiers()?;
         let names = self.client.inquiry().directory().await.unwrap_or_default();
         // Issuers may be slow to answer.

@@ -87,7 +87,15 @@ impl State {
     async fn open(&self, language: Language, key: Option<ShareKey>) -> Result<(ShareKey, String), Response> {
         let key = key.ok_or_else(|| pages::gone(language))?;
         let text = self.client.shares().open(&key).await.map_err(|error| failed(language, &error))?;
-        Ok((key, text.ok_or_else(|| pages::gone(language))?))
+        if let Some(text) = text {
+            return Ok((key, text));
+        }
+        let _place = self.verifying.acquire().await.map_err(|_| pages::unavailable(language))?;
+        Err(match self.client.shares().check_ended(&key, &self.origin).await {
+            Ok(Some(validity)) => pages::withdrawn(language, validity),
+            Ok(None) => pages::gone(language),
+            Err(error) => failed(language, &error),
+        })
     }
 
     async fn show(

@@ -31,7 +31,7 @@ use knackmesh_protocol::{
     time::Timestamp,
 };
 
-pub(crate) use self::shares::is_certificate;
+pub(crate) use self::shares::{is_certificate, status_stub};
 pub use self::{
     gathering::{Asker, DOCUMENT_AGE_MAX_MS, Question, gather, lacking, needs_of, signers},
     hosted::Badge,
@@ -42,7 +42,7 @@ pub use self::{
 };
 pub use self::{
     gathering::{prefetch, recheck},
-    shares::{belongs_at, shared_in, status_urls},
+    shares::{belongs_at, shared_in, status_of_stub, status_urls},
 };
 use crate::api::{
     ChecksRow, DocumentKind, DocumentReport, Exit, Label, OrganisationRow, PresentationReport,

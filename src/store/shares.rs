@@ -33,6 +33,9 @@ pub struct ShareRecord {
     pub hub: Option<NodeId>,
     /// The signed document; `None` once the share is ended.
     pub text: Option<String>,
+    /// What stays of an ended certificate: its status entries, which name nobody.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub status: Option<String>,
     pub created: Timestamp,
     pub until: Timestamp,
     /// The titles in a portfolio; `None` for a certificate.

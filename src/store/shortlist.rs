@@ -32,6 +32,9 @@ pub struct Listed {
     pub note: String,
     /// What was found of them, as JSON: the row of the query.
     pub found: String,
+    /// The credentials behind that, encoded, unless a conversation keeps them.
+    #[serde(default, with = "wire::bytes", skip_serializing_if = "Vec::is_empty")]
+    pub grounds: Vec<u8>,
 }
 
 impl Shortlist {

@@ -68,7 +68,9 @@ fn a_code_works_once_and_until_it_expires_is_replaced_or_revoked() {
     assert_eq!(refusal(&other, &short), "collection_replaced");
     assert_eq!(refusal(&other, &new[..50]), "collection_invalid");
     other.json(&["import", &new]);
-    assert!(school.run(&["issuer", "pickup", "revoke", "2"]).ok().stderr.contains("others cannot see this"));
+    let unseen = school.run(&["issuer", "pickup", "revoke", "2"]);
+    assert!(unseen.code != Some(0) && unseen.stderr.contains("would stay valid"), "{}", unseen.stderr);
+    assert_eq!(states(&school)[1], "collected");
 
     let voided = pickup(&school, "eva", &[]);
     school.json(&["issuer", "pickup", "revoke", "3"]);

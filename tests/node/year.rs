@@ -37,6 +37,7 @@ mod precedence;
 mod projects;
 mod renewal;
 mod replica;
+mod revocation;
 mod roll;
 mod schools;
 mod set_up;

@@ -193,7 +193,8 @@ test("the printed QR code opens a page that is valid, then revoked, then gone", 
   await phone.getByRole("button", { name: "Switch off now" }).click();
   await heading("Your link is switched off");
   assert.equal((await phone.goto(link))?.status(), 404);
-  await heading("This link does not work");
+  await heading("Revoked");
+  assert.equal(await phone.locator(".person").count(), 0);
   await look(phone, "gone");
 });
 

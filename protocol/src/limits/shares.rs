@@ -3,6 +3,8 @@
 limits! {
     /// An encrypted share: a presentation of the greatest size fits.
     SHARE_BYTES_MAX: usize = 800 * 1024;
+    /// The encrypted status entries that stay of an ended share.
+    SHARE_STATUS_BYTES_MAX: usize = 2048;
     /// How long a share lasts at most, and that of a certificate always: ten years.
     SHARE_TTL_MAX_MS: u64 = 315_576_000_000;
     /// How long the link of a portfolio lasts, unless its holder says otherwise: 90 days.

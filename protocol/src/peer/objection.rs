@@ -48,7 +48,8 @@ impl Proven {
     }
 
     /// Ranks the claims of doubted credentials as those of an unlisted issuer.
-    pub(super) fn demote_doubted(&self, standing: &mut [Standing]) {
+    #[doc(hidden)]
+    pub fn demote_doubted(&self, standing: &mut [Standing]) {
         for claim in &self.claims {
             let reason = self
                 .credentials

@@ -171,6 +171,23 @@ fn an_order_of_tickets_reads_the_most_used_lists_once_and_stops_at_its_bound() {
 }
 
 #[test]
+fn a_retired_share_keeps_its_first_status_entries_and_no_document() {
+    let (school, other, id) = (key(1), key(2), Id::of(b"1"));
+    let mut bench = Bench::with_member(&school);
+    bench.order(&other, opening(&other, ""));
+    let retire = |sealed: &[u8]| vec![Upload::Retire { id, sealed: sealed.to_vec() }];
+    upload(&mut bench, &school, vec![share(id, b"a")]);
+    let too_large = [0; knackmesh_protocol::limits::SHARE_STATUS_BYTES_MAX + 1];
+    assert_eq!(upload(&mut bench, &school, retire(&too_large)), denied(Denial::TooLarge));
+    for (signer, sealed) in [(&other, b"x"), (&school, b"s"), (&school, b"t")] {
+        assert_eq!(upload(&mut bench, signer, retire(sealed)), DONE);
+    }
+    assert!(bench.hub.retire_share(&mut bench.storage, id, b"u".to_vec()).unwrap());
+    assert_eq!(served(&bench, &school, id).0, None);
+    assert_eq!(bench.hub.retired_share(&bench.storage, start(), id).unwrap(), Some(b"s".to_vec()));
+}
+
+#[test]
 fn an_ended_share_stays_ended_and_its_owner_is_told() {
     let (school, id) = (key(1), Id::of(b"1"));
     let mut bench = Bench::with_member(&school);

@@ -334,7 +334,7 @@ impl Reports {
 /// can be undone; `knack hub remove` also erases the phone app's data. A profile of another hub can be hidden.
 #[derive(Debug, clap::Args)]
 #[command(
-    after_help = "Examples:\n  knack hub member dana@example.org\n  knack hub member C1F-KE --remove --reason 'The licence is not yours.'"
+    after_help = "Examples:\n  knack hub member dana@example.org\n  knack hub member C1F-KE --remove --revoke --reason 'The licence is not yours.'"
 )]
 pub struct Member {
     /// The code that recruiters see, a confirmed e-mail address, or the pseudonym
@@ -348,6 +348,10 @@ pub struct Member {
     /// Remove the member
     #[arg(long)]
     remove: bool,
+
+    /// Also revoke the licences and badges that you have confirmed for the member, for good
+    #[arg(long, requires = "remove")]
+    revoke: bool,
 
     /// Hide a profile that is no member's from your recruiters
     #[arg(long, conflicts_with_all = ["warn", "remove"])]
@@ -387,6 +391,22 @@ impl Member {
             }
             found => found?,
         };
+        if self.revoke {
+            return conclude(
+                &console.remove_and_revoke(member.view, &self.why.reason, &subject).await?,
+                screen,
+            );
+        }
+        if self.remove {
+            // The workspace may be down, which must not hold a removal up.
+            for row in console.confirmations_held_by(member.view).await.unwrap_or_default() {
+                let title = knackmesh_protocol::text::shown(&row.achievement);
+                screen.say(&format!(
+                    "without --revoke, this stays valid: {title} (number {} under Recipients)",
+                    row.number
+                ));
+            }
+        }
         let measure =
             if self.warn { Measure::Warn(Target::Member(member.view)) } else { Measure::Remove(member.view) };
         conclude(&console.decide(measure, &self.why.reason, &subject, None).await?, screen)

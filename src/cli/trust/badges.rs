@@ -51,6 +51,9 @@ pub(super) async fn add(
     knack.trust().set_badge_issuer(&issuer, true, "").await?;
     screen.show(&knack.trust().badge_issuers().await?, || {
         print(&issuer);
+        if issuer.is_site() {
+            screen.say(&format!("whoever issues there, recruiters read \"Issued by {}\"", shown(&issuer.name)));
+        }
         screen.say(match knack.console("").settings() {
             Ok(_) => "this hub confirms those that name a member's confirmed e-mail address, except statutory licences",
             Err(_) => "a contract can name it in `issuers`; a badge counts once your association has confirmed its holder",

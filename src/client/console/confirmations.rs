@@ -5,6 +5,7 @@ use std::{collections::BTreeMap, time::Duration};
 use futures::{StreamExt, stream};
 use knackmesh_protocol::{
     credential::Check,
+    hub::moderation::Measure,
     key::PublicKey,
     limits::{BADGE_OUTAGE_MAX_MS, FETCHES_AT_ONCE_MAX},
     time::Timestamp,
@@ -14,15 +15,15 @@ use serde_json::{Value, json};
 use tokio::time::Instant;
 use tracing::warn;
 
-use super::Console;
+use super::{Console, Decided};
 use crate::{
     api::{
         Code, Error,
         hub::{
-            confirmations::{Confirmation, GetRequester, ListConfirmations, SetConfirmation},
+            confirmations::{BadgeIssuer, Confirmation, GetRequester, ListConfirmations, SetConfirmation},
             console::GetCase,
         },
-        issuer::pickup::{PickupFilter, PickupState},
+        issuer::pickup::{PickupFilter, PickupRow, PickupState},
     },
     clock::now,
     duties::Pass,
@@ -150,14 +151,7 @@ impl Console<'_> {
             if checks.is_some_and(|checks| [checks.unrevoked, checks.unexpired].contains(&Check::Fail))
                 || one.unverified_since.is_some_and(|since| now().since_ms(since) >= BADGE_OUTAGE_MAX_MS)
             {
-                let office = self.office().await?;
-                office
-                    .issuer()
-                    .revoke_pickup(pickup, Some("The badge is no longer valid.".to_owned()))
-                    .await?;
-                office.release().await;
-                self.client.call(&SetConfirmation { pickup, kept: None }).await?;
-                self.record("end_badge", &one.label).await?;
+                self.end_badge(&one, "The badge is no longer valid.").await?;
                 return if is_renewed { Ok(()) } else { self.tell_holder(&one, "badge-ended", now()).await };
             }
         }
@@ -165,6 +159,73 @@ impl Console<'_> {
             self.client.call(&SetConfirmation { pickup, kept: Some(one) }).await?;
         }
         Ok(())
+    }
+
+    async fn end_badge(&self, one: &Confirmation, reason: &str) -> Result<(), Error> {
+        self.revoke_confirmation(one.pickup, reason).await?;
+        self.record("end_badge", &one.label).await
+    }
+
+    async fn revoke_confirmation(&self, pickup: u64, reason: &str) -> Result<(), Error> {
+        let office = self.office().await?;
+        office.issuer().revoke_pickup(pickup, Some(reason.to_owned())).await?;
+        office.release().await;
+        self.client.call(&SetConfirmation { pickup, kept: None }).await
+    }
+
+    /// Ends the confirmations of the badges that only this issuer or site covers.
+    pub(crate) async fn end_badges_of(&self, removed: &BadgeIssuer) -> Result<(), Error> {
+        if self.client.hosting().association().await?.is_none() {
+            return Ok(());
+        }
+        let mut others = self.client.trust().badge_issuers().await?;
+        others.retain(|one| one.id != removed.id);
+        for one in self.still_valid(self.client.call(&ListConfirmations { number: None }).await?).await? {
+            let issuer = match (&one.issuer, &one.badge) {
+                (None, Some(badge)) => self.verify_award(badge).await.ok().map(|(checks, _)| checks.issuer),
+                (issuer, _) => issuer.clone(),
+            };
+            if issuer.is_some_and(|id| removed.covers(&id) && !others.iter().any(|other| other.covers(&id))) {
+                self.end_badge(&one, "The badge's issuer is no longer accepted.").await?;
+                self.tell_holder(&one, "badge-unaccepted", now()).await?;
+            }
+        }
+        Ok(())
+    }
+
+    /// The association's confirmations that are not revoked, and that a member has asked for or that went to her address.
+    pub async fn confirmations_held_by(&self, view: PublicKey) -> Result<Vec<PickupRow>, Error> {
+        if self.client.hosting().association().await?.is_none() {
+            return Ok(Vec::new());
+        }
+        let address = self.client.call(&GetRequester { view }).await?.and_then(|her| her.address);
+        let mut rows = self.confirmations_of(&address.unwrap_or_default()).await?;
+        let mut asked = self.client.call(&ListConfirmations { number: None }).await?;
+        asked.retain(|one| one.view == view && rows.iter().all(|row| row.number != one.pickup));
+        let (asked, office) = (self.still_valid(asked).await?, self.office().await?);
+        for one in asked {
+            rows.push(office.issuer().pickup_row(one.pickup).await?);
+        }
+        office.release().await;
+        rows.retain(|row| row.state != PickupState::Revoked);
+        Ok(rows)
+    }
+
+    /// Removes a member, and revokes her [confirmations](Console::confirmations_held_by) for good.
+    pub async fn remove_and_revoke(
+        &self,
+        view: PublicKey,
+        reason: &str,
+        subject: &str,
+    ) -> Result<Decided, Error> {
+        // The removal deletes her address.
+        let held = self.confirmations_held_by(view).await?;
+        let decided = self.decide(Measure::Remove(view), reason, subject, None).await?;
+        for row in held {
+            self.revoke_confirmation(row.number, "The member was removed.").await?;
+            self.record("revoke_confirmation", subject).await?;
+        }
+        Ok(decided)
     }
 
     async fn tell_holder(&self, one: &Confirmation, message: &str, day: Timestamp) -> Result<(), Error> {

@@ -275,15 +275,16 @@ impl Console<'_> {
                 (certificate.name, certificate.email) = (address.to_lowercase(), address.to_lowercase());
             }
             let criteria = if is_hers { language.say("badge-by-address") } else { method.sentence(language) };
+            let accepted = badge.issuer.as_accepted(&self.client.trust().badge_issuers().await?);
+            let issuer = accepted.as_ref().unwrap_or(&badge.issuer);
             let values = [
-                ("issuer", format!("{} ({})", badge.issuer.name, badge.issuer.id).into()),
+                ("issuer", format!("{} ({})", issuer.name, issuer.id).into()),
                 ("hub", self.settings()?.name.into()),
                 ("day", language.day(now()).into()),
                 ("method", criteria.as_str().into()),
             ];
             certificate.description = Some(language.with("badge-statement", values));
-            certificate.achievement =
-                origin::title(&label, &badge.issuer.name).unwrap_or_else(|| label.clone());
+            certificate.achievement = origin::title(&label, &issuer.name).unwrap_or_else(|| label.clone());
             certificate.valid_until = until.into_iter().chain(badge.until).min();
             (certificate.criteria, certificate.skills, certificate.status) =
                 (Some(criteria), vec![check.licence.to_string()], true);
@@ -297,11 +298,13 @@ impl Console<'_> {
         let office = self.office().await?;
         let pickup = office.issuer().create_pickup(certificate).await?;
         office.release().await;
+        let issuer = badge.map(|badge| badge.issuer.id.clone());
         let (digest, badge) =
             (self.number_digest(&check.number)?, badge.and_then(|badge| badge.source.clone()));
         let kept = requester.as_ref().map(|her| Confirmation {
             number: digest,
             badge,
+            issuer,
             ..Confirmation::new(&pickup.row, her.view, file.label.clone())
         });
         self.client.call(&SetConfirmation { pickup: pickup.row.number, kept }).await?;

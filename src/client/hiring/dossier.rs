@@ -13,7 +13,7 @@ use maud::{PreEscaped, html};
 use serde_json::{Value, json};
 
 use super::Support;
-use super::{CandidateClaim, Verification};
+use super::Verification;
 use crate::{
     api::hub::confirmations::origin,
     api::{
@@ -116,18 +116,15 @@ impl Dossier {
             title: own_title.or(occupation).unwrap_or_default(),
             skills: all
                 .map(|(skill, label, level, support)| {
-                    let is_doubtful = |claim: &CandidateClaim| {
-                        claim.skill == *skill
-                            && claim
-                                .proof
-                                .as_ref()
-                                .is_some_and(|proof| proof.state == Verification::UnknownIssuer)
-                    };
-                    let name = match support == Support::Certificate && claims.iter().any(is_doubtful) {
-                        true => {
-                            language.with("dossier-unknown-issuer", [("skill", name(skill, label).into())])
+                    let proof =
+                        claims.iter().find(|claim| claim.skill == *skill).and_then(|one| one.proof.as_ref());
+                    let remarked = |id: &str| language.with(id, [("skill", name(skill, label).into())]);
+                    let name = match (support, proof.map(|proof| proof.state)) {
+                        (Support::Certificate, Some(Verification::UnknownIssuer)) => {
+                            remarked("dossier-unknown-issuer")
                         }
-                        false => name(skill, label),
+                        (Support::SelfDeclared, Some(Verification::Invalid)) => remarked("dossier-invalid"),
+                        _ => name(skill, label),
                     };
                     (name, level.filter(|_| has_levels(skill)), support)
                 })

@@ -1,26 +1,32 @@
 //! A single search by job title, skills or advert, judged like a saved job.
 
+use std::collections::BTreeSet;
+
 use knackmesh_protocol::{
     growth::Need,
-    limits::SAVED_JOB_MATCHES_MAX,
+    limits::{PAGE_RESULT_UNCHECKED_MS, SAVED_JOB_MATCHES_MAX},
     place::Within,
     skill::{Level, Tier},
     terms::{Language, Region},
+    time::Timestamp,
     titles,
     vocabulary::{Kind, Meaning, Vocabulary, licence},
 };
 
-use super::{CandidateClaim, CandidateProfile, Hiring, Support};
+use super::{CandidateClaim, CandidateProfile, Hiring, Support, Verification};
 use crate::{
     api::{
         ClaimRow, Error,
         hiring::methods::CountLeads,
         hub::search::Subject,
         jobs::Advert,
-        search::listing::{Entry, EntryContent, ExplainResults, ListResults, Listing, RememberAdvert},
+        search::listing::{
+            Entry, ExplainResults, ListPresence, ListResults, Listing, Presence, RefreshResults,
+            RememberAdvert,
+        },
     },
-    compat,
-    search::{Candidate, Query, SearchReport},
+    clock::now,
+    search::{Candidate, Query},
     service::hiring::fit::{Criteria, result_holdings},
 };
 
@@ -54,6 +60,10 @@ pub struct Findings {
     pub has_more: bool,
     /// If nobody matches: how many people the local index has without each filter that matters.
     pub without: Vec<(Filter, usize)>,
+    /// How many people [`Hiring::still_found`] has left out.
+    pub gone: usize,
+    /// When the search ended, and whose profiles the node or its host held then.
+    held: (Timestamp, BTreeSet<String>),
 }
 
 impl Find {
@@ -150,15 +160,11 @@ impl Hiring<'_> {
         let is_licensed = find.job().and_then(|job| Criteria::new(job, vocabulary).holders_query()).is_some();
         let top = if is_licensed { SAVED_JOB_MATCHES_MAX } else { TOP };
         let query = Query { top, ..Query::new(find.text(vocabulary)) };
-        let (order, _) = query.clone().into_order();
+        let (order, _) = query.into_order();
         let hubs = self.client.hub().search(Subject::Query(order.clone())).await?;
-        let listing = match self.client.call(&ListResults { order, hubs, advert: find.job().cloned() }).await
-        {
-            Err(error) if compat::lacks_method(&error) => {
-                listing_of(self.client.search().search(query).await?, find, vocabulary)
-            }
-            listing => listing?,
-        };
+        let listing = self.client.call(&ListResults { order, hubs, advert: find.job().cloned() }).await?;
+        let mut held = self.presence(&listing).await?;
+        held.retain(|(_, presence)| *presence == Presence::Held);
         let is_empty = listing.matches() == 0;
         let mut without = Vec::new();
         for filter in [Filter::Distance, Filter::Country, Filter::Languages, Filter::Level] {
@@ -171,7 +177,37 @@ impl Hiring<'_> {
                 && !is_empty,
             listing,
             without,
+            gone: 0,
+            held: (now(), held.into_iter().map(|(view, _)| view).collect()),
         })
+    }
+
+    /// Earlier findings without the people who have since withdrawn, been removed or asked for erasure.
+    ///
+    /// Nobody tells a node of the end of a profile that it does not hold, so such a result is shown only briefly.
+    #[doc(hidden)]
+    pub async fn still_found(&self, findings: &Findings) -> Result<Findings, Error> {
+        let (at, held) = &findings.held;
+        let is_recent = now().since_ms(*at) < PAGE_RESULT_UNCHECKED_MS;
+        let is_gone = |(view, presence): &(String, Presence)| match presence {
+            Presence::Held => false,
+            Presence::Ended => true,
+            Presence::Unknown => held.contains(view) || !is_recent,
+        };
+        let people = self.presence(&findings.listing).await?;
+        let gone = BTreeSet::from_iter(people.into_iter().filter(is_gone).map(|(view, _)| view));
+        let mut left = Findings { gone: gone.len(), ..findings.clone() };
+        left.listing.entries.retain(|entry| !gone.contains(&entry.view));
+        left.listing.report.withheld.retain(|row| !gone.contains(&row.view));
+        Ok(left)
+    }
+
+    async fn presence(&self, listing: &Listing) -> Result<Vec<(String, Presence)>, Error> {
+        let mut views = Vec::from_iter(listing.entries.iter().map(|entry| entry.view.clone()));
+        views.extend(listing.report.withheld.iter().map(|row| row.view.clone()));
+        let asked = ListPresence { views };
+        let presence = self.client.call(&asked).await?;
+        Ok(asked.views.into_iter().zip(presence).collect())
     }
 
     /// Compares the results of the last query with the advert that it was made from.
@@ -187,7 +223,7 @@ impl Hiring<'_> {
         compare(rows, advert, vocabulary)
     }
 
-    /// Explains some entries of a search, and compares them with what it asked for.
+    /// Explains some entries of a search by what they prove now, and compares them with what it asked for.
     #[doc(hidden)]
     pub async fn explain_found(
         &self,
@@ -196,14 +232,10 @@ impl Hiring<'_> {
         entries: Vec<Entry>,
         vocabulary: &Vocabulary,
     ) -> Result<Vec<(Candidate, CandidateProfile)>, Error> {
-        let explained = |entry: Entry| match entry.content {
-            EntryContent::Explained(candidate) => Some(*candidate),
-            EntryContent::Unexplained(_) => None,
-        };
-        let mut rows = match listing.scoring.clone() {
-            Some(scoring) => self.client.call(&ExplainResults { scoring, entries }).await?,
-            None => entries.into_iter().filter_map(explained).collect(),
-        };
+        let Some(scoring) = listing.scoring.clone() else { return Ok(Vec::new()) };
+        let refresh = RefreshResults { entries };
+        self.client.call(&refresh).await?;
+        let mut rows = self.client.call(&ExplainResults { scoring, entries: refresh.entries }).await?;
         let profiles = compare(&mut rows, &find.advert, vocabulary);
         Ok(rows.into_iter().zip(profiles).collect())
     }
@@ -238,33 +270,16 @@ fn compare(rows: &mut [Candidate], advert: &Advert, vocabulary: &Vocabulary) -> 
     rows.iter_mut().map(profile).collect()
 }
 
-/// From the report of a node of an earlier release, which explains every result.
-fn listing_of(mut report: SearchReport, find: &Find, vocabulary: &Vocabulary) -> Listing {
-    let criteria = find.job().map(|job| Criteria::new(job, vocabulary));
-    let grouped =
-        |mut row: Candidate| (criteria.as_ref().map(|criteria| criteria.judge(&mut row).group()), row);
-    let mut results = Vec::from_iter(report.results.drain(..).map(grouped));
-    results.sort_by_key(|(group, _)| *group);
-    let entry = |(_, row): (_, Candidate)| Entry {
-        view: row.view.clone(),
-        is_further: row.is_further,
-        content: EntryContent::Explained(Box::new(row)),
-    };
-    Listing {
-        report,
-        ranked: results.len(),
-        entries: results.into_iter().map(entry).collect(),
-        scoring: None,
-    }
-}
-
 fn claim(row: &ClaimRow, of: &Candidate) -> CandidateClaim {
+    let proof = of.proofs.iter().find(|proof| proof.skill == row.skill).cloned();
     let support = match row.stated_tier {
         _ if row.proven => Support::Certificate,
+        _ if proof.as_ref().is_some_and(|proof| proof.state == Verification::Invalid) => {
+            Support::SelfDeclared
+        }
         Tier::Claimed => Support::SelfDeclared,
         _ => Support::OnRequest,
     };
-    let proof = of.proofs.iter().find(|proof| proof.skill == row.skill).cloned();
     build!(CandidateClaim {
         skill: row.skill.clone(),
         label: row.label.clone(),

@@ -37,7 +37,7 @@ pub struct Badge {
     pub format: Format,
     /// Which of the home's keys signs. Default: Ed25519.
     pub algorithm: Algorithm,
-    /// Whether it can be revoked and suspended. Default: no.
+    /// Whether it must be revocable. It always is where the home's hub or site serves status lists.
     pub status: bool,
     /// How long it is valid, from now. Default: without end.
     pub valid_for_ms: Option<u64>,

@@ -271,7 +271,8 @@ impl Wallet<'_> {
     }
 
     /// Returns the ids of those certificates.
-    pub(crate) async fn fetch_collected_statuses(&self) -> Result<Vec<String>, Error> {
+    #[doc(hidden)]
+    pub async fn fetch_collected_statuses(&self) -> Result<Vec<String>, Error> {
         let collected =
             Vec::from_iter(self.collections().await?.into_iter().filter_map(|one| one.credential));
         for id in &collected {

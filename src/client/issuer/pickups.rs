@@ -194,11 +194,17 @@ impl Issuer<'_> {
     }
 
     /// Voids the code, and revokes the credential if it was collected. If [`PickupRow::standing`] is then
-    /// [`Standing::NoStatus`], the credential still verifies for others.
+    /// [`Standing::NoStatus`], only its check link shows that.
     ///
     /// # Errors
-    /// [`Code::PICKUP_NOT_FOUND`].
+    /// [`Code::PICKUP_NOT_FOUND`]; [`Code::NO_STATUS`] if it was collected without a status and has no check link.
     pub async fn revoke_pickup(&self, number: u64, reason: Option<String>) -> Result<PickupRow, Error> {
+        if !self.pickup_row(number).await?.is_revocable() {
+            let message = "it was collected without a status, so it would stay valid for everybody else";
+            let hint =
+                "join a hub, or set up revocation, before you issue; ask its holder to delete this one";
+            return Err(Error::new(Exit::Refused, message, hint).with_code(Code::NO_STATUS));
+        }
         let row = self.client.call(&RevokePickup { number, reason }).await?;
         self.client.shares().deliver().await;
         Ok(row)

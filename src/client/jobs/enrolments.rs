@@ -83,6 +83,39 @@ impl Jobs<'_> {
         self.client.call_if_known(&ListEnrolments {}).await
     }
 
+    /// The same for a screen: whether a certificate is published is read from the present publication.
+    #[doc(hidden)]
+    pub async fn current_enrolments(&self) -> Result<Vec<Enrolment>, Error> {
+        use EnrolmentState::{Certified, Published};
+        let mut all = self.enrolments().await?;
+        if !all.iter().any(|one| [Certified, Published].contains(&one.state)) {
+            return Ok(all);
+        }
+        let wallet = self.client.wallet();
+        let (published, collections) =
+            (self.client.publication().state().await?.published, wallet.collections().await?);
+        for one in all.iter_mut().filter(|one| [Certified, Published].contains(&one.state)) {
+            let Some(content) = &published else {
+                one.state = Certified;
+                continue;
+            };
+            let collection = collections.iter().find(|known| Some(&known.id) == one.collection.as_ref());
+            let Some(id) = collection.and_then(|known| known.credential.as_ref()) else { continue };
+            let Some(certificate) =
+                wallet.export(id).await.ok().and_then(|text| Credential::parse(&text).ok())
+            else {
+                continue;
+            };
+            let skills =
+                certificate.skills().into_iter().map(|one| one.skill).chain(certificate.name_claim());
+            let mut issuers = skills.filter_map(|skill| Some(&content.claim(&skill)?.backing()?.issuer));
+            if issuers.any(|issuer| Some(issuer) == certificate.issuer_did()) {
+                one.state = Published;
+            }
+        }
+        Ok(all)
+    }
+
     /// Cancels an enrolment that has no result, and forgets any other.
     #[doc(hidden)]
     pub async fn end_enrolment(&self, course: PublicKey) -> Result<(), Error> {

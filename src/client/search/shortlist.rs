@@ -1,15 +1,16 @@
 //! The shortlist. Every change returns the list as it is afterwards.
 
 use super::Search;
-use crate::api::{Error, ListedRow, Reply, Request, ShortlistOrder};
+use crate::api::{Error, ListedRow, Reply, Request, ShortlistOrder, search::listing::RefreshShortlist};
 
 #[knackmesh_macros::boxed]
 impl Search<'_> {
-    /// The candidates on the shortlist.
+    /// The candidates on the shortlist, with what their credentials prove now.
     ///
     /// # Errors
     /// When the home cannot be read.
     pub async fn shortlist(&self) -> Result<Vec<ListedRow>, Error> {
+        self.client.call_if_known(&RefreshShortlist {}).await?;
         self.shortlist_after(ShortlistOrder::List).await
     }
 

@@ -46,17 +46,22 @@ impl Trust<'_> {
         }
     }
 
-    /// Accepts an issuer, or stops accepting it. A hub's log names `by`.
+    /// Accepts an issuer, or stops accepting it, which ends a hub's confirmations of its badges. A hub's log names `by`.
     #[doc(hidden)]
     pub async fn set_badge_issuer(&self, issuer: &BadgeIssuer, accepts: bool, by: &str) -> Result<(), Error> {
         // Reports cut longer addresses, so that two issuers could read the same.
         if issuer.id.len() + size_of::<char>() >= SHOWN_TEXT_BYTES_MAX {
             return Err(Error::new(Exit::Usage, "the issuer's address is too long", "accept its whole site"));
         }
+        let is_hub = HubSettings::path(self.client.home()?).exists();
+        // First, so that the removal can be repeated if this fails.
+        if is_hub && !accepts {
+            self.client.console(by).end_badges_of(issuer).await?;
+        }
         self.client
             .call(&SetBadgeIssuer { id: issuer.id.clone(), name: accepts.then(|| issuer.name.clone()) })
             .await?;
-        if HubSettings::path(self.client.home()?).exists() {
+        if is_hub {
             self.client
                 .console(by)
                 .record(if accepts { "accept_issuer" } else { "remove_issuer" }, &issuer.id)

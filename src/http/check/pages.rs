@@ -92,6 +92,16 @@ pub(super) fn gone(language: Language) -> Response {
     notice(language, StatusCode::NOT_FOUND, "link-gone", "link-gone-why")
 }
 
+/// An ended link whose certificate is revoked or suspended. Its document is gone, so a verifier gets 404 as for any other.
+pub(super) fn withdrawn(language: Language, validity: Validity) -> Response {
+    let body = html! {
+        div.verdict.bad { h1 { (verdict_title(language, validity)) } }
+        p { (advice(language, validity)) }
+        p.aside { (language.say("link-ended-nameless")) }
+    };
+    page(language, StatusCode::NOT_FOUND, "link-title", body)
+}
+
 pub(super) fn ended(language: Language) -> Response {
     notice(language, StatusCode::OK, "link-ended", "link-ended-why")
 }

@@ -347,6 +347,8 @@ methods! {
     EndPortfolio "end_portfolio" { id: String } -> () => |home, p| home.end_portfolio(&p.id);
     /// A share that this home's site serves: its own, or a member's. `key` is a `ShareKey`.
     OpenShare "open_share" { key: String } -> Option<String> where Computer => |home, p| home.open_share(&p.key);
+    /// What stays of a certificate's share once it is ended.
+    OpenEndedShare "open_ended_share" { key: String } -> Option<String> where Computer => |home, p| home.open_ended_share(&p.key);
     GetShareFolder "get_share_folder" { key: String } -> Option<String> where Computer => |home, p| home.folder_of_share(&p.key);
     MoveShares "move_shares" {} -> MovedShares where Computer => |home, _| home.move_shares();
     EndShare "end_share" { key: String } -> bool => |home, p| home.end_share(&p.key);

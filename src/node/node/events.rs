@@ -100,8 +100,8 @@ impl Node {
                     network::RequestFailure::Timeout => Failure::Timeout,
                     _ => Failure::Unreachable,
                 });
-                if let Ok(bytes) = &result {
-                    self.recall_statuses(bytes);
+                if result.as_ref().is_ok_and(|bytes| self.recall_statuses(token, bytes)) {
+                    return;
                 }
                 Input::Response { request: RequestId(token), result }
             }

@@ -8,11 +8,12 @@
 use std::{sync::Arc, time::Duration};
 
 use knackmesh_protocol::{
-    credential::{Credential, Known, Need, TrustList, Verifier, status::hosted_at},
+    credential::{Credential, Known, Need, TrustList, Verifier, presentation, status::hosted_at},
     did::{Documents, web},
+    inquiry::Disclosure,
     limits::{OBTAIN_FETCH_TIMEOUT_MS, OBTAIN_TIMEOUT_MS, OBTAINING_AT_ONCE_MAX},
     message::Response,
-    peer::{CommandId, Input},
+    peer::{CommandId, Input, RequestId},
 };
 use tokio::{
     sync::{Semaphore, mpsc},
@@ -22,10 +23,16 @@ use tracing::{debug, warn};
 
 use super::{Node, NodeError, methods::Sender, requests::Wait};
 use crate::{
-    api::{Error, Exit, FetchedRow, ReasonRow, method::encode},
+    api::{Error, Exit, FetchedRow, ReasonRow, method::encode, search::listing::Entry},
     clock::now,
     fetch::{FetchConfig, Fetcher, Kind},
-    service::search::proofs::{award_needs, is_at_hub, safe_needs},
+    service::{
+        knowledge::Staples,
+        search::{
+            listing::credentials_of,
+            proofs::{award_needs, is_at_hub, safe_needs},
+        },
+    },
     verify::{Asker, Question, gather, lacking, needs_of},
 };
 
@@ -39,6 +46,8 @@ const CACHE_MARGIN: Duration = Duration::from_millis(200);
 pub(super) enum Brought {
     /// What a search lacked, as far as it could be had.
     ForSearch { search: CommandId, needs: Vec<Need>, known: Known, fetched: Vec<FetchedRow> },
+    /// A response with a presentation, which has waited for the current status of its credentials.
+    Presented { token: u64, response: Vec<u8>, known: Known, fetched: Vec<FetchedRow> },
     /// What is new about own credentials.
     Own(Known),
 }
@@ -144,7 +153,11 @@ impl Node {
                 let _turn = turns.acquire().await;
                 let known =
                     gather(&lacking(&safe), &Verifier::new(now(), &nobody).knowing(&known), &of_chosen).await;
-                gather(&lacking(&others), &Verifier::new(now(), &nobody).knowing(&known), &asker).await
+                let mut verifier = Verifier::new(now(), &nobody).knowing(&known);
+                if asks {
+                    verifier.status_age_max_ms = 0;
+                }
+                gather(&lacking(&others), &verifier, &asker).await
             });
             let known = match (obtained.await, cache) {
                 (Err(_), Some(cache)) => {
@@ -191,6 +204,19 @@ impl Node {
         self.fetch_safe_needs(due, sender).await
     }
 
+    pub(super) async fn refresh_results(
+        &mut self,
+        entries: &[Entry],
+        sender: Sender,
+    ) -> Result<(), NodeError> {
+        self.fetch_safe_needs(Ok(credentials_of(entries)), sender).await
+    }
+
+    pub(super) async fn refresh_shortlist(&mut self, sender: Sender) -> Result<(), NodeError> {
+        let due = self.own.shortlist_credentials();
+        self.fetch_safe_needs(due, sender).await
+    }
+
     pub(super) async fn refresh_seats(&mut self, sender: Sender) -> Result<(), NodeError> {
         let due = self.own.seat_credentials();
         self.fetch_safe_needs(due, sender).await
@@ -232,17 +258,52 @@ impl Node {
 
     /// Lends a search the cached status lists of the credentials in a response. A candidate's stapled list leaves nothing to be
     /// obtained, and may be older than a revocation that this home has seen.
-    pub(super) fn recall_statuses(&mut self, response: &[u8]) {
+    ///
+    /// Returns whether the response is held back, to be [`Brought`] with lists that were fetched now.
+    pub(super) fn recall_statuses(&mut self, token: u64, response: &[u8]) -> bool {
         /// How the deterministic CBOR of a disclosure begins; other responses are not decoded twice.
         const DISCLOSED: &[u8] = b"\xa1\x69disclosed";
-        if response.starts_with(DISCLOSED)
-            && let Ok(Response::Disclosed(disclosure)) = Response::decode(response)
-        {
-            match self.own.cached_beside_stapled(&disclosure) {
-                Ok(known) => self.own.knowledge.learn_for_searches(known),
-                Err(error) => warn!(%error, "cached status lists were not read"),
+        let decoded = response.starts_with(DISCLOSED).then(|| Response::decode(response));
+        let Some(Ok(Response::Disclosed(disclosure))) = decoded else { return false };
+        let (status_lists, log_proofs) = (disclosure.status_lists.clone(), disclosure.log_proofs.clone());
+        self.own.knowledge.note_staples(disclosure.link.body().view, Staples { status_lists, log_proofs });
+        match self.own.cached_beside_stapled(&disclosure) {
+            Ok(known) => self.own.knowledge.learn_for_searches(known),
+            Err(error) => warn!(%error, "cached status lists were not read"),
+        }
+        self.fetch_statuses(token, response, &disclosure).is_some()
+    }
+
+    /// Begins to fetch the lists of presented credentials. A response does not name its search, so every search must allow that.
+    fn fetch_statuses(&self, token: u64, response: &[u8], disclosure: &Disclosure) -> Option<()> {
+        let mut ends = Vec::new();
+        for wait in self.waiting.values() {
+            if let Wait::Query { fetch, until, .. } = wait {
+                ends.push(fetch.then_some(*until)?);
             }
         }
+        // The other half is for what the verification lacks then.
+        let patience =
+            (ends.into_iter().min()?.until(now()) / 2).min(Duration::from_millis(OBTAIN_TIMEOUT_MS));
+        let credentials = presentation::credentials(&disclosure.presentation).ok()?;
+        credentials.iter().find(|one| one.status().is_some())?;
+        let config =
+            |settings: &_| FetchConfig { timeout_ms: OBTAIN_FETCH_TIMEOUT_MS, ..FetchConfig::from(settings) };
+        let (fetcher, response) = (self.own.fetcher(config).ok()?, response.to_vec());
+        let (turns, sender) = (self.obtaining.turns.clone(), self.obtaining.sender.clone());
+        tokio::spawn(async move {
+            let (asker, nobody) = (Asker::new(&fetcher, &told), TrustList::default());
+            let fetching = timeout(patience, async {
+                let _turn = turns.acquire().await;
+                let verifier = Verifier { status_age_max_ms: 0, ..Verifier::new(now(), &nobody) };
+                gather(&needs_of(&credentials), &verifier, &asker).await
+            });
+            let known = fetching.await.unwrap_or_default();
+            let mut fetched = asker.fetched();
+            fetched.retain(|row| row.fetched.is_some() || row.problem.is_some());
+            let _ = sender.send(Brought::Presented { token, response, known, fetched }).await;
+        });
+        Some(())
     }
 
     /// Takes in what a task brings.
@@ -257,6 +318,15 @@ impl Node {
                 join(rows, fetched);
                 self.own.knowledge.learn_for_searches(known);
                 self.inputs.push_back(Input::Obtained { search, needs });
+            }
+            Brought::Presented { token, response, known, fetched } => {
+                for wait in self.waiting.values_mut() {
+                    if let Wait::Query { fetch: true, fetched: rows, .. } = wait {
+                        join(rows, fetched.clone());
+                    }
+                }
+                self.own.knowledge.learn_for_searches(known);
+                self.inputs.push_back(Input::Response { request: RequestId(token), result: Ok(response) });
             }
             Brought::Own(known) => {
                 self.own.knowledge.learn(known);

@@ -343,6 +343,7 @@ impl Node {
                         let mut report = self.own.search_report(report, &outcome);
                         (report.partial, report.hubs) = (self.is_partial(&hubs, &outcome.coverage), hubs);
                         report.hubs.extend(self.index_hubs_asked(&trace));
+                        report.status_as_of = self.own.status_date(&outcome);
                         if let Searcher::Listing(sender, advert) = searcher {
                             let listing =
                                 self.own.list_matches(report, &outcome, trace.ranked, advert.as_deref());

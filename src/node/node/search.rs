@@ -1,10 +1,14 @@
-//! The shortlist, with what the network says of each publication.
+//! The shortlist and earlier results, with what the network says of each publication.
 
-use knackmesh_protocol::text::shown;
+use knackmesh_protocol::{key::PublicKey, text::shown};
 
 use super::Node;
 use crate::{
-    api::{Error, FoundRow, ListedRow, Reply, ShortlistOrder},
+    api::{
+        Error, FoundRow, ListedRow, Reply, ShortlistOrder,
+        method::{Call, decode},
+        search::listing::{ListPresence, Presence},
+    },
     clock::now,
     service::Answer,
     store::Listed,
@@ -24,6 +28,25 @@ impl Node {
         };
         let rows = self.own.store.shortlist.all(now())?.into_iter().map(row);
         Ok(Reply::Shortlist(rows.collect::<Result<_, Error>>()?))
+    }
+
+    pub(super) async fn presence(&mut self, asked: ListPresence) -> Result<Vec<Presence>, Error> {
+        let at_host: Vec<Presence> = match self.host.as_ref().map(|host| host.handle.clone()) {
+            Some(host) => decode(host.call(Call::of(&asked)?).await?)?,
+            None => Vec::new(),
+        };
+        let items = self.shelf.items.reader();
+        let presence = |(at, view): (usize, &String)| -> Result<Presence, Error> {
+            let Ok(view) = view.parse::<PublicKey>() else { return Ok(Presence::Unknown) };
+            Ok(match at_host.get(at) {
+                _ if self.own.knowledge.is_erased(&view) => Presence::Ended,
+                Some(presence) => *presence,
+                None if self.peer.has_withdrawn(&view) => Presence::Ended,
+                None if items.summary_id(&view, true)?.is_some() => Presence::Held,
+                None => Presence::Unknown,
+            })
+        };
+        asked.views.iter().enumerate().map(presence).collect()
     }
 }
 

@@ -14,6 +14,7 @@ use knackmesh_protocol::{
     key::{Did, PublicKey},
     time::Timestamp,
 };
+use serde::{Deserialize, Serialize};
 
 use crate::{
     api::{LogRow, search::candidate::SearchReport},
@@ -32,6 +33,17 @@ pub(crate) struct Knowledge {
     pub presenters: Mutex<BTreeMap<u64, PublicKey>>,
     /// The date of the status by which a view's presented credentials of an issuer last verified, if that was not fresh.
     pub dated: Mutex<BTreeMap<(PublicKey, Did), Timestamp>>,
+    /// What each view has sent with its presentation to a running search.
+    pub staples: BTreeMap<PublicKey, Staples>,
+    /// The holder behind each view that has presented to a listed search; `None` once she has asked for erasure.
+    listed: BTreeMap<PublicKey, Option<Did>>,
+}
+
+/// What a holder sends beside her credentials, so that their issuers need not be asked.
+#[derive(Clone, Debug, Default, Serialize, Deserialize)]
+pub(crate) struct Staples {
+    pub status_lists: Vec<String>,
+    pub log_proofs: Vec<String>,
 }
 
 impl Knowledge {
@@ -72,6 +84,32 @@ impl Knowledge {
     pub fn end_searches(&mut self) {
         self.searching = None;
         self.findings = Mutex::default();
+        self.staples.clear();
+    }
+
+    /// Keeps a view's staples, if a search runs.
+    pub fn note_staples(&mut self, view: PublicKey, staples: Staples) {
+        if self.searching.is_some() {
+            self.staples.insert(view, staples);
+        }
+    }
+
+    /// Notes that a list of results, which a front end keeps, has somebody's presentation.
+    pub fn note_listed(&mut self, view: PublicKey, holder: Did) {
+        self.listed.insert(view, Some(holder));
+    }
+
+    /// Notes an erasure request, which is signed by a holder or by her view.
+    pub fn note_erasure(&mut self, signer: PublicKey) {
+        let did = signer.did();
+        for (view, holder) in &mut self.listed {
+            holder.take_if(|holder| *view == signer || *holder == did);
+        }
+    }
+
+    /// Whether somebody in a list of results has asked for erasure since.
+    pub fn is_erased(&self, view: &PublicKey) -> bool {
+        self.listed.get(view).is_some_and(Option::is_none)
     }
 
     /// Keeps a finding for the report of a search.

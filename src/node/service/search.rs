@@ -2,6 +2,7 @@
 
 mod feedback;
 mod last_query;
-mod listing;
+pub(crate) mod listing;
 pub(crate) mod proofs;
 pub(crate) mod shortlist;
+mod verdicts;

@@ -32,6 +32,7 @@ use crate::{
         records::{self, Key},
         shares::ShareRecord,
     },
+    verify::status_stub,
     wallet_settings::{STATUS_PATH, WalletSettings},
 };
 
@@ -51,6 +52,12 @@ pub(super) fn link_of(record: &ShareRecord) -> Option<CheckLink> {
         (false, false) => LinkState::Ended,
     };
     Some(CheckLink { url: key.link(record.site.as_ref()?), number: key.to_string(), state })
+}
+
+/// The record without its document.
+fn ended(record: ShareRecord) -> ShareRecord {
+    let status = record.text.as_deref().and_then(status_stub).or(record.status);
+    ShareRecord { text: None, status, ..record }
 }
 
 impl OpenHome {
@@ -183,6 +190,7 @@ impl OpenHome {
             is_due: hub.is_some(),
             hub,
             text: Some(text),
+            status: None,
             created: now(),
             until,
             portfolio,
@@ -224,7 +232,7 @@ impl OpenHome {
     pub(super) fn end_own_share(&self, record: ShareRecord) -> Result<(), StoreError> {
         let is_due = record.hub.is_some() && (record.is_due || record.text.is_some());
         self.store.expedite();
-        self.store.shares().put(&ShareRecord { text: None, is_due, ..record })
+        self.store.shares().put(&ShareRecord { is_due, ..ended(record) })
     }
 
     /// As much as one order holds. Changed lists go alone and first, so that a full folder holds no revocation up.
@@ -248,11 +256,13 @@ impl OpenHome {
         for record in self.store.shares().due(hub, UPLOADS_AT_ONCE_MAX)? {
             let (id, until) = (record.id(), record.until);
             let sealed = record.text.and_then(|text| record.control.key().seal(&text));
-            let Some(left) = room.checked_sub(sealed.as_ref().map_or(0, Vec::len)) else { break };
+            let status = record.status.and_then(|stub| record.control.key().seal(&stub));
+            let bytes = sealed.as_ref().or(status.as_ref()).map_or(0, Vec::len);
+            let Some(left) = room.checked_sub(bytes) else { break };
             room = left;
             due.shares.push((id, sealed.is_none()));
             let upload = match (sealed, record.replaced) {
-                (None, _) => Upload::End(id),
+                (None, _) => status.map_or(Upload::End(id), |sealed| Upload::Retire { id, sealed }),
                 (Some(sealed), None) => Upload::Share { id, sealed, until },
                 (Some(sealed), Some(replaced)) => {
                     due.replaced.push(replaced);
@@ -296,7 +306,7 @@ impl OpenHome {
             match (is_ended, there.get(&id)) {
                 (false, Some(true)) => {
                     let ended =
-                        shares.get(id)?.map(|record| ShareRecord { text: None, is_due: false, ..record });
+                        shares.get(id)?.map(|record| ShareRecord { is_due: false, ..self::ended(record) });
                     ended.iter().try_for_each(|record| shares.put(record))?;
                 }
                 (false, None) | (true, Some(false)) => shares.set_due(id, is_ended, true)?,
@@ -324,13 +334,25 @@ impl OpenHome {
         Ok(sealed.and_then(|sealed| key.open(&sealed)))
     }
 
+    /// The status entries of a certificate whose link was ended.
+    pub(crate) fn open_ended_share(&self, key: &str) -> Result<Option<String>, Error> {
+        let Ok(key) = key.parse::<ShareKey>() else { return Ok(None) };
+        if let Some(own) = self.served_share(key)? {
+            return Ok(own.status.filter(|_| now() < own.until));
+        }
+        let sealed = self.hub_rules().retired_share(&self.store.mailboxes(), now(), key.id())?;
+        Ok(sealed.and_then(|sealed| key.open(&sealed)))
+    }
+
     pub(crate) fn end_share(&mut self, key: &str) -> Result<bool, Error> {
         let Ok(key) = key.parse::<ShareKey>() else { return Ok(false) };
         if let Some(own) = self.served_share(key)? {
             return Ok(self.end_own_share(own).map(|()| true)?);
         }
+        let stub = self.open_share(&key.to_string())?.as_deref().and_then(status_stub);
+        let sealed = stub.and_then(|stub| key.seal(&stub)).unwrap_or_default();
         let mut table = self.store.mailboxes();
-        let is_known = self.hub_rules().end_share(&mut table, key.id())?;
+        let is_known = self.hub_rules().retire_share(&mut table, key.id(), sealed)?;
         table.commit()?;
         self.tend_log();
         Ok(is_known)

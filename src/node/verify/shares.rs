@@ -4,17 +4,17 @@ use std::collections::BTreeMap;
 
 use knackmesh_protocol::{
     credential::{
-        Check, CheckName, Checks, Credential, Known, Shown,
+        Check, CheckName, Checks, Credential, Known, Shown, TrustList, Verifier,
         data_integrity::Binding,
         import::{Form, Opened},
         presentation,
-        status::StatusList,
+        status::{Purpose, StatusList},
     },
     did::Origin,
     key::Did,
     limits::{
         CLAIMS_MAX, COPY_SKILLS_MAX, EVIDENCE_PASSAGE_BYTES_MAX, EVIDENCE_PASSAGES_MAX, NARRATIVE_BYTES_MAX,
-        SHOWN_TEXT_BYTES_MAX,
+        SHARE_STATUS_BYTES_MAX, SHOWN_TEXT_BYTES_MAX,
     },
     share::ShareKey,
     skill::Tier,
@@ -22,7 +22,7 @@ use knackmesh_protocol::{
     time::Timestamp,
     vocabulary::licence,
 };
-use serde_json::Value;
+use serde_json::{Value, json};
 
 use super::{Asker, Examination, gather, needs_of, organisation, signers};
 use crate::api::{
@@ -51,6 +51,36 @@ pub(crate) fn is_certificate(credential: &Credential) -> bool {
     credential.subject().is_none()
         && recipient(credential).is_some()
         && number.is_some_and(|number| number.parse::<ShareKey>().is_ok())
+}
+
+/// An unsigned credential with only the issuer and the status entries of a certificate. It names nobody.
+pub(crate) fn status_stub(text: &str) -> Option<String> {
+    let certificate = Credential::parse(text).ok().filter(is_certificate)?;
+    let stub = json!({
+        "@context": ["https://www.w3.org/ns/credentials/v2"],
+        "type": ["VerifiableCredential"],
+        "issuer": certificate.issuer(),
+        "credentialSubject": { "type": "AchievementSubject" },
+        "credentialStatus": certificate.status()?,
+    });
+    // With room for its encryption.
+    Some(stub.to_string()).filter(|stub| stub.len() + 128 <= SHARE_STATUS_BYTES_MAX)
+}
+
+/// Whether its issuer has revoked or suspended the certificate of such a stub. `served` has the URL and the text of its lists.
+#[doc(hidden)]
+pub async fn status_of_stub(stub: &str, served: &[(String, String)], asker: &Asker<'_>) -> Option<Validity> {
+    let (stub, now, nobody) = (Credential::parse(stub).ok()?, crate::clock::now(), TrustList::default());
+    let texts = Vec::from_iter(served.iter().map(|(_, text)| text.clone()));
+    let documents = signers(&texts, &Verifier::new(now, &nobody), asker).await;
+    let word = |(url, text): &(String, String)| {
+        StatusList::verify(text, Some((url, now)), &documents).ok()?.word_on(&stub)?
+    };
+    let words = Vec::from_iter(served.iter().filter_map(word));
+    match words.contains(&Purpose::Revocation) {
+        true => Some(Validity::Revoked),
+        false => (!words.is_empty()).then_some(Validity::Suspended),
+    }
 }
 
 fn recipient(credential: &Credential) -> Option<&str> {

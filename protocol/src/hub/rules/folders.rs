@@ -24,8 +24,8 @@ use crate::{
     id::{Id, NodeId},
     key::PublicKey,
     limits::{
-        FOLDER_BYTES_MAX, FOLDER_PAGE_MAX, HOSTED_STATUS_LIST_BYTES_MAX, SHARE_BYTES_MAX, SHARE_TTL_MAX_MS,
-        UPLOADS_AT_ONCE_MAX,
+        FOLDER_BYTES_MAX, FOLDER_PAGE_MAX, HOSTED_STATUS_LIST_BYTES_MAX, SHARE_BYTES_MAX,
+        SHARE_STATUS_BYTES_MAX, SHARE_TTL_MAX_MS, UPLOADS_AT_ONCE_MAX,
     },
     share::{FolderKey, Upload, Uploaded, status_list_id},
     time::Timestamp,
@@ -43,6 +43,9 @@ struct File {
     #[serde(with = "wire::bytes")]
     bytes: Vec<u8>,
     until: Timestamp,
+    /// What stays of an ended certificate: its encrypted status entries.
+    #[serde(default, with = "wire::bytes", skip_serializing_if = "Vec::is_empty")]
+    status: Vec<u8>,
 }
 
 /// Apart by kind, so that nobody can take the place of another's status list with a share.
@@ -120,8 +123,8 @@ fn is_status_list(text: &str) -> bool {
 }
 
 fn count(storage: &mut dyn Storage, file: &File, sign: i64) -> Result<()> {
-    let (key, change) =
-        (folder_key(&file.folder), sign * (ROW_BYTES + file.bytes.len() as u64).cast_signed());
+    let bytes = ROW_BYTES + (file.bytes.len() + file.status.len()) as u64;
+    let (key, change) = (folder_key(&file.folder), sign * bytes.cast_signed());
     match storage.read::<u64>(&key)?.unwrap_or(0).saturating_add_signed(change) {
         0 => _ = storage.remove(&key)?,
         bytes => storage.write(&key, &bytes, None)?,
@@ -283,6 +286,25 @@ impl Hub {
         put(storage, Kind::Share, &File { bytes: Vec::new(), ..file }).map(|()| true)
     }
 
+    /// The same, and keeps a certificate's encrypted status entries.
+    #[doc(hidden)]
+    pub fn retire_share(&self, storage: &mut dyn Storage, id: Id, status: Vec<u8>) -> Result<bool> {
+        let file = storage.read::<File>(&file_key(Kind::Share, id))?;
+        if let Some(file) =
+            file.filter(|file| !file.bytes.is_empty() && status.len() <= SHARE_STATUS_BYTES_MAX)
+        {
+            put(storage, Kind::Share, &File { status, ..file })?;
+        }
+        self.end_share(storage, id)
+    }
+
+    /// The encrypted status entries of a certificate whose share was ended.
+    #[doc(hidden)]
+    pub fn retired_share(&self, storage: &dyn Storage, now: Timestamp, id: Id) -> Result<Option<Vec<u8>>> {
+        let file = storage.read::<File>(&file_key(Kind::Share, id))?;
+        Ok(file.filter(|file| now < file.until && !file.status.is_empty()).map(|file| file.status))
+    }
+
     /// A list that has changed is deleted, so that its credentials' status is unknown until their issuer uploads it.
     /// So is a share that was replaced.
     pub(super) fn replay_folders(&self, storage: &mut dyn Storage, replay: &Replay) -> Result<()> {
@@ -344,12 +366,18 @@ impl Hub {
             } else {
                 None
             };
+            let mut status = Vec::new();
             let (kind, id, mut bytes, until) = match upload {
                 Upload::Share { id, sealed, until } | Upload::Replace { id, sealed, until } => {
                     require((1..=SHARE_BYTES_MAX).contains(&sealed.len()), Denial::TooLarge)?;
                     (Kind::Share, id, sealed, until.min(latest))
                 }
                 Upload::End(id) => (Kind::Share, id, Vec::new(), latest),
+                Upload::Retire { id, sealed } => {
+                    require(sealed.len() <= SHARE_STATUS_BYTES_MAX, Denial::TooLarge)?;
+                    status = sealed;
+                    (Kind::Share, id, Vec::new(), latest)
+                }
                 Upload::StatusList { name, text } => {
                     require((1..=HOSTED_STATUS_LIST_BYTES_MAX).contains(&text.len()), Denial::TooLarge)?;
                     require(is_list_name(&name) && is_status_list(&text), Denial::Illegal)?;
@@ -385,10 +413,11 @@ impl Hub {
                 text,
                 is_changed,
             }));
-            let growth = earlier.map_or(0, |earlier| bytes.len().saturating_sub(earlier.bytes.len()));
+            let growth =
+                earlier.map_or(0, |earlier| (bytes.len() + status.len()).saturating_sub(earlier.bytes.len()));
             changes.push((
                 kind,
-                File { folder: folder.clone(), id, bytes, until },
+                File { folder: folder.clone(), id, bytes, until, status },
                 is_changed,
                 growth as u64,
             ));

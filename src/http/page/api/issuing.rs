@@ -45,7 +45,7 @@ pub(super) struct NewBadge {
     /// `EdDSA` or `ES256`.
     #[schemars(with = "Option<String>")]
     algorithm: Option<Algorithm>,
-    /// Add a status list entry, so that it can be revoked and suspended. Needs a status URL.
+    /// Make it revocable at the configured status URL. Where a hub or site serves status lists, every badge is revocable.
     #[serde(default)]
     status: bool,
     /// How long it is valid, or its last day: `2y`, `2030-12-31`.

@@ -45,6 +45,12 @@ const ATTEMPTS: usize = 4;
 const REPEATABLE: [&str; 4] = ["/collect", "/hide", "/others-see", "/stay"];
 /// A screen that only reads may show what was loaded, or fetched, this long ago.
 const FRESH: Duration = Duration::from_secs(5);
+/// The same for the status of her certificates, which costs her hub a request for each list.
+const STATUS_FRESH: Duration = Duration::from_secs(20);
+/// Screens that say whether she is visible, or show other news.
+const NEWS: [&str; 6] = ["/home", "/inbox", "/collect/", "/projects", "/stay", "/settings"];
+/// Screens that also say which of her certificates are verified.
+const VERDICTS: [&str; 4] = ["/profile", "/badges", "/others-see", "/seen-by"];
 /// Between two passes while an erasure waits for confirmations.
 const ERASURE_POLL: Duration = Duration::from_secs(1);
 
@@ -56,6 +62,7 @@ pub(super) struct Session {
     profiles: Vec<Profile>,
     loaded: Option<Instant>,
     fetched: Option<Instant>,
+    statuses: Option<Instant>,
     unconfirmed: Option<Unconfirmed>,
 }
 
@@ -143,7 +150,8 @@ impl App {
                 Preferences::change(&self.home, |preferences| preferences.recovery = Recovery::Unchosen)?;
             }
         }
-        self.session = Some(Session { profiles: Vec::new(), loaded: None, fetched: None, unconfirmed });
+        self.session =
+            Some(Session { profiles: Vec::new(), loaded: None, fetched: None, statuses: None, unconfirmed });
         self.start_profiles().await?;
         let site = self.site()?;
         *site.profile() = memory.unwrap_or_default();
@@ -231,11 +239,8 @@ impl App {
     async fn synchronise(&mut self, is_whole: bool) {
         let Some(session) = &mut self.session else { return };
         for Profile { site, duties, .. } in &mut session.profiles {
-            // The first screen must not show what the hub has ended since her last visit.
-            if session.fetched.is_none()
-                && !is_whole
-                && let Err(error) = site.client().hub().check_mailbox().await
-            {
+            // No screen may show what the hub has ended since. A whole pass asks by itself.
+            if !is_whole && let Err(error) = site.client().hub().check_mailbox().await {
                 tracing::debug!(%error, "the mailbox is checked later");
             }
             if let Err(error) = duties
@@ -248,6 +253,16 @@ impl App {
             site.client().associations().look_up(Vec::new()).await;
         }
         session.fetched = Some(Instant::now());
+    }
+
+    async fn fetch_statuses(&mut self) -> Result<(), Error> {
+        let client = self.client()?;
+        let last = &mut self.session.as_mut().ok_or_else(closed)?.statuses;
+        if last.is_none_or(|at| at.elapsed() >= STATUS_FRESH) {
+            *last = Some(Instant::now());
+            client.wallet().fetch_collected_statuses().await?;
+        }
+        Ok(())
     }
 
     /// After a backup is restored: brings further profiles to this hub, and tells her correspondents where she is.
@@ -299,9 +314,11 @@ impl App {
             _ if visit.is_change() => return self.change(visit, obstacle).await,
             _ => {}
         }
-        let shows_news = ["/home", "/inbox", "/collect/", "/projects", "/stay", "/settings"]
-            .iter()
-            .any(|start| visit.path().starts_with(start));
+        let shows_verdicts = VERDICTS.contains(&visit.path());
+        if shows_verdicts && obstacle.is_none() {
+            self.fetch_statuses().await?;
+        }
+        let shows_news = shows_verdicts || NEWS.iter().any(|start| visit.path().starts_with(start));
         if shows_news
             && obstacle.is_none()
             && !self.session.as_ref().is_some_and(|session| is_fresh(session.fetched))

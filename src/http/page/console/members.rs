@@ -108,11 +108,20 @@ pub(super) async fn act(page: Page, mut form: Form) -> Outcome {
         "erase" => Some(Measure::Erase(member.view)),
         _ => None,
     };
-    if let Some(measure) = measure {
-        let decided = console.decide(measure, form.sent.get("reason"), &subject, None).await;
-        if let Some(answer) = concluded(decided, PLACE, &mut form) {
-            return Ok(answer);
+    let reason = form.sent.get("reason");
+    let decided = match measure {
+        Some(measure) => Some(console.decide(measure, reason, &subject, None).await),
+        None if form.sent.get("do") == "remove_and_revoke" => {
+            Some(console.remove_and_revoke(member.view, reason, &subject).await)
         }
+        None => None,
+    };
+    if let Some(answer) = decided.and_then(|decided| concluded(decided, PLACE, &mut form)) {
+        return Ok(answer);
+    }
+    let mut actions = vec!["warn", "remove", "erase"];
+    if !console.confirmations_held_by(member.view).await?.is_empty() {
+        actions.insert(2, "remove_and_revoke");
     }
     let language = page.language;
     let found = html! {
@@ -127,7 +136,7 @@ pub(super) async fn act(page: Page, mut form: Form) -> Outcome {
                     (export)
                 }
             }
-            (page.decision(&form, PLACE, &["warn", "remove", "erase"], hidden.clone()))
+            (page.decision(&form, PLACE, &actions, hidden.clone()))
         }
         (issued(false))
     };

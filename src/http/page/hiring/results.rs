@@ -30,7 +30,7 @@ pub(super) async fn show(site: &Site, language: Language, number: u64, sent: &Se
     let mut form = search.form(language);
     let outcome = search.outcome.borrow().clone();
     let findings = match outcome {
-        Some(Ok(findings)) => findings,
+        Some(Ok(findings)) => site.client().hiring().still_found(&findings).await?,
         Some(Err(error)) => {
             match search.unknown.first() {
                 Some(sentence) => form.fault("skill", sentence.clone()),
@@ -48,7 +48,7 @@ pub(super) async fn show(site: &Site, language: Language, number: u64, sent: &Se
             return finding::show(site, &form, Some((waiting, false)));
         }
     };
-    let Findings { listing, has_more, .. } = &*findings;
+    let Findings { listing, has_more, gone, .. } = &findings;
     let (report, skip, total) = (&listing.report, cards::skipped(sent), listing.entries.len());
     let matches = listing.matches();
     let entries = listing.entries.iter().skip(skip).take(cards::PAGE).cloned().collect();
@@ -106,7 +106,8 @@ pub(super) async fn show(site: &Site, language: Language, number: u64, sent: &Se
             @if report.partial { p.note { (language.say("found-partial")) " " a href="#complete" { (language.say("complete")) } } }
             @if skip == 0 && matches > 0 && search.find.job().is_some() && matching.iter().all(|(row, _)| row.weak_match) { p.note { (language.say("found-weak")) } }
             @if *has_more { p.note { (language.with("find-has-more", [("most", listing.ranked.into())])) } }
-            @if matches == 0 { div.empty { (nobody(site, language, &search, &findings)) } }
+            @if *gone > 0 { p.note { (language.with("found-gone", [("people", (*gone).into())])) } }
+            @if matches == 0 && *gone == 0 { div.empty { (nobody(site, language, &search, &findings)) } }
             @for (is_further, rows) in [(false, matching), (true, further)].into_iter().filter(|(_, rows)| !rows.is_empty()) {
                 @if is_further {
                     h2 { (language.say("hire-further")) }
@@ -142,7 +143,7 @@ pub(super) async fn compare(site: &Site, language: Language, number: u64, sent: 
         return Ok(Answer::Go(format!("/find/{number}")));
     };
     let names = Names::read(site).await?;
-    let listing = &findings.listing;
+    let listing = &site.client().hiring().still_found(&findings).await?.listing;
     let entries = listing
         .entries
         .iter()

@@ -170,7 +170,7 @@ async fn draw(site: &Site, form: &Form, faults: &[TableFault], read: &Read) -> O
     let choice = |name: &str, label: &str| {
         html! { label.pick { input type="checkbox" name=(name) value="1" checked[!form.sent.get(name).is_empty()]; (language.say(label)) } }
     };
-    let is_faulty = form.is_faulty("table");
+    let (is_faulty, is_served) = (form.is_faulty("table"), site.is_served().await?);
     let title = language.say("award-title");
     let body = html! {
         div.head { h1 { (title) } p { (language.say("award-how")) " " a href="/certificates/new" { (language.say("award-by-name")) } } }
@@ -188,7 +188,9 @@ async fn draw(site: &Site, form: &Form, faults: &[TableFault], read: &Read) -> O
                         (form.field("valid", "award-valid").options(validity))
                     }
                     (form.field("round", "award-round").hint("award-round-hint"))
-                    @if has_status { (choice("cancel", "award-cancel")) (choice("award-revoked", "award-revoked")) }
+                    @if is_served { input type="hidden" name="cancel" value="1"; }
+                    @else if has_status { (choice("cancel", "award-cancel")) }
+                    @if has_status { (choice("award-revoked", "award-revoked")) }
                 }
             }
             fieldset {

@@ -317,6 +317,7 @@ pub(super) async fn person(site: &Site, mut form: Form, number: u64, asked: &Sen
         (false, Some(Standing::NoStatus)) => "certs-revoke-unseen",
         (false, Some(_)) => "certs-revoke-listed",
         (true, None) => "certs-revoked-code",
+        (true, Some(Standing::NoStatus)) if row.check.is_some() => "certs-revoke-unseen",
         (true, Some(Standing::NoStatus)) => "certs-revoked-unseen",
         (true, Some(_)) => "certs-revoked-listed",
     };
@@ -382,6 +383,9 @@ pub(super) async fn person(site: &Site, mut form: Form, number: u64, asked: &Sen
         }
         @if !is_revoked {
             (correction(&form, &here))
+        }
+        @if !is_revoked && !row.is_revocable() { p.soft { (language.say("certs-irrevocable")) } }
+        @if !is_revoked && row.is_revocable() {
             details open[form.is_faulty("why")] {
                 summary { (language.say("award-revoke")) }
                 form.panel method="post" action=(here) {

@@ -32,7 +32,7 @@ pub(super) struct Student {
 impl Student {
     pub async fn read(site: &Site) -> Result<Student, Error> {
         let (kept, enrolments) =
-            (site.client().inquiry().kept_reply().await?, site.client().jobs().enrolments().await?);
+            (site.client().inquiry().kept_reply().await?, site.client().jobs().current_enrolments().await?);
         let last = enrolments.iter().rfind(|one| !one.request.cancels).map(|one| one.request.clone());
         let at_hub = site
             .client()
@@ -166,7 +166,7 @@ fn state_link(language: Language, one: &Enrolment) -> Markup {
 
 /// For Home.
 pub(crate) async fn overview(site: &Site, language: Language) -> Result<Markup, Error> {
-    let mut all = site.client().jobs().enrolments().await?;
+    let mut all = site.client().jobs().current_enrolments().await?;
     all.retain(|one| one.state != EnrolmentState::Cancelling);
     Ok(html! {
         @if !all.is_empty() {

@@ -37,6 +37,14 @@ impl BadgeIssuer {
     pub fn covers(&self, issuer: &str) -> bool {
         self.id == issuer || (self.is_site() && format!("{issuer}/").starts_with(&self.id))
     }
+
+    /// This issuer under the name that was accepted for it, or else for its site. Anybody can type any name at a site, and
+    /// change it later.
+    pub fn as_accepted(&self, accepted: &[BadgeIssuer]) -> Option<BadgeIssuer> {
+        let entry = accepted.iter().filter(|one| one.covers(&self.id)).min_by_key(|one| one.is_site())?;
+        let name = if entry.name.is_empty() { &entry.id } else { &entry.name };
+        Some(BadgeIssuer { id: self.id.clone(), name: name.clone() })
+    }
 }
 
 /// The owner of a mailbox at this hub.
@@ -63,6 +71,9 @@ pub struct Confirmation {
     pub until: Option<Timestamp>,
     /// A badge that its issuer can revoke.
     pub badge: Option<String>,
+    /// The id of the badge's issuer.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub issuer: Option<String>,
     pub unverified_since: Option<Timestamp>,
 }
 
@@ -76,6 +87,7 @@ impl Confirmation {
             number: None,
             until: row.valid_until,
             badge: None,
+            issuer: None,
             unverified_since: None,
         }
     }

@@ -253,6 +253,12 @@ pub struct PickupRow {
 }
 
 impl PickupRow {
+    /// Whether a revocation would reach anybody: it is not collected yet, or has a status or a check link.
+    #[doc(hidden)]
+    pub fn is_revocable(&self) -> bool {
+        self.standing != Some(Standing::NoStatus) || self.check.is_some()
+    }
+
     /// Whether there is something to collect.
     #[doc(hidden)]
     pub fn has_code(&self) -> bool {

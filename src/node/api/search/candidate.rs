@@ -58,6 +58,10 @@ pub struct SearchReport {
     /// The documents that verifications needed: fetched now, cached, or missing.
     #[serde(default)]
     pub fetched: Vec<FetchedRow>,
+    /// The date of the oldest status list behind the results, if it is over a minute old. A later revocation does not show.
+    #[serde(default, with = "rfc3339::optional", skip_serializing_if = "Option::is_none")]
+    #[schemars(with = "Option<schemas::DateTime>")]
+    pub status_as_of: Option<Timestamp>,
     /// How far this machine's clock is from those of others, where that keeps people from being found.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub clock: Option<ClockRow>,
@@ -214,6 +218,7 @@ impl SearchReport {
             coverage,
             partial: false,
             hubs: Vec::new(),
+            status_as_of: None,
             elapsed_ms,
             retention_days,
             fetched,

@@ -30,7 +30,8 @@ pub struct Entry {
     pub view: String,
     #[serde(default)]
     pub is_further: bool,
-    pub content: EntryContent,
+    /// The result with its credentials, and no verdict.
+    pub content: Encoded,
 }
 
 impl Listing {
@@ -40,11 +41,13 @@ impl Listing {
     }
 }
 
-#[derive(Clone, Debug, Serialize, Deserialize)]
-pub enum EntryContent {
-    /// Of somebody who presented credentials.
-    Explained(Box<Candidate>),
-    Unexplained(Encoded),
+/// What a node, or the hub that hosts it, knows of somebody's profile now.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum Presence {
+    Held,
+    /// It was withdrawn, or its holder has asked for erasure.
+    Ended,
+    Unknown,
 }
 
 methods! {
@@ -53,6 +56,14 @@ methods! {
         => |node, p, sender| node.list_results(p, sender);
     /// Has the results of the last query judged by this advert from now on.
     RememberAdvert "search.remember_advert" { advert: Advert } -> () where Computer => |home, p| home.remember_advert(&p.advert);
+    /// One for each pseudonym.
+    ListPresence "search.presence" { views: Vec<String> } -> Vec<Presence> where Computer => |node, p| node.presence(p).await;
+    /// Fetches the status lists that are due for these entries into the cache.
+    RefreshResults "search.refresh_results" { entries: Vec<Entry> } -> bool where Computer, WithoutIndex
+        => |node, p, sender| node.refresh_results(&p.entries, sender).await;
+    /// The same for the shortlist.
+    RefreshShortlist "search.refresh_shortlist" {} -> bool where Computer, WithoutIndex
+        => |node, _, sender| node.refresh_shortlist(sender).await;
     /// Explains entries of a listing, without their score statements.
     ExplainResults "search.explain_results" { scoring: Encoded, entries: Vec<Entry> } -> Vec<Candidate> where Computer
         => |home, p| home.explain_entries(p);

@@ -178,23 +178,7 @@ impl<'a> Comparison<'a> {
         entry: &Entry,
         summary: &Summary,
     ) -> Result<Vec<CandidateClaim>, Error> {
-        let presented = match retained(&entry.candidate) {
-            Some(inquiry) => self.home.presented(inquiry, &self.home.thread(inquiry)?)?,
-            None => None,
-        };
-        let has_failed = presented.iter().flat_map(|report| &report.checks).any(|row| row.has_failed());
-        let mut claims = self.home.candidate_claims(
-            reader,
-            summary,
-            &presented.map(|report| report.skills).unwrap_or_default(),
-        );
-        if let Some(inquiry) = retained(&entry.candidate).filter(|_| has_failed) {
-            let revoked = self.home.revoked_in(inquiry)?;
-            for claim in claims.iter_mut().filter(|claim| claim.proof.is_none()) {
-                claim.proof = revoked.iter().find(|proof| proof.skill == claim.skill).cloned();
-            }
-        }
-        Ok(claims)
+        self.home.claims_in(reader, summary, retained(&entry.candidate))
     }
 
     /// What a CV states. Beside a profile it adds no licence, and nothing that the profile has at any level.
@@ -351,8 +335,37 @@ impl OpenHome {
         Ok(unread)
     }
 
-    /// The claims of a summary, with what its proofs and a presentation have shown.
-    pub(super) fn candidate_claims(
+    /// The claims of a summary, with what its proofs and the presentation in a conversation show now.
+    pub(super) fn claims_in(
+        &self,
+        reader: &mut ProofReader<'_>,
+        summary: &Summary,
+        inquiry: Option<u64>,
+    ) -> Result<Vec<CandidateClaim>, Error> {
+        let presented = match inquiry {
+            Some(inquiry) => self.presented(inquiry, &self.thread(inquiry)?)?,
+            None => None,
+        };
+        let has_failed = presented.iter().flat_map(|report| &report.checks).any(|row| row.has_failed());
+        let ended = inquiry.filter(|_| has_failed).map_or(Ok(Vec::new()), |one| self.revoked_in(one))?;
+        let mut claims = self.candidate_claims(
+            reader,
+            summary,
+            &presented.map(|report| report.skills).unwrap_or_default(),
+        );
+        for claim in claims.iter_mut().filter(|claim| claim.support != Support::Certificate) {
+            if claim.proof.is_none() {
+                claim.proof = ended.iter().find(|proof| proof.skill == claim.skill).cloned();
+            }
+            // Asking for it would bring nothing.
+            if claim.proof.as_ref().is_some_and(|proof| proof.state == Verification::Invalid) {
+                claim.support = Support::SelfDeclared;
+            }
+        }
+        Ok(claims)
+    }
+
+    fn candidate_claims(
         &self,
         reader: &mut ProofReader<'_>,
         summary: &Summary,

@@ -55,13 +55,11 @@ impl OpenHome {
             let mut background = Background { view: listed.view.to_string(), ..Background::default() };
             if let Some(standing) = latest.get(&background.view) {
                 let thread = self.thread(standing.number)?;
-                let proven =
-                    self.presented(standing.number, &thread)?.map(|report| report.skills).unwrap_or_default();
                 (background.name, background.inquiry) = (standing.name.clone(), Some(standing.number));
                 background.issuers = self.presented_issuers(standing.number)?;
                 if let Some(summary) = &thread.summary {
                     let mut reader = self.proof_reader(&|view| *view == listed.view);
-                    background.claims = self.candidate_claims(&mut reader, summary.body(), &proven);
+                    background.claims = self.claims_in(&mut reader, summary.body(), Some(standing.number))?;
                     background.content = Some(summary.body().content().clone());
                 }
             }

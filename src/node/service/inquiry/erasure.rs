@@ -57,6 +57,7 @@ impl OpenHome {
         let signer_sha256 = Some(wire::hex(&Sha256::digest(did.as_str())));
         let mut erasure = Erasure { at, signer_sha256, ..Erasure::default() };
         self.erasures.during_search.insert(holder);
+        self.knowledge.note_erasure(holder);
         self.erase_results(&mut erasure, |row| is_of(row, &did))?;
         self.erase_shortlisted(&mut erasure, |listed| {
             listed.holder == did.as_str() || listed.view == holder

@@ -204,7 +204,7 @@ impl OpenHome {
         Ok(proven)
     }
 
-    /// The licences that were presented in a conversation, and are now revoked or suspended.
+    /// The claims that were proven in a conversation, by credentials that are now revoked, suspended or expired.
     pub(crate) fn revoked_in(
         &self,
         number: u64,
@@ -216,7 +216,7 @@ impl OpenHome {
             return Ok(Vec::new());
         };
         let proven = self.verify_presented(&disclosure, &thread, summary.body())?;
-        Ok(proven.map(|proven| self.revoked_licences(&proven)).unwrap_or_default())
+        Ok(proven.map(|proven| self.ended_proofs(&proven)).unwrap_or_default())
     }
 
     /// What the holder presented, verified now.

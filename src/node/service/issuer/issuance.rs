@@ -157,9 +157,12 @@ impl OpenHome {
     ) -> Result<Issued, Error> {
         let mut settings = self.home.config()?.issuer;
         let status_url = wallet.as_ref().map(|wallet| wallet.status_url.clone());
-        settings.status_url = status_url.or(extras.status_url.clone()).or(settings.status_url);
+        // Where a site serves the lists, a status costs the issuer nothing, so every credential gets one.
+        let served = if order.status { None } else { self.share_site()?.ok().map(|site| site.status_url) };
+        let has_status = order.status || served.is_some();
+        settings.status_url = status_url.or(extras.status_url.clone()).or(served).or(settings.status_url);
         let algorithm = order.algorithm.unwrap_or(Algorithm::EdDsa);
-        let terms = self.terms(&settings, algorithm, order.format, order.status)?;
+        let terms = self.terms(&settings, algorithm, order.format, has_status)?;
         let mut issuance = self.issuance(order, &settings, &terms)?;
         for name in order.known_as.iter().chain(&order.once) {
             issuance.nonce = nonce_once(self.first_root(), name);

@@ -272,7 +272,9 @@ impl OpenHome {
                 &Purpose::Revocation,
                 Some(&Mark { at: now(), reason: reason.clone() }),
             )?;
-            if let Some(collected) = record.collected.as_ref().filter(|_| record.status) {
+            if let Some(collected) = &record.collected
+                && self.store.issued.get(&collected.credential)?.is_some_and(|issued| issued.place.is_some())
+            {
                 let id = collected.credential.clone();
                 self.set_status(StatusOrder { id, purpose: Purpose::Revocation, set: true, reason })?;
             }

@@ -95,7 +95,7 @@ impl OpenHome {
             return Err(Error::new(
                 Exit::Refused,
                 message,
-                "use --status for credentials that you may need to revoke",
+                "join a hub, or use --status, before you issue credentials that you may need to revoke",
             )
             .with_code(Code::NO_STATUS));
         };

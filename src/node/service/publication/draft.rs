@@ -428,7 +428,7 @@ impl OpenHome {
         let none = || {
             Error::new(Exit::Failed, "no query has been run in this home yet", "run one: `knack query QUERY`")
         };
-        self.last_query()?.ok_or_else(none)
+        self.corrected_query()?.ok_or_else(none)
     }
 
     pub(crate) fn why(&self, rank: usize) -> Answer {

@@ -8,7 +8,7 @@ use knackmesh_protocol::{
     key::PublicKey,
     limits::LEASE_MAX_MS,
     message::Envelope,
-    peer::{Outcome, Scoring},
+    peer::{Found, Outcome, Scoring},
     signed::Signed,
     summary::Summary,
     time::Timestamp,
@@ -17,7 +17,7 @@ use knackmesh_protocol::{
 use serde::{Deserialize, Serialize, de::DeserializeOwned};
 use tracing::debug;
 
-use super::{listing::Unexplained, shortlist::RETENTION_DAYS};
+use super::{listing::Unexplained, shortlist::RETENTION_DAYS, verdicts::Presented};
 use crate::{
     api::{
         Error, Exit, ResultRow,
@@ -47,11 +47,18 @@ pub(super) struct Row {
     statement_end: Option<String>,
     /// In place of summary and result: an [`Unexplained`].
     unexplained: Option<Envelope>,
+    /// What `result` was verified from.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    presented: Option<Presented>,
 }
 
 impl Row {
     pub fn of(summary: &Signed<Summary>) -> Row {
         Row { view: Some(summary.body().view()), summary: Some(Envelope(summary.encode())), ..Row::default() }
+    }
+
+    pub fn with(self, presented: Option<Presented>) -> Row {
+        Row { presented, ..self }
     }
 
     pub fn unexplained(one: &Unexplained, encoded: Vec<u8>) -> Row {
@@ -103,7 +110,10 @@ impl OpenHome {
 
     /// Keeps a search for `knack score show` and `knack inquiry send`. If the disk refuses, the query is still answered.
     pub(crate) fn remember_query(&mut self, report: &mut SearchReport, outcome: &Outcome) {
-        let rows = outcome.results.iter().map(|found| Row::of(&found.summary)).collect();
+        let row = |found: &Found| {
+            Row::of(&found.summary).with(self.keep_presented(&found.summary.body().view(), &found.proof))
+        };
+        let rows = outcome.results.iter().map(row).collect();
         self.remember_rows(report, rows, outcome, None);
     }
 
@@ -147,6 +157,8 @@ impl OpenHome {
                 row.set_result(result, quote);
             }
         }
+        // Whoever asked for erasure during the search has no result.
+        rows.iter_mut().filter(|row| row.result.is_none()).for_each(|row| row.presented = None);
         let results = std::mem::take(&mut report.results);
         let mut head = report.clone();
         report.results = results;
@@ -234,6 +246,27 @@ impl OpenHome {
         Ok(Some(report))
     }
 
+    /// The last query without the proofs that no longer hold.
+    pub(crate) fn corrected_query(&self) -> Result<Option<SearchReport>, Error> {
+        let Some(mut report) = self.last_query()? else { return Ok(None) };
+        let rows = self.query_rows()?;
+        let mut reader = self.proof_reader(&|view| rows.iter().any(|(_, row)| row.view == Some(*view)));
+        for result in report.results.iter_mut().filter(|one| one.claims.iter().any(|claim| claim.proven)) {
+            if let Some((_, row)) = rows.iter().find(|(rank, _)| *rank == result.rank)
+                && (row.presented.is_some() || result.checks.is_empty())
+                && let Some(summary) = row.summary()
+            {
+                self.correct_result(&mut reader, result, summary.body(), row.presented.as_ref())?;
+            }
+        }
+        Ok(Some(report))
+    }
+
+    /// What the result of this rank has presented.
+    pub(super) fn presented_at(&self, rank: usize) -> Result<Option<Presented>, StoreError> {
+        Ok(self.query_value::<Row>(&row_name(rank))?.and_then(|row| row.presented))
+    }
+
     /// The last query with at least the result of this rank, and what was published by whom it found there.
     pub(crate) fn found_at(&self, rank: usize) -> Result<(SearchReport, Signed<Summary>), Error> {
         let hint = "search first: `knack query QUERY`; ranks begin at 1";
@@ -289,7 +322,7 @@ impl OpenHome {
             let loses_summary =
                 row.view.is_some_and(|view| views.contains(&view)) && row.summary().is_some_and(has_proofs);
             if view.is_some() {
-                (row.result, row.statement_end) = (None, None);
+                (row.result, row.statement_end, row.presented) = (None, None, None);
             }
             if loses_summary {
                 (row.view, row.summary, row.unexplained) = (None, None, None);

@@ -1,7 +1,9 @@
 //! Results that are explained on demand: for a page of a list, or for a rank of the last query.
 
 use knackmesh_protocol::{
+    credential::Credential,
     growth::Holding,
+    limits::STATUS_DATE_SHOWN_MS,
     peer::{Coverage, Found, Outcome, Proof, Ranked, Scoring},
     published::Proofs,
     ranking::{self, Ranker, Standing},
@@ -10,7 +12,10 @@ use knackmesh_protocol::{
 };
 use serde::{Deserialize, Serialize};
 
-use super::last_query::Row;
+use super::{
+    last_query::Row,
+    verdicts::{Presented, with_distinct_lists},
+};
 use crate::{
     api::{
         Error, QueryReport,
@@ -18,10 +23,11 @@ use crate::{
         jobs::Advert,
         search::{
             candidate::{Candidate, SearchReport},
-            listing::{Entry, EntryContent, ExplainResults, Listing},
+            listing::{Entry, ExplainResults, Listing},
             report::presentation,
         },
     },
+    clock::now,
     service::{
         OpenHome,
         hiring::fit::{Criteria, in_force},
@@ -35,14 +41,16 @@ pub(super) struct Unexplained {
     presentation: String,
     /// Its `standing` is empty if the claims count as the summary states them, which halves most rows.
     pub result: Ranked,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    presented: Option<Presented>,
 }
 
 impl Unexplained {
-    fn new((rank, mut result): (usize, Ranked)) -> Self {
+    fn new(rank: usize, mut result: Ranked, presented: Option<Presented>) -> Self {
         if result.standing == ranking::stated_for_anyone(result.summary.body()) {
             result.standing.clear();
         }
-        Unexplained { rank, presentation: presentation(&result.proof), result }
+        Unexplained { rank, presentation: presentation(&result.proof), result, presented }
     }
 
     fn into_parts(mut self) -> ((usize, String), Ranked) {
@@ -54,6 +62,11 @@ impl Unexplained {
 }
 
 impl OpenHome {
+    /// The date of the oldest status behind the results of a running search, unless all are of just now.
+    pub(crate) fn status_date(&self, outcome: &Outcome) -> Option<knackmesh_protocol::time::Timestamp> {
+        self.oldest_status(&outcome.results).filter(|at| now().since_ms(*at) >= STATUS_DATE_SHOWN_MS)
+    }
+
     /// The report of an outcome, with what this home knows of the credentials and their issuers.
     pub(crate) fn search_report(&self, report: QueryReport, outcome: &Outcome) -> SearchReport {
         let mut report = self.knowledge.with_findings(SearchReport::new(report, outcome, &self.vocabulary));
@@ -99,7 +112,15 @@ impl OpenHome {
         let count = ranked.len();
         report.withheld.iter_mut().filter_map(|row| row.rank.as_mut()).for_each(|rank| *rank += count);
         let groups = self.groups(&ranked, &scoring, advert);
-        let all: Vec<Unexplained> = (1..).zip(ranked).map(Unexplained::new).collect();
+        let mut all = Vec::new();
+        for (rank, result) in (1..).zip(ranked) {
+            let view = result.summary.body().view();
+            if let Proof::Presented(proven) = &result.proof {
+                self.knowledge.note_listed(view, proven.holder.clone());
+            }
+            let presented = self.keep_presented(&view, &result.proof);
+            all.push(Unexplained::new(rank, result, presented));
+        }
         let has_presented = |one: &Unexplained| matches!(one.result.proof, Proof::Presented(_));
         report.results =
             self.explain(&scoring, all.iter().filter(|one| has_presented(one)).cloned().collect());
@@ -107,21 +128,19 @@ impl OpenHome {
         let encoded: Vec<Vec<u8>> = all.iter().map(wire::encode).collect();
         let row = |(one, bytes): (&Unexplained, &Vec<u8>)| {
             if has_presented(one) {
-                Row::of(&one.result.summary)
+                Row::of(&one.result.summary).with(one.presented.clone())
             } else {
                 Row::unexplained(one, bytes.clone())
             }
         };
         self.remember_rows(&mut report, all.iter().zip(&encoded).map(row).collect(), outcome, Some(&scoring));
 
-        let mut explained = std::mem::take(&mut report.results).into_iter().peekable();
+        let explained = std::mem::take(&mut report.results);
         let entry = |((one, bytes), group @ (is_further, _)): ((&Unexplained, &Vec<u8>), (bool, bool))| {
-            let content = match explained.next_if(|candidate| candidate.rank == one.rank) {
-                Some(candidate) => EntryContent::Explained(Box::new(without_statement(candidate))),
-                None if has_presented(one) => return None,
-                None => EntryContent::Unexplained(Encoded::of_cbor(bytes)),
-            };
-            Some((group, Entry { view: one.result.summary.body().view().to_string(), is_further, content }))
+            let is_erased =
+                has_presented(one) && explained.iter().all(|candidate| candidate.rank != one.rank);
+            let view = one.result.summary.body().view().to_string();
+            (!is_erased).then(|| (group, Entry { view, is_further, content: Encoded::of_cbor(bytes) }))
         };
         let mut entries: Vec<_> = all.iter().zip(&encoded).zip(groups).filter_map(entry).collect();
         entries.sort_by_key(|(group, _)| *group);
@@ -148,22 +167,35 @@ impl OpenHome {
         ranked.iter().map(group).collect()
     }
 
+    /// Explains entries by what their credentials prove now.
     pub(crate) fn explain_entries(
         &self,
         ExplainResults { scoring, entries }: ExplainResults,
     ) -> Result<Vec<Candidate>, Error> {
-        let (mut candidates, mut unexplained) = (Vec::new(), Vec::new());
-        let views = Vec::from_iter(entries.iter().map(|entry| entry.view.clone()));
-        for entry in entries {
-            match entry.content {
-                EntryContent::Explained(candidate) => candidates.push(*candidate),
-                EntryContent::Unexplained(result) => unexplained.push(result.decode()?),
-            }
+        let mut all = decoded(&entries);
+        let mut reader =
+            self.proof_reader(&|view| all.iter().any(|one| one.result.summary.body().view() == *view));
+        for Unexplained { result, presented, .. } in &mut all {
+            (result.standing, result.published, result.proof) =
+                self.judge_again(&mut reader, result.summary.body(), presented.as_ref());
         }
-        candidates.extend(self.explain(&scoring.decode()?, unexplained).into_iter().map(without_statement));
-        candidates.sort_by_cached_key(|candidate| views.iter().position(|view| *view == candidate.view));
-        Ok(candidates)
+        Ok(self.explain(&scoring.decode()?, all).into_iter().map(without_statement).collect())
     }
+}
+
+/// The credentials whose status these entries show.
+pub(crate) fn credentials_of(entries: &[Entry]) -> Vec<Credential> {
+    let mut all = Vec::new();
+    for Unexplained { result, presented, .. } in decoded(entries) {
+        all.extend(Proofs::of(result.summary.body()).credentials().cloned());
+        all.extend(presented.iter().flat_map(Presented::credentials));
+    }
+    with_distinct_lists(all.into_iter())
+}
+
+/// A presentation can make its entry too large to read, which must not cost the others their page.
+fn decoded(entries: &[Entry]) -> Vec<Unexplained> {
+    entries.iter().filter_map(|entry| entry.content.decode().ok()).collect()
 }
 
 fn without_statement(mut candidate: Candidate) -> Candidate {

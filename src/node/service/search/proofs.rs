@@ -41,17 +41,32 @@ pub(crate) struct ProofReader<'h> {
 impl ProofReader<'_> {
     /// The claims as they count, and what has been seen of the credentials behind them.
     pub fn judge(&mut self, summary: &Summary) -> (Vec<Standing>, Vec<ClaimProof>) {
-        let (home, view, proofs) = (self.home, summary.view(), Proofs::of(summary));
-        self.recall(&proofs);
-        let is_accepted = |shown: &Credential| home.objection(&view, shown, &[]).is_none();
-        let published = proofs.judge(summary, &self.verifier(), is_accepted);
-        let mut standing = ranking::standing(summary, None, &published, &home.trust.for_candidates);
-        ranking::add_presented(&mut standing, self.presented.get(&view).map_or(&[], Vec::as_slice));
+        let proofs = Proofs::of(summary);
+        let (mut standing, published) = self.standing(summary, &proofs, None);
         ranking::name_issuers(&mut standing, summary);
         ranking::unname_void(&mut standing, &published);
-        let mut claims = home.claim_proofs(&standing, &published);
-        self.date(&view, &proofs, &mut claims);
+        let mut claims = self.home.claim_proofs(&standing, &published);
+        self.date(&summary.view(), &proofs, &mut claims);
         (standing, claims)
+    }
+
+    /// The claims as they count by published proofs, by a presentation to a search, and by those in conversations.
+    pub(super) fn standing(
+        &mut self,
+        summary: &Summary,
+        proofs: &Proofs,
+        proven: Option<&Proven>,
+    ) -> (Vec<Standing>, Published) {
+        let (home, view) = (self.home, summary.view());
+        self.recall(proofs);
+        let is_accepted = |shown: &Credential| home.objection(&view, shown, &[]).is_none();
+        let published = proofs.judge(summary, &self.verifier(), is_accepted);
+        let mut standing = ranking::standing(summary, proven, &published, &home.trust.for_candidates);
+        if let Some(proven) = proven {
+            proven.demote_doubted(&mut standing);
+        }
+        ranking::add_presented(&mut standing, self.presented.get(&view).map_or(&[], Vec::as_slice));
+        (standing, published)
     }
 
     /// Adds the date of each status that counts although it is not fresh.
@@ -259,18 +274,20 @@ impl OpenHome {
     ) -> Vec<ClaimProof> {
         let mut proofs = self.claim_proofs(standing, published);
         if let Proof::Presented(proven) = proof {
-            let mut revoked = self.revoked_licences(proven);
+            let mut revoked = self.ended_proofs(proven);
             revoked.retain(|one| proofs.iter().all(|known| known.skill != one.skill));
             proofs.extend(revoked);
         }
         proofs
     }
 
-    /// The licences of a presentation that are revoked or suspended.
-    pub(crate) fn revoked_licences(&self, proven: &Proven) -> Vec<ClaimProof> {
+    /// The claims of a presentation whose credentials are revoked, suspended or expired.
+    pub(crate) fn ended_proofs(&self, proven: &Proven) -> Vec<ClaimProof> {
         let revoked = proven.claims.iter().filter_map(|claim| {
             let (credential, checks) = proven.credentials.get(claim.credential)?;
-            let issuer = credential.issuer_did().filter(|_| checks.unrevoked == Check::Fail)?;
+            let issuer = credential
+                .issuer_did()
+                .filter(|_| [checks.unrevoked, checks.unexpired].contains(&Check::Fail))?;
             Some(ClaimProof {
                 caveat: None,
                 sponsor: None,
@@ -284,7 +301,7 @@ impl OpenHome {
                 issuer_name: self.recognised_name(issuer),
             })
         });
-        revoked.filter(ClaimProof::voids_claim).collect()
+        revoked.collect()
     }
 
     fn recognised_name(&self, issuer: &Did) -> Option<String> {

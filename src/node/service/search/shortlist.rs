@@ -2,6 +2,7 @@
 
 use knackmesh_protocol::{application, signed::Signed, skill::Tier, summary::Summary, time::Timestamp, wire};
 
+use super::verdicts::Grounds;
 use crate::{
     api::{
         Code, Error, Exit, FoundRow, InquiryState, PresentedReport, Reply, ResultRow, ScoreFile,
@@ -16,13 +17,13 @@ use crate::{
 pub(crate) const RETENTION_DAYS: u32 = 30;
 
 impl OpenHome {
-    /// An entry as it verifies today. One from a search has no stored presentation: only the witness policy is applied again.
+    /// An entry as it verifies today.
     pub(crate) fn reverified<'t>(
         &self,
         listed: &Listed,
         asked: impl Iterator<Item = &'t (u64, Thread)>,
     ) -> Result<FoundRow, Error> {
-        let mut found: FoundRow =
+        let found: FoundRow =
             serde_json::from_str(&listed.found).map_err(|_| StoreError::Entry("shortlist"))?;
         for (number, thread) in asked.filter(|_| !found.checks.is_empty()) {
             if let Some(PresentedReport { skills, recognised, checks, .. }) =
@@ -38,15 +39,7 @@ impl OpenHome {
                 });
             }
         }
-        for row in &mut found.checks {
-            let was_verified = row.verified;
-            self.apply_policy(row)?;
-            found.recognised &= row.log_objection().is_none();
-            if was_verified && !row.verified {
-                found.skills.clear();
-            }
-        }
-        Ok(found)
+        self.found_again(listed, found)
     }
 
     pub(crate) fn shortlist(&self, order: ShortlistOrder) -> Result<(), Error> {
@@ -119,9 +112,11 @@ impl OpenHome {
             );
             return Err(Error::new(Exit::NotVerified, message, hint));
         };
-        let found = found_of(&row);
-        let contact = None;
-        self.list(row.holder, &summary, until, sought, contact, given(note), &found).map(drop)
+        let (found, contact) = (found_of(&row), None);
+        let has_grounds = |presented: &Option<_>| presented.is_some() || row.checks.is_empty();
+        let grounds =
+            Some(self.presented_at(rank)?).filter(has_grounds).map(|one| Grounds::new(summary.body(), one));
+        self.list(row.holder, &summary, until, sought, contact, given(note), (&found, grounds)).map(drop)
     }
 
     /// Also puts the person on the shortlist of the saved job that the inquiry belongs to. Without a note, an earlier one stays.
@@ -175,7 +170,9 @@ impl OpenHome {
         }
         let contact = acceptance.contact.clone();
         // An entry that keeps the contact details of another conversation goes on following that one.
-        if self.list(holder.clone(), &summary, until, report.row.role, contact.clone(), note, &found)?.contact
+        if self
+            .list(holder.clone(), &summary, until, report.row.role, contact.clone(), note, (&found, None))?
+            .contact
             == contact
         {
             self.store.shortlist.follow(&holder, number)?;
@@ -192,16 +189,17 @@ impl OpenHome {
         sought: String,
         contact: Option<String>,
         note: Option<String>,
-        found: &FoundRow,
+        (found, grounds): (&FoundRow, Option<Grounds>),
     ) -> Result<Listed, Error> {
         let found = serde_json::to_string(found).unwrap_or_default();
+        let grounds = grounds.as_ref().map(wire::encode).unwrap_or_default();
         // An application's summary has no lease: its consent lasts for the retention period.
         let is_application = application::is_private(summary.body());
         let (view, published_until) =
             (summary.body().view(), if is_application { until } else { summary.body().expires() });
         let (keeps_note, note) = (note.is_none(), note.unwrap_or_default());
         let mut listed =
-            Listed { holder, view, published_until, at: now(), until, sought, contact, note, found };
+            Listed { holder, view, published_until, at: now(), until, sought, contact, note, found, grounds };
         let mut all = self.store.shortlist.all(now())?.into_iter();
         if let Some((_, earlier)) = all.find(|(_, earlier)| earlier.holder == listed.holder) {
             if keeps_note {

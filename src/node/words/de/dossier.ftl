@@ -4,6 +4,7 @@ dossier-empty = Die Auswahl ist leer.
 dossier-recognised = bestätigt, Aussteller anerkannt
 dossier-unrecognised = bestätigt, Aussteller nicht anerkannt
 dossier-unknown-issuer = { $skill } (Aussteller nicht anerkannt)
+dossier-invalid = { $skill } (Zertifikat nicht mehr gültig)
 dossier-unnamed-issuer = Aussteller ohne Namen
 dossier-title = Engere Auswahl
 dossier-cv-unread = Dieser Lebenslauf lässt sich hier nicht vollständig als Text drucken. Siehe das Original.

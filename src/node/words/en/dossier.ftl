@@ -4,6 +4,7 @@ dossier-empty = The shortlist is empty.
 dossier-recognised = verified, issuer recognised
 dossier-unrecognised = verified, issuer not recognised
 dossier-unknown-issuer = { $skill } (issuer not recognised)
+dossier-invalid = { $skill } (certificate no longer valid)
 dossier-unnamed-issuer = unnamed issuer
 dossier-title = Shortlist
 dossier-cv-unread = Not all of this CV is text that can be printed here. See the original.

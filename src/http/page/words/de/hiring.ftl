@@ -262,6 +262,10 @@ found = { $people ->
 found-none = Keine Treffer
 found-none-why = Kein veröffentlichtes Profil passt. Versuchen Sie es mit weniger Kenntnissen, oder speichern Sie die Suche als Stelle, dann sucht Knack weiter.
 found-partial = Es wurde nicht das ganze Netzwerk durchsucht, deshalb können Personen fehlen.
+found-gone = { $people ->
+    [one] 1 Profil dieser Suche wird nicht mehr gezeigt. Suchen Sie erneut, um aktuelle Ergebnisse zu sehen.
+   *[other] { $people } Profile dieser Suche werden nicht mehr gezeigt. Suchen Sie erneut, um aktuelle Ergebnisse zu sehen.
+}
 found-weak = Niemand passt gut. Diese Personen arbeiten in anderen Berufen und haben nur einige passende Kenntnisse.
 found-unproven = Nachweis auf Anfrage
 found-unproven-why = Diese Personen passen nach eigener Angabe und zeigen ihre Nachweise erst mit ihrer Antwort.

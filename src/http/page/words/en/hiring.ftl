@@ -262,6 +262,10 @@ found = { $people ->
 found-none = No matches
 found-none-why = No published profile fits. Try fewer skills, or save this search as a job and Knack keeps looking.
 found-partial = Not all of the network was searched, so people may be missing.
+found-gone = { $people ->
+    [one] 1 profile of this search is no longer shown. Search again for current results.
+   *[other] { $people } profiles of this search are no longer shown. Search again for current results.
+}
 found-weak = Nobody is a good match. These people do other work, and share only some skills with the job.
 found-unproven = Certificate on request
 found-unproven-why = These people say that they match, and show their certificates only when they reply.

@@ -1,0 +1,301 @@
+//! No screen, list or file keeps "verified" or "visible" once it is no longer true.
+
+use axum::http::Request;
+use serde_json::{Value, json};
+
+use super::{integrations::System, licensing::settle, *};
+use crate::badge_site::{BadgeSite, SITE};
+
+const APP: &str = "https://localhost:8443/app";
+const SCHOOL: &str = "Sample College";
+const SKILL: &str = "repair wiring";
+const COURSE: [&str; 6] = ["--achievement", "Sample Course", "--skill", SKILL, "--level", "3"];
+const VERIFIED: &str = "Verified by Sample College";
+const INVALID: &str = "Certificate no longer valid";
+const MOMENT: Duration = Duration::from_secs(10);
+
+impl Association {
+    fn electrician(&self, name: &str) -> Knack {
+        let member = self.computer(name, &[]);
+        let keyword = format!("{name}marker");
+        member.json(&["profile", "--town", "Leeds, GB", "--claim", "electrician", "--keyword", &keyword]);
+        member
+    }
+
+    fn school_does(&self, action: &str, name: &str) {
+        self.run_at(SCHOOL, &["issuer", action, &format!("{name}@example.org")]).ok();
+        world::sleep(MOMENT);
+    }
+}
+
+/// The status and the markup of a page, which need not be a success.
+fn page(link: &Value) -> (u16, String) {
+    let response = world::request(Request::get(text(link)).body(Vec::new()).expect("a request"));
+    (response.status().as_u16(), String::from_utf8_lossy(response.body()).into_owned())
+}
+
+#[test]
+#[virtual_time]
+fn an_earlier_search_shows_the_verdict_and_the_people_of_now() {
+    let (guild, mut console) = Association::found();
+    let mut desk = guild.open_workspace(&mut console, "Sample Works", RECRUITER, false);
+    guild.open_workspace(&mut console, SCHOOL, TEACHER, true);
+    let [ada, bea, cleo, dora] = ["ada", "bea", "cleo", "dora"].map(|name| guild.electrician(name));
+    guild.certify(SCHOOL, &ada, &COURSE);
+    for member in [&bea, &cleo, &dora] {
+        member.json(&["publish"]);
+    }
+    settle();
+    desk.go(&format!("{WORK}/find")).fill("Job title or skills", "electrician").press("Search");
+    desk.sees("4 people").sees(VERIFIED);
+    let people = [&ada, &bea, &cleo, &dora].map(|one| format!("person={}", one.view())).join("&");
+    let screens = [format!("{WORK}/find/1"), format!("{WORK}/find/1/compare?{people}")];
+    let comparison = desk.go(&screens[1]).text();
+
+    guild.school_does("revoke", "ada");
+    let results = desk.go(&screens[0]).sees(INVALID).text();
+    assert!(!results.contains(VERIFIED), "{results}");
+    assert!(comparison.contains(VERIFIED) && !desk.go(&screens[1]).text().contains(VERIFIED), "{comparison}");
+
+    bea.json(&["withdraw"]);
+    guild.hub.json(&["hub", "member", &cleo.view(), "--remove", "--reason", "A sample reason."]);
+    guild.hub.json(&["hub", "remove", &dora.view()]);
+    world::sleep(MOMENT);
+    let results = desk.go(&screens[0]).sees("1 person").sees("3 profiles of this search").text();
+    for (name, is_shown) in [("ada", true), ("bea", false), ("cleo", false), ("dora", false)] {
+        assert_eq!(results.contains(&format!("{name}marker")), is_shown, "{name}: {results}");
+    }
+    assert!(!desk.go(&screens[1]).text().contains("beamarker"));
+}
+
+#[test]
+#[virtual_time]
+fn an_employers_own_node_shows_the_verdict_of_now_or_its_time() {
+    let (guild, mut console) = Association::found();
+    guild.open_workspace(&mut console, SCHOOL, TEACHER, true);
+    let (ada, mut employer) = (guild.electrician("ada"), guild.computer("employer", &["--employer"]));
+    guild.certify(SCHOOL, &ada, &COURSE);
+    employer.up(&[]);
+    settle();
+    let first = employer.json(&["query", SKILL]);
+    assert!(first["results"][0]["verified"] == true && first["status_as_of"].is_null(), "{first:#}");
+    employer.json(&["shortlist", "add", "1"]);
+    let listed = |employer: &Knack| employer.json(&["shortlist", "list"])[0].clone();
+    let is_proven = |row: Value| row["skills"].to_string().contains(SKILL);
+    employer.stop();
+    world::advance(2);
+    assert!(is_proven(listed(&employer)), "the status is fetched again");
+
+    employer.up(&[]);
+    guild.school_does("suspend", "ada");
+    settle();
+    let cached = employer.json(&["query", SKILL]);
+    assert!(cached["results"][0]["verified"] == true && cached["status_as_of"].is_string(), "{cached:#}");
+    assert!(employer.run(&["query", SKILL]).stderr.contains("revocations as of"));
+    assert_eq!(employer.json(&["query", SKILL, "--fetch"])["results"][0]["verified"], false);
+    assert!(!is_proven(listed(&employer)));
+    guild.school_does("reinstate", "ada");
+    assert_eq!(employer.json(&["query", SKILL, "--fetch"])["results"][0]["verified"], true);
+    assert!(is_proven(listed(&employer)));
+
+    employer.stop();
+    guild.school_does("revoke", "ada");
+    world::advance(1);
+    let row = listed(&employer);
+    assert!(row["checks"][0]["unrevoked"] == "FAIL" && !is_proven(row.clone()), "{row:#}");
+    let export = employer.run(&["shortlist", "export", "--as", "csv"]).ok().stdout;
+    assert!(export.contains("revoked") && !export.contains(&format!("{SKILL} (")), "{export}");
+    assert_eq!(employer.json(&["score", "show", "1"])["result"]["verified"], false);
+}
+
+#[test]
+#[virtual_time]
+fn an_export_does_not_offer_a_revoked_certificate_on_request() {
+    let (guild, mut console) = Association::found();
+    let mut desk = guild.open_workspace(&mut console, "Sample Works", RECRUITER, false);
+    guild.open_workspace(&mut console, SCHOOL, TEACHER, true);
+    let ada = guild.electrician("ada");
+    guild.certify(SCHOOL, &ada, &COURSE);
+    // Only her reply proves it.
+    ada.json(&["publish", "--proofs-from", "none"]);
+    settle();
+    let advert = format!("Electrician\nLocation: Leeds, United Kingdom\n\nRequirements:\n- {SKILL}\n");
+    desk.go(&format!("{WORK}/hire/new")).fill("Job advert", &advert).press("Read the advert");
+    desk.press("Save and find matches").press("Contact").press("Send to 1 person");
+    settle();
+    ada.json(&["inquiry", "inbox"]);
+    ada.json(&["inquiry", "accept", "1", "--name", "Ada Sample"]);
+    ada.json(&["inquiry", "inbox"]);
+    settle();
+    desk.go(&format!("{WORK}/hire/1?tab=interested")).press("Add to shortlist");
+    let columns_with_skill = || {
+        let file = ada.file("shortlist.csv");
+        let _ = fs::remove_file(&file);
+        guild.run_at("Sample Works", &["shortlist", "export", "--as", "csv", "--out", &file]).ok();
+        let mut table = csv::Reader::from_path(file).expect("a table");
+        let headings = table.headers().expect("headings").clone();
+        let row = table.records().next().expect("a row").expect("a row");
+        let cells = headings.iter().zip(&row).skip_while(|(name, _)| *name != "verified");
+        let named = |(name, cell): (&str, &str)| (name.to_owned(), cell.contains("no longer valid"));
+        Vec::from_iter(cells.filter(|(_, cell)| cell.contains(SKILL)).map(named))
+    };
+    assert_eq!(columns_with_skill(), [("verified".to_owned(), false)]);
+    guild.school_does("revoke", "ada");
+    assert_eq!(columns_with_skill(), [("self_declared".to_owned(), true)]);
+}
+
+#[test]
+#[virtual_time]
+fn switching_a_link_off_hides_the_name_and_no_revocation() {
+    let (mut guild, mut console) = Association::found();
+    let mut school = guild.open_workspace(&mut console, SCHOOL, TEACHER, true);
+    let platform = System::of(&mut school, &["Issue certificates"]);
+    let [before, after] = ["Ada", "Bea"].map(|name| {
+        let email = format!("{}@example.org", name.to_lowercase());
+        let certificate =
+            json!({ "name": format!("{name} Sample"), "email": email, "achievement": "Sample Course" });
+        assert_eq!(platform.send("pickups", Some(json!({ "certificates": [certificate] }))).0, 200);
+        let number = platform.send(&format!("pickups?text={name}"), None).1["rows"][0]["number"].clone();
+        platform.send(&format!("pickups/{number}"), None).1
+    });
+    let revoke = |pickup: &Value| {
+        assert_eq!(platform.send(&format!("pickups/{}/revoke", pickup["number"]), Some(json!({}))).0, 200);
+        world::sleep(MOMENT);
+    };
+    revoke(&before);
+    for pickup in [&before, &after] {
+        Browser::open(&text(&pickup["personal_link"])).press("Switch off now");
+    }
+    assert!(page(&after["check"]["url"]).1.contains("This link does not work"));
+    // The school learns of the end first.
+    world::advance(1);
+    revoke(&after);
+    guild.restart();
+    for pickup in [&before, &after] {
+        let file = json!(format!("{}/file", text(&pickup["check"]["url"])));
+        for link in [&pickup["check"]["url"], &pickup["personal_link"], &file] {
+            let (status, markup) = page(link);
+            assert!(
+                status == 404 && markup.contains("<h1>Revoked") && !markup.contains("Sample"),
+                "{markup}"
+            );
+        }
+    }
+}
+
+#[test]
+#[virtual_time]
+fn whatever_a_hosted_school_issues_can_be_revoked() {
+    let (guild, mut console) = Association::found();
+    let mut school = guild.open_workspace(&mut console, SCHOOL, TEACHER, true);
+    let (platform, ada) =
+        (System::of(&mut school, &["Issue certificates", "Revoke certificates"]), guild.electrician("ada"));
+    let verifies = |credential: &str| {
+        world::advance(1);
+        let file = ada.file("badge.json");
+        fs::write(&file, credential).expect("written");
+        ada.run(&["verify", &file]).code == Some(0)
+    };
+    for format in ["eddsa-jcs-2022", "sd-jwt"] {
+        let badge = json!({ "to": ada.did(), "skills": [SKILL], "level": 3, "format": format });
+        let (status, badge) = platform.send("issue", Some(badge));
+        assert!(status == 200 && verifies(&text(&badge["credential"])), "{badge}");
+        let (status, answer) = platform.send("issued/revoke", Some(json!({ "id": badge["id"] })));
+        assert!(status == 200 && !verifies(&text(&badge["credential"])), "{answer}");
+    }
+}
+
+#[test]
+#[virtual_time]
+fn an_accepted_site_vouches_for_itself_until_it_is_removed() {
+    let (site, (guild, mut console)) = (BadgeSite::start(), Association::found());
+    let mut desk = guild.open_workspace(&mut console, "Sample Works", RECRUITER, false);
+    guild.hub.json(&["trust", "add", SITE, "--name", "Sample Badge Site"]);
+    guild.hub.json(&["trust", "add", &site.issuer("Sample Academy")]);
+    let fay = guild.electrician("fay");
+    guild.confirm_address(&fay, 0);
+    for (title, issuer) in [("Cloud Security", "Sample Cloud Vendor"), ("Pastry Basics", "Sample Academy")] {
+        let badge = site.award(title, issuer, &address(0), None);
+        fay.json(&["hub", "confirm-licence", title, "--name", "Fay Sample", "--file", &badge]);
+    }
+    for _ in 0..3 {
+        settle();
+        fay.json(&["inquiry", "inbox"]);
+    }
+    fay.json(&["publish", "--proofs-from", "all"]);
+    settle();
+    let (of_site, of_academy) =
+        ("Issued by Sample Badge Site, verified", "Issued by Sample Academy, verified");
+    desk.go(&format!("{WORK}/find")).fill("Job title or skills", "electrician").press("Search");
+    assert!(!desk.sees(of_site).sees(of_academy).text().contains("Cloud Vendor"));
+
+    guild.hub.json(&["trust", "remove", SITE]);
+    world::sleep(MOMENT);
+    assert!(!desk.go(&format!("{WORK}/find/1")).sees(of_academy).text().contains(of_site));
+    guild.mail.read(&address(0), "no longer accepts");
+}
+
+#[test]
+#[virtual_time]
+fn removing_a_member_offers_to_revoke_her_confirmations() {
+    let (guild, mut console) = Association::found();
+    let dana = guild.electrician("dana");
+    guild.confirm_address(&dana, 0);
+    let find = |console: &mut Browser| {
+        console.go(&format!("{WORK}/console/members")).fill("Candidate number or e-mail", &address(0));
+        console.press("Find").text()
+    };
+    assert!(!find(&mut console).contains("revoke your confirmations"));
+    dana.json(&["hub", "confirm-licence", "RN", "--name", "Dana Sample", "--number", "4711"]);
+    settle();
+    guild.hub.json(&["hub", "licences", "1", "--confirm", "person"]);
+    settle();
+    let link =
+        guild.run_at("Sample Guild", &["issuer", "pickup", "list"]).ok().json()[0]["check"]["url"].clone();
+    assert!(!page(&link).1.contains("<h1>Revoked"));
+    find(&mut console);
+    console.tick("revoke your confirmations").fill("Reason", "The licence is not yours.").press("Decide");
+    world::sleep(MOMENT);
+    assert!(page(&link).1.contains("<h1>Revoked"));
+}
+
+#[test]
+#[virtual_time]
+fn an_open_app_shows_what_is_published_revoked_and_hidden() {
+    let (_app, cook) = (phone::install_app(), 3);
+    let (guild, mut console) = Association::found();
+    let mut desk = guild.open_workspace(&mut console, "Sample Works", RECRUITER, false);
+    let mut school = guild.open_workspace(&mut console, SCHOOL, TEACHER, true);
+    let platform = System::of(&mut school, &["Issue certificates", "Post jobs and courses"]);
+    let file = json!({ "text": format!("Course,Skills,Price,Days\nSafe Wiring,{SKILL},390 EUR,4\n") });
+    let courses = json!({ "file": file, "until": hiring::date(30), "register": "https://college.example/", "enrolments": true });
+    assert_eq!(platform.send("courses", Some(courses)).0, 200);
+    settle();
+    let mut phone = guild.join(cook);
+    phone.press("E-mail me new jobs every week");
+    hiring::post(&mut desk);
+    phone.go(&format!("{APP}/profile")).fill("Town", "Bristol, GB").proceed();
+    phone.go(&format!("{APP}/courses")).follow("Enrol").fill("Your name", &name(cook)).proceed();
+    settle();
+    let enrolment = platform.send("enrolments", None).1["enrolments"][0]["id"].clone();
+    platform.send("results", Some(json!({ "results": [{ "enrolment": enrolment, "result": "passed" }] })));
+    for _ in 0..4 {
+        settle();
+        phone.go(&format!("{APP}/home"));
+    }
+    let hint = "Publish your profile to show it";
+    phone.sees(hint).follow("Review and publish").proceed();
+    assert!(!phone.follow("Home").sees("was added to your profile").text().contains(hint));
+
+    world::advance(2);
+    let mut phone = guild.sign_in(&format!("{APP}/sign-in"), cook);
+    assert!(!phone.follow("My profile").text().contains("Revoked"));
+    guild.school_does("revoke", "member3");
+    world::sleep(MOMENT);
+    phone.follow("My profile").sees("Revoked");
+
+    phone.follow("Home").sees("You can be found until");
+    Browser::open(guild.mail.read(&address(cook), "New jobs for you").link("/hide/")).proceed();
+    world::sleep(MOMENT);
+    phone.follow("Privacy").sees("Not visible").follow("Home").sees("Nobody can find you");
+}
