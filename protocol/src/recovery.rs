@@ -28,7 +28,7 @@ pub enum Escrow {
     Mail(SignInKey),
 }
 
-/// What somebody without a key asks.
+/// What somebody asks about getting a key back.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case", deny_unknown_fields)]
 #[non_exhaustive]
@@ -72,6 +72,22 @@ pub enum Recovery {
         /// [`Accounts::ticket`].
         ticket: Id,
     },
+    /// Asks what opens the vault of this token. Answered by `Kept`.
+    Kept(Token),
+}
+
+/// For whom a hub keeps a vault's key.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+#[non_exhaustive]
+pub enum Kept {
+    /// For nobody, or for an address to which it can send no code.
+    #[default]
+    Nothing,
+    /// For the owner of a passkey.
+    Passkey,
+    /// For whoever reads this address.
+    Mail(String),
 }
 
 /// What a hub has for an e-mail address. Only somebody who has entered its code is told.

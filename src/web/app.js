@@ -84,9 +84,32 @@ function keepFiles() {
 document.addEventListener("visibilitychange", () => document.hidden && keepFiles());
 addEventListener("pagehide", keepFiles);
 
+/** Whether the last write succeeded, and whether the browser has promised not to delete it. */
+const storage = { works: true, isLasting: false };
+const forgets = Object.assign(document.createElement("p"), { id: "app-forgets", className: "note care", role: "alert" });
+
+/** Says on every screen that this browser stores nothing, and in Settings whether it may forget her. */
+function showStorage() {
+  forgets.textContent = say("forgets");
+  if (storage.works) forgets.remove();
+  else if (!forgets.isConnected) document.querySelector("main")?.prepend(forgets);
+  const kind = storage.works && (storage.isLasting ? "lasting" : "evictable");
+  for (const line of document.querySelectorAll("[data-storage]")) line.toggleAttribute("hidden", line.getAttribute("data-storage") !== kind);
+}
+
+/** Without this promise, a browser deletes her key when it is short of space, and Safari after a week without a visit. */
+async function askToPersist() {
+  storage.isLasting = (await navigator.storage?.persist?.().catch(() => false)) ?? false;
+  showStorage();
+}
+
 // A script that did not load raises a plain event, and one that the browser cannot run an `ErrorEvent`.
 worker.addEventListener("error", (event) => warn(say(event instanceof ErrorEvent ? "unsupported" : "offline"), () => location.reload()));
-worker.addEventListener("message", ({ data: { id, response, failure, progress, files } }) => {
+worker.addEventListener("message", ({ data: { id, response, failure, progress, files, isStored } }) => {
+  if (isStored !== undefined) {
+    storage.works = isStored;
+    return showStorage();
+  }
   if (files) {
     offlineFiles = files;
     if (performance.now() > KEEP_AFTER_MS) keepFiles();
@@ -144,7 +167,7 @@ Reflect.set(globalThis, "knackFetch", async (/** @type {string | URL} */ address
 
 /** @param {Answer} answer */
 function save({ head, body }) {
-  const href = URL.createObjectURL(new Blob([body], { type: "application/octet-stream" }));
+  const href = URL.createObjectURL(new Blob([body], { type: head.headers["content-type"] }));
   const download = /filename="(.*)"/.exec(head.headers["content-disposition"])?.[1] ?? "";
   Object.assign(document.createElement("a"), { href, download }).click();
   setTimeout(() => URL.revokeObjectURL(href), 60_000);
@@ -172,6 +195,7 @@ function show(answer) {
   for (const old of [...document.body.childNodes]) if (old !== bar) old.remove();
   document.body.append(...screen.body.childNodes);
   shown = inApp(location);
+  showStorage();
   const target = document.querySelector("[autofocus]") ?? document.getElementById(location.hash.slice(1));
   const focused = target ?? document.querySelector("h1");
   scrollTo(0, 0);
@@ -259,8 +283,7 @@ let syncAt = 0;
 /** Sends and fetches while somebody who is signed in looks. */
 async function sync() {
   if (document.hidden || isBusy || !document.querySelector("[data-news]")) return;
-  // Once a visit: without it, a browser that is short of space may delete her key.
-  if (!syncAt) navigator.storage?.persist?.().catch(() => {});
+  if (!syncAt) askToPersist();
   syncAt = performance.now() + SYNC_EVERY_MS;
   const answer = await ask("/sync", "").catch(() => null);
   if (answer?.head.headers["knack-signed-out"]) {

@@ -1,4 +1,4 @@
-// The worker's files: in memory, and those that IndexedDB keeps between visits. A browser that stores nothing works too.
+// The worker's files: in memory, and those that IndexedDB keeps between visits. A browser that stores nothing works too, and says so.
 
 /** The device's file. The other names are hashes of their contents. */
 export const DEVICE = "device";
@@ -6,22 +6,23 @@ export const DEVICE = "device";
 /**
  * @param {IDBTransactionMode} mode
  * @param {(store: IDBObjectStore, names: string[]) => void} work
+ * @returns {Promise<boolean>} whether it was done: a full quota aborts it
  */
 function transact(mode, work) {
   return new Promise((resolve) => {
     const opening = indexedDB.open("knack");
-    opening.onerror = resolve;
+    opening.onerror = () => resolve(false);
     opening.onupgradeneeded = () => opening.result.createObjectStore(DEVICE);
     opening.onsuccess = () => {
       const transaction = opening.result.transaction(DEVICE, mode);
       const store = transaction.objectStore(DEVICE);
       const names = store.getAllKeys();
       names.onsuccess = () => work(store, names.result.map(String));
-      transaction.oncomplete = resolve;
-      transaction.onabort = resolve;
+      transaction.oncomplete = () => resolve(true);
+      transaction.onabort = () => resolve(false);
       opening.result.close();
     };
-  }).catch(() => {});
+  }).catch(() => false);
 }
 
 export async function load() {
@@ -37,7 +38,7 @@ export async function load() {
 }
 
 /**
- * Replaces what is kept, which may be another tab's.
+ * Replaces what is kept, which may be another tab's. Returns whether the browser has stored it.
  * @param {Map<string, Uint8Array>} files
  */
 export function save(files) {

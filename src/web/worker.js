@@ -246,7 +246,7 @@ async function start() {
     if (stored !== root.dir.contents.get(DEVICE)) {
       stored = root.dir.contents.get(DEVICE);
       device = new Map([[DEVICE, stored], ...parts.contents].map(([name, file]) => [name, file.data]));
-      const storing = save(device);
+      const storing = save(device).then((isStored) => postMessage({ isStored }));
       // After a screen that was only read, the file is a cache.
       if (message.head.method === "POST" || message.head.path?.startsWith("/start")) await storing;
     }

@@ -46,6 +46,7 @@ mod syndication;
 mod three_hubs;
 mod titles;
 mod trends;
+mod ways_in;
 
 use std::{cell::RefCell, fs, time::Duration};
 

@@ -53,8 +53,17 @@ async function screen(page) {
 }
 
 /** A browser without a window. @param {...string} more */
-export async function browser(...more) {
-  const launched = await chromium.launch({ executablePath: BROWSER, args: [...args, ...more] });
+export function browser(...more) {
+  return browserAt(process.env.HOME ?? "", ...more);
+}
+
+/**
+ * The same for a user with this home folder, in whose `.pki/nssdb` are the certificate authorities that it also trusts.
+ * @param {string} home
+ * @param {...string} more
+ */
+export async function browserAt(home, ...more) {
+  const launched = await chromium.launch({ executablePath: BROWSER, args: [...args, ...more], env: { ...process.env, HOME: home } });
   if (!areLocatorsExtended) {
     areLocatorsExtended = true;
     const page = await launched.newPage();

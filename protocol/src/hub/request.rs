@@ -26,7 +26,7 @@ use crate::{
     },
     message::{Acknowledgement, Envelope},
     query::Query,
-    recovery::{Accounts, KeptKey},
+    recovery::{Accounts, Kept, KeptKey},
     retrieval::Tag,
     share::Uploaded,
     signed::{Signed, Statement},
@@ -276,6 +276,8 @@ pub enum Response {
     Keys(Vec<KeptKey>),
     /// The accounts of an e-mail address.
     Accounts(Accounts),
+    /// For whom a vault's key is kept.
+    Kept(Kept),
     /// The hubs whose lists this one passes on.
     Federation(Box<Signed<Federation>>),
     /// One for each hub that says something of the DIDs.

@@ -7,7 +7,7 @@ use knackmesh_protocol::{
         rules::{Errand, Invited, Next},
     },
     limits::{MAIL_CODE_TRIES, MAIL_CODES_PER_DAY, SIGN_IN_CODE_TTL_MS},
-    recovery::{Accounts, Escrow, Passkey, Recovery},
+    recovery::{Accounts, Escrow, Kept, Passkey, Recovery},
     vault::{Operation, SignInKey},
 };
 
@@ -94,6 +94,25 @@ fn the_answers_do_not_tell_whose_address_the_hub_has() {
         assert_eq!((&known.0, unknown.1), (&unknown.0, None));
         assert_eq!(known.1.is_some(), round < MAIL_CODES_PER_DAY);
     }
+}
+
+#[test]
+fn the_key_moves_to_a_new_address_with_its_right_code_and_the_hub_says_where_it_is() {
+    let (mut bench, new) = (with_key(), "new@example.org");
+    let kept = |bench: &mut Bench| bench.order(&key(9), Action::Recover(Recovery::Kept(KEY.token())));
+    let Next::SendCode { code, .. } = bench.next(&key(1), notify(new)) else { panic!("no code is sent") };
+    assert_eq!(bench.order(&key(1), Action::Confirm { code: "1".to_owned() }), denied(Denial::Code));
+    assert_eq!(kept(&mut bench), Response::Kept(Kept::Mail(ADDRESS.to_owned())));
+    assert!(has_key(&mut bench));
+
+    bench.order(&key(1), Action::Confirm { code });
+    assert_eq!(kept(&mut bench), Response::Kept(Kept::Mail(new.to_owned())));
+    assert_eq!((has_key(&mut bench), enter(&mut bench, new).keys.len()), (false, 1));
+
+    bench.hub.settings_mut().mail = false;
+    assert_eq!(kept(&mut bench), Response::Kept(Kept::Nothing));
+    keep(&mut bench, Passkey::new(&[1; 32]).wrap(&KEY).unwrap());
+    assert_eq!(kept(&mut bench), Response::Kept(Kept::Passkey));
 }
 
 /// Asks for a code and enters it, always from the same IP address.

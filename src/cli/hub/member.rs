@@ -53,9 +53,9 @@ impl Use {
             screen.say("it sees your IP address, your searches and who writes to you, and what you publish shows that you are its member");
             screen.say("you see which employers it has confirmed, and not what it has barred: `knack hub directory`");
             screen.detail("it sees when you connect; it cannot act as you, or read sealed messages except with employers that it hosts; it can delay or drop them, and ignore a withdrawal");
-            if !hub.mail.is_empty() && !hub.mail_confirmed {
+            if let Some(address) = hub.unconfirmed_mail() {
                 screen.say("the e-mail address tells its operator who your pseudonym is");
-                screen.say(&format!("next: a code is sent to {}; enter it with `knack hub confirm CODE`", hub.mail));
+                screen.say(&format!("next: a code is sent to {address}; enter it with `knack hub confirm CODE`"));
             } else if joined.published_until.is_none() {
                 screen.say("next: `knack publish` to be found, or `knack job save FILE` to hire");
             }
@@ -118,6 +118,9 @@ pub(crate) async fn list(home: &Home, screen: &Screen) -> Outcome {
             if !hub.mail.is_empty() {
                 let state = if hub.mail_confirmed { "" } else { ", not confirmed: `knack hub confirm CODE`" };
                 data!("  e-mail   {}{state}", hub.mail);
+            }
+            if let Some(address) = &hub.mail_next {
+                data!("  e-mail   {address} replaces it once confirmed: `knack hub confirm CODE`");
             }
         }
     });

@@ -98,12 +98,18 @@ impl Hubs<'_> {
 
     /// Has a hub send a confirmation code to an e-mail address; an empty one ends notifications. `language` is `en` or `de`.
     ///
+    /// A confirmed address stays until the new one is confirmed. Naming it again calls the change off.
+    ///
     /// # Errors
     /// [`Code::HUB_NONE`], [`Code::HUB_MAIL_ADDRESS`], [`Code::HUB_MAIL_REFUSED`], [`Code::HUB_UNSUPPORTED`], or when the hub is not reached.
     pub async fn set_mail(&self, hub: Option<&str>, address: &str, language: &str) -> Result<HubRow, Error> {
         check_address(address)?;
-        let hub = self.used_hub(hub).await?.hub;
-        self.with_node(self.ask_for_mail(&hub, address, language)).await?;
+        let Membership { hub, mail, mail_next, .. } = self.used_hub(hub).await?;
+        if mail_next.is_some_and(|next| next != mail) && mail == address.trim() {
+            self.change_membership(&hub.node, Change::Mail { address: mail, confirmed: true }).await?;
+        } else {
+            self.with_node(self.ask_for_mail(&hub, address, language)).await?;
+        }
         self.hub_row(&hub.node).await
     }
 
@@ -113,7 +119,7 @@ impl Hubs<'_> {
     /// [`Code::HUB_CODE`]; [`Code::HUB_NONE`] when no address waits for a code.
     pub async fn confirm_mail(&self, code: &str) -> Result<HubRow, Error> {
         let mut waiting = self.memberships().await?;
-        waiting.retain(|one| one.is_used() && !one.mail.is_empty() && !one.mail_confirmed);
+        waiting.retain(|one| one.is_used() && one.unconfirmed_mail().is_some());
         let hint = "name one: `knack hub use HUB --mail ADDRESS`";
         let none =
             Error::new(Exit::Usage, "no e-mail address waits for a code", hint).with_code(Code::HUB_NONE);
@@ -127,8 +133,9 @@ impl Hubs<'_> {
             }
         }
         end(temporary).await?;
-        let Membership { hub, mail, .. } = confirmed?;
-        self.change_membership(&hub.node, Change::Mail { address: mail, confirmed: true }).await?;
+        let Membership { hub, mail, mail_next, .. } = confirmed?;
+        let address = mail_next.unwrap_or(mail);
+        self.change_membership(&hub.node, Change::Mail { address, confirmed: true }).await?;
         self.watch_all(&hub).await?;
         self.hub_row(&hub.node).await
     }
@@ -255,6 +262,7 @@ impl Hubs<'_> {
         let Response::Mailbox(mailbox) = opened? else {
             return Err(unexpected());
         };
+        let mail_next = known.as_ref().and_then(|known| known.mail_next.clone());
         let unconfirmed =
             known.filter(|known| !known.mail_confirmed).map(|known| known.mail).unwrap_or_default();
         let membership = Membership {
@@ -266,6 +274,7 @@ impl Hubs<'_> {
             mail_confirmed: unconfirmed.is_empty() && !mailbox.mail.is_empty(),
             mail: if unconfirmed.is_empty() { plain(&mailbox.mail) } else { unconfirmed },
             mail_ended: None,
+            mail_next: mail_next.filter(|next| !mailbox.mail.is_empty() && *next != mailbox.mail),
             joined: now(),
             left: None,
             last_contact: Some(now()),
@@ -397,6 +406,10 @@ impl Hubs<'_> {
     pub(super) async fn check_mail_address(&self, one: &Membership, at_hub: &str) -> Result<(), Error> {
         if one.mail_confirmed && at_hub.is_empty() {
             self.change_membership(&one.hub.node, Change::MailEnded).await?;
+        } else if one.mail != at_hub && one.mail_next.as_deref() == Some(at_hub) {
+            // The hub took the code, and its answer was lost.
+            let change = Change::Mail { address: at_hub.to_owned(), confirmed: true };
+            self.change_membership(&one.hub.node, change).await?;
         }
         Ok(())
     }

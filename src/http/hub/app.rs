@@ -42,8 +42,18 @@ const FOREVER: &str = "public, max-age=31536000, immutable";
 /// For reading a Brotli file.
 const BUFFER_BYTES: usize = 1 << 16;
 /// The messages that `app.js` says, without their prefix.
-const SCRIPT_WORDS: [&str; 9] =
-    ["passkey", "label", "working", "downloading", "offline", "crashed", "unsupported", "file", "retry"];
+const SCRIPT_WORDS: [&str; 10] = [
+    "passkey",
+    "label",
+    "working",
+    "downloading",
+    "offline",
+    "crashed",
+    "unsupported",
+    "file",
+    "retry",
+    "forgets",
+];
 
 /// In memory, so that an upgrade of the package does not change them under a running hub.
 pub(super) struct Files {

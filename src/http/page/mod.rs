@@ -55,6 +55,7 @@ pub(crate) mod tools;
 #[cfg(not(target_os = "wasi"))]
 pub(crate) mod waiting;
 mod wallets;
+mod ways_in;
 #[cfg(not(target_os = "wasi"))]
 pub(crate) mod workspace;
 

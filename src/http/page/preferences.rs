@@ -17,8 +17,11 @@ pub(super) struct Preferences {
     pub role: Option<Role>,
     /// The port that the system chose for the web UI at the last start.
     pub port: Option<u16>,
-    /// In the phone app: how she gets back in.
+    /// In the phone app: how she wants to get back in.
     pub recovery: Recovery,
+    /// The id of the vault whose sign-in link she has opened or entered. A new key has another one.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub entered_link: Option<String>,
     /// Whether she said, when she registered, that the hub is not to keep her key.
     pub withholds_key: bool,
     /// Whether the hub gave her a mailbox without an invitation, and so publishes nothing of hers.
@@ -50,7 +53,7 @@ pub(super) enum SetUpStep {
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub(crate) enum Recovery {
-    /// She has saved it.
+    /// From her sign-in link alone.
     #[default]
     Link,
     Unchosen,

@@ -74,7 +74,7 @@ fn a_lost_phone_clears_itself_and_she_keeps_her_licence_and_her_way_in() {
     open(&mut third, "/profile").sees("Registered Nurse");
     assert_eq!(link_of(&mut third), link_of(&mut new));
 
-    open(&mut new, "/settings").press("Remove the e-mail address");
+    open(&mut new, "/settings").press("Remove the e-mail address").save_link();
     guild.mail.read(&address(0), "Your e-mail address at");
 }
 
@@ -115,13 +115,13 @@ fn a_restored_hub_keeps_lost_phones_out_and_lets_their_owners_in() {
     let _app = phone::install_app();
     let (mut guild, _) = Association::found();
     let mut lost = [1, 2].map(|member| guild.join(member));
-    open(&mut lost[1], "/notify").tick("Only with my sign-in link").proceed().press("I have saved it");
+    open(&mut lost[1], "/notify").tick("Only with my sign-in link").proceed().save_link();
     guild.mail.read(&address(2), "How you get back in");
     world::sleep(world::DAY * 3 / 2);
     let mut new = lost.each_mut().map(|phone| Browser::open(&link_of(phone)));
     ask_to_sign_out(&mut new[0]).proceed();
     let links = [link_of(&mut new[0]), ask_to_sign_out(&mut new[1]).link_in("sign-in-link")];
-    new[1].proceed();
+    new[1].proceed().fill("Sign-in key", &links[1]).proceed();
 
     let _former = replica::restore_without_journal(&mut guild);
     for phone in &mut lost {
@@ -180,7 +180,11 @@ fn stopping_the_mails_says_what_stays_and_a_data_request_finds_that() {
     ask_to_sign_out(&mut by_code(&guild, 3)).proceed();
     guild.mail.read(&address(3), "was replaced");
     let mut phone = by_code(&guild, 3);
-    open(&mut phone, "/notify").fill("Your e-mail address", "").tick("Only with my sign-in link").proceed();
+    open(&mut phone, "/notify")
+        .fill("Your e-mail address", "")
+        .tick("Only with my sign-in link")
+        .proceed()
+        .save_link();
     guild.mail.read(&address(3), "How you get back in");
     let view = text(&data["pseudonym"]);
     assert_eq!(guild.hub.json(&["hub", "member", &view])["phone_app"]["hub_keeps_sign_in_key"], false);

@@ -26,7 +26,7 @@ fn mailboxes(guild: &Association) -> u64 {
 }
 
 /// An invitation, with its first step filled in.
-fn invited(guild: &Association, trade: &str) -> Browser {
+pub fn invited(guild: &Association, trade: &str) -> Browser {
     let mut phone = Browser::open(&text(&guild.hub.json(&["hub", "invite"])["link"]));
     phone.follow("Create my profile").fill("Job title", trade).fill("Town", "Leeds").proceed();
     phone
@@ -134,7 +134,7 @@ fn who_keeps_her_key_from_the_hub_is_asked_for_her_link() {
     let (guild, mut console) = Association::found();
     let mut phone = invited(&guild, "welder");
     phone.tick("Do not keep my key").sign_in(&guild.mail, &address(1)).press("Save and continue").proceed();
-    let own = phone.link_in("sign-in-link");
+    let own = phone.save_link();
     let link = certificate(&guild, &mut console);
     let before = mailboxes(&guild);
     let mut phone = guild.sign_in(&link, 1);
@@ -202,7 +202,7 @@ fn a_hub_without_mail_asks_for_her_link_before_it_creates_an_account() {
     let mut phone = invited(&guild, "cook");
     assert!(!phone.text().contains("Your e-mail address"));
     assert_eq!(mailboxes(&guild), 0);
-    let link = phone.press("I am new here").press("Save and continue").proceed().link_in("sign-in-link");
+    let link = phone.press("I am new here").press("Save and continue").proceed().save_link();
     invited(&guild, "cook").fill("Sign-in key", &link).press("Sign in").sees("You can be found until");
     assert_eq!(mailboxes(&guild), 1);
 }

@@ -49,6 +49,7 @@ fn codes_are_retried_until_they_expire_and_failures_are_counted() {
 
     guild.mail.refuse(&[("MAIL", BUSY)]);
     let (mut desk, mut phone) = ask_for_codes();
+    phone.sees("cannot send e-mails at the moment");
     world::sleep(MINUTE);
     let during = status();
     assert!(during["mails_waiting"].as_u64() >= Some(2) && during["mail_outage"].is_string(), "{during}");

@@ -43,6 +43,8 @@ test("a tab that is closed before the hub's answer keeps the new link, and the o
   await first.press("Sign out other devices");
   await first.look("devices", 2);
   const link = await first.page.locator("#sign-in-link").innerText();
+  await first.proceed(/Try your sign-in link/);
+  await first.fill("Sign-in key", link);
   let isSent = false;
   guild.breaks = (path, body) => {
     isSent ||= body.includes("rekey");

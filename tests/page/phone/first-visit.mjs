@@ -191,10 +191,12 @@ test("an e-mailed code opens her profile, a wrong one does not, and she answers 
     await phone.unfold("Hide it from my employer");
     await phone.page.getByRole("switch").click();
     await phone.idle();
+    await phone.sees(/no code by e-mail can sign you in/);
+    await phone.saveKey();
     await phone.go("/notify");
     assert.equal(await phone.page.getByRole("radio", { name: /code by e-mail/ }).count(), 0);
-    await phone.go("/home");
-    await phone.sees(/you cannot get back in/);
+    await phone.go("/settings");
+    await phone.sees(/Only with my sign-in link/);
   });
   await arrives(number, "Cleo Sample");
   await visit(link, async (phone) => {
@@ -237,7 +239,8 @@ test("the saved file opens her profile, drafts survive, and the next reply is fi
     await phone.page.getByRole("radio", { name: /Only with my sign-in link/ }).check();
     await phone.press("Publish my profile");
     await phone.look("key");
-    const [file] = await Promise.all([phone.page.waitForEvent("download"), phone.proceed()]);
+    const [file] = await Promise.all([phone.page.waitForEvent("download"), phone.proceed(/among your downloads/)]);
+    await phone.saveKey();
     return /href="(.*?)"/.exec(readFileSync(await file.path(), "utf8"))?.[1] ?? "";
   });
   const [first, second] = [await askFor("electrician", "sparks@example.org"), await askFor("electrician", "sparks@example.org")];
@@ -300,8 +303,7 @@ test("a CV's card survives a reload, asks for a missing town, and no screen is l
     // The candidate code is random, and its width decides where a line wraps.
     await phone.page.getByText(/^Candidate \w+-\w+$/).evaluate((/** @type {Element} */ code) => code.replaceChildren("Candidate PKV-C1"));
     await phone.look("tell", 3);
-    await phone.proceed(/Save your sign-in link/);
-    await phone.proceed();
+    await phone.publish();
     await phone.look("home", 3);
     await phone.follow(/^Profile$/);
     await phone.look("profile", 3);

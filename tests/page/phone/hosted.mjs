@@ -59,6 +59,19 @@ test("she reads who hosts the employer, and her CV arrives in the visit in which
   await phone.close();
 });
 
+test("an interview is saved as a calendar file", async () => {
+  const day = new Date(Date.now() + 7 * 86_400_000).toISOString().slice(0, 10);
+  await marta.post("/inbox", { number: "1", do: "propose", day, time: "10:00", minutes: "30", where: "Ward 4" });
+  const phone = await Phone.open(chromium, link);
+  await phone.awaits("/inbox/1", /Accept this time/);
+  await phone.press("Accept this time");
+  // A download does not say of which type it is, so the page's file is looked at.
+  await phone.page.evaluate("{ const create = URL.createObjectURL; URL.createObjectURL = (file) => create(globalThis.saved = file); void 0 }");
+  await Promise.all([phone.page.waitForEvent("download"), phone.follow("Add to calendar")]);
+  assert.match(await phone.page.evaluate("saved.type"), /^text\/calendar/);
+  await phone.close();
+});
+
 test("she collects a certificate in one visit", async (t) => {
   await marta.api("/pickups", course([{ name: "Maren Sample", email: "maren@example.org" }]));
   const { code } = await marta.api("/pickups/1");

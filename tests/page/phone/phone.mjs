@@ -168,10 +168,14 @@ export class Phone {
     if (await fold.count()) await this.actions.do(fold.click());
   }
 
-  /** Leaves the screen with the sign-in link, and returns that. */
+  /** Leaves the screen with the sign-in link, enters that if she is asked to, and returns it. */
   async saveKey() {
     const link = await this.page.locator("#sign-in-link").innerText();
-    await this.press(/^(I have saved it|Ich habe ihn anders gespeichert)/);
+    await this.press(/^(I have saved it|Ich habe ihn gespeichert)/);
+    if (await this.page.locator('form[action="/key/enter"]').count()) {
+      await this.actions.do(this.page.locator("#key").fill(link));
+      await this.proceed(/./);
+    }
     return link;
   }
 

@@ -1,6 +1,7 @@
 //! Sign-in keys that the hub keeps for their owners: encrypted for a passkey, or plain for an e-mail address.
 
 mod accounts;
+mod address;
 
 use serde::{Deserialize, Serialize};
 
@@ -61,6 +62,10 @@ fn handle_key(handle: Id, vault: Id) -> Vec<u8> {
 fn rows_of(storage: &dyn Storage, handle: Id) -> Result<Vec<Row>> {
     let vaults = storage.rows::<Id>(&Table::EscrowHandle.key(&[&handle.0]), ESCROWS_PER_ADDRESS_MAX)?;
     vaults.into_iter().filter_map(|(_, vault)| storage.read(&row_key(vault)).transpose()).collect()
+}
+
+fn require_room(storage: &dyn Storage, handle: Id) -> Result<(), Failure> {
+    Ok(require(rows_of(storage, handle)?.len() < ESCROWS_PER_ADDRESS_MAX, Denial::Full)?)
 }
 
 /// Says whether there was one.
@@ -146,8 +151,18 @@ impl Hub {
             return Ok(());
         }
         if let Some((handle, _)) = &new {
-            require(rows_of(storage, *handle)?.len() < ESCROWS_PER_ADDRESS_MAX, Denial::Full)?;
+            require_room(storage, *handle)?;
         }
+        Ok(self.replace_escrow(storage, now, vault, new)?)
+    }
+
+    fn replace_escrow(
+        &self,
+        storage: &mut dyn Storage,
+        now: Timestamp,
+        vault: Id,
+        new: Option<(Id, Secret)>,
+    ) -> Result<()> {
         if delete(storage, vault)? {
             self.note(storage, kind::ESCROW, &[&vault.0], 0)?;
         }
@@ -199,6 +214,7 @@ impl Hub {
                 let keys = self.use_code(storage, now, from, self.handle_of(&address), &code)?;
                 Ok(Response::Accounts(self.accounts_of(storage, now, &address, keys)?).into())
             }
+            Recovery::Kept(token) => Ok(Response::Kept(self.kept_for(storage, token.id())?).into()),
             Recovery::Register { address, language, ticket } => {
                 self.register_address(storage, now, signer, mail::Recipient { address, language }, ticket)?;
                 Ok(Response::Done.into())
@@ -252,7 +268,9 @@ impl Hub {
             Secret::Wrapped(_) => None,
         });
         let code = self.sign_in_code(handle, &sent);
-        let errand = known.or(fallback).map(|address| Errand::SendSignInCode { address, language, code });
+        let may_wait = fallback.is_some();
+        let errand =
+            known.or(fallback).map(|address| Errand::SendSignInCode { address, language, code, may_wait });
         Ok(Outcome { errand, ..Response::Done.into() })
     }
 

@@ -32,7 +32,7 @@ pub enum Errand {
     Fetch(String, DocumentKind),
     /// Connect to a node, and answer [`Response::Done`] at once.
     Dial(HubAddress),
-    /// Send a sign-in code by e-mail, and answer [`Response::Done`] at once.
+    /// Send a sign-in code by e-mail, and answer [`Response::Done`].
     SendSignInCode {
         /// To whom.
         address: String,
@@ -40,6 +40,8 @@ pub enum Errand {
         language: String,
         /// Eight digits.
         code: String,
+        /// Whether the answer may wait for the relay. Where only known addresses get a code, that would reveal them.
+        may_wait: bool,
     },
     /// Pick jobs for this member, and answer [`Response::Postings`].
     SuggestJobs(PublicKey),

@@ -419,7 +419,7 @@ impl Hub {
             account.save(storage)?;
             return Err(Denial::Code.into());
         }
-        self.address_changes(storage, now, &account.view, &pending.recipient.address)?;
+        self.change_address(storage, now, &account.view, &pending.recipient.address)?;
         self.forget_address(storage, &mut account)?;
         self.set_recipient(storage, now, account, pending.recipient)
     }

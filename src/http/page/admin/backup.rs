@@ -11,18 +11,23 @@ use super::{
 };
 use crate::{
     api::{Code, StatusReport},
+    clock::now,
     words::Translate,
 };
 
 pub(super) fn section(form: &Form, status: &StatusReport) -> Markup {
     let language = form.language;
+    let day = status.backed_up.map(|at| dates::day(language, at));
+    let is_of_today = day == Some(dates::day(language, now()));
     html! {
         section #backup {
             h2 { (language.say("backup")) }
-            form.panel.flow method="post" action="/backup" {
-                @match status.backed_up {
-                    Some(at) => { p { (tag("good", &language.with("backup-at", [("at", dates::day(language, at).into())]))) } }
-                    None => { p { (tag("care", &language.say("backup-none"))) } }
+            form.panel.flow method="post" action="/backup" data-outdates=[(!is_of_today).then_some("/settings")] {
+                p #backup-state data-live="download" {
+                    @match &day {
+                        Some(day) => { (tag("good", &language.with("backup-at", [("at", day.as_str().into())]))) }
+                        None => { (tag("care", &language.say("backup-none"))) }
+                    }
                 }
                 p { (language.say("backup-why")) }
                 (form.field("phrase", "backup-phrase").hint("backup-phrase-hint").kind("password").required())

@@ -76,7 +76,7 @@ fn entry(form: &Form, hub: &HubRow) -> Markup {
             } @else {
                 (state(language, hub))
                 @if !hub.contact.is_empty() { p { (language.with("hubs-operator", [("contact", hub.contact.as_str().into())])) } }
-                @let address = Address { node: &hub.node, mail: &hub.mail, is_confirmed: hub.mail_confirmed, ended: hub.mail_ended.as_deref() };
+                @let address = Address { node: &hub.node, mail: &hub.mail, is_confirmed: hub.mail_confirmed, ended: hub.mail_ended.as_deref(), waiting: hub.unconfirmed_mail(), can_change: true };
                 @if !hub.offers_mail && hub.mail.is_empty() { p.soft { (language.say("hubs-mail-none")) } } @else if !hub.lost { (mail(form, &address, "hubs-mail-hint")) }
                 @if !is_browser() {
                     p { a href={ "/settings/hubs/leave?hub=" (hub.node) } { (language.with("hubs-leave", [("hub", hub.name.as_str().into())])) } }
@@ -122,7 +122,8 @@ pub(super) fn joined(form: &Form, hubs: &[JoinedHub]) -> Markup {
                 p { (form.language.say("hubs-joined-why")) }
                 ul.list {
                     @for hub in hubs {
-                        @let address = Address { node: &hub.node, mail: &hub.mail, is_confirmed: hub.mail_confirmed, ended: hub.mail_ended.as_deref() };
+                        @let waiting = Some(hub.mail.as_str()).filter(|mail| !mail.is_empty() && !hub.mail_confirmed);
+                        @let address = Address { node: &hub.node, mail: &hub.mail, is_confirmed: hub.mail_confirmed, ended: hub.mail_ended.as_deref(), waiting, can_change: false };
                         li.panel.flow { h3 { (hub.label) } (mail(form, &address, "hubs-joined-hint")) }
                     }
                 }
@@ -137,32 +138,51 @@ struct Address<'a> {
     mail: &'a str,
     is_confirmed: bool,
     ended: Option<&'a str>,
+    /// The address to which a code was sent.
+    waiting: Option<&'a str>,
+    can_change: bool,
 }
 
 fn mail(form: &Form, hub: &Address<'_>, hint: &str) -> Markup {
     let language = form.language;
     let (address, code) = (format!("mail-{}", hub.node), format!("code-{}", hub.node));
-    let say = |name| language.with(name, [("address", hub.mail.into())]);
+    let say = |name: &str, address: &str| language.with(name, [("address", address.into())]);
+    let ask = |label: &str, hint: &str| {
+        html! {
+            form.flow method="post" action="/settings/hubs/mail" {
+                (form.field(&address, label).hint(hint).kind("email").required())
+                button name="hub" value=(hub.node) { (language.say("hubs-mail-send")) }
+            }
+        }
+    };
     html! {
+        @if hub.is_confirmed { p { (say("hubs-mail-on", hub.mail)) } }
+        @if let Some(waiting) = hub.waiting {
+            p { (say("hubs-mail-sent", waiting)) }
+            form.flow method="post" action="/settings/hubs/confirm" {
+                (form.field(&code, "hubs-mail-code").required())
+                button name="hub" value=(hub.node) { (language.say("hubs-mail-confirm")) }
+            }
+            @if hub.is_confirmed && waiting != hub.mail {
+                form method="post" action="/settings/hubs/mail" {
+                    input type="hidden" name=(address) value=(hub.mail);
+                    button.slim name="hub" value=(hub.node) { (say("hubs-mail-keep", hub.mail)) }
+                }
+            }
+        }
         @if !hub.mail.is_empty() {
-            p { (say(if hub.is_confirmed { "hubs-mail-on" } else { "hubs-mail-sent" })) }
-            @if !hub.is_confirmed {
-                form.flow method="post" action="/settings/hubs/confirm" {
-                    (form.field(&code, "hubs-mail-code").required())
-                    button name="hub" value=(hub.node) { (language.say("hubs-mail-confirm")) }
+            @if hub.can_change {
+                details open[form.is_faulty(&address)] {
+                    summary { (language.say("hubs-mail-change")) }
+                    (ask("hubs-mail-new", if hub.is_confirmed { "hubs-mail-new-hint" } else { hint }))
                 }
             }
             form method="post" action="/settings/hubs/mail/end" {
                 button.slim name="hub" value=(hub.node) { (language.say("hubs-mail-end")) }
             }
         } @else {
-            @if let Some(address) = hub.ended {
-                p { (language.with("hubs-mail-ended", [("address", address.into())])) }
-            }
-            form.flow method="post" action="/settings/hubs/mail" {
-                (form.field(&address, "hubs-mail").hint(hint).kind("email").required())
-                button name="hub" value=(hub.node) { (language.say("hubs-mail-send")) }
-            }
+            @if let Some(ended) = hub.ended { p { (say("hubs-mail-ended", ended)) } }
+            (ask("hubs-mail", hint))
         }
     }
 }

@@ -1,10 +1,6 @@
 //! Getting in and out: the first visit, signing in, restoring a backup, and signing out.
 
-use axum::{
-    body::Body,
-    http::{Response, header},
-    response::IntoResponse,
-};
+use axum::{body::Body, http::Response};
 use knackmesh_node::vault::{Loaded, VaultError};
 use knackmesh_protocol::{
     hub::rules::VISITOR_CODE_PREFIX,
@@ -48,6 +44,9 @@ impl App {
         match path.as_str() {
             "/" if !fragment.is_empty() => {
                 form.sent.set("key", &fragment);
+                if let Some(screen) = self.link_opened(&form) {
+                    return Ok(screen);
+                }
                 // A link must not replace the only copy of another key unasked.
                 if is_new || fragment.parse().ok() == self.device.key {
                     return self.sign_in(form).await;
@@ -287,21 +286,6 @@ impl App {
         Ok(go("/notify"))
     }
 
-    pub(super) fn key_screen(&self, language: Language) -> Response<Body> {
-        self.device.key.map_or_else(|| go("/"), |key| screens::key(language, key, self.gate.origin()))
-    }
-
-    /// Notes that she has her link, and gives it to her as a file if she asks for that.
-    pub(super) async fn save_link(&mut self, visit: &Visit) -> Answer {
-        let (response, wants_file) = (self.run(visit).await?, visit.form().await?.sent.get("do") == "file");
-        let Some(key) = self.device.key.filter(|_| wants_file) else { return Ok(response) };
-        let headers = [
-            (header::CONTENT_DISPOSITION.as_str(), "attachment; filename=\"knack-sign-in.html\""),
-            ("knack-next", "/home"),
-        ];
-        Ok((headers, screens::link_file(visit.language, key, self.gate.origin())).into_response())
-    }
-
     pub(super) fn sign_in_screen(&self, form: &Form) -> Response<Body> {
         let (info, origin) = (self.gate.info(), self.gate.origin());
         let offers_mail = info.as_ref().is_none_or(|info| info.mail);
@@ -323,7 +307,8 @@ impl App {
     }
 
     pub(super) async fn sign_in(&mut self, mut form: Form) -> Answer {
-        if let Some(passkey) = notifying::passkey(&form.sent) {
+        let passkey = notifying::passkey(&form.sent);
+        if let Some(passkey) = passkey {
             let Some(key) = self.key_of(passkey)? else {
                 form.fault("", form.language.say("app-passkey-unknown"));
                 return Ok(self.sign_in_screen(&form));
@@ -332,7 +317,10 @@ impl App {
         }
         let (stage, found) = (self.device.stage, SignInKey::find(form.sent.get("key")));
         let key = match found {
-            Ok((key, _)) if stage != Stage::New && self.device.key == Some(key) => return Ok(go("/")),
+            Ok((key, _)) if stage != Stage::New && self.device.key == Some(key) => {
+                self.device.entered_key = Some(key);
+                return Ok(go("/"));
+            }
             // This hub would learn the vault's token, so she confirms that it is the same one.
             Ok((key, Some(origin))) if origin != self.gate.origin() => {
                 form.sent.set("key", key.to_string());
@@ -365,6 +353,10 @@ impl App {
             .entrance
             .found()
             .is_some_and(|found| found.keys.contains(&key) && found.unlocked != Some(key));
+        let is_by_link =
+            passkey.is_none() && self.device.entrance.found().is_none_or(|found| !found.keys.contains(&key));
+        (self.device.entered_key, self.device.held) = (is_by_link.then_some(key), None);
+        (self.device.kept, self.knows_ways) = Default::default();
         let first_step = std::mem::take(&mut self.device.entrance).first_step;
         match form.sent.local_path("next") {
             Some(next) if stage == Stage::New => Ok(go(next)),
@@ -376,7 +368,7 @@ impl App {
     /// Leaves nothing of her on the device.
     pub(super) async fn sign_out(&mut self) -> Result<(), Error> {
         self.gate.set_vault(None);
-        self.escrow = None;
+        (self.escrow, self.knows_ways) = (None, false);
         self.device = Device { language: std::mem::take(&mut self.device.language), ..Device::default() };
         self.empty_home().await
     }

@@ -33,6 +33,8 @@ pub(super) struct Entrance {
     /// When the code was asked for, or entered.
     since: Option<Timestamp>,
     withholds_key: bool,
+    /// Whether the hub could not send the code at once.
+    is_delayed: bool,
     found: Option<Found>,
     pub first_step: Option<HeldForm>,
 }
@@ -47,12 +49,43 @@ pub(super) struct Found {
     ticket: Id,
 }
 
-/// A form that is sent once she has an account.
+/// A form that is sent later, such as once she has an account.
 #[derive(Clone, Serialize, Deserialize)]
 pub(super) struct HeldForm {
     path: String,
     content_type: String,
     body: Part,
+}
+
+impl HeldForm {
+    pub fn of(visit: &Visit) -> HeldForm {
+        let content_type =
+            visit.request.headers().get(header::CONTENT_TYPE).and_then(|value| value.to_str().ok());
+        HeldForm {
+            path: visit.path().to_owned(),
+            content_type: content_type.unwrap_or_default().to_owned(),
+            body: visit.request.body().to_vec().into(),
+        }
+    }
+
+    /// For a form without files.
+    pub fn without(self, names: &[&str]) -> HeldForm {
+        let kept = form_urlencoded::parse(&self.body.0).filter(|(name, _)| !names.contains(&&**name));
+        let body = form_urlencoded::Serializer::new(String::new()).extend_pairs(kept).finish();
+        HeldForm { body: body.into_bytes().into(), ..self }
+    }
+
+    pub fn to(self, path: &str) -> HeldForm {
+        HeldForm { path: path.to_owned(), ..self }
+    }
+
+    pub fn visit(self, language: Language) -> Visit {
+        let request = Request::post(self.path)
+            .header(header::CONTENT_TYPE, self.content_type)
+            .header(header::ACCEPT_LANGUAGE, language.tag());
+        // Its parts come from a request. Damaged ones lead to the first screen.
+        Visit { request: request.body(Bytes::from(self.body.0)).unwrap_or_default(), language }
+    }
 }
 
 impl Entrance {
@@ -80,20 +113,24 @@ impl App {
         go(if self.device.entrance.is_under_way() { "/sign-in/code" } else { "/sign-in" })
     }
 
+    /// What she entered before, for another try.
+    pub(super) fn address_form(&self, language: Language) -> Form {
+        let (entrance, mut form) = (&self.device.entrance, Form::new(language));
+        if entrance.is_under_way() && entrance.found.is_none() {
+            form.sent.set("address", &entrance.address);
+            form.sent.set("withhold", if entrance.withholds_key { "yes" } else { "" });
+        }
+        form
+    }
+
     /// The link that she opened last decides where she goes.
     pub(super) fn forget_destination(&mut self) {
         (self.device.collection, self.device.next, self.device.entrance.first_step) = Default::default();
     }
 
     pub(super) fn hold(&mut self, visit: &Visit) {
-        let content_type =
-            visit.request.headers().get(header::CONTENT_TYPE).and_then(|value| value.to_str().ok());
         self.forget_destination();
-        self.device.entrance.first_step = Some(HeldForm {
-            path: visit.path().to_owned(),
-            content_type: content_type.unwrap_or_default().to_owned(),
-            body: visit.request.body().to_vec().into(),
-        });
+        self.device.entrance.first_step = Some(HeldForm::of(visit));
     }
 
     /// Whether she has come by a way that is also for people without an account.
@@ -110,17 +147,24 @@ impl App {
             })?,
             _ => HubResponse::Done,
         };
+        let is_delayed = matches!(reply, HubResponse::Denied(Denial::Unreachable));
         match reply {
             HubResponse::Denied(Denial::Busy) => form.fault("address", language.say("app-code-too-many")),
             HubResponse::Denied(Denial::Illegal) => {
                 form.fault("address", language.say("app-code-no-address"))
             }
-            HubResponse::Denied(denial) => form.error("address", &denial.into()),
+            HubResponse::Denied(denial) if !is_delayed => form.error("address", &denial.into()),
             _ => {
                 let (withholds_key, first_step) =
                     (!form.sent.get("withhold").is_empty(), self.device.entrance.first_step.take());
-                self.device.entrance =
-                    Entrance { address, since: Some(now()), withholds_key, found: None, first_step };
+                self.device.entrance = Entrance {
+                    address,
+                    since: Some(now()),
+                    withholds_key,
+                    is_delayed,
+                    found: None,
+                    first_step,
+                };
                 return Ok(go("/sign-in/code"));
             }
         }
@@ -133,9 +177,11 @@ impl App {
                 Ok(screens::without_key(language, &self.device.entrance.address, found.has_locked))
             }
             Some(found) => Box::pin(self.choose(language, &found)).await,
-            None if self.device.entrance.is_under_way() => {
-                Ok(screens::code(&Form::new(language), &self.device.entrance.address))
-            }
+            None if self.device.entrance.is_under_way() => Ok(screens::code(
+                &Form::new(language),
+                &self.device.entrance.address,
+                self.device.entrance.is_delayed,
+            )),
             None => Ok(go("/sign-in")),
         }
     }
@@ -160,7 +206,9 @@ impl App {
                 _ => form.fault("code", form.language.say("notify-wrong")),
             }
         }
-        let Some(found) = self.device.entrance.found() else { return Ok(screens::code(&form, &address)) };
+        let Some(found) = self.device.entrance.found() else {
+            return Ok(screens::code(&form, &address, self.device.entrance.is_delayed));
+        };
         match (&found.keys[..], found.has_locked) {
             ([only], false) => {
                 form.sent.set("key", only.to_string());
@@ -211,18 +259,15 @@ impl App {
         Box::pin(self.keep_escrow()).await
     }
 
-    /// Sends the first step that she filled in before signing in, unless her account has a profile.
+    /// Sends the first step that she filled in before signing in. A job title does not replace a profile, and a CV is reviewed first.
     pub(super) async fn resume(&mut self, first_step: Option<HeldForm>, language: Language) -> Answer {
-        let Some(HeldForm { path, content_type, body }) = first_step else { return Ok(go("/")) };
+        let Some(form) = first_step else { return Ok(go("/")) };
         self.refresh().await?.map_or(Ok(()), Err)?;
         self.take_invitation().await?;
         let has_profile = !self.client()?.wallet().profile(ProfileOrder::default()).await?.claims.is_empty();
-        let request = Request::post(path)
-            .header(header::CONTENT_TYPE, content_type)
-            .header(header::ACCEPT_LANGUAGE, language.tag());
-        match request.body(Bytes::from(body.0)) {
-            Ok(request) if !has_profile => self.run(&Visit { request, language }).await,
-            _ => Ok(go("/")),
+        if has_profile && form.path != "/start/cv" {
+            return Ok(go("/"));
         }
+        self.run(&form.visit(language)).await
     }
 }

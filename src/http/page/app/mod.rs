@@ -8,6 +8,7 @@ mod devices;
 mod duplicates;
 mod entrance;
 mod gate;
+mod last_way;
 mod parts;
 mod recovery;
 mod screens;
@@ -20,7 +21,11 @@ use axum::{
     http::{Method, Request, Response, StatusCode, header},
     response::IntoResponse,
 };
-use knackmesh_protocol::{recovery::Escrow, vault::SignInKey, wire};
+use knackmesh_protocol::{
+    recovery::{Escrow, Kept},
+    vault::SignInKey,
+    wire,
+};
 use serde::{Deserialize, Serialize};
 
 pub(super) use self::screens::{newcomer, settings_section};
@@ -73,6 +78,11 @@ struct Device {
     language: String,
     /// The key that is about to replace `key`, or has done so without an answer.
     next_key: Option<SignInKey>,
+    /// The key whose link she has opened or entered here.
+    entered_key: Option<SignInKey>,
+    /// For whom the hub keeps the key, as it said last.
+    kept: Kept,
+    held: Option<last_way::Held>,
     /// The profile that is shown; empty for the main one.
     profile: String,
     invitation: String,
@@ -98,6 +108,8 @@ pub struct App {
     restored: Option<knackmesh_protocol::time::Timestamp>,
     /// What the hub has confirmed in this visit that it keeps for recovery.
     escrow: Option<Escrow>,
+    /// Whether the hub has said in this visit for whom it keeps the key.
+    knows_ways: bool,
     /// Whether an e-mailed code has just yielded the key, until the home is opened.
     came_by_code: bool,
 }
@@ -147,6 +159,7 @@ impl App {
             session: None,
             restored: None,
             escrow: None,
+            knows_ways: false,
             came_by_code: false,
         };
         if let Some(key) = app.device.key {
@@ -166,7 +179,7 @@ impl App {
             .headers_mut()
             .insert(header::ACCEPT_LANGUAGE, header::HeaderValue::from_static(language.tag()));
         let visit = Visit { request, language };
-        let response = match Box::pin(self.route(&visit)).await {
+        let response = match Box::pin(self.guard(&visit)).await {
             Ok(response) => response,
             Err(error) if [Code::VAULT_MOVED, Code::VAULT_UNKNOWN].contains(&error.code) => {
                 screens::gone(language, &error)
@@ -214,17 +227,12 @@ impl App {
                 if self.may_register() {
                     self.prepare().await?;
                 }
-                self.sign_in_screen(&Form::new(language))
+                self.sign_in_screen(&self.address_form(language))
             }
             (_, _, Stage::New) => Box::pin(self.receive(visit)).await?,
             (_, "/devices" | "/devices/sign-out" | "/devices/done", _) => {
                 Box::pin(self.devices(visit)).await?
             }
-            (false, "/key", _) => {
-                Box::pin(self.refresh()).await?;
-                self.key_screen(language)
-            }
-            (true, "/key", _) => Box::pin(self.save_link(visit)).await?,
             (false, "/start", _) => go("/start/cv"),
             (false, "/sign-in" | "/sign-in/code" | "/restore", _) => go("/"),
             (false, "/profile/enter", _) => {

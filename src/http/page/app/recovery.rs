@@ -4,7 +4,7 @@ use knackmesh_node::vault::VaultError;
 use knackmesh_protocol::{
     hub::request::{Action, Response as Answer},
     key::SecretKey,
-    recovery::{Escrow, Passkey, Recovery as Asked},
+    recovery::{Escrow, Kept, Passkey, Recovery as Asked},
     vault::SignInKey,
 };
 
@@ -12,7 +12,11 @@ use super::App;
 use crate::{
     api::Error,
     client,
-    page::{preferences::Recovery, profile::notifying},
+    page::{
+        preferences::{Preferences, Recovery},
+        profile::notifying,
+        ways_in::WaysIn,
+    },
 };
 
 impl App {
@@ -32,25 +36,64 @@ impl App {
         })
     }
 
-    /// Tells the hub what to keep, once a visit and after each change: a restore may have lost it.
-    pub(super) async fn keep_escrow(&mut self) -> Result<(), Error> {
-        let (Some(key), site) = (self.device.key, self.main_site()?) else { return Ok(()) };
-        let escrow = match notifying::recovery(&site).await? {
-            // Until her address is confirmed, what worked before goes on working.
-            None => {
-                self.escrow = None;
-                return Ok(());
-            }
-            Some(Recovery::Mail) => Escrow::Mail(key),
-            Some(Recovery::Passkey(passkey)) => passkey.wrap(&key).unwrap_or(Escrow::Nothing),
-            Some(_) => Escrow::Nothing,
-        };
-        if self.escrow.as_ref() != Some(&escrow) {
-            let (view, action) =
-                (self.home.keys()?.view, Action::Escrow { token: key.token(), escrow: escrow.clone() });
-            self.gate.with_vault(|vault| vault.order(&view, action))?;
-            self.escrow = Some(escrow);
+    pub(super) fn ways_in(&self) -> WaysIn {
+        let has_link = self.device.key.is_some_and(|key| {
+            self.device.entered_key == Some(key)
+                || Preferences::read(&self.home).entered_link == Some(key.token().id().to_string())
+        });
+        WaysIn { kept: self.device.kept.clone(), has_link }
+    }
+
+    /// Brings [`App::ways_in`] up to date. Without a connection it stays as it was.
+    pub(super) async fn learn_ways(&mut self) -> Result<(), Error> {
+        if self.refresh().await?.is_none() {
+            self.knows_ways = false;
+            // The next pass tries again.
+            let _ = Box::pin(self.keep_escrow()).await;
         }
         Ok(())
+    }
+
+    /// Tells the hub what to keep, once a visit and after each change: a restore may have lost it.
+    pub(super) async fn keep_escrow(&mut self) -> Result<(), Error> {
+        let Some(key) = self.device.key else { return Ok(()) };
+        let (view, entered) = (self.home.keys()?.view, Some(key.token().id().to_string()));
+        if self.device.entered_key == Some(key) && Preferences::read(&self.home).entered_link != entered {
+            Preferences::change(&self.home, |preferences| preferences.entered_link = entered)?;
+            self.gate.save()?;
+        }
+        let (wanted, mut told) = (self.wanted_escrow(key).await?, Ok(()));
+        if let Some(escrow) = wanted.clone().filter(|_| self.escrow != wanted) {
+            let action = Action::Escrow { token: key.token(), escrow };
+            told = self.gate.with_vault(|vault| vault.order(&view, action)).map(drop);
+            self.knows_ways = false;
+        }
+        self.escrow = wanted.filter(|_| told.is_ok());
+        if !self.knows_ways {
+            let asked = Action::Recover(Asked::Kept(key.token()));
+            if let Answer::Kept(kept) = self.gate.with_vault(|vault| vault.order(&view, asked))? {
+                (self.device.kept, self.knows_ways) = (kept, true);
+            }
+        }
+        // After a restore the hub knows best whether she has had her key deleted.
+        if matches!(self.device.kept, Kept::Mail(_))
+            && Preferences::read(&self.home).recovery == Recovery::Unchosen
+        {
+            Preferences::change(&self.home, |preferences| preferences.recovery = Recovery::Mail)?;
+            self.gate.save()?;
+        }
+        Ok(told?)
+    }
+
+    /// `None` leaves what the hub has: what worked before goes on working until something else has.
+    async fn wanted_escrow(&self, key: SignInKey) -> Result<Option<Escrow>, Error> {
+        let site = self.main_site()?;
+        let is_unwanted = match notifying::recovery(&site).await? {
+            Some(Recovery::Mail) => return Ok(Some(Escrow::Mail(key))),
+            Some(Recovery::Passkey(passkey)) => return Ok(passkey.wrap(&key)),
+            Some(Recovery::Link) => true,
+            _ => matches!(self.device.kept, Kept::Mail(_)) && site.client().profiles().has_discreet().await?,
+        };
+        Ok((is_unwanted && self.ways_in().has_link).then_some(Escrow::Nothing))
     }
 }

@@ -8,7 +8,7 @@ use axum::{
 use knackmesh_protocol::vault::SignInKey;
 use maud::{Markup, html};
 
-use super::Stage;
+use super::{Stage, last_way::Control};
 use crate::{
     api::Error,
     page::{
@@ -16,7 +16,6 @@ use crate::{
         frame::Frame,
         navigation::Role,
         parts::{copyable, file_field},
-        preferences::{Preferences, Recovery},
         site::{Screen, Site},
         words::{Language, Translate},
     },
@@ -121,7 +120,27 @@ fn user_name() -> Markup {
     html! { input hidden type="text" name="user" value="Knack" autocomplete="username"; }
 }
 
-pub(super) fn key(language: Language, key: SignInKey, origin: &str) -> Response<Body> {
+/// Why a form waits for her link.
+fn reason(language: Language, waiting: Option<Control>) -> Markup {
+    html! { @if let Some(control) = waiting { p.note.care { (language.say(control.reason())) } } }
+}
+
+fn way_out(language: Language, waiting: Option<Control>) -> Markup {
+    html! {
+        @if matches!(waiting, Some(Control::RemoveAddress | Control::BeDiscreet | Control::Leave | Control::Publish)) {
+            a href="/notify" { (language.say("way-other")) }
+        }
+        a href=(waiting.map_or("/home", Control::back)) { (language.say("not-now")) }
+    }
+}
+
+pub(super) fn key(
+    language: Language,
+    key: SignInKey,
+    origin: &str,
+    waiting: Option<Control>,
+    has_file: bool,
+) -> Response<Body> {
     let (title, link) = (language.say("app-key"), key.link(origin));
     let encoded =
         |text: &str| form_urlencoded::byte_serialize(text.as_bytes()).collect::<String>().replace('+', "%20");
@@ -129,7 +148,9 @@ pub(super) fn key(language: Language, key: SignInKey, origin: &str) -> Response<
     let body = html! {
         div.head { h1 { (title) } p { (language.say("app-key-what")) } }
         form.flow.narrow method="post" action="/key" {
-            p.actions { button.main-action name="do" value="file" { (language.say("app-key-file")) } }
+            (reason(language, waiting))
+            @if has_file { p.note role="status" { (language.say("app-key-file-check")) } }
+            p.actions { button.main-action[!has_file] name="do" value="file" { (language.say("app-key-file")) } }
             div.panel.flow {
                 (copyable(language, "sign-in-link", &link, "app-key-copy"))
                 p.actions {
@@ -143,10 +164,29 @@ pub(super) fn key(language: Language, key: SignInKey, origin: &str) -> Response<
                 label for="new-key" { (language.say("app-key-manager")) }
                 input #new-key type="password" name="key" value=(key) autocomplete="new-password";
             }
-            p.actions { button { (language.say("app-key-saved")) } }
+            p.actions { button.main-action[has_file] { (language.say("app-key-saved")) } (way_out(language, waiting)) }
         }
     };
     page(&Form::new(language), "/key", title, body)
+}
+
+/// Asks for the link that she has saved, without showing it.
+pub(super) fn enter_key(form: &Form, waiting: Option<Control>) -> Response<Body> {
+    let (language, title) = (form.language, form.language.say("app-key-enter"));
+    let body = html! {
+        div.head { h1 { (title) } p { (language.say("app-key-enter-how")) } }
+        (form.summary())
+        form.flow.narrow method="post" action="/key/enter" {
+            (reason(language, waiting))
+            (key_field(form))
+            p.actions {
+                button.main-action { (language.say(waiting.map_or("start-continue", Control::action))) }
+                a href="/key" { (language.say("app-key-show")) }
+                (way_out(language, waiting))
+            }
+        }
+    };
+    page(form, "/key/enter", title, body)
 }
 
 /// A page that holds the sign-in link, for her downloads.
@@ -231,25 +271,32 @@ pub(super) fn other_ways(form: &Form, is_main: bool) -> Markup {
 }
 
 fn key_form(form: &Form, is_main: bool) -> Markup {
-    let (language, fault) = (form.language, form.is_faulty("key").then_some("key-fault"));
     html! {
         form.flow.narrow method="post" action="/sign-in" {
-            (user_name())
-            div.field {
-                label for="key" { (language.say("app-key-field")) }
-                (form.at("key"))
-                input #key type="password" name="key" value=(form.sent.get("key")) required autocomplete="current-password"
-                    aria-invalid=[fault.map(|_| "true")] aria-describedby=[fault];
-            }
-            p.actions { button.main-action[is_main] { (language.say("app-sign-in")) } }
+            (key_field(form))
+            p.actions { button.main-action[is_main] { (form.language.say("app-sign-in")) } }
         }
     }
 }
 
-pub(super) fn code(form: &Form, address: &str) -> Response<Body> {
+fn key_field(form: &Form) -> Markup {
+    let fault = form.is_faulty("key").then_some("key-fault");
+    html! {
+        (user_name())
+        div.field {
+            label for="key" { (form.language.say("app-key-field")) }
+            (form.at("key"))
+            input #key type="password" name="key" value=(form.sent.get("key")) required autocomplete="current-password"
+                aria-invalid=[fault.map(|_| "true")] aria-describedby=[fault];
+        }
+    }
+}
+
+pub(super) fn code(form: &Form, address: &str, is_delayed: bool) -> Response<Body> {
+    let state = if is_delayed { "app-code-delayed" } else { "app-code-sent" };
     let (language, title) = (form.language, form.language.say("notify-code-title"));
     let body = html! {
-        div.head { h1 { (title) } p { (language.with("app-code-sent", [("address", address.into())])) } }
+        div.head { h1 { (title) } p { (language.with(state, [("address", address.into())])) } }
         (form.summary())
         form.flow.narrow method="post" action="/sign-in/code" data-code {
             (form.field("code", "hubs-mail-code").complete("one-time-code").required())
@@ -305,18 +352,16 @@ pub(super) fn lost(form: &Form, arrival: Arrival) -> Response<Body> {
 
 /// For Settings.
 pub(in crate::page) fn settings_section(site: &Site, language: Language) -> Markup {
-    let way = match Preferences::read(site.home()).recovery {
-        Recovery::Link => "recovery-link",
-        Recovery::Unchosen => "recovery-none",
-        Recovery::Mail => "recovery-mail",
-        Recovery::Passkey(_) => "recovery-passkey",
-    };
+    let ways = site.profile().ways_in.list(language);
     html! {
         section #sign-in {
             h2 { (language.say("recovery")) }
             div.panel.flow {
-                @if !site.home().is_profile() { p { b { (language.say(way)) } " " a href="/notify?next=/settings" { (language.say("recovery-change")) } } }
-                p { (language.say("app-sign-out-why")) }
+                (ways)
+                @if !site.home().is_profile() { p { a href="/notify?next=/settings" { (language.say("recovery-change")) } } }
+                // The page's script shows the sentence that is true of this browser.
+                p data-storage="lasting" hidden { (language.say("app-storage-lasting")) }
+                p data-storage="evictable" { (language.say("app-storage-evictable")) }
                 form.actions method="post" action="/sign-out" {
                     a.button href="/key" { (language.say("app-key-show")) }
                     button { (language.say("app-sign-out")) }

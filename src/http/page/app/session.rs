@@ -291,6 +291,10 @@ impl App {
             true => None,
             false => self.refresh().await?,
         };
+        if !self.knows_ways && obstacle.is_none() && !visit.is_change() {
+            // The next pass tries again.
+            let _ = Box::pin(self.keep_escrow()).await;
+        }
         match visit.path() {
             "/sync" => return self.report_news(obstacle).await,
             "/" if !visit.is_change() => return self.first_screen(visit).await,
@@ -383,10 +387,13 @@ impl App {
         Ok(is_saved.then_some(first.response))
     }
 
-    /// Tells the screens whether she has a vault.
+    /// Tells the screens whether she has a vault, and what opens it.
     pub(super) fn note_stage(&self) -> Result<(), Error> {
         let origin = (self.device.stage == Stage::New).then(|| self.gate.origin().to_owned());
-        self.site().map(|site| site.profile().newcomer_at = origin)
+        let site = self.site()?;
+        let mut memory = site.profile();
+        (memory.newcomer_at, memory.ways_in) = (origin, self.ways_in());
+        Ok(())
     }
 
     pub(super) async fn screen(&mut self, visit: &Visit) -> Result<Response<Bytes>, Error> {

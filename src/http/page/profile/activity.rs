@@ -26,6 +26,7 @@ const LISTED: usize = 3;
 const JOBS_READ: usize = 12;
 
 /// Requests without an answer, conversations with something unread, and interviews that are to come; then her other applications.
+/// A time that she has proposed waits for the employer.
 pub(super) async fn waiting(site: &Site, language: Language) -> Result<Markup, Error> {
     let mut rows = site.client().inquiry().conversations(false).await?;
     for row in &mut rows {
@@ -36,7 +37,7 @@ pub(super) async fn waiting(site: &Site, language: Language) -> Result<Markup, E
         one.inquiry.news
             || is_asked(one)
             || one.inquiry.state == InquiryState::Waiting
-            || one.interview.is_some()
+            || one.interview.as_ref().is_some_and(|time| !(time.is_own && time.state == Step::Proposed))
     };
     rows.retain(|one| one.status.is_some() || !one.party.as_ref().is_some_and(|party| party.is_apart));
     let (rows, mut others): (Vec<_>, Vec<_>) = rows.into_iter().partition(is_due);

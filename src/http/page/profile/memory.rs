@@ -16,6 +16,8 @@ pub(crate) struct Memory {
     pub(super) licences: Vec<DraftSkill>,
     /// In the phone app, for somebody who has no vault yet: the hub's origin.
     pub newcomer_at: Option<String>,
+    /// In the phone app.
+    pub ways_in: crate::page::ways_in::WaysIn,
     /// An upload with a certificate that needs an e-mail address.
     pub(super) upload: Vec<Upload>,
     /// The unpublished changes, with a hash of what they were computed from.

@@ -30,7 +30,6 @@ screens! { v:
     post "/badges/remove" Local => overview::remove(&v.site, &v.sent).await,
     post "/hide" Local => visibility::hide(&v.site).await,
     get "/home" Local => visibility::show(&v.site, v.language).await,
-    post "/key" Local => notifying::note_link(&v.site).await,
     get "/notify" Local => notifying::show(&v.site, form::Form::of(v.language, v.sent)).await,
     post "/notify" Local => notifying::change(&v.site, form::Form::of(v.language, v.sent)).await,
     get "/notify/code" Local => notifying::ask_for_code(&v.site, &form::Form::of(v.language, v.sent)).await,

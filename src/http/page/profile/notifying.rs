@@ -45,14 +45,14 @@ pub(crate) async fn recovery(site: &Site) -> Result<Option<Recovery>, Error> {
     })
 }
 
-async fn lacks_way_back(site: &Site) -> Result<bool, Error> {
-    Ok(has_vault(site) && recovery(site).await?.is_none_or(|chosen| chosen == Recovery::Unchosen))
+fn lacks_way_back(site: &Site) -> bool {
+    has_vault(site) && !site.profile().ways_in.any()
 }
 
 /// For Home.
 pub(super) async fn reminder(site: &Site, language: Language) -> Result<Markup, Error> {
     let lacks_address = is_browser() && mailing_hub(site).await?.is_some_and(|hub| !hub.mail_confirmed);
-    Ok(match (lacks_way_back(site).await?, lacks_address) {
+    Ok(match (lacks_way_back(site), lacks_address) {
         (true, _) => {
             html! { p.note.care { (language.say("recovery-none")) " " a href="/notify" { (language.say("recovery-choose")) } } }
         }
@@ -67,7 +67,7 @@ pub(super) async fn reminder(site: &Site, language: Language) -> Result<Markup, 
 pub(super) async fn fields(site: &Site, form: &Form, is_change: bool) -> Result<Markup, Error> {
     let language = form.language;
     let asks_address = mailing_hub(site).await?.is_some_and(|hub| !hub.mail_confirmed);
-    let asks_way = has_vault(site) && (is_change || lacks_way_back(site).await?);
+    let asks_way = has_vault(site) && (is_change || lacks_way_back(site));
     let offers_mail = asks_way && may_keep_key(site).await?;
     let preferences = Preferences::read(site.home());
     let chosen = match (form.sent.get("recovery"), preferences.recovery) {
@@ -111,8 +111,7 @@ pub(super) async fn save(site: &Site, form: &mut Form) -> Result<(), Error> {
             return Ok(());
         }
         ("mail", _) => Some(Recovery::Mail),
-        // It becomes the link once she has saved that.
-        _ => Some(Recovery::Unchosen),
+        _ => Some(Recovery::Link),
     };
     let address = form.sent.get("address").to_owned();
     if let Some(hub) = mailing_hub(site).await?.filter(|_| !address.is_empty())
@@ -135,8 +134,10 @@ fn with_next(path: &str, next: &str) -> String {
 
 /// Where a saved form leads: to the code, to the link that she still needs, or to `next`.
 pub(super) async fn onward(site: &Site, sent: &Sent, next: &str) -> Outcome {
+    // The hub gets her key once this form is saved.
+    let is_kept = matches!(recovery(site).await?, Some(Recovery::Mail | Recovery::Passkey(_)));
     Ok(Answer::Go(match sent.get("address") {
-        "" if lacks_way_back(site).await? => "/key".to_owned(),
+        "" if lacks_way_back(site) && !is_kept => "/key".to_owned(),
         "" => next.to_owned(),
         _ => with_next("/notify/code", next),
     }))
@@ -144,8 +145,7 @@ pub(super) async fn onward(site: &Site, sent: &Sent, next: &str) -> Outcome {
 
 /// Leads to `next`, and a newcomer first to the question. `done` ends the name of the message about what she has just done.
 pub(crate) fn after(site: &Site, done: &str, next: &str) -> Outcome {
-    let is_new = has_vault(site) && Preferences::read(site.home()).recovery == Recovery::Unchosen;
-    Ok(Answer::Go(if is_new {
+    Ok(Answer::Go(if lacks_way_back(site) {
         format!("{}&done={done}", with_next("/notify", next))
     } else {
         next.to_owned()
@@ -190,12 +190,13 @@ pub(super) async fn change(site: &Site, mut form: Form) -> Outcome {
 
 pub(super) async fn ask_for_code(site: &Site, form: &Form) -> Outcome {
     let (language, next) = (form.language, next_of(&form.sent));
-    let Some(hub) = mailing_hub(site).await?.filter(|hub| !hub.mail.is_empty() && !hub.mail_confirmed) else {
+    let hub = mailing_hub(site).await?;
+    let Some(address) = hub.as_ref().and_then(HubRow::unconfirmed_mail) else {
         return onward(site, &Sent::default(), next).await;
     };
     let title = language.say("notify-code-title");
     let body = html! {
-        div.head { h1 { (title) } p { (language.with("hubs-mail-sent", [("address", hub.mail.as_str().into())])) } }
+        div.head { h1 { (title) } p { (language.with("hubs-mail-sent", [("address", address.into())])) } }
         (form.summary())
         form.flow.narrow method="post" action="/notify/code" data-code {
             input type="hidden" name="next" value=(next);
@@ -217,12 +218,4 @@ pub(super) async fn confirm(site: &Site, mut form: Form) -> Outcome {
         Err(error) => form.error("code", &error),
     }
     ask_for_code(site, &form).await
-}
-
-/// She has saved her sign-in link.
-pub(super) async fn note_link(site: &Site) -> Outcome {
-    if lacks_way_back(site).await? {
-        Preferences::change(site.home(), |preferences| preferences.recovery = Recovery::Link)?;
-    }
-    Ok(Answer::Go("/home".to_owned()))
 }

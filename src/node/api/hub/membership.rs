@@ -79,6 +79,9 @@ pub struct Membership {
     /// An address that the hub has deleted.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub mail_ended: Option<String>,
+    /// An address that replaces the confirmed one when its code is entered.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub mail_next: Option<String>,
     pub joined: Timestamp,
     /// From then on the mailbox is only drained.
     pub left: Option<Timestamp>,
@@ -96,6 +99,13 @@ impl Membership {
 
     pub fn is_used(&self) -> bool {
         self.left.is_none()
+    }
+
+    /// The address that waits for its code.
+    pub fn unconfirmed_mail(&self) -> Option<&str> {
+        self.mail_next
+            .as_deref()
+            .or((!self.mail_confirmed && !self.mail.is_empty()).then_some(self.mail.as_str()))
     }
 
     /// Its name, else its domain, else the end of its peer id.
@@ -222,6 +232,9 @@ pub struct HubRow {
     /// An address that the hub no longer notifies, because its mail server refused it or its owner unsubscribed.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub mail_ended: Option<String>,
+    /// An address that replaces the confirmed one when its code is entered.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub mail_next: Option<String>,
     /// When it last answered, to the minute.
     #[serde(with = "rfc3339::optional")]
     #[schemars(with = "Option<schemas::DateTime>")]
@@ -244,6 +257,14 @@ pub struct HubRow {
 }
 
 impl HubRow {
+    /// The address that waits for its code.
+    #[doc(hidden)]
+    pub fn unconfirmed_mail(&self) -> Option<&str> {
+        self.mail_next
+            .as_deref()
+            .or((!self.mail_confirmed && !self.mail.is_empty()).then_some(self.mail.as_str()))
+    }
+
     #[doc(hidden)]
     pub const OTHER_COMPUTER_HINT: &str = "use Knack on one computer only; to move, restore a fresh backup on the new one and delete the old home";
 
@@ -288,6 +309,7 @@ impl HubList {
             mail: one.mail.clone(),
             mail_confirmed: one.mail_confirmed,
             mail_ended: one.mail_ended.clone(),
+            mail_next: one.mail_next.clone(),
             last_contact: one.last_contact,
             silent: now.since_ms(one.last_contact.unwrap_or(one.joined)) > STANDBY_SILENCE_MS,
             lost: one.is_lost,

@@ -64,8 +64,8 @@ impl Node {
                     drop((permit, sender.send(encode(&wire::hex(&wire::encode(&response))))));
                 });
             }
-            (Errand::SendSignInCode { address, language, code }, requester) => {
-                self.queue_sign_in(address, language, code, requester).await;
+            (Errand::SendSignInCode { address, language, code, may_wait }, requester) => {
+                self.queue_sign_in(address, language, code, may_wait, requester).await;
             }
             (_, requester) => self.respond_as_hub(requester, Response::Denied(Denial::Unsupported)).await,
         }

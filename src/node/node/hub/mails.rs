@@ -57,6 +57,7 @@ struct Confirmation {
     /// `None` once the member was told that the code is on its way.
     requester: Option<Requester>,
     deadline: Instant,
+    is_sign_in: bool,
 }
 
 impl Mails {
@@ -82,6 +83,7 @@ impl Mails {
 
     fn queue(&mut self, address: String, language: String, kind: MailKind, requester: Option<Requester>) {
         let (number, deadline) = (self.number(), Instant::now() + CONFIRMATION_TIMEOUT);
+        let is_sign_in = matches!(kind, MailKind::SignIn { .. });
         let mail = DueMail {
             number,
             address,
@@ -92,7 +94,7 @@ impl Mails {
             expires: Some(now().plus_ms(SIGN_IN_CODE_TTL_MS)),
         };
         self.codes += 1;
-        self.confirmations.insert(number, Confirmation { mail: Some(mail), requester, deadline });
+        self.confirmations.insert(number, Confirmation { mail: Some(mail), requester, deadline, is_sign_in });
     }
 
     fn number(&mut self) -> u64 {
@@ -105,6 +107,14 @@ impl Mails {
         let (&number, first) = self.confirmations.iter_mut().find(|(_, one)| one.requester.is_some())?;
         let is_overdue = first.deadline <= Instant::now();
         let requester = first.requester.take_if(|_| is_overdue)?;
+        if first.is_sign_in {
+            // She is told of an outage, and the outbox goes on trying.
+            let is_down = self.outbox.counters().outage.is_some();
+            return Some((
+                requester,
+                if is_down { Response::Denied(Denial::Unreachable) } else { Response::Done },
+            ));
+        }
         if !self.is_unreachable && self.listed_at.is_some_and(|at| at.elapsed() < CONFIRMATION_TIMEOUT) {
             return Some((requester, Response::Done));
         }
@@ -128,16 +138,20 @@ impl Node {
         server.mails.queue(address, language, MailKind::Confirmation { code }, Some(requester));
     }
 
-    /// The answer does not wait for the relay, which would tell whose address the hub has.
     pub(super) async fn queue_sign_in(
         &mut self,
         address: String,
         language: String,
         code: String,
+        may_wait: bool,
         requester: Requester,
     ) {
-        if let Some(server) = self.hub_server.as_mut().filter(|server| !server.mails.is_full()) {
-            server.mails.queue(address, language, MailKind::SignIn { code }, None);
+        let kind = MailKind::SignIn { code };
+        match self.hub_server.as_mut().filter(|server| !server.mails.is_full()) {
+            Some(server) if may_wait => return server.mails.queue(address, language, kind, Some(requester)),
+            Some(server) => server.mails.queue(address, language, kind, None),
+            None if may_wait => return self.respond_as_hub(requester, Response::Denied(Denial::Busy)).await,
+            None => {}
         }
         self.respond_as_hub(requester, Response::Done).await;
     }

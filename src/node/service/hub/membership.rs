@@ -72,11 +72,16 @@ impl OpenHome {
             Change::Offers { members_only, mail } => {
                 (one.members_only, one.offers_mail) = (members_only, mail)
             }
+            Change::Mail { address, confirmed: false } if one.mail_confirmed && !address.is_empty() => {
+                one.mail_next = Some(address);
+            }
             Change::Mail { address, confirmed } => {
-                (one.mail, one.mail_confirmed, one.mail_ended) = (address, confirmed, None);
+                (one.mail, one.mail_confirmed, one.mail_ended, one.mail_next) =
+                    (address, confirmed, None, None);
             }
             Change::MailEnded if one.mail_confirmed => {
                 (one.mail_ended, one.mail_confirmed) = (Some(std::mem::take(&mut one.mail)), false);
+                one.mail = one.mail_next.take().unwrap_or_default();
             }
             Change::MailEnded => {}
             Change::Lost(is_lost) => {

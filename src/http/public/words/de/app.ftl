@@ -10,4 +10,5 @@ shell-crashed = Knack konnte das nicht abschließen. Falls Sie eine Datei gewäh
 shell-unsupported = Dieser Browser kann Knack nicht ausführen: Ihm fehlt WebAssembly, etwa im Blockierungsmodus, oder er ist zu alt. Öffnen Sie den Link in einem anderen.
 shell-file = Die Datei lässt sich nicht öffnen. Wählen Sie sie erneut.
 shell-retry = Erneut versuchen
+shell-forgets = Dieser Browser speichert nichts für Knack: Er ist voll oder so eingestellt. Wenn Sie diese Seite schließen oder neu laden, sind Sie abgemeldet.
 shell-passkey = Es wurde kein Passkey verwendet: Der Vorgang wurde abgebrochen, oder die Passkeys dieses Geräts können keinen Schlüssel schützen. Versuchen Sie es erneut oder wählen Sie einen anderen Weg.

@@ -10,4 +10,5 @@ shell-crashed = Knack could not finish this. If you chose a file, it cannot be r
 shell-unsupported = This browser cannot run Knack: it lacks WebAssembly, as in Lockdown Mode, or is too old. Open the link in another one.
 shell-file = The file cannot be opened. Choose it again.
 shell-retry = Try again
+shell-forgets = This browser stores nothing for Knack: it is full, or set that way. You are signed out when you close or reload this page.
 shell-passkey = No passkey was used: it was cancelled, or this device's passkeys cannot protect a key. Try again, or choose another way.
