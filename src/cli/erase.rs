@@ -16,8 +16,8 @@ use crate::{
 
 /// Erase everything: your profiles, your data at employers and hubs, your keys and files
 ///
-/// Withdraws every profile and posting, asks every recipient to delete your data, ends the links of your portfolios and
-/// closes your mailboxes. Then it stops the node and deletes the home. Your credentials become unusable; backups and
+/// Withdraws every profile and posting, asks every recipient, school and issuer to delete your data, ends the links of
+/// your portfolios and certificates, and closes your mailboxes. Then it stops the node and deletes the home. Your credentials become unusable; backups and
 /// exports remain. If somebody has not confirmed, it names them, deletes nothing and exits with 6: run it again later.
 /// After an interruption, run it again.
 #[derive(Debug, clap::Args)]
@@ -113,6 +113,10 @@ impl Args {
                     for one in plan.recipients.iter().filter(|one| one.reachable) {
                         screen.say(&format!("{} is asked to delete your data", shown(one.label())));
                     }
+                    if plan.issuers.iter().any(|one| one.reachable) {
+                        screen.say("the check links of your certificates end, and with them the QR codes on your papers");
+                    }
+                    plan.issuers.iter().for_each(|one| screen.say(&register_of(one)));
                 }
             }
             screen.say(
@@ -144,6 +148,7 @@ pub(super) fn tell(report: &EraseReport, done: &str, screen: &Screen) -> ExitCod
         for one in &report.contact_yourself {
             data!("ask {} yourself, since their node is unknown {}", shown(one.label()), one.contact);
         }
+        report.issuers.iter().for_each(|one| data!("{}", register_of(one)));
         if let Some(since) = report.unrecorded_since {
             data!(
                 "this home was restored from a backup of {}: ask later recipients yourself",
@@ -161,6 +166,14 @@ pub(super) fn tell(report: &EraseReport, done: &str, screen: &Screen) -> ExitCod
     screen.say("your keys are kept, so that the requests can be repeated and confirmed");
     screen.say("try: run this again later; --force deletes the keys without waiting for that");
     ExitCode::from(Exit::Network as u8)
+}
+
+fn register_of(issuer: &Recipient) -> String {
+    let rest = match issuer.reachable {
+        true => "it is asked to delete the entry, and may be obliged to keep it",
+        false => "ask it yourself to delete the entry and to end any check link",
+    };
+    format!("{} keeps you in its register: {rest}", shown(issuer.label()))
 }
 
 fn unconfirmed(Unconfirmed { step, name, contact, .. }: &Unconfirmed) -> String {

@@ -198,6 +198,9 @@ impl Args {
             Action::List(which) => {
                 let rows = issuer.all_pickups(&which.filter()).await?;
                 screen.show(&rows, || list(&rows, screen));
+                for number in client.privacy().register_requests().await? {
+                    screen.say(&format!("the person of pickup {number} asks for erasure: decide under Recipients, in `knack open`"));
+                }
             }
             Action::Export { which, files } => {
                 let mut rows = issuer.all_pickups(&which.filter()).await?;

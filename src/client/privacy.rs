@@ -1,5 +1,6 @@
 //! Discreet publication, exports of personal data, and erasing everything.
 
+mod custodians;
 mod document;
 mod erasure;
 mod export;

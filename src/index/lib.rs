@@ -59,6 +59,9 @@ use self::{concepts::Concepts, forward::Forward, schema::Fields};
 /// replaced within days.
 const DELETED_MAX: f32 = 0.5;
 
+/// The largest index for whose rewriting [`SummaryIndex::purge`] waits.
+const PURGE_WAITED_MAX: usize = 20_000;
+
 /// Why the index could not be used.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum IndexError {
@@ -232,6 +235,43 @@ impl SummaryIndex {
         self.outdated.clear();
         self.changed = false;
         Ok(())
+    }
+
+    /// Whether the files still hold the words of a summary that was removed or replaced before the last commit.
+    #[doc(hidden)]
+    pub fn has_deleted(&self) -> bool {
+        self.reader.searcher().segment_readers().iter().any(|segment| segment.has_deletes())
+    }
+
+    /// Commits, and rewrites those files. A large index does so in the background, and a later commit deletes the old ones.
+    #[doc(hidden)]
+    pub fn purge(&mut self) -> Result<(), IndexError> {
+        self.commit()?;
+        self.try_purge().map_err(|e| storage(&self.place, "rewritten", &e))
+    }
+
+    fn try_purge(&mut self) -> tantivy::Result<()> {
+        let waits = self.summaries() <= PURGE_WAITED_MAX;
+        // A merge that was running makes a part that has deleted summaries again.
+        for _ in 0..2 {
+            let parts = self.index.searchable_segment_metas()?.into_iter();
+            let stale = Vec::from_iter(parts.filter(|part| part.has_deletes()).map(|part| part.id()));
+            for part in stale {
+                let merged = self.writer()?.merge(&[part]);
+                if waits {
+                    // It fails if such a merge has replaced the part.
+                    let _ = merged.wait();
+                }
+            }
+            if !waits {
+                return Ok(());
+            }
+        }
+        self.reader.reload()?;
+        if let Ok(mut forward) = self.forward.try_write() {
+            forward.retain(&self.reader.searcher());
+        }
+        self.writer()?.garbage_collect_files().wait().map(drop)
     }
 
     /// The serial of the last commit; 0 when the index is new. Everything up to it is in the index.

@@ -43,6 +43,14 @@ impl SummaryIndex {
         Ok(())
     }
 
+    pub fn has_deleted(&self) -> bool {
+        false
+    }
+
+    pub fn purge(&mut self) -> Result<(), IndexError> {
+        Ok(())
+    }
+
     pub fn serial(&self) -> u64 {
         0
     }

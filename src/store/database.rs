@@ -70,6 +70,9 @@ impl Form {
     }
 }
 
+/// The largest file that [`Database::scrub`] rewrites. Nothing else can use it meanwhile.
+const REWRITTEN_BYTES_MAX: u64 = 64 << 20;
+
 /// The name of a copy that is only read.
 const COPY: &str = "copy.db";
 
@@ -344,6 +347,16 @@ impl Database {
         let done = tap.checkpoint(Checkpoint::Required, run);
         self.owes_checkpoint.store(done.is_none(), Ordering::Relaxed);
         done.unwrap_or(Ok(()))
+    }
+
+    /// Commits, and takes deleted rows out of the log. A small file is also rewritten, since `secure_delete` misses the
+    /// copies that an earlier rebalancing has left.
+    pub fn scrub(&self) -> Result<(), StoreError> {
+        self.commit()?;
+        if self.size_bytes() <= REWRITTEN_BYTES_MAX {
+            self.read(|c| c.execute_batch("vacuum"))?;
+        }
+        self.checkpoint()
     }
 
     fn run_checkpoint(&self, connection: &Connection, mode: &str) -> Result<(), StoreError> {

@@ -8,7 +8,7 @@ use knackmesh_protocol::{
 };
 use serde::{Deserialize, Serialize};
 
-use super::{Inquiries, Parcel, Store, StoreError, Thread, events::EventKind, natural, records};
+use super::{Inquiries, Parcel, Progress, Store, StoreError, Thread, events::EventKind, natural, records};
 
 /// An erasure that the webhook has yet to report. It holds no DID.
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
@@ -69,6 +69,25 @@ impl Inquiries {
         Ok(())
     }
 
+    /// Erases the rest of the inquiries to the pseudonyms in `erasure`, for somebody who has left: their summaries, and
+    /// those that she has not answered.
+    #[doc(hidden)]
+    pub fn erase_rest(&self, erasure: &mut Erasure) -> Result<(), StoreError> {
+        for (number, mut thread) in self.all(true)? {
+            if !erasure.views.contains(&thread.other()) || thread.summary.take().is_none() {
+                continue;
+            }
+            if self.journal(number)?.erased.is_some() {
+                self.put(number, &thread)?;
+            } else {
+                let thread = Thread { state: Progress::Ended, recalled: Some(erasure.at), ..thread };
+                self.erase(number, thread, erasure.at)?;
+                erasure.inquiries.push(number);
+            }
+        }
+        Ok(())
+    }
+
     /// Erases the presentation, the CV and the letters of both sides, queued ones included: a reply may quote the candidate.
     #[doc(hidden)]
     pub fn erase(&self, number: u64, mut thread: Thread, at: Timestamp) -> Result<(), StoreError> {
@@ -123,6 +142,13 @@ impl Store {
     pub fn compact(&self) -> Result<(), StoreError> {
         self.flush()?;
         self.database.read(|c| c.execute_batch("vacuum"))
+    }
+
+    /// As [`Store::compact`] with the log emptied, but a large file is not rewritten. Returns its bytes.
+    #[doc(hidden)]
+    pub fn scrub(&self) -> Result<u64, StoreError> {
+        self.flush()?;
+        self.database.scrub().map(|()| self.database.size_bytes())
     }
 
     /// Queues an event. Anybody can cause one that erased nothing, so those get only a tenth of the queue.

@@ -79,6 +79,7 @@ kinds! {
         EnrolmentDeclined "enrolment.declined",
         CertificateCollected "certificate.collected",
         CertificateRevoked "certificate.revoked",
+        CertificateErasureRequested "certificate.erasure_requested",
         CertificateErased "certificate.erased",
     }
     Both {

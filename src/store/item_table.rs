@@ -218,6 +218,12 @@ impl ItemTable {
         self.file.marking(self.file.commit())
     }
 
+    /// Leaves what was deleted in no file.
+    pub fn scrub(&self) -> Result<(), StoreError> {
+        self.commit()?;
+        self.file.marking(self.file.database.scrub())
+    }
+
     /// Accepts changes again after a failed commit.
     pub fn clear_failure(&self) {
         *self.file.failure() = None;

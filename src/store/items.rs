@@ -332,6 +332,12 @@ impl Items {
         self.with(Trees::flush)
     }
 
+    /// Leaves the summaries that were removed in no file.
+    #[doc(hidden)]
+    pub fn scrub(&self) -> Result<(), StoreError> {
+        self.with(|trees| trees.items.scrub())
+    }
+
     /// Bytes on disk.
     pub fn size_bytes(&self) -> u64 {
         self.trees

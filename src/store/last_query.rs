@@ -30,6 +30,11 @@ impl Store {
         Ok(values)
     }
 
+    /// Whether any value has these bytes. None is decoded.
+    pub fn query_mentions(&self, bytes: &[u8]) -> Result<bool, StoreError> {
+        self.database.scalar("select exists (select 1 from last_query where instr(value, ?1))", [bytes])
+    }
+
     /// Replaces the value of a name, or all values below it.
     pub fn replace_query_values(&self, name: &str, values: Vec<(String, Vec<u8>)>) -> Result<(), StoreError> {
         self.database.write(|c| {

@@ -217,6 +217,18 @@ impl Pickups<'_> {
         Ok(self.select("credential = ?1", [Id::of(id.as_bytes()).0])?.pop())
     }
 
+    /// The pickups that this DID has collected.
+    pub fn of_holder(&self, holder: &Did) -> Result<Vec<PickupRecord>, StoreError> {
+        let mut all = self.select("instr(value, ?1)", [wire::encode(holder)])?;
+        all.retain(|record| record.collected.as_ref().is_some_and(|one| one.holder == *holder));
+        Ok(all)
+    }
+
+    /// The pickups for this address, which is in lower case.
+    pub fn of_address(&self, email: &str) -> Result<Vec<PickupRecord>, StoreError> {
+        self.select("email = nullif(?1, '')", [email])
+    }
+
     /// A person's pickups of a batch, newest first. Where either lacks an address, the name decides.
     pub fn of_person(&self, name: &str, email: &str, batch: &str) -> Result<Vec<PickupRecord>, StoreError> {
         let same = "number in (select number from pickups where email = nullif(?2, '')

@@ -304,6 +304,11 @@ impl SavedJobs<'_> {
             || was_marked)
     }
 
+    /// The pseudonyms among the matches of all jobs.
+    pub fn matched_views(&self) -> Result<Vec<String>, StoreError> {
+        self.0.column("select distinct view from job_matches", [])
+    }
+
     /// When the next match expires.
     pub fn next_expiry(&self) -> Result<Option<Timestamp>, StoreError> {
         let sql = "select min(at) from

@@ -13,6 +13,7 @@ mod browser;
 mod checklist;
 mod devices;
 mod entrance;
+mod erasure;
 mod evidence;
 mod feeds;
 mod first_steps;

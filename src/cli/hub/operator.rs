@@ -210,6 +210,7 @@ pub(crate) async fn warn(home: &Home, screen: &Screen) {
 /// Erase a member from the hub that you run, or bar an organisation
 ///
 /// A member's messages, e-mail address, phone app data, check links and status lists are deleted, and the profile is withdrawn.
+/// Hosted workspaces erase the member too, except in the registers of issuers, who are asked.
 /// It cannot join again for 120 days, even with an invitation, unless you undo that: see `knack hub log`.
 #[derive(Debug, clap::Args)]
 #[command(after_help = "Examples:
@@ -241,9 +242,14 @@ impl Remove {
                 return Err(Error::new(Exit::Refused, "this hub has no such mailbox", hint));
             }
         };
+        let is_member = matches!(measure, Measure::Erase(_));
         let decided = console.decide_plainly(measure, &self.why.reason, &subject).await?;
         screen.show(&json!({ "removed": removed }), || {
             data!("removed {}", self.mailbox);
+            if is_member {
+                screen.say("hosted employers and schools erase this member too, and the check links of their certificates end");
+                screen.say("hosted issuers keep the name in their registers, and are asked; other organisations are not reached");
+            }
             tell(&decided, screen);
         });
         Ok(ExitCode::SUCCESS)

@@ -5,15 +5,17 @@
 use std::{collections::BTreeSet, time::Duration};
 
 use futures::future::join_all;
-use tokio::time::{Instant, sleep};
+use tokio::time::{Instant, sleep, timeout};
 
-use super::{Erase, ErasePlan, EraseReport, Privacy, Step, Unconfirmed};
+use super::{Erase, ErasePlan, EraseReport, Privacy, Recipient, Step, Unconfirmed};
 use crate::{
     Client,
     admin::reserve,
     api::{
-        Code, Error, Exit, inquiry::delivery::Delivery, jobs::applications::ApplicationState,
-        privacy::MayBeListed,
+        Code, Error, Exit,
+        inquiry::delivery::Delivery,
+        jobs::{applications::ApplicationState, enrolments::EnrolmentState},
+        privacy::{Custodian, Custody, MayBeListed},
     },
     home::{Config, Home},
     hub_settings::HubSettings,
@@ -33,6 +35,10 @@ struct ProfileErasure {
     client: Client,
     /// The node that was started for it, since none ran.
     node: Option<Running>,
+    /// The custodians that can be reached, and have not confirmed.
+    custodians: Vec<Custodian>,
+    /// The employers who have only her summary. Anybody can write to her, so none of them may hold up her erasure.
+    senders: Vec<Custodian>,
     report: EraseReport,
 }
 
@@ -53,14 +59,23 @@ impl Privacy<'_> {
             plan.profiles.push(home.profile_file().name);
             plan.issued += client.admin().status().await?.issued;
             plan.recipients.extend(client.privacy().recipients().await?);
+            for one in client.privacy().custodians().await? {
+                match one.custody {
+                    Custody::Summary => {}
+                    Custody::Reason | Custody::Enrolment => plan.recipients.push(one.recipient),
+                    Custody::Register => plan.issuers.push(one.recipient),
+                }
+            }
             credentials.extend(client.wallet().credentials().await?.into_iter().map(|row| row.checks.id));
         }
         let mut named = BTreeSet::new();
         plan.recipients.retain(|one| named.insert((one.to.clone(), one.reachable)));
+        name_once(&mut plan.issuers);
         Ok(update!(ErasePlan { credentials: credentials.len(), ..plan }))
     }
 
-    /// Withdraws every profile and posting, asks every recipient to delete, ends the links of portfolios and closes the mailboxes.
+    /// Withdraws every profile and posting, asks every recipient, school and issuer to delete, ends the links of portfolios
+    /// and certificates, and closes the mailboxes.
     /// Then it stops the nodes, and deletes keys and files. After a kill, calling it again finishes it.
     ///
     /// While anything is unconfirmed it deletes nothing, unless forced: without the keys no request can be repeated.
@@ -108,7 +123,14 @@ impl Privacy<'_> {
         // One after the other, so that no two profiles sign in the same instant.
         for home in homes {
             let (name, client) = (home.profile_file().name, self.client.profiles().switch_to(home).await?);
-            let mut one = ProfileErasure { name, client, node: None, report: EraseReport::default() };
+            let mut one = ProfileErasure {
+                name,
+                client,
+                node: None,
+                custodians: Vec::new(),
+                senders: Vec::new(),
+                report: EraseReport::default(),
+            };
             let begun = one.begin(home.is_profile() && homes.len() == 1).await;
             one.note_failure(begun);
             all.push(one);
@@ -124,6 +146,7 @@ impl Privacy<'_> {
         let mut report = EraseReport::default();
         for mut one in all {
             if may_close {
+                let _ = timeout(HANDING_OVER, one.ask_to_forget(&one.senders)).await;
                 let open =
                     one.client.hub().close_mailboxes().await.map(|open| one.note_all(Step::Mailbox, open));
                 one.note_failure(open);
@@ -134,10 +157,18 @@ impl Privacy<'_> {
             one.client.release().await;
             report.unconfirmed.append(&mut one.report.unconfirmed);
             report.contact_yourself.append(&mut one.report.contact_yourself);
+            report.issuers.append(&mut one.report.issuers);
             report.unrecorded_since = report.unrecorded_since.or(one.report.unrecorded_since);
         }
+        name_once(&mut report.issuers);
         Ok(report)
     }
+}
+
+/// An issuer counts as reachable if any of its certificates leads there.
+fn name_once(issuers: &mut Vec<Recipient>) {
+    issuers.sort_by_key(|one| (one.to.clone(), !one.reachable));
+    issuers.dedup_by(|later, first| later.to == first.to);
 }
 
 impl ProfileErasure {
@@ -186,8 +217,13 @@ impl ProfileErasure {
         while needs_peer && client.admin().status().await?.peers == 0 && Instant::now() < end {
             sleep(POLL).await;
         }
-        for posting in postings {
-            client.jobs().withdraw_posting(posting.key).await?;
+        // Nobody would hear a withdrawal, and the next attempt would not know that.
+        if client.hub().gateways().await?.is_empty() && client.admin().status().await?.peers == 0 {
+            self.note_all(Step::Posting, postings.into_iter().map(|posting| posting.title));
+        } else {
+            for posting in postings {
+                client.jobs().withdraw_posting(posting.key).await?;
+            }
         }
         if is_member || is_listed {
             match client.publication().withdraw().await {
@@ -208,14 +244,48 @@ impl ProfileErasure {
         }
         self.report.contact_yourself = client.privacy().recipients().await?;
         self.report.contact_yourself.retain(|one| !one.reachable);
+        self.list_custodians(has_survivors).await?;
         client.workforce().withdraw_from_staff_maps().await
+    }
+
+    /// Issuers know her by the DID that all profiles share, so they are asked only when none stays.
+    async fn list_custodians(&mut self, has_survivors: bool) -> Result<(), Error> {
+        let mut all = self.client.privacy().custodians().await?;
+        all.retain(|one| !(has_survivors && one.custody.is_by_did()));
+        let issuers = all.iter().filter(|one| one.custody == Custody::Register);
+        self.report.issuers = issuers.map(|one| one.recipient.clone()).collect();
+        all.retain(|one| one.source.is_some());
+        (self.senders, self.custodians) = all.into_iter().partition(|one| one.custody == Custody::Summary);
+        for one in self.client.jobs().enrolments().await? {
+            // One that has not arrived yet could overtake the request.
+            if one.state == EnrolmentState::Sent || (has_survivors && one.state.is_open()) {
+                self.client.jobs().end_enrolment(one.request.course).await?;
+            }
+        }
+        Ok(())
+    }
+
+    /// Asks the custodians, and returns those that have not confirmed.
+    async fn ask_custodians(&mut self) -> Vec<Unconfirmed> {
+        let confirmed = self.ask_to_forget(&self.custodians).await;
+        let mut confirmed = confirmed.into_iter();
+        self.custodians.retain(|_| confirmed.next() != Some(true));
+        let open = self.custodians.iter();
+        open.map(|one| self.unconfirmed(Step::Deletion, one.recipient.label().to_owned())).collect()
+    }
+
+    async fn ask_to_forget(&self, all: &[Custodian]) -> Vec<bool> {
+        let privacy = self.client.privacy();
+        let asked = Vec::from_iter(all.iter().map(|one| privacy.ask_to_forget(one)));
+        join_all(asked).await
     }
 
     async fn await_confirmations(&mut self, end: Instant) -> Result<(), Error> {
         let handed_over = Instant::now() + HANDING_OVER;
         loop {
             self.client.hub().fetch_soon().await;
-            let mut open = self.open_steps().await?;
+            let unanswered = self.ask_custodians().await;
+            let mut open = [self.open_steps().await?, unanswered].concat();
             let is_hub_up = open.iter().all(|one| one.step != Step::Withdrawal);
             let is_sending = is_hub_up && Instant::now() < handed_over && self.has_queued_requests().await?;
             if open.is_empty() || (Instant::now() >= end && !is_sending) {

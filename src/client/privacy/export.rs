@@ -1,6 +1,6 @@
 //! Exports of personal data: the owner's own, and what an employer holds on one candidate.
 
-use std::collections::BTreeMap;
+use std::{collections::BTreeMap, time::Duration};
 
 use knackmesh_protocol::{skill::SkillId, time::Timestamp};
 use serde::Serialize;
@@ -10,10 +10,10 @@ use super::{Privacy, document};
 use crate::{
     Client,
     api::{
-        Error, Exit, ProfileOrder,
+        Code, Error, Exit, ProfileOrder,
         hub::{directory::Association, membership::Membership},
         inquiry::details::Attachment,
-        jobs::enrolments::Enrolment,
+        jobs::{alerts::AlertReport, enrolments::Enrolment},
         method::encode,
         place::PlaceReport,
         privacy::{FindCandidate, GetPreferences, GetWaitingReply, ListJoinedSurveys},
@@ -27,6 +27,9 @@ use crate::{
     store::records,
     taxonomies,
 };
+
+/// How long an export waits for a hub.
+const ALERT_WAIT: Duration = Duration::from_secs(10);
 
 /// Personal data, in forms that need no Knack. It holds no secret key.
 #[derive(Clone, Debug, Serialize)]
@@ -152,7 +155,7 @@ impl Privacy<'_> {
     /// inquiry, a pseudonym or a DID.
     ///
     /// # Errors
-    /// [`Code::CANDIDATE_UNKNOWN`](crate::api::Code::CANDIDATE_UNKNOWN).
+    /// [`Code::CANDIDATE_UNKNOWN`].
     pub async fn export_candidate(&self, who: &str) -> Result<DataExport, Error> {
         let client = self.client;
         let record = client.call(&FindCandidate { who: who.to_owned() }).await?;
@@ -231,7 +234,18 @@ async fn add_profile(export: &mut DataExport, client: &Client, number: usize) ->
     for section in records::sections() {
         add_section(export, client, section, number).await?;
     }
-    Ok(())
+    add_job_alert(export, client).await
+}
+
+/// Only her hub keeps it, so no stored record declares it.
+async fn add_job_alert(export: &mut DataExport, client: &Client) -> Result<(), Error> {
+    match tokio::time::timeout(ALERT_WAIT, client.hub().job_alert()).await {
+        Ok(Ok(None)) => Ok(()),
+        Ok(Ok(alert)) => export.add("Job alert", AlertReport::from(alert)),
+        Ok(Err(error)) if error.code == Code::HUB_UNSUPPORTED => Ok(()),
+        _ => export
+            .add("Job alert", "Your hub keeps it if you have one, and did not answer. Download again later."),
+    }
 }
 
 /// Adds a section that the stored records declare. `number` is the profile's.

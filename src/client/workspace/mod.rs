@@ -1,5 +1,6 @@
 //! Workspaces: an organisation's home for several people, on its own server or hosted by a hub.
 
+mod erasures;
 mod hosting;
 mod owners;
 mod schools;

@@ -49,6 +49,8 @@ pub struct Host {
     background: Semaphore,
     /// Signals each change of the register.
     register: watch::Sender<()>,
+    /// Signals that a profile was withdrawn, or a member erased.
+    erasures: watch::Sender<()>,
 }
 
 #[derive(Debug, Default)]
@@ -84,6 +86,7 @@ impl Host {
             searches: Semaphore::new(WORKSPACE_SEARCHES_MAX),
             background: Semaphore::new(1),
             register: watch::Sender::new(()),
+            erasures: watch::Sender::new(()),
         }))
     }
 
@@ -96,6 +99,9 @@ impl Host {
                     lock(&bell.keys).insert(key);
                     bell.notify.notify_one();
                 }
+            }
+            if arrivals.has_erasures {
+                self.erasures.send_replace(());
             }
             if arrivals.has_register_changed {
                 self.register.send_replace(());
@@ -271,6 +277,7 @@ impl Workspace<'_> {
         tokio::select! {
             () = Scheduler::default().run(self.client, Place::Workspace) => {}
             () = listening => {}
+            () = self.follow_erasures(tenancy, tenancy.host.erasures.subscribe()) => {}
         }
     }
 

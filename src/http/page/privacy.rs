@@ -15,7 +15,7 @@ use super::{
     words::{Language, Translate},
 };
 use crate::{
-    api::Error,
+    api::{Error, privacy::Custody},
     client::privacy::{DataExport, Erase, EraseReport, Recipient, Step, Unconfirmed},
 };
 
@@ -91,6 +91,42 @@ fn recipients(language: Language, all: &[Recipient], names: &Names) -> Markup {
     }
 }
 
+/// What outlasts an erasure, and whom to ask about it.
+fn remains(language: Language, issuers: &[Recipient], names: &Names) -> Markup {
+    html! {
+        h2 { (language.say("erase-stays")) }
+        @for (message, reachable) in [("erase-registers", true), ("erase-registers-yourself", false)] {
+            @let some: Vec<_> = issuers.iter().filter(|one| one.reachable == reachable).collect();
+            @if !some.is_empty() {
+                p { (language.say(message)) }
+                ul { @for one in some { li { (who(language, one, names)) } } }
+            }
+        }
+        p { (language.say("erase-stays-others")) }
+    }
+}
+
+/// For Privacy: the schools and issuers that have her name.
+pub(super) async fn schools(site: &Site, language: Language, names: &Names) -> Result<Markup, Error> {
+    let mut all = site.client().privacy().custodians().await?;
+    all.retain(|one| one.custody.is_by_did() && one.recipient.reachable);
+    Ok(html! {
+        @if !all.is_empty() {
+            section #schools {
+                h2 { (language.say("seen-schools")) }
+                ul.panel.ruled-list {
+                    @for one in &all {
+                        li {
+                            h3 { (who(language, &one.recipient, names)) }
+                            p { (language.say(if one.custody == Custody::Register { "seen-register" } else { "seen-enrolment" })) }
+                        }
+                    }
+                }
+            }
+        }
+    })
+}
+
 async fn ask_to_erase(site: &Site, form: &Form) -> Outcome {
     let (language, plan) = (form.language, site.client().privacy().erase_plan().await?);
     let names = Names::read(site).await?;
@@ -100,8 +136,10 @@ async fn ask_to_erase(site: &Site, form: &Form) -> Outcome {
         (form.summary())
         form.panel.flow method="post" action="/erase" {
             (recipients(language, &plan.recipients, &names))
+            (remains(language, &plan.issuers, &names))
             div.note.care {
                 strong { (language.say("erase-final")) }
+                @if plan.issuers.iter().any(|one| one.reachable) { p { (language.say("erase-check-links")) } }
                 @if plan.credentials > 0 { p { (language.with("erase-credentials", [("n", plan.credentials.into())])) } }
                 p { (language.say("erase-backups")) " " a href="/my-data.zip" { (language.say("data-download")) } }
                 @if plan.profiles.len() > 1 { p { (language.say("erase-together")) } }
@@ -177,6 +215,7 @@ async fn carry_out(
     let title = language.say(match (report.erased, is_whole) {
         (false, _) => "erase-waiting",
         (true, true) if report.unrecorded_since.is_some() => "erase-done-partly",
+        (true, true) if !report.issuers.is_empty() => "erase-done-registers",
         (true, true) => "erase-done",
         (true, false) => "remove-done",
     });
@@ -187,6 +226,7 @@ async fn carry_out(
             ul { @for one in report.unconfirmed.iter().filter(|one| named.insert((one.step as u8, &one.name))) { li { (unconfirmed(language, one, &names)) } } }
         }
         (recipients(language, &report.contact_yourself, &names))
+        @if report.erased && is_whole { (remains(language, &report.issuers, &names)) }
         @if let Some(since) = report.unrecorded_since { p { (language.with("seen-restored", [("day", dates::day(language, since).into())])) } }
         @if !report.left.is_empty() { h2 { (language.say("erase-left")) } ul { @for path in &report.left { li { (path) } } } }
     };

@@ -2,6 +2,7 @@
 
 use knackmesh_protocol::{
     key::PublicKey,
+    recall::Forget,
     skill::SkillId,
     summary::{Content, Identifier},
     text::counted,
@@ -13,7 +14,7 @@ use serde_json::{Map, Value};
 
 use super::{
     Code, Error, Exit, JoinedReport, hub::search::HubAnswers, inquiry::details::Acceptance, method::methods,
-    rfc3339, schemas,
+    publication::proofs::Source, rfc3339, schemas,
 };
 
 impl Code {
@@ -211,6 +212,9 @@ pub struct ErasePlan {
     pub credentials: usize,
     /// Who may still hold data, each under the first profile that gave them any.
     pub recipients: Vec<Recipient>,
+    /// The issuers whose registers keep the owner's name. Those that are reachable end her check links, and are asked to
+    /// delete the entry.
+    pub issuers: Vec<Recipient>,
     /// Whether the home runs a hub, whose members would lose their mailboxes.
     pub runs_hub: bool,
     /// How many credentials it has issued, which nobody could revoke afterwards.
@@ -248,6 +252,8 @@ pub struct EraseReport {
     pub unconfirmed: Vec<Unconfirmed>,
     /// Recipients whom the owner has to ask, since Knack cannot reach them.
     pub contact_yourself: Vec<Recipient>,
+    /// The issuers whose registers keep the owner's name until they delete it. She has to ask those that are not reachable.
+    pub issuers: Vec<Recipient>,
     /// The date of the backup that the home was restored from: it does not know later recipients.
     #[serde(with = "rfc3339::optional")]
     #[schemars(with = "Option<schemas::DateTime>")]
@@ -284,7 +290,7 @@ pub enum Step {
     Deletion,
     /// The named link of a portfolio still works.
     Link,
-    /// A hub still shows the named posting.
+    /// The named posting may still be shown.
     Posting,
     /// A hub may still deliver the named application.
     Application,
@@ -292,6 +298,45 @@ pub enum Step {
     Mailbox,
     /// The profile could not be worked on; the name is the error.
     Failed,
+}
+
+/// Somebody who has data of the owner that no entry in the record of consent covers.
+#[derive(Clone, Debug, Serialize, Deserialize)]
+pub struct Custodian {
+    pub recipient: Recipient,
+    pub custody: Custody,
+    /// `None` for the issuer of a credential that came as a file.
+    pub source: Option<Source>,
+    pub request: Forget,
+}
+
+/// What a custodian has. Of two that apply, the later one counts.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+pub enum Custody {
+    /// The summary that an employer wrote to.
+    Summary,
+    /// Her reason for declining.
+    Reason,
+    Enrolment,
+    /// An entry in an issuer's register.
+    Register,
+}
+
+impl Custody {
+    /// Whether the custodian knows her by her DID, and not by her pseudonym.
+    pub fn is_by_did(self) -> bool {
+        self >= Custody::Enrolment
+    }
+}
+
+/// A member whom the operator has erased, as a workspace of her hub may know her.
+#[derive(Clone, Debug, Serialize, Deserialize)]
+pub struct ErasedMember {
+    pub view: PublicKey,
+    /// Her confirmed e-mail addresses, in lower case.
+    pub addresses: Vec<String>,
+    /// The number under which the hub brought her requests to that workspace.
+    pub party: u64,
 }
 
 /// What a searcher's home holds on one candidate, besides what the numbers lead to.
@@ -322,5 +367,20 @@ methods! {
     GetPreferences "privacy.preferences" {} -> Map<String, Value> => |home, _| home.store.preferences();
     GetWaitingReply "privacy.waiting_reply" { posting: PublicKey } -> Option<Acceptance>
         => |home, p| home.waiting_reply(&p.posting);
+    ListCustodians "privacy.custodians" {} -> Vec<Custodian> => |home, _| home.custodians();
+    /// The pickups whose people have asked for erasure, and about which the issuer has not decided.
+    ListErasureRequests "privacy.erasure_requests" {} -> Vec<u64> where Computer => |home, _| home.register_erasure_requests();
+    KeepRegisterEntry "privacy.keep_register_entry" { number: u64 } -> () where Computer => |home, p| home.keep_register_entry(p.number);
+    /// At a hub: whom a workspace has yet to erase, after those that are `done`.
+    SettleErasedMembers "privacy.settle_erased_members" { id: String, done: Vec<PublicKey> } -> Vec<ErasedMember>
+        where Computer, Internal => |home, p| home.settle_erased_members(&p.id, &p.done);
+    EraseMember "privacy.erase_member" (ErasedMember) -> () where Computer, Internal => |home, p| home.erase_member(&p.0);
+    /// The pseudonyms in the last query and among the matches of saved jobs.
+    ListFoundViews "privacy.found_views" {} -> Vec<PublicKey> where Computer, Internal => |home, _| home.found_views();
+    /// At a hub: those of them that are withdrawn, with their ceilings.
+    FindWithdrawn "privacy.find_withdrawn" (Vec<PublicKey>) -> Vec<(PublicKey, u64)> where Computer, Internal
+        => |node, p| Ok(node.find_withdrawn(&p.0));
+    ForgetWithdrawn "privacy.forget_withdrawn" (Vec<(PublicKey, u64)>) -> () where Computer, Internal
+        => |home, p| home.forget_withdrawn_at_hub(p.0);
     FindCandidate "privacy.find_candidate" { who: String } -> CandidateRecord where Computer => |home, p| home.find_candidate(&p.who);
 }

@@ -174,6 +174,8 @@ pub enum Waiting {
     Case(u64),
     /// A member's licence to be checked.
     Licence(u64),
+    /// A request to be erased from the register, by its pickup.
+    Erasure(u64),
     /// An owner's request for a new key, by its time.
     Key(u64),
     /// A workspace's request to be listed as a school, by the time of its creation.
@@ -187,7 +189,7 @@ impl Waiting {
         match self {
             Waiting::Conversation(_) | Waiting::Project(_) => roles.recruits(),
             Waiting::Case(_) | Waiting::Key(_) | Waiting::School(_) => roles.owner,
-            Waiting::Licence(_) => roles.issues(),
+            Waiting::Licence(_) | Waiting::Erasure(_) => roles.issues(),
         }
     }
 }
@@ -307,6 +309,8 @@ pub struct Arrivals {
     /// The keys for which a message or a request has come.
     pub recipients: Vec<NodeId>,
     pub has_register_changed: bool,
+    /// A profile was withdrawn, or the operator has erased a member.
+    pub has_erasures: bool,
 }
 
 /// What a sender is to the owner of its mail relay.

@@ -12,7 +12,7 @@ pub use self::results::score_lines;
 use crate::{
     api::{
         Code, Error, IssueOrder, ReasonRow, Refusal,
-        inquiry::details::{SHOWN_CV, SHOWN_NAME},
+        inquiry::details::{NO_CREDENTIAL, SHOWN_CV, SHOWN_NAME},
         issuer::batch::Rejection,
     },
     batch::{Batch, Fault, Row},
@@ -55,6 +55,8 @@ pub enum SharedItem<'a> {
     Name(&'a str),
     /// The file name of a CV.
     Cv(&'a str),
+    /// A reply without a credential.
+    NoCredential,
     /// Anything else.
     Other(&'a str),
 }
@@ -62,6 +64,9 @@ pub enum SharedItem<'a> {
 impl<'a> SharedItem<'a> {
     /// Reads a stored entry.
     pub fn of(entry: &'a str) -> Self {
+        if entry == NO_CREDENTIAL {
+            return SharedItem::NoCredential;
+        }
         let name = entry.strip_prefix(SHOWN_NAME).map(SharedItem::Name);
         name.or_else(|| entry.strip_prefix(SHOWN_CV).map(SharedItem::Cv)).unwrap_or(SharedItem::Other(entry))
     }

@@ -28,7 +28,6 @@ use crate::{
         matching::{JobQueries, LEADS, Recorded},
     },
     shared_index::SharedIndex,
-    store::StoreError,
 };
 
 const DEADLINE_MS: u64 = 6_000;
@@ -217,7 +216,7 @@ impl Node {
         Ok(Activity { open_jobs, admitted, is_connected, next_expiry })
     }
 
-    /// Counts an arriving summary, and deletes a withdrawn one from all jobs. If the disk refuses, the next search does.
+    /// Counts an arriving summary, and deletes a withdrawn one from all jobs and the last query. If the disk refuses, the next search does.
     pub(super) fn note_for_jobs(&mut self, change: &Change) {
         if matches!(change, Change::Keep(_) | Change::Forget(_)) {
             self.post.exchange.note_summary();
@@ -225,15 +224,9 @@ impl Node {
         match change {
             Change::Keep(Item::Summary(summary)) => self.job_news.note_arrival(summary.body().view()),
             Change::Keep(Item::Tombstone(tombstone)) => {
-                let store = &self.own.store;
-                let forget = || -> Result<(), StoreError> {
-                    if store.saved_jobs().forget(&tombstone.body().view(), tombstone.body().ceiling())? {
-                        store.flush_erased()
-                    } else {
-                        Ok(())
-                    }
-                };
-                if let Err(error) = forget() {
+                self.doorbell.note_erasure();
+                let withdrawn = (tombstone.body().view(), tombstone.body().ceiling());
+                if let Err(error) = self.own.forget_withdrawn(&[withdrawn]) {
                     warn!(%error, "a withdrawn summary is not deleted from saved jobs yet");
                 }
             }

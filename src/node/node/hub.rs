@@ -6,6 +6,7 @@ mod bars;
 pub(super) mod client_mode;
 mod console;
 mod directory;
+mod erasure;
 mod errands;
 pub(super) mod exchange;
 mod feeds;

@@ -26,6 +26,7 @@ mod publication;
 mod recovery;
 mod requests;
 mod running;
+mod scrubbing;
 mod search;
 mod summary_store;
 mod sweeps;
@@ -376,7 +377,7 @@ impl Node {
         self.connect_joined_hubs().await;
         self.own.enforce_retention();
         self.resume_counting();
-        let mut sweeps = sweeps::Sweeps::new(self.is_hosted);
+        let (mut sweeps, mut scrubs) = (sweeps::Sweeps::new(self.is_hosted), self.first_scrubs());
         self.tell_news();
         self.inputs.push_back(Input::Wake);
         let (mut pause, mut changes) = (None, 0);
@@ -390,6 +391,7 @@ impl Node {
             if let Err(e) = self.deliver().await {
                 break Err(e);
             }
+            let scrub = self.scrub(&mut scrubs, false);
             self.publish_signals(&handle);
             if std::mem::replace(&mut changes, self.own.store.changes()) != changes
                 || !self.uncounted.is_empty()
@@ -402,7 +404,7 @@ impl Node {
             let is_pausing = pause.is_some();
             let beside = self.notices.wake_at().into_iter().chain(self.spreading.wake_at()).min();
             let notices = beside.map(|at| Instant::now() + at.until(now()));
-            let others = [notices, self.hub_due_at(), self.post.next_at(), self.rounds.next_at()];
+            let others = [notices, scrub, self.hub_due_at(), self.post.next_at(), self.rounds.next_at()];
             let next = [wake, self.commit_at, refresh, self.remember_at, pause].into_iter().chain(others);
             let next = next.flatten().min();
             let sleep = async {
@@ -486,6 +488,7 @@ impl Node {
         self.count_postings();
         self.workers.finish().await;
         self.commit_summaries();
+        self.scrub(&mut scrubs, true);
         info!("stopped");
         result.and(kept)
     }

@@ -53,6 +53,8 @@ pub struct Shelf {
     unkept: VecDeque<Change>,
     /// What the disk refused since.
     refused: Option<String>,
+    /// Whether the files may have a summary that was withdrawn.
+    pub has_withdrawn: bool,
 }
 
 /// Why the shelf cannot do as asked.
@@ -91,7 +93,7 @@ impl Shelf {
             remove(index)?;
         }
         let (recent, unkept) = (BTreeMap::new(), VecDeque::new());
-        Ok(Shelf { items, index: None, vocabulary, recent, unkept, refused: None })
+        Ok(Shelf { items, index: None, vocabulary, recent, unkept, refused: None, has_withdrawn: false })
     }
 
     fn open_index(&self, dir: &Path) -> Result<SummaryIndex, ShelfError> {
@@ -137,6 +139,9 @@ impl Shelf {
         self.unkept.push_back(change.clone());
         if self.unkept.len() > UNKEPT_MAX {
             self.unkept.pop_front();
+        }
+        if let Change::Keep(Item::Tombstone(tombstone)) = change {
+            self.has_withdrawn = self.has_withdrawn || self.summary(&tombstone.body().view()).is_some();
         }
         let kept = match self.refused {
             None => self.items.apply(change),
@@ -216,6 +221,18 @@ impl Shelf {
         self.recent.clear();
         self.unkept.clear();
         Ok(())
+    }
+
+    /// Whether the index has the words of a summary that was removed or replaced.
+    pub fn has_deleted(&self) -> bool {
+        self.index.as_ref().is_some_and(SummaryIndex::has_deleted)
+    }
+
+    /// Leaves what was removed before the last commit in no file. Returns the bytes of the store.
+    pub fn scrub(&mut self) -> Result<u64, ShelfError> {
+        self.index.as_mut().map_or(Ok(()), SummaryIndex::purge)?;
+        self.items.scrub()?;
+        Ok(self.items.size_bytes())
     }
 
     pub fn snapshot(&self) -> Snapshot {

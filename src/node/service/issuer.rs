@@ -5,6 +5,7 @@ mod check_links;
 mod classes;
 pub mod collections;
 pub(crate) mod copies;
+mod erasure;
 pub(crate) mod escrow;
 mod holders;
 pub(crate) mod issuance;

@@ -1,5 +1,7 @@
 //! Who holds the owner's data, and what this home holds on a candidate.
 
+mod custodians;
+
 use std::collections::{BTreeMap, BTreeSet};
 
 use knackmesh_protocol::{

@@ -208,6 +208,10 @@ records! {
         COPY_SLOTS: Prefix<Vec<Option<Id>>> = "copy_slots ", By("erase_pickup"), Internal, Keep;
         /// The suspension of a pickup that has no status index yet.
         SUSPENDED_PICKUPS: Prefix<Mark> = "suspended_pickup ", With(Pickup), OnRequest(RECIPIENT), Keep;
+        /// By pickup: its person has asked for erasure. True until the issuer has decided to keep the entry.
+        ERASURE_REQUESTS: Prefix<bool> = "erasure_requested ", With(Pickup), OnRequest(RECIPIENT), Keep;
+        /// By pickup, in a hosted workspace: the hub's number for the member who holds it.
+        HOLDER_PARTIES: Prefix<u64> = "holder_party ", With(Pickup), Internal, Keep;
         MAIL_RELAY: Key<Option<MailSettings>> = "mail_relay", WithHome, Secret, Keep;
         /// What the assessor has said: whether each promise was earned.
         ATTESTED: Key<BTreeMap<Id, bool>> = "attested", Retained("a promise is attested once"), Internal, Keep;
@@ -258,6 +262,8 @@ records! {
         ENDINGS_FILE: Key<PathBuf> = "endings_file", WithHome, Internal, Keep;
         /// By id: members' series of tombstones, which must outlive `network/`.
         WITHDRAWALS: Prefix<Tombstones> = "hub/withdrawal/", By("delete_ended_series"), Internal, Keep;
+        /// By pseudonym: the members whom the operator has erased, until every workspace has done so too.
+        ERASED_MEMBERS: Prefix = "hub/erased/", By("settle_erased_members"), Internal, Keep;
         /// The ports that members were last given.
         HUB_PORTS: Key<BTreeSet<u16>> = "hub_ports", WithHome, Internal, Keep;
         APPEARANCE: Key = "hub/appearance", WithHome, Internal, Keep;

@@ -127,6 +127,30 @@ impl Browser {
             .into()
     }
 
+    /// Every page and file that links lead to from here, by its path and query. Two of a path are enough.
+    pub fn crawl(&mut self) -> BTreeMap<String, Vec<u8>> {
+        let (mut found, mut open) = (BTreeMap::<String, Vec<u8>>::new(), vec![self.url.clone()]);
+        while let Some(url) = open.pop() {
+            let place = url[Position::BeforePath..Position::AfterQuery].to_owned();
+            let variants =
+                found.keys().filter(|known| known.starts_with(&format!("{}?", url.path()))).count();
+            if url.origin() != self.url.origin()
+                || found.contains_key(&place)
+                || (url.query().is_some() && variants >= 2)
+            {
+                continue;
+            }
+            world::sleep(CLICK);
+            let response = self.send(&url, None);
+            let moved = response.headers().get(header::LOCATION).and_then(|to| to.to_str().ok());
+            let page = parse(response.body());
+            let links = page.iter().filter(|one| one.tag == "a").filter_map(|one| one.get("href"));
+            open.extend(links.chain(moved).filter_map(|link| url.join(link).ok()));
+            found.insert(place, response.into_body());
+        }
+        found
+    }
+
     pub fn results_with(&self, words: &str) -> usize {
         self.page
             .iter()

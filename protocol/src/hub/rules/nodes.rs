@@ -84,6 +84,16 @@ impl Hub {
         PublicKey::from_bytes(self.keyed("slot", &[signer.as_bytes(), &node_key(to), &topic.0]).0)
     }
 
+    /// The number by which `node` tells the requests of a member from those of others.
+    #[doc(hidden)]
+    pub fn party_at(&self, node: &NodeId, member: &PublicKey) -> u64 {
+        self.party_number(node, &Party::view(member).number().to_be_bytes())
+    }
+
+    fn party_number(&self, node: &NodeId, party: &[u8]) -> u64 {
+        self.keyed_number("party", &[&node_key(node), party])
+    }
+
     /// Its row has the view of the member who is notified for that node, if there is one.
     fn receiver(&self, node: &NodeId) -> Vec<u8> {
         self.mark("receiver", &[&node_key(node)])
@@ -115,7 +125,7 @@ impl Hub {
 
         let party = if is_own { Party::view(signer) } else { Party::of(from) }.number().to_be_bytes();
         let mut head = Head::new(now, message.as_bytes(), Room::Stranger, self.slot(signer, to, *topic));
-        head.party = self.keyed_number("party", &[&node_key(to), &party]);
+        head.party = self.party_number(to, &party);
         let queue = Queue::for_node(&node_key(to));
         let (same, others): (Vec<_>, Vec<_>) = queue
             .heads(storage, ALL)?

@@ -74,6 +74,7 @@ pub(super) async fn show(page: Page, form: Form) -> Outcome {
             p.soft { (page.language.with("console-figures", figures)) }
             a.button href="/console/invitations" { (page.say("console-invite")) }
         }
+        (crate::page::issuer::erasures::waiting(&page.site, page.language).await?)
         (recipients::stopped_codes(&page.site, page.language).await?)
         @if postings.is_empty() { (super::feeds::actions(&page).await?) } @else { (super::feeds::failures(&page).await?) }
         (super::roll::notices(&page, &form).await?)

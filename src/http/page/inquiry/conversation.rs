@@ -135,6 +135,7 @@ impl Conversation<'_> {
             ("ask-contact", knackmesh_protocol::host_notice::split(&report.contact).0.to_owned()),
             ("asks-ranking", language.say("asks-ranking-used")),
         ];
+        let facts = facts.into_iter().filter(|(_, value)| !value.is_empty());
         html! { dl.facts.stacked { @for (name, value) in facts { div { dt { (language.say(name)) } dd { (value) } } } } }
     }
 

@@ -200,6 +200,7 @@ pub(crate) fn shared(language: Language, item: &str) -> String {
     match SharedItem::of(item) {
         SharedItem::Name(name) => language.with("names-shared-name", [("name", name.into())]),
         SharedItem::Cv(file) => language.with("names-shared-cv", [("file", file.into())]),
+        SharedItem::NoCredential => language.say("seen-no-certificate"),
         SharedItem::Other(item) => item.to_owned(),
     }
 }

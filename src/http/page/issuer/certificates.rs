@@ -43,6 +43,7 @@ pub(super) async fn show(site: &Site, language: Language, asked: &Sent) -> Outco
             a.button.main-action href="/certificates/new" { (language.say("certs-new")) }
         }
         (recipients::stopped_codes(site, language).await?)
+        (super::erasures::waiting(site, language).await?)
         (results::reminder(site, language).await?)
         ul.list { @for one in classes.iter().take(CLASSES_A_PAGE as usize) { (class(language, one)) } }
         @if classes.len() as u64 > CLASSES_A_PAGE {

@@ -6,6 +6,7 @@ mod certificates;
 pub(super) mod class_list;
 pub(super) mod collecting;
 pub(super) mod downloads;
+pub(super) mod erasures;
 mod evidence;
 mod mailing;
 mod publishing;

@@ -7,6 +7,7 @@ use super::{
     certificates::counts,
     dates,
     downloads::PEOPLE_AN_ARCHIVE,
+    erasures,
     form::Form,
     mailing,
     parts::{copyable, tag},
@@ -83,6 +84,7 @@ async fn draw(site: &Site, language: Language, asked: &Sent, health: &[Health]) 
     let undelivered = undelivered(site, language).await?;
     let body = html! {
         @if let Some(class) = class { (class) } @else { div.head { h1 { (title) } } }
+        (erasures::waiting(site, language).await?)
         (undelivered)
         @if is_empty && filter.text.is_none() {
             div.empty {
@@ -326,6 +328,7 @@ pub(super) async fn person(site: &Site, mut form: Form, number: u64, asked: &Sen
         (undelivered)
         @if !asked.get("corrected").is_empty() { p.done role="status" { (language.say("certs-corrected")) } }
         @if asked.get("corrected") == "link" { p.note.care { (language.say("certs-corrected-link")) } }
+        (erasures::decision(site, language, number).await?)
         (misnamed)
         @if is_waiting && !asked.get("resent").is_empty() { p.done role="status" { (language.say(if has_email { "certs-resent" } else { "certs-resent-print" })) } }
         section.panel {
@@ -455,6 +458,7 @@ pub(super) async fn change(site: &Site, language: Language, number: u64, sent: S
             ("name", after.map(|after| if after == before { "?corrected=1" } else { "?corrected=link" }))
         }
         "erase" => ("", issuer.erase_pickup(number).await.map(|_| "")),
+        "keep" => ("", site.client().privacy().keep_register_entry(number).await.map(|()| "")),
         "link" => ("", issuer.renew_check_link(number).await.map(|_| "")),
         "send" => ("", mailing::send(site, language, &[number], true).await.map(|()| "")),
         _ => return Ok(Answer::Nothing),

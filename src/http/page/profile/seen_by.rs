@@ -45,6 +45,7 @@ async fn draw(site: &Site, language: Language, skip: usize, not_reached: &[Conse
     let gap = publication.unrecorded_since().await?;
     let elsewhere = profiles::other_recipients(site, language, &names).await?;
     let staff_maps = staff::consent::section(site, language).await?;
+    let schools = privacy::schools(site, language, &names).await?;
     let title = language.say("seen-title");
     let audience = if publication.state().await?.members_only { "seen-members" } else { "seen-public" };
     let body = html! {
@@ -70,7 +71,8 @@ async fn draw(site: &Site, language: Language, skip: usize, not_reached: &[Conse
         (applications)
         (elsewhere)
         (staff_maps)
-        @if rows.is_empty() && [&applications, &elsewhere, &staff_maps].iter().all(|part| part.0.is_empty()) {
+        (schools)
+        @if rows.is_empty() && [&applications, &elsewhere, &staff_maps, &schools].iter().all(|part| part.0.is_empty()) {
             div.empty { h2 { (language.say("seen-none")) } p { (language.say("seen-none-why")) } }
         }
         @for (name, rows) in [("seen-now", given), ("seen-past", past)] {

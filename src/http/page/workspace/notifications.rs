@@ -62,6 +62,7 @@ async fn waiting(server: &Server, workspace: &Workspace) -> Result<BTreeSet<Wait
     let unread = workspace.client().workspace().unread().await?;
     let mut items: BTreeSet<Waiting> = unread.into_iter().map(Waiting::Conversation).collect();
     items.extend(workspace.client().team().waiting().await?);
+    items.extend(workspace.client().privacy().register_requests().await?.into_iter().map(Waiting::Erasure));
     if workspace.is_association {
         let schools = server.client.hosting().school_requests().await?;
         items.extend(schools.iter().map(|(hosted, _)| Waiting::School(hosted.created.unix_ms())));
@@ -131,6 +132,7 @@ fn mail(origin: &str, name: &str, account: &Account, items: &BTreeSet<Waiting>) 
             Waiting::Conversation(_) => ("waiting-mail-conversations", "/inbox"),
             Waiting::Case(_) | Waiting::School(_) => ("waiting-mail-cases", "/console"),
             Waiting::Project(_) => ("waiting-mail-projects", "/projects"),
+            Waiting::Erasure(_) => ("waiting-mail-erasures", "/recipients"),
             Waiting::Key(_) => ("waiting-mail-key", "/console"),
             Waiting::Licence(_) => ("waiting-mail-cases", "/console/licences"),
         })

@@ -39,6 +39,8 @@ impl Code {
 /// How a consent record begins the entries for a name and a CV. Stored records are recognised by these texts.
 pub const SHOWN_NAME: &str = "name: ";
 pub const SHOWN_CV: &str = "CV: ";
+/// The data listed in the record of an acceptance without a presentation. Stored records are recognised by this text.
+pub(crate) const NO_CREDENTIAL: &str = "answer and contact, no credential";
 
 /// How an employer or a school presents itself.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]

@@ -58,8 +58,7 @@ impl Node {
     }
 
     pub(in crate::node) async fn rule(&mut self, ruling: &Ruling) -> Result<RuledReport, Error> {
-        let Ruled { entry, letters, effects, restored } =
-            self.moderate(|hub, table| hub.rule(table, now(), ruling))??;
+        let Ruled { entry, letters, effects, restored } = self.record_ruling(ruling)?;
         self.carry_out_effects(effects);
         self.change_directories(|_| Ok(true)).await?;
         if let Some(lease) = restored {

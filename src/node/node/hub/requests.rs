@@ -15,6 +15,7 @@ use knackmesh_protocol::{
     key::PublicKey,
     message::{Refusal, Request, Response},
     peer::{ChannelId, Contact, Group, Identity, Input, Output},
+    recall::Forget,
     reissue::{Reissue, Reissued},
 };
 use tracing::warn;
@@ -154,6 +155,7 @@ impl Node {
             match self.answer_sealed(group_of(&stored), &stored.message).await {
                 Err(Refusal::Busy) => held.push(stored.party),
                 result => {
+                    self.note_party(&stored);
                     let response = extension::response::<Push>(result);
                     actions.push(Encoded::of(&Action::Respond { id: stored.message.id(), response }));
                 }
@@ -188,6 +190,10 @@ impl Node {
             Sealed::new(&key, message.from, key.public(), Vec::new(), body).map_err(|_| Refusal::Malformed)
         };
         let envelope = Envelope::decode(request).ok();
+        if let Some(asked) = envelope.as_ref().and_then(Envelope::open::<Forget>).filter(|_| !is_to_did) {
+            self.peer.take_turn(now(), &Contact { node: NodeId::of(&message.from), group })?;
+            return respond(extension::response::<Forget>(Ok(self.answer_forget(&asked, message.from))));
+        }
         if let Some(asked) = envelope.as_ref().and_then(Envelope::open::<Reissue>) {
             return match self.answer_reissue(&asked, &message.from) {
                 Reissued::Unknown if is_to_did => Err(Refusal::NotKept),

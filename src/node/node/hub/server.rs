@@ -449,7 +449,10 @@ impl Node {
         for effect in effects {
             match effect {
                 Effect::Withdraw { tombstones, .. } => self.take_tombstones(&tombstones),
-                Effect::Closed(view) => self.stop_announcing(&view),
+                Effect::Closed(view) => {
+                    self.own.erasures.has_stale_copies = true;
+                    self.stop_announcing(&view);
+                }
                 // The commit has made periodic work due, and the signals wake the mail duty.
                 Effect::LeasesDue | Effect::RelayDue | Effect::MailDue => {}
             }

@@ -67,6 +67,7 @@ pub(in crate::node) struct Doorbell {
     /// `None` until a supervisor listens or a workspace asks.
     recipients: Option<BTreeSet<NodeId>>,
     has_register_changed: bool,
+    has_erasures: bool,
     listener: Option<Sender>,
 }
 
@@ -75,6 +76,12 @@ impl Doorbell {
         if let Some(all) = &mut self.recipients {
             all.extend(recipients);
         }
+        self.ring();
+    }
+
+    /// Has the workspaces look for withdrawn profiles and erased members.
+    pub fn note_erasure(&mut self) {
+        self.has_erasures = true;
         self.ring();
     }
 
@@ -91,13 +98,19 @@ impl Doorbell {
     }
 
     fn ring(&mut self) {
-        let has_news =
-            self.has_register_changed || self.recipients.as_ref().is_some_and(|all| !all.is_empty());
+        let has_news = self.has_register_changed
+            || self.has_erasures
+            || self.recipients.as_ref().is_some_and(|all| !all.is_empty());
         if let Some(listener) = self.listener.take_if(|listener| has_news && !listener.is_closed()) {
             let recipients = self.recipients.iter().flatten().cloned().collect();
-            let arrivals = Arrivals { recipients, has_register_changed: self.has_register_changed };
+            let arrivals = Arrivals {
+                recipients,
+                has_register_changed: self.has_register_changed,
+                has_erasures: self.has_erasures,
+            };
             if listener.send(encode(&arrivals)).is_ok() {
                 (self.recipients, self.has_register_changed) = (Some(BTreeSet::new()), false);
+                self.has_erasures = false;
             }
         }
     }

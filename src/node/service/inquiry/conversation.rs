@@ -120,8 +120,10 @@ impl OpenHome {
         let listed = self.trust.list.get(&other).and_then(|entry| entry.name.clone());
         let organisation = || asked.organisation(&self.verifier()).map(|organisation| organisation.name);
         let role = asked.invitation().map(|invitation| invitation.role.as_str()).unwrap_or_default();
-        let skills =
-            asked.skills().iter().filter(|skill| !is_detail_claim(skill) && skill.as_str() != NO_PROFILE);
+        // They are the claims of her profile.
+        let is_erased = thread.sent && self.store.inquiries.journal(number)?.erased.is_some();
+        let skills = (asked.skills().iter())
+            .filter(|skill| !is_erased && !is_detail_claim(skill) && skill.as_str() != NO_PROFILE);
         Ok(InquiryRow {
             number,
             sent: thread.sent,

@@ -17,7 +17,10 @@ use sha2::{Digest, Sha256};
 use tracing::warn;
 
 use crate::{
-    api::{ResultRow, inquiry::retention::Retention, search::candidate::SearchReport},
+    api::{
+        Error, ResultRow, inquiry::retention::Retention, privacy::ErasedMember,
+        search::candidate::SearchReport,
+    },
     clock::now,
     service::{OpenHome, publication::consent::kept_until},
     store::{Erasure, Listed, StoreError},
@@ -34,6 +37,8 @@ pub(crate) struct Erasures {
     /// Whether the webhook and open pages have yet to be woken.
     pub is_unannounced: bool,
     needs_compaction: bool,
+    /// Whether the file may have copies of deleted rows, for a running node to remove soon.
+    pub has_stale_copies: bool,
     /// The count of the store's changes when no sweep was due, and when the next one is.
     checked: Option<(u64, Option<Timestamp>)>,
 }
@@ -41,7 +46,7 @@ pub(crate) struct Erasures {
 impl Erasures {
     pub fn filter(&self, report: &mut SearchReport) {
         for holder in &self.during_search {
-            report.results.retain(|row| !(is_personal(row) && is_of(row, &holder.did())));
+            report.results.retain(|row| !is_of(row, &holder.did()));
         }
     }
 }
@@ -53,7 +58,38 @@ impl OpenHome {
         recall: &Signed<Recall>,
         at: Timestamp,
     ) -> Result<(), StoreError> {
-        let (holder, did) = (recall.body().holder, recall.body().holder.did());
+        let erasure = self.erase_candidate(recall.body().holder, at)?;
+        // A request to our DID is reported even if nothing was left here: other systems may have copies.
+        if erasure.views.is_empty()
+            && erasure.exports.is_empty()
+            && recall.body().seeker != self.root_for(recall.body().seeker).public()
+        {
+            return Ok(());
+        }
+        self.report_erasure(recall.id(), &erasure)
+    }
+
+    /// The same for somebody who has left for good, so that open inquiries and their summaries go too. It commits.
+    pub(crate) fn erase_leaver(&mut self, holder: PublicKey) -> Result<(), StoreError> {
+        let mut erasure = self.erase_candidate(holder, now())?;
+        self.store.inquiries.erase_rest(&mut erasure)?;
+        // Her erasure request usually came first, and was reported.
+        if !(erasure.inquiries.is_empty() && erasure.shortlist.is_empty()) {
+            self.report_erasure(Id::of(&wire::encode(&erasure)), &erasure)?;
+        }
+        self.erasures.needs_compaction |= !erasure.views.is_empty();
+        self.commit_erasure()
+    }
+
+    /// Erases a member whom the operator of this workspace's hub has erased.
+    pub(crate) fn erase_member(&mut self, member: &ErasedMember) -> Result<(), Error> {
+        self.forget_member_as_issuer(member)?;
+        Ok(self.erase_leaver(member.view)?)
+    }
+
+    /// `holder` is a pseudonym, or the key of a DID.
+    fn erase_candidate(&mut self, holder: PublicKey, at: Timestamp) -> Result<Erasure, StoreError> {
+        let did = holder.did();
         let signer_sha256 = Some(wire::hex(&Sha256::digest(did.as_str())));
         let mut erasure = Erasure { at, signer_sha256, ..Erasure::default() };
         self.erasures.during_search.insert(holder);
@@ -68,18 +104,47 @@ impl OpenHome {
         self.erase_results(&mut erasure, |row| view_of(row).is_some_and(|view| views.contains(&view)))?;
         self.erase_shortlisted(&mut erasure, |listed| views.contains(&listed.view))?;
         for view in views.iter().chain([&holder]) {
-            self.store.saved_jobs().forget(view, u64::MAX)?;
+            self.erasures.has_stale_copies |=
+                self.store.saved_jobs().forget(view, u64::MAX)? | self.drop_result_of(view, u64::MAX)?;
         }
         let people: Vec<String> = views.iter().chain([&holder]).map(ToString::to_string).collect();
         erasure.exports = self.exports_with(&people, true)?.into_iter().map(|export| export.file).collect();
-        // A request to our DID is reported even if nothing was left here: other systems may have copies.
-        if views.is_empty()
-            && erasure.exports.is_empty()
-            && recall.body().seeker != self.root_for(recall.body().seeker).public()
-        {
-            return Ok(());
+        Ok(erasure)
+    }
+
+    /// The pseudonyms of which searches have left a summary here.
+    pub(crate) fn found_views(&self) -> Result<Vec<PublicKey>, Error> {
+        let matched = self.store.saved_jobs().matched_views()?;
+        let mut views = BTreeSet::from_iter(matched.iter().filter_map(|view| view.parse::<PublicKey>().ok()));
+        views.extend(self.queried_views()?);
+        Ok(views.into_iter().collect())
+    }
+
+    /// A hub may know of a withdrawal, and not of the later summary that a search has found elsewhere.
+    pub(crate) fn forget_withdrawn_at_hub(
+        &mut self,
+        mut withdrawn: Vec<(PublicKey, u64)>,
+    ) -> Result<(), StoreError> {
+        let (jobs, mut later) = (self.store.saved_jobs(), BTreeSet::new());
+        for (view, ceiling) in &withdrawn {
+            for job in jobs.numbers(false)? {
+                let found = jobs.matched(job, &view.to_string())?;
+                later.extend(found.filter(|one| one.summary.body().sequence() > *ceiling).map(|_| *view));
+            }
         }
-        self.report_erasure(recall.id(), &erasure)
+        withdrawn.retain(|(view, _)| !later.contains(view));
+        self.forget_withdrawn(&withdrawn)
+    }
+
+    /// Deletes withdrawn summaries from saved jobs and the last query, and commits. Each view comes with its ceiling.
+    pub(crate) fn forget_withdrawn(&mut self, withdrawn: &[(PublicKey, u64)]) -> Result<(), StoreError> {
+        let mut has_any = false;
+        for (view, ceiling) in withdrawn {
+            has_any |=
+                self.store.saved_jobs().forget(view, *ceiling)? | self.drop_result_of(view, *ceiling)?;
+        }
+        self.erasures.has_stale_copies |= has_any;
+        if has_any { self.store.flush_erased() } else { Ok(()) }
     }
 
     /// Repeats the erasure of a candidate whom a restore has brought back.
@@ -90,6 +155,7 @@ impl OpenHome {
         self.erase_results(&mut erasure, |row| view_of(row) == Some(view))?;
         self.erase_shortlisted(&mut erasure, |listed| listed.view == view)?;
         self.store.saved_jobs().forget(&view, u64::MAX)?;
+        self.drop_result_of(&view, u64::MAX)?;
         self.exports_with(&[view.to_string()], true)?;
         self.erasures.needs_compaction = true;
         Ok(())

@@ -22,6 +22,9 @@ impl OpenHome {
     pub(crate) fn add_check_links(&mut self, numbers: &[u64], renew: bool) -> Result<(), Error> {
         for number in numbers {
             let mut record = self.pickup_record(*number)?;
+            if renew {
+                self.store.remove(&records::ERASURE_REQUESTS.at(number))?;
+            }
             let is_due = self.check_share(&record)?.is_none_or(|share| renew && share.text.is_none());
             if is_due && self.new_check_link(&mut record)? {
                 self.store.pickups().put(&mut record)?;
@@ -35,8 +38,9 @@ impl OpenHome {
         if let Some(earlier) = self.check_share(record)? {
             self.end_own_share(earlier)?;
         }
-        let is_over =
-            record.stage == Stage::Revoked || record.valid_until.is_some_and(|until| until <= now());
+        let is_over = record.stage == Stage::Revoked
+            || record.valid_until.is_some_and(|until| until <= now())
+            || self.is_erasure_requested(record.number)?;
         let (Ok(site), false) = (self.share_site()?, is_over) else { return Ok(false) };
         let (suspension, None) = (
             self.pickup_mark(record, &Purpose::Suspension)?,
@@ -159,7 +163,7 @@ impl OpenHome {
         page.transpose()?.flatten().map(|page| self.current_status_url(page.base)).transpose()
     }
 
-    fn check_share(&self, record: &PickupRecord) -> Result<Option<ShareRecord>, Error> {
+    pub(super) fn check_share(&self, record: &PickupRecord) -> Result<Option<ShareRecord>, Error> {
         Ok(record.share.map(|id| self.store.shares().get(id)).transpose()?.flatten())
     }
 }

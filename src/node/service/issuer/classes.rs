@@ -1,11 +1,14 @@
 //! Enrolments at the school: certificates that are pre-authorised, and the results that make them pickups.
 
+mod erasure;
+
 use std::collections::BTreeMap;
 
 use knackmesh_protocol::{
     enrolment::{Enrol, Progress},
     growth::has_levels,
     id::{Id, NodeId},
+    key::PublicKey,
     limits::{OPEN_ENROLMENTS_MAX, PICKUP_CODE_TTL_MAX_MS},
     notice::Announced,
     role::Offer,
@@ -46,6 +49,9 @@ struct Record {
     /// When it arrived, or got its result.
     changed: Timestamp,
     stage: Stage,
+    /// In a hosted workspace: the hub's number for the member who has enrolled.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    party: Option<u64>,
 }
 
 /// With a result, the name and the address are kept only in the pickup.
@@ -109,6 +115,10 @@ impl CourseCertificate {
     }
 }
 
+fn key_of(student: &NodeId, course: &PublicKey) -> String {
+    Id::of(&[student.as_bytes(), course.as_bytes()].concat()).to_string()
+}
+
 /// The class of those who pass now.
 fn month() -> String {
     now().to_rfc3339_seconds().chars().take("2027-01".len()).collect()
@@ -117,7 +127,7 @@ fn month() -> String {
 impl OpenHome {
     /// Answers a student whose key the transport has checked. The caller commits.
     pub(crate) fn answer_enrolment(&mut self, student: &NodeId, request: &Enrol) -> Result<Progress, Error> {
-        let key = Id::of(&[student.as_bytes(), request.course.as_bytes()].concat()).to_string();
+        let key = key_of(student, &request.course);
         let setting = STUDENTS.at(&key);
         let kept: Option<Record> = self.store.get(&setting)?;
         let waiting = kept.as_ref().filter(|kept| kept.result().is_none()).map(|kept| kept.event(&key));
@@ -146,7 +156,7 @@ impl OpenHome {
                 if let Some(replaced) = waiting {
                     self.store.record_event(EventKind::EnrolmentCancelled, replaced)?;
                 }
-                let record = Record { since: request.since, changed: now(), stage };
+                let record = Record { since: request.since, changed: now(), stage, party: None };
                 self.store.record_event(EventKind::EnrolmentReceived, record.event(&key))?;
                 self.store.put(&setting, &record)?;
                 self.store.put(records::OPEN_ENROLMENTS, &open)?;

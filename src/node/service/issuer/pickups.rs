@@ -299,6 +299,7 @@ impl OpenHome {
         self.store.pickups().put(&mut record)?;
         self.store.erase_children(crate::store::records::Parent::Pickup, number)?;
         self.store.record_event(EventKind::CertificateErased, EventData::of_pickup(number))?;
+        self.erasures.has_stale_copies = true;
         self.store.flush_erased()?;
         self.pickup_row(record)
     }

@@ -23,6 +23,7 @@ use knackmesh_protocol::{
 use serde_json::json;
 
 use super::consent_record::record;
+pub(crate) use crate::api::inquiry::details::NO_CREDENTIAL;
 use crate::{
     api::{
         Code, ConsentOrder, ConsentReply, ConsentRow, ConsentState, DeletionRow, DeletionsReport, Error,
@@ -37,9 +38,6 @@ const DAY_MS: u64 = 24 * 3600 * 1000;
 
 /// The purpose of consents to be counted in an organisation.
 pub(crate) const WORKFORCE: &str = "workforce";
-
-/// The data listed in the record of an acceptance without a presentation. Stored records are recognised by this text.
-pub(crate) const NO_CREDENTIAL: &str = "answer and contact, no credential";
 
 /// Until when a seeker keeps what was presented at an instant.
 pub(crate) fn kept_until(at: Timestamp, retention_days: u32) -> Timestamp {

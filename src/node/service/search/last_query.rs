@@ -2,6 +2,8 @@
 //!
 //! Each score statement quotes the query, which for a job is most of its 14 kB. So the rows leave it out, and it is stored once.
 
+mod withdrawn;
+
 use std::collections::BTreeSet;
 
 use knackmesh_protocol::{

@@ -1,5 +1,6 @@
 //! A workspace's team, activity log and sessions, and its checks after a restore from a backup.
 
+mod erased_members;
 mod hosting;
 mod standing;
 

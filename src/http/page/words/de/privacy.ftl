@@ -63,9 +63,25 @@ erase-title = Alles löschen
 erase-what = Knack verbirgt { $n ->
         [one] Ihr Profil
        *[other] Ihre { $n } Profile
-    }, bittet alle, die Ihre Daten haben, um Löschung, beendet Ihre Portfolio-Links und schließt Ihre Postfächer. Dann löscht es Ihre Schlüssel und Dateien von diesem Computer.
+    }, bittet alle, die Ihre Daten haben, um Löschung, beendet Ihre Links und schließt Ihre Postfächer. Dann löscht es Ihre Schlüssel und Dateien von diesem Computer.
 erase-asks = Werden um Löschung Ihrer Daten gebeten
 erase-yourself = Diese erreicht Knack nicht: Bitte fragen Sie selbst
+erase-stays = Was bleibt
+erase-registers = Diese Aussteller führen Ihren Namen und Ihre Adresse in ihrem Register der Zertifikate. Knack bittet sie, den Eintrag zu löschen. Sie müssen ihn vielleicht aufbewahren: Fragen Sie dort nach, wenn Sie es wissen möchten.
+erase-registers-yourself = Diese Aussteller erreicht Knack nicht. Bitten Sie sie selbst, Ihren Eintrag zu löschen und jeden Prüflink zu beenden.
+erase-stays-others = Ein Arbeitgeber, der Ihnen geschrieben hat oder bei dem Sie sich beworben haben, behält einige Monate einen Vermerk: Ihre Kandidatennummer, die Zeitpunkte und die betroffenen Fähigkeiten, aber nicht Ihren Namen. Die verschlüsselten Sicherungen eines Hubs enden binnen 15 Tagen.
+erase-check-links = Die Prüflinks Ihrer Zertifikate enden, und mit ihnen der QR-Code auf Ihren Zertifikaten aus Papier.
+erase-done-registers = Alles ist gelöscht, außer in den Registern der Aussteller
+seen-schools = Schulen und Aussteller, die Ihren Namen haben
+seen-enrolment = Sie sind dort angemeldet. Wenn Sie sich abmelden oder alles löschen, werden Ihr Name und Ihre Adresse gelöscht.
+seen-register = Sie stehen dort im Register der Zertifikate. Wenn Sie alles löschen, enden Ihre Prüflinks, und Knack bittet um Löschung des Eintrags.
+seen-no-certificate = Ihre Antwort und Kontaktdaten, ohne Nachweis
+register-requests = Diese Personen bitten Sie, ihre Daten zu löschen
+register-request = Diese Person bittet Sie, ihre Daten zu löschen
+register-request-what = Ihr Konto wird gelöscht, und der Prüflink ist beendet. Löschen widerruft das Zertifikat und entfernt Namen und Adresse endgültig. Behalten Sie den Eintrag nur, wenn Sie dazu verpflichtet oder berechtigt sind, und nennen Sie der Person den Grund.
+register-request-erase = Eintrag löschen
+register-request-keep = Eintrag behalten
+waiting-mail-erasures = Jemand bittet Sie, den eigenen Eintrag in Ihrem Register der Zertifikate zu löschen: { $link }
 erase-final = Das lässt sich nicht rückgängig machen
 erase-credentials = { $n ->
         [one] Ihr Nachweis wird unbrauchbar. Der Aussteller müsste ihn neu ausstellen.
@@ -84,7 +100,7 @@ erase-step-network = Kein Computer hat bestätigt, dass Ihr Profil verborgen ist
 erase-step-withdrawal = Der Hub { $name } zeigt Ihr Profil vielleicht noch.
 erase-step-deletion = { $name } hat die Löschung Ihrer Daten nicht bestätigt.
 erase-step-link = Dieser Portfolio-Link funktioniert vielleicht noch: { $name }
-erase-step-posting = Ein Hub zeigt „{ $name }“ vielleicht noch.
+erase-step-posting = Andere sehen Ihre Anzeige „{ $name }“ vielleicht noch.
 erase-step-application = Ein Hub stellt Ihre Bewerbung auf „{ $name }“ vielleicht noch zu.
 erase-step-mailbox = Der Hub { $name } hat Ihr Postfach nicht geschlossen.
 erase-step-failed = Ein Profil ließ sich nicht lesen, deshalb wurde dafür vielleicht niemand gefragt.

@@ -63,9 +63,25 @@ erase-title = Erase everything
 erase-what = Knack hides { $n ->
         [one] your profile
        *[other] your { $n } profiles
-    }, asks everyone who has your data to delete it, ends your portfolio links and closes your mailboxes. Then it deletes your keys and files from this computer.
+    }, asks everyone who has your data to delete it, ends your links and closes your mailboxes. Then it deletes your keys and files from this computer.
 erase-asks = Will be asked to delete your data
 erase-yourself = Knack cannot reach these: please ask them yourself
+erase-stays = What stays
+erase-registers = These issuers keep your name and address in their register of certificates. Knack asks them to delete the entry. They may be obliged to keep it: ask them if you want to know.
+erase-registers-yourself = Knack cannot reach these issuers. Ask them yourself to delete your entry, and to end any check link.
+erase-stays-others = An employer who wrote to you, or to whom you applied, keeps a record for some months: your candidate number, the dates and the skills concerned, but not your name. A hub’s encrypted backups end within 15 days.
+erase-check-links = The check links of your certificates end, and with them the QR code on your paper certificates.
+erase-done-registers = Everything is erased, except in the issuers’ registers
+seen-schools = Schools and issuers that have your name
+seen-enrolment = You are enrolled there. Cancelling the enrolment, or erasing everything, deletes your name and address.
+seen-register = It keeps you in its register of certificates. Erasing everything ends your check links, and asks it to delete the entry.
+seen-no-certificate = Your reply and contact details, without a certificate
+register-requests = These people ask you to delete their data
+register-request = This person asks you to delete their data
+register-request-what = Their account is being erased, and the check link has ended. Deleting revokes the certificate, and removes the name and address for good. Keep the entry only if you are obliged or entitled to, and tell them why.
+register-request-erase = Delete the entry
+register-request-keep = Keep the entry
+waiting-mail-erasures = Somebody asks you to delete their entry in your register of certificates: { $link }
 erase-final = This cannot be undone
 erase-credentials = { $n ->
         [one] Your certificate becomes unusable. Its issuer would have to issue it again.
@@ -84,7 +100,7 @@ erase-step-network = No computer has confirmed that your profile is hidden. It m
 erase-step-withdrawal = The hub { $name } may still show your profile.
 erase-step-deletion = { $name } has not confirmed deleting your data.
 erase-step-link = This portfolio link may still work: { $name }
-erase-step-posting = A hub may still show “{ $name }”.
+erase-step-posting = Others may still see your posting “{ $name }”.
 erase-step-application = A hub may still deliver your application for “{ $name }”.
 erase-step-mailbox = The hub { $name } has not closed your mailbox.
 erase-step-failed = A profile could not be read, so nobody may have been asked for it.

@@ -1,0 +1,76 @@
+//! Erasure at schools, issuers and employers to whom no consent was recorded: the owner's request, and an issuer's decision.
+
+use knackmesh_protocol::{
+    extension,
+    id::Id,
+    recall::{Forget, Forgotten},
+};
+use tokio::time::timeout;
+use tracing::debug;
+
+use super::Privacy;
+use crate::{
+    api::{
+        Error, Exit,
+        privacy::{Custodian, KeepRegisterEntry, ListCustodians, ListErasureRequests},
+    },
+    hub::outbox::{DIRECT_WAIT, Dial, NodeRequest},
+};
+
+#[knackmesh_macros::boxed]
+impl Privacy<'_> {
+    /// Who has this profile's data besides its [recipients](Privacy::recipients).
+    #[doc(hidden)]
+    pub async fn custodians(&self) -> Result<Vec<Custodian>, Error> {
+        self.client.call_if_known(&ListCustodians {}).await
+    }
+
+    /// At an issuer: the pickups whose people have asked for erasure, and wait for a decision.
+    #[doc(hidden)]
+    pub async fn register_requests(&self) -> Result<Vec<u64>, Error> {
+        self.client.call_if_known(&ListErasureRequests {}).await
+    }
+
+    /// At an issuer: answers such a request by keeping the entry. Its check link stays ended.
+    #[doc(hidden)]
+    pub async fn keep_register_entry(&self, number: u64) -> Result<(), Error> {
+        self.client.call(&KeepRegisterEntry { number }).await
+    }
+
+    /// Sends a custodian the request unless a hub has it, and says whether it is confirmed.
+    pub(super) async fn ask_to_forget(&self, one: &Custodian) -> bool {
+        let answer = self.send_forget(one).await;
+        let answer = answer.inspect_err(|error| debug!(%error, "an erasure request is not confirmed"));
+        matches!(answer, Ok(Some(Forgotten::Done)))
+    }
+
+    async fn send_forget(&self, one: &Custodian) -> Result<Option<Forgotten>, Error> {
+        let Some(source) = &one.source else { return Ok(None) };
+        let (hubs, keys) = (self.client.hub(), self.client.home()?.keys()?);
+        let from = if one.custody.is_by_did() { keys.root } else { keys.view };
+        let dial = match source.hubs.is_empty() && !source.addresses.is_empty() {
+            // It knows her address from the collection.
+            true => Dial::First,
+            false if hubs.is_member().await? => Dial::Never,
+            false => Dial::Fallback,
+        };
+        // The hub sees the topic, which must not say what the request is.
+        let topic = Id(blake3::derive_key(
+            "knackmesh/1 forget topic",
+            &[&from.seed()[..], source.node.as_bytes()].concat(),
+        ));
+        let bytes = extension::request(&one.request);
+        let request = NodeRequest {
+            dial,
+            is_quiet: !one.custody.is_by_did(),
+            ..NodeRequest::new(source.node.clone(), source.hubs.clone(), from, topic, bytes)
+        };
+        let through_hub = hubs.ask_node::<Forget>(&request, |answer| *answer == Forgotten::Done, async {});
+        let directly = async {
+            timeout(DIRECT_WAIT, hubs.ask_directly::<Forget>(&request, source.addresses.clone()))
+                .await
+                .map_err(|e| Error::new(Exit::Network, e.to_string(), "try again"))?
+        };
+        hubs.send(&request, through_hub, directly).await
+    }
+}

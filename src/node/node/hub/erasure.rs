@@ -1,0 +1,88 @@
+//! Erasure between a hub, its workspaces and its members: what the hub passes on, and the answer to `forget`.
+
+use knackmesh_protocol::{
+    enrolment::Enrol,
+    extension::Envelope,
+    hub::{
+        moderation::{Measure, Ruled, Ruling},
+        request::Stored,
+        sealed::Body,
+    },
+    id::NodeId,
+    key::PublicKey,
+    peer::Index,
+    recall::{Forget, Forgotten},
+    reissue::Reissue,
+};
+use tracing::warn;
+
+use crate::{api::Error, clock::now, node::Node};
+
+impl Node {
+    /// Records a ruling. An erasure is first passed on to the workspaces, since it deletes her means of asking them.
+    pub(super) fn record_ruling(&mut self, ruling: &Ruling) -> Result<Ruled, Error> {
+        let Measure::Erase(view) = ruling.measure else {
+            return Ok(self.moderate(|hub, table| hub.rule(table, now(), ruling))??);
+        };
+        let member = self.moderate(|hub, table| hub.members(table, |other, _| *other == view))?.pop();
+        let is_known = member.is_some();
+        if let Some((member, server)) = member.zip(self.hub_server.as_ref()) {
+            let for_recovery = member.vault.and_then(|vault| vault.recovery_address);
+            let addresses = member.address.into_iter().chain(for_recovery).map(|one| one.to_lowercase());
+            let passed =
+                self.own.pass_erasure_on(view, addresses.collect(), |node| server.hub.party_at(node, &view));
+            self.own.commit(passed)?;
+        }
+        let ruled = self.moderate(|hub, table| hub.rule(table, now(), ruling)).and_then(|ruled| Ok(ruled?));
+        if is_known && ruled.is_err() {
+            let cancelled = self.own.cancel_passed_erasure(&view);
+            self.own.commit(cancelled)?;
+        }
+        self.doorbell.note_erasure();
+        ruled
+    }
+
+    /// Those of `views` that are withdrawn and not published again, with their ceilings.
+    pub(in crate::node) fn find_withdrawn(&self, views: &[PublicKey]) -> Vec<(PublicKey, u64)> {
+        let all = views.iter().map(|view| (*view, self.withdrawn_ceiling(view)));
+        all.filter(|(view, ceiling)| *ceiling > 0 && self.shelf.summary(view).is_none()).collect()
+    }
+
+    /// `sender` has sealed the request. It is her pseudonym at an employer, and the key of her DID at a school.
+    pub(super) fn answer_forget(&mut self, request: &Forget, sender: PublicKey) -> Forgotten {
+        if crate::system::is_browser() {
+            return Forgotten::Done;
+        }
+        let own = &mut self.own;
+        let done = own.forget_holder(&sender, &request.courses).and_then(|()| Ok(own.erase_leaver(sender)?));
+        match own.commit(done) {
+            Ok(()) => Forgotten::Done,
+            Err(error) => {
+                warn!(%error, "an erasure request was not carried out; its sender will repeat it");
+                Forgotten::Unavailable
+            }
+        }
+    }
+
+    /// A hosted school knows a member by her DID, and her hub by her pseudonym. The number of her party is what both have.
+    pub(super) fn note_party(&mut self, stored: &Stored) {
+        if crate::system::is_browser() || self.host.is_none() {
+            return;
+        }
+        let Some(message) = self.own.node_keys().find_map(|key| stored.message.open(key).ok()) else {
+            return;
+        };
+        let Body::Request(request) = &message.body else { return };
+        let Ok(envelope) = Envelope::decode(request) else { return };
+        let noted = match (envelope.open::<Enrol>(), envelope.open::<Reissue>()) {
+            (Some(asked), _) if !asked.cancels => {
+                self.own.note_student_party(&NodeId::of(&message.from), &asked.course, stored.party)
+            }
+            (_, Some(asked)) => self.own.note_holder_party(&asked, &message.from.did(), stored.party),
+            _ => return,
+        };
+        if let Err(error) = self.own.commit(noted) {
+            warn!(%error, "an erasure by the operator will find a student only by her address");
+        }
+    }
+}
