@@ -4,6 +4,7 @@
 //! from an e-mail, whose link opens in an empty browser. The command line serves only to set up, invite, restore and count.
 //! All people and organisations are samples.
 
+mod addresses;
 mod adverts;
 mod alerts;
 mod badges;
@@ -11,6 +12,7 @@ mod bars;
 mod board;
 mod browser;
 mod checklist;
+mod closing;
 mod devices;
 mod entrance;
 mod erasure;
@@ -36,10 +38,14 @@ mod phone;
 mod planning;
 mod precedence;
 mod projects;
+mod released;
+mod reminders;
 mod renewal;
 mod replica;
+mod revocation;
 mod roll;
 mod schools;
+mod sending;
 mod set_up;
 mod staff;
 mod successors;
