@@ -59,7 +59,7 @@ async fn main() {
         let (member, body) = (view.public(), Body::Request(vec![0; 600]));
         let message =
             Sealed::new(&conversation, member, conversation.public(), Vec::new(), body).expect("sealed");
-        puts.push(caller.sign(&conversation, Action::Put { member, message }));
+        puts.push(caller.sign(&conversation, Action::Put { member, message, until: None }));
         fetches.push(caller.sign(&view, Action::Fetch { member }));
     }
     let put = caller.measure(&hub, puts, |response| *response == Response::Done).await;

@@ -4,7 +4,7 @@
 
 use serde::{Deserialize, Serialize};
 
-/// How an application ends.
+/// How an application ends, or that it has not ended after all.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 #[non_exhaustive]
@@ -15,16 +15,19 @@ pub enum Decision {
     NotSelected,
     /// It ends without a decision about the candidate.
     Closed,
+    /// The employer takes its last decision back.
+    Reopened,
 }
 
 impl Decision {
-    const ALL: [Decision; 3] = [Decision::Hired, Decision::NotSelected, Decision::Closed];
+    const ALL: [Decision; 4] = [Decision::Hired, Decision::NotSelected, Decision::Closed, Decision::Reopened];
 
     const fn line(self) -> &'static str {
         match self {
             Decision::Hired => "Your application: hired",
             Decision::NotSelected => "Your application: not selected",
             Decision::Closed => "Your application: closed",
+            Decision::Reopened => "Your application: decision taken back",
         }
     }
 
@@ -48,7 +51,7 @@ mod tests {
 
     proptest! {
         #[test]
-        fn only_a_whole_first_line_decides(at in 0..3_usize, message in "[ -~\n]{0,40}", noise in "[ -~]{1,4}") {
+        fn only_a_whole_first_line_decides(at in 0..Decision::ALL.len(), message in "[ -~\n]{0,40}", noise in "[ -~]{1,4}") {
             let decision = Decision::ALL[at];
             let text = decision.write(&message);
             prop_assert_eq!(Decision::read(&text), Some((decision, message.as_str())));

@@ -390,7 +390,11 @@ impl Run {
         let (root, request) = (&node.identity.root, (inquiry as u64).to_be_bytes().to_vec());
         let signer = conversation_key(root, Id::of(&request));
         if let Ok(message) = Sealed::new(root, member, signer.public(), Vec::new(), Body::Request(request)) {
-            node.unsent.push(Unsent { hub, signer: signer.clone(), action: Action::Put { member, message } });
+            node.unsent.push(Unsent {
+                hub,
+                signer: signer.clone(),
+                action: Action::Put { member, message, until: None },
+            });
         }
         node.waiting.push(Waiting { inquiry, signer, hub });
     }

@@ -8,6 +8,7 @@ pub mod did;
 mod folder;
 mod mailing;
 pub mod minting;
+mod notices;
 pub mod openid4vci;
 pub mod papers;
 mod pickups;

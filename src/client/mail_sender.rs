@@ -6,12 +6,13 @@ use crate::{
     Client,
     api::{
         Error,
-        workspace::{GetMailStanding, MailStanding},
+        workspace::{GetMailStanding, MailPermit, MailStanding},
     },
     home::Home,
     hub_settings::HubSettings,
+    issuer::papers::UNSUBSCRIBE_PATH,
     language::{Language, Translate},
-    mail::{MailSettings, Mailer, Outbox},
+    mail::{Mail, MailSettings, Mailer, Outbox},
 };
 
 /// An organisation that has a relay: its own, or its hub's.
@@ -40,8 +41,52 @@ impl MailSender {
     }
 }
 
+/// What came of an e-mail to somebody outside the organisation.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Sending {
+    Sent,
+    /// The relay or the hub's quota has put it off.
+    Later,
+    Never,
+}
+
+impl Client {
+    /// One attempt, within the limits of the hub that hosts this home. `compose` gets that hub's link that stops e-mails.
+    pub(crate) async fn send_outside(
+        &self,
+        mailer: &Mailer,
+        address: &str,
+        compose: impl FnOnce(Option<String>) -> Mail + Send,
+    ) -> Result<Sending, Error> {
+        let mut stop = None;
+        if let Some(hub) = HubSettings::of_host(self.home()?)? {
+            let (Some(tenancy), Some(url)) = (&self.tenancy, hub.url) else { return Ok(Sending::Later) };
+            match tenancy.permit_mail(None, address).await? {
+                MailPermit::Granted(token) => stop = Some(format!("{url}{UNSUBSCRIBE_PATH}/{token}")),
+                MailPermit::Later(_) => return Ok(Sending::Later),
+                MailPermit::Never(_) => return Ok(Sending::Never),
+            }
+        }
+        let outcome = match mailer.attempt(&compose(stop)).await {
+            Ok(()) => Sending::Sent,
+            Err(error) if error.is_temporary() => return Ok(Sending::Later),
+            Err(_) => Sending::Never,
+        };
+        if let Some(tenancy) = &self.tenancy {
+            tenancy.count_mail(None, outcome == Sending::Never).await?;
+        }
+        Ok(outcome)
+    }
+}
+
 #[knackmesh_macros::boxed]
 impl Client {
+    /// The language of e-mails to somebody whose own is unknown.
+    pub(crate) async fn owners_language(&self) -> Result<Language, Error> {
+        let team = self.workspace().team().await?;
+        Ok(team.owners().find_map(|owner| Language::of_tag(&owner.language)).unwrap_or_default())
+    }
+
     /// This home's organisation as a sender; `None` without a relay.
     #[doc(hidden)]
     pub async fn mail_sender(&self) -> Result<Option<MailSender>, Error> {

@@ -376,6 +376,7 @@ impl Inquiries {
         let theirs = thread.letters.iter().filter(|kept| kept.body().from() == body.from()).count();
         let has_room = theirs < LETTERS_MAX && journal.arrived.len() <= 2 * LETTERS_MAX;
         let is_open = match body.tidings() {
+            Tidings::Wrote { text } if thread.is_hire_undone_by(text) => true,
             _ if thread.state == Progress::Ended => false,
             Tidings::Wrote { .. } if thread.sent => journal.erased.is_none(),
             Tidings::Wrote { .. } => thread.state == Progress::Accepted,

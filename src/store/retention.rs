@@ -41,10 +41,18 @@ impl Thread {
         })
     }
 
-    /// The last decision that a letter of the employer states.
+    /// The last decision that a letter of the employer states, unless it was taken back.
     #[doc(hidden)]
     pub fn stated_decision(&self) -> Option<Decision> {
-        self.messages(true).rev().find_map(|(_, text)| Some(Decision::read(text)?.0))
+        let last = self.messages(true).rev().find_map(|(_, text)| Some(Decision::read(text)?.0));
+        last.filter(|decision| *decision != Decision::Reopened)
+    }
+
+    /// Whether a text that the candidate receives takes her hire back.
+    pub(super) fn is_hire_undone_by(&self, text: &str) -> bool {
+        !self.sent
+            && Decision::read(text) == Some((Decision::Reopened, ""))
+            && self.stated_decision() == Some(Decision::Hired)
     }
 
     /// The same. An employer who ends the conversation without one has not selected the candidate.

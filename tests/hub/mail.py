@@ -199,9 +199,9 @@ class Notifications(Case):
 
         until("both refusals count", lambda: self.hub.json("hub", "status")["mail_failures"] == {"address_refused": 2})
         self.assertIn("2 address_refused", checks(self.hub)["mail"]["found"])
-        for member in gone, tired:
+        for member, state in (gone, ", refused by the mail server"), (tired, " was unsubscribed"):
             member.run("publish")
-            self.assertIn(f"{member.name}@example.org was refused or unsubscribed", member.run("hub", "list").stdout)
+            self.assertIn(f"{member.name}@example.org{state}", member.run("hub", "list").stdout)
         self.assertEqual([relay.asked.count(f"{name}@example.org") for name in ("typo", "gone")], [1, 2])
 
     def test_a_member_is_notified_once_without_content_and_hides_by_the_link(self) -> None:
@@ -223,7 +223,7 @@ class Notifications(Case):
         employer.run("inquiry", "send", "1", "--role", "Night nurse", "--contact", "jobs@hospital.example")
         notification = self.next_mail()
         self.assertEqual(notification["X-RcptTo"], MEMBER)
-        self.assertIn("An employer has contacted you", notification["Subject"])
+        self.assertIn("Somebody has contacted you", notification["Subject"])
         self.assertNotRegex(f"{notification['Subject']} {text(notification)}", "Night|hospital")
 
         other = Home(self, "other").init()

@@ -30,6 +30,7 @@ mod many_hubs;
 mod mirror;
 mod moves;
 mod names;
+mod news;
 mod outbox;
 mod phone;
 mod planning;
@@ -241,6 +242,7 @@ fn an_associations_first_year() {
     assert_eq!(guild.findable(), 2, "only those who renewed");
     // The session has ended.
     desk.follow("Jobs").sees("Sign in");
+    guild.read_the_decisions_late();
 
     // The electrician has just renewed, so only the journal knows of that.
     guild.advance_to(166);

@@ -115,7 +115,7 @@ test("the others move on together, the hire stays on the job, and its copy knows
 test("a hire that fell through is taken back, and the runner-up is hired in her place", async () => {
   await page.goto(new URL("/hire/1?tab=shortlist", page.url()).href);
   await press("Undo hire");
-  await page.getByText("They still read “Hired”").waitFor();
+  await page.getByText("and they are told").waitFor();
   await page.getByRole("link", { name: "Position filled" }).click();
   await page.getByText("Somebody whom you turned down").click();
   await page.getByRole("checkbox", { name: "Ben Sample" }).check();

@@ -340,6 +340,9 @@ pub struct Mailbox {
     pub withdrawn: u64,
     /// The confirmed e-mail address; empty without one.
     pub mail: String,
+    /// Whether the relay refused the last e-mail to it.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub mail_refused: bool,
 }
 
 /// A message in a mailbox.

@@ -42,6 +42,7 @@ mod rulings;
 mod senders;
 mod settings;
 mod staff_maps;
+mod stops;
 mod subscribers;
 mod succession;
 mod syndication;

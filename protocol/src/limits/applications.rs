@@ -15,12 +15,14 @@ limits! {
     RETENTION_WARNING_MS: u64 = 1_209_600_000;
     /// How long before its erasure an open application is closed.
     RETENTION_CLOSING_MS: u64 = 3_600_000;
-    /// How far ahead a member can have a mailbox kept, and how long a hub watches a conversation.
+    /// How far ahead a member can have a mailbox kept or a sender a message, and how long a hub watches a conversation.
     MAILBOX_KEPT_MAX_MS: u64 = 34_560_000_000;
     /// E-mails about one application to the unconfirmed address in it.
     APPLICANT_MAILS_MAX: u32 = 10;
     /// How long such an e-mail is retried, and a recruiter is reminded to write to that address.
     UNREACHED_NOTICE_MS: u64 = 604_800_000;
+    /// How long an issuer's e-mail about a result or a certificate's status is retried.
+    ISSUER_NOTICE_TTL_MS: u64 = 2_592_000_000;
     /// The text of a posted job: about ten pages.
     ADVERT_TEXT_BYTES_MAX: usize = 32_768;
     /// Bytes of an advert's own words for one requirement.

@@ -29,7 +29,7 @@ limits! {
     HUB_TEXT_BYTES_MAX: usize = 320;
     /// Messages in one response to a fetch, and ids in one acknowledgement.
     HUB_FETCH_MAX: usize = 200;
-    /// How long a hub keeps a message, and the id of one that was acknowledged.
+    /// How long a hub keeps a message whose sender names no later end, and the id of one that was acknowledged.
     MAILBOX_MESSAGE_TTL_MS: u64 = 2_592_000_000;
     /// How long a hub keeps an erasure request.
     MAILBOX_ERASURE_TTL_MS: u64 = 31_536_000_000;
@@ -163,6 +163,12 @@ limits! {
     APPLICATION_REPLY_MS: u64 = 1_209_600_000;
     /// Bytes of a CV that a home keeps for the next reply.
     KEPT_CV_BYTES_MAX: usize = 4 * 1024 * 1024;
+    /// The least time between two e-mails about news to one member.
+    MAIL_NEWS_EVERY_MS: u64 = 600_000;
+    /// On how many days in a row an e-mail is tried whose address the relay does not know.
+    MAIL_REFUSED_DAILY_TRIES: u32 = 7;
+    /// The time between later tries.
+    MAIL_REFUSED_RETRY_MS: u64 = 604_800_000;
     /// The time between the notification of a waiting message and its one reminder.
     MAIL_REMINDER_MS: u64 = 259_200_000;
     /// How long before the end of a series its member is notified.

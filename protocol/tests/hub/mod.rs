@@ -12,6 +12,7 @@ mod rules_gateway;
 mod rules_invitations;
 mod rules_leases;
 mod rules_mirror;
+mod rules_news;
 mod rules_nodes;
 mod rules_partners;
 mod rules_postings;

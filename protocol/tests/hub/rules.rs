@@ -238,7 +238,7 @@ fn a_members_only_hub_serves_admitted_nodes_within_a_daily_budget() {
     let settings = bench.hub.settings_mut();
     (settings.members_only, settings.finds_per_day, settings.puts_per_day) = (true, 1, 1);
     let from = Contact { node: node(&employer), ..party(1) };
-    let put = |n, member| Action::Put { member, message: message(n) };
+    let put = |n, member| Action::Put { member, message: message(n), until: None };
     let find =
         |bench: &mut Bench, key| bench.hub.charge_find(&mut bench.storage, bench.now, &node(key)).unwrap();
     for view in [member.public(), key(9).public()] {

@@ -147,7 +147,7 @@ impl Bench {
     }
 
     pub fn put(&mut self, from: u16, signer: &SecretKey, member: &SecretKey, message: Sealed) -> Response {
-        self.order_from(&party(from), signer, Action::Put { member: member.public(), message })
+        self.order_from(&party(from), signer, Action::Put { member: member.public(), message, until: None })
     }
 
     pub fn reply(&mut self, member: &SecretKey, to: &SecretKey, message: Sealed, erasure: bool) -> Response {

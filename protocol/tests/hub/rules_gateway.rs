@@ -82,7 +82,7 @@ fn a_members_only_hub_searches_for_the_admitted_within_their_daily_budgets() {
 #[test]
 fn an_admitted_node_countersigns_a_message_to_a_members_only_hub() {
     let mut bench = members_only();
-    let put = Action::Put { member: key(1).public(), message: message(1) };
+    let put = Action::Put { member: key(1).public(), message: message(1), until: None };
     assert_eq!(bench.order(&key(5), put.clone()), denied(Denial::NotMember));
     let countersigned = Action::Proxy { hub: node(&hub_key()), request: bench.signed(&key(5), put) };
     assert_eq!(bench.order(&key(9), countersigned.clone()), denied(Denial::NotMember));
@@ -120,7 +120,7 @@ fn a_party_has_a_daily_budget_of_proxied_messages_which_repeats_do_not_spend() {
     let mut bench = Bench::new();
     let mut is_passed_on = |number: u64| {
         bench.wait(HUB_GATEWAY_EVERY_MS);
-        let put = Action::Put { member: key(1).public(), message: message(number as u32) };
+        let put = Action::Put { member: key(1).public(), message: message(number as u32), until: None };
         let (_, proxy) = for_other_hub(&bench, put);
         matches!(bench.next(&key(9), proxy), Next::Forward { .. })
     };

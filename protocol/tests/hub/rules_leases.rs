@@ -189,14 +189,14 @@ fn an_address_is_confirmed_with_few_codes_and_few_tries() {
 }
 
 #[test]
-fn one_mail_and_one_reminder_until_a_fetch_and_one_before_the_end() {
+fn one_mail_and_one_reminder_for_a_message_and_one_before_the_end() {
     let (member, searcher) = (key(1), key(4));
     let mut bench = Bench::with_member(&member);
     let series = series(&member, bench.now, 30);
     bench.order(&member, deposit(&series));
     let code = ask_for_code(&mut bench, &member);
     bench.order(&member, Action::Confirm { code });
-    bench.order(&searcher, Action::Receipt { member: member.public(), message: message(0) });
+    bench.order(&searcher, Action::Receipt { member: member.public(), message: message(0), until: None });
     assert_eq!(kinds_after(&mut bench, 0), []);
 
     bench.put(1, &searcher, &member, message(1));
@@ -205,7 +205,6 @@ fn one_mail_and_one_reminder_until_a_fetch_and_one_before_the_end() {
     bench.hub.postpone_mail(&mut bench.storage, &mail, bench.now.plus_ms(HOUR_MS)).unwrap();
     assert_eq!(kinds_after(&mut bench, 0), []);
     assert_eq!(kinds_after(&mut bench, 1), [MailKind::Waiting]);
-    bench.put(1, &searcher, &member, message(2));
     assert_eq!(kinds_after(&mut bench, 2), []);
     assert_eq!(kinds_after(&mut bench, 1), [MailKind::Reminder]);
     assert_eq!(kinds_after(&mut bench, 10), []);

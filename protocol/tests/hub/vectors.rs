@@ -124,10 +124,10 @@ fn cases() -> Vec<(&'static str, Value)> {
     let (view, conversation) = (key(1), key(4).public());
     let member = view.public();
     let open = order(0, 1, opening(&view, ""));
-    let put = |at_ms, n| order(at_ms, 4, Action::Put { member, message: message(n) });
+    let put = |at_ms, n| order(at_ms, 4, Action::Put { member, message: message(n), until: None });
     let fetch = |at_ms, signer| order(at_ms, signer, Action::Fetch { member });
     let reply = |n, erasure| order(0, 1, Action::Reply { conversation, message: message(n), erasure });
-    let large = order(0, 4, Action::Put { member, message: message_of(9, 256 * 1024) });
+    let large = order(0, 4, Action::Put { member, message: message_of(9, 256 * 1024), until: None });
     let acknowledge = order(0, 1, Action::Acknowledge { member, ids: vec![message(1).id()] });
     let series = series(&view, start(), 9);
     let days = |days: u64| json!({ "at_ms": days * DAY_MS });
@@ -306,8 +306,8 @@ fn every_wire_type_is_as_the_schema_says() {
         greeting(),
         Action::Manifest(hub_key().public()),
         Action::Join { code: "code".to_owned() },
-        Action::Put { member, message: message(1) },
-        Action::Receipt { member, message: message(2) },
+        Action::Put { member, message: message(1), until: None },
+        Action::Receipt { member, message: message(2), until: None },
         Action::Reply { conversation: key(4).public(), message: message(3), erasure: false },
         status_lists(),
         Action::Fetch { member },

@@ -113,11 +113,12 @@ pub(crate) async fn list(home: &Home, screen: &Screen) -> Outcome {
                 data!("  operator {}", hub.contact);
             }
             if let Some(address) = &hub.mail_ended {
-                data!("  e-mail   {address} was refused or unsubscribed, or the hub was restored; name one: `knack hub use HUB --mail ADDRESS`");
+                data!("  e-mail   {address} was unsubscribed, or the hub was restored; name one: `knack hub use HUB --mail ADDRESS`");
             }
             if !hub.mail.is_empty() {
                 let state = if hub.mail_confirmed { "" } else { ", not confirmed: `knack hub confirm CODE`" };
-                data!("  e-mail   {}{state}", hub.mail);
+                let refused = if hub.mail_refused { ", refused by the mail server; the hub keeps trying" } else { "" };
+                data!("  e-mail   {}{state}{refused}", hub.mail);
             }
         }
     });

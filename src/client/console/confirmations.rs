@@ -122,14 +122,15 @@ impl Console<'_> {
     async fn still_valid(&self, all: Vec<Confirmation>) -> Result<Vec<Confirmation>, Error> {
         let (office, mut valid) = (self.office().await?, Vec::new());
         for one in all {
-            let stands = match office.issuer().pickup_row(one.pickup).await {
-                Err(error) if error.code == Code::PICKUP_NOT_FOUND => false,
-                row => row.map(|row| {
-                    row.batch == one.batch
-                        && row.valid_until == one.until
-                        && row.state != PickupState::Revoked
-                })?,
+            let row = match office.issuer().pickup_row(one.pickup).await {
+                Err(error) if error.code == Code::PICKUP_NOT_FOUND => None,
+                row => Some(row?).filter(|row| row.batch == one.batch && row.valid_until == one.until),
             };
+            // Such a pickup has no address, so only the hub can tell her.
+            if row.as_ref().is_some_and(|row| row.state == PickupState::Revoked && row.email.is_empty()) {
+                self.tell_holder(&one, "confirmation-revoked", now()).await?;
+            }
+            let stands = row.is_some_and(|row| row.state != PickupState::Revoked);
             if stands && one.until.is_none_or(|until| now() < until) {
                 valid.push(one);
             } else {

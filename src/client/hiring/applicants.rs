@@ -29,7 +29,7 @@ const REJECTION: &str = "Hello {name}, thank you for your time. We have decided 
 
 #[knackmesh_macros::boxed]
 impl Hiring<'_> {
-    /// Moves people who applied or said yes: all of them, or nobody. They are not told.
+    /// Moves people who applied or said yes: all of them, or nobody. They are told only if that takes a hire back.
     ///
     /// # Errors
     /// When somebody has not said yes, or their conversation has ended.

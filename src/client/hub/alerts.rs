@@ -146,7 +146,7 @@ impl Composer<'_> {
             paragraphs.push(language.with("alert-mail-newest", [("n", digest.jobs.len().into())]));
         }
         let mut layout = match count {
-            0 => self.with_button("alert-mail-endings", String::new(), "notification-app", "/home"),
+            0 => self.with_button("alert-mail", String::new(), "notification-app", "/home"),
             _ => self.with_button("alert-mail", String::new(), "alert-mail-button", "/jobs"),
         };
         for job in &digest.jobs {

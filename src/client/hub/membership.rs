@@ -266,6 +266,7 @@ impl Hubs<'_> {
             mail_confirmed: unconfirmed.is_empty() && !mailbox.mail.is_empty(),
             mail: if unconfirmed.is_empty() { plain(&mailbox.mail) } else { unconfirmed },
             mail_ended: None,
+            mail_refused: false,
             joined: now(),
             left: None,
             last_contact: Some(now()),

@@ -16,6 +16,7 @@ use crate::api::{
         employer::{JoinedHub, SetSubscription, Subscription},
         exchange::ListChannels,
     },
+    inquiry::retention::{GetUnannouncedReply, NoteAnnounced},
 };
 
 #[knackmesh_macros::boxed]
@@ -23,7 +24,7 @@ impl Hubs<'_> {
     /// Has a joined hub send a confirmation code to an address, in `en` or `de`. An empty address ends notifications.
     ///
     /// Once it is confirmed, the hub e-mails when an application arrives through it or one of its members replies. For that it is
-    /// told which conversations are this home's. Replies that come directly or through another hub cause no e-mail.
+    /// told which conversations are this home's. The running node has it e-mail about replies that come another way.
     ///
     /// # Errors
     /// When no joined hub has this id or name, it sends no e-mail, or the address is refused.
@@ -100,6 +101,20 @@ impl Hubs<'_> {
             self.with_node(self.watch(hub, some.to_vec())).await?;
         }
         Ok(())
+    }
+
+    /// Has a hub with this home's address e-mail about the replies that came directly, or through another hub.
+    pub(crate) async fn announce_replies(self) -> Result<(), Error> {
+        let joined = self.admissions().await?.into_iter();
+        let joined = joined.filter(|one| matches!(one.mail, Subscription::Confirmed(_)));
+        let used = self.memberships().await?.into_iter().filter(|one| one.is_used() && one.mail_confirmed);
+        let all = Vec::from_iter(joined.map(|one| (one.hub, false)).chain(used.map(|one| (one.hub, true))));
+        let Some((hub, is_member)) = all.first() else { return Ok(()) };
+        let hubs = all.iter().map(|(hub, _)| hub.node.clone()).collect();
+        let Some(until) = self.client.call(&GetUnannouncedReply { hubs }).await? else { return Ok(()) };
+        let keys = self.client.home()?.keys()?;
+        self.order(hub, if *is_member { &keys.view } else { &keys.node }, Action::Announce).await?;
+        self.client.call(&NoteAnnounced { until }).await
     }
 
     /// Does nothing unless the hub has a confirmed address of this home.

@@ -14,13 +14,14 @@ use crate::{
         inquiry::retention::{
             ApplicantMail, IsNotified, ListUnreached, News, SettleApplicantMail, Unreached,
         },
-        workspace::MailPermit,
     },
     duties::Pass,
+    hub::mail_texts::label,
     hub_settings::HubSettings,
-    issuer::papers::{UNSUBSCRIBE_PATH, is_unfit_to_relay},
+    issuer::papers::is_unfit_to_relay,
     language::{Language, Translate},
     mail::{KeepAlive, Mail},
+    mail_sender::Sending,
 };
 
 /// The pause after the relay or the quota has put an e-mail off.
@@ -68,8 +69,7 @@ impl Inquiries<'_> {
         else {
             return Ok(ApplicantMail::Impossible);
         };
-        let team = self.client.workspace().team().await?;
-        let language = team.owners().find_map(|owner| Language::of_tag(&owner.language)).unwrap_or_default();
+        let language = self.client.owners_language().await?;
         let Some(mailer) = sender.mailer(language) else { return Ok(ApplicantMail::Due) };
         *keep_alive = Some(mailer.keep_alive());
         let mut own = self.organisation().await?.unwrap_or_default();
@@ -77,17 +77,14 @@ impl Inquiries<'_> {
         if [&own.name, &own.contact, &one.role].iter().any(|text| is_unfit_to_relay(text)) {
             return Ok(ApplicantMail::Impossible);
         }
-        let mail = match tenancy.permit_mail(None, address).await? {
-            MailPermit::Granted(token) => Self::applicant_mail(language, one, &own, address, url, &token),
-            MailPermit::Later(_) => return Ok(ApplicantMail::Due),
-            MailPermit::Never(_) => return Ok(ApplicantMail::Impossible),
+        let compose = |stop: Option<String>| {
+            Self::applicant_mail(language, one, &own, address, (&hub, url), stop.unwrap_or_default())
         };
-        let outcome = match mailer.attempt(&mail).await {
-            Ok(()) => ApplicantMail::Sent,
-            Err(error) if error.is_temporary() => return Ok(ApplicantMail::Due),
-            Err(_) => ApplicantMail::Impossible,
-        };
-        tenancy.count_mail(None, outcome != ApplicantMail::Sent).await.map(|()| outcome)
+        Ok(match self.client.send_outside(&mailer, address, compose).await? {
+            Sending::Sent => ApplicantMail::Sent,
+            Sending::Later => ApplicantMail::Due,
+            Sending::Never => ApplicantMail::Impossible,
+        })
     }
 
     fn applicant_mail(
@@ -95,8 +92,8 @@ impl Inquiries<'_> {
         one: &Unreached,
         own: &OrganisationProfile,
         to: &str,
-        url: &str,
-        token: &str,
+        (hub, url): (&HubSettings, &str),
+        unsubscribe: String,
     ) -> Mail {
         let news = match &one.news {
             News::KeyReplaced => language.say("applicant-mail-key-replaced"),
@@ -108,7 +105,7 @@ impl Inquiries<'_> {
                 language.say(&format!("applicant-mail-{}", ApplicationStatus::from(*decision).as_str()))
             }
         };
-        let (employer, unsubscribe) = (shown(&own.name), format!("{url}{UNSUBSCRIBE_PATH}/{token}"));
+        let employer = shown(&own.name);
         let text = language.with(
             "applicant-mail",
             [
@@ -120,7 +117,7 @@ impl Inquiries<'_> {
                 ("unsubscribe", unsubscribe.as_str().into()),
             ],
         );
-        let subject = language.with("applicant-mail-subject", [("employer", employer.as_str().into())]);
+        let subject = language.with("notification-message-subject", [("hub", label(hub).into())]);
         Mail { to: to.to_owned(), subject, text: text + "\n", html: None, unsubscribe: Some(unsubscribe) }
     }
 }

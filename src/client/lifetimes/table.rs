@@ -109,7 +109,10 @@ pub const LIFETIMES: &[Lifetime] = &[
     },
     Lifetime {
         what: "Waiting message",
-        lasts: ("{}", &[MAILBOX_MESSAGE_TTL_MS]),
+        lasts: (
+            "to a member, as long as its conversation and at most {}; from her, {}",
+            &[MAILBOX_KEPT_MAX_MS, MAILBOX_MESSAGE_TTL_MS],
+        ),
         at_end: "It is deleted.",
         renewal: "Its sender reads **Not delivered**, or that no receipt came, and can write again.",
         warnings: &[],

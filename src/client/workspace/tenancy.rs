@@ -275,7 +275,7 @@ impl Workspace<'_> {
     }
 
     /// The numbers of the conversations with candidates that have news.
-    pub async fn unread(&self) -> Result<Vec<u64>, Error> {
+    pub async fn unread(&self) -> Result<Vec<super::Waiting>, Error> {
         self.client.call(&ListUnread {}).await
     }
 }

@@ -76,7 +76,7 @@ async fn unsubscribe(
     show(&state, language, outcome)
 }
 
-/// Ends the e-mails that the hub sends to one address for one school.
+/// The same stop, by the link in a workspace's e-mail.
 async fn stop_certificates(
     extract::State(state): extract::State<State>,
     Accepted(language): Accepted,

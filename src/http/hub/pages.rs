@@ -9,7 +9,7 @@ use knackmesh_protocol::{
     hub::rules::EMPLOYER_CODE_PREFIX,
     limits::{
         DECISION_TTL_MS, HUB_BACKUPS_KEPT, LICENCE_CHECK_TTL_MS, MAILBOX_ERASURE_TTL_MS, MAILBOX_IDLE_MS,
-        MAILBOX_MESSAGE_TTL_MS, SERIES_MAX_MS, VAULT_IDLE_MS,
+        MAILBOX_KEPT_MAX_MS, SERIES_MAX_MS, VAULT_IDLE_MS,
     },
     vault::APP_PATH,
 };
@@ -150,8 +150,7 @@ pub(super) async fn privacy(
 
 fn stored(settings: &HubSettings, language: Language) -> Markup {
     let [profile, message, erasure, idle] =
-        [SERIES_MAX_MS, MAILBOX_MESSAGE_TTL_MS, MAILBOX_ERASURE_TTL_MS, MAILBOX_IDLE_MS]
-            .map(|ms| ms / DAY_MS);
+        [SERIES_MAX_MS, MAILBOX_KEPT_MAX_MS, MAILBOX_ERASURE_TTL_MS, MAILBOX_IDLE_MS].map(|ms| ms / DAY_MS);
     html! {
         ul {
             li { (language.with("policy-stored-mailbox", [("days", idle.into()), ("kept", (VAULT_IDLE_MS / DAY_MS).into())])) }

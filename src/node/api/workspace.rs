@@ -168,8 +168,10 @@ pub struct Notified {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Waiting {
-    /// An unread reply or application.
+    /// An unread reply or application, by a digest of its conversation and its time.
     Conversation(u64),
+    /// Students without a result, by the count of all enrolments so far.
+    Enrolment(u64),
     /// A report, or an organisation's request to be confirmed.
     Case(u64),
     /// A member's licence to be checked.
@@ -187,7 +189,7 @@ impl Waiting {
         match self {
             Waiting::Conversation(_) | Waiting::Project(_) => roles.recruits(),
             Waiting::Case(_) | Waiting::Key(_) | Waiting::School(_) => roles.owner,
-            Waiting::Licence(_) => roles.issues(),
+            Waiting::Licence(_) | Waiting::Enrolment(_) => roles.issues(),
         }
     }
 }
@@ -357,8 +359,8 @@ methods! {
     /// Has a hosted node fetch these conversations. With `is_for_node` it also asks for requests and decisions.
     Wake "workspace.wake" { conversations: Vec<knackmesh_protocol::id::Id>, is_for_node: bool } -> () where Computer, Internal
         => |node, p| { node.wake_duties(p.conversations, p.is_for_node); Ok(()) };
-    /// The numbers of the conversations with candidates that have news.
-    ListUnread "workspace.unread" {} -> Vec<u64> where Computer, Internal => |home, _| home.store.inquiries.unread_sent();
+    /// The replies and enrolments that wait.
+    ListUnread "workspace.unread" {} -> Vec<Waiting> where Computer, Internal => |home, _| home.unread_news();
 
     ListHosted "hosting.list" {} -> BTreeMap<String, Hosted> where Computer => |home, _| home.hosted_workspaces();
     /// The workspaces that are confirmed as employers, and whose certificates the hub does not recognise.
@@ -391,7 +393,7 @@ methods! {
         => |home, p| home.mail_standing(&p.id);
     CountMail "hosting.count_mail" { id: String, pickup: Option<u64>, is_refused: bool } -> () where Computer, Internal
         => |home, p| home.count_mail(&p);
-    /// Whether a token is genuine. With `acts`, its address gets no more of that workspace's e-mails.
+    /// Whether a token is genuine. With `acts`, its address gets no more e-mails from the hub or its workspaces.
     StopMails "hosting.stop_mails" { token: String, acts: bool } -> bool where Computer, Internal
         => |home, p| home.stop_mails(&p.token, p.acts);
 }

@@ -18,3 +18,4 @@ mod resend;
 mod retention;
 pub(crate) mod routing;
 mod unreached;
+mod unread;

@@ -9,6 +9,7 @@ pub(crate) mod escrow;
 mod holders;
 pub(crate) mod issuance;
 mod mailing;
+mod notices;
 mod once;
 mod openid4vci;
 pub(crate) mod pickups;

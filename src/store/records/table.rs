@@ -172,6 +172,7 @@ records! {
         /// The conversations that the last sweep found in their warning period.
         EXPIRING: Key<Vec<u64>> = "expiring_conversations", WithHome, Internal, Keep;
         UNREACHED_APPLICANTS: Key = "unreached_applicants", WithHome, Internal, Keep;
+        REPLIES_ANNOUNCED: Key<Timestamp> = "replies_announced", WithHome, Internal, Keep;
         RETENTION_DUE: Key<Timestamp> = "retention_due", WithHome, Internal, Keep;
         ERASURES: Prefix<(Id, Erasure)> = "erasure/", By("dequeue_erasure"), Internal, Keep;
 
@@ -214,6 +215,9 @@ records! {
         COURSE_CERTIFICATES: Prefix = "enrolled/certificate/", WithHome, Internal, Keep;
         STUDENTS: Prefix = "enrolled/student/", By("record_results"), OnRequest("enrolled_classes"), Keep;
         OPEN_ENROLMENTS: Key<usize> = "enrolled/open", WithHome, Internal, Keep;
+        ENROLMENTS_RECEIVED: Key<u64> = "enrolled/received", WithHome, Internal, Keep;
+        /// E-mails that have not left. One about a result holds the student's address until then.
+        ISSUER_NOTICES: Prefix = "issuer_notice/", By("settle_notice"), Internal, Keep;
         ROLL_TERMS: Key = "roll/terms", WithHome, Internal, Keep;
         ROLL_REVISION: Key<u64> = "roll/revision", WithHome, Internal, Keep;
         OWN_LOG: Key<OwnLog> = "log", WithHome, Internal, Reconcile("check_restored");

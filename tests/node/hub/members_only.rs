@@ -80,6 +80,7 @@ fn assert_refuses_a_stranger(hub: &Knack, member: &Knack) {
         let put = Action::Put {
             member: view.parse().expect("a key"),
             message: Sealed::from_bytes(vec![0; 4096]).expect("a size class"),
+            until: None,
         };
         let order =
             Order::sign(&SecretKey::from_seed([8; 32]), node.clone(), info.challenge, put).expect("small");

@@ -110,7 +110,10 @@ impl Caller {
     }
 
     fn put(&mut self, conversation: &SecretKey, message: &Sealed) -> Response {
-        self.order(conversation, Action::Put { member: member().public(), message: message.clone() })
+        self.order(
+            conversation,
+            Action::Put { member: member().public(), message: message.clone(), until: None },
+        )
     }
 
     /// Opens the member's mailbox and deposits a series; returns its first lease and what withdraws it.

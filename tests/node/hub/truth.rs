@@ -259,7 +259,7 @@ fn a_restored_members_erasure_stays_pending_and_reaches_an_employer_who_writes()
 }
 
 #[test]
-fn a_message_reads_failed_after_thirty_days_unless_it_was_fetched() {
+fn a_message_waits_beyond_thirty_days_and_reads_delivered_once_it_was_fetched() {
     let later = shifted_clock("+40d");
     let Cast { mut hub, mut member, mut employer } = fixture::cast();
     converse(&employer, &member);
@@ -284,13 +284,14 @@ fn a_message_reads_failed_after_thirty_days_unless_it_was_fetched() {
     fixture::start_hub(&mut hub);
     fixture::start_employer(&mut employer, &hub);
     sees(&employer, &["inquiries", "1"], "/letters/1/delivery/state", "delivered");
-    sees(&employer, &["inquiries", "1"], "/letters/2/delivery/state", "failed");
+    sees(&employer, &["inquiries", "1"], "/letters/2/delivery/state", "at_hub");
 
     member.environment.clone_from(&later);
     fixture::start_member(&mut member);
-    member.json(&["message", "1", "Any news?"]);
-    sees(&employer, &["inquiries", "1"], "/letters/3/text", "Any news?");
-    assert_eq!(employer.json(&["inquiries", "1"])["letters"][2]["delivery"]["state"], "failed");
+    sees(&member, &["inbox", "1"], "/letters/2/text", "Friday?");
+    member.json(&["message", "1", "Yes."]);
+    sees(&employer, &["inquiries", "1"], "/letters/3/text", "Yes.");
+    sees(&employer, &["inquiries", "1"], "/letters/2/delivery/state", "delivered");
 }
 
 #[test]

@@ -3,7 +3,7 @@
 use super::*;
 
 const APP: &str = "https://localhost:8443/app";
-const SUBJECT: &str = "New jobs for you";
+const SUBJECT: &str = "weekly update";
 const START: &str = "E-mail me new jobs every week";
 const ELECTRICIAN: usize = 1;
 const COOK: usize = 3;

@@ -13,6 +13,8 @@ const VISITOR: usize = MEMBERS;
 const HIRED: usize = 8;
 const STAYS: usize = 13;
 const WITHDRAWS: usize = 6;
+/// The cooks and the welders, who get a request on day 50 and never answer it.
+const IGNORING: [usize; 8] = [3, HIRED, STAYS, 18, 4, 9, 14, 19];
 const TITLE: &str = "Canteen Cook";
 const ADVERT: &str =
     "Canteen Cook\nLocation: Leeds, United Kingdom\n\nRequirements:\n- use cooking techniques\n";
@@ -62,7 +64,7 @@ impl Association {
     }
 
     fn visitor_reads(&self, words: &str) {
-        let mail = self.mail.read(&address(VISITOR), "Your application to Sample Hospital");
+        let mail = self.mail.read(&address(VISITOR), "new message");
         assert!(mail.text.contains(words) && mail.text.contains(RECRUITER), "{mail:?}");
     }
 
@@ -74,7 +76,26 @@ impl Association {
         phone.press("to delete my data").follow("Messages").sees("Withdrawn");
         drop(phone);
 
+        self.advance_to(50);
+        for (title, skill) in
+            [("Line Cook", "use cooking techniques"), ("Welder", "operate welding equipment")]
+        {
+            let advert = format!("{title}\nLocation: Leeds, United Kingdom\n\nRequirements:\n- {skill}\n");
+            let mut desk = self.sign_in_at_work(&format!("{WORK}/hire/new"), RECRUITER);
+            desk.fill("Job advert", &advert).press("Read the advert").press("Save and find matches");
+            for _ in 0..IGNORING.len() / 2 {
+                desk.follow("Jobs")
+                    .follow(title)
+                    .follow("Matches")
+                    .press("Contact")
+                    .press("Send to 1 person");
+            }
+        }
+
         self.advance_to(55);
+        for member in IGNORING {
+            assert_eq!(self.days_of(&address(member), "has contacted you"), [50, 53], "member {member}");
+        }
         let mut desk = self.messages();
         for applicant in [HIRED, VISITOR] {
             desk.follow(&name(applicant))
@@ -102,8 +123,15 @@ impl Association {
         self.visitor_reads("You were not selected");
         self.opens_news(HIRED).sees("Hired").follow("Home").sees("Hired");
         self.opens_news(STAYS).sees("Not selected");
+    }
+
+    /// Day 131. The others who were turned down open the e-mail of day 70 only now.
+    pub fn read_the_decisions_late(&self) {
+        self.advance_to(131);
         for member in APPLICANTS.filter(|one| ![HIRED, STAYS, WITHDRAWS].contains(one)) {
-            assert_eq!(self.mail.read(&address(member), "new message").day, 70);
+            let mail = self.mail.read(&address(member), "new message");
+            assert_eq!(mail.day, 70);
+            self.sign_in(mail.link("/app/"), member).sees("Not selected");
         }
     }
 

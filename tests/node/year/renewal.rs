@@ -79,7 +79,7 @@ impl Association {
         assert!(FAITHFUL.into_iter().chain([RETURNS]).all(|member| days(member, WARNING).is_empty()));
         assert_eq!(self.mailboxes(), MEMBERS as u64 + 1, "with the visitor's");
         self.advance_to(403);
-        assert_eq!(self.mailboxes(), 7, "of those who came after day 2");
+        assert_eq!(self.mailboxes(), 18, "of those who came after day 2");
         let reminder = self.mail.read(&address(ABSENT[2]), "cannot find you");
         self.sign_in(reminder.link("/app/"), ABSENT[2]).proceed().sees(VISIBLE);
         // Of the four nurses, one acts on her reminders, and one returns.

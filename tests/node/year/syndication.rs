@@ -71,7 +71,7 @@ fn the_board_shows_what_a_partners_board_shows_and_a_visitor_applies() {
     world::sleep(world::DAY / 24);
     assert!(south.mail.unread(&address(VISITOR), "").is_some_and(|mail| mail.text.contains("/app/inbox")));
 
-    let alert = south.mail.read(&address(COOK), "New jobs for you");
+    let alert = south.mail.read(&address(COOK), "weekly update");
     assert!(alert.text.contains("Canteen Cook") && alert.text.contains("Hotel Cook"), "{alert:?}");
     Browser::open(alert.link(&south.url("/jobs/"))).sees("From the job board of");
 

@@ -69,6 +69,9 @@ pub enum Action {
         member: PublicKey,
         /// The message.
         message: Sealed,
+        /// Until when its conversation needs it. Without this, it waits as long as any message.
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        until: Option<Timestamp>,
     },
     /// Like `Put`, for the response to a message of the member: it causes no e-mail.
     Receipt {
@@ -76,6 +79,9 @@ pub enum Action {
         member: PublicKey,
         /// The message.
         message: Sealed,
+        /// As in `Put`.
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        until: Option<Timestamp>,
     },
     /// Leaves a message for the other party of a conversation.
     Reply {
@@ -264,6 +270,8 @@ pub enum Action {
         /// Their keys.
         conversations: Vec<PublicKey>,
     },
+    /// Signed by the same: causes that e-mail, for a reply that came another way.
+    Announce,
     /// Asks whether a restored hub knows all that ended since its backup, and has it open a mailbox that the backup lacked.
     /// Answered by [`Response::Mailbox`] if so.
     Resume {
@@ -382,6 +390,7 @@ impl Action {
                     | Resume { .. }
                     | Join { .. }
                     | Action::Jobs(_)
+                    | Action::Announce
                     | Guest
                     | Action::Excerpts(_)
                     | Notify { .. }

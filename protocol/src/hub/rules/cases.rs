@@ -3,7 +3,7 @@
 //! Each queue has its own bound, and a full one refuses the newcomer: no flood hides an earlier case, or another queue's.
 
 use super::{
-    Failure, Hub, Result, mail, node_key, organisations, partners, require,
+    Failure, Hub, Result, node_key, organisations, partners, require,
     tables::{ALL, Table, damaged},
 };
 use crate::{
@@ -110,19 +110,19 @@ pub(super) fn save(storage: &mut dyn Storage, case: &Case) -> Result<()> {
     storage.write(&Queue::of(case).key(case.number), case, due)
 }
 
-/// Keeps a decision for a key, and makes an e-mail due.
-pub(super) fn tell(storage: &mut dyn Storage, key: &PublicKey, decision: &Decision) -> Result<()> {
-    let number = next_number(storage, b"decisions")?;
-    let row = [decisions_prefix(key), (!number).to_be_bytes().to_vec()].concat();
-    storage.write(&row, decision, Some(decision.at.plus_ms(DECISION_TTL_MS)))?;
-    mail::arrived(storage, decision.at, key, Some(super::MailEvent::Decision)).map(drop)
-}
-
 pub(super) fn decisions_of(storage: &dyn Storage, key: &PublicKey) -> Result<Vec<Decision>> {
     Ok(storage.rows(&decisions_prefix(key), DECISIONS_MAX)?.into_iter().rev().map(|(_, one)| one).collect())
 }
 
 impl Hub {
+    /// Keeps a decision for a key, and makes an e-mail due.
+    pub(super) fn tell(&self, storage: &mut dyn Storage, key: &PublicKey, decision: &Decision) -> Result<()> {
+        let number = next_number(storage, b"decisions")?;
+        let row = [decisions_prefix(key), (!number).to_be_bytes().to_vec()].concat();
+        storage.write(&row, decision, Some(decision.at.plus_ms(DECISION_TTL_MS)))?;
+        self.arrived(storage, decision.at, key, Some(super::MailEvent::Decision)).map(drop)
+    }
+
     /// A member's or an employer's case. A stranger's report joins the visitors' queue.
     pub(super) fn submit(
         &self,

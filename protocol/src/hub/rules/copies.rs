@@ -25,7 +25,7 @@ pub fn forget_consents(storage: &mut dyn Storage) -> Result<()> {
         deposits::end(storage, &account.view)?;
         mail::cancel_all(storage, &account.view)?;
         mail::tell_of_restore(storage, &account)?;
-        (account.recipient, account.pending) = (None, None);
+        (account.recipient, account.pending, account.is_refused) = (None, None, false);
         account.save(storage)?;
     }
     for (key, account) in storage.rows::<Account>(&Table::Subscriber.key(&[]), ALL)? {

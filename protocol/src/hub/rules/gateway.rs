@@ -249,7 +249,7 @@ impl Hub {
         action: &Action,
     ) -> Result<(), Failure> {
         let (to, message) = match action {
-            Action::Put { member, message } | Action::Receipt { member, message } => {
+            Action::Put { member, message, .. } | Action::Receipt { member, message, .. } => {
                 (*member.as_bytes(), message)
             }
             Action::Send { to, message, .. } => (super::node_key(to), message),

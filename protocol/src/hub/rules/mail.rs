@@ -5,6 +5,7 @@ use serde::{Deserialize, Serialize};
 use super::{
     Effect, Failure, Hub, MailEvent, Next, Outcome, Result, Work, deposits,
     mailboxes::Account,
+    marks::DAY_MS,
     require,
     restoration::kind,
     tables::{ALL, Table, damaged},
@@ -17,8 +18,9 @@ use crate::{
     id::Id,
     key::PublicKey,
     limits::{
-        HUB_OPENINGS_PER_PARTY, HUB_TEXT_BYTES_MAX, MAIL_CODE_TRIES, MAIL_CODE_TTL_MS, MAIL_CODES_PER_DAY,
-        MAIL_ENDING_MS, MAIL_EXPIRED_REMINDER_MS, MAIL_REMINDER_MS,
+        EMPLOYER_MAIL_EVERY_MS, HUB_OPENINGS_PER_PARTY, HUB_TEXT_BYTES_MAX, MAIL_CODE_TRIES,
+        MAIL_CODE_TTL_MS, MAIL_CODES_PER_DAY, MAIL_ENDING_MS, MAIL_EXPIRED_REMINDER_MS, MAIL_NEWS_EVERY_MS,
+        MAIL_REFUSED_DAILY_TRIES, MAIL_REFUSED_RETRY_MS, MAIL_REMINDER_MS,
     },
     peer::{Contact, party::Party},
     time::Timestamp,
@@ -100,11 +102,17 @@ struct Notification {
     /// Instead of the account's address.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     to: Option<Recipient>,
+    /// Its news was fetched before it left, so no reminder follows.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    is_fetched: bool,
+    /// How often the relay has said that its address does not exist.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    refusals: Option<u32>,
 }
 
 impl Notification {
     fn new(view: PublicKey, kind: MailKind) -> Self {
-        Notification { view, kind, restored: None, event: None, to: None }
+        Notification { view, kind, restored: None, event: None, to: None, is_fetched: false, refusals: None }
     }
 
     fn of_event(view: PublicKey, event: Option<MailEvent>) -> Self {
@@ -112,9 +120,9 @@ impl Notification {
     }
 }
 
-/// The row stays after the reminder, without being due, until the mailbox is fetched.
-fn waiting_key(view: &PublicKey) -> Vec<u8> {
-    Table::Notification.key(&[view.as_bytes(), b"w"])
+/// The rows of messages and of the operator's decisions, whose e-mails lead to different screens.
+fn news_keys(view: &PublicKey) -> [Vec<u8>; 2] {
+    [b"w", b"d"].map(|kind| Table::Notification.key(&[view.as_bytes(), kind]))
 }
 
 fn ending_key(view: &PublicKey) -> Vec<u8> {
@@ -139,6 +147,21 @@ impl Mail {
         let is_same = |row: &Notification| row.kind == self.kind && row.event == self.event;
         Ok(storage.read::<Notification>(&self.row)?.filter(is_same).map(|_| self.row.clone()))
     }
+
+    /// Records on its account whether the relay has refused the address.
+    fn note_refusal(&self, storage: &mut dyn Storage, is_refused: bool) -> Result<()> {
+        let is_changed = |account: &Account| {
+            account.is_refused != is_refused
+                && account.recipient.as_ref().is_some_and(|to| to.address == self.address)
+        };
+        let account = Account::load_any(storage, &self.view)?.filter(is_changed);
+        account.map_or(Ok(()), |account| Account { is_refused, ..account }.save(storage))
+    }
+}
+
+/// The least time between two e-mails about news.
+const fn pause_ms(is_for_employer: bool) -> u64 {
+    if is_for_employer { EMPLOYER_MAIL_EVERY_MS } else { MAIL_NEWS_EVERY_MS }
 }
 
 /// One plain address, which can add no header, recipient or option.
@@ -192,27 +215,6 @@ pub(super) fn cancel_all(storage: &mut dyn Storage, view: &PublicKey) -> Result<
     unsent.iter().filter(|(_, row)| row.to.is_none()).try_for_each(|(key, _)| storage.remove(key).map(drop))
 }
 
-/// Something has arrived; says whether that makes an e-mail due.
-pub(super) fn arrived(
-    storage: &mut dyn Storage,
-    now: Timestamp,
-    view: &PublicKey,
-    event: Option<MailEvent>,
-) -> Result<bool> {
-    let (key, Some(account)) = (waiting_key(view), Account::load_any(storage, view)?) else {
-        return Ok(false);
-    };
-    let is_due = account.recipient.is_some() && !storage.contains(&key)?;
-    if is_due {
-        storage.write(
-            &key,
-            &Notification::of_event(*view, event.filter(|_| !account.is_subscriber)),
-            Some(now),
-        )?;
-    }
-    Ok(is_due)
-}
-
 pub(super) fn tell_of_restore(storage: &mut dyn Storage, account: &Account) -> Result<()> {
     let Some(recipient) = account.recipient.clone() else { return Ok(()) };
     let restored = Some((recipient, account.is_subscriber));
@@ -220,14 +222,18 @@ pub(super) fn tell_of_restore(storage: &mut dyn Storage, account: &Account) -> R
     storage.write(&restore_key(&account.view), &notification, Some(Timestamp::EPOCH))
 }
 
+/// Cancels reminders. A node fetches while nobody looks at it, so an e-mail that has not left stays due.
 pub(super) fn fetched(storage: &mut dyn Storage, view: &PublicKey) -> Result<()> {
-    storage.remove(&waiting_key(view)).map(|_| ())
-}
-
-/// An employer's node fetches while nobody looks at it, so an e-mail that has not left stays due.
-pub(super) fn cancel_reminder(storage: &mut dyn Storage, key: &PublicKey) -> Result<()> {
-    let row = storage.read::<Notification>(&waiting_key(key))?;
-    if row.is_some_and(|row| row.kind == MailKind::Reminder) { fetched(storage, key) } else { Ok(()) }
+    for key in news_keys(view) {
+        match storage.read::<Notification>(&key)? {
+            Some(row) if row.kind == MailKind::Waiting => {
+                storage.rewrite(&key, &Notification { is_fetched: true, ..row })?
+            }
+            Some(_) => _ = storage.remove(&key)?,
+            None => {}
+        }
+    }
+    Ok(())
 }
 
 pub(super) fn series_ended(storage: &mut dyn Storage, view: &PublicKey) -> Result<()> {
@@ -260,12 +266,41 @@ pub(super) fn schedule_ending(storage: &mut dyn Storage, now: Timestamp, account
 }
 
 impl Hub {
+    /// Its row has the end of the pause after the last e-mail in a row of news.
+    fn pause_mark(&self, row: &[u8]) -> Vec<u8> {
+        self.mark("next e-mail", &[row])
+    }
+
+    /// News has arrived. It joins an e-mail that has not left, or causes one: at once, or when the pause after the last
+    /// one ends. Says whether it has caused one.
+    pub(super) fn arrived(
+        &self,
+        storage: &mut dyn Storage,
+        now: Timestamp,
+        view: &PublicKey,
+        event: Option<MailEvent>,
+    ) -> Result<bool> {
+        let Some(account) = Account::load_any(storage, view)?.filter(|one| one.recipient.is_some()) else {
+            return Ok(false);
+        };
+        let [messages, decisions] = news_keys(view);
+        let key = if event == Some(MailEvent::Decision) { decisions } else { messages };
+        if let Some(row) = storage.read::<Notification>(&key)?.filter(|row| row.kind == MailKind::Waiting) {
+            return storage.rewrite(&key, &Notification { is_fetched: false, ..row }).map(|()| false);
+        }
+        let pause_end = storage.read::<Timestamp>(&self.pause_mark(&key))?;
+        // The clock may have been set back.
+        let due = pause_end.map_or(now, |end| end.clamp(now, now.plus_ms(pause_ms(account.is_subscriber))));
+        let row = Notification::of_event(*view, event.filter(|_| !account.is_subscriber));
+        storage.write(&key, &row, Some(due)).map(|()| true)
+    }
+
     /// The e-mails to send now. Each stays due until it is reported as sent or postponed.
     pub fn due_mails(&self, storage: &dyn Storage, now: Timestamp, limit: usize) -> Result<Vec<Mail>> {
         if !self.settings.mail {
             return Ok(Vec::new());
         }
-        let mail = |(row, Notification { view, kind, restored, event, to }): (Vec<u8>, Notification)| {
+        let mail = |(row, Notification { view, kind, restored, event, to, .. }): (Vec<u8>, Notification)| {
             let account = Account::load_any(storage, &view)?.filter(|_| to.is_none());
             let kept = account.and_then(|account| Some((account.recipient?, account.is_subscriber)));
             let token = kept.iter().map(|(recipient, _)| self.token(&view, &recipient.address)).collect();
@@ -285,16 +320,17 @@ impl Hub {
     /// Records that an e-mail has left.
     pub fn mail_sent(&self, storage: &mut dyn Storage, now: Timestamp, mail: &Mail) -> Result<()> {
         let Some(key) = mail.key(storage)? else { return Ok(()) };
-        let reminder =
-            Notification { event: mail.event.clone(), ..Notification::new(mail.view, MailKind::Reminder) };
-        if key != waiting_key(&mail.view) {
-            return storage.remove(&key).map(drop);
+        mail.note_refusal(storage, false)?;
+        if mail.kind == MailKind::Waiting && news_keys(&mail.view).contains(&key) {
+            let end = now.plus_ms(pause_ms(mail.is_for_employer));
+            storage.write(&self.pause_mark(&key), &end, Some(end))?;
+            if storage.read::<Notification>(&key)?.is_some_and(|row| !row.is_fetched) {
+                let reminder = Notification::new(mail.view, MailKind::Reminder);
+                let reminder = Notification { event: mail.event.clone(), ..reminder };
+                return storage.write(&key, &reminder, Some(now.plus_ms(MAIL_REMINDER_MS)));
+            }
         }
-        storage.write(
-            &key,
-            &reminder,
-            (mail.kind == MailKind::Waiting).then(|| now.plus_ms(MAIL_REMINDER_MS)),
-        )
+        storage.remove(&key).map(drop)
     }
 
     /// Makes an e-mail due later, after a failure to send it.
@@ -302,24 +338,32 @@ impl Hub {
         mail.key(storage)?.map_or(Ok(()), |key| storage.reschedule(&key, until))
     }
 
-    /// Records that the relay refused an e-mail for good. Neither it nor its reminder is sent.
-    pub fn drop_mail(&self, storage: &mut dyn Storage, mail: &Mail) -> Result<()> {
+    /// Records that the relay knows no such address. That can pass, so the address stays, and the e-mail is tried again:
+    /// daily at first, and then weekly for as long as an account has the address.
+    pub fn pause_mail(&self, storage: &mut dyn Storage, now: Timestamp, mail: &Mail) -> Result<()> {
         let Some(key) = mail.key(storage)? else { return Ok(()) };
-        if key != waiting_key(&mail.view) {
-            return storage.remove(&key).map(drop);
-        }
-        storage.write(&key, &Notification::new(mail.view, MailKind::Reminder), None)
+        let Some(row) = storage.read::<Notification>(&key)? else { return Ok(()) };
+        mail.note_refusal(storage, true)?;
+        let refusals = row.refusals.unwrap_or(0).saturating_add(1);
+        let wait_ms = match refusals < MAIL_REFUSED_DAILY_TRIES {
+            true => DAY_MS,
+            false if mail.token.is_empty() => return self.drop_mail(storage, mail),
+            false => MAIL_REFUSED_RETRY_MS,
+        };
+        storage.write(&key, &Notification { refusals: Some(refusals), ..row }, Some(now.plus_ms(wait_ms)))
     }
 
-    /// Deletes the address that a token was sent to; false for an unknown token. A code for another address stays valid.
+    /// Gives an e-mail up. Neither it nor its reminder is sent.
+    pub fn drop_mail(&self, storage: &mut dyn Storage, mail: &Mail) -> Result<()> {
+        mail.key(storage)?.map_or(Ok(()), |key| storage.remove(&key).map(drop))
+    }
+
+    /// [Stops](Hub::stop_mails) the e-mails to the address that a token was sent to; false for an unknown token.
     pub fn unsubscribe(&self, storage: &mut dyn Storage, token: &str) -> Result<bool> {
         let Some(view) = storage.read::<PublicKey>(&token_key(token))? else { return Ok(false) };
-        let Some(mut account) = Account::load_any(storage, &view)? else { return Ok(false) };
-        let pending = account.pending.take();
-        self.forget_address(storage, &mut account)?;
-        account.pending = pending;
-        account.save(storage)?;
-        Ok(true)
+        let recipient = Account::load_any(storage, &view)?.and_then(|account| account.recipient);
+        let Some(Recipient { address, .. }) = recipient else { return Ok(false) };
+        self.stop_mails(storage, &self.address_tag(&address)).map(|()| true)
     }
 
     /// What a token would hide; `None` for an unknown one.
@@ -358,7 +402,7 @@ impl Hub {
 
     /// The caller saves or deletes the account.
     pub(super) fn forget_address(&self, storage: &mut dyn Storage, account: &mut Account) -> Result<()> {
-        account.pending = None;
+        (account.pending, account.is_refused) = (None, false);
         if let Some(recipient) = account.recipient.take() {
             storage.remove(&token_key(&self.token(&account.view, &recipient.address)))?;
             self.note(storage, kind::ADDRESS, &[account.view.as_bytes(), recipient.address.as_bytes()], 0)?;
@@ -378,6 +422,7 @@ impl Hub {
         if address.is_empty() {
             self.address_changes(storage, now, &account.view, "")?;
             self.forget_key_of(storage, &account.view)?;
+            account.has_stopped |= account.recipient.is_some();
             self.forget_address(storage, &mut account)?;
             account.save(storage)?;
             return Ok(Response::Done.into());
@@ -435,7 +480,8 @@ impl Hub {
         let token = self.token(&account.view, &recipient.address);
         storage.write(&token_key(&token), &account.view, None)?;
         self.note(storage, kind::ADDRESS, &[account.view.as_bytes(), recipient.address.as_bytes()], 1)?;
-        account.recipient = Some(recipient);
+        self.resume_mails(storage, &recipient.address)?;
+        (account.recipient, account.has_stopped) = (Some(recipient), false);
         account.save(storage)?;
         Ok(schedule_ending(storage, now, &account)?)
     }

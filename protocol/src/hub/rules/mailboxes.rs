@@ -45,6 +45,12 @@ pub(super) struct Account {
     /// It is not closed as idle before this time.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub kept_until: Option<Timestamp>,
+    /// She had an address, and has ended the e-mails to it.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub has_stopped: bool,
+    /// The relay refused the last e-mail to her address.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub is_refused: bool,
 }
 
 fn account_key(view: &PublicKey) -> Vec<u8> {
@@ -64,6 +70,8 @@ impl Account {
             is_subscriber: false,
             is_visitor: false,
             kept_until: None,
+            has_stopped: false,
+            is_refused: false,
         }
     }
 
@@ -121,10 +129,11 @@ impl Hub {
         storage.contains(&account_key(view))
     }
 
-    /// Whether a member has a confirmed e-mail address; `None` without a mailbox.
+    /// Whether a member needs no e-mail from anybody else: the hub's reach her, or she has stopped them. `None` without a mailbox.
     #[doc(hidden)]
     pub fn is_notified(&self, storage: &dyn Storage, view: &PublicKey) -> Result<Option<bool>> {
-        Ok(Account::load(storage, view)?.map(|account| account.recipient.is_some()))
+        let account = Account::load(storage, view)?;
+        Ok(account.map(|one| one.has_stopped || (one.recipient.is_some() && !one.is_refused)))
     }
 
     /// A page of the mailboxes, in the order of their views.
@@ -325,13 +334,16 @@ impl Hub {
     }
 
     pub(super) fn status(&self, storage: &dyn Storage, now: Timestamp, view: &PublicKey) -> Result<Mailbox> {
-        let recipient = Account::load(storage, view)?.and_then(|account| account.recipient);
+        let account = Account::load(storage, view)?;
+        let mail_refused = account.as_ref().is_some_and(|account| account.is_refused);
+        let recipient = account.and_then(|account| account.recipient);
         let deposit = deposits::load(storage, view)?.filter(|deposit| now < deposit.expires);
         Ok(Mailbox {
             waiting: messages::waiting(storage, view)?,
             series: deposit.map_or(0, |deposit| deposit.sequence),
             withdrawn: deposits::ceiling(storage, view)?,
             mail: recipient.map(|recipient| recipient.address).unwrap_or_default(),
+            mail_refused,
         })
     }
 

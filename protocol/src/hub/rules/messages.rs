@@ -18,8 +18,8 @@ use crate::{
     key::PublicKey,
     limits::{
         HUB_FETCH_MAX, MAILBOX_BYTES_MAX, MAILBOX_ERASURE_BYTES_MAX, MAILBOX_ERASURE_TTL_MS,
-        MAILBOX_MESSAGE_TTL_MS, MAILBOX_MESSAGES_MAX, SEALED_BYTES_MAX, STRANGER_MESSAGE_BYTES_MAX,
-        STRANGER_MESSAGES_KEPT,
+        MAILBOX_KEPT_MAX_MS, MAILBOX_MESSAGE_TTL_MS, MAILBOX_MESSAGES_MAX, SEALED_BYTES_MAX,
+        STRANGER_MESSAGE_BYTES_MAX, STRANGER_MESSAGES_KEPT,
     },
     peer::{Contact, party::Party},
     time::Timestamp,
@@ -32,6 +32,8 @@ pub(super) struct Incoming {
     pub message: Sealed,
     /// Whether it causes an e-mail.
     pub notifies: bool,
+    /// The end of its conversation, as its sender states it.
+    pub until: Option<Timestamp>,
 }
 
 /// The messages of one mailbox for one receiver, in order: the start of their keys.
@@ -114,12 +116,22 @@ pub(super) fn body(storage: &dyn Storage, head_key: &[u8]) -> Result<Vec<u8>> {
 }
 
 pub(super) fn append(storage: &mut dyn Storage, queue: &Queue, head: &Head, body: &[u8]) -> Result<()> {
+    let ttl_ms = if head.room == Room::Erasure { MAILBOX_ERASURE_TTL_MS } else { MAILBOX_MESSAGE_TTL_MS };
+    append_until(storage, queue, head, body, head.at.plus_ms(ttl_ms))
+}
+
+fn append_until(
+    storage: &mut dyn Storage,
+    queue: &Queue,
+    head: &Head,
+    body: &[u8],
+    until: Timestamp,
+) -> Result<()> {
     let counter = Table::State.key(&[b"number"]);
     let number = storage.read::<u64>(&counter)?.unwrap_or(0);
     storage.write(&counter, &(number + 1), None)?;
     let key = [queue.0.as_slice(), number.to_be_bytes().as_slice()].concat();
-    let ttl_ms = if head.room == Room::Erasure { MAILBOX_ERASURE_TTL_MS } else { MAILBOX_MESSAGE_TTL_MS };
-    storage.write(&key, head, Some(head.at.plus_ms(ttl_ms)))?;
+    storage.write(&key, head, Some(until))?;
     storage.put(&body_key(&key), body)?;
     storage.add_to_total(Table::Body, head.bytes as i64)
 }
@@ -224,7 +236,7 @@ impl Hub {
         from: &Contact,
         incoming: &Incoming,
     ) -> Result<Vec<Effect>, Failure> {
-        let Incoming { member, conversation, message, notifies } = incoming;
+        let Incoming { member, conversation, message, notifies, until } = incoming;
         let is_established = storage.contains(&self.established(member, conversation))?;
         let room = if is_established { Room::Established } else { Room::Stranger };
         let party = Party::of(from).number().to_be_bytes();
@@ -258,7 +270,9 @@ impl Hub {
                 let displaced = self.displaced(storage, member, &heads, &head)?.ok_or(Denial::Full)?;
                 delete(storage, displaced)?;
             }
-            append(storage, &queue, &head, message.as_bytes())?;
+            let (earliest, latest) = (now.plus_ms(MAILBOX_MESSAGE_TTL_MS), now.plus_ms(MAILBOX_KEPT_MAX_MS));
+            let until = until.map_or(earliest, |until| until.clamp(earliest, latest));
+            append_until(storage, &queue, &head, message.as_bytes(), until)?;
         }
         if !allowances.is_empty() {
             storage.spend(&allowances)?;
@@ -268,7 +282,7 @@ impl Hub {
         let is_mail_due = is_new
             && *notifies
             && (is_established || self.is_heard(storage, member, conversation, &from.node)?)
-            && mail::arrived(storage, now, member, Some(event))?;
+            && self.arrived(storage, now, member, Some(event))?;
         Ok(is_mail_due.then_some(Effect::MailDue).into_iter().collect())
     }
 

@@ -6,7 +6,7 @@
 use std::collections::BTreeMap;
 
 use super::{
-    Effect, Failure, Hub, Result, mail,
+    Effect, Failure, Hub, Result,
     marks::DAY_MS,
     messages::{self, Head, Queue, Room},
     node_key, require,
@@ -144,11 +144,10 @@ impl Hub {
         storage.spend(&allowances)?;
         messages::append(storage, &queue, &head, message.as_bytes())?;
         self.schedule_push(storage, now, to)?;
-        let member = storage.read::<Option<PublicKey>>(&self.receiver(to))?.flatten().filter(|_| *notifies);
-        let is_mail_due = match (member, to.key().filter(|_| *notifies)) {
-            (Some(view), _) => mail::arrived(storage, now, &view, None)?,
-            (None, Some(node)) => self.notify_employer(storage, now, &node)?,
-            (None, None) => false,
+        let reader = storage.read::<Option<PublicKey>>(&self.receiver(to))?.flatten().or_else(|| to.key());
+        let is_mail_due = match reader.filter(|_| *notifies) {
+            Some(key) => self.arrived(storage, now, &key, None)?,
+            None => false,
         };
         Ok([Effect::RelayDue].into_iter().chain(is_mail_due.then_some(Effect::MailDue)).collect())
     }

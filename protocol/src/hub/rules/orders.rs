@@ -84,13 +84,13 @@ impl Hub {
                 let client = gateway::Client::new(from, &signer, account.as_ref().ok());
                 self.proxy(storage, now, &client, hub, &request)?
             }
-            Action::Put { member, message } => {
+            Action::Put { member, message, until } => {
                 require(!self.is_from_barred(storage, &signer, &from.node)?, Denial::NotMember)?;
-                let incoming = Incoming { member, conversation: signer, message, notifies: true };
+                let incoming = Incoming { member, conversation: signer, message, notifies: true, until };
                 done(self.put(storage, now, from, &incoming)?)
             }
-            Action::Receipt { member, message } => {
-                let incoming = Incoming { member, conversation: signer, message, notifies: false };
+            Action::Receipt { member, message, until } => {
+                let incoming = Incoming { member, conversation: signer, message, notifies: false, until };
                 done(self.put(storage, now, from, &incoming)?)
             }
             Action::Reply { conversation, message, erasure } => {
@@ -162,6 +162,7 @@ impl Hub {
                 self.watch(storage, now, &signer, &conversations)?;
                 done(Vec::new())
             }
+            Action::Announce => done(self.notify_employer(storage, now, &signer)?),
             Action::Forward { to, request } => {
                 account?;
                 require(to != self.id && relays::is_forwarded(&request), Denial::Illegal)?;

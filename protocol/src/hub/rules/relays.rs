@@ -127,8 +127,13 @@ impl Hub {
         else {
             return refused(Refusal::Malformed);
         };
-        let incoming =
-            Incoming { member, conversation: conversation_of(&from.node), message, notifies: true };
+        let incoming = Incoming {
+            member,
+            conversation: conversation_of(&from.node),
+            message,
+            notifies: true,
+            until: None,
+        };
         let result = self.put(storage, now, from, &incoming);
         match self.counted(result)? {
             Ok(effects) => Ok(Some((Response::Received, effects))),

@@ -217,7 +217,7 @@ impl Hub {
         if let Some(outcome) = done.outcome {
             // What the log calls a member is not what she calls herself.
             let told = Decision { subject: done.subject.clone(), ..decision(outcome) };
-            done.parties.iter().try_for_each(|party| cases::tell(storage, party, &told))?;
+            done.parties.iter().try_for_each(|party| self.tell(storage, party, &told))?;
             letters.extend(done.addresses.into_iter().map(|address| (address, told.clone())));
         }
         let mut closed = self.open_cases(storage)?;
@@ -228,7 +228,7 @@ impl Hub {
                 _ => decision(Outcome::Upheld),
             };
             let told = Decision { case: Some(case.id), ..told };
-            case.sender.map_or(Ok(()), |sender| cases::tell(storage, &sender, &told))?;
+            case.sender.map_or(Ok(()), |sender| self.tell(storage, &sender, &told))?;
             letters.extend((!case.email.is_empty()).then(|| (case.email.clone(), told.clone())));
             case.closed = Some((number, told));
             cases::save(storage, case)?;

@@ -11,7 +11,7 @@ use crate::{
     hub::{request::Denial, storage::Storage},
     id::NodeId,
     key::PublicKey,
-    limits::{EMPLOYER_MAIL_EVERY_MS, MAILBOX_KEPT_MAX_MS, WATCHED_MAX, WATCHES_PER_DAY},
+    limits::{MAILBOX_KEPT_MAX_MS, WATCHED_MAX, WATCHES_PER_DAY},
     time::Timestamp,
 };
 
@@ -23,7 +23,7 @@ pub(super) fn key(node: &PublicKey) -> Vec<u8> {
 pub(super) fn visit(storage: &mut dyn Storage, now: Timestamp, node: &PublicKey) -> Result<()> {
     let Some(account) = storage.read::<Account>(&key(node))? else { return Ok(()) };
     Account { day: now.unix_ms() / DAY_MS, ..account }.save(storage)?;
-    mail::cancel_reminder(storage, node)
+    mail::fetched(storage, node)
 }
 
 impl Hub {
@@ -81,26 +81,16 @@ impl Hub {
         let Some(watcher) = storage.read(&self.mark("watched", &[conversation.as_bytes()]))? else {
             return Ok(Vec::new());
         };
-        Ok(self.notify_employer(storage, now, &watcher)?.then_some(Effect::MailDue).into_iter().collect())
+        self.notify_employer(storage, now, &watcher)
     }
 
-    /// Says whether an e-mail has become due. One that follows another closely is delayed.
     pub(super) fn notify_employer(
         &self,
         storage: &mut dyn Storage,
         now: Timestamp,
         key: &PublicKey,
-    ) -> Result<bool> {
-        let mark = self.mark("next e-mail", &[key.as_bytes()]);
-        let due = storage
-            .read::<Timestamp>(&mark)?
-            .map_or(now, |next| next.clamp(now, now.plus_ms(EMPLOYER_MAIL_EVERY_MS)));
-        let is_new = mail::arrived(storage, due, key, None)?;
-        if is_new {
-            let next = due.plus_ms(EMPLOYER_MAIL_EVERY_MS);
-            storage.write(&mark, &next, Some(next))?;
-        }
-        Ok(is_new)
+    ) -> Result<Vec<Effect>> {
+        Ok(Vec::from_iter(self.arrived(storage, now, key, None)?.then_some(Effect::MailDue)))
     }
 
     /// Deletes a subscriber's address.

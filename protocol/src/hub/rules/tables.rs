@@ -260,6 +260,13 @@ impl dyn Storage + '_ {
         self.put(key, &value)
     }
 
+    /// Changes a row, if it exists, and not when it is due.
+    pub(super) fn rewrite<T: Serialize>(&mut self, key: &[u8], row: &T) -> Result<()> {
+        let Some(value) = self.get(key)? else { return Ok(()) };
+        let at = split(&value)?.0;
+        self.write(key, row, (at != NEVER).then(|| Timestamp::from_unix_ms(at)))
+    }
+
     /// Changes when a row is due, if it exists.
     pub(super) fn reschedule(&mut self, key: &[u8], due: Timestamp) -> Result<()> {
         let Some(value) = self.get(key)? else { return Ok(()) };

@@ -100,6 +100,7 @@ fn state(language: Language, hub: &HubRow) -> Markup {
         } @else {
             p { (say(if hub.role == HubRole::Standby { "hubs-contact-standby" } else { "hubs-contact" })) }
         }
+        @if hub.mail_refused { p.note.care { (language.with("hubs-mail-refused", [("address", hub.mail.as_str().into())])) } }
         @if let Some(clock) = hub.clock {
             @let minutes = clock.ahead_ms.unsigned_abs() / 60_000;
             p.note.care { (language.with("hubs-clock", [("hub", hub.name.as_str().into()), ("n", minutes.into())])) }
@@ -171,7 +172,7 @@ fn mail(form: &Form, hub: &Address<'_>, hint: &str) -> Markup {
 pub(in crate::page) fn overview(language: Language, list: &HubList) -> Markup {
     html! {
         // A phone has one hub, and has just asked it.
-        @if list.used().any(|hub| !is_browser() || hub.lost || hub.silent || hub.clock.is_some()) {
+        @if list.used().any(|hub| !is_browser() || hub.lost || hub.silent || hub.mail_refused || hub.clock.is_some()) {
             section.narrow.flow #hubs {
                 h2 { (language.say("hubs-yours")) }
                 @for hub in list.used() { (state(language, hub)) }

@@ -2,7 +2,7 @@
 
 use std::cmp::Reverse;
 
-use knackmesh_protocol::{limits::MAILBOX_MESSAGE_TTL_MS, text::shown};
+use knackmesh_protocol::{limits::LATE_REPLY_MS, text::shown};
 use maud::{Markup, html};
 
 use super::{
@@ -97,7 +97,7 @@ pub(super) async fn show(site: &Site, language: Language, asked: &Sent) -> Outco
                 div.empty {
                     h2 { (language.say("inbox-none")) }
                     @if is_hiring { p { (language.say("inbox-none-hiring")) } a href="/hire" { (language.say("nav-jobs")) } }
-                    @else { p { (language.with("inbox-none-why", [("days", (MAILBOX_MESSAGE_TTL_MS / 86_400_000).into())])) } a href="/profile" { (language.say("nav-profile")) } }
+                    @else { p { (language.with("inbox-none-why", [("days", (LATE_REPLY_MS / 86_400_000).into())])) } a href="/profile" { (language.say("nav-profile")) } }
                 }
             }
             (applications)

@@ -39,7 +39,11 @@ pub(super) fn step(
     written: Timestamp,
 ) -> Option<(String, &str)> {
     if let Some((decision, message)) = Decision::read(text).filter(|_| by_employer) {
-        return Some((status_text(language, decision.into()), message));
+        let sentence = match decision {
+            Decision::Reopened => language.say("application-reopened"),
+            _ => status_text(language, decision.into()),
+        };
+        return Some((sentence, message));
     }
     let (step, name) = if by_employer {
         (Step::Requested, "retention-request")

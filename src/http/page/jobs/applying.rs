@@ -22,7 +22,7 @@ use crate::{
 
 pub(super) async fn show(site: &Site, language: Language, asked: &Sent) -> Outcome {
     let Ok(key) = asked.get("key").parse() else { return Ok(Answer::Nothing) };
-    screen(site, language, key, None).await
+    screen(site, language, key, None, asked.get("address") != "none").await
 }
 
 pub(super) async fn send(site: &Site, language: Language, sent: Sent) -> Outcome {
@@ -44,7 +44,7 @@ pub(super) async fn send(site: &Site, language: Language, sent: Sent) -> Outcome
             Err(error) => form.error("", &error),
         }
     }
-    screen(site, language, key, Some(form)).await
+    screen(site, language, key, Some(form), false).await
 }
 
 pub(super) async fn cancel(site: &Site, language: Language, sent: &Sent) -> Outcome {
@@ -70,7 +70,37 @@ fn address(row: &ApplicationRow) -> String {
     row.inquiry.map_or_else(|| format!("/job?key={}", row.posting), |number| format!("/inbox/{number}"))
 }
 
-async fn screen(site: &Site, language: Language, key: PublicKey, form: Option<Form>) -> Outcome {
+/// Whether her hub would e-mail her of the employer's answer if it had an address, and nobody else does. An employer
+/// that her hub hosts writes to the address in her application.
+async fn lacks_address(site: &Site, employer_contact: &str) -> Result<bool, Error> {
+    let hubs = site.client().hub();
+    let is_hosted = match host_notice::split(employer_contact) {
+        (_, Some(host)) => hubs.uses_domain(host).await?,
+        _ => false,
+    };
+    let list = hubs.list().await?;
+    Ok(!is_hosted && list.used().next().is_some_and(|hub| hub.offers_mail && !hub.mail_confirmed))
+}
+
+fn address_question(language: Language, key: PublicKey) -> Markup {
+    let form = format!("/job/apply?key={key}&address=none");
+    let next = form_urlencoded::Serializer::new(String::new()).append_pair("next", &form).finish();
+    html! {
+        p { (language.say("apply-address-why")) }
+        p.actions {
+            a.button.main-action href={ "/notify?" (next) } { (language.say("apply-address")) }
+            a href=(form) { (language.say("apply-address-skip")) }
+        }
+    }
+}
+
+async fn screen(
+    site: &Site,
+    language: Language,
+    key: PublicKey,
+    form: Option<Form>,
+    asks_address: bool,
+) -> Outcome {
     let jobs = site.client().jobs();
     let market = jobs.market_of(jobs.board_of_key(key).await?).await?;
     let (rows, names) = (market.rows(None, site.vocabulary()), Names::read(site).await?);
@@ -96,6 +126,9 @@ async fn screen(site: &Site, language: Language, key: PublicKey, form: Option<Fo
         }
         Err(error) => return Err(error),
     };
+    if asks_address && lacks_address(site, &preview.terms.contact).await? {
+        return Screen::of(title, PLACE, html! { (head) (address_question(language, key)) });
+    }
     let caution = site.client().privacy().caution(&row.by.to_string()).await?;
     let form = match form {
         Some(form) => form,

@@ -59,8 +59,7 @@ pub(super) async fn report_emergency(
 }
 
 async fn waiting(server: &Server, workspace: &Workspace) -> Result<BTreeSet<Waiting>, Error> {
-    let unread = workspace.client().workspace().unread().await?;
-    let mut items: BTreeSet<Waiting> = unread.into_iter().map(Waiting::Conversation).collect();
+    let mut items = BTreeSet::from_iter(workspace.client().workspace().unread().await?);
     items.extend(workspace.client().team().waiting().await?);
     if workspace.is_association {
         let schools = server.client.hosting().school_requests().await?;
@@ -129,6 +128,7 @@ fn mail(origin: &str, name: &str, account: &Account, items: &BTreeSet<Waiting>) 
         .filter(|item| item.concerns(&account.roles))
         .map(|item| match item {
             Waiting::Conversation(_) => ("waiting-mail-conversations", "/inbox"),
+            Waiting::Enrolment(_) => ("waiting-mail-enrolments", "/results"),
             Waiting::Case(_) | Waiting::School(_) => ("waiting-mail-cases", "/console"),
             Waiting::Project(_) => ("waiting-mail-projects", "/projects"),
             Waiting::Key(_) => ("waiting-mail-key", "/console"),

@@ -79,6 +79,8 @@ pub struct Membership {
     /// An address that the hub has deleted.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub mail_ended: Option<String>,
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub mail_refused: bool,
     pub joined: Timestamp,
     /// From then on the mailbox is only drained.
     pub left: Option<Timestamp>,
@@ -167,6 +169,8 @@ pub enum Change {
     },
     /// The hub no longer has the confirmed address.
     MailEnded,
+    /// Whether its relay refused the last e-mail to that address.
+    MailRefused(bool),
     Lost(bool),
     Clocks(Clocks),
     /// Another computer used the mailbox at that time.
@@ -219,7 +223,10 @@ pub struct HubRow {
     pub mail: String,
     /// Whether that address is confirmed.
     pub mail_confirmed: bool,
-    /// An address that the hub no longer notifies, because its mail server refused it or its owner unsubscribed.
+    /// Whether the hub's mail server refused the last e-mail to that address. The hub keeps trying.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub mail_refused: bool,
+    /// An address that the hub no longer notifies, because its owner unsubscribed or the hub was restored.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub mail_ended: Option<String>,
     /// When it last answered, to the minute.
@@ -288,6 +295,7 @@ impl HubList {
             mail: one.mail.clone(),
             mail_confirmed: one.mail_confirmed,
             mail_ended: one.mail_ended.clone(),
+            mail_refused: one.mail_refused && one.mail_confirmed,
             last_contact: one.last_contact,
             silent: now.since_ms(one.last_contact.unwrap_or(one.joined)) > STANDBY_SILENCE_MS,
             lost: one.is_lost,

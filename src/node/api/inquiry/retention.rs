@@ -3,7 +3,7 @@
 use std::fmt;
 
 use knackmesh_protocol::{
-    decision::Decision, interview::Step, key::PublicKey, terms::Availability, time::Timestamp,
+    decision::Decision, id::NodeId, interview::Step, key::PublicKey, terms::Availability, time::Timestamp,
 };
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
@@ -63,6 +63,7 @@ impl From<Decision> for ApplicationStatus {
         match decision {
             Decision::Hired => ApplicationStatus::Hired,
             Decision::NotSelected => ApplicationStatus::NotSelected,
+            Decision::Reopened => ApplicationStatus::Applied,
             _ => ApplicationStatus::Closed,
         }
     }
@@ -144,7 +145,7 @@ pub enum News {
 pub enum ApplicantMail {
     Due,
     Sent,
-    /// Her own hub notifies her.
+    /// Her own hub notifies her, or she has stopped its e-mails.
     Needless,
     Impossible,
 }
@@ -164,7 +165,12 @@ methods! {
     ListUnreached "retention.unreached" {} -> Vec<Unreached> where Computer => |home, _| home.unreached();
     SettleApplicantMail "retention.settle_mail" { inquiry: u64, letters: usize, mail: ApplicantMail } -> ()
         where Computer, Internal => |home, p| home.settle_applicant_mail(&p);
-    /// Asks a hub whether it e-mails a member about messages; `None` without a mailbox.
+    /// When the last unread reply came that none of these hubs has e-mailed about.
+    GetUnannouncedReply "inquiry.unannounced_reply" { hubs: Vec<NodeId> } -> Option<Timestamp> where Computer, Internal
+        => |home, p| home.unannounced_reply(&p.hubs);
+    NoteAnnounced "inquiry.note_announced" { until: Timestamp } -> () where Computer, Internal
+        => |home, p| home.note_announced(p.until);
+    /// Asks a hub whether a member needs no e-mail from a workspace; `None` without a mailbox.
     IsNotified "hosting.is_notified" { view: PublicKey } -> Option<bool> where Computer, Internal
         => |home, p| home.hub_rules().is_notified(&home.store.mailboxes(), &p.view);
 }

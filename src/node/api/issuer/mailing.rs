@@ -60,7 +60,36 @@ pub struct MailDelivery {
     pub problem: Option<String>,
 }
 
+/// What an issuer tells somebody without handing anything over. The names are stored.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum NoticeKind {
+    Failed,
+    Declined,
+    Revoked,
+    Suspended,
+    /// Its time in the member roll has ended.
+    Lapsed,
+    Reinstated,
+}
+
+/// An e-mail about a result, or about the status of a certificate.
+#[derive(Clone, Debug, Serialize, Deserialize)]
+pub struct Notice {
+    pub kind: NoticeKind,
+    pub address: String,
+    /// Of the course or the certificate.
+    pub title: String,
+    /// That of the recipient's last e-mail.
+    pub language: Option<MailLanguage>,
+}
+
 methods! {
+    /// Some of those that have not left, by key.
+    ListNotices "issuer.notices" {} -> Vec<(String, Notice)> where Computer, Internal => |home, _| home.due_notices();
+    /// Deletes one, unless one of another kind has replaced it.
+    SettleNotice "issuer.settle_notice" { key: String, kind: NoticeKind } -> () where Computer, Internal
+        => |home, p| home.settle_notice(&p.key, p.kind);
     GetRelay "get_relay" {} -> Option<MailSettings> where Computer => |home, _| home.mail_relay();
     SetRelay "set_relay" { relay: Option<MailSettings> } -> () where Computer => |home, p| home.set_mail_relay(p.relay);
     /// Queues those that are new or have failed; with `again`, all. Returns how many are queued.

@@ -34,7 +34,10 @@ use crate::{
     clock::now,
     network,
     node::{Node, NodeError, methods::Sender, outbox::TOO_LARGE},
-    service::{OpenHome, inquiry::routing::Way},
+    service::{
+        OpenHome,
+        inquiry::{delivery::waits_until, routing::Way},
+    },
     socket::Handle,
     store::{Parcel, hub::routes::SearcherRoute},
     system::is_browser,
@@ -398,16 +401,20 @@ impl Node {
         let (action, steps) = match self.own.way(&parcel)? {
             Way::Put(route) => {
                 let (inquiries, item) = (&self.own.store.inquiries, parcel.item());
-                let is_quiet = match inquiries.of_inquiry(parcel.inquiry)? {
-                    // An inquiry that came accepted, with an application, is no news to its applicant.
-                    Some((_, thread)) if item == parcel.inquiry => thread.acceptance().is_some(),
-                    Some((number, _)) => inquiries.journal(number)?.quiet.contains(&item),
-                    None => false,
+                let (is_quiet, until) = match inquiries.of_inquiry(parcel.inquiry)? {
+                    Some((number, thread)) => {
+                        let journal = inquiries.journal(number)?;
+                        // An inquiry that came accepted, with an application, is no news to its applicant.
+                        let is_quiet = journal.quiet.contains(&item)
+                            || (item == parcel.inquiry && thread.acceptance().is_some());
+                        (is_quiet, Some(waits_until(&thread, journal.erased.is_some(), now())))
+                    }
+                    None => (false, None),
                 };
                 let member = route.view;
                 let put = |message| match is_quiet {
-                    true => Action::Receipt { member, message },
-                    false => Action::Put { member, message },
+                    true => Action::Receipt { member, message, until },
+                    false => Action::Put { member, message, until },
                 };
                 let root = self.own.conversation_root(route.inquiry)?;
                 let (key, body) = (conversation_key(root, route.inquiry), Body::Request(parcel.request));

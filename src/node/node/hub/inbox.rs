@@ -213,7 +213,7 @@ impl Node {
         }
         let body = Body::Response { request: Id::of(request), bytes };
         let sealed = Sealed::new(&root, member, conversation, Vec::new(), body);
-        Ok(sealed.ok().map(|message| Action::Receipt { member, message }))
+        Ok(sealed.ok().map(|message| Action::Receipt { member, message, until: None }))
     }
 
     /// The response to a member's request. Of a file, only the last part has one.

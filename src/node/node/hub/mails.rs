@@ -190,10 +190,7 @@ impl Node {
         if let Some(mail) = server.mails.notifications.remove(&number) {
             server.transact(store, |hub, table| match outcome {
                 MailOutcome::Sent => hub.mail_sent(table, now(), &mail),
-                MailOutcome::AddressRefused => {
-                    hub.drop_mail(table, &mail)?;
-                    hub.unsubscribe(table, &mail.token).map(drop)
-                }
+                MailOutcome::AddressRefused => hub.pause_mail(table, now(), &mail),
                 MailOutcome::Refused => hub.postpone_mail(table, &mail, now().plus_ms(REFUSED_MS)),
                 MailOutcome::Deferred => hub.postpone_mail(table, &mail, now().plus_ms(POSTPONE_MS)),
                 MailOutcome::Unreachable => Ok(()),

@@ -68,7 +68,7 @@ impl OpenHome {
 
     /// Moves all of them, or nobody. Of somebody whose conversation is over, only the hire can be taken back.
     pub(crate) fn move_candidates(
-        &self,
+        &mut self,
         MoveCandidates { number, people, to }: MoveCandidates,
     ) -> Result<(), Error> {
         self.job_record(number)?;
@@ -89,6 +89,10 @@ impl OpenHome {
             };
             self.set_milestone(number, view, milestone)?;
             self.mark_application_read(inquiry)?;
+            if one.milestone == Some(Milestone::Hired) {
+                let conversations = self.store.saved_jobs().conversations_of(number, view)?;
+                self.decide(&conversations, Decision::Reopened, "")?;
+            }
         }
         Ok(())
     }

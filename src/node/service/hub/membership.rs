@@ -74,11 +74,13 @@ impl OpenHome {
             }
             Change::Mail { address, confirmed } => {
                 (one.mail, one.mail_confirmed, one.mail_ended) = (address, confirmed, None);
+                one.mail_refused = false;
             }
             Change::MailEnded if one.mail_confirmed => {
                 (one.mail_ended, one.mail_confirmed) = (Some(std::mem::take(&mut one.mail)), false);
             }
             Change::MailEnded => {}
+            Change::MailRefused(is_refused) => one.mail_refused = is_refused,
             Change::Lost(is_lost) => {
                 one.is_lost = is_lost;
                 one.observed.hold = one.observed.hold.or(is_lost.then_some(Hold::Removed));

@@ -14,7 +14,7 @@ use crate::{
 
 impl OpenHome {
     /// Tells candidates of a decision, which starts the employer's period. It ends the conversation unless they are
-    /// hired. Skips those who cannot be written to, and returns the others.
+    /// hired, or their hire is taken back. Skips those who cannot be written to, and returns the others.
     pub(crate) fn decide(
         &mut self,
         inquiries: &[u64],
@@ -28,7 +28,12 @@ impl OpenHome {
                 continue;
             }
             let (is_accepted, earlier) = (thread.state == Progress::Accepted, thread.stated_decision());
-            if decision != Decision::Hired {
+            let is_news = match decision {
+                // Also after the conversation has ended, or she would go on reading that she is hired.
+                Decision::Reopened => earlier == Some(Decision::Hired),
+                _ => is_accepted && earlier != Some(decision),
+            };
+            if !matches!(decision, Decision::Hired | Decision::Reopened) {
                 // An ending reads as not selected, so the employer's own words need no first line.
                 let is_implied =
                     decision == Decision::NotSelected && earlier.is_none() && !message.is_empty();
@@ -38,7 +43,7 @@ impl OpenHome {
                     Err(error) if error.exit == crate::api::Exit::Refused => {}
                     ended => told.extend(ended?),
                 }
-            } else if is_accepted && earlier != Some(decision) {
+            } else if is_news {
                 self.queue_letter(
                     &mut thread,
                     Tidings::Wrote { text: decision.write(&message) },

@@ -7,7 +7,7 @@ use knackmesh_protocol::{
     id::Id,
     key::PublicKey,
     letter::{Letter, Tidings},
-    limits::MAILBOX_MESSAGE_TTL_MS,
+    limits::{MAILBOX_KEPT_MAX_MS, MAILBOX_MESSAGE_TTL_MS},
     signed::Signed,
     time::Timestamp,
 };
@@ -35,6 +35,15 @@ pub(crate) struct Outgoing {
 pub(crate) const TIMED_OUT: &str = "their node could not be reached in time";
 
 const EXPIRED: &str = "it expired at the hub, and nothing shows that it was fetched";
+
+/// Until when a member's hub keeps what an employer has `left` there. A request waits for as long as she can answer it.
+/// Once she has, her own copy of the conversation can outlast the employer's, so a message waits as long as a hub allows.
+pub(crate) fn waits_until(thread: &Thread, is_erased: bool, left: Timestamp) -> Timestamp {
+    match thread.acceptance().is_some() || is_erased {
+        true => left.plus_ms(MAILBOX_KEPT_MAX_MS),
+        false => super::conversation::last_reply(thread).max(left.plus_ms(MAILBOX_MESSAGE_TTL_MS)),
+    }
+}
 
 impl OpenHome {
     pub(crate) fn track(&self, Track(numbers): Track) -> Result<Tracked, Error> {
@@ -78,19 +87,21 @@ impl OpenHome {
             let at_hub = journal.at_hub.get(&id).map(|at| Delivery::AtHub { at: *at });
             // A member sends no read receipts, so a searcher's item that is at the hub lasts as long as the hub keeps it.
             let can_time_out = !thread.sent || at_hub.is_none();
+            // An unanswered request gets no receipt, so nothing more is learnt by waiting for its end.
+            let end = |left: &Timestamp| match id == thread.inquiry.id() {
+                true => left.plus_ms(MAILBOX_MESSAGE_TTL_MS),
+                false => waits_until(thread, journal.erased.is_some(), *left),
+            };
             // What she writes after it has expired does not show that she got it.
             let is_unanswered = |left: &Timestamp| {
                 let theirs =
                     thread.letters.iter().map(Signed::body).filter(|one| one.from() == thread.other());
                 let mut signs = theirs.map(Letter::written).chain(journal.heard);
-                !signs.any(|at| (*left..left.plus_ms(MAILBOX_MESSAGE_TTL_MS)).contains(&at))
+                !signs.any(|at| (*left..end(left)).contains(&at))
             };
             let has_expired = thread.sent
                 && deadlines.get(&id).is_none_or(|until| *until <= now())
-                && journal
-                    .at_hub
-                    .get(&id)
-                    .is_some_and(|left| is_unanswered(left) && left.plus_ms(MAILBOX_MESSAGE_TTL_MS) <= now());
+                && journal.at_hub.get(&id).is_some_and(|left| is_unanswered(left) && end(left) <= now());
             let has_timed_out = match journal.failed.get(&id) {
                 Some(reason) => reason == TIMED_OUT,
                 None => deadlines.get(&id).is_some_and(|until| *until <= now()),

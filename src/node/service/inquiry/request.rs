@@ -197,9 +197,11 @@ impl OpenHome {
                 self.queue_letter(&mut thread, Tidings::Ended, |letter| {
                     PeerRequest::Letter { letter: Box::new(letter), disclosure: None }.encode()
                 })?;
-                if is_quiet {
-                    let closing = thread.letters[earlier..].iter().map(|letter| letter.id());
-                    self.store.inquiries.record(number, |journal| journal.quiet.extend(closing))?;
+                // A message and the ending after it are one piece of news.
+                let quiet = &thread.letters[earlier + usize::from(!is_quiet)..];
+                if !quiet.is_empty() {
+                    let quiet = quiet.iter().map(|letter| letter.id());
+                    self.store.inquiries.record(number, |journal| journal.quiet.extend(quiet))?;
                 }
             }
             thread.state = Progress::Ended;

@@ -88,6 +88,9 @@ impl OpenHome {
         let until = Retention { until: start, ..retention }.usual_extension();
         if retention.requested.map_or(retention.until, end_of) < needed && needed <= end_of(until) {
             self.request_extension(number, Some(until))?;
+            // The interview follows, and causes the one e-mail about both.
+            let request = self.thread(number)?.letters.last().map(|letter| letter.id());
+            self.store.inquiries.record(number, |journal| journal.quiet.extend(request))?;
         }
         Ok(())
     }

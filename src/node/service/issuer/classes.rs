@@ -21,7 +21,7 @@ use super::pickups::recipient;
 use crate::{
     api::{
         Error,
-        issuer::pickup::Certificate,
+        issuer::{mailing::NoticeKind, pickup::Certificate},
         jobs::enrolments::{
             CourseCertificate, CourseResult, EnrolledClass, NewResult, ResultReceipt, ResultStatus, Student,
         },
@@ -150,6 +150,8 @@ impl OpenHome {
                 self.store.record_event(EventKind::EnrolmentReceived, record.event(&key))?;
                 self.store.put(&setting, &record)?;
                 self.store.put(records::OPEN_ENROLMENTS, &open)?;
+                let received = self.store.get(records::ENROLMENTS_RECEIVED)?.unwrap_or(0);
+                self.store.put(records::ENROLMENTS_RECEIVED, &(received + 1))?;
                 Ok(Progress::Enrolled)
             }
         }
@@ -264,6 +266,12 @@ impl OpenHome {
             CourseResult::Failed => (Stage::Failed, EventKind::EnrolmentFailed),
             CourseResult::Declined => (Stage::Declined, EventKind::EnrolmentDeclined),
         };
+        // Whoever passes gets the certificate's e-mail.
+        if result != CourseResult::Passed {
+            let notice =
+                if result == CourseResult::Failed { NoticeKind::Failed } else { NoticeKind::Declined };
+            self.notify_student(key, notice, self.course_certificate(*certificate)?.title, email)?;
+        }
         (record.stage, record.changed) = (stage, now());
         self.store.put(&STUDENTS.at(key), &*record)?;
         self.store.put(records::OPEN_ENROLMENTS, &self.open_enrolments()?.saturating_sub(1))?;

@@ -267,6 +267,7 @@ impl OpenHome {
             self.store.expedite();
             self.store.pickups().put(&mut record)?;
             self.store.record_event(EventKind::CertificateRevoked, EventData::of_pickup(number))?;
+            self.notify_of_mark(&record, &Purpose::Revocation, true)?;
             self.mark_check_links(
                 &record,
                 &Purpose::Revocation,

@@ -122,6 +122,7 @@ impl OpenHome {
             issued.set_mark(&order.purpose, place, mark.as_ref())?;
             if let Some(pickup) = self.store.pickups().of_credential(&record.id)? {
                 self.mark_check_links(&pickup, &order.purpose, mark.as_ref())?;
+                self.notify_of_mark(&pickup, &order.purpose, order.set)?;
             }
             if order.purpose == Purpose::Revocation {
                 self.enter_revocation(&record.id)?;

@@ -11,6 +11,7 @@ use crate::{
     api::{
         Code, Error, Exit,
         issuer::{
+            mailing::NoticeKind,
             pickup::{Certificate, ResendPickup},
             roll::{
                 Hold, MEMBERSHIP, Member, RollEntry, RollRecord, RollSummary, RollTarget, RollTerms,
@@ -163,6 +164,7 @@ impl OpenHome {
                     Some(Hold::Suspended) => {}
                     None => {
                         self.end_confirmation(&pickup)?;
+                        self.notify_holder(&pickup, NoticeKind::Lapsed)?;
                         record.has_suspended = true;
                     }
                 },
@@ -201,6 +203,10 @@ impl OpenHome {
         if has_returned {
             self.suspend_pickup(&pickup, None)?;
             pickup = self.pickup_record(pickup.number)?;
+            // Whoever has not collected it gets its code again.
+            if pickup.collected.is_some() {
+                self.notify_holder(&pickup, NoticeKind::Reinstated)?;
+            }
         }
         if std::mem::take(&mut record.needs_revision) {
             if record.subject == MEMBERSHIP {

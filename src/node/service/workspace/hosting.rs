@@ -195,11 +195,17 @@ impl OpenHome {
         PermitMail { id, pickup, address }: &PermitMail,
     ) -> Result<MailPermit, Error> {
         let (today, most) = (self.mail_day(id)?, self.hosting_settings()?.mails_per_day);
-        let recipient = self.tag(&format!("{id} {}", address.to_lowercase()));
+        let recipient = self.hub_rules().address_tag(address);
+        // The links of earlier releases stand for an address and one workspace.
+        let earlier = self.tag(&format!("{id} {}", address.to_lowercase()));
+        let is_stopped = |tag| self.hub_rules().is_stopped(&self.store.mailboxes(), tag);
+        let has_stopped = is_stopped(&recipient)?
+            || is_stopped(&earlier)?
+            || self.remembered(&format!("unsubscribed {earlier}"))?.is_some();
         let node = self.store.get(&REGISTER.at(id))?.map(|hosted| hosted.node);
         Ok(if node.map_or(Ok(false), |node| self.hub_rules().has_barred(&self.store.mailboxes(), &node))? {
             MailPermit::Later("the hub's operator has barred this organisation".to_owned())
-        } else if self.remembered(&format!("unsubscribed {recipient}"))?.is_some() {
+        } else if has_stopped {
             MailPermit::Never("the recipient has unsubscribed".to_owned())
         } else if let Some(pickup) = pickup
             && self.store.get(&MAIL_COUNTS.at(format!("{id}/{pickup}")))? >= Some(WORKSPACE_MAILS_PER_PICKUP)
@@ -250,9 +256,11 @@ impl OpenHome {
         else {
             return Ok(false);
         };
-        let subject = format!("unsubscribed {recipient}");
-        if acts && self.remembered(&subject)?.is_none() {
-            self.remember([(subject, 1)], u64::MAX)?;
+        if acts {
+            let (hub, mut table) = (self.hub_rules(), self.store.mailboxes());
+            hub.stop_mails(&mut table, recipient)?;
+            table.commit()?;
+            self.tend_log();
         }
         Ok(true)
     }

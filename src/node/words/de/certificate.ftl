@@ -49,5 +49,5 @@ email-expiry = Ihr Zertifikat „{ $achievement }“ von { $issuer } gilt bis { 
 email-closing = Mit freundlichen Grüßen
 email-certificate-linked = { $issuer } hat Ihnen das Zertifikat „{ $achievement }“ ausgestellt.
 email-unconfirmed = nicht bestätigt
-email-unsubscribe = Wenn Sie keine E-Mails mehr von diesem Absender möchten:
+email-unsubscribe = Wenn Sie keine E-Mails mehr über diesen Hub möchten:
 certificate-hosted = { $issuer } stellt Zertifikate über { $host } aus. Die Betreiber von { $host } können Ihres lesen und sehen, wer es abholt.

@@ -12,7 +12,7 @@ notification-employer-subject = Neues von Bewerbenden bei { $hub }
 notification-employer = Eine Antwort, Bewerbung oder Anfrage ist da. Öffnen Sie in Knack die Nachrichten.
 notification-waiting-subject = Bei { $hub } wartet etwas auf Sie
 notification-waiting = Öffnen Sie Knack, um es zu lesen.
-notification-request-subject = Ein Arbeitgeber hat Sie bei { $hub } kontaktiert
+notification-request-subject = Jemand hat Sie bei { $hub } kontaktiert
 notification-request = Eine Anfrage oder eine Antwort auf eine Bewerbung wartet auf Sie. Sie ist verschlüsselt, daher kann nur Knack zeigen, von wem sie kommt.
 notification-message-subject = Sie haben eine neue Nachricht bei { $hub }
 notification-message = Es gibt Neues zu einer Ihrer Bewerbungen oder Unterhaltungen. Die Nachricht ist verschlüsselt, daher kann nur Knack sie zeigen.
@@ -23,7 +23,7 @@ notification-expiry-subject = Ihr Profil bei { $hub } läuft bald ab
 notification-expiry = Arbeitgeber finden Sie noch bis zum { $day }. Um auffindbar zu bleiben, verlängern Sie Ihr Profil in Knack. Wenn Sie nichts tun, wird es an diesem Tag verborgen.
 notification-expired-subject = Ihr Profil bei { $hub } ist abgelaufen
 notification-expired = Seit dem { $day } finden Arbeitgeber Sie nicht mehr. Ihr Profil und Ihre Zertifikate sind weiter in Knack. Dort können Sie es verlängern.
-notification-still-expired-subject = Arbeitgeber finden Sie bei { $hub } nicht
+notification-still-expired-subject = Andere finden Sie bei { $hub } nicht
 notification-still-expired = Ihr Profil ist am { $day } abgelaufen. Sie können es in Knack verlängern. Dies ist die letzte Erinnerung.
 notification-stay = Auffindbar bleiben
 notification-deletion-subject = Ihre Daten bei { $hub } werden gelöscht
@@ -50,7 +50,6 @@ notification-app = Knack öffnen
 notification-hide = Mein Profil vor Arbeitgebern verbergen
 
 # A workspace's e-mails to the address in an application. They hold no message of a recruiter.
-applicant-mail-subject = Ihre Bewerbung bei { $employer }
 applicant-mail =
     Sie haben sich bei { $employer } auf diese Stelle beworben: { $job }
 
@@ -67,11 +66,22 @@ applicant-mail-proposed = Der Arbeitgeber lädt Sie zu einem Vorstellungsgesprä
 applicant-mail-accepted = Ihr Vorstellungsgespräch ist bestätigt: { $time }.
 applicant-mail-cancelled = Dieses Vorstellungsgespräch ist abgesagt: { $time }.
 applicant-mail-hired = Der Arbeitgeber hat sich für Sie entschieden.
+applicant-mail-applied = Der Arbeitgeber hat seine Zusage zurückgenommen.
 applicant-mail-not_selected = Sie wurden diesmal leider nicht ausgewählt. Vielen Dank für Ihre Bewerbung.
 applicant-mail-closed = Ihre Bewerbung wurde ohne Entscheidung geschlossen. Vielen Dank für Ihre Bewerbung.
 
-alert-mail-subject = Neue Stellen für Sie bei { $hub }
-alert-mail-endings-subject = Ihr Wochenüberblick von { $hub }
+# An issuer's e-mails about a result or a status.
+notice-subject = Neues von { $issuer }
+notice-failed = { $issuer } hat Ihr Ergebnis für „{ $title }“ eingetragen: Sie haben nicht bestanden.
+notice-declined = { $issuer } hat Ihre Anmeldung zu „{ $title }“ ohne Zertifikat beendet.
+notice-revoked = { $issuer } hat Ihr Zertifikat „{ $title }“ widerrufen. Es ist nicht mehr gültig. Falls das ein Irrtum ist, wenden Sie sich an { $issuer }.
+notice-suspended = { $issuer } hat Ihr Zertifikat „{ $title }“ ausgesetzt. Es gilt derzeit nicht als bestätigt. Falls das ein Irrtum ist, wenden Sie sich an { $issuer }.
+notice-lapsed = Ihre Bestätigung „{ $title }“ ist abgelaufen, weil die Mitgliederliste von { $issuer } sie nicht mehr deckt. Sie gilt nicht als bestätigt. Für eine Verlängerung wenden Sie sich an { $issuer }.
+notice-reinstated = Ihr Zertifikat „{ $title }“ von { $issuer } ist wieder gültig.
+confirmation-revoked-subject = Neues von { $hub }
+confirmation-revoked = { $hub } hat die Bestätigung von „{ $licence }“ widerrufen. Sie ist nicht mehr gültig. Falls das ein Irrtum ist, wenden Sie sich an { $hub }.
+
+alert-mail-subject = Ihr Wochenüberblick von { $hub }
 alert-mail-endings = Diese Woche gibt es keine neuen Stellen für Sie.
 alert-mail = { $n ->
         [one] Eine neue Stelle passt

@@ -49,5 +49,5 @@ email-expiry = Your certificate "{ $achievement }" from { $issuer } is valid unt
 email-closing = Kind regards
 email-certificate-linked = { $issuer } has issued you the certificate "{ $achievement }".
 email-unconfirmed = unconfirmed
-email-unsubscribe = To get no more e-mails from this sender:
+email-unsubscribe = To get no more e-mails through this hub:
 certificate-hosted = { $issuer } uses { $host } to issue certificates. The people who run { $host } can read yours, and see who collects it.

@@ -12,7 +12,7 @@ notification-employer-subject = News from candidates at { $hub }
 notification-employer = A reply, an application or a request has come. Open Messages in Knack to read it.
 notification-waiting-subject = Something is waiting for you at { $hub }
 notification-waiting = Open Knack to read it.
-notification-request-subject = An employer has contacted you at { $hub }
+notification-request-subject = Somebody has contacted you at { $hub }
 notification-request = A request, or an answer to an application, is waiting for you. It is encrypted, so only Knack can show you who sent it.
 notification-message-subject = You have a new message at { $hub }
 notification-message = There is news in one of your applications or conversations. It is encrypted, so only Knack can show it.
@@ -23,7 +23,7 @@ notification-expiry-subject = Your profile at { $hub } expires soon
 notification-expiry = Employers can find you until { $day }. To stay findable, renew your profile in Knack. If you do nothing, it is hidden on that day.
 notification-expired-subject = Your profile at { $hub } has expired
 notification-expired = Since { $day }, employers cannot find you. Your profile and certificates are still in Knack, where you can renew it.
-notification-still-expired-subject = Employers cannot find you at { $hub }
+notification-still-expired-subject = Others cannot find you at { $hub }
 notification-still-expired = Your profile expired on { $day }. You can renew it in Knack. This is the last reminder.
 notification-stay = Stay findable
 notification-deletion-subject = Your data at { $hub } will be deleted
@@ -50,7 +50,6 @@ notification-app = Open Knack
 notification-hide = Hide me from employers
 
 # A workspace's e-mails to the address in an application. They hold no message of a recruiter.
-applicant-mail-subject = Your application to { $employer }
 applicant-mail =
     You applied to { $employer } for this job: { $job }
 
@@ -67,11 +66,22 @@ applicant-mail-proposed = The employer invites you to an interview: { $time }. P
 applicant-mail-accepted = Your interview is confirmed: { $time }.
 applicant-mail-cancelled = This interview is called off: { $time }.
 applicant-mail-hired = The employer has chosen you for this job.
+applicant-mail-applied = The employer has taken back its decision to hire you.
 applicant-mail-not_selected = You were not selected this time. Thank you for applying.
 applicant-mail-closed = Your application was closed without a decision. Thank you for applying.
 
-alert-mail-subject = New jobs for you at { $hub }
-alert-mail-endings-subject = Your weekly update from { $hub }
+# An issuer's e-mails about a result or a status.
+notice-subject = News from { $issuer }
+notice-failed = { $issuer } has recorded your result for “{ $title }”: you have not passed.
+notice-declined = { $issuer } has ended your enrolment in “{ $title }” without a certificate.
+notice-revoked = { $issuer } has revoked your certificate “{ $title }”. It is no longer valid. If that is a mistake, ask { $issuer }.
+notice-suspended = { $issuer } has suspended your certificate “{ $title }”. It does not count as verified at present. If that is a mistake, ask { $issuer }.
+notice-lapsed = Your confirmation “{ $title }” has ended, because the member list of { $issuer } no longer confirms it. It does not count as verified. To have it renewed, ask { $issuer }.
+notice-reinstated = Your certificate “{ $title }” from { $issuer } is valid again.
+confirmation-revoked-subject = News from { $hub }
+confirmation-revoked = { $hub } has revoked its confirmation of “{ $licence }”. It is no longer valid. If that is a mistake, ask { $hub }.
+
+alert-mail-subject = Your weekly update from { $hub }
 alert-mail-endings = There are no new jobs for you this week.
 alert-mail = { $n ->
         [one] One new job fits

@@ -1,0 +1,56 @@
+//! The replies and enrolments that wait for an organisation, as e-mails tell of them.
+
+use knackmesh_protocol::{
+    id::{Id, NodeId},
+    time::Timestamp,
+    wire,
+};
+
+use crate::{
+    api::workspace::Waiting,
+    service::OpenHome,
+    store::{StoreError, records},
+};
+
+impl OpenHome {
+    /// A further reply or enrolment is another item, also while an earlier one waits.
+    pub(crate) fn unread_news(&self) -> Result<Vec<Waiting>, StoreError> {
+        let digest = |reply: (u64, Timestamp)| {
+            Id::of(&wire::encode(&reply)).0.iter().take(8).fold(0, |all, byte| all << 8 | u64::from(*byte))
+        };
+        let mut all =
+            Vec::from_iter(self.unread_replies()?.into_iter().map(digest).map(Waiting::Conversation));
+        if self.store.get(records::OPEN_ENROLMENTS)? > Some(0) {
+            all.push(Waiting::Enrolment(self.store.get(records::ENROLMENTS_RECEIVED)?.unwrap_or(0)));
+        }
+        Ok(all)
+    }
+
+    /// Each conversation with news, and when its candidate was last heard from.
+    fn unread_replies(&self) -> Result<Vec<(u64, Timestamp)>, StoreError> {
+        let inquiries = &self.store.inquiries;
+        let heard = |number| Ok((number, inquiries.journal(number)?.heard.unwrap_or_default()));
+        inquiries.unread_sent()?.into_iter().map(heard).collect()
+    }
+
+    /// A hub e-mails by itself about an application, and about the replies of its own members.
+    pub(crate) fn unannounced_reply(&self, hubs: &[NodeId]) -> Result<Option<Timestamp>, StoreError> {
+        let (inquiries, mut last) = (&self.store.inquiries, None);
+        let announced = self.store.get(records::REPLIES_ANNOUNCED)?.unwrap_or_default();
+        for (number, heard) in self.unread_replies()?.into_iter().filter(|(_, heard)| announced < *heard) {
+            let Some(thread) = inquiries.get(number)? else { continue };
+            let is_watched = inquiries.searcher_route(thread.inquiry.id())?.is_some_and(|route| {
+                route.newest.is_hub && route.all_hubs().iter().any(|hub| hubs.contains(&hub.node))
+            });
+            let is_application = thread.letters.len() == 1 && self.store.is_answer_to_application(number)?;
+            if !is_watched && !is_application && !thread.letters.is_empty() {
+                last = last.max(Some(heard));
+            }
+        }
+        Ok(last)
+    }
+
+    pub(crate) fn note_announced(&self, until: Timestamp) -> Result<(), StoreError> {
+        self.store.put(records::REPLIES_ANNOUNCED, &until)
+    }
+}
