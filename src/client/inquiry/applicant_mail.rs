@@ -78,7 +78,7 @@ impl Inquiries<'_> {
             return Ok(ApplicantMail::Impossible);
         }
         let compose = |stop: Option<String>| {
-            Self::applicant_mail(language, one, &own, address, (&hub, url), stop.unwrap_or_default())
+            Self::applicant_mail(language, one, &own, address, (&hub, url.as_str()), stop.unwrap_or_default())
         };
         Ok(match self.client.send_outside(&mailer, address, compose).await? {
             Sending::Sent => ApplicantMail::Sent,

@@ -16,7 +16,11 @@ impl OpenHome {
     /// A further reply or enrolment is another item, also while an earlier one waits.
     pub(crate) fn unread_news(&self) -> Result<Vec<Waiting>, StoreError> {
         let digest = |reply: (u64, Timestamp)| {
-            Id::of(&wire::encode(&reply)).0.iter().take(8).fold(0, |all, byte| all << 8 | u64::from(*byte))
+            Id::of(&wire::encode(&reply))
+                .0
+                .iter()
+                .take(8)
+                .fold(0_u64, |all, byte| all << 8 | u64::from(*byte))
         };
         let mut all =
             Vec::from_iter(self.unread_replies()?.into_iter().map(digest).map(Waiting::Conversation));

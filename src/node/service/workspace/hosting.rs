@@ -198,7 +198,7 @@ impl OpenHome {
         let recipient = self.hub_rules().address_tag(address);
         // The links of earlier releases stand for an address and one workspace.
         let earlier = self.tag(&format!("{id} {}", address.to_lowercase()));
-        let is_stopped = |tag| self.hub_rules().is_stopped(&self.store.mailboxes(), tag);
+        let is_stopped = |tag: &str| self.hub_rules().is_stopped(&self.store.mailboxes(), tag);
         let has_stopped = is_stopped(&recipient)?
             || is_stopped(&earlier)?
             || self.remembered(&format!("unsubscribed {earlier}"))?.is_some();
