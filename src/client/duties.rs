@@ -98,6 +98,7 @@ const DUTIES: &[Duty] = &[
     duty!("school mail" [Node, Workspace] seconds(2), [Store] => |pass| pass.client.issuer().mail_pass(pass)),
     duty!("issuer notices" [Node, Workspace] seconds(2), [Store] => |pass| pass.client.issuer().notices_pass(pass)),
     duty!("reply mail" [Node] seconds(5), [Store] => |pass| pass.client.hub().announce_replies()),
+    duty!("address codes" [Node, Workspace, Command] seconds(2), [Store] => |pass| pass.client.issuer().address_pass(pass)),
     duty!("key replacement" [Node, Workspace] seconds(2), [Store] => |pass| pass.client.key_replacement().pass(pass)),
     duty!("member roll" [Workspace] seconds(2), [Store] => |pass, state| pass.client.roll_pass(pass, state)),
     duty!("lifetimes" [Node, Workspace] seconds(3600), [] => |pass, state| pass.client.lifetimes().pass(pass, state)),

@@ -280,7 +280,8 @@ test("a school asks on the site with an address at its domain, and gets a named 
   await press(visitor, "Ask to be confirmed");
   await task("Organisations", review("Sample College"), ...decide("Confirm Members see", ""));
   const school = setting.home();
-  await school.ask("join", found(await setting.mail("office@college.example"), /(https:\S+#\S+)/));
+  await assert.rejects(school.ask("join", found(await setting.mail("office@college.example"), /(https:\S+#\S+)/)), { code: 5 });
+  await school.ask("join", found(await setting.mail("office@college.example"), /(https:\S+#\S+~\S+)/));
   await school.ask("inquiry", "organisation", "--name", "Another Name", "--contact", "office@college.example");
   const { did } = await school.ask("status");
   await eventually(() => printed(homes.nurse, "hub", "directory") && JSON.stringify(homes.nurse.run("trust", "list")).includes(did));
@@ -306,7 +307,7 @@ test("each of a list of 50 members gets one e-mail, whose link invites and confi
   const mails = await Promise.all(addresses.map((address) => setting.mail(address)));
   assert.deepEqual(addresses.filter((address) => setting.unread(address)), []);
   const member = setting.home();
-  await member.ask("join", found(mails[49], /(https:\S+#\S+~\S+)/));
+  await setting.collect(member, found(mails[49], /(https:\S+#\S+~\S+)/), addresses[49]);
   await eventually(async () => (await member.ask("inquiry", "inbox")) && /licence seen by Sample Guild/.test(printed(member, "credential", "list")));
 });
 
@@ -475,6 +476,30 @@ test("every screen of the console and the site is accessible, and fits a phone",
     }
     await page.setViewportSize({ width: 1280, height: 900 });
   }
+});
+
+test("a German job page with large text breaks no name and no place", async () => {
+  const page = await (await chromium.newContext({ locale: "de-DE", ignoreHTTPSErrors: true })).newPage();
+  await page.setViewportSize({ width: 360, height: 740 });
+  await page.goto(`${guild.origin}/jobs`);
+  await page.getByRole("link", { name: "Ward Nurse" }).click();
+  const broken = await page.locator("body").evaluate((/** @type {HTMLElement} */ body) => {
+    document.documentElement.style.fontSize = "200%";
+    const [texts, words] = [document.createTreeWalker(body, NodeFilter.SHOW_TEXT), new Range()];
+    const found = [];
+    while (texts.nextNode()) {
+      if (!texts.currentNode.parentElement?.closest("header, dd")) continue;
+      for (const word of texts.currentNode.textContent?.matchAll(/\p{L}+/gu) ?? []) {
+        words.setStart(texts.currentNode, word.index);
+        words.setEnd(texts.currentNode, word.index + word[0].length);
+        if (words.getClientRects().length > 1) found.push(word[0]);
+      }
+    }
+    return found;
+  });
+  await shot(page, "association-job-large");
+  assert.deepEqual(broken, []);
+  assert.ok(await page.evaluate("document.documentElement.scrollWidth <= innerWidth"));
 });
 
 test("reports from one address are rate-limited, and the first stays in the list", async () => {
