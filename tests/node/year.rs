@@ -41,6 +41,7 @@ mod released;
 mod reminders;
 mod renewal;
 mod replica;
+mod revocation;
 mod roll;
 mod schools;
 mod sending;
