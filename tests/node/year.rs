@@ -15,6 +15,7 @@ mod checklist;
 mod closing;
 mod devices;
 mod entrance;
+mod erasure;
 mod evidence;
 mod feeds;
 mod first_steps;
