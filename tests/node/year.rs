@@ -15,6 +15,7 @@ mod checklist;
 mod closing;
 mod devices;
 mod entrance;
+mod erasure;
 mod evidence;
 mod feeds;
 mod first_steps;
@@ -53,6 +54,7 @@ mod syndication;
 mod three_hubs;
 mod titles;
 mod trends;
+mod ways_in;
 
 use std::{cell::RefCell, fs, time::Duration};
 

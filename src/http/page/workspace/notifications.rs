@@ -61,6 +61,7 @@ pub(super) async fn report_emergency(
 async fn waiting(server: &Server, workspace: &Workspace) -> Result<BTreeSet<Waiting>, Error> {
     let mut items = BTreeSet::from_iter(workspace.client().workspace().unread().await?);
     items.extend(workspace.client().team().waiting().await?);
+    items.extend(workspace.client().privacy().register_requests().await?.into_iter().map(Waiting::Erasure));
     if workspace.is_association {
         let schools = server.client.hosting().school_requests().await?;
         items.extend(schools.iter().map(|(hosted, _)| Waiting::School(hosted.created.unix_ms())));
@@ -131,6 +132,7 @@ fn mail(origin: &str, name: &str, account: &Account, items: &BTreeSet<Waiting>) 
             Waiting::Enrolment(_) => ("waiting-mail-enrolments", "/results"),
             Waiting::Case(_) | Waiting::School(_) => ("waiting-mail-cases", "/console"),
             Waiting::Project(_) => ("waiting-mail-projects", "/projects"),
+            Waiting::Erasure(_) => ("waiting-mail-erasures", "/recipients"),
             Waiting::Key(_) => ("waiting-mail-key", "/console"),
             Waiting::Licence(_) => ("waiting-mail-cases", "/console/licences"),
         })
