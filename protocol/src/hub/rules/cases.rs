@@ -3,7 +3,7 @@
 //! Each queue has its own bound, and a full one refuses the newcomer: no flood hides an earlier case, or another queue's.
 
 use super::{
-    Failure, Hub, Result, node_key, organisations, partners, require,
+    Failure, Hub, Result, mail, node_key, organisations, partners, require,
     tables::{ALL, Table, damaged},
 };
 use crate::{
