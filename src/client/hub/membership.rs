@@ -274,6 +274,7 @@ impl Hubs<'_> {
             mail_confirmed: unconfirmed.is_empty() && !mailbox.mail.is_empty(),
             mail: if unconfirmed.is_empty() { plain(&mailbox.mail) } else { unconfirmed },
             mail_ended: None,
+            mail_refused: false,
             mail_next: mail_next.filter(|next| !mailbox.mail.is_empty() && *next != mailbox.mail),
             joined: now(),
             left: None,

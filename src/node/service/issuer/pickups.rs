@@ -268,6 +268,7 @@ impl OpenHome {
             self.store.expedite();
             self.store.pickups().put(&mut record)?;
             self.store.record_event(EventKind::CertificateRevoked, EventData::of_pickup(number))?;
+            self.notify_of_mark(&record, &Purpose::Revocation, true)?;
             self.close_address_check(number)?;
             self.mark_check_links(
                 &record,
