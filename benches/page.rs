@@ -127,7 +127,10 @@ fn measure(home: &Path) -> Result<()> {
     let link = String::from_utf8(knack(home).args(["open", "--print"]).output()?.stdout)?;
     let (host, path) = link.trim().trim_start_matches("http://").split_once('/').ok_or("no address")?;
     let first = get(host, &format!("/{path}"), "")?;
-    let cookie = first
+    let onward = first.lines().find_map(|line| line.strip_prefix("location: http://")?.split_once('/'));
+    let (host, path) = onward.ok_or("no second link")?;
+    let second = get(host, &format!("/{path}"), "")?;
+    let cookie = second
         .lines()
         .find_map(|line| line.strip_prefix("set-cookie: ")?.split(';').next())
         .ok_or("no cookie")?;
@@ -150,7 +153,9 @@ fn measure(home: &Path) -> Result<()> {
 }
 
 fn get(host: &str, path: &str, cookie: &str) -> Result<String> {
-    let mut stream = TcpStream::connect(host)?;
+    // Only browsers resolve the session's host.
+    let port: u16 = host.rsplit_once(':').ok_or("no port")?.1.parse()?;
+    let mut stream = TcpStream::connect(("127.0.0.1", port))?;
     write!(stream, "GET {path} HTTP/1.1\r\nHost: {host}\r\nCookie: {cookie}\r\nConnection: close\r\n\r\n")?;
     let mut response = String::new();
     stream.read_to_string(&mut response)?;

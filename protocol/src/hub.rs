@@ -13,6 +13,7 @@ pub mod mirror;
 #[doc(hidden)]
 pub mod moderation;
 pub mod moves;
+pub mod pass;
 pub mod postings;
 pub mod request;
 pub mod rules;

@@ -103,6 +103,9 @@ pub enum Operation {
         /// The new key, for the way of recovery that the hub has.
         #[serde(default, skip_serializing_if = "Option::is_none")]
         escrow: Option<EscrowedKey>,
+        /// Encoded orders with the action `Lock`, one by each key that the old devices have.
+        #[serde(default, skip_serializing_if = "Vec::is_empty")]
+        locks: Vec<Part>,
     },
     /// Asks whether the key was replaced. Answered by `Done` if so, and otherwise by `Absent`.
     Revoked,

@@ -17,6 +17,7 @@ use crate::{
     home::Home,
     http::{
         Keeper,
+        page::tokens,
         vc_api::{self, ServeError},
         wallets::{Scope, WalletServer},
     },
@@ -68,7 +69,8 @@ struct Wallets {
 
 /// Issue and verify over HTTP: the VC-API
 ///
-/// It signs with this home's key for any client that reaches it: by default, only programs on this machine.
+/// Each POST needs `Authorization: Bearer TOKEN`, with a token from `knack node token new`: one that may `issue` to
+/// sign credentials, `publish` to sign presentations, and `verify` to verify.
 ///
 /// POST to /credentials/issue, /credentials/verify, /presentations/issue and /presentations/verify, each also below
 /// /jcs, /rdfc and /jwt, which choose the proof format, and /status, which adds a status that can be revoked. GET
@@ -88,7 +90,7 @@ Examples:
   knack node serve vc-api --listen 127.0.0.1:8443 --tls-self-signed
   knack node serve vc-api --public-url https://issuer.example")]
 struct VcApi {
-    /// Where to listen. Anyone who can reach it can have anything signed
+    /// Where to listen
     #[arg(long, value_name = "ADDRESS:PORT", default_value = "127.0.0.1:8080")]
     listen: SocketAddr,
 
@@ -235,6 +237,7 @@ impl VcApi {
             tls_self_signed: self.tls_self_signed,
             public_url: self.public_url,
             status_url: settings.issuer.status_url,
+            home: home.clone(),
             did: did.clone(),
             fetcher,
         };
@@ -246,8 +249,11 @@ impl VcApi {
                 return Err(refusal(&e));
             }
         };
-        if !self.listen.ip().is_loopback() {
-            screen.say("warning: anyone who can reach this address can have anything signed with your DID");
+        if !self.listen.ip().is_loopback() && !self.tls_self_signed {
+            screen.say("warning: without TLS, others in the network can read the tokens that are sent to this address");
+        }
+        if tokens::all(home).is_ok_and(|all| all.is_empty()) {
+            screen.say("requests need a token: `knack node token new --for NAME --may issue,verify`");
         }
         if of_this_machine(&server.status_url) {
             screen.say(&format!(

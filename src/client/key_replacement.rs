@@ -219,12 +219,38 @@ impl KeyReplacement<'_> {
 
     /// The people who have downloaded the current keys and are not owners now.
     pub async fn exposed_to(&self) -> Result<Vec<String>, Error> {
-        let (team, downloads) = (self.client.workspace().team().await?, self.downloads().await?);
-        let root = self.client.home()?.keys()?.root.public();
-        let has_keys = |number| downloads.iter().any(|one| one.account == number && one.root == root);
+        let (team, holders) = (self.client.workspace().team().await?, self.holders().await?);
         let is_owner = |number| team.owners().any(|owner| owner.number == number);
-        let exposed = team.accounts.iter().filter(|one| has_keys(one.number) && !is_owner(one.number));
+        let exposed =
+            team.accounts.iter().filter(|one| holders.contains(&one.number) && !is_owner(one.number));
         Ok(exposed.map(|one| one.label().to_owned()).collect())
+    }
+
+    /// The accounts that have downloaded the current keys.
+    pub async fn holders(&self) -> Result<Vec<u64>, Error> {
+        let root = self.client.home()?.keys()?.root.public();
+        Ok(self
+            .downloads()
+            .await?
+            .into_iter()
+            .filter(|one| one.root == root)
+            .map(|one| one.account)
+            .collect())
+    }
+
+    /// Asks for new keys if one of these former owners has the current ones. Their removal holds even if this fails, and the
+    /// team's screen then proposes the replacement.
+    pub(crate) async fn begin_without(&self, former: &[u64]) {
+        let begin = async {
+            if self.holders().await?.iter().any(|holder| former.contains(holder)) {
+                self.request(false).await?;
+                self.tell_owners("key-begun", &self.exposed_to().await?.join(", ")).await?;
+            }
+            Ok::<_, Error>(())
+        };
+        if let Err(error) = begin.await {
+            tracing::warn!(%error, "a former owner has the signing key, and no new one was requested");
+        }
     }
 
     /// In the name of the relay's owner, so that a barred workspace gets it too.

@@ -221,7 +221,7 @@ impl Profiles<'_> {
         let client = self.client_of(&home)?;
         let set_up = async {
             match numbers {
-                Some(numbers) => home.init_as_profile(&own.main().keys()?, numbers.next)?,
+                Some(numbers) => home.init_as_profile(&own.parent_keys()?, numbers.next)?,
                 None => home.init_with_root_key(&keys.root)?,
             }
             self.client.call(&SeedProfile { name: name.to_owned(), with_claims: is_renewal }).await?;

@@ -17,6 +17,7 @@ mod durable_files;
 mod erasure;
 mod generations;
 mod hosted;
+mod passes;
 mod profiles;
 mod snapshot;
 
@@ -34,6 +35,7 @@ pub use self::config::{
     PageSettings, Reachable, ReplicaSetting, free_port, listen_at,
 };
 use self::config::{ConfigFile, first_settings};
+pub use self::passes::{Signers, change_passes};
 pub use self::profiles::{MAIN_PROFILE, PROFILES, ProfileFile};
 pub use crate::fetch::LedgerSettings;
 use crate::system;
@@ -64,8 +66,9 @@ pub const JOURNAL: &str = "journal";
 #[doc(hidden)]
 pub const LICENCE_DOCUMENTS_KEY: &str = "licence-documents.key";
 /// What a backup holds besides the keys, where a home has it.
-const OPTIONAL_FILES: [&str; 9] = [
+const OPTIONAL_FILES: [&str; 10] = [
     generations::REPLACEMENTS,
+    passes::PASSES,
     CONFIG,
     profiles::PROFILE_FILE,
     LOG_KEY,

@@ -8,17 +8,24 @@ use std::{
 };
 
 use knackmesh_protocol::{
-    hub::request::{Action, Denial, Info, Order, Request, Response},
+    hub::{
+        pass::{Pass, Passes},
+        request::{Action, Denial, Info, Order, Request, Response},
+    },
     id::{Id, NodeId},
     key::SecretKey,
     limits::{LOST_TAIL_NUMBERS_MAX, MESSAGE_BYTES_MAX},
     recovery::Escrow,
+    share::FolderKey,
     time::Timestamp,
-    vault::{EscrowedKey, KeyError, Operation, Sealed, SignInKey, State},
+    vault::{EscrowedKey, KeyError, Operation, Part, Sealed, SignInKey, State},
     wire,
 };
 
-use crate::fetch::{FetchError, Reply};
+use crate::{
+    fetch::{FetchError, Reply},
+    home::{Signers, change_passes},
+};
 
 /// Attempts at one request, and at reading a vault that is being changed.
 const ATTEMPTS: usize = 3;
@@ -66,6 +73,8 @@ pub struct Vault {
     remote: Option<Remote>,
     /// Spares a save from encrypting a kept CV again.
     index: RefCell<BTreeMap<Id, Id>>,
+    /// Those of the key, and of its files once they were read.
+    passes: RefCell<Passes>,
 }
 
 struct Remote {
@@ -87,7 +96,8 @@ pub enum Loaded {
 impl Vault {
     /// `copy` is what this device has seen last.
     pub fn new(key: SignInKey, copy: Option<Sealed>, post: impl Post + 'static) -> Self {
-        Vault { post: Box::new(post), info: None, key, copy, remote: None, index: RefCell::default() }
+        let passes = RefCell::new(Passes::default().with(&key));
+        Vault { post: Box::new(post), info: None, key, copy, remote: None, index: RefCell::default(), passes }
     }
 
     pub fn copy(&self) -> Option<&Sealed> {
@@ -110,9 +120,11 @@ impl Vault {
         Some(self.info.as_ref()?.address.node.clone())
     }
 
-    /// The files of the copy.
+    /// The files of the copy. They get this key's passes, which a version from a hub's backup may lack.
     pub fn files(&self) -> Result<BTreeMap<String, Vec<u8>>, VaultError> {
-        self.copy.as_ref().and_then(|copy| self.key.open(copy)).ok_or(VaultError::Damaged)
+        let mut files = self.copy.as_ref().and_then(|copy| self.key.open(copy)).ok_or(VaultError::Damaged)?;
+        self.passes.replace(change_passes(&mut files, |passes| passes.with(&self.key)));
+        Ok(files)
     }
 
     /// Gets the newest version. With `is_moving`, also one that has moved within the last day.
@@ -227,17 +239,19 @@ impl Vault {
         Ok(())
     }
 
-    /// Replaces the version that was loaded by `files` under another key, and revokes this one. After
-    /// [`VaultError::Unreachable`] or [`VaultError::Unknown`] it may have done so.
+    /// Replaces the version that was loaded by `files` under another key, and revokes this one. The `profiles` then need the
+    /// new key's passes. After [`VaultError::Unreachable`] or [`VaultError::Unknown`] it may have done so.
     pub fn rekey(
         &mut self,
         owner: &SecretKey,
         key: SignInKey,
-        files: &BTreeMap<String, Vec<u8>>,
+        mut files: BTreeMap<String, Vec<u8>>,
         escrow: Escrow,
+        profiles: &[Signers],
     ) -> Result<(), VaultError> {
         let replaces = self.remote.as_ref().ok_or(VaultError::Unknown)?.head;
-        let sealed = key.seal(self.version() + 1, files).ok_or(VaultError::TooLarge)?;
+        change_passes(&mut files, |passes| passes.after_sign_out(&key));
+        let sealed = key.seal(self.version() + 1, &files).ok_or(VaultError::TooLarge)?;
         let parts = sealed.parts.keys().copied().collect();
         for part in sealed.parts.into_values() {
             self.change(Some(owner), Operation::Stage(part))?;
@@ -247,8 +261,25 @@ impl Vault {
             Escrow::Passkey { wrapped, .. } => Some(EscrowedKey::Passkey(wrapped)),
             _ => None,
         };
-        let (token, head) = (key.token(), sealed.head);
-        self.change(Some(owner), Operation::Rekey { replaces, token, head, parts, escrow })
+        let (token, head, locks) = (key.token(), sealed.head, self.locks(&key, profiles)?);
+        self.change(Some(owner), Operation::Rekey { replaces, token, head, parts, escrow, locks })
+    }
+
+    /// They are signed once, so they get a fresh challenge.
+    fn locks(&self, key: &SignInKey, profiles: &[Signers]) -> Result<Vec<Part>, VaultError> {
+        let Response::Info(info) = self.send(&Request::Info)? else { return Err(Denial::Unsupported.into()) };
+        let (hub, mut locks) = (&info.address.node, Vec::new());
+        for Signers { keys, folder } in profiles {
+            let view = keys.view.public();
+            for (signer, folder) in [(&keys.view, Some(FolderKey::new(folder, hub))), (&keys.node, None)] {
+                let action = Action::Lock { pass: Pass::of(key, hub, &view), folder };
+                let shown = self.passes.borrow().shown_at(hub, &view);
+                let order = Order::sign_with(signer, hub.clone(), info.challenge, action, shown)
+                    .ok_or(VaultError::TooLarge)?;
+                locks.push(wire::encode(&Request::Order(order)).into());
+            }
+        }
+        Ok(locks)
     }
 
     /// Keeps every device from changing the version that was loaded.
@@ -281,7 +312,8 @@ impl Vault {
             self.info = Some(info);
         }
         let info = self.info.as_ref().ok_or(Denial::Unsupported)?;
-        let order = Order::sign(signer, info.address.node.clone(), info.challenge, action)
+        let passes = self.passes.borrow().shown_at(&info.address.node, &signer.public());
+        let order = Order::sign_with(signer, info.address.node.clone(), info.challenge, action, passes)
             .ok_or(VaultError::TooLarge)?;
         self.send(&Request::Order(order))
     }

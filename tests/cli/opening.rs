@@ -2,14 +2,15 @@
 
 use std::{
     io::{Read, Write},
-    net::TcpStream,
+    net::{TcpListener, TcpStream},
 };
 
 use crate::harness::{Knack, finish, knack, until};
 
 /// What a server answers to a request with these lines, the connection being closed after it.
 fn answer(host: &str, request: &str) -> String {
-    let mut stream = TcpStream::connect(host).expect("the page listens");
+    let port: u16 = host.rsplit_once(':').and_then(|(_, port)| port.parse().ok()).expect("a port");
+    let mut stream = TcpStream::connect(("127.0.0.1", port)).expect("the page listens");
     let (first, headers) = request.split_once('\n').unwrap_or((request, ""));
     let headers: String = headers.lines().map(|line| format!("{line}\r\n")).collect();
     write!(stream, "{first} HTTP/1.1\r\nHost: {host}\r\nConnection: close\r\n{headers}\r\n").expect("sent");
@@ -31,15 +32,27 @@ fn open_starts_a_node_and_its_address_opens_the_page_once() {
     let tokenless = answer(host, "POST /api/v1/query\nContent-Length: 0");
     assert!(tokenless.starts_with("HTTP/1.1 401") && tokenless.contains(r#"{"error":"#), "{tokenless}");
     let first = answer(host, &format!("GET /{path}"));
-    assert!(first.starts_with("HTTP/1.1 200"), "{first}");
-    let cookie = first.lines().find_map(|line| line.strip_prefix("set-cookie: ")).expect("a cookie");
-    assert!(cookie.contains("HttpOnly") && cookie.contains("SameSite=Strict"), "{cookie}");
-    assert!(
-        answer(host, &format!("GET /{path}")).starts_with("HTTP/1.1 401"),
-        "a link is good for one visit"
-    );
+    assert!(first.starts_with("HTTP/1.1 303") && !first.contains("set-cookie"), "{first}");
+    let onward = first.lines().find_map(|line| line.strip_prefix("location: http://")?.split_once('/'));
+    let (address, (host, second_path)) = (host, onward.expect("a second link"));
+    let second = answer(host, &format!("GET /{second_path}"));
+    let cookie = second.lines().find_map(|line| line.strip_prefix("set-cookie: ")).expect("a cookie");
+    assert!(cookie.contains("HttpOnly") && !cookie.contains("Domain"), "{cookie}");
+    for (host, path) in [(address, path), (host, second_path)] {
+        let again = answer(host, &format!("GET /{path}"));
+        assert!(again.starts_with("HTTP/1.1 401"), "a link is good for one visit");
+    }
 
     let cookie = format!("Cookie: {}", cookie.split(';').next().expect("its value"));
+    let (name, port) = host.split_once(':').expect("a port");
+    for other in ["127.0.0.1", "localhost", "knack-0.localhost"] {
+        for path in ["/", "/api/v1/status", "/open?x"] {
+            let refusal = answer(&format!("{other}:{port}"), &format!("GET {path}\n{cookie}"));
+            assert!(refusal.starts_with("HTTP/1.1 401") && !refusal.contains(name), "{refusal}");
+        }
+    }
+    let twin = TcpListener::bind(format!("[::1]:{port}"));
+    assert!(twin.is_err(), "no other server can take the session's host");
     let page = answer(host, &format!("GET /\n{cookie}"));
     assert!(page.starts_with("HTTP/1.1 200") && page.contains("What would you like to do?"), "{page}");
     assert!(page.contains("content-security-policy: default-src 'none'"), "{page}");

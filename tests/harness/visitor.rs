@@ -19,8 +19,11 @@ thread_local! {
 
 /// A signed-in browser.
 pub struct Visitor {
-    host: String,
-    cookie: String,
+    /// Where the web UI listens.
+    pub address: String,
+    /// The host of the session, which only browsers resolve.
+    pub host: String,
+    pub cookie: String,
 }
 
 impl Visitor {
@@ -30,10 +33,15 @@ impl Visitor {
 
     /// Signs in with a link that opens a web UI once.
     pub fn at(link: &str) -> Self {
-        let (host, path) = link.trim_start_matches("http://").split_once('/').expect("a URL");
-        let visitor = Visitor { host: host.to_owned(), cookie: String::new() };
+        let (address, path) = link.trim_start_matches("http://").split_once('/').expect("a URL");
+        let visitor =
+            Visitor { address: address.to_owned(), host: address.to_owned(), cookie: String::new() };
         let first = visitor.get(&format!("/{path}"));
-        let cookie = first.lines().find_map(|line| line.strip_prefix("set-cookie: ")?.split(';').next());
+        let onward = first.lines().find_map(|line| line.strip_prefix("location: http://")?.split_once('/'));
+        let (host, path) = onward.expect("a second link");
+        let visitor = Visitor { host: host.to_owned(), ..visitor };
+        let second = visitor.get(&format!("/{path}"));
+        let cookie = second.lines().find_map(|line| line.strip_prefix("set-cookie: ")?.split(';').next());
         Visitor { cookie: cookie.expect("a cookie").to_owned(), ..visitor }
     }
 
@@ -59,7 +67,7 @@ impl Visitor {
     }
 
     fn send(&self, method: &str, path: &str, kind: &str, form: &str) -> String {
-        let (Visitor { host, cookie }, length) = (self, form.len());
+        let (Visitor { address, host, cookie }, length) = (self, form.len());
         if let Some(send) = IN_MEMORY.get() {
             let request = Request::builder().method(method).uri(format!("http://{host}{path}"));
             let request = request
@@ -74,7 +82,7 @@ impl Visitor {
             let (lines, body) = (Vec::from_iter(lines).join("\r\n"), String::from_utf8_lossy(&body));
             return format!("HTTP/1.1 {}\r\n{lines}\r\n\r\n{body}", head.status);
         }
-        let mut stream = TcpStream::connect(host).expect("the web UI listens");
+        let mut stream = TcpStream::connect(address).expect("the web UI listens");
         write!(
             stream,
             "{method} {path} HTTP/1.1\r\nHost: {host}\r\nOrigin: http://{host}\r\nCookie: {cookie}\r\nConnection: close\r\n\

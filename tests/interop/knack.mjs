@@ -105,7 +105,8 @@ export class Home {
 
   /** Serves this home's VC-API, for as long as the tests run. */
   async serve() {
-    const server = new Server(PROGRAM, this.#arguments(['serve', 'vc-api', '--listen', '127.0.0.1:0']));
+    const {token} = this.succeed('token', 'new', '--for', 'tests', '--may', 'issue,publish,verify');
+    const server = new Server(PROGRAM, this.#arguments(['serve', 'vc-api', '--listen', '127.0.0.1:0']), token);
     await server.ready;
     return server;
   }
@@ -209,7 +210,8 @@ class Node {
 class Server {
   #process;
 
-  constructor(program, args) {
+  constructor(program, args, token) {
+    this.token = token;
     this.#process = spawn(program, args, {stdio: ['ignore', 'pipe', 'ignore']});
     process.once('exit', () => this.#process.kill());
     this.ready = new Promise((resolve, reject) => {
@@ -240,7 +242,9 @@ class Server {
   /** What it answers to a POST of `body`. */
   async post(path, body) {
     const response = await fetch(`${this.url}${path}`, {
-      method: 'POST', headers: {'content-type': 'application/json'}, body: JSON.stringify(body)
+      method: 'POST',
+      headers: {'content-type': 'application/json', authorization: `Bearer ${this.token}`},
+      body: JSON.stringify(body)
     });
     return {status: response.status, body: await response.json()};
   }

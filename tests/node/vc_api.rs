@@ -25,6 +25,7 @@ struct Api {
     url: String,
     address: String,
     did: String,
+    token: String,
 }
 
 /// What came back.
@@ -56,6 +57,8 @@ impl Answer {
 
 impl Api {
     fn start(home: &Knack, args: &[&str]) -> Self {
+        let token =
+            text(&home.json(&["token", "new", "--for", "tests", "--may", "issue,publish,verify"])["token"]);
         let mut command = home.command(&["serve", "vc-api", "--listen", "127.0.0.1:0", "--json"]);
         command.args(args).stdout(Stdio::piped()).stderr(Stdio::null());
         let mut process = command.spawn().expect("the program runs");
@@ -68,10 +71,14 @@ impl Api {
         let ready: Value = serde_json::from_str(&line).expect("JSON");
         let url = text(&ready["url"]);
         let address = url.split("://").nth(1).expect("a URL").to_owned();
-        Api { process, url, address, did: text(&ready["did"]) }
+        Api { process, url, address, did: text(&ready["did"]), token }
     }
 
     fn request(&self, head: &str, body: &str) -> Answer {
+        self.send(&format!("{head}\r\nauthorization: Bearer {}", self.token), body)
+    }
+
+    fn send(&self, head: &str, body: &str) -> Answer {
         let mut stream = TcpStream::connect(&self.address).expect("it listens");
         stream.set_read_timeout(Some(PATIENCE)).expect("set");
         let head = head.replace("{host}", &self.address);
@@ -98,8 +105,9 @@ impl Api {
         self.request(&head, &body.to_string())
     }
 
+    /// Without a token, as a verifier asks.
     fn get(&self, path: &str) -> Answer {
-        self.request(&format!("GET {path} HTTP/1.1\r\nhost: {{host}}"), "")
+        self.send(&format!("GET {path} HTTP/1.1\r\nhost: {{host}}"), "")
     }
 
     #[track_caller]
@@ -412,6 +420,36 @@ fn what_is_no_request_of_a_program_here_is_refused() {
     api.get("/").problem(404, "not-found");
     api.request("OPTIONS /credentials/issue HTTP/1.1\r\nhost: {host}\r\norigin: https://page.example", "")
         .with(405);
+}
+
+#[test]
+fn each_post_needs_a_token_with_its_permission_until_that_is_removed() {
+    let home = Knack::new("home");
+    let api = Api::start(&home, &[]);
+    let post = |path: &str, token: &str| {
+        let head =
+            format!("POST {path} HTTP/1.1\r\nhost: localhost\r\ncontent-type: application/json{token}");
+        api.send(&head, "{}")
+    };
+    let operations = [
+        ("credentials/issue", "issue"),
+        ("credentials/verify", "verify"),
+        ("presentations/issue", "publish"),
+        ("presentations/verify", "verify"),
+    ];
+    for may in ["read", "issue", "publish", "verify"] {
+        let token = text(&home.json(&["token", "new", "--for", may, "--may", may])["token"]);
+        let header = format!("\r\nauthorization: Bearer {token}");
+        for prefix in ["", "/jcs", "/rdfc", "/status", "/jwt"] {
+            for (operation, needs) in operations {
+                let path = format!("{prefix}/{operation}");
+                post(&path, "").problem(401, "unauthorized");
+                post(&path, &header).with(if may == needs { 400 } else { 403 });
+            }
+        }
+        home.run(&["token", "remove", may]).ok();
+        post("/credentials/issue", &header).problem(401, "unauthorized");
+    }
 }
 
 #[test]

@@ -177,7 +177,7 @@ test("without the link nobody gets in, and a link works once", async () => {
   await accessible(page);
   await page.goto(link);
   await page.waitForURL((/** @type {URL} */ url) => url.pathname === "/");
-  assert.equal((await page.goto(new URL("/badges", link).href))?.status(), 200);
+  assert.equal((await page.goto(new URL("/badges", page.url()).href))?.status(), 200);
   const other = await (await chromium.newContext()).newPage();
   assert.equal((await other.goto(link))?.status(), 401);
 });
@@ -185,7 +185,10 @@ test("without the link nobody gets in, and a link works once", async () => {
 test("a page of another site reads and changes nothing", async () => {
   const page = await enter(chromium, nurse);
   const target = new URL("/", page.url()).href;
-  const server = createServer((_, answer) => {
+  /** @type {string[]} */
+  const cookies = [];
+  const server = createServer((asked, answer) => {
+    cookies.push(asked.headers.cookie ?? "");
     answer.setHeader("Content-Type", "text/html");
     answer.end(`<form method="post" action="${target}badges/claim"><input name="skill" value="rust"><input name="level" value="5">
       <button>Win a prize</button></form>`);
@@ -193,7 +196,7 @@ test("a page of another site reads and changes nothing", async () => {
   await new Promise((resolve) => server.listen(0, "127.0.0.1", () => resolve(undefined)));
   const address = server.address();
   assert.ok(address && typeof address === "object");
-  // The same browser, which has the cookie, and the same host, to which browsers send it.
+  // The same browser, and the address at which the web UI listens.
   const other = await page.context().newPage();
   await other.goto(`http://127.0.0.1:${address.port}/`);
   const read = await other.evaluate(async (/** @type {string} */ url) => {
@@ -204,7 +207,7 @@ test("a page of another site reads and changes nothing", async () => {
     }
     return outcomes.join("");
   }, target);
-  assert.equal(read, "");
+  assert.deepEqual([read, ...new Set(cookies)], ["", ""]);
   await other.getByRole("button").click();
   await other.getByText("did not come from the page itself").waitFor();
   const claims = nurse.run("profile").claims.map((/** @type {{label: string}} */ claim) => claim.label);

@@ -1,5 +1,6 @@
 // A browser that opens the pages of homes, and looks at them.
 import assert from "node:assert/strict";
+import dns from "node:dns";
 import { mkdirSync, readFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { join } from "node:path";
@@ -20,6 +21,13 @@ const args = [
   // Playwright and axe load their scripts into every page.
   "--js-flags=--no-flush-bytecode",
 ];
+
+// Requests outside the browser resolve the host of a session as the browser does.
+for (const resolver of [dns, dns.promises]) {
+  const lookup = Reflect.get(resolver, "lookup");
+  const resolve = (/** @type {string} */ name, /** @type {unknown[]} */ ...rest) => Reflect.apply(lookup, resolver, [name.endsWith(".localhost") ? "127.0.0.1" : name, ...rest]);
+  Reflect.set(resolver, "lookup", resolve);
+}
 
 let areLocatorsExtended = false;
 
@@ -82,7 +90,6 @@ export async function enter(chromium, home, options) {
   const context = await chromium.newContext({ locale: "en-GB", ...options });
   const page = await context.newPage();
   await page.goto(home.run("open", "--print").url);
-  await page.waitForURL((/** @type {URL} */ url) => url.pathname !== "/open");
   return page;
 }
 

@@ -6,10 +6,12 @@ import pty
 import re
 import select
 import shutil
+import socket
 import subprocess
 import tarfile
 import tempfile
 import unittest
+import urllib.parse
 import urllib.request
 from pathlib import Path
 from typing import Any
@@ -246,9 +248,13 @@ class Windows(Case):
         in_console(on_windows(PROGRAM))
         url = until("the browser gets a link", opened.read_text)
         visitor = urllib.request.build_opener(urllib.request.HTTPCookieProcessor())
-        visitor.open(url).close()
+        # Only browsers resolve the session's host.
+        loopback = socket.getaddrinfo("127.0.0.1", urllib.parse.urlsplit(url).port, type=socket.SOCK_STREAM)
+        self.enterContext(mock.patch("socket.getaddrinfo", return_value=loopback))
+        with visitor.open(url) as first:
+            url = first.url
         for path, text in [("/", "What would you like to do?"), ("/settings", "Start when I log in")]:
-            with visitor.open(url.split("/open?")[0] + path) as page:
+            with visitor.open(urllib.parse.urljoin(url, path)) as page:
                 self.assertIn(text, page.read().decode())
 
     def test_the_login_entry_starts_the_node(self) -> None:

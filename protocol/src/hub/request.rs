@@ -14,6 +14,7 @@ use super::{
     directory::Directory,
     federation::{Manifest, Update},
     following::{Excerpt, Federation},
+    pass::Pass,
     postings::{Hosted, PostingPage},
     sealed::Sealed,
 };
@@ -92,12 +93,26 @@ pub struct Order {
     pub challenge: Challenge,
     /// What is asked.
     pub action: Action,
+    /// A signer whose other devices were signed out needs one that the hub expects.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub passes: Vec<Pass>,
 }
 
 impl Order {
     /// Signs an action; `None` when it is too large for a request.
     pub fn sign(key: &SecretKey, hub: NodeId, challenge: Challenge, action: Action) -> Option<Signed<Order>> {
-        let order = Order { signer: key.public(), hub, challenge, action };
+        Order::sign_with(key, hub, challenge, action, Vec::new())
+    }
+
+    /// The same, with passes.
+    pub fn sign_with(
+        key: &SecretKey,
+        hub: NodeId,
+        challenge: Challenge,
+        action: Action,
+        passes: Vec<Pass>,
+    ) -> Option<Signed<Order>> {
+        let order = Order { signer: key.public(), hub, challenge, action, passes };
         (wire::encode(&order).len() <= HUB_ORDER_BYTES_MAX).then(|| Signed::sign(order, key))
     }
 }
@@ -387,4 +402,7 @@ pub enum Denial {
     /// The hub did not reach the receiver or its mail relay.
     #[error("the hub did not reach the receiver")]
     Unreachable,
+    /// The order lacks the pass that the signer's last sign-out of other devices has made necessary.
+    #[error("the hub refuses this copy of the keys, because their owner has signed out her other devices")]
+    SignedOut,
 }

@@ -34,6 +34,7 @@ mod orders;
 mod organisations;
 mod outside_jobs;
 mod partners;
+mod passes;
 mod referrals;
 mod relays;
 mod restoration;
@@ -63,6 +64,7 @@ pub use self::{
     mail::{Hiding, Mail, MailKind},
     mail_events::MailEvent,
     mailboxes::MailboxUsage,
+    passes::is_member,
     relays::Relay,
     restoration::Unlogged,
     settings::Settings,
@@ -281,6 +283,7 @@ fn name_of(denial: Denial) -> &'static str {
         Denial::NotMember => "not_member",
         Denial::Unsupported => "unsupported",
         Denial::Unreachable => "unreachable",
+        Denial::SignedOut => "signed_out",
     }
 }
 
@@ -472,10 +475,12 @@ impl Hub {
             Ok(Request::Order(order)) => self.check(now, order.body()).map(|()| order.body().clone()),
             _ => Err(Denial::Illegal),
         };
-        // An order for another hub, or an old one, may be a replay: it is not the member's to pay for.
+        // An order for another hub, or an old one, may be a replay: it is not the member's to pay for. Nor is a lost phone's.
         match (member, &order) {
-            (Some(member), Ok(_)) => _ = self.members.take(member, cost, ORDERS, now, usize::MAX),
-            (Some(_), Err(_)) => _ = self.forgers.take(party, cost, ORDERS, now, BUDGETS_MAX),
+            (Some(member), Ok(order)) if self.opened_by(storage, order)?.is_some() => {
+                _ = self.members.take(member, cost, ORDERS, now, usize::MAX);
+            }
+            (Some(_), _) => _ = self.forgers.take(party, cost, ORDERS, now, BUDGETS_MAX),
             (None, _) => {}
         }
         Ok(order?)

@@ -19,6 +19,10 @@ limits! {
     VAULT_MOVE_MS: u64 = 86_400_000;
     /// How often a member can replace her sign-in key in a day.
     VAULT_REKEYS_PER_DAY: u32 = 10;
+    /// Passes in one order, and sign-in keys whose passes a home keeps.
+    PASSES_MAX: usize = 8;
+    /// How long a hub demands a pass after its last use: 800 days, so that it outlasts a vault.
+    PASS_IDLE_MS: u64 = 69_120_000_000;
     /// E-mails to one address in a day about one kind of change to a member's access.
     ACCOUNT_CHANGE_MAILS_PER_DAY: u32 = 5;
     /// A status list or another document that a hub fetches for a member.

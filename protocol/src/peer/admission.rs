@@ -141,6 +141,12 @@ impl Peer {
         if !self.may_hold(item, source.party.is_none()) {
             return Err(Rejection::Full);
         }
+        if let Some(lent) = source.lent
+            && self.catalogue.would_admit(item, now) == Ok(Admission::New)
+            && lent.wallet.is_guarded(&item.view())
+        {
+            return Err(Rejection::Outdated);
+        }
         if let Item::Summary(summary) = item
             && !self.is_kept_here(now, summary, source)
         {

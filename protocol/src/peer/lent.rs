@@ -75,6 +75,12 @@ pub trait Wallet {
         None
     }
 
+    /// Whether this node is the hub of a member who has signed out a device, and so takes her items from no other node.
+    #[doc(hidden)]
+    fn is_guarded(&self, _view: &PublicKey) -> bool {
+        false
+    }
+
     /// Whether its owner has a witness policy, so that searches ask for inclusion proofs.
     fn wants_log_proofs(&self) -> bool {
         false

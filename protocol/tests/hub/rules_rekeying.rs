@@ -5,12 +5,16 @@ use std::collections::BTreeMap;
 use knackmesh_protocol::{
     hub::{
         endings::EndingLog,
-        request::{Action, Denial, Response},
+        pass::{Pass, Passes},
+        request::{Action, Denial, Order, Request, Response},
         rules::{MailEvent, Next},
     },
-    limits::VAULT_REKEYS_PER_DAY,
+    key::SecretKey,
+    limits::{PASS_IDLE_MS, PASSES_MAX, VAULT_IDLE_MS, VAULT_REKEYS_PER_DAY},
     recovery::{Escrow, Passkey, Recovery},
+    share::FolderKey,
     vault::{EscrowedKey, Operation, Sealed, SignInKey},
+    wire,
 };
 
 use super::rules_fixture::*;
@@ -54,7 +58,14 @@ fn create(bench: &mut Bench, number: u8) {
 
 fn rekeying(from: u8, to: u8, escrow: Option<EscrowedKey>) -> Operation {
     let (replaces, Sealed { head, parts, .. }) = (sealed(from).head.id(), sealed(to));
-    Operation::Rekey { replaces, token: link(to).token(), head, parts: parts.into_keys().collect(), escrow }
+    Operation::Rekey {
+        replaces,
+        token: link(to).token(),
+        head,
+        parts: parts.into_keys().collect(),
+        escrow,
+        locks: Vec::new(),
+    }
 }
 
 fn rekey(bench: &mut Bench, from: u8) -> Response {
@@ -222,4 +233,111 @@ fn a_data_request_finds_a_vault_that_has_outlasted_its_mailbox() {
     assert!(has_mail_recovery(&bench));
     bench.hub.remove(&mut bench.storage, bench.now, &key(1).public()).unwrap();
     assert!(bench.hub.members(&bench.storage, |_, _| true).unwrap().is_empty());
+}
+
+fn folder() -> FolderKey {
+    FolderKey::new(&key(7), &node(&hub_key()))
+}
+
+fn pass(number: u8) -> Pass {
+    Pass::of(&link(number), &node(&hub_key()), &key(1).public())
+}
+
+/// An order with the pass of a link.
+fn showing(bench: &Bench, number: u8, signer: &SecretKey, action: Action) -> Vec<u8> {
+    let challenge = bench.hub.info(bench.now).challenge;
+    let order = Order::sign_with(signer, node(&hub_key()), challenge, action, vec![pass(number)]);
+    wire::encode(&Request::Order(order.unwrap()))
+}
+
+fn is_refused(bench: &mut Bench, number: u8, signer: &SecretKey, action: Action) -> bool {
+    bench.wait(1000);
+    let bytes = showing(bench, number, signer, action);
+    bench.outcome(&party(0), &bytes).next == Next::Respond(denied(Denial::SignedOut))
+}
+
+/// Replaces the first link, and locks her view, her node and her folder.
+fn sign_out(bench: &mut Bench) {
+    stage(bench, 1, 2);
+    let lock =
+        |signer, folder| showing(bench, 1, &key(signer), Action::Lock { pass: pass(2), folder }).into();
+    let mut operation = rekeying(1, 2, Some(EscrowedKey::Mail(link(2))));
+    if let Operation::Rekey { locks, .. } = &mut operation {
+        *locks = vec![lock(1, Some(folder())), lock(2, None)];
+    }
+    assert_eq!(ask(bench, 1, operation), DONE);
+}
+
+#[test]
+fn after_a_sign_out_her_keys_need_the_new_pass_also_after_a_restore_and_years() {
+    let mut bench = member();
+    restore_after(&mut bench, sign_out);
+    let fetch = Action::Fetch { member: key(1).public() };
+    let proxied =
+        Action::Proxy { hub: node(&hub_key()), request: showing(&bench, 1, &key(1), fetch.clone()) };
+    assert!(is_refused(&mut bench, 2, &key(9), proxied));
+    let orders = [
+        (1, fetch),
+        (1, opening(&key(1), "")),
+        (1, Action::Vault { token: link(9).token(), operation: Operation::Stage(vec![1].into()) }),
+        (1, Action::Notify { address: String::new(), language: "en".to_owned() }),
+        (2, Action::Receive { member: None }),
+        (9, Action::Folder { folder: folder(), after: None }),
+        (1, Action::Close),
+    ];
+    for _ in 0..3 {
+        for (signer, action) in &orders {
+            assert!(is_refused(&mut bench, 1, &key(*signer), action.clone()), "{action:?}");
+            assert!(!is_refused(&mut bench, 2, &key(*signer), action.clone()), "{action:?}");
+        }
+        bench.wait(VAULT_IDLE_MS);
+    }
+    bench.wait(PASS_IDLE_MS);
+    assert!(!is_refused(&mut bench, 1, &key(1), Action::Status));
+}
+
+#[test]
+fn a_lock_changes_only_with_its_pass_and_only_with_a_vaults_key() {
+    let mut bench = member();
+    let lock = Action::Lock { pass: pass(5), folder: None };
+    assert_eq!(bench.order(&key(1), lock.clone()), denied(Denial::Illegal));
+    sign_out(&mut bench);
+
+    // Somebody with her old keys, and an account of his own.
+    let (other, token) = (key(5), link(5).token());
+    bench.order(&other, opening(&other, ""));
+    let save = Operation::Save { replaces: None, head: sealed(5).head, parts: Vec::new() };
+    assert_eq!(bench.order(&other, Action::Vault { token, operation: save }), DONE);
+    let operation = Operation::Rekey {
+        replaces: sealed(5).head.id(),
+        token: link(6).token(),
+        head: sealed(6).head,
+        parts: Vec::new(),
+        escrow: None,
+        locks: vec![showing(&bench, 1, &key(1), lock).into()],
+    };
+    assert_eq!(bench.order(&other, Action::Vault { token, operation }), denied(Denial::SignedOut));
+    assert!(!is_refused(&mut bench, 2, &key(1), Action::Status));
+}
+
+#[test]
+fn a_home_keeps_the_pass_of_its_last_sign_out_and_derives_new_profiles_from_it() {
+    let old = Passes::default().with(&link(1));
+    let new = (3..30).fold(old.clone().after_sign_out(&link(2)), |passes, number| passes.with(&link(number)));
+    let shown = new.shown_at(&node(&hub_key()), &key(1).public());
+    assert!(shown.len() == PASSES_MAX && shown.contains(&pass(2)) && shown.contains(&pass(29)));
+    assert_eq!(old.parent_of_profiles(key(1)).public(), key(1).public());
+    assert_ne!(new.parent_of_profiles(key(1)).public(), key(1).public());
+}
+
+#[test]
+fn what_comes_without_an_order_counts_only_before_a_sign_out_or_after_she_has_left() {
+    let (mut bench, view) = (member(), key(1).public());
+    let lacks_pass =
+        |bench: &Bench| bench.hub.lacks_pass(&bench.storage, &node(&key(4)), &view, None).unwrap();
+    assert!(!lacks_pass(&bench));
+    sign_out(&mut bench);
+    assert!(is_refused(&mut bench, 1, &key(1), Action::Leave) && lacks_pass(&bench));
+    assert!(!is_refused(&mut bench, 2, &key(1), Action::Leave) && !lacks_pass(&bench));
+    assert!(!is_refused(&mut bench, 2, &key(1), opening(&key(1), "")) && lacks_pass(&bench));
 }

@@ -404,6 +404,12 @@ impl Hubs<'_> {
     /// Takes the e-mail address from a hub that was left, and closes the mailbox when it has been drained.
     async fn wind_up(&self, one: &Membership, left_for_ms: u64) -> Result<(), Error> {
         if left_for_ms < Membership::DRAIN_MS {
+            // After a sign-out, that hub would refuse what she now sends by other ways.
+            if !self.client.home()?.passes().is_empty()
+                && let Err(error) = self.order_as_member(&one.hub, Action::Leave).await
+            {
+                debug!(%error, "a hub is told later that it was left");
+            }
             return if one.mail.is_empty() { Ok(()) } else { self.ask_for_mail(&one.hub, "", "en").await };
         }
         match self.order_as_member(&one.hub, Action::Close).await {

@@ -285,9 +285,31 @@ impl Hubs<'_> {
             Some(session) => session,
             None => self.greet(target).await?.1,
         };
-        let order =
-            Order::sign(key, target.hub.node.clone(), session.challenge, action).ok_or(Denial::TooLarge)?;
-        Ok(self.ask_hub(target, session.route, &Request::Order(order)).await?.0)
+        let order = self.sign_order(key, &target.hub.node, session.challenge, action)?;
+        Ok(self.ask_hub(target, session.route, &order).await?.0)
+    }
+
+    /// Only a profile's own keys show its passes, which would otherwise tell the hub whose a conversation's key is.
+    fn sign_order(
+        &self,
+        key: &SecretKey,
+        hub: &NodeId,
+        challenge: Challenge,
+        action: Action,
+    ) -> Result<Request, Error> {
+        let (signer, mut shown) = (key.public(), Vec::new());
+        let passes = self.client.home().map(|home| home.passes()).unwrap_or_default();
+        if !passes.is_empty() {
+            let keys = self.client.home()?.keys()?;
+            if [keys.view.public(), keys.node.public()].contains(&signer) {
+                shown = passes.shown_at(hub, &keys.view.public());
+            } else if action == (Action::Fetch { member: signer }) {
+                shown = passes.shown_at(hub, &signer);
+            }
+        }
+        Ok(Request::Order(
+            Order::sign_with(key, hub.clone(), challenge, action, shown).ok_or(Denial::TooLarge)?,
+        ))
     }
 
     async fn greet(&self, target: &Target) -> Result<(Info, Session), Error> {
@@ -383,8 +405,8 @@ impl Hubs<'_> {
             return self.post(node, url, request).await;
         }
         let action = Action::Proxy { hub: node.clone(), request: wire::encode(request) };
-        let order = Order::sign(&own.key(keys), node.clone(), order.body().challenge, action);
-        match self.post(node, url, &Request::Order(order.ok_or(Denial::TooLarge)?)).await? {
+        let order = self.sign_order(&own.key(keys), node, order.body().challenge, action)?;
+        match self.post(node, url, &order).await? {
             // A hub of an earlier release, which admits the node over libp2p.
             Response::Denied(Denial::Illegal) => Err(Denial::Illegal.into()),
             response => Ok(response),

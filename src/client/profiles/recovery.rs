@@ -37,7 +37,7 @@ impl Profiles<'_> {
         let main = self.switch_to(&home).await?;
         let numbers = main.call_if_known(&GetProfileNumbers {}).await?.unwrap_or_default();
         let Some(first) = numbers.lost_from else { return Ok(()) };
-        let (keys, hubs) = (home.keys()?, main.publication().hubs().await?);
+        let (keys, hubs) = (home.parent_keys()?, main.publication().hubs().await?);
         let known: Vec<_> =
             home.profiles()?.iter().flat_map(Home::keys).map(|keys| keys.view.public()).collect();
         let search = async {
@@ -79,7 +79,7 @@ impl Profiles<'_> {
             home.delete()?;
         }
         home.write_profile_file(&file)?;
-        home.init_as_profile(&main.keys()?, number)?;
+        home.init_as_profile(&main.parent_keys()?, number)?;
         Admin::mark_as_old(&home, made)?;
         let client = self.client_of(&home)?;
         let withdraw = async {

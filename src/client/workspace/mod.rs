@@ -115,6 +115,7 @@ impl Workspace<'_> {
         loop {
             let mut team = self.team().await?;
             let had_owner = team.owners().next().is_some();
+            let owners = owners::numbers(&team);
             let output = change(&mut team)?;
             if had_owner && !may_lack_owner && team.owners().next().is_none() {
                 let error = Error::new(
@@ -124,7 +125,11 @@ impl Workspace<'_> {
                 );
                 return Err(error.with_code(Code::LAST_OWNER));
             }
+            let former = Vec::from_iter(owners.difference(&owners::numbers(&team)).copied());
             if self.client.call(&PutTeam { team }).await? {
+                if !former.is_empty() {
+                    self.client.key_replacement().begin_without(&former).await;
+                }
                 return Ok(output);
             }
         }

@@ -1,5 +1,7 @@
 //! Reaching an organisation through its current owners, whoever opened its workspace.
 
+use std::collections::BTreeSet;
+
 use knackmesh_protocol::{
     hub::{
         cases::{Decision, Outcome},
@@ -8,8 +10,14 @@ use knackmesh_protocol::{
     key::Did,
 };
 
-use super::{AccountState, Hosting, Workspace};
+use super::{AccountState, Hosting, Team, Workspace};
 use crate::{Client, api::Error};
+
+/// The accounts that have the role, also while their sign-in is being reset.
+pub(super) fn numbers(team: &Team) -> BTreeSet<u64> {
+    let owners = team.accounts.iter().filter(|one| one.roles.owner && one.state != AccountState::Removed);
+    owners.map(|one| one.number).collect()
+}
 
 #[knackmesh_macros::boxed]
 impl Workspace<'_> {

@@ -350,7 +350,7 @@ fn authorize(site: &Site, headers: &HeaderMap, needs: Permission) -> Result<(), 
     Err(lacks_permission(needs, "make another with `knack node token new`"))
 }
 
-fn bearer(headers: &HeaderMap) -> Option<&str> {
+pub(crate) fn bearer(headers: &HeaderMap) -> Option<&str> {
     Some(headers.get(header::AUTHORIZATION)?.to_str().ok()?.strip_prefix("Bearer ")?.trim())
 }
 

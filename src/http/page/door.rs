@@ -2,11 +2,13 @@
 //!
 //! Every account of a machine reaches a port on loopback. So the address alone opens nothing. The key that makes links is in a file of
 //! the home, which its owner alone can read, and is another one at each start of the node.
+//!
+//! Browsers send a host's cookies to all of its ports. So a session is at a secret name below `localhost`, and counts only there.
 
 use std::{
     collections::BTreeMap,
     fs, io,
-    net::{SocketAddr, TcpListener},
+    net::{IpAddr, Ipv4Addr, Ipv6Addr, SocketAddr, TcpListener},
     path::PathBuf,
     sync::{Mutex, PoisonError},
     time::Duration,
@@ -26,11 +28,17 @@ use crate::{
     home::{Home, HomeError, write_new},
 };
 
+/// How often the system is asked for a port that is free at every address of loopback.
+const BIND_ATTEMPTS: usize = 8;
+
 /// Where a running node's page is, and how links to it are made.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub struct Door {
     address: SocketAddr,
     key: String,
+    /// The host of its sessions.
+    #[serde(default)]
+    name: String,
 }
 
 /// What a secret is good for.
@@ -49,7 +57,31 @@ impl Door {
     /// When the system gives no random numbers.
     #[doc(hidden)]
     pub fn new(address: SocketAddr) -> Result<Self, HomeError> {
-        Ok(Door { address, key: random()? })
+        Ok(Door { address, key: random()?, name: new_name()? })
+    }
+
+    /// The same with the name that a home and its profiles had before, so that bookmarks and the chosen language last.
+    pub(super) fn of_page(address: SocketAddr, home: &Home) -> Result<Self, HomeError> {
+        let (door, main) = (Door::new(address)?, home.main());
+        if let Some(name) = Preferences::read(&main).host {
+            return Ok(Door { name, ..door });
+        }
+        if let Err(error) = Preferences::change(&main, |chosen| chosen.host = Some(door.name.clone())) {
+            tracing::debug!(%error, "the name of the web UI was not saved");
+        }
+        Ok(door)
+    }
+
+    /// Where a browser is once it was let in. Only such a browser may be told.
+    #[doc(hidden)]
+    pub fn origin(&self) -> String {
+        format!("http://{}:{}", self.name, self.address.port())
+    }
+
+    /// Whether the `Host` of a request is that of its sessions. A tunnel may have another port.
+    pub(super) fn is_named_by(&self, host: &str) -> bool {
+        let name = host.split(':').next().unwrap_or_default();
+        blake3::hash(name.as_bytes()) == blake3::hash(self.name.as_bytes())
     }
 
     /// Where the page is.
@@ -150,20 +182,40 @@ impl Used {
 }
 
 /// Listens at an address. Port 0 stands for the port of the last start while that is free, so that the address stays the same.
-pub(super) fn bind(listen: SocketAddr, home: &Home) -> io::Result<TcpListener> {
+pub(super) fn bind(listen: SocketAddr, home: &Home) -> io::Result<(SocketAddr, Vec<TcpListener>)> {
     if listen.port() != 0 {
-        return TcpListener::bind(listen);
+        return bind_loopback(listen);
     }
     let last = Preferences::read(home).port;
-    if let Some(listener) = last.and_then(|port| TcpListener::bind((listen.ip(), port)).ok()) {
-        return Ok(listener);
+    if let Some(bound) = last.and_then(|port| bind_loopback((listen.ip(), port).into()).ok()) {
+        return Ok(bound);
     }
-    let listener = TcpListener::bind(listen)?;
-    let port = listener.local_addr()?.port();
-    if let Err(error) = Preferences::change(home, |preferences| preferences.port = Some(port)) {
+    let (address, listeners) = (1..BIND_ATTEMPTS)
+        .fold(bind_loopback(listen), |bound, _| bound.or_else(|_| bind_loopback(listen)))?;
+    if let Err(error) = Preferences::change(home, |preferences| preferences.port = Some(address.port())) {
         tracing::debug!(%error, "the port of the web UI was not saved");
     }
-    Ok(listener)
+    Ok((address, listeners))
+}
+
+/// A browser tries both addresses of `localhost`, so another server at either would get the session.
+fn bind_loopback(listen: SocketAddr) -> io::Result<(SocketAddr, Vec<TcpListener>)> {
+    let first = TcpListener::bind(listen)?;
+    let (address, mut listeners) = (first.local_addr()?, vec![first]);
+    let both = [IpAddr::from(Ipv4Addr::LOCALHOST), Ipv6Addr::LOCALHOST.into()];
+    for ip in both.into_iter().filter(|ip| *ip != address.ip()) {
+        match TcpListener::bind((ip, address.port())) {
+            Ok(listener) => listeners.push(listener),
+            Err(error) if error.kind() == io::ErrorKind::AddrInUse => return Err(error),
+            // The machine lacks that version of IP.
+            Err(_) => {}
+        }
+    }
+    Ok((address, listeners))
+}
+
+pub(super) fn new_name() -> Result<String, HomeError> {
+    Ok(format!("knack-{}.localhost", &random()?[..32]))
 }
 
 fn file(home: &Home) -> PathBuf {

@@ -1,7 +1,7 @@
 //! Whose requests are answered, and what browsers may do with the answers.
 //!
-//! A page of another site can make a browser send requests here, with the cookie where that site is on this machine as well. It cannot
-//! read the answers, and what changes something needs the `Origin` of this very page.
+//! A page of another site can make a browser send requests here. It cannot read the answers, and what changes something needs the
+//! `Origin` of this very page.
 
 use axum::http::{HeaderMap, HeaderName, HeaderValue, Method, header};
 
@@ -35,6 +35,18 @@ pub(super) fn is_from(method: &Method, headers: &HeaderMap, is_own: impl FnOnce(
     reads || text(headers, header::ORIGIN.as_str()).is_some_and(is_own)
 }
 
+/// Whether a request is for the host of the door's sessions.
+pub(super) fn is_at(headers: &HeaderMap, door: &Door) -> bool {
+    text(headers, header::HOST.as_str()).is_some_and(|host| door.is_named_by(host))
+}
+
+/// Whether a request is for a name below `localhost`, which no other site can have resolve to it.
+pub(super) fn is_below_localhost(headers: &HeaderMap) -> bool {
+    text(headers, header::HOST.as_str())
+        .and_then(|host| host.split(':').next())
+        .is_some_and(|name| name.ends_with(".localhost"))
+}
+
 /// Whether the browser was let in.
 pub fn is_known(headers: &HeaderMap, door: &Door) -> bool {
     session(headers, door).is_some()
@@ -49,6 +61,7 @@ pub(super) fn session<'h>(headers: &'h HeaderMap, door: &Door) -> Option<&'h str
     pairs
         .find(|(found, secret)| *found == name && door.until(For::Session, secret, now()).is_some())
         .map(|(_, secret)| secret)
+        .filter(|_| is_at(headers, door))
 }
 
 /// Says what browsers may do with an answer.

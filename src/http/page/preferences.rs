@@ -17,6 +17,9 @@ pub(super) struct Preferences {
     pub role: Option<Role>,
     /// The port that the system chose for the web UI at the last start.
     pub port: Option<u16>,
+    /// The secret host of the web UI's sessions.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub host: Option<String>,
     /// In the phone app: how she gets back in.
     pub recovery: Recovery,
     /// Whether she said, when she registered, that the hub is not to keep her key.

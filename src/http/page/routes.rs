@@ -297,7 +297,7 @@ pub(super) fn status_of(error: &Error) -> StatusCode {
 /// Takes note of the language that a form has chosen, and leads back.
 pub(super) fn with_language(chosen: &Sent) -> Response {
     let tag = Language::of_tag(chosen.get("language")).unwrap_or(Language::English).tag();
-    let cookie = format!("knack-language={tag}; Path=/; HttpOnly; SameSite=Strict; Max-Age=31536000");
+    let cookie = format!("knack-language={tag}; Path=/; HttpOnly; SameSite=Lax; Max-Age=31536000");
     ([(header::SET_COOKIE, cookie)], go(chosen.local_path("back").unwrap_or("/settings"))).into_response()
 }
 

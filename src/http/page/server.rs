@@ -9,7 +9,7 @@ use std::{
 use axum::{
     Router,
     extract::{DefaultBodyLimit, Request, State},
-    http::{HeaderValue, StatusCode, header},
+    http::{StatusCode, header},
     middleware::{self, Next},
     response::{IntoResponse, Response},
     routing::{any, get, post},
@@ -56,7 +56,8 @@ pub struct Page {
     pub link: String,
     home: Home,
     door: Door,
-    serving: Serving,
+    /// One for each address of loopback.
+    servings: Vec<Serving>,
     site: site::Site,
     /// Backups that the owner chose to take this home's place.
     archives: mpsc::Receiver<NamedTempFile>,
@@ -93,11 +94,10 @@ impl Page {
         if !listen.ip().is_loopback() {
             return Err(PageError::Public(listen));
         }
-        let refused = |e| PageError::Listen(listen, e);
-        let listener = door::bind(listen, home).map_err(refused)?;
+        let (address, listeners) = door::bind(listen, home).map_err(|e| PageError::Listen(listen, e))?;
         let door = match door {
             Some(door) => door,
-            None => Door::new(listener.local_addr().map_err(refused)?)?,
+            None => Door::of_page(address, home)?,
         };
         door.keep(home)?;
         let link = door.link()?;
@@ -111,8 +111,9 @@ impl Page {
             restore,
             sample,
         );
-        let serving = Serving::new(listener, None, router(site.clone()));
-        Ok(Page { link, home: home.clone(), door, serving, site, archives, lasts })
+        let router = router(site.clone());
+        let servings = listeners.into_iter().map(|one| Serving::new(one, None, router.clone())).collect();
+        Ok(Page { link, home: home.clone(), door, servings, site, archives, lasts })
     }
 
     /// Waits until the owner wants a backup in this home's place: its archive, decrypted, in the home's folder.
@@ -131,8 +132,10 @@ impl Page {
             tokio::time::sleep(site::FAREWELL).await;
         }
         drop(self.lasts);
-        if let Err(error) = self.serving.run_until(std::future::ready(())).await {
-            tracing::debug!(%error, "the page");
+        for serving in self.servings {
+            if let Err(error) = serving.run_until(std::future::ready(())).await {
+                tracing::debug!(%error, "the page");
+            }
         }
         self.site.0.sample.stop().await;
         self.door
@@ -158,7 +161,8 @@ fn router(site: Site) -> Router {
 
 /// Refuses requests by another site's name, and says what browsers may do with each answer.
 async fn sealed(request: Request, next: Next) -> Response {
-    let ours = Hosts(Arc::new(vec!["localhost".to_owned()])).include(request.headers());
+    let ours = Hosts(Arc::new(vec!["localhost".to_owned()])).include(request.headers())
+        || guard::is_below_localhost(request.headers());
     let is_welcome = guard::is_from_here(request.method(), request.headers())
         || api::is_of_script(request.uri().path(), request.headers());
     let mut response = match ours && is_welcome {
@@ -194,10 +198,7 @@ async fn news(State(site): State<Site>) -> Response {
     live::news(news, page)
 }
 
-/// Lets a browser in that brings a link of the owner's, once.
-///
-/// The answer is a page that leads on, and no redirection: who came from a page of another site would otherwise arrive without the
-/// cookie, which is for this site's own links.
+/// Lets a browser in that brings a link of the owner's, once. At the page's address it gets a second link, to the host of sessions.
 async fn open(State(site): State<Site>, request: Request) -> Response {
     let language = language(request.headers());
     let (door, now) = (&site.0.door, now());
@@ -211,17 +212,17 @@ async fn open(State(site): State<Site>, request: Request) -> Response {
             false => (StatusCode::UNAUTHORIZED, frame::locked(language)).into_response(),
         };
     }
-    let Ok(session) = door.secret(For::Session, now) else {
+    let has_arrived = guard::is_at(request.headers(), door);
+    let Ok(secret) = door.secret(if has_arrived { For::Session } else { For::Link }, now) else {
         return (StatusCode::SERVICE_UNAVAILABLE, "the system gives no random numbers\n").into_response();
     };
-    let mut response = frame::leading_on(language, "/").into_response();
-    let age = knackmesh_protocol::limits::PAGE_SESSION_TTL_MS / 1000;
-    let cookie = format!("{}={session}; Path=/; HttpOnly; SameSite=Strict; Max-Age={age}", door.cookie());
-    if let Ok(cookie) = HeaderValue::from_str(&cookie) {
-        response.headers_mut().insert(header::SET_COOKIE, cookie);
+    if !has_arrived {
+        return go(&format!("{}/open?{secret}", door.origin()));
     }
-    response.headers_mut().insert(header::REFRESH, HeaderValue::from_static("0; url=/"));
-    response
+    // The browser comes from another host, so a strict cookie would not be sent with its next request.
+    let age = knackmesh_protocol::limits::PAGE_SESSION_TTL_MS / 1000;
+    let cookie = format!("{}={secret}; Path=/; HttpOnly; SameSite=Lax; Max-Age={age}", door.cookie());
+    ([(header::SET_COOKIE, cookie)], go("/")).into_response()
 }
 
 /// Takes note of the language chosen.

@@ -12,8 +12,8 @@
 //! The prefix chooses the form of the signature: none or `/jcs`, `/rdfc`, `/jwt`; `/status` adds a status that can be revoked.
 //! What is refused, and what does not verify, is answered with problem details (RFC 9457).
 //!
-//! Whoever reaches the server can have anything signed with the home's DID: it is for this machine, unless its owner says
-//! otherwise. It sends nothing to web pages of other origins. Verifying keeps nothing and, unless told otherwise, asks nobody.
+//! A POST needs one of the home's API tokens; status lists and DID documents are public. The server sends nothing to web pages of
+//! other origins. Verifying keeps nothing and, unless told otherwise, asks nobody.
 //!
 //! Sources: W3C CCG, VC-API 0.7; W3C, Verifiable Credential API for Lifecycle Management (VCALM) 0.9; W3C DID Resolution 0.3.
 
@@ -45,6 +45,7 @@ use crate::{
     Keeper,
     fetch::Fetcher,
     guard::Hosts,
+    home::Home,
     listener::{self, Serving},
 };
 
@@ -59,6 +60,8 @@ pub struct Config {
     pub public_url: Option<String>,
     /// Below which URL the status lists of credentials are published, if not by this server.
     pub status_url: Option<String>,
+    /// The home whose API tokens admit a request.
+    pub home: Home,
     /// As whom is issued.
     pub did: Did,
     /// For what others publish; without it nobody is asked.
@@ -96,7 +99,7 @@ pub struct Server {
 /// # Errors
 /// [`ServeError`]
 pub fn start(config: Config, keeper: Keeper) -> Result<Server, ServeError> {
-    let Config { listen, tls_self_signed, public_url, status_url, did, fetcher } = config;
+    let Config { listen, tls_self_signed, public_url, status_url, home, did, fetcher } = config;
     let refused = |e| ServeError::Listen(listen, e);
     let listener = TcpListener::bind(listen).map_err(refused)?;
     let address = listener.local_addr().map_err(refused)?;
@@ -122,7 +125,7 @@ pub fn start(config: Config, keeper: Keeper) -> Result<Server, ServeError> {
         work: Work::new(),
         profile: &server::PLAIN,
     };
-    let router = server::router(&api, &Hosts(Arc::new(names)));
+    let router = server::router(&api, &home, &Hosts(Arc::new(names)));
     let serving = Serving::new(listener, tls, router);
     Ok(Server { url, status_url: api.status_url.as_ref().clone(), address, serving })
 }

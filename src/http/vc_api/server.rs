@@ -22,7 +22,14 @@ use super::{
     identifiers, issuing, knowledge::Sources, problem::Problem, status_lists::status_list, verifying,
     work::Work,
 };
-use crate::guard::{Hosts, seal};
+use crate::{
+    guard::{Hosts, seal},
+    home::Home,
+    page::{
+        api::bearer,
+        tokens::{self, Permission},
+    },
+};
 
 /// Where this server's status lists are, below its public URL.
 pub(super) const STATUS_LISTS: &str = "/status-lists";
@@ -59,18 +66,29 @@ pub(super) struct Api {
 }
 
 /// Every route.
-pub(super) fn router(api: &Api, hosts: &Hosts) -> Router {
+pub(super) fn router(api: &Api, home: &Home, hosts: &Hosts) -> Router {
     let mut router = Router::new()
         .route("/identifiers/{*did}", get(identifiers::resolution))
         .route(&format!("{STATUS_LISTS}/{{name}}"), get(status_list).with_state(api.clone()));
+    let needs =
+        |permission: Permission| middleware::from_fn_with_state((home.clone(), permission), authorize);
     for profile in PROFILES.iter().chain([&PLAIN]) {
         let api = Api { profile, ..api.clone() };
         let path = |path: &str| format!("{}{path}", profile.prefix);
         let routes = Router::new()
-            .route(&path("/credentials/issue"), post(issuing::issue))
-            .route(&path("/credentials/verify"), post(verifying::verify_credential))
-            .route(&path("/presentations/issue"), post(issuing::present))
-            .route(&path("/presentations/verify"), post(verifying::verify_presentation));
+            .route(&path("/credentials/issue"), post(issuing::issue).route_layer(needs(Permission::Issue)))
+            .route(
+                &path("/credentials/verify"),
+                post(verifying::verify_credential).route_layer(needs(Permission::Verify)),
+            )
+            .route(
+                &path("/presentations/issue"),
+                post(issuing::present).route_layer(needs(Permission::Publish)),
+            )
+            .route(
+                &path("/presentations/verify"),
+                post(verifying::verify_presentation).route_layer(needs(Permission::Verify)),
+            );
         router = router.merge(routes.with_state(api));
     }
     router
@@ -86,6 +104,27 @@ pub(super) fn router(api: &Api, hosts: &Hosts) -> Router {
 /// An answer in JSON, to whoever asked and nobody else.
 pub(super) fn json_answer(status: StatusCode, body: &Value) -> Response {
     (status, [(header::CONTENT_TYPE, "application/json")], body.to_string()).into_response()
+}
+
+/// Tokens are read at each request, so that removing one ends its access at once.
+async fn authorize(
+    State((home, needs)): State<(Home, Permission)>,
+    request: Request,
+    next: Next,
+) -> Response {
+    let granted = bearer(request.headers()).and_then(|text| tokens::permissions(&home, text));
+    let detail = format!(
+        "send `Authorization: Bearer TOKEN`, with a token from `knack node token new --for NAME --may {}`",
+        needs.name()
+    );
+    match granted {
+        Some(granted) if granted.contains(&needs) => next.run(request).await,
+        Some(_) => Problem::http(StatusCode::FORBIDDEN, "Forbidden", detail).into_response(),
+        None => {
+            let problem = Problem::http(StatusCode::UNAUTHORIZED, "Unauthorized", detail);
+            ([(header::WWW_AUTHENTICATE, "Bearer")], problem).into_response()
+        }
+    }
 }
 
 /// Refuses requests by a name that is not this server's, and ends those that take too long.

@@ -18,6 +18,7 @@ mod mirror;
 mod moves;
 mod operation;
 mod partners;
+mod passes;
 mod postings;
 mod reports;
 mod requests;

@@ -285,6 +285,13 @@ impl Wallet for OpenHome {
         self.answer_member(exchange)
     }
 
+    fn is_guarded(&self, view: &PublicKey) -> bool {
+        let table = self.store.mailboxes();
+        !is_browser()
+            && knackmesh_protocol::hub::rules::is_member(&table, view).unwrap_or(false)
+            && self.hub_rules().is_guarded(&table, view).unwrap_or(false)
+    }
+
     fn log_proof(&self, credential: &Id) -> Option<String> {
         self.store.log.proof(credential).ok().flatten()
     }

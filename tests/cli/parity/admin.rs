@@ -14,9 +14,9 @@ use crate::harness::{Knack, finish, text, until, visitor::Visitor};
 const PHRASE: &str = "insecure passphrase for tests ";
 
 /// Sends a request to the web UI, and returns the head and the body of its response. Backups are not text.
-fn exchange(host: &str, line: &str, headers: &str, body: &[u8]) -> (String, Vec<u8>) {
-    let mut stream = TcpStream::connect(host).expect("the web UI listens");
-    let length = body.len();
+fn exchange(visitor: &Visitor, line: &str, headers: &str, body: &[u8]) -> (String, Vec<u8>) {
+    let mut stream = TcpStream::connect(&visitor.address).expect("the web UI listens");
+    let (host, length) = (&visitor.host, body.len());
     write!(
         stream,
         "{line} HTTP/1.1\r\nHost: {host}\r\nConnection: close\r\n{headers}Content-Length: {length}\r\n\r\n"
@@ -31,11 +31,8 @@ fn exchange(host: &str, line: &str, headers: &str, body: &[u8]) -> (String, Vec<
 
 /// Signs in, and posts a form with a passphrase and a file.
 fn post(home: &Knack, path: &str, phrase: &str, file: &[u8]) -> (String, Vec<u8>) {
-    let link = text(&home.json(&["open", "--print"])["url"]);
-    let (host, open) = link.trim_start_matches("http://").split_once('/').expect("a URL");
-    let (head, _) = exchange(host, &format!("GET /{open}"), "", b"");
-    let cookie =
-        head.lines().find_map(|line| line.strip_prefix("set-cookie: ")?.split(';').next()).expect("a cookie");
+    let visitor = Visitor::of(home);
+    let Visitor { host, cookie, .. } = &visitor;
     let headers = format!(
         "Origin: http://{host}\r\nCookie: {cookie}\r\nContent-Type: multipart/form-data; boundary=backup-part\r\n"
     );
@@ -44,7 +41,7 @@ fn post(home: &Knack, path: &str, phrase: &str, file: &[u8]) -> (String, Vec<u8>
         "{part}\"phrase\"\r\n\r\n{phrase}\r\n{part}\"again\"\r\n\r\n{phrase}\r\n{part}\"file\"; filename=\"knack.age\"\r\n\r\n"
     );
     exchange(
-        host,
+        &visitor,
         &format!("POST {path}"),
         &headers,
         &[fields.as_bytes(), file, b"\r\n--backup-part--\r\n"].concat(),

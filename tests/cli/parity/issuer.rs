@@ -25,22 +25,13 @@ fn credentials(bytes: &[u8]) -> Vec<Option<String>> {
 
 /// A binary file from the web UI.
 fn download(home: &Knack, path: &str) -> Vec<u8> {
-    let link = text(&home.json(&["open", "--print"])["url"]);
-    let (host, sign_in) = link.trim_start_matches("http://").split_once('/').expect("a URL");
-    let get = |path: &str, cookie: &str| {
-        let (mut stream, mut response) = (TcpStream::connect(host).expect("it listens"), Vec::new());
-        write!(
-            stream,
-            "GET {path} HTTP/1.1\r\nHost: {host}\r\nCookie: {cookie}\r\nConnection: close\r\n\r\n"
-        )
+    let Visitor { address, host, cookie } = Visitor::of(home);
+    let (mut stream, mut response) = (TcpStream::connect(address).expect("it listens"), Vec::new());
+    write!(stream, "GET {path} HTTP/1.1\r\nHost: {host}\r\nCookie: {cookie}\r\nConnection: close\r\n\r\n")
         .expect("sent");
-        stream.read_to_end(&mut response).expect("a response");
-        let end = response.windows(4).position(|bytes| bytes == b"\r\n\r\n").expect("a head");
-        (String::from_utf8_lossy(&response[..end]).into_owned(), response.split_off(end + 4))
-    };
-    let (head, _) = get(&format!("/{sign_in}"), "");
-    let cookie = head.lines().find_map(|line| line.strip_prefix("set-cookie: ")?.split(';').next());
-    get(path, cookie.expect("a cookie")).1
+    stream.read_to_end(&mut response).expect("a response");
+    let end = response.windows(4).position(|bytes| bytes == b"\r\n\r\n").expect("a head");
+    response.split_off(end + 4)
 }
 
 /// One field of each entry of the register.

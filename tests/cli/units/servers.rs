@@ -213,10 +213,13 @@ fn another_site_may_lead_here_and_load_nothing() {
 }
 
 #[test]
-fn a_browser_is_known_by_the_cookie_of_this_port() {
+fn a_browser_is_known_by_the_cookie_of_this_port_at_the_secret_host() {
     let door = Door::new("127.0.0.1:8090".parse().unwrap()).unwrap();
     let secret = door.secret(For::Session, now()).unwrap();
-    let known = |cookies: &str| is_known(&headers(&[("cookie", cookies)]), &door);
+    let known_at =
+        |host: &str, cookies: &str| is_known(&headers(&[("host", host), ("cookie", cookies)]), &door);
+    let known = |cookies: &str| known_at(door.origin().trim_start_matches("http://"), cookies);
+    assert!(!known_at("127.0.0.1:8090", &format!("knack-8090={secret}")));
     assert!(known(&format!("knack-8091=x; knack-8090={secret}")));
     let link = door.secret(For::Link, now()).unwrap();
     for cookies in

@@ -66,7 +66,7 @@ fn parse(html: &[u8]) -> Vec<Element> {
 }
 
 pub struct Browser {
-    url: Url,
+    pub url: Url,
     page: Vec<Element>,
     cookies: BTreeMap<String, String>,
     app: Option<Phone>,

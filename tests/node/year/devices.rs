@@ -1,15 +1,20 @@
 //! A lost phone, a leaked sign-in link, and what "Stop these e-mails" leaves at the hub.
 
 use axum::http::{Request, StatusCode};
+use knackmesh::home::Home;
 use knackmesh_protocol::{
-    hub::request::{self, Action},
+    hub::request::{self, Action, Denial, Order, Response},
     vault::Operation,
     wire,
 };
 
+use serde_json::json;
+
 use super::*;
+use crate::harness::until;
 
 const APP: &str = "https://localhost:8443/app";
+const PHRASE: &str = "insecure passphrase for tests";
 
 fn open<'a>(phone: &'a mut Browser, path: &str) -> &'a mut Browser {
     phone.go(&format!("{APP}{path}"))
@@ -78,6 +83,128 @@ fn a_lost_phone_clears_itself_and_she_keeps_her_licence_and_her_way_in() {
     guild.mail.read(&address(0), "Your e-mail address at");
 }
 
+/// A computer with all that a phone holds now.
+fn copy_of(phone: &mut Browser) -> Knack {
+    let form = format!("phrase={PHRASE}&again={PHRASE}").into_bytes();
+    let request = Request::post("/backup").header("content-type", "application/x-www-form-urlencoded");
+    let backup = phone.app().serve(request.body(form).expect("a request"));
+    let copy = Knack::new("copy");
+    let [file, phrase] = ["backup.age", "phrase"].map(|name| copy.file(name));
+    std::fs::write(&file, backup.body()).and_then(|()| std::fs::write(&phrase, PHRASE)).expect("written");
+    copy.json(&["node", "restore", &file, "--passphrase-file", &phrase]);
+    copy.json(&["node", "config", "set", "network.upnp", "false"]);
+    copy.json(&["node", "config", "set", "fetch.allow_loopback", "true"]);
+    copy
+}
+
+/// For the view and the node of each profile in a home: whether the hub takes their orders as signed out.
+fn refusals(copy: &Knack) -> Vec<bool> {
+    let ask = |request: &request::Request| {
+        let post = Request::post("https://localhost:8443/hub/1").header("content-type", "application/cbor");
+        let body = world::request(post.body(wire::encode(request)).expect("a request")).into_body();
+        wire::decode::<Response>(&body, body.len()).expect("a response")
+    };
+    let Response::Info(info) = ask(&request::Request::Info) else { panic!("no hub") };
+    let (home, hub) = (Home::find(Some(copy.home().into())).expect("a home"), info.address.node);
+    let mut refusals = Vec::new();
+    for keys in home.signers().expect("keys").into_iter().map(|profile| profile.keys) {
+        for key in [&keys.view, &keys.node] {
+            let passes = home.passes().shown_at(&hub, &keys.view.public());
+            let order = Order::sign_with(key, hub.clone(), info.challenge, Action::Hosted, passes);
+            let response = ask(&request::Request::Order(order.expect("it fits")));
+            refusals.push(response == Response::Denied(Denial::SignedOut));
+        }
+    }
+    refusals
+}
+
+#[test]
+#[virtual_time]
+fn the_hub_refuses_the_keys_of_a_lost_phone_and_her_conversation_goes_on() {
+    let _app = phone::install_app();
+    let (guild, mut console) = Association::found();
+    let mut desk = guild.open_workspace(&mut console, "Sample Works", RECRUITER, false);
+    let mut lost = guild.join(3);
+    open(&mut lost, "/profiles").fill("Name of the profile", "Welder").press("Add the profile");
+    moves::contact(&mut desk, "Canteen Cook", "use cooking techniques");
+    let old = copy_of(&mut lost);
+    assert_eq!(refusals(&old), [false; 4]);
+
+    let mut new = by_code(&guild, 3);
+    ask_to_sign_out(&mut new).proceed();
+    assert_eq!(refusals(&old), [true; 4]);
+    old.run(&["withdraw"]);
+    assert_eq!(guild.findable(), 1);
+
+    open(&mut new, "/inbox").follow("Canteen Cook").follow("I'm interested").fill("Your name", &name(3));
+    new.press("Send my reply").sees("You replied");
+    desk.follow("Messages").sees(&name(3));
+    let later = copy_of(&mut new);
+    assert_eq!(refusals(&later), [false; 4]);
+
+    // A second loss, and then a move to a computer.
+    ask_to_sign_out(&mut new).proceed();
+    assert_eq!([refusals(&old), refusals(&later)], [[true; 4]; 2]);
+    let computer = Knack::new("computer");
+    computer.json(&["node", "config", "set", "fetch.allow_loopback", "true"]);
+    computer.json(&["node", "restore", &link_of(&mut new)]);
+    assert_eq!(refusals(&computer), [false; 4]);
+    computer.run(&["withdraw"]).ok();
+    assert_eq!(guild.findable(), 0);
+}
+
+#[test]
+#[virtual_time]
+fn old_keys_that_avoid_her_mailbox_neither_apply_nor_withdraw_at_her_hub() {
+    let _app = phone::install_app();
+    let (guild, mut console) = Association::found();
+    let mut desk = guild.open_workspace(&mut console, "Sample Works", RECRUITER, false);
+    let job = hiring::post(&mut desk);
+    let mut phone = guild.join(3);
+    let mut old = copy_of(&mut phone);
+    ask_to_sign_out(&mut phone).proceed();
+
+    old.up(guild.hub.listen());
+    old.run(&["hub", "leave"]);
+    let apply = [
+        "job",
+        "apply",
+        "Canteen Cook",
+        "--send",
+        "--name",
+        "Other Sample",
+        "--contact",
+        "other@example.org",
+    ];
+    until("the job is known", || (old.json(&["job", "list"]) != json!([])).then_some(()));
+    old.run(&apply);
+    old.run(&["withdraw"]);
+    world::sleep(world::DAY / 24);
+    assert_eq!(guild.findable(), 1);
+    assert!(!desk.follow("Messages").text().contains("Other Sample"), "{}", desk.text());
+    old.stop();
+
+    hiring::apply(&mut phone, &job, 3);
+    desk.follow("Messages").sees(&name(3));
+}
+
+#[test]
+#[virtual_time]
+fn a_lost_phone_has_the_secret_of_her_passkey_so_that_is_replaced() {
+    let _app = phone::install_app();
+    let (guild, _) = Association::found();
+    let mut phone = guild.join(3);
+    let [old, new] = ["11", "22"].map(|byte| format!("recovery=passkey&secret={}", byte.repeat(32)));
+    post(&mut phone, "/notify", &old);
+    let signs_in =
+        |form: &str| post(&mut Browser::open(&format!("{APP}/sign-in")), "/sign-in", form).is_redirection();
+    assert!(signs_in(&old));
+    ask_to_sign_out(&mut phone).sees("create a new passkey");
+    post(&mut phone, "/devices/sign-out", &new);
+    open(&mut phone, "/devices/done").sees("Your other devices are signed out");
+    assert_eq!([signs_in(&old), signs_in(&new)], [false, true]);
+}
+
 #[test]
 #[virtual_time]
 fn a_kill_or_a_lost_answer_at_any_step_leaves_her_signed_in() {
@@ -118,6 +245,7 @@ fn a_restored_hub_keeps_lost_phones_out_and_lets_their_owners_in() {
     open(&mut lost[1], "/notify").tick("Only with my sign-in link").proceed().press("I have saved it");
     guild.mail.read(&address(2), "How you get back in");
     world::sleep(world::DAY * 3 / 2);
+    let copies = lost.each_mut().map(copy_of);
     let mut new = lost.each_mut().map(|phone| Browser::open(&link_of(phone)));
     ask_to_sign_out(&mut new[0]).proceed();
     let links = [link_of(&mut new[0]), ask_to_sign_out(&mut new[1]).link_in("sign-in-link")];
@@ -127,6 +255,9 @@ fn a_restored_hub_keeps_lost_phones_out_and_lets_their_owners_in() {
     for phone in &mut lost {
         open(phone, "/key").sees("This device was signed out");
     }
+    assert_eq!(copies.each_ref().map(refusals), [[true; 2]; 2]);
+    open(&mut by_code(&guild, 1), "/home").sees("You can be found until");
+    assert_eq!(refusals(&copy_of(&mut by_code(&guild, 1))), [false; 2]);
     // The first visit must not end recovery by e-mail.
     for _ in 0..2 {
         assert_eq!(link_of(&mut by_code(&guild, 1)), links[0]);

@@ -26,7 +26,8 @@ impl Person {
         let mut home = Knack::new("home");
         home.up(&[]);
         let link = text(&home.json(&["open", "--print"])["url"]);
-        Person { home, browser: Browser::open(&link), link: link.parse().expect("a link") }
+        let browser = Browser::open(&link);
+        Person { home, link: browser.url.clone(), browser }
     }
 
     fn go(&mut self, path: &str) -> &mut Browser {

@@ -7,7 +7,7 @@ use knackmesh::{
     api::{IssueOrder, Reply, Request},
     client::issuer::Certificate,
 };
-use knackmesh_node::clock::now;
+use knackmesh_node::{api::workspace::Roles, clock::now};
 use knackmesh_protocol::skill::Level;
 use serde_json::{Value, json};
 
@@ -214,8 +214,9 @@ fn removing_an_owner_with_a_backup_leads_to_a_new_key_and_hiring_goes_on() {
     guild.run_at(HOSPITAL, &["inquiry", "organisation", "--contact", LEAVER]).ok();
     guild.hub.json(&["hub", "organisation", HOSPITAL, "--warn", "--reason", "State the pay."]);
     guild.mail.read(RECRUITER, "A decision");
-    desk.follow("Team").follow("Lee Sample").press("Remove from team").sees("a former owner can still sign");
-    desk.follow("Replace the key").tick("Somebody else").press("Ask for a new key").sees("has to approve");
+    desk.follow("Team").follow("Lee Sample").sees("Knack asks for a new key").press("Remove from team");
+    desk.sees("a former owner can still sign").follow("A new key has been requested").sees("has to approve");
+    assert!(guild.mail.read(RECRUITER, "is being replaced").text.contains("Lee Sample"));
     assert!(guild.mail.read(OFFICE, "waits for you").text.contains("new key"));
     console.follow("Overview").follow(HOSPITAL).sees("downloaded the key: Lee Sample");
     assert!(!console.sees(RECRUITER).text().contains(LEAVER), "{}", console.text());
@@ -254,6 +255,29 @@ fn removing_an_owner_with_a_backup_leads_to_a_new_key_and_hiring_goes_on() {
         json!([counts["interested"], counts["closed"], counts["milestones"]["rejected"]]),
         json!([1, 2, 0])
     );
+}
+
+#[test]
+#[virtual_time]
+fn only_the_end_of_an_owner_who_has_the_key_begins_its_replacement() {
+    let (guild, mut console) = Association::found();
+    guild.open_workspace(&mut console, HOSPITAL, RECRUITER, false);
+    let (hospital, owner) = (tenant(&guild), Roles { owner: true, ..Roles::default() });
+    let invite =
+        |email: &str| world::block_on(hospital.workspace().invite(email, &owner)).expect("invited").0;
+    let give = |number: u64, roles: &Roles| {
+        world::block_on(hospital.workspace().change(|team| team.set_roles(number, roles))).expect("changed");
+    };
+    let requests = || guild.hub.json(&["hub", "replace-key"]);
+    let (holder, other) = (invite("holder@example.org"), invite("other@example.org"));
+    world::block_on(hospital.key_replacement().record_download(holder)).expect("recorded");
+
+    let recruiter = Roles { recruiter: true, ..Roles::default() };
+    give(other, &recruiter);
+    invite("holder@example.org");
+    assert_eq!(requests(), json!([]));
+    give(holder, &recruiter);
+    assert_eq!(json!([requests()[0]["name"], requests()[0]["lost"]]), json!([HOSPITAL, false]));
 }
 
 #[test]

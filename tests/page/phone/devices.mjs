@@ -74,7 +74,7 @@ test("a tab that is closed before the hub's answer keeps the new link, and the o
   await Promise.all([lost.close(), again.close()]);
 });
 
-test("a passkey replaces the code only once it has signed in, and outlasts the link", async () => {
+test("a passkey replaces the code only once it has signed in, and gives way to a new one with the link", async () => {
   const phone = await Phone.open(chromium, guild.invite());
   await phone.page.addInitScript(`{
     const persist = navigator.storage?.persist.bind(navigator.storage);
@@ -105,6 +105,7 @@ test("a passkey replaces the code only once it has signed in, and outlasts the l
 
   await phone.go("/settings");
   await phone.press("Sign out other devices");
+  await device.send("WebAuthn.clearCredentials", { authenticatorId });
   await phone.proceed(/Your other devices are signed out/);
   // The authenticator belongs to this tab, so its storage is emptied instead.
   await phone.page.goto("about:blank");

@@ -14,6 +14,7 @@ use crate::{
         cases::Submission,
         directory::Introduction,
         federation::Greeting,
+        pass::Pass,
         postings::Hosting,
         sealed::Sealed,
         series::{Leases, Tombstones},
@@ -250,6 +251,16 @@ pub enum Action {
         /// What is asked.
         operation: vault::Operation,
     },
+    /// Only as a part of a vault's `Rekey`: the hub demands this pass of the signer from now on.
+    Lock {
+        /// The pass.
+        pass: Pass,
+        /// A folder for which it is demanded too, whoever signs.
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        folder: Option<FolderKey>,
+    },
+    /// Says that the member now publishes and writes elsewhere, until her next `Open`. Her mailbox stays.
+    Leave,
     /// Has the hub fetch a document that a browser cannot. Answered by [`Response::Forwarded`], or `Absent` if it is gone.
     Document {
         /// Where it is.
@@ -375,7 +386,7 @@ impl Action {
             Upload { .. } | Folder { .. } | StatusList { .. } | Invite | Vault { .. } | Watch { .. }
         );
         !has_key
-            && !matches!(self, Action::Escrow { .. } | Action::Recover(_))
+            && !matches!(self, Action::Escrow { .. } | Action::Recover(_) | Action::Lock { .. })
             && !matches!(
                 self,
                 Open { .. }

@@ -84,6 +84,11 @@ impl Hub {
         PublicKey::from_bytes(self.keyed("slot", &[signer.as_bytes(), &node_key(to), &topic.0]).0)
     }
 
+    /// What a receiver is told of a sender's party.
+    pub(super) fn party_at(&self, to: &NodeId, sender: Party) -> u64 {
+        self.keyed_number("party", &[&node_key(to), &sender.number().to_be_bytes()])
+    }
+
     /// Its row has the view of the member who is notified for that node, if there is one.
     fn receiver(&self, node: &NodeId) -> Vec<u8> {
         self.mark("receiver", &[&node_key(node)])
@@ -113,9 +118,10 @@ impl Hub {
             require(self.has_room_for_guests(storage)?, Denial::Full)?;
         }
 
-        let party = if is_own { Party::view(signer) } else { Party::of(from) }.number().to_be_bytes();
+        let sender = if is_own { Party::view(signer) } else { Party::of(from) };
+        let party = sender.number().to_be_bytes();
         let mut head = Head::new(now, message.as_bytes(), Room::Stranger, self.slot(signer, to, *topic));
-        head.party = self.keyed_number("party", &[&node_key(to), &party]);
+        head.party = self.party_at(to, sender);
         let queue = Queue::for_node(&node_key(to));
         let (same, others): (Vec<_>, Vec<_>) = queue
             .heads(storage, ALL)?

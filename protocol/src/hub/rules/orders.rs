@@ -23,6 +23,7 @@ impl Hub {
         from: &Contact,
         order: Order,
     ) -> Result<Outcome, Failure> {
+        self.check_pass(storage, now, &order)?;
         self.check_custody(storage, from, &order)?;
         let signer = order.signer;
         let account = self.visit(storage, now, &signer)?;
@@ -51,6 +52,7 @@ impl Hub {
         Ok(match order.action {
             Action::Open { code, node } => {
                 self.open(storage, now, from, signer, &code, node)?;
+                self.note_return(storage, &signer)?;
                 Response::Mailbox(self.status(storage, now, &signer)?).into()
             }
             Action::Resume { node } => {
@@ -191,6 +193,11 @@ impl Hub {
                 Next::Locate(node).into()
             }
             Action::Vault { token, operation } => self.vault(storage, now, &signer, token, operation)?.into(),
+            Action::Leave => {
+                self.note_leaving(storage, now, &account?.view)?;
+                done(Vec::new())
+            }
+            Action::Lock { .. } => return Err(Denial::Illegal.into()),
             Action::Escrow { token, escrow } => self.escrow(storage, now, &signer, token, escrow)?.into(),
             Action::Recover(asked) => self.recover_key(storage, now, from, &signer, asked)?,
             Action::Document { url, kind } => self.errand(now, &account?.view, Errand::Fetch(url, kind))?,

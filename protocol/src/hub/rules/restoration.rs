@@ -53,6 +53,10 @@ pub(super) mod kind {
     pub const VAULT: &str = "vault state";
     /// Of a vault: its sign-in key was replaced.
     pub const REVOKED_KEY: &str = "revoked key";
+    /// Of a key: a number for the pass that its orders need.
+    pub const LOCKED_KEY: &str = "locked key";
+    /// The same of a folder.
+    pub const LOCKED_FOLDER: &str = "locked folder";
     /// Of a sign-in key that the hub kept: half of its successor, encrypted.
     pub const NEXT_KEY: &str = "next key";
     /// Of a vault: what was kept for its recovery was deleted or replaced.

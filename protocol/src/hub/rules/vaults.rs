@@ -322,9 +322,13 @@ impl Hub {
                 self.save(storage, &mut vault, &head, parts)?;
                 Response::Done
             }
-            Operation::Rekey { replaces, token, head, parts, escrow } if vault.head == Some(replaces) => {
+            Operation::Rekey { replaces, token, head, parts, escrow, locks }
+                if vault.head == Some(replaces) =>
+            {
                 require(*signer == vault.owner, Denial::Illegal)?;
+                let locks = self.read_locks(storage, now, &locks)?;
                 self.rekey(storage, now, vault, Replacement { token, head, parts, escrow })?;
+                locks.write(storage, now)?;
                 return Ok(Response::Done);
             }
             Operation::Load { .. }

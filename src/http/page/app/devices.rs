@@ -9,14 +9,22 @@ use axum::{
     response::IntoResponse,
 };
 use knackmesh_node::vault::VaultError;
-use knackmesh_protocol::{recovery::Escrow, vault::SignInKey};
+use knackmesh_protocol::{
+    recovery::{Escrow, Passkey},
+    vault::SignInKey,
+};
 use maud::html;
 
 use super::{App, Form, Language, Visit, go, screens::page, signed_out};
 use crate::{
     api::Error,
     client,
-    page::{frame, parts::copyable, preferences::Recovery, profile::notifying},
+    page::{
+        frame,
+        parts::copyable,
+        preferences::{Preferences, Recovery},
+        profile::notifying,
+    },
     words::Translate,
 };
 
@@ -28,21 +36,29 @@ impl App {
     pub(super) async fn devices(&mut self, visit: &Visit) -> Result<Response<Body>, Error> {
         self.refresh().await?.map_or(Ok(()), Err)?;
         let recovery = notifying::recovery(&self.main_site()?).await?;
-        let needs_link = !matches!(recovery, Some(Recovery::Mail | Recovery::Passkey(_)));
+        let has_passkey = matches!(recovery, Some(Recovery::Passkey(_)));
+        let needs_link = !has_passkey && recovery != Some(Recovery::Mail);
         Ok(match (visit.is_change(), visit.path(), self.device.next_key) {
             (true, "/devices", pending) => {
                 self.device.next_key = Some(pending.unwrap_or(SignInKey::new(client::random()?)));
                 // Other tabs load the file again, or they would overwrite it without the new key.
                 signed_out(go("/devices"))
             }
-            (false, "/devices", Some(key)) => {
-                question(visit.language, needs_link.then(|| key.link(self.gate.origin())))
-            }
+            (false, "/devices", Some(key)) => question(
+                visit.language,
+                (needs_link || has_passkey).then(|| key.link(self.gate.origin())),
+                has_passkey,
+            ),
             (true, "/devices/sign-out", Some(key)) => {
-                Box::pin(self.replace_key(key)).await?;
+                let passkey = notifying::passkey(&visit.form().await?.sent);
+                Box::pin(self.replace_key(key, passkey)).await?;
                 Box::pin(self.leave_revoked_key(visit.language)).await
             }
-            (false, "/devices/done", None) => done(visit.language, needs_link),
+            (false, "/devices/done", None) => {
+                // The hub learns of a new passkey here, or else with the next pass.
+                let _ = Box::pin(self.keep_escrow()).await;
+                done(visit.language, needs_link)
+            }
             _ => go("/settings"),
         })
     }
@@ -60,19 +76,25 @@ impl App {
         )
     }
 
-    async fn replace_key(&mut self, key: SignInKey) -> Result<(), Error> {
+    /// The old devices have the secret of her passkey, so that ends. `passkey` is a new one.
+    async fn replace_key(&mut self, key: SignInKey, passkey: Option<Passkey>) -> Result<(), Error> {
         for _ in 0..ATTEMPTS {
             // The hub carries over the way that it knows. After an unsubscribe link it refuses to hear that again.
             let _ = Box::pin(self.keep_escrow()).await;
             let escrow = match notifying::recovery(&self.main_site()?).await? {
                 None | Some(Recovery::Mail) => Escrow::Mail(key),
-                Some(Recovery::Passkey(passkey)) => passkey.wrap(&key).unwrap_or(Escrow::Nothing),
+                Some(Recovery::Passkey(_)) => {
+                    let way = passkey.map_or(Recovery::Unchosen, Recovery::Passkey);
+                    Preferences::change(&self.home, |preferences| preferences.recovery = way)?;
+                    Escrow::Nothing
+                }
                 Some(_) => Escrow::Nothing,
             };
-            let (owner, files) = (self.home.keys()?.view, self.home.snapshot()?);
+            let (owner, files, profiles) =
+                (self.home.keys()?.view, self.home.snapshot()?, self.home.signers()?);
             // Whatever the answer, the next request begins by asking the hub.
             self.empty_home().await?;
-            match self.gate.with_vault(|vault| vault.rekey(&owner, key, &files, escrow)) {
+            match self.gate.with_vault(|vault| vault.rekey(&owner, key, files, escrow, &profiles)) {
                 // A repeated order finds no vault, and loading tells why.
                 Err(VaultError::Conflict | VaultError::Unknown) => {
                     self.refresh().await?.map_or(Ok(()), Err)?
@@ -98,7 +120,7 @@ impl App {
 }
 
 /// Somebody without another way back in gets her new `link` before the old one ends.
-fn question(language: Language, link: Option<String>) -> Response<Body> {
+fn question(language: Language, link: Option<String>, has_passkey: bool) -> Response<Body> {
     let title = language.say("devices-title");
     let body = html! {
         div.head { h1 { (title) } p { (language.say("devices-what")) } }
@@ -112,8 +134,10 @@ fn question(language: Language, link: Option<String>) -> Response<Body> {
             } @else {
                 p { (language.say("devices-recovery")) }
             }
+            @if has_passkey { p { (language.say("devices-passkey")) } }
             p.actions {
-                button.main-action { (language.say("devices-confirm")) }
+                @if has_passkey { button.main-action name="recovery" value="passkey" { (language.say("devices-new-passkey")) } }
+                button.main-action[!has_passkey] { (language.say("devices-confirm")) }
                 a href="/settings" { (language.say("not-now")) }
             }
         }

@@ -1,9 +1,6 @@
 //! Starts the sample from a real home's web UI, and shows how far it is. The two networks stay unconnected.
 
-use std::{
-    net::SocketAddr,
-    sync::{Arc, Mutex, PoisonError},
-};
+use std::sync::{Arc, Mutex, PoisonError};
 
 use maud::html;
 use tokio::{
@@ -43,7 +40,7 @@ enum State {
 
 impl Launcher {
     /// Starts the sample unless it runs, and leads there.
-    pub(super) fn start(&self, origin: SocketAddr) -> Outcome {
+    pub(super) fn start(&self, origin: String) -> Outcome {
         let mut task = self.task.lock().unwrap_or_else(PoisonError::into_inner);
         if task.as_ref().is_none_or(|(_, task)| task.is_finished()) {
             let (state, (stop, stopped)) = (self.state.clone(), oneshot::channel());
@@ -99,7 +96,7 @@ impl Launcher {
     }
 }
 
-async fn run(origin: SocketAddr, state: watch::Sender<State>, stopped: oneshot::Receiver<()>) {
+async fn run(origin: String, state: watch::Sender<State>, stopped: oneshot::Receiver<()>) {
     let tell = |event| {
         state.send_replace(match event {
             Event::Starting(progress) => State::Starting(progress),

@@ -1,10 +1,6 @@
 //! Runs the sample network with the association's site, and a web UI for each view.
 
-use std::{
-    net::{Ipv4Addr, SocketAddr},
-    path::Path,
-    sync::Arc,
-};
+use std::{net::Ipv4Addr, path::Path, sync::Arc};
 
 use knackmesh_node::app_files::AppFiles;
 use knackmesh_protocol::id::NodeId;
@@ -16,7 +12,7 @@ use crate::{
     demo::sample::{Personas, Progress, SampleNetwork},
     home::Home,
     hub::HubSite,
-    page::{Door, Page, navigation::Role, preferences::Preferences},
+    page::{Door, Page, door, navigation::Role, preferences::Preferences},
 };
 
 /// What a run tells its owner.
@@ -37,7 +33,7 @@ pub struct Entrances {
     /// Whether the visitor has chosen a view.
     pub(super) has_begun: std::sync::atomic::AtomicBool,
     /// The web UI from which the sample was started.
-    pub(super) origin: Option<SocketAddr>,
+    pub(super) origin: Option<String>,
     /// The origin of the association's site.
     pub site: String,
     /// The invitation to the phone app, if that is built.
@@ -89,7 +85,7 @@ async fn renew_board_receipts(personas: &Personas) -> Result<(), Error> {
 
 /// Runs the sample until `end` resolves or the visitor quits, and removes its homes. An error of `tell` ends it too.
 pub async fn run(
-    origin: Option<SocketAddr>,
+    origin: Option<String>,
     tell: impl Fn(Event) -> Result<(), Error> + Sync,
     end: impl Future<Output = ()>,
 ) -> Result<(), Error> {
@@ -101,7 +97,7 @@ pub async fn run(
             (&personas.hub, personas.recruiter.home.clone(), AppFiles::find().is_ok());
         let banner = Arc::new(move |language| {
             Door::of(&entry)
-                .map(|door| views::site_banner(language, door.address(), has_app))
+                .map(|door| views::site_banner(language, &door.origin(), has_app))
                 .unwrap_or_default()
         });
         let client = Keeper::Here(hub.handle.clone()).client(Some(&hub.home));
@@ -126,7 +122,7 @@ pub async fn run(
 
 fn start_pages(
     personas: Personas,
-    origin: Option<SocketAddr>,
+    origin: Option<String>,
     (site, has_app): (&str, bool),
     pages: &mut Vec<Page>,
 ) -> Result<Arc<Entrances>, Error> {
@@ -142,7 +138,10 @@ fn start_pages(
         site: site.to_owned(),
         phone: has_app.then(|| format!("{site}{JOIN_PATH}")),
     });
+    // The sample's site links to this name, so it is not that of the owner's own web UI.
+    let host = door::new_name()?;
     for (view, persona) in View::ALL.into_iter().zip([nurse, recruiter, school, hub]) {
+        Preferences::change(&persona.home, |preferences| preferences.host = Some(host.clone()))?;
         if let View::Member(role) = view {
             Preferences::change(&persona.home, |preferences| preferences.role = Some(role))?;
         }

@@ -1,7 +1,5 @@
 //! Whose side of the sample network the visitor sees, and the banners that change it.
 
-use std::net::SocketAddr;
-
 use maud::{Markup, html};
 
 use super::{Entrances, Role};
@@ -52,8 +50,8 @@ pub(super) fn banner(language: Language, current: View, entrances: &Entrances) -
                     button name="view" value=(view.name()) aria-current=[(view == current).then_some("true")] { (view.label(language)) }
                 }
             }
-            @if let Some(origin) = entrances.origin {
-                a href={ "http://" (origin) "/" } { (language.say("sample-leave")) }
+            @if let Some(origin) = &entrances.origin {
+                a href={ (origin) "/" } { (language.say("sample-leave")) }
             }
         }
     }
@@ -61,15 +59,15 @@ pub(super) fn banner(language: Language, current: View, entrances: &Entrances) -
 
 /// Above each page of the association's site. Every account of the machine can read those, so the links hold no secret: they lead
 /// through the web UI at `entry`, where only the visitor's browser is signed in.
-pub(super) fn site_banner(language: Language, entry: SocketAddr, has_app: bool) -> Markup {
+pub(super) fn site_banner(language: Language, entry: &str, has_app: bool) -> Markup {
     html! {
         section.sample-banner aria-label=(language.say("sample-data")) {
-            p { b { (language.say("sample-data")) } " " (language.say("sample-site-what")) " " a href={ "http://" (entry) "/welcome" } { (language.say("tour-title")) } }
+            p { b { (language.say("sample-data")) } " " (language.say("sample-site-what")) " " a href={ (entry) "/welcome" } { (language.say("tour-title")) } }
             ul {
                 @if has_app { li { a.button href=(JOIN_PATH) { (language.say("sample-as-phone")) } } }
                 @for view in View::ALL {
                     @let label = if has_app && view == View::Member(Role::Work) { language.say("sample-as-computer") } else { view.label(language) };
-                    li { a.button href={ "http://" (entry) (PATH) "?view=" (view.name()) } { (label) } }
+                    li { a.button href={ (entry) (PATH) "?view=" (view.name()) } { (label) } }
                 }
             }
         }

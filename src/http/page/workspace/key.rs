@@ -5,7 +5,10 @@ use maud::{Markup, html};
 use super::team::PLACE;
 use crate::{
     api::Error,
-    client::key_replacement::{Counts, KEY_PATH, Stage},
+    client::{
+        key_replacement::{Counts, KEY_PATH, Stage},
+        workspace::Account,
+    },
     page::{
         dates,
         form::Form,
@@ -15,13 +18,25 @@ use crate::{
     words::{Language, Translate},
 };
 
-/// Proposes a replacement while somebody who is not an owner has a backup with the current key.
+/// Leads to the replacement while somebody who is not an owner has a backup with the current key.
 pub(super) async fn proposal(seat: &Seat, language: Language) -> Result<Markup, Error> {
     let names = seat.client.key_replacement().exposed_to().await?.join(", ");
-    Ok(html! { @if !names.is_empty() {
+    if names.is_empty() {
+        return Ok(Markup::default());
+    }
+    let is_requested = seat.client.key_replacement().report().await?.stage == Stage::AwaitsApproval;
+    Ok(html! {
         div.note.care { p { (language.with("key-exposed", [("names", names.into())])) }
-            p { a href={ (KEY_PATH) "#replace" } { (language.say("key-replace")) } } }
-    } })
+            @if is_requested { p { a href=(KEY_PATH) { (language.say("key-under-way")) } } }
+            @else { p { a href={ (KEY_PATH) "#replace" } { (language.say("key-replace")) } } } }
+    })
+}
+
+/// Says what follows if this owner loses her role.
+pub(super) async fn warning(seat: &Seat, language: Language, account: &Account) -> Result<Markup, Error> {
+    let has_key =
+        account.roles.owner && seat.client.key_replacement().holders().await?.contains(&account.number);
+    Ok(html! { @if has_key { p.note.care { (language.say("key-held")) } } })
 }
 
 pub(super) fn banner(seat: &Seat, language: Language) -> Markup {
@@ -42,6 +57,8 @@ pub(super) async fn show(seat: &Seat, form: Form) -> Outcome {
         @match report.stage {
             Stage::Original => {}
             Stage::AwaitsApproval => { div.note.care role="status" { p { (language.say("key-requested")) }
+                @for one in &report.codes { p { (language.with("key-send-code", [("hub", one.hub.as_str().into())])) } pre.raw { (one.code) } }
+                @if !report.codes.is_empty() { p { (language.say("key-after-approval")) } pre.raw { "knack node replace-key" } }
                 @if seat.place.workspace.is_association { p { a href="/console" { (language.say("key-approve-own")) } } } } }
             Stage::AwaitsReview => {
                 form.panel.flow.job-form method="post" action={ (KEY_PATH) "/reviewed" } {

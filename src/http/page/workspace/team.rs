@@ -212,6 +212,7 @@ pub(super) async fn colleague(seat: &Seat, number: u64, mut form: Form) -> Outco
     let body = html! {
         div.head { h1 { (account.label()) } p { (account.email) } }
         (form.summary())
+        (super::key::warning(seat, language, account).await?)
         form.panel.flow.job-form method="post" action=(here) {
             (role_fields(&form, &seat.client.hiring().list().await?))
             p.actions { button.main-action name="do" value="roles" { (language.say("colleague-save")) } a href=(PLACE) { (language.say("hire-cancel")) } }

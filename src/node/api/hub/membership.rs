@@ -21,6 +21,8 @@ impl Code {
     pub const HUB_CODE: Code = Code::new("hub_code");
     /// The hub has no mailbox for this home, or has not admitted it.
     pub const HUB_NOT_MEMBER: Code = Code::new("hub_not_member");
+    /// The hub refuses this copy of a profile's keys, because their owner has signed out her other devices.
+    pub const HUB_SIGNED_OUT: Code = Code::new("hub_signed_out");
     /// The hub is over a rate limit.
     pub const HUB_BUSY: Code = Code::new("hub_busy");
     /// The hub or the mailbox is full.
@@ -55,6 +57,11 @@ impl From<Denial> for Error {
                 (Exit::Refused, "copy the whole code or link, or ask for a new one", Code::HUB_CODE)
             }
             Denial::NotMember => (Exit::Refused, "ask its operator for an invitation", Code::HUB_NOT_MEMBER),
+            Denial::SignedOut => (
+                Exit::Refused,
+                "use your new sign-in link, or a backup that was made since",
+                Code::HUB_SIGNED_OUT,
+            ),
             Denial::Unsupported => (Exit::Refused, "ask its operator", Code::HUB_UNSUPPORTED),
             Denial::Unreachable => (Exit::Network, "try again later", Code::PEER_UNREACHABLE),
             _ => {

@@ -3,6 +3,7 @@
 use knackmesh_protocol::{
     hub::moderation::{Attempt, Referral},
     id::{Id, NodeId},
+    key::PublicKey,
     signed::Signed,
     summary::Summary,
     time::Timestamp,
@@ -31,4 +32,7 @@ methods! {
     /// Whether a node's organisation is barred or held.
     IsStopped "console.is_stopped" { node: NodeId } -> bool where Computer, WithoutIndex, Internal
         => |node, p| node.is_stopped(&p.node);
+    /// Whether a request that a workspace has got may come from a device that was signed out.
+    LacksPass "console.lacks_pass" { node: NodeId, signer: PublicKey, party: Option<u64> } -> bool where Computer, WithoutIndex, Internal
+        => |node, p| node.lacks_pass(&p);
 }

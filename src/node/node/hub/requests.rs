@@ -151,7 +151,7 @@ impl Node {
             if held.contains(&stored.party) {
                 continue;
             }
-            match self.answer_sealed(group_of(&stored), &stored.message).await {
+            match self.answer_sealed(group_of(&stored), Some(stored.party), &stored.message).await {
                 Err(Refusal::Busy) => held.push(stored.party),
                 result => {
                     let response = extension::response::<Push>(result);
@@ -165,15 +165,21 @@ impl Node {
     /// Answers a request that a hub brings. Only one of this node's own hubs is believed about the sender's party.
     pub(in crate::node) async fn answer_push(&mut self, from: &Contact, push: Push) -> Vec<u8> {
         let stored = push.0;
-        let group = if self.is_own_hub(&from.node) { group_of(&stored) } else { from.group };
-        extension::response::<Push>(self.answer_sealed(group, &stored.message).await)
+        let party = self.is_own_hub(&from.node).then_some(stored.party);
+        let group = if party.is_some() { group_of(&stored) } else { from.group };
+        extension::response::<Push>(self.answer_sealed(group, party, &stored.message).await)
     }
 
     pub(in crate::node) fn is_own_hub(&self, node: &NodeId) -> bool {
         self.peer.has_joined(node) || (self.is_hub_member() && self.mode.may_ask(node))
     }
 
-    async fn answer_sealed(&mut self, group: Group, sealed: &Sealed) -> Result<Sealed, Refusal> {
+    async fn answer_sealed(
+        &mut self,
+        group: Group,
+        party: Option<u64>,
+        sealed: &Sealed,
+    ) -> Result<Sealed, Refusal> {
         let Identity { root, .. } = &self.own.identity;
         let opened =
             self.own.node_keys().chain([root]).find_map(|key| Some((key.clone(), sealed.open(key).ok()?)));
@@ -207,6 +213,7 @@ impl Node {
         if let Some(refusal) = self.refusal_by_bar(request) {
             return respond(refusal);
         }
+        self.ask_about_pass((message.from, key.public()), party, request).await?;
         let from = Contact { node: NodeId::of(&message.from), group };
         let bytes = match Envelope::decode(request) {
             Ok(envelope) => self.extension(&from, &envelope).await.ok_or(Refusal::Malformed)?,

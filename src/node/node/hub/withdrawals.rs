@@ -13,7 +13,7 @@ use knackmesh_protocol::{
     id::{Id, NodeId},
     key::PublicKey,
     message::{Item, Refusal, Replica},
-    peer::{Change, Contact, Index, Output, RequestId},
+    peer::{Change, Contact, Index, Output, RequestId, Wallet},
     signed::Signed,
     summary::Summary,
     time::Timestamp,
@@ -247,8 +247,9 @@ impl Node {
         if !self.spreading.unsaved.is_empty() {
             return refused(Refusal::Busy);
         }
-        let request: Request = envelope.open()?;
-        if let Request::Offer(all) = &request {
+        let mut request: Request = envelope.open()?;
+        if let Request::Offer(all) = &mut request {
+            all.retain(|series| !self.own.is_guarded(&series.view()));
             all.iter().for_each(|series| self.await_series(series.view()));
         }
         let (withdrawals, mut archive) = self.spreading.parts(&self.shelf.items);
