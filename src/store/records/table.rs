@@ -206,6 +206,8 @@ records! {
         /// The same for the pages with copies.
         COPY_PAGES: Key<BTreeSet<u32>> = "status_copy_pages", WithHome, Internal, Keep;
         COPY_SLOTS: Prefix<Vec<Option<Id>>> = "copy_slots ", By("erase_pickup"), Internal, Keep;
+        /// How far the proof of a pickup's address has come.
+        ADDRESS_CHECKS: Prefix = "address_check ", With(Pickup), Internal, Keep;
         /// The suspension of a pickup that has no status index yet.
         SUSPENDED_PICKUPS: Prefix<Mark> = "suspended_pickup ", With(Pickup), OnRequest(RECIPIENT), Keep;
         MAIL_RELAY: Key<Option<MailSettings>> = "mail_relay", WithHome, Secret, Keep;
@@ -232,6 +234,8 @@ records! {
         STAFF_TABLE: Key<String> = "staff/table", WithHome, Internal, Keep;
         /// The employer cannot tell whose a consent is, so its giver has it in her own export.
         STAFF_CONSENTS: Prefix = "staff/consent/", By("record_staff_consent"), Internal, Keep;
+        /// The counts that the employer sees of the consents.
+        STAFF_SNAPSHOT: Key = "staff/snapshot", By("forget_staff_lists"), Internal, Keep;
         STAFF_TICKETS: Key = "staff/tickets", By("note_tickets"), Internal, Keep;
         STAFF_MAPS_JOINED: Key = "staff/joined", WithHome, Owner(Section::StaffMaps), Keep;
 

@@ -146,7 +146,7 @@ fn both_are_told_of_a_licence_that_is_confirmed_for_45_days_and_either_renews_it
     let (guild, mut console) = Association::found();
     let ask = |phone: &mut Browser, case: &str| {
         phone.fill("Name on the licence", &name(0)).fill("Licence number", "RN 4711").proceed();
-        guild.hub.json(&["hub", "licences", case, "--confirm", "register", "--for", "45d"]);
+        guild.hub.json(&["hub", "licences", case, "--confirm", "person", "--for", "45d"]);
         guild.sign_in(&format!("{HUB}/app/home"), 0).sees("has confirmed your licence");
     };
     ask(guild.join(0).go(&format!("{HUB}/app/licence")).fill("Licence", NURSE), "1");
@@ -185,13 +185,10 @@ fn each_licence_request_and_each_move_has_one_warning_also_across_a_restart() {
         wait_for(start + 12);
         guild.skip_to(start + 12);
         guild.warning(OFFICE, "lapse soon", (start + 11, start + 14)).link("/console/licences");
-        let mail = guild.warning(RECRUITER, "will be deleted", (start + 23, start + 30));
-        if start == 0 {
-            guild.sign_in_at_work(mail.link("/workspace"), RECRUITER).press("Resume it here");
-        }
+        let mail = guild.mail.read(RECRUITER, "still paused");
+        assert!(mail.day == start + 7 && guild.mail.unread(RECRUITER, "still paused").is_none(), "{mail:?}");
+        guild.sign_in_at_work(mail.link("/workspace"), RECRUITER).press("Resume it here");
     }
-    wait_for(431);
-    assert_eq!(guild.hub.json(&["hub", "workspace", "list"]), json!([]));
 }
 
 #[test]
