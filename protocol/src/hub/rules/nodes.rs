@@ -84,9 +84,14 @@ impl Hub {
         PublicKey::from_bytes(self.keyed("slot", &[signer.as_bytes(), &node_key(to), &topic.0]).0)
     }
 
-    /// What a receiver is told of a sender's party.
-    pub(super) fn party_at(&self, to: &NodeId, sender: Party) -> u64 {
-        self.keyed_number("party", &[&node_key(to), &sender.number().to_be_bytes()])
+    /// The number by which `node` tells the requests of a member from those of others.
+    #[doc(hidden)]
+    pub fn party_at(&self, node: &NodeId, member: &PublicKey) -> u64 {
+        self.party_number(node, &Party::view(member).number().to_be_bytes())
+    }
+
+    fn party_number(&self, node: &NodeId, party: &[u8]) -> u64 {
+        self.keyed_number("party", &[&node_key(node), party])
     }
 
     /// Its row has the view of the member who is notified for that node, if there is one.
@@ -118,10 +123,9 @@ impl Hub {
             require(self.has_room_for_guests(storage)?, Denial::Full)?;
         }
 
-        let sender = if is_own { Party::view(signer) } else { Party::of(from) };
-        let party = sender.number().to_be_bytes();
+        let party = if is_own { Party::view(signer) } else { Party::of(from) }.number().to_be_bytes();
         let mut head = Head::new(now, message.as_bytes(), Room::Stranger, self.slot(signer, to, *topic));
-        head.party = self.party_at(to, sender);
+        head.party = self.party_number(to, &party);
         let queue = Queue::for_node(&node_key(to));
         let (same, others): (Vec<_>, Vec<_>) = queue
             .heads(storage, ALL)?

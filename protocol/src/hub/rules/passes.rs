@@ -19,7 +19,6 @@ use crate::{
     id::NodeId,
     key::PublicKey,
     limits::{MESSAGE_BYTES_MAX, PASS_IDLE_MS, PASSES_MAX, PROFILES_MAX},
-    peer::party::Party,
     time::Timestamp,
     vault::Part,
     wire,
@@ -69,7 +68,7 @@ impl Hub {
         view: &PublicKey,
         party: Option<u64>,
     ) -> Result<bool> {
-        let own = self.party_at(to, Party::view(view));
+        let own = self.party_at(to, view);
         Ok(party != Some(own) && self.is_guarded(storage, view)?)
     }
 
