@@ -17,6 +17,9 @@ pub(super) struct Preferences {
     pub role: Option<Role>,
     /// The port that the system chose for the web UI at the last start.
     pub port: Option<u16>,
+    /// The secret host of the web UI's sessions.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub host: Option<String>,
     /// In the phone app: how she wants to get back in.
     pub recovery: Recovery,
     /// The id of the vault whose sign-in link she has opened or entered. A new key has another one.

@@ -19,6 +19,7 @@ mod mirror;
 mod moves;
 mod operation;
 mod partners;
+mod passes;
 mod postings;
 mod reports;
 mod requests;
