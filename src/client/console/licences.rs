@@ -38,9 +38,13 @@ const NAME_WORDS_MAX: usize = 4;
 
 /// The words of a name, whatever their order and case, without initials.
 fn words(name: &str) -> std::collections::BTreeSet<String> {
+    words_and_initials(name).into_iter().filter(|word| word.len() > 1).collect()
+}
+
+fn words_and_initials(name: &str) -> std::collections::BTreeSet<String> {
     shown(name)
         .split(|c: char| !c.is_alphanumeric())
-        .filter(|word| word.len() > 1)
+        .filter(|word| !word.is_empty())
         .map(str::to_lowercase)
         .collect()
 }
@@ -195,10 +199,12 @@ impl Console<'_> {
     /// public register say anything about her.
     pub async fn knows_sender(&self, file: &LicenceFile) -> Result<bool, Error> {
         let address = file.requester.as_ref().and_then(|her| her.address.as_deref()).unwrap_or_default();
-        let name = words(&file.check.name);
+        let name = words_and_initials(&file.check.name);
         // A name that is an address came from a badge, and nobody has checked it.
         let is_hers = |row: &PickupRow| {
-            row.state != PickupState::Revoked && !row.name.contains('@') && words(&row.name) == name
+            row.state != PickupState::Revoked
+                && !row.name.contains('@')
+                && words_and_initials(&row.name) == name
         };
         Ok(!name.is_empty() && self.confirmations_of(address).await?.iter().any(is_hers))
     }
