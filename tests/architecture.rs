@@ -543,7 +543,6 @@ fn the_web_uis_routes_come_from_the_classified_tables() {
     let known = [
         ("api.rs", 4),
         ("api/workspace.rs", 3),
-        ("app/mod.rs", 1),
         ("routes.rs", 1),
         ("server.rs", 4),
         ("workspace/entrance.rs", 1),

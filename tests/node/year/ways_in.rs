@@ -104,10 +104,33 @@ fn an_address_that_is_given_when_she_publishes_must_work_first() {
     let mut phone = invited(&guild, "cook");
     phone.skip_sign_in().press("Save and continue").fill("Your e-mail address", "typo@example.org").proceed();
     assert_eq!(guild.findable(), 0);
-    phone.follow("Try again").fill("Your e-mail address", &address(1)).proceed();
+    phone.sees("not published yet").follow("Try again").fill("Your e-mail address", &address(1)).proceed();
     guild.enter_code(&mut phone, 1);
     phone.sees("You can be found until");
     assert!(opens_by_code(&guild, &address(1)));
+}
+
+#[test]
+#[virtual_time]
+fn a_passkey_ends_only_after_her_link_has_worked() {
+    let _app = phone::install_app();
+    let (guild, _console) = Association::found();
+    let mut phone = guild.join(1);
+    let request =
+        axum::http::Request::post("/notify").header("content-type", "application/x-www-form-urlencoded");
+    let form = format!("recovery=passkey&secret={}", "11".repeat(32));
+    phone.app().serve(request.body(form.into_bytes()).expect("a request"));
+    open(&mut phone, "/notify").tick("Only with my sign-in link").proceed().sees("Nothing changes until");
+    assert_eq!(ways(&mut phone), "With a passkey");
+
+    phone
+        .press("Sign out other devices")
+        .press_last("Sign them out and replace my link")
+        .sees("Try your sign-in link");
+    assert_eq!(ways(&mut phone), "With a passkey");
+    let link = phone.press("Sign out other devices").link_in("sign-in-link");
+    phone.press_last("Sign them out and replace my link").fill("Sign-in key", &link).proceed();
+    assert_eq!(ways(&mut phone), "Only with my sign-in link");
 }
 
 #[test]

@@ -14,7 +14,7 @@ use super::{App, Form, Stage, Visit, account::Answer, entrance::HeldForm, go, sc
 use crate::{
     api::{Error, Exit},
     clock::now,
-    page::sent::Sent,
+    page::{profile::notifying, sent::Sent},
     words::Translate,
 };
 
@@ -29,7 +29,7 @@ pub(super) enum Control {
     /// The hub keeps no plain key of somebody with a discreet profile.
     BeDiscreet,
     ChooseLink,
-    /// "Sign out other devices".
+    /// "Sign out other devices" without a new passkey. It ends her link and her passkey.
     ReplaceLink,
     /// Signing out, or in to another account.
     Leave,
@@ -51,7 +51,7 @@ impl Control {
             "/others-see/discreet" if sent.get("discreet") == "true" => Control::BeDiscreet,
             "/profiles" | "/profiles/renew" if !sent.get("discreet").is_empty() => Control::BeDiscreet,
             "/notify" if sent.get("recovery") == "link" => Control::ChooseLink,
-            "/devices/sign-out" => Control::ReplaceLink,
+            "/devices/sign-out" if notifying::passkey(sent).is_none() => Control::ReplaceLink,
             "/sign-out" | "/sign-in" => Control::Leave,
             "/others-see" => Control::Publish,
             _ => return None,
@@ -94,7 +94,7 @@ impl App {
     /// Every request passes here first.
     pub(super) async fn guard(&mut self, visit: &Visit) -> Answer {
         if self.device.stage == Stage::New {
-            return Box::pin(self.route(visit)).await;
+            return Box::pin(self.dispatch(visit)).await;
         }
         let path = visit.path();
         let is_about_ways = ["/key", "/notify"].iter().any(|start| path.starts_with(start));
@@ -106,11 +106,12 @@ impl App {
             return Ok(response);
         }
         // These screens show what the hub keeps, or change it.
-        self.knows_ways &= !(path.starts_with("/settings") || path.starts_with("/notify"));
+        self.knows_ways &=
+            !["/settings", "/notify", "/devices/done"].iter().any(|start| path.starts_with(start));
         if ["/key", "/key/enter"].contains(&path) {
             return Box::pin(self.link_screens(visit)).await;
         }
-        let response = Box::pin(self.route(visit)).await?;
+        let response = Box::pin(self.dispatch(visit)).await?;
         match is_about_ways && visit.is_change() && response.status().is_redirection() {
             true => Box::pin(self.release_held(visit, response)).await,
             false => Ok(response),
@@ -123,7 +124,7 @@ impl App {
         match control {
             Control::RemoveAddress | Control::BeDiscreet => matches!(ways.kept, Kept::Mail(_)),
             Control::ChooseLink => ways.kept != Kept::Nothing,
-            Control::ReplaceLink => ways.kept == Kept::Nothing && self.device.next_key.is_some(),
+            Control::ReplaceLink => !matches!(ways.kept, Kept::Mail(_)) && self.device.next_key.is_some(),
             Control::Leave | Control::Publish => !ways.any(),
         }
     }
@@ -174,12 +175,12 @@ impl App {
 
     /// It stays held until it is answered, so that she can try again without a connection.
     async fn send_held(&mut self, held: Held, visit: &Visit) -> Answer {
-        let response = Box::pin(self.route(&held.form.visit(visit.language))).await?;
+        let response = Box::pin(self.dispatch(&held.form.visit(visit.language))).await?;
         self.device.held = None;
         Ok(response)
     }
 
-    fn held_control(&self) -> Option<Control> {
+    pub(super) fn held_control(&self) -> Option<Control> {
         self.device.held.as_ref().map(|held| held.control)
     }
 

@@ -199,7 +199,7 @@ impl App {
         Response::from_parts(parts, to_bytes(body, usize::MAX).await.unwrap_or_default().into())
     }
 
-    async fn route(&mut self, visit: &Visit) -> Result<Response<Body>, Error> {
+    async fn dispatch(&mut self, visit: &Visit) -> Result<Response<Body>, Error> {
         let (language, stage) = (visit.language, self.device.stage);
         Ok(match (visit.is_change(), visit.path(), stage) {
             (true, "/open", _) => self.open(visit.form().await?).await?,

@@ -410,6 +410,7 @@ impl App {
         let site = self.site()?;
         let mut memory = site.profile();
         (memory.newcomer_at, memory.ways_in) = (origin, self.ways_in());
+        memory.is_publishing = self.held_control() == Some(super::last_way::Control::Publish);
         Ok(())
     }
 

@@ -18,6 +18,8 @@ pub(crate) struct Memory {
     pub newcomer_at: Option<String>,
     /// In the phone app.
     pub ways_in: crate::page::ways_in::WaysIn,
+    /// In the phone app: whether her profile is published as soon as a way in has worked.
+    pub is_publishing: bool,
     /// An upload with a certificate that needs an e-mail address.
     pub(super) upload: Vec<Upload>,
     /// The unpublished changes, with a hash of what they were computed from.

@@ -194,11 +194,12 @@ pub(super) async fn ask_for_code(site: &Site, form: &Form) -> Outcome {
     let Some(address) = hub.as_ref().and_then(HubRow::unconfirmed_mail) else {
         return onward(site, &Sent::default(), next).await;
     };
-    let title = language.say("notify-code-title");
+    let (title, is_publishing) = (language.say("notify-code-title"), site.profile().is_publishing);
     let body = html! {
         div.head { h1 { (title) } p { (language.with("hubs-mail-sent", [("address", address.into())])) } }
         (form.summary())
         form.flow.narrow method="post" action="/notify/code" data-code {
+            @if is_publishing { p.note.care { (language.say("way-publish-code")) } }
             input type="hidden" name="next" value=(next);
             (form.field("code", "hubs-mail-code").complete("one-time-code").required())
             p.actions {

@@ -209,6 +209,7 @@ way-discreet = Bei einem diskreten Profil löscht der Hub seine Kopie Ihres Schl
 way-choose-link = Der Code per E-Mail oder Ihr Passkey meldet Sie dann nicht mehr an. Bis Ihr Anmeldelink funktioniert hat, ändert sich nichts.
 way-replace-link = Der neue Link wird Ihr einziger Zugang sein. Der alte gilt, bis Sie den neuen eingegeben haben.
 way-leave = Nur dieser Browser kann Ihr Profil öffnen. Sie bleiben angemeldet, bis Ihr Anmeldelink funktioniert hat.
+way-publish-code = Ihr Profil ist noch nicht veröffentlicht. Das geschieht, sobald Sie den Code eingeben.
 way-publish = Ihr Profil ist noch nicht veröffentlicht. Das geschieht, sobald Ihr Anmeldelink funktioniert hat, damit Sie immer wieder hineinkommen.
 menu-tabs = Hauptseiten
 tab-home = Start

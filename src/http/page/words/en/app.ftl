@@ -209,6 +209,7 @@ way-discreet = The hub deletes its copy of your key for a discreet profile, so n
 way-choose-link = Your code by e-mail or your passkey will no longer sign you in. Nothing changes until your sign-in link has worked.
 way-replace-link = The new link will be your only way in. The old one stays valid until you have entered the new one.
 way-leave = Only this browser can open your profile. You stay signed in until your sign-in link has worked.
+way-publish-code = Your profile is not published yet. It is published when you enter the code.
 way-publish = Your profile is not published yet. It is published once your sign-in link has worked, so that you can always get back to it.
 menu-tabs = Main pages
 tab-home = Home
