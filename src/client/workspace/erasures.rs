@@ -18,33 +18,45 @@ use crate::api::{
 
 const PAUSE_MIN: Duration = Duration::from_secs(2);
 const RETRY: Duration = Duration::from_secs(60);
-/// How much longer than a pass its pause is at least, so that many workspaces leave their hub time.
-const PAUSE_FACTOR: u32 = 100;
+/// How many times as long as a comparison with the hub its pause is, so that many workspaces leave their hub time.
+const PAUSE_FACTOR: u32 = 20;
 
 #[knackmesh_macros::boxed]
 impl Workspace<'_> {
     /// Runs for as long as it is polled.
-    pub(super) async fn follow_erasures(&self, tenancy: &Tenancy, mut news: watch::Receiver<()>) {
-        loop {
-            let began = Instant::now();
-            if let Err(error) = self.erase_as_hub_has(tenancy).await {
-                debug!(%error, "the hub's erasures are followed later");
-                sleep(RETRY).await;
-                continue;
+    pub(super) async fn follow_erasures(&self, tenancy: &Tenancy, mut members: watch::Receiver<()>) {
+        let mut withdrawals = members.clone();
+        let erasing = async {
+            loop {
+                let result = self.erase_members(tenancy).await;
+                pause(result, PAUSE_MIN, &mut members).await;
             }
-            sleep((began.elapsed() * PAUSE_FACTOR).clamp(PAUSE_MIN, RETRY)).await;
-            // The sender lives as long as the tenancy.
-            let _ = news.changed().await;
+        };
+        let forgetting = async {
+            loop {
+                let began = Instant::now();
+                let result = self.forget_withdrawn(tenancy).await;
+                pause(result, (began.elapsed() * PAUSE_FACTOR).clamp(PAUSE_MIN, RETRY), &mut withdrawals)
+                    .await;
+            }
+        };
+        tokio::select! {
+            () = erasing => {}
+            () = forgetting => {}
         }
     }
 
-    async fn erase_as_hub_has(&self, tenancy: &Tenancy) -> Result<(), Error> {
+    async fn erase_members(&self, tenancy: &Tenancy) -> Result<(), Error> {
         let settle = |done| SettleErasedMembers { id: tenancy.workspace_id().to_owned(), done };
         for member in tenancy.hub().call(&settle(Vec::new())).await? {
             let done = vec![member.view];
             self.client.call(&EraseMember(member)).await?;
             tenancy.hub().call(&settle(done)).await?;
         }
+        Ok(())
+    }
+
+    async fn forget_withdrawn(&self, tenancy: &Tenancy) -> Result<(), Error> {
         let found = self.client.call(&ListFoundViews {}).await?;
         if found.is_empty() {
             return Ok(());
@@ -52,4 +64,15 @@ impl Workspace<'_> {
         let withdrawn = tenancy.hub().call(&FindWithdrawn(found)).await?;
         self.client.call(&ForgetWithdrawn(withdrawn)).await
     }
+}
+
+/// Waits for the hub's next news, or to try again.
+async fn pause(result: Result<(), Error>, least: Duration, news: &mut watch::Receiver<()>) {
+    if let Err(error) = result {
+        debug!(%error, "the hub's erasures are followed later");
+        return sleep(RETRY).await;
+    }
+    sleep(least).await;
+    // The sender lives as long as the tenancy.
+    let _ = news.changed().await;
 }

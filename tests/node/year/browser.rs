@@ -127,6 +127,12 @@ impl Browser {
             .into()
     }
 
+    /// The file that a link downloads.
+    #[track_caller]
+    pub fn file_behind(&mut self, words: &str) -> Vec<u8> {
+        self.send(&self.target(words).parse().expect("a link"), None).into_body()
+    }
+
     /// Every page and file that links lead to from here, by its path and query. Two of a path are enough.
     pub fn crawl(&mut self) -> BTreeMap<String, Vec<u8>> {
         let (mut found, mut open) = (BTreeMap::<String, Vec<u8>>::new(), vec![self.url.clone()]);

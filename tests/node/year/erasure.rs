@@ -1,14 +1,18 @@
 //! A member puts a marker into every field, and is erased. Every file and page of her hub, its workspaces and a partner hub
 //! is then searched for them.
 
-use std::{collections::BTreeSet, path::Path};
+use std::{
+    collections::BTreeSet,
+    path::{Path, PathBuf},
+};
 
+use axum::http::Request;
 use serde_json::json;
 
 use super::{integrations::System, licensing::settle, *};
 use crate::{
     consent::holding,
-    harness::{finish, knack},
+    harness::{finish, knack, until},
 };
 
 const HER: usize = 1;
@@ -68,6 +72,23 @@ struct Scene {
 
 fn save_job(desk: &mut Browser) -> &mut Browser {
     desk.fill("Job advert", ADVERT).press("Read the advert").press("Save and find matches")
+}
+
+fn files_below(dir: &Path) -> Vec<PathBuf> {
+    let paths = fs::read_dir(dir).into_iter().flatten().flatten().map(|entry| entry.path());
+    let files = paths.flat_map(|path| if path.is_dir() { files_below(&path) } else { vec![path] });
+    files.filter(|path| path.is_file()).collect()
+}
+
+fn found_in(bytes: &[u8], markers: &[&str]) -> std::vec::IntoIter<String> {
+    let text = String::from_utf8_lossy(bytes);
+    Vec::from_iter(markers.iter().filter(|marker| text.contains(**marker)).map(|marker| (*marker).to_owned()))
+        .into_iter()
+}
+
+fn organisation_at(home: &Path) -> String {
+    let asked = finish(knack().arg("--home").arg(home).args(["--json", "inquiry", "organisation"]));
+    text(&asked.ok().json()["name"])
 }
 
 impl Scene {
@@ -131,12 +152,19 @@ impl Scene {
         settle();
         phone
             .go(&guild.url("/app/inbox"))
-            .follow(AGENCY)
+            .sees(AGENCY)
+            .follow("Electrician")
             .fill("Your reason", REASON)
             .press("Send and decline");
         save_job(&mut clinic).sees(INTRODUCTION);
         guild.join(BYSTANDER);
         settle();
+        // Its pages are searched from these results on.
+        works
+            .go(&guild.work("/find"))
+            .fill("Job title or skills", "electrician")
+            .press("Search")
+            .sees(INTRODUCTION);
         guild.run_at(AGENCY, &["query", "electrician"]).ok();
         union.run_at(CLINIC, &["query", "electrician"]).ok();
 
@@ -152,30 +180,32 @@ impl Scene {
         let check_links = [link(COLLEGE, GRADUATE[0]), link(GUILD, LISTED), link(GUILD, &name(BYSTANDER))];
         let scene =
             Scene { guild, union, console, school, employers: [works, agency, clinic], phone, check_links };
-        for marker in ERASED {
-            assert!(!scene.holders_of(marker).is_empty(), "`{marker}` was not planted");
-        }
-        assert!(scene.holders_of(KEYWORD).contains(CLINIC));
+        let planted = scene.traces(&ERASED);
+        let missing =
+            Vec::from_iter(ERASED.iter().filter(|marker| planted.iter().all(|(found, _)| found != **marker)));
+        assert!(
+            missing.is_empty() && planted.contains(&(KEYWORD.to_owned(), CLINIC.to_owned())),
+            "{missing:?}: {planted:?}"
+        );
         scene
     }
 
-    /// The workspaces whose files have a marker, and the other files that do.
-    fn holders_of(&self, marker: &str) -> BTreeSet<String> {
-        let mut holders = BTreeSet::new();
+    /// Each marker that is found, with the workspace, the other file or the log that has it.
+    fn traces(&self, markers: &[&str]) -> BTreeSet<(String, String)> {
+        let mut traces = BTreeSet::new();
         for hub in [&self.guild.hub, &self.union.hub] {
-            for file in holding(hub.home(), marker.as_bytes()) {
-                let workspace = Path::new(&file)
-                    .ancestors()
-                    .find(|dir| dir.parent().is_some_and(|up| up.ends_with("workspaces")));
-                holders.insert(workspace.map_or(file.clone(), |home| {
-                    let asked =
-                        finish(knack().arg("--home").arg(home).args(["--json", "inquiry", "organisation"]));
-                    text(&asked.ok().json()["name"])
-                }));
+            traces.extend(
+                found_in(hub.talk().as_bytes(), markers).map(|marker| (marker, "the log".to_owned())),
+            );
+            for file in files_below(hub.home()) {
+                let mut homes = file.ancestors();
+                let workspace = homes.find(|dir| dir.parent().is_some_and(|up| up.ends_with("workspaces")));
+                for marker in found_in(&fs::read(&file).unwrap_or_default(), markers) {
+                    traces.insert((marker, workspace.map_or(file.display().to_string(), organisation_at)));
+                }
             }
-            assert!(!hub.talk().contains(marker), "`{marker}` was logged");
         }
-        holders
+        traces
     }
 
     fn assert_only_the_registers_have_her(&mut self) {
@@ -183,46 +213,40 @@ impl Scene {
         let own_address = address(HER);
         let registered =
             [(LISTED, GUILD), (own_address.as_str(), GUILD), (GRADUATE[0], COLLEGE), (GRADUATE[1], COLLEGE)];
-        let found = Vec::from_iter(ERASED.map(|marker| (marker, self.holders_of(marker))));
-        assert!(found.iter().all(|(_, holders)| holders.is_empty()), "{found:#?}");
-        for (marker, issuer) in registered {
-            assert_eq!(self.holders_of(marker), BTreeSet::from([issuer.to_owned()]), "{marker}");
-        }
+        let markers = Vec::from_iter(ERASED.into_iter().chain(registered.map(|(marker, _)| marker)));
+        let expected =
+            BTreeSet::from(registered.map(|(marker, issuer)| (marker.to_owned(), issuer.to_owned())));
+        let traces = self.traces(&markers);
+        let mut faults =
+            Vec::from_iter(traces.symmetric_difference(&expected).map(|one| format!("files: {one:?}")));
 
-        let [college, guild, others] = &self.check_links;
-        for (link, name) in [(college, GRADUATE[0]), (guild, LISTED)] {
-            let request = axum::http::Request::get(link).body(Vec::new()).expect("a request");
-            let page = String::from_utf8_lossy(world::request(request).body()).into_owned();
-            assert!(!page.contains(name) && !page.contains("Revoked"), "{page}");
+        for link in &self.check_links[..2] {
+            let page = world::request(Request::get(link).body(Vec::new()).expect("a request")).into_body();
+            faults.extend(found_in(&page, &markers).map(|marker| format!("`{marker}` is on its check page")));
         }
-        Browser::open(others).sees(&name(BYSTANDER));
+        Browser::open(&self.check_links[2]).sees(&name(BYSTANDER));
         for (hub, employer) in [(&self.guild, AGENCY), (&self.union, CLINIC)] {
-            let kept = [1, 2]
-                .map(|rank| hub.run_at(employer, &["score", "show", &rank.to_string()]).code == Some(0));
-            assert_eq!(
-                kept.iter().filter(|is| **is).count(),
-                1,
-                "the bystander stays in the last query of {employer}"
-            );
+            let kept = ["1", "2"].map(|rank| hub.run_at(employer, &["score", "show", rank]));
+            if kept.iter().filter(|shown| shown.code == Some(0)).count() != 1 {
+                faults.push(format!("the last query of {employer} is not the bystander alone: {kept:?}"));
+            }
         }
-        let declined = self.employers[1].go(&self.guild.work("/inbox/1")).sees("Data deleted").text();
-        assert!(!declined.contains("Safe Wiring") && !declined.contains("forklift"), "{declined}");
+        let declined = self.employers[1].go(&self.guild.work("/inbox/1")).text();
+        faults.extend(declined.contains("Skills concerned").then_some(declined));
 
-        let mut sites = [&self.guild, &self.union].map(|hub| Browser::open(&hub.url("/")));
+        let mut sites = [&self.guild, &self.union].map(|hub| Browser::open(&hub.url("/jobs")));
         let issuers = [(&mut self.console, GUILD), (&mut self.school, COLLEGE)];
         let others = self.employers.iter_mut().chain(&mut sites).map(|browser| (browser, ""));
         for (browser, issuer) in issuers.into_iter().chain(others) {
             let pages = browser.crawl();
-            assert!(pages.len() > 3, "{:?}", pages.keys());
-            let elsewhere =
-                registered.iter().filter(|(_, keeper)| *keeper != issuer).map(|(marker, _)| *marker);
-            for marker in ERASED.into_iter().chain(elsewhere) {
-                let has = |page: &[u8]| String::from_utf8_lossy(page).contains(marker);
-                let showing =
-                    Vec::from_iter(pages.iter().filter(|(_, page)| has(page)).map(|(place, _)| place));
-                assert!(showing.is_empty(), "`{marker}` is on {showing:?}");
+            faults.extend((pages.len() < 3).then(|| format!("only {:?} were searched", pages.keys())));
+            for (place, page) in &pages {
+                let shown = found_in(page, &markers)
+                    .filter(|marker| !expected.contains(&(marker.clone(), issuer.to_owned())));
+                faults.extend(shown.map(|marker| format!("`{marker}` is on {place}")));
             }
         }
+        assert!(faults.is_empty(), "{faults:#?}");
     }
 
     /// Each issuer follows its e-mail. The college deletes the entry, and the association keeps it.
@@ -244,7 +268,7 @@ impl Scene {
             !console.go(&self.guild.work("/recipients")).sees(LISTED).text().contains("ask you to delete")
         );
         settle();
-        assert_eq!(self.holders_of(GRADUATE[0]), BTreeSet::new());
+        assert_eq!(self.traces(&GRADUATE), BTreeSet::new());
     }
 }
 
@@ -257,11 +281,8 @@ fn after_her_erasure_only_the_registers_that_the_screen_named_have_her() {
     scene.employers[2].press("Contact").press("Send to 1 person");
     settle();
     let phone = scene.phone.go(&scene.guild.url("/app/inbox")).sees(CLINIC);
-    let export = phone
-        .go(&scene.guild.url("/app/seen-by"))
-        .app()
-        .serve(axum::http::Request::get("/my-data.zip").body(Vec::new()).expect("a request"));
-    let mut archive = zip::ZipArchive::new(std::io::Cursor::new(export.into_body())).expect("an archive");
+    let export = phone.go(&scene.guild.url("/app/seen-by")).file_behind("Download my data");
+    let mut archive = zip::ZipArchive::new(std::io::Cursor::new(export)).expect("an archive");
     assert!(
         std::io::read_to_string(archive.by_name("data.json").expect("data")).expect("text").contains(ALERT)
     );
@@ -305,10 +326,36 @@ fn hiding_takes_her_out_of_saved_jobs_and_the_last_query_until_she_publishes_aga
     settle();
     save_job(&mut agency).sees(INTRODUCTION);
     guild.run_at(AGENCY, &["query", "electrician"]).ok();
-    phone.follow("Home").press("Hide");
+    phone.follow("Home").press("Visible");
     world::sleep(Duration::from_secs(10));
     assert_eq!(holding(&guild.hub.home().join("workspaces"), INTRODUCTION.as_bytes()), [""; 0]);
     phone.go(&guild.url("/app/others-see")).proceed().sees("You can be found until");
     world::sleep(Duration::from_secs(20 * 60));
-    agency.follow("Jobs").follow("Electrician").sees(INTRODUCTION);
+    agency.go(&guild.work("/hire/1")).sees(INTRODUCTION).press("Contact").press("Send to 1 person");
+    settle();
+    phone.go(&guild.url("/app/inbox")).follow("Electrician").follow("I'm interested");
+    phone.fill("Your name", NAME).press("Send my reply");
+    phone.go(&guild.url("/app/seen-by")).sees("Your reply and contact details, without a certificate");
+}
+
+#[test]
+#[virtual_time]
+fn postings_that_nobody_could_be_told_of_hold_up_an_erasure() {
+    let (mut firm, mut other) = (Knack::new("firm"), Knack::new("other"));
+    other.up(&[]);
+    firm.up(other.listen());
+    let advert = firm.file("advert.txt");
+    fs::write(&advert, ADVERT).expect("written");
+    firm.json(&["inquiry", "organisation", "--name", "Sample Works", "--contact", RECRUITER]);
+    firm.json(&["job", "publish", &advert, "--until", &hiring::date(30)]);
+    other.stop();
+    for _ in 0..2 {
+        let stopped = finish(firm.command(&["node", "erase", "--yes", "--wait", "0s"]).arg("--json"));
+        let step = &stopped.json()["unconfirmed"][0];
+        assert_eq!([&step["step"], &step["name"]], ["posting", "Electrician"], "{stopped:?}");
+    }
+    other.up(firm.listen());
+    until("they are connected", || (firm.status()["peers"] != 0).then_some(()));
+    assert_eq!(firm.json(&["node", "erase", "--yes"])["erased"], true);
+    firm.stop();
 }
