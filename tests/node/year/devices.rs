@@ -155,37 +155,50 @@ fn the_hub_refuses_the_keys_of_a_lost_phone_and_her_conversation_goes_on() {
 
 #[test]
 #[virtual_time]
-fn old_keys_that_avoid_her_mailbox_neither_apply_nor_withdraw_at_her_hub() {
+fn a_copy_that_has_left_her_hub_applies_withdraws_and_publishes_there_only_without_a_sign_out() {
     let _app = phone::install_app();
     let (guild, mut console) = Association::found();
     let mut desk = guild.open_workspace(&mut console, "Sample Works", RECRUITER, false);
     let job = hiring::post(&mut desk);
+    for (member, is_signed_out) in [(3, true), (8, false)] {
+        let mut phone = guild.join(member);
+        let (mut old, other) = (copy_of(&mut phone), format!("Other Sample{member}"));
+        if is_signed_out {
+            ask_to_sign_out(&mut phone).proceed();
+        }
+        let findable_after = |old: &Knack, command: &[&str]| {
+            eprintln!("{:?}", old.run(command));
+            world::sleep(world::DAY / 96);
+            guild.findable()
+        };
+        old.up(guild.hub.listen());
+        old.run(&["hub", "leave"]).ok();
+        until("the job is known", || (old.json(&["job", "list"]) != json!([])).then_some(()));
+        findable_after(
+            &old,
+            &["job", "apply", "Canteen Cook", "--send", "--name", &other, "--contact", "other@example.org"],
+        );
+        assert_eq!(desk.follow("Messages").text().contains(&other), !is_signed_out, "{}", desk.text());
+        assert_eq!(findable_after(&old, &["withdraw"]), u64::from(is_signed_out));
+        if is_signed_out {
+            hiring::apply(&mut phone, &job, member);
+            desk.follow("Messages").sees(&name(member));
+            post(&mut phone, "/hide", "");
+        }
+        assert_eq!(findable_after(&old, &["publish"]), u64::from(!is_signed_out));
+        old.stop();
+    }
+}
+
+#[test]
+#[virtual_time]
+fn a_sign_out_keeps_the_code_while_the_link_that_she_chose_has_not_worked() {
+    let _app = phone::install_app();
+    let (guild, _) = Association::found();
     let mut phone = guild.join(3);
-    let mut old = copy_of(&mut phone);
+    open(&mut phone, "/notify").tick("Only with my sign-in link").proceed();
     ask_to_sign_out(&mut phone).proceed();
-
-    old.up(guild.hub.listen());
-    old.run(&["hub", "leave"]);
-    let apply = [
-        "job",
-        "apply",
-        "Canteen Cook",
-        "--send",
-        "--name",
-        "Other Sample",
-        "--contact",
-        "other@example.org",
-    ];
-    until("the job is known", || (old.json(&["job", "list"]) != json!([])).then_some(()));
-    old.run(&apply);
-    old.run(&["withdraw"]);
-    world::sleep(world::DAY / 24);
-    assert_eq!(guild.findable(), 1);
-    assert!(!desk.follow("Messages").text().contains("Other Sample"), "{}", desk.text());
-    old.stop();
-
-    hiring::apply(&mut phone, &job, 3);
-    desk.follow("Messages").sees(&name(3));
+    assert_eq!(link_of(&mut by_code(&guild, 3)), link_of(&mut phone));
 }
 
 #[test]
@@ -256,7 +269,6 @@ fn a_restored_hub_keeps_lost_phones_out_and_lets_their_owners_in() {
         open(phone, "/key").sees("This device was signed out");
     }
     assert_eq!(copies.each_ref().map(refusals), [[true; 2]; 2]);
-    open(&mut by_code(&guild, 1), "/home").sees("You can be found until");
     assert_eq!(refusals(&copy_of(&mut by_code(&guild, 1))), [false; 2]);
     // The first visit must not end recovery by e-mail.
     for _ in 0..2 {

@@ -10,7 +10,7 @@ use axum::{
 };
 use knackmesh_node::vault::VaultError;
 use knackmesh_protocol::{
-    recovery::{Escrow, Passkey},
+    recovery::{Escrow, Kept, Passkey},
     vault::SignInKey,
 };
 use maud::html;
@@ -35,9 +35,11 @@ impl App {
     /// Answers the requests below `/devices`.
     pub(super) async fn devices(&mut self, visit: &Visit) -> Result<Response<Body>, Error> {
         self.refresh().await?.map_or(Ok(()), Err)?;
-        let recovery = notifying::recovery(&self.main_site()?).await?;
-        let has_passkey = matches!(recovery, Some(Recovery::Passkey(_)));
-        let needs_link = !has_passkey && recovery != Some(Recovery::Mail);
+        // The hub learns of a new passkey here, or else with the next pass.
+        let _ = Box::pin(self.keep_escrow()).await;
+        let has_passkey =
+            matches!(notifying::recovery(&self.main_site()?).await?, Some(Recovery::Passkey(_)));
+        let needs_link = !has_passkey && !matches!(self.device.kept, Kept::Mail(_));
         Ok(match (visit.is_change(), visit.path(), self.device.next_key) {
             (true, "/devices", pending) => {
                 self.device.next_key = Some(pending.unwrap_or(SignInKey::new(client::random()?)));
@@ -54,11 +56,7 @@ impl App {
                 Box::pin(self.replace_key(key, passkey)).await?;
                 Box::pin(self.leave_revoked_key(visit.language)).await
             }
-            (false, "/devices/done", None) => {
-                // The hub learns of a new passkey here, or else with the next pass.
-                let _ = Box::pin(self.keep_escrow()).await;
-                done(visit.language, needs_link)
-            }
+            (false, "/devices/done", None) => done(visit.language, needs_link),
             _ => go("/settings"),
         })
     }
@@ -82,13 +80,15 @@ impl App {
             // The hub carries over the way that it knows. After an unsubscribe link it refuses to hear that again.
             let _ = Box::pin(self.keep_escrow()).await;
             let escrow = match notifying::recovery(&self.main_site()?).await? {
-                None | Some(Recovery::Mail) => Escrow::Mail(key),
+                Some(Recovery::Mail) => Escrow::Mail(key),
                 Some(Recovery::Passkey(_)) => {
                     let way = passkey.map_or(Recovery::Unchosen, Recovery::Passkey);
                     Preferences::change(&self.home, |preferences| preferences.recovery = way)?;
                     Escrow::Nothing
                 }
-                Some(_) => Escrow::Nothing,
+                // The code goes on working until the way that she has chosen does.
+                _ if matches!(self.device.kept, Kept::Mail(_)) => Escrow::Mail(key),
+                _ => Escrow::Nothing,
             };
             let (owner, files, profiles) =
                 (self.home.keys()?.view, self.home.snapshot()?, self.home.signers()?);
@@ -115,6 +115,7 @@ impl App {
             Err(error) => return Err(error.into()),
         }
         (self.device.key, self.device.next_key, self.escrow) = (Some(key), None, None);
+        self.knows_ways = false;
         Ok(true)
     }
 }
