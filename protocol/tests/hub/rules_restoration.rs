@@ -43,9 +43,10 @@ fn join(bench: &mut Bench, who: u8) -> String {
     let Next::SendCode { code, .. } = bench.next(&member, notify) else { panic!("no code is sent") };
     bench.order(&member, Action::Confirm { code });
     bench.put(who.into(), &key(1), &member, message(1));
-    let token = bench.hub.due_mails(&bench.storage, bench.now, 9).unwrap().remove(0).token;
+    let mail = bench.hub.due_mails(&bench.storage, bench.now, 9).unwrap().remove(0);
+    bench.hub.mail_sent(&mut bench.storage, bench.now, &mail).unwrap();
     bench.drain(&member, &member);
-    token
+    mail.token
 }
 
 /// The restored hub, and whether it has replayed the log as `change` left it.

@@ -64,7 +64,7 @@ impl Issuer<'_> {
         // The limits are for addresses that a workspace could choose freely. The hub has counted the others.
         let limited = self.client.tenancy.as_ref().filter(|_| !mail.was_mailed);
         if let Some(tenancy) = limited {
-            match tenancy.permit_mail(None, &mail.address).await? {
+            match tenancy.permit_code(&mail.address).await? {
                 MailPermit::Granted(_) => {}
                 MailPermit::Later(_) => return Ok(false),
                 MailPermit::Never(_) => return Ok(true),

@@ -258,7 +258,14 @@ impl Tenancy {
     }
 
     pub async fn permit_mail(&self, pickup: Option<u64>, address: &str) -> Result<MailPermit, Error> {
-        self.host.hub.call(&PermitMail { id: self.id.clone(), pickup, address: address.to_owned() }).await
+        let (id, address) = (self.id.clone(), address.to_owned());
+        self.host.hub.call(&PermitMail { id, pickup, address, is_code: false }).await
+    }
+
+    /// The same for the code that proves an address.
+    pub async fn permit_code(&self, address: &str) -> Result<MailPermit, Error> {
+        let (id, address) = (self.id.clone(), address.to_owned());
+        self.host.hub.call(&PermitMail { id, pickup: None, address, is_code: true }).await
     }
 
     /// The member's invitation that goes with a pickup of the association.

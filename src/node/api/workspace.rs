@@ -397,8 +397,9 @@ methods! {
     /// The endings from a number on, and whether those are all.
     RecallEndings "hosting.recall_endings" { id: String, from: u64 } -> (Vec<u64>, bool) where Computer, Internal
         => |home, p| home.recall_endings(&p.id, p.from);
-    PermitMail "hosting.permit_mail" { id: String, pickup: Option<u64>, address: String } -> MailPermit where Computer, Internal
-        => |home, p| home.permit_mail(&p);
+    /// No stop holds a code back, since its recipient asks for that.
+    PermitMail "hosting.permit_mail" { id: String, pickup: Option<u64>, address: String, is_code: bool } -> MailPermit
+        where Computer, Internal => |home, p| home.permit_mail(&p);
     /// The member's invitation that goes with a pickup, if the workspace is the association's.
     InviteWithPickup "hosting.invite" { id: String, pickup: u64, until: Timestamp } -> Option<String> where Computer, Internal
         => |home, p| home.invite_with_pickup(&p.id, p.pickup, p.until);

@@ -59,7 +59,7 @@ fn each_step_is_mailed_to_a_member_who_ignores_them_all_and_waits_for_her_return
     assert_eq!(guild.mails_after(&her, || fill(&mut desk, ada)), 1);
     assert_eq!(guild.days_of(&address(bea), "new message").len(), 1, "her message and its ending");
     guild.sign_in(guild.last_mail(&her).link("/app/"), ada).sees("Hired");
-    desk.follow("Jobs").follow(TITLE).press("Reopen").go(&format!("{WORK}/hire/1?tab=shortlist"));
+    desk.follow("Jobs").follow(TITLE).press("Reopen").go(&format!("{WORK}/hire/1?tab=interested"));
     assert_eq!(guild.mails_after(&her, || _ = desk.press("Undo hire").sees("they are told")), 1);
 
     let links = [ada, bea].map(|member| guild.last_mail(&address(member)).link("/app/").to_owned());
@@ -188,6 +188,21 @@ fn a_member_is_told_when_her_confirmation_ends_and_when_it_holds_again() {
 
 #[test]
 #[virtual_time]
+fn a_member_is_told_when_a_confirmation_that_she_asked_for_is_revoked() {
+    let (guild, _) = Association::found();
+    let home = guild.member_at_home("");
+    guild.confirm_address(&home, 0);
+    home.json(&["hub", "confirm-licence", "RN", "--name", &name(0), "--number", "4711"]);
+    let number = guild.hub.json(&["hub", "licences"])[0]["number"].to_string();
+    guild.hub.json(&["hub", "licences", &number, "--confirm", "person"]);
+    world::block_on(guild.office().issuer().revoke_pickup(1, None)).expect("revoked");
+    world::advance(2);
+    assert_eq!(guild.days_of(&address(0), "News from Sample Guild").len(), 1);
+    assert!(guild.last_mail(&address(0)).text.contains("has revoked its confirmation"));
+}
+
+#[test]
+#[virtual_time]
 fn an_employers_own_node_and_its_applicant_both_get_e_mails() {
     let _app = phone::install_app();
     let (guild, _) = Association::found();
@@ -195,6 +210,7 @@ fn an_employers_own_node_and_its_applicant_both_get_e_mails() {
     let invitation = text(&guild.hub.json(&["hub", "invite", "--employer"])["link"]);
     employer.json(&["hub", "join", &invitation, "--mail", AGENT]);
     employer.json(&["hub", "confirm", guild.mail.read(AGENT, "confirmation code").code()]);
+    employer.json(&["inquiry", "organisation", "--name", "Example Kitchen", "--contact", AGENT]);
     employer.up(&[]);
     let advert = employer.file("advert.txt");
     fs::write(&advert, COOK).expect("written");

@@ -295,7 +295,7 @@ fn an_open_app_shows_what_is_published_revoked_and_hidden() {
     phone.follow("My profile").sees("Revoked");
 
     phone.follow("Home").sees("You can be found until");
-    Browser::open(guild.mail.read(&address(cook), "New jobs for you").link("/hide/")).proceed();
+    Browser::open(guild.mail.read(&address(cook), "weekly update").link("/hide/")).proceed();
     world::sleep(MOMENT);
     phone.follow("Privacy").sees("Not visible").follow("Home").sees("Nobody can find you");
 }

@@ -47,7 +47,7 @@ fn upload<'b>(members: &'b mut Browser, licence: &str, list: &str) -> &'b mut Br
 }
 
 impl Association {
-    fn office(&self) -> Client {
+    pub fn office(&self) -> Client {
         world::block_on(Client::open(self.hub.home()).expect("a home").roll()).expect("a roll").office
     }
 

@@ -83,6 +83,16 @@ impl OpenHome {
         Ok(())
     }
 
+    /// Deletes the e-mail to a student who is erased, with her address.
+    pub(super) fn forget_result_notice(&mut self, key: &str) -> Result<(), Error> {
+        let setting = OUTBOX.at(format!("result/{key}"));
+        if self.store.get(&setting)?.is_some() {
+            self.store.remove(&setting)?;
+            self.erasures.has_stale_copies = true;
+        }
+        Ok(())
+    }
+
     /// Deletes those that are too old, or no longer true.
     pub(crate) fn due_notices(&self) -> Result<Vec<(String, Notice)>, Error> {
         let mut due = Vec::new();

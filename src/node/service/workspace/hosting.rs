@@ -202,7 +202,7 @@ impl OpenHome {
 
     pub(crate) fn permit_mail(
         &self,
-        PermitMail { id, pickup, address }: &PermitMail,
+        PermitMail { id, pickup, address, is_code }: &PermitMail,
     ) -> Result<MailPermit, Error> {
         let (today, most) = (self.mail_day(id)?, self.hosting_settings()?.mails_per_day);
         let recipient = self.hub_rules().address_tag(address);
@@ -215,7 +215,7 @@ impl OpenHome {
         let node = self.store.get(&REGISTER.at(id))?.map(|hosted| hosted.node);
         Ok(if node.map_or(Ok(false), |node| self.hub_rules().has_barred(&self.store.mailboxes(), &node))? {
             MailPermit::Later("the hub's operator has barred this organisation".to_owned())
-        } else if has_stopped {
+        } else if has_stopped && !is_code {
             MailPermit::Never("the recipient has unsubscribed".to_owned())
         } else if let Some(pickup) = pickup
             && self.store.get(&MAIL_COUNTS.at(format!("{id}/{pickup}")))? >= Some(WORKSPACE_MAILS_PER_PICKUP)

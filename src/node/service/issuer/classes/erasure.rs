@@ -62,6 +62,7 @@ impl OpenHome {
             self.store.put(records::OPEN_ENROLMENTS, &self.open_enrolments()?.saturating_sub(1))?;
             self.erasures.has_stale_copies = true;
         }
+        self.forget_result_notice(key)?;
         let pickup = record.pickup();
         self.store.put(
             &STUDENTS.at(key),
