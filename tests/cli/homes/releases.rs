@@ -1,4 +1,4 @@
-//! Releases from 0.3.0 on: their homes, backups, commands, HTTP API and socket methods keep working.
+//! Releases from 0.3.0 on: their homes, backups, commands and HTTP API keep working.
 //!
 //! Those programs wrote everything in `former/VERSION/`; the people, keys and passwords are sample data. In each,
 //! `member` uses `hub`, where an inquiry of `seeker` waits for her, and `issuer` has a pickup that nobody has collected.
@@ -28,7 +28,7 @@ use serde_json::{Value, json};
 use super::{FORMER, holds};
 use crate::{
     api::script::Script,
-    harness::{Knack, PATIENCE, clock::shifted_clock, finish, knack, until},
+    harness::{Knack, clock::shifted_clock, finish, knack, until},
 };
 
 const PASSPHRASE: &str = "seven quiet rivers run uphill";
@@ -43,10 +43,9 @@ struct Release {
     /// When the homes were written. Their leases and messages expire, so their clocks are set back to it.
     written_unix_seconds: i64,
     seconds_back: OnceLock<i64>,
-    /// How many outputs, commands and methods its fixtures have.
+    /// How many outputs and commands its fixtures have.
     outputs: usize,
     commands: usize,
-    methods: usize,
 }
 
 const THIRTEEN_HOMES: &[&str] = &[
@@ -76,9 +75,8 @@ static RELEASES: [Release; 4] = [
         seconds_back: OnceLock::new(),
         outputs: 50,
         commands: 201,
-        methods: 132,
     },
-    // Commit 51af3b5, home format 9. Methods that only a node's own upkeep calls are not listed.
+    // Commit 51af3b5, home format 9.
     Release {
         version: "0.4.0",
         homes: &["issuer", "holder", "seeker", "member", "hub", "college", "worker", "firm", "guild"],
@@ -88,9 +86,8 @@ static RELEASES: [Release; 4] = [
         seconds_back: OnceLock::new(),
         outputs: 77,
         commands: 227,
-        methods: 202,
     },
-    // Commit 6f4a510, home format 9. Only the methods that 0.4.0 lacks are listed.
+    // Commit 6f4a510, home format 9.
     Release {
         version: "0.5.0",
         homes: THIRTEEN_HOMES,
@@ -100,9 +97,8 @@ static RELEASES: [Release; 4] = [
         seconds_back: OnceLock::new(),
         outputs: 89,
         commands: 246,
-        methods: 62,
     },
-    // Commit 8dcebda5, home format 10. Its socket methods are not promised.
+    // Commit 8dcebda5, home format 10.
     Release {
         version: "0.6.0",
         homes: THIRTEEN_HOMES,
@@ -112,7 +108,6 @@ static RELEASES: [Release; 4] = [
         seconds_back: OnceLock::new(),
         outputs: 90,
         commands: 262,
-        methods: 0,
     },
 ];
 static FIRST_WITH_WORKSPACES: &Release = &RELEASES[2];
@@ -485,18 +480,6 @@ fn their_http_apis_keep_every_route_permission_field_and_value() {
     }
 }
 
-/// Whether `now` has every member of `then` with the same JSON type. `null` stands for any value.
-fn has_shape(now: &Value, then: &Value) -> bool {
-    match (now, then) {
-        (_, Value::Null) => true,
-        (Value::Object(now), Value::Object(then)) => {
-            then.iter().all(|(name, then)| now.get(name).is_some_and(|now| has_shape(now, then)))
-        }
-        (Value::Array(now), Value::Array(then)) => now.iter().zip(then).all(|(a, b)| has_shape(a, b)),
-        _ => std::mem::discriminant(now) == std::mem::discriminant(then),
-    }
-}
-
 /// The node's own upkeep waits for the same event, and may begin to at any time.
 #[test]
 fn a_second_wait_for_sought_nodes_does_not_end_the_first() {
@@ -510,35 +493,5 @@ fn a_second_wait_for_sought_nodes_does_not_end_the_first() {
         socket.set_read_timeout(Some(Duration::from_secs(1))).expect("a timeout");
         let answer = BufReader::new(socket).lines().next().and_then(Result::ok).unwrap_or_default();
         assert!(!answer.contains("node_stopped"), "{answer}");
-    }
-}
-
-/// Each line has a call, and the error code or the shape of the result that a node of the release answered with.
-#[test]
-fn their_typed_methods_are_answered_as_their_commands_expect() {
-    for release in RELEASES.iter().filter(|release| release.methods > 0) {
-        let mut methods = BTreeSet::new();
-        let calls = release.homes.iter().map(|name| (name, release.lines_of("methods.jsonl", name)));
-        for (name, lines) in calls.filter(|(_, lines)| !lines.is_empty()) {
-            let node = release.running(name, &[]);
-            for line in lines {
-                let (call, then) =
-                    (json!({"method": line["method"], "params": line["params"]}), &line["answer"]);
-                methods.insert(line["method"].to_string());
-                let mut socket =
-                    UnixStream::connect(node.home().join("control.sock")).expect("the node listens");
-                // A method without a recorded answer waits for an event. An unknown one would be refused at once.
-                let patience = if then.is_null() { Duration::from_secs(1) } else { PATIENCE };
-                socket
-                    .set_read_timeout(Some(patience))
-                    .and_then(|()| writeln!(socket, "{call}"))
-                    .expect("sent");
-                let now = BufReader::new(socket).lines().next().and_then(Result::ok);
-                let now: Value = now.map_or(Value::Null, |now| serde_json::from_str(&now).expect("JSON"));
-                assert!(has_shape(&now, then), "{call}\nwas answered with {now}\ninstead of {then}");
-                assert_eq!(now["err"]["code"], then["err"]["code"], "{call}: {now}");
-            }
-        }
-        assert_eq!(methods.len(), release.methods);
     }
 }

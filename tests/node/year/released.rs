@@ -2,7 +2,7 @@
 //!
 //! At `association`, Sample Works has a job and Eva's application, Sample School has issued certificates, and Fay has a profile
 //! in the phone app. A bar, a revocation, Ben's withdrawal and the removal of the colleague Rene are only in the replica's
-//! journal. At `chamber`, messages wait for `bakery` and `jon`. All people, keys and passwords are samples.
+//! journal. At `chamber`, messages wait for `bakery` and `jon`. All people, keys and passphrases are samples.
 
 use std::{fs, process::Command, time::Duration};
 
@@ -44,15 +44,13 @@ fn running(archive: &str, name: &str) -> Knack {
 }
 
 /// Starts the association without the certificate, the mail relay and the backup folder of its day.
-fn start(mut hub: Knack, has_mail: bool) -> Association {
+fn start(mut hub: Knack) -> Association {
     let (file, mail) = (hub.home().join("hub.toml"), Relay::start());
     let mut settings: toml::Table = fs::read_to_string(&file).expect("settings").parse().expect("TOML");
     settings.retain(|section, _| !["https", "mail", "backup"].contains(&section));
-    let mut settings = format!("{settings}[https]\nlisten = '127.0.0.1:18640'\nbehind_proxy = true\n");
-    if has_mail {
-        settings += &format!("[mail]\nfrom = 'hub@example.org'\nsmtp = '{}'\n", mail.url);
-    }
-    fs::write(file, settings).expect("written");
+    let https = "[https]\nlisten = '127.0.0.1:18640'\nbehind_proxy = true";
+    let relay = format!("[mail]\nfrom = 'hub@example.org'\nsmtp = '{}'", mail.url);
+    fs::write(file, format!("{settings}{https}\n{relay}\n")).expect("written");
     hub.up_with(&[]);
     world::sleep(Duration::from_secs(60));
     let guild = Association::of(NUMBER, "Sample Association", hub, mail);
@@ -60,7 +58,7 @@ fn start(mut hub: Knack, has_mail: bool) -> Association {
 }
 
 #[track_caller]
-fn assert_whole(guild: &Association, marta: &mut Browser) {
+fn assert_whole(guild: &Association) {
     Browser::open(&guild.url("/jobs")).sees("Sample Works");
     Browser::open(&guild.url("/c/0FGX-2VFR-0X3G-9AWG-1P8R")).sees("Not revoked");
     Browser::open(&guild.url("/c/Y96D-Z41E-W0HQ-1A41-AX3M")).sees("Revoked");
@@ -69,6 +67,7 @@ fn assert_whole(guild: &Association, marta: &mut Browser) {
     let found = guild.hub.finds("wound care");
     assert_eq!([ADA, BEN].map(|view| found.iter().any(|one| one == view)), [true, false]);
 
+    let mut marta = guild.sign_in_at_work(&guild.work("/hire"), RECRUITER);
     marta.go(&guild.work("/inbox/1")).sees("Eva Sample").follow("Download CV").sees("Ten years of practice.");
     marta.go(&guild.work("/hire")).sees("State the pay.");
     marta.go(&guild.work("/hire/1")).sees("Verified by Sample School");
@@ -79,8 +78,8 @@ fn assert_whole(guild: &Association, marta: &mut Browser) {
 #[virtual_time]
 fn its_colleagues_and_members_come_back_with_what_they_had() {
     let _app = phone::install_app();
-    let guild = start(unpacked("homes.tar.gz", "association"), true);
-    assert_whole(&guild, &mut guild.sign_in_at_work(&guild.work("/hire"), RECRUITER));
+    let guild = start(unpacked("homes.tar.gz", "association"));
+    assert_whole(&guild);
     let token = format!("Bearer {MARTAS_TOKEN}");
     for (path, name, value) in
         [("/hire", "cookie", MARTAS_SESSION), ("/api/v1/saved-jobs", "authorization", token.as_str())]
@@ -96,7 +95,7 @@ fn its_colleagues_and_members_come_back_with_what_they_had() {
     let eva = running("homes.tar.gz", "eva");
     let reply = until("the reply arrives", || eva.json(&["inquiry", "show", "1"])["letters"].get(1).cloned());
     assert_eq!(reply["text"], "This waited at the hub.");
-    eva.json(&["import", OPEN_CODE]);
+    guild.mail.collect(&eva, OPEN_CODE, "dan@example.org");
     until("the open certificate is collected", || eva.json(&["credentials"]).get(0).cloned());
 
     let mut fay = Browser::open(&guild.url("/app/home"));
@@ -115,10 +114,8 @@ fn its_replica_is_restored_with_what_only_the_journal_has() {
     fs::write(&phrase, "hotel naive smile timber taxi elder renew").expect("written");
     let report = hub.json(&["node", "restore", &folder, "--passphrase-file", &phrase]);
     assert_eq!(report["journal_until"], "2027-01-08T10:05:48.713Z");
-    let guild = start(hub, false);
-    let mut marta = Browser::open(&guild.work("/hire"));
-    marta.fill("mail", RECRUITER).fill("Password", "four sample words here").proceed();
-    assert_whole(&guild, &mut marta);
+    let guild = start(hub);
+    assert_whole(&guild);
 }
 
 #[test]

@@ -16,7 +16,6 @@ static SAMPLES: Release = Release {
     seconds_back: OnceLock::new(),
     outputs: 24,
     commands: 0,
-    methods: 0,
 };
 
 #[test]
