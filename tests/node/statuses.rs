@@ -61,9 +61,6 @@ fn a_stapled_status_spares_the_issuer_the_question() {
     assert_eq!((check(&result, "unrevoked"), check(&result, "fresh")), (&json!("PASS"), &json!("PASS")));
     assert_eq!((&result["verified"], &result["holder"]), (&json!(true), &json!(holder.did())), "{report:#}");
     assert_eq!(report["fetched"], json!([]), "nothing was lacking");
-    // Nor is anybody asked when it is allowed and there is no need.
-    let (result, _) = search(&seeker, &["--fetch"]);
-    assert_eq!(result["verified"], true);
     assert_eq!(site.asked().len(), asked, "{:?}", site.asked());
 
     // A holder who learns of the revocation stops publishing its claims, which are all that she has.
@@ -75,6 +72,24 @@ fn a_stapled_status_spares_the_issuer_the_question() {
         (&status["published_until"], &status["removed"]),
         (&Value::Null, &json!(["Systems programming"]))
     );
+}
+
+#[test]
+#[virtual_time]
+fn a_stapled_status_shows_its_time_and_fetching_gets_past_it() {
+    let site = Site::keyed();
+    site.publish_status(false, now().minus_ms(120_000));
+    let (_holder, seeker) = scene(&site);
+    site.publish_status(true, now());
+    let (result, report) = search(&seeker, &[]);
+    assert!(result["verified"] == true && report["status_as_of"].is_string(), "{report:#}");
+    seeker.json(&["shortlist", "add", "1"]);
+    assert_ne!(seeker.json(&["shortlist", "list"])[0]["skills"], json!([]));
+
+    let (result, report) = search(&seeker, &["--fetch"]);
+    assert!(reason(&result, "unrevoked") == "revoked" && report["status_as_of"].is_null(), "{report:#}");
+    let listed = &seeker.json(&["shortlist", "list"])[0];
+    assert!(listed["skills"] == json!([]) && reason(listed, "unrevoked") == "revoked", "{listed:#}");
 }
 
 #[test]

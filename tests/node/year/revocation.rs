@@ -43,10 +43,11 @@ fn an_earlier_search_shows_the_verdict_and_the_people_of_now() {
     let [ada, bea, cleo, dora] = ["ada", "bea", "cleo", "dora"].map(|name| guild.electrician(name));
     guild.certify(SCHOOL, &ada, &COURSE);
     for member in [&bea, &cleo, &dora] {
+        member.json(&["profile", "--claim", SKILL]);
         member.json(&["publish"]);
     }
     settle();
-    desk.go(&format!("{WORK}/find")).fill("Job title or skills", "electrician").press("Search");
+    desk.go(&format!("{WORK}/find")).fill("Job title or skills", SKILL).press("Search");
     desk.sees("4 people").sees(VERIFIED);
     let people = [&ada, &bea, &cleo, &dora].map(|one| format!("person={}", one.view())).join("&");
     let screens = [format!("{WORK}/find/1"), format!("{WORK}/find/1/compare?{people}")];
@@ -103,7 +104,9 @@ fn an_employers_own_node_shows_the_verdict_of_now_or_its_time() {
     world::advance(1);
     let row = listed(&employer);
     assert!(row["checks"][0]["unrevoked"] == "FAIL" && !is_proven(row.clone()), "{row:#}");
-    let export = employer.run(&["shortlist", "export", "--as", "csv"]).ok().stdout;
+    let file = employer.file("shortlist.csv");
+    employer.run(&["shortlist", "export", "--as", "csv", "--out", &file]).ok();
+    let export = fs::read_to_string(file).expect("an export");
     assert!(export.contains("revoked") && !export.contains(&format!("{SKILL} (")), "{export}");
     assert_eq!(employer.json(&["score", "show", "1"])["result"]["verified"], false);
 }
@@ -185,6 +188,27 @@ fn switching_a_link_off_hides_the_name_and_no_revocation() {
 
 #[test]
 #[virtual_time]
+fn an_erasure_neither_hides_a_revocation_nor_looks_like_one() {
+    let (guild, mut console) = Association::found();
+    guild.open_workspace(&mut console, SCHOOL, TEACHER, true);
+    for (name, heading) in [("ada", "<h1>Revoked"), ("bea", "<h1>This link does not work")] {
+        let member = guild.electrician(name);
+        let pickup = guild.certify(SCHOOL, &member, &COURSE);
+        if name == "ada" {
+            guild.school_does("revoke", name);
+        }
+        member.run(&["node", "erase", "--yes", "--wait", "30s"]);
+        settle();
+        let shown = || page(&pickup["check"]["url"]).1;
+        assert!(shown().contains(heading) && !shown().contains("Sample"), "{name}: {}", shown());
+        guild.run_at(SCHOOL, &["issuer", "pickup", "revoke", &pickup["number"].to_string(), "--erase"]).ok();
+        settle();
+        assert!(shown().contains(heading), "{name}: {}", shown());
+    }
+}
+
+#[test]
+#[virtual_time]
 fn whatever_a_hosted_school_issues_can_be_revoked() {
     let (guild, mut console) = Association::found();
     let mut school = guild.open_workspace(&mut console, SCHOOL, TEACHER, true);
@@ -232,7 +256,7 @@ fn an_accepted_site_vouches_for_itself_until_it_is_removed() {
     guild.hub.json(&["trust", "remove", SITE]);
     world::sleep(MOMENT);
     assert!(!desk.go(&format!("{WORK}/find/1")).sees(of_academy).text().contains(of_site));
-    guild.mail.read(&address(0), "no longer accepts");
+    assert!(guild.mail.read(&address(0), "no longer confirmed").text.contains("accepts"));
 }
 
 #[test]
@@ -274,7 +298,7 @@ fn an_open_app_shows_what_is_published_revoked_and_hidden() {
     let mut phone = guild.join(cook);
     phone.press("E-mail me new jobs every week");
     hiring::post(&mut desk);
-    phone.go(&format!("{APP}/profile")).fill("Town", "Bristol, GB").proceed();
+    phone.go(&format!("{APP}/profile")).fill("Town", "Bradford, GB").proceed();
     phone.go(&format!("{APP}/courses")).follow("Enrol").fill("Your name", &name(cook)).proceed();
     settle();
     let enrolment = platform.send("enrolments", None).1["enrolments"][0]["id"].clone();

@@ -287,8 +287,14 @@ impl OpenHome {
 
     /// Revokes, then deletes what names the person. The status entries stay.
     pub(crate) fn erase_pickup(&mut self, number: u64) -> Result<PickupRow, Error> {
+        let stays_true = self.is_erasure_requested(number)?
+            && self.pickup_mark(&self.pickup_record(number)?, &Purpose::Revocation)?.is_none();
         self.revoke_pickup(RevokePickup { number, reason: None })?;
         let mut record = self.pickup_record(number)?;
+        // The QR code on her paper must not read "Revoked" only because she has asked for erasure.
+        if stays_true {
+            self.mark_check_links(&record, &Purpose::Revocation, None)?;
+        }
         if let Some(share) = record.share.take().map(|id| self.store.shares().get(id)).transpose()?.flatten()
         {
             self.end_own_share(share)?;
