@@ -334,8 +334,8 @@ impl Node {
 
     /// Answers the body of the extension `hub`, or of `POST /hub/1`.
     pub(in crate::node) async fn answer_hub(&mut self, from: &Contact, bytes: &[u8], requester: Requester) {
-        if matches!(requester, Requester::Peer(_)) {
-            self.notice_arrival(&from.node);
+        if !matches!(requester, Requester::Workspace(_)) {
+            self.notice_arrival(&from.node, bytes);
         }
         let Some(server) = &mut self.hub_server else { return };
         let rows = self.own.store.changes();

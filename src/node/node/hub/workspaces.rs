@@ -165,11 +165,18 @@ impl Node {
         Ok(())
     }
 
-    /// A paused workspace's node key on the network shows that its backup was restored on another server.
-    pub(super) fn notice_arrival(&mut self, node: &NodeId) {
-        let Some(id) = self.hub_server.as_ref().and_then(|server| server.awaited.get(node).cloned()) else {
+    /// A paused workspace's node key on the network shows that its backup was restored on another server. Over HTTPS,
+    /// only an order's signature shows the key.
+    pub(super) fn notice_arrival(&mut self, from: &NodeId, request: &[u8]) {
+        let Some(server) = self.hub_server.as_ref().filter(|server| !server.awaited.is_empty()) else {
             return;
         };
+        // The orders that fetch messages are small, so large ones are not decoded twice.
+        let signer = match wire::decode::<Request>(request, 2 * MAILBOX_ERASURE_BYTES_MAX) {
+            Ok(Request::Order(order)) => NodeId::of(&order.body().signer),
+            _ => from.clone(),
+        };
+        let Some(id) = server.awaited.get(from).or(server.awaited.get(&signer)).cloned() else { return };
         let noted = self.change_register(|home| home.note_arrival(&id));
         if let Err(error) = self.own.commit(noted) {
             tracing::warn!(%error, id, "a workspace's move was not recorded");
