@@ -54,6 +54,23 @@ impl Shortlist {
         self.0.execute(sql, row)
     }
 
+    /// Whom the entries name that come from a search, and not from a conversation.
+    #[doc(hidden)]
+    pub fn found_holders(&self) -> Result<Vec<String>, StoreError> {
+        self.0.column("select holder from shortlist where inquiry is null", [])
+    }
+
+    /// Deletes such an entry, and says whether there was one. It writes nothing otherwise.
+    #[doc(hidden)]
+    pub fn remove_found(&self, holder: &str) -> Result<bool, StoreError> {
+        const ROW: &str = "shortlist where holder = ?1 and inquiry is null";
+        let is_listed: bool = self.0.scalar(&format!("select exists (select 1 from {ROW})"), [holder])?;
+        if is_listed {
+            self.0.execute(&format!("delete from {ROW}"), [holder])?;
+        }
+        Ok(is_listed)
+    }
+
     /// Makes a holder's entry last as long as the conversation that it comes from.
     #[doc(hidden)]
     pub fn follow(&self, holder: &str, inquiry: u64) -> Result<(), StoreError> {

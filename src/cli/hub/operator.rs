@@ -248,7 +248,8 @@ impl Remove {
             data!("removed {}", self.mailbox);
             if is_member {
                 screen.say("hosted employers and schools erase this member too, and the check links of their certificates end");
-                screen.say("hosted issuers keep the name in their registers, and are asked; other organisations are not reached");
+                screen.say("hosted issuers keep the name in their registers, and are asked");
+                screen.say("projects, staff maps and organisations that you do not host are not reached");
             }
             tell(&decided, screen);
         });

@@ -375,7 +375,7 @@ methods! {
     SettleErasedMembers "privacy.settle_erased_members" { id: String, done: Vec<PublicKey> } -> Vec<ErasedMember>
         where Computer, Internal => |home, p| home.settle_erased_members(&p.id, &p.done);
     EraseMember "privacy.erase_member" (ErasedMember) -> () where Computer, Internal => |home, p| home.erase_member(&p.0);
-    /// The pseudonyms in the last query and among the matches of saved jobs.
+    /// The pseudonyms of which searches have left something.
     ListFoundViews "privacy.found_views" {} -> Vec<PublicKey> where Computer, Internal => |home, _| home.found_views();
     /// At a hub: those of them that are withdrawn, with their ceilings.
     FindWithdrawn "privacy.find_withdrawn" (Vec<PublicKey>) -> Vec<(PublicKey, u64)> where Computer, Internal

@@ -166,6 +166,7 @@ impl Scene {
             .press("Search")
             .sees(INTRODUCTION);
         guild.run_at(AGENCY, &["query", "electrician"]).ok();
+        guild.run_at(AGENCY, &["shortlist", "add", "1", "2"]).ok();
         union.run_at(CLINIC, &["query", "electrician"]).ok();
 
         let link = |issuer, person: &str| {
@@ -228,9 +229,12 @@ impl Scene {
         for (hub, employer) in [(&self.guild, AGENCY), (&self.union, CLINIC)] {
             let kept = ["1", "2"].map(|rank| hub.run_at(employer, &["score", "show", rank]));
             if kept.iter().filter(|shown| shown.code == Some(0)).count() != 1 {
-                faults.push(format!("the last query of {employer} is not the bystander alone: {kept:?}"));
+                let codes = kept.map(|shown| shown.code);
+                faults.push(format!("the last query of {employer} is not the bystander alone: {codes:?}"));
             }
         }
+        let listed = self.guild.run_at(AGENCY, &["shortlist", "list"]).ok().json();
+        faults.extend((listed.as_array().map(Vec::len) != Some(1)).then(|| format!("shortlist: {listed}")));
         let declined = self.employers[1].go(&self.guild.work("/inbox/1")).text();
         faults.extend(declined.contains("Skills concerned").then_some(declined));
 
@@ -261,9 +265,9 @@ impl Scene {
                 .to_owned()
         };
         let mut school = self.guild.sign_in_at_work(&asked(TEACHER), TEACHER);
-        school.follow(&format!("{}, Safe Wiring", GRADUATE[0])).press("Delete the entry");
+        school.follow(&format!("{} , Safe Wiring", GRADUATE[0])).press("Delete the entry");
         let mut console = self.guild.console_at(&asked(OFFICE));
-        console.sees("ask you to delete").follow(&format!("{LISTED}, ")).press("Keep the entry");
+        console.sees("ask you to delete").follow(&format!("{LISTED} , ")).press("Keep the entry");
         assert!(
             !console.go(&self.guild.work("/recipients")).sees(LISTED).text().contains("ask you to delete")
         );

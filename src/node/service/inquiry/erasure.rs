@@ -115,7 +115,8 @@ impl OpenHome {
 
     /// The pseudonyms of which searches have left a summary here.
     pub(crate) fn found_views(&self) -> Result<Vec<PublicKey>, Error> {
-        let matched = self.store.saved_jobs().matched_views()?;
+        let matched =
+            [self.store.saved_jobs().matched_views()?, self.store.shortlist.found_holders()?].concat();
         let mut views = BTreeSet::from_iter(matched.iter().filter_map(|view| view.parse::<PublicKey>().ok()));
         views.extend(self.queried_views()?);
         Ok(views.into_iter().collect())
@@ -137,12 +138,14 @@ impl OpenHome {
         self.forget_withdrawn(&withdrawn)
     }
 
-    /// Deletes withdrawn summaries from saved jobs and the last query, and commits. Each view comes with its ceiling.
+    /// Deletes withdrawn summaries from all that searches have left, and commits. Each view comes with its ceiling.
     pub(crate) fn forget_withdrawn(&mut self, withdrawn: &[(PublicKey, u64)]) -> Result<(), StoreError> {
         let mut has_any = false;
         for (view, ceiling) in withdrawn {
             has_any |=
                 self.store.saved_jobs().forget(view, *ceiling)? | self.drop_result_of(view, *ceiling)?;
+            // An entry with a presentation names her DID instead.
+            has_any |= self.store.shortlist.remove_found(view.did().as_str())?;
         }
         self.erasures.has_stale_copies |= has_any;
         if has_any { self.store.flush_erased() } else { Ok(()) }

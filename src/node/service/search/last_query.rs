@@ -323,13 +323,11 @@ impl OpenHome {
             let has_proofs = |summary: Signed<Summary>| !summary.body().content().proofs().is_empty();
             let loses_summary =
                 row.view.is_some_and(|view| views.contains(&view)) && row.summary().is_some_and(has_proofs);
-            if view.is_some() {
-                (row.result, row.statement_end, row.presented) = (None, None, None);
-            }
             if loses_summary {
                 (row.view, row.summary, row.unexplained) = (None, None, None);
             }
             if view.is_some() || loses_summary {
+                (row.result, row.statement_end, row.presented) = (None, None, None);
                 let name = row_name(rank);
                 self.store.replace_query_values(&name, vec![named(&name, &row)])?;
             }
