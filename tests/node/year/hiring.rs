@@ -13,7 +13,7 @@ const VISITOR: usize = MEMBERS;
 const HIRED: usize = 8;
 const STAYS: usize = 13;
 const WITHDRAWS: usize = 6;
-/// The cooks and the welders, who get a request on day 50 and never answer it.
+/// The cooks and the welders, who get an agency's request on day 50 and never answer it.
 const IGNORING: [usize; 8] = [3, HIRED, STAYS, 18, 4, 9, 14, 19];
 const TITLE: &str = "Canteen Cook";
 const ADVERT: &str =
@@ -77,14 +77,16 @@ impl Association {
         drop(phone);
 
         self.advance_to(50);
+        let mut agency = self.open_workspace(&mut self.console(), "Sample Agency", "otto@example.org", false);
         for (title, skill) in
             [("Line Cook", "use cooking techniques"), ("Welder", "operate welding equipment")]
         {
             let advert = format!("{title}\nLocation: Leeds, United Kingdom\n\nRequirements:\n- {skill}\n");
-            let mut desk = self.sign_in_at_work(&format!("{WORK}/hire/new"), RECRUITER);
-            desk.fill("Job advert", &advert).press("Read the advert").press("Save and find matches");
+            agency.go(&format!("{WORK}/hire/new")).fill("Job advert", &advert);
+            agency.press("Read the advert").press("Save and find matches");
             for _ in 0..IGNORING.len() / 2 {
-                desk.follow("Jobs")
+                agency
+                    .follow("Jobs")
                     .follow(title)
                     .follow("Matches")
                     .press("Contact")

@@ -229,7 +229,8 @@ fn an_employers_own_node_and_its_applicant_both_get_e_mails() {
     phone.fill("#address", &address(3)).proceed();
     guild.enter_code(&mut phone, 3);
     phone.fill("Your name", &name(3));
-    assert_eq!(guild.mails_after(AGENT, || _ = phone.press("Send my application")), 1);
+    // She repeats her application in its conversation, which the hub takes for a reply.
+    assert_eq!(guild.mails_after(AGENT, || _ = phone.press("Send my application")), 2);
     assert_eq!(guild.mails_after(&address(3), || _ = employer.json(&["message", "1", "Tuesday?"])), 1);
 
     // Somebody without a mailbox writes directly, so the hub sees nothing of it.
