@@ -229,7 +229,7 @@ test("a licence is confirmed on request, and the credential says what was checke
   await sheSees("/licence", /has confirmed your licence/);
   await sheSees("/profile", /licence seen by Sample Guild/);
   const [{ id }] = await homes.nurse.ask("credential", "list");
-  assert.match(printed(homes.nurse, "credential", "export", id), /That the holder is this person was not checked\. Sample Guild is not the licensing body/);
+  assert.match(printed(homes.nurse, "credential", "export", id), /That the holder is the person named on it was not checked\. Sample Guild is not the licensing body/);
   let seen = "";
   await eventually(async () => {
     seen = JSON.stringify(await homes.nurse.ask("publish", "--proofs")) + printed(homes.hospital, "query", "wound care");
