@@ -214,7 +214,7 @@ test("a portfolio keeps what issuers confirm apart from a self-issued licence an
   await office.getByRole("button", { name: "Issue the reference" }).click();
   await office.getByRole("button", { name: "Send the e-mail" }).click();
   await until(office, office.getByText("E-mail sent", { exact: true }));
-  const reference = readdirSync(inbox).map((name) => join(inbox, name)).find((file) => mails.every((mail) => mail.file !== file)) ?? "";
+  const reference = readdirSync(inbox).map((name) => join(inbox, name)).find((file) => file !== mailTo(1).file && readFileSync(file, "utf8").includes("X-RcptTo: student1@")) ?? "";
   await school.down();
   await assert.rejects(student.ask("import", reference), { code: 6, stdout: /"at_hub": true/ });
 

@@ -67,7 +67,7 @@ fn strangers_get_nothing_by_her_link_and_she_keeps_her_licence_under_a_private_a
     let link = guild.mail.read(AT_WORK, &guild.name).link("~").to_owned();
 
     let mut stranger = guild.sign_in(&link, 1);
-    stranger.press("Collect my certificate").sees(PROVE).sees("d…@clinic.example");
+    stranger.press("Collect my certificate").sees(PROVE).sees("d***@clinic.example");
     for guess in [WRONG, "1", "1111-1111-1111"] {
         stranger.fill("Code from the e-mail", guess).expect_refusal().proceed().sees("This is not the code");
     }

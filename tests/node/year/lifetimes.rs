@@ -3,7 +3,6 @@
 use axum::http::Request;
 use knackmesh_client::lifetimes::last_day;
 use knackmesh_node::language::Language;
-use serde_json::json;
 
 use super::{mail::Mail, *};
 use crate::badge_site::{BadgeSite, SITE};

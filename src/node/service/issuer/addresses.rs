@@ -166,5 +166,5 @@ impl OpenHome {
 /// Enough of an address for its owner to recognise it.
 pub(super) fn masked(address: &str) -> String {
     let (name, domain) = address.split_once('@').unwrap_or_default();
-    format!("{}…@{domain}", String::from_iter(name.chars().take(1)))
+    format!("{}***@{domain}", String::from_iter(name.chars().take(1)))
 }
