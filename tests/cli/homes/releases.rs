@@ -198,6 +198,10 @@ impl Release {
                         bytes.clone_from(before);
                     }
                 }
+                // An e-mail that waits for its next try is dated by the clock.
+                if let Some((at, before)) = now.pointer_mut("/3/mail/at").zip(then.pointer("/3/mail/at")) {
+                    at.clone_from(before);
+                }
                 // 0.3.0 counted contacted people as matches too.
                 for path in ["/0/counts", "/job/counts"] {
                     if let Some(counts) = now.pointer_mut(path).filter(|_| self.version == "0.3.0") {

@@ -101,8 +101,7 @@ fn its_colleagues_and_members_come_back_with_what_they_had() {
     let mut fay = Browser::open(&guild.url("/app/home"));
     fay.fill("Your e-mail address", FAY).press("Send me a code");
     fay.fill("Code from the e-mail", guild.mail.read(FAY, "code").code()).proceed();
-    fay.sees("You can be found until").go(&guild.url("/app/profile"));
-    assert!(fay.text().to_lowercase().contains("florist"), "{}", fay.text());
+    fay.sees("You can be found until").follow("My profile").sees("flower and garden specialised seller");
 }
 
 #[test]
