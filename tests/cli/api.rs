@@ -199,10 +199,10 @@ fn answers_are_as_described_and_as_commands_print_them() {
     assert_eq!(own.get("collections")[0]["achievement"], "Induction");
     assert_eq!(theirs.get("pickups/1")["holder"], did);
     assert_eq!(theirs.refused("post", "pickups/1/revoke", &json!({})).1["error"]["code"], "no_status");
+    assert_eq!(theirs.get("pickups")["rows"], clinic.json(&["issuer", "pickup", "list"]));
     let certificate = json!({ "name": "Bea", "email": "bea@example.org", "achievement": "Induction", "issuer_name": "Clinic" });
     theirs.call("post", "pickups", &json!({ "certificates": [certificate] }));
     assert_eq!(theirs.call("post", "pickups/2/revoke", &json!({}))["state"], "revoked");
-    assert_eq!(theirs.get("pickups")["rows"], clinic.json(&["issuer", "pickup", "list"]));
     theirs.call("post", "organisation", &json!({ "name": "Clinic", "contact": "data@clinic.example" }));
     let advert = "Paramedic\n\nRequirements:\n- first aid\n\nSalary: EUR 3,000 a month\n";
     let posting = json!({ "posting": theirs.call("post", "postings", &json!({ "advert": advert }))["key"] });

@@ -43,7 +43,7 @@ fn an_earlier_search_shows_the_verdict_and_the_people_of_now() {
     let [ada, bea, cleo, dora] = ["ada", "bea", "cleo", "dora"].map(|name| guild.electrician(name));
     guild.certify(SCHOOL, &ada, &COURSE);
     for member in [&bea, &cleo, &dora] {
-        member.json(&["profile", "--claim", SKILL]);
+        member.json(&["profile", "--claim", &format!("{SKILL}=3")]);
         member.json(&["publish"]);
     }
     settle();
