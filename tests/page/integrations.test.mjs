@@ -29,7 +29,7 @@ test("curl and a token post a course, record a pass, keep the roll and poll for 
   const page = await chromium.newPage({ locale: "en-GB" });
   await page.goto(student.page);
   await eventually(async () => (await student.ask("course", "list")).length);
-  await page.goto(new URL("/courses", student.page).href);
+  await page.goto(new URL("/courses", page.url()).href);
   await page.getByRole("link", { name: /^Enrol/ }).click();
   await page.getByLabel("Your name").fill("Maren Sample");
   await page.getByLabel("Your e-mail address").fill("maren@example.org");
