@@ -226,7 +226,7 @@ fn removing_an_owner_with_a_backup_leads_to_a_new_key_and_hiring_goes_on() {
         .press("Ask for a new key");
     console.follow("Overview").follow(HOSPITAL).tick("stolen key").proceed();
     settle();
-    assert!(guild.mail.read(&address(MEMBERS), "Your application").text.contains("not a decision"));
+    assert!(guild.mail.read(&address(MEMBERS), "new message").text.contains("not a decision"));
     desk.follow("Jobs").sees("Sign in");
     let mut desk =
         guild.sign_in_at_work(guild.mail.read(RECRUITER, "key was replaced").link("/key"), RECRUITER);
