@@ -132,6 +132,7 @@ test("moved to its own server, it keeps its identity, its links and its conversa
   await eventually(async () => (await marta.get("/workspace")).text.includes("Only the copy on this hub"));
   assert.match((await marta.post("/workspace/close", { confirm: "sample hospital" })).text, /The workspace is deleted/);
   assert.ok(!existsSync(join(guild.folder, "workspaces", marta.id)));
+  assert.match(await setting.mail("marta@example.org"), /Printed links keep working/);
   assert.equal(identity(home.folder), before);
   const moved = new Visitor(setting, url);
   assert.equal((await new Visitor(setting, url).signIn("priya@example.org")).path, "/hire");
