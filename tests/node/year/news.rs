@@ -233,16 +233,24 @@ fn an_employers_own_node_and_its_applicant_both_get_e_mails() {
     assert_eq!(guild.mails_after(AGENT, || _ = phone.press("Send my application")), 2);
     assert_eq!(guild.mails_after(&address(3), || _ = employer.json(&["message", "1", "Tuesday?"])), 1);
 
-    // Somebody without a mailbox writes directly, so the hub sees nothing of it.
-    let mut guest = Knack::new("guest");
-    guest.json(&["node", "config", "set", "network.upnp", "false"]);
-    guest.json(&["node", "config", "set", "fetch.allow_loopback", "true"]);
-    guest.json(&["join", "https://localhost:8443"]);
-    guest.up(&[]);
-    world::sleep(HOUR / 6);
-    guest.json(&["job", "apply", "Line Cook", "--send", "--name", "Sample Guest", "--contact", &address(4)]);
+    // Somebody without a hub replies directly, so the hub sees nothing of it.
+    let mut candidate = Knack::new("candidate");
+    candidate.json(&["node", "config", "set", "network.upnp", "false"]);
+    candidate.json(&["profile", "--claim", "rust=3"]);
+    candidate.up(employer.listen());
+    settle();
+    candidate.json(&["publish"]);
+    settle();
+    assert_eq!(employer.finds("rust"), [candidate.view()]);
+    employer.json(&["inquiry", "send", "1", "--role", "Tester"]);
     world::sleep(HOUR);
-    assert_eq!(guild.mails_after(AGENT, || _ = guest.json(&["message", "1", "Any news?"])), 1);
+    for reply in [&["accept", "1", "--contact", "sam@example.org"][..], &["message", "1", "Any news?"]] {
+        assert_eq!(
+            guild.mails_after(AGENT, || _ = candidate.json(&[&["inquiry"], reply].concat())),
+            1,
+            "{reply:?}"
+        );
+    }
 }
 
 #[test]
