@@ -73,13 +73,17 @@ fn copy_of(run: impl Fn(&[&str]) -> Outcome) -> Knack {
     copy
 }
 
-/// Writes a credential that is dated a year back, and returns its file.
+/// Writes a credential that is dated a year back and cannot be revoked, and returns its file.
 fn backdate(copy: &Knack, holder: &Knack, skill: &str) -> String {
     let mut order = IssueOrder::new(holder.did().parse().expect("a DID"), vec![skill.to_owned()], Level::MIN);
     order.awarded = Some(now().minus_ms(365 * 86_400_000));
-    let reply =
-        world::block_on(Client::open(copy.home()).expect("a home").request(Request::Issue(Box::new(order))));
+    let client = Client::open(copy.home()).expect("a home");
+    let reply = world::block_on(client.request(Request::Issue(Box::new(order))));
     let Ok(Reply::Issued(credential)) = reply else { panic!("{reply:?}") };
+    let mut document: serde_json::Map<String, Value> = serde_json::from_str(&credential).expect("JSON");
+    document.retain(|name, _| !["id", "credentialStatus", "proof"].contains(&name.as_str()));
+    let order = serde_json::from_value(json!({ "document": document })).expect("an order");
+    let credential = world::block_on(client.issuer().sign(order)).expect("signed");
     fs::write(holder.file("backdated.json"), credential).expect("written");
     holder.file("backdated.json")
 }
