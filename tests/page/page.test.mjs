@@ -155,10 +155,12 @@ test("somebody joins by an invitation, and saves a backup that can be restored",
     await shot(page, "settings");
     await page.getByLabel("Passphrase", { exact: true }).fill("insecure passphrase for tests");
     await page.getByLabel("Repeat the passphrase").fill("insecure passphrase for tests");
+    await page.getByText("You have no backup yet").waitFor();
     const saving = page.waitForEvent("download");
     await page.getByRole("button", { name: "Download a backup" }).click();
     const saved = join(late.folder, "knack-backup.age");
     await (await saving).saveAs(saved);
+    await page.getByText("You have no backup yet").waitFor({ state: "detached" });
     const phrase = join(late.folder, "phrase");
     writeFileSync(phrase, "insecure passphrase for tests\n");
     const restored = knack(join(late.folder, "restored"), ["restore", saved, "--passphrase-file", phrase]);
