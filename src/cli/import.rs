@@ -22,7 +22,8 @@ use crate::{
 /// Import your CV, credentials and badges
 ///
 /// Authentic credentials about your DID are stored, each credential of a bundle separately. Importing publishes
-/// nothing, and contacts no server without --fetch or a configured language model.
+/// nothing. Without --fetch or a configured language model, it contacts only the hub that serves the status of a
+/// credential for your DID.
 /// A badge that is bound to an e-mail address (give it with
 /// --email) or to nobody adds its title as self-declared, until `knack hub confirm-licence` has it confirmed.
 /// From a CV only occupations, licences and skills

@@ -386,6 +386,7 @@ impl Wallet<'_> {
                 debug!(%error, "the status of a certificate was not fetched");
             }
         }
+        self.refresh_stale().await?;
         Ok(collected)
     }
 

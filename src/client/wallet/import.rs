@@ -208,6 +208,8 @@ impl<'a> Importer<'a> {
         if let Some(fetcher) = &self.fetcher {
             let on_fetch = |event: Fetching<'_>| (self.on_progress)(Progress::Fetching(event));
             source::fetch_one(&piece.text, STATUS_AGE_DEFAULT_MS, fetcher, &on_fetch).await?;
+        } else {
+            self.wallet.fetch_hosted_status(&piece.text).await?;
         }
         let email = self.options.email.clone();
         let order = ImportOrder { name: piece.name.clone(), text: piece.text.clone(), email };

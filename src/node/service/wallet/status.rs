@@ -20,7 +20,7 @@ impl OpenHome {
     /// One credential for each set of lists.
     pub(crate) async fn stale_credentials(&mut self) -> Result<Vec<(String, String, bool)>, Error> {
         let (hubs, mut seen) = (self.hub_urls()?, BTreeSet::new());
-        if hubs.is_empty() {
+        if hubs.is_empty() && self.has_large_wallet()? {
             return Ok(Vec::new());
         }
         let mut all: Vec<Credential> = self.own_and_copies()?.into_iter().map(|(_, one)| one).collect();
@@ -30,11 +30,12 @@ impl OpenHome {
         });
         self.recall(&all).await?;
         let (verifier, vouching) = (self.verifier(), self.vouching());
+        let own = self.identity.root.did();
         let row = |one: &Credential| {
             (
                 one.id().to_string(),
                 one.text().to_owned(),
-                !safe_needs(one, &verifier, &hubs, &vouching).is_empty(),
+                one.subject() == Some(&own) || !safe_needs(one, &verifier, &hubs, &vouching).is_empty(),
             )
         };
         Ok(all.iter().filter(|one| one.status_checks(&verifier).fresh != Check::Pass).map(row).collect())
