@@ -67,6 +67,7 @@ pub mod staff_map;
 pub mod vault;
 
 pub mod enrolment;
+pub mod forget;
 pub mod recovery;
 
 pub mod copies;

@@ -398,10 +398,13 @@ fn an_undelivered_acceptance_is_not_held_against_the_firm_and_fails_in_the_end()
 #[test]
 #[virtual_time]
 fn an_inquiry_after_a_withdrawal_is_dropped_and_looks_like_a_silent_decline() {
-    let [firm, candidate] = asked();
+    let [mut firm, candidate] = asked();
     assert!(candidate.json(&["decline", "1"])["delivery"].is_null());
-    candidate.json(&["withdraw"]);
+    // A firm that has heard of the withdrawal has no result to ask.
+    firm.stop();
+    candidate.run(&["withdraw"]);
     firm.json(&INQUIRE);
+    join(&mut firm, &candidate);
     for number in ["1", "2"] {
         sees(&firm, &["inquiries", number], "/delivery/state", "delivered");
         sees(&firm, &["inquiries", number], "/state", "waiting");

@@ -2,8 +2,8 @@
 
 use knackmesh_protocol::{
     extension,
+    forget::{Forget, Forgotten},
     id::Id,
-    recall::{Forget, Forgotten},
 };
 use tokio::time::timeout;
 use tracing::debug;

@@ -1,8 +1,8 @@
 //! What singles the owner out, exports of personal data, and erasing everything.
 
 use knackmesh_protocol::{
+    forget::Forget,
     key::PublicKey,
-    recall::Forget,
     skill::SkillId,
     summary::{Content, Identifier},
     text::counted,

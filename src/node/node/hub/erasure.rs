@@ -3,6 +3,7 @@
 use knackmesh_protocol::{
     enrolment::Enrol,
     extension::Envelope,
+    forget::{Forget, Forgotten},
     hub::{
         moderation::{Measure, Ruled, Ruling},
         request::Stored,
@@ -11,7 +12,6 @@ use knackmesh_protocol::{
     id::NodeId,
     key::PublicKey,
     peer::Index,
-    recall::{Forget, Forgotten},
     reissue::Reissue,
 };
 use tracing::warn;

@@ -7,6 +7,7 @@ use std::collections::BTreeMap;
 use knackmesh_protocol::{
     copies::{Copies, GetCopies, Original},
     extension::{self, Envelope},
+    forget::Forget,
     hub::{
         request::{Action, Push, Stored},
         sealed::{Body, Sealed},
@@ -15,7 +16,6 @@ use knackmesh_protocol::{
     key::PublicKey,
     message::{Refusal, Request, Response},
     peer::{ChannelId, Contact, Group, Identity, Input, Output},
-    recall::Forget,
     reissue::{Reissue, Reissued},
 };
 use tracing::warn;

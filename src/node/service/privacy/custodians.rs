@@ -4,11 +4,11 @@ use std::collections::BTreeMap;
 
 use knackmesh_protocol::{
     credential::Credential,
+    forget::Forget,
     hub::HubAddress,
     id::{Id, NodeId},
     letter::Tidings,
     limits::LETTER_DELIVERY_MS,
-    recall::Forget,
     text::shown,
     wire,
 };
