@@ -139,7 +139,7 @@ fn a_remote_job_needs_no_town_and_its_end_sends_no_mail_to_those_who_did_not_ans
     assert_eq!(days("new message"), [vec![4], vec![], vec![]]);
 
     world::advance(31);
-    opens(absent).sees("lapses 30 days after its date for replies");
+    opens(absent).sees("The position has been filled");
 }
 
 impl Association {
