@@ -132,6 +132,6 @@ test("she enrols from a job and passes, and the employer's list says verified; w
   await his.page.getByText("you did not pass, so there is no certificate").waitFor();
   await his.go("/profile");
   assert.doesNotMatch(await his.text(), /Palliative Care/);
-  assert.equal(setting.unread("ben@example.org"), "");
+  assert.match(await setting.mail("ben@example.org"), /you have not passed/);
   await his.close();
 });
