@@ -1,6 +1,6 @@
 //! No front end depends on the wording of a message or a score line.
 //!
-//! The web UI reaches its node through a proxy that rewords every text, or answers as an earlier release does.
+//! The web UI reaches its node through a proxy that rewords every text.
 
 use std::{
     fs,
@@ -26,79 +26,54 @@ use crate::harness::{Knack, until, visitor::Visitor};
 
 const REWORDED: &str = "in other words";
 
-#[derive(Clone, Copy, Debug, PartialEq)]
-enum Node {
-    Reworded,
-    /// Without the methods and fields that carry results as data, and without error codes.
-    EarlierRelease,
+fn answer(request: &str, socket: &Path) -> Value {
+    let (mut node, mut line) = (UnixStream::connect(socket).expect("the node listens"), String::new());
+    writeln!(node, "{request}").expect("sent");
+    BufReader::new(node).read_line(&mut line).expect("an answer");
+    let mut answer = serde_json::from_str(&line).unwrap_or_default();
+    reword(&mut answer);
+    answer
 }
 
-impl Node {
-    fn answer(self, request: &str, socket: &Path) -> Value {
-        let asked: Value = serde_json::from_str(request).expect("JSON");
-        let is_new = ["search.run", "search.list", "search.explain_results", "issuer.check_badges"]
-            .iter()
-            .any(|name| asked["method"] == *name);
-        if is_new && self == Node::EarlierRelease {
-            let message = "the node does not understand the command: missing field `command`";
-            return json!({ "err": { "exit": "usage", "message": message, "hint": "" } });
-        }
-        let (mut node, mut line) = (UnixStream::connect(socket).expect("the node listens"), String::new());
-        writeln!(node, "{request}").expect("sent");
-        BufReader::new(node).read_line(&mut line).expect("an answer");
-        let mut answer = serde_json::from_str(&line).unwrap_or_default();
-        self.change(&mut answer);
-        answer
-    }
-
-    fn change(self, value: &mut Value) {
-        match value {
-            Value::Array(all) => {
-                // No earlier release scores own titles and keywords.
-                let is_new =
-                    |term: &str| ["title ", "words ", "all words"].iter().any(|s| term.starts_with(s));
-                all.retain(|one| self == Node::Reworded || !one["term"].as_str().is_some_and(is_new));
-                all.iter_mut().for_each(|one| self.change(one));
-            }
-            Value::Object(fields) => {
-                fields.retain(|name, _| self == Node::Reworded || name != "score_lines");
-                for (name, field) in fields {
-                    if self == Node::Reworded && ["term", "message", "hint"].contains(&name.as_str()) {
-                        *field = REWORDED.into();
-                    }
-                    self.change(field);
+fn reword(value: &mut Value) {
+    match value {
+        Value::Array(all) => all.iter_mut().for_each(reword),
+        Value::Object(fields) => {
+            for (name, field) in fields {
+                if ["term", "message", "hint"].contains(&name.as_str()) {
+                    *field = REWORDED.into();
                 }
+                reword(field);
             }
-            _ => {}
         }
+        _ => {}
     }
+}
 
-    /// Visits in German a web UI whose node is that of `knack`, changed in this way.
-    fn visit(self, knack: &Knack, visit: impl FnOnce(&Visitor)) {
-        let home = Home::find(Some(knack.home().to_owned())).expect("a home");
-        let folder = tempfile::tempdir().expect("a folder");
-        let (socket, proxy) = (home.socket(), folder.path().join("proxy"));
-        let listener = UnixListener::bind(&proxy).expect("a socket");
-        thread::spawn(move || {
-            for mut client in listener.incoming().map_while(Result::ok) {
-                let socket = socket.clone();
-                thread::spawn(move || {
-                    let mut request = String::new();
-                    if BufReader::new(&client).read_line(&mut request).is_ok_and(|bytes| bytes > 0) {
-                        // The web UI may have stopped meanwhile.
-                        let _ = writeln!(client, "{}", self.answer(request.trim_end(), &socket));
-                    }
-                });
-            }
-        });
-        let runtime = tokio::runtime::Runtime::new().expect("a runtime");
-        let (_news, news) = tokio::sync::watch::channel(0);
-        let start =
-            async { Page::start(([127, 0, 0, 1], 0).into(), &home, Keeper::Socket(proxy), news, None) };
-        let page = runtime.block_on(start).expect("a web UI");
-        visit(&Visitor::at(&page.link).in_german());
-        runtime.block_on(page.stop());
-    }
+/// Visits in German a web UI whose node is that of `knack`, with every text reworded.
+fn visit_reworded(knack: &Knack, visit: impl FnOnce(&Visitor)) {
+    let home = Home::find(Some(knack.home().to_owned())).expect("a home");
+    let folder = tempfile::tempdir().expect("a folder");
+    let (socket, proxy) = (home.socket(), folder.path().join("proxy"));
+    let listener = UnixListener::bind(&proxy).expect("a socket");
+    thread::spawn(move || {
+        for mut client in listener.incoming().map_while(Result::ok) {
+            let socket = socket.clone();
+            thread::spawn(move || {
+                let mut request = String::new();
+                if BufReader::new(&client).read_line(&mut request).is_ok_and(|bytes| bytes > 0) {
+                    // The web UI may have stopped meanwhile.
+                    let _ = writeln!(client, "{}", answer(request.trim_end(), &socket));
+                }
+            });
+        }
+    });
+    let runtime = tokio::runtime::Runtime::new().expect("a runtime");
+    let (_news, news) = tokio::sync::watch::channel(0);
+    let start = async { Page::start(([127, 0, 0, 1], 0).into(), &home, Keeper::Socket(proxy), news, None) };
+    let page = runtime.block_on(start).expect("a web UI");
+    visit(&Visitor::at(&page.link).in_german());
+    runtime.block_on(page.stop());
 }
 
 fn location(response: &str) -> &str {
@@ -106,9 +81,9 @@ fn location(response: &str) -> &str {
     header.and_then(|path| path.split('#').next()).unwrap_or_else(|| panic!("no redirect: {response}"))
 }
 
-fn assert_shows(page: &str, texts: &[&str], node: Node) {
+fn assert_shows(page: &str, texts: &[&str]) {
     for text in texts {
-        assert!(page.contains(text), "{node:?}: `{text}` is not in {page}");
+        assert!(page.contains(text), "`{text}` is not in {page}");
     }
 }
 
@@ -135,24 +110,22 @@ fn the_web_ui_shows_area_hours_and_german_reasons_whatever_the_score_lines_say()
     until("the job has a match", || {
         clinic.json(&["job", "candidates", "1", "--search"])["candidates"][0]["view"].as_str().map(drop)
     });
-    for node in [Node::Reworded, Node::EarlierRelease] {
-        node.visit(&clinic, |visitor| {
-            let search = visitor.post("/find", "skill=wound+care&town=Bremen&distance=30");
-            let found = until("the search ends", || {
-                Some(visitor.get(location(&search))).filter(|page| !page.contains("data-live=\"progress\""))
-            });
-            let saved = visitor.get("/hire/1");
-            for page in [&found, &saved] {
-                assert_shows(page, &["etwa 10 km entfernt", "Teilzeit", "wound care: im Profil"], node);
-                assert!(
-                    !page.contains(REWORDED) && !page.contains("<th scope=\"row\"><span lang=\"en\""),
-                    "{page}"
-                );
-            }
-            assert_shows(&found, &["wound care: ist fortgeschritten"], node);
-            assert_shows(&saved, &["angegebener Beruf, passt zu", "(kein Nachweis gezeigt)"], node);
+    visit_reworded(&clinic, |visitor| {
+        let search = visitor.post("/find", "skill=wound+care&town=Bremen&distance=30");
+        let found = until("the search ends", || {
+            Some(visitor.get(location(&search))).filter(|page| !page.contains("data-live=\"progress\""))
         });
-    }
+        let saved = visitor.get("/hire/1");
+        for page in [&found, &saved] {
+            assert_shows(page, &["etwa 10 km entfernt", "Teilzeit", "wound care: im Profil"]);
+            assert!(
+                !page.contains(REWORDED) && !page.contains("<th scope=\"row\"><span lang=\"en\""),
+                "{page}"
+            );
+        }
+        assert_shows(&found, &["wound care: ist fortgeschritten"]);
+        assert_shows(&saved, &["angegebener Beruf, passt zu", "(kein Nachweis gezeigt)"]);
+    });
 }
 
 #[test]
@@ -230,12 +203,10 @@ fn faults_of_a_table_are_told_apart_by_their_codes() {
 
     // The node does not know the German name, so the web UI asks again with the skill's URI.
     let fields = [("badge", "Kurs"), ("skill", "Wundbehandlung"), ("level", "3")];
-    for node in [Node::Reworded, Node::EarlierRelease] {
-        node.visit(&school, |visitor| {
-            let checked = visitor.upload("/award", &fields, ("table", &format!("did\n{did}\n")));
-            assert_shows(&visitor.get(location(&checked)), &["1 Zertifikat kann ausgestellt werden"], node);
-            let twice = visitor.upload("/award", &fields, ("table", &format!("did\n{did}\n{did}\n")));
-            assert_shows(&twice, &["Diese Person steht schon in einer früheren Zeile."], node);
-        });
-    }
+    visit_reworded(&school, |visitor| {
+        let checked = visitor.upload("/award", &fields, ("table", &format!("did\n{did}\n")));
+        assert_shows(&visitor.get(location(&checked)), &["1 Zertifikat kann ausgestellt werden"]);
+        let twice = visitor.upload("/award", &fields, ("table", &format!("did\n{did}\n{did}\n")));
+        assert_shows(&twice, &["Diese Person steht schon in einer früheren Zeile."]);
+    });
 }

@@ -128,10 +128,14 @@ fn an_alert_names_ten_jobs_of_a_feed_and_counts_the_others() {
     let site = FeedSite::start(9444, feed(&[&jobs, &job(12, "Baker", "Leeds", "")]));
     guild.hub.json(&["hub", "feed", "--add", &site.url]);
     world::advance(9);
-    let mail = guild.mail.read(&super::address(4), "New jobs");
+    let mail = guild.mail.read(&super::address(4), "Your weekly update");
     assert!(mail.text.contains("12 new jobs fit"), "{mail:?}");
     assert_eq!(mail.text.matches("Sample Foods · Leeds").count(), 10);
-    assert_eq!(guild.days_of(&mail.to, "New jobs"), [1], "neither readings nor renewals make a job new");
+    assert_eq!(
+        guild.days_of(&mail.to, "Your weekly update"),
+        [1],
+        "neither readings nor renewals make a job new"
+    );
 }
 
 #[test]

@@ -166,9 +166,11 @@ fn a_job_has_its_best_thousand_and_scores_only_news() {
         assert!(hosted.workspace.hiring().job(1).await?.searched > job.searched);
         assert_eq!(work.take("job"), 0, "the index is not even queried");
 
-        let tombstones = Tombstones::sign(&key(0), now().unix_ms(), now(), now().plus_ms(LEASE_MAX_MS));
-        hosted.order(0, |_| Action::Withdraw(tombstones)).await?;
-        hosted.operator.hub().remove(key(1).public()).await?;
+        for member in [0, 1] {
+            let tombstones =
+                Tombstones::sign(&key(member), now().unix_ms(), now(), now().plus_ms(LEASE_MAX_MS));
+            hosted.order(member, |_| Action::Withdraw(tombstones)).await?;
+        }
         hosted.publish(2000, 3).await?;
         sleep(16 * MINUTE).await;
         assert_eq!(&hosted.matches().await? ^ &views(2..=1000), views([2000]));
@@ -184,6 +186,11 @@ fn a_job_has_its_best_thousand_and_scores_only_news() {
             (true, 1000, 0),
             "a hub that is cut off"
         );
+
+        hosted.operator.hub().remove(key(2).public()).await?;
+        sleep(16 * MINUTE).await;
+        assert_eq!(&hosted.matches().await? & &views([2, 3]), views([3]));
+        assert!(work.take("scored") >= 1000, "an erasure deletes the stored scores");
         Ok(())
     });
 }
