@@ -17,6 +17,7 @@ use crate::{
         jobs::{applications::ApplicationState, enrolments::EnrolmentState},
         privacy::{Custodian, Custody, MayBeListed},
     },
+    association::CheckState,
     home::{Config, Home},
     hub_settings::HubSettings,
     node::Running,
@@ -245,7 +246,14 @@ impl ProfileErasure {
         self.report.contact_yourself = client.privacy().recipients().await?;
         self.report.contact_yourself.retain(|one| !one.reachable);
         self.list_custodians(has_survivors).await?;
-        client.workforce().withdraw_from_staff_maps().await
+        client.workforce().withdraw_from_staff_maps().await?;
+        let associations = client.associations();
+        for (check, state) in associations.checks().await? {
+            if state == CheckState::Waiting {
+                associations.withdraw_check(check.id).await?;
+            }
+        }
+        Ok(())
     }
 
     /// Issuers know her by the DID that all profiles share, so they are asked only when none stays.

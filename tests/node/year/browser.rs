@@ -13,6 +13,8 @@ use crate::harness::world;
 
 const VOID: [&str; 8] = ["input", "meta", "link", "br", "hr", "img", "col", "wbr"];
 const FIELDS: [&str; 3] = ["input", "select", "textarea"];
+/// Stands for the bytes of an attached picture until its form is sent.
+const PICTURE: &str = "\0picture\0";
 /// A person's time for one click.
 const CLICK: Duration = Duration::from_secs(2);
 /// As in `app.js`.
@@ -72,6 +74,7 @@ pub struct Browser {
     app: Option<Phone>,
     sync_at: Timestamp,
     expects_refusal: bool,
+    picture: &'static [u8],
 }
 
 impl Browser {
@@ -86,6 +89,7 @@ impl Browser {
             app: None,
             sync_at: now(),
             expects_refusal: false,
+            picture: &[],
         };
         browser.go(link);
         browser
@@ -130,7 +134,12 @@ impl Browser {
     /// The file that a link downloads.
     #[track_caller]
     pub fn file_behind(&mut self, words: &str) -> Vec<u8> {
-        self.send(&self.target(words).parse().expect("a link"), None).into_body()
+        self.file_at(&self.target(words))
+    }
+
+    /// What an address answers, whatever its status.
+    pub fn file_at(&mut self, link: &str) -> Vec<u8> {
+        self.send(&link.parse().expect("a link"), None).into_body()
     }
 
     /// Every page and file that links lead to from here, by its path and query. Two of a path are enough.
@@ -204,6 +213,12 @@ impl Browser {
         let field = self.field(label);
         self.page[field].attributes.insert("filename".to_owned(), name.to_owned());
         self.fill(label, content)
+    }
+
+    #[track_caller]
+    pub fn attach_picture(&mut self, label: &str, name: &str, bytes: &'static [u8]) -> &mut Self {
+        self.picture = bytes;
+        self.attach(label, name, PICTURE)
     }
 
     #[track_caller]
@@ -390,7 +405,8 @@ impl Browser {
             .header(header::ACCEPT_LANGUAGE, "en-GB");
         let request = match body {
             Some((kind, body)) => {
-                request.method("POST").header(header::CONTENT_TYPE, kind).body(body.into_bytes())
+                let bytes = Vec::from_iter(body.split(PICTURE).map(str::as_bytes)).join(self.picture);
+                request.method("POST").header(header::CONTENT_TYPE, kind).body(bytes)
             }
             None => request.body(Vec::new()),
         };

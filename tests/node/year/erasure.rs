@@ -22,6 +22,7 @@ const SOURCER: &str = "otto@example.org";
 const COLLEGE: &str = "Sample College";
 const GUILD: &str = "Sample Guild";
 const AGENCY: &str = "Sample Agency";
+const SPONSOR: &str = "Sample Grid";
 const CLINIC: &str = "Sample Clinic";
 const ADVERT: &str =
     "Electrician\nLocation: Leeds, United Kingdom\n\nRequirements:\n- install electric switches\n";
@@ -41,8 +42,18 @@ const ALERT: &str = "qzalert";
 const STUDENT: [&str; 2] = ["qzstudent", "qzstudent@example.org"];
 const GRADUATE: [&str; 2] = ["qzgraduate", "qzgraduate@example.org"];
 const LISTED: &str = "qzlisted";
+const TEAMMATE: &str = "qzteammate";
+/// In her list for a staff map, which only she can link to herself.
+const COUNTED: &str = "qzcounted";
+const PORTFOLIO: [&str; 2] = ["qzportfolio", "qznarrative"];
+const LICENCE: [&str; 2] = ["qzlicensee", "qznumber7"];
+const PHOTO: &[u8] = include_bytes!("../../../src/web/icon-192.png");
+/// What is stored encrypted, and shows only on pages.
+const SEALED: [&str; 4] = [PORTFOLIO[0], PORTFOLIO[1], LICENCE[0], LICENCE[1]];
 /// What no register may keep.
-const ERASED: [&str; 13] = [
+const ERASED: [&str; 15] = [
+    TEAMMATE,
+    COUNTED,
     KEYWORD,
     TITLE,
     INTRODUCTION,
@@ -63,11 +74,14 @@ struct Scene {
     union: Association,
     console: Browser,
     school: Browser,
-    /// The employer that she applied to, the one that she declined, and the partner's.
-    employers: [Browser; 3],
+    /// The employer that she applied to, the one that she declined, the partner's, and her project's sponsor.
+    employers: [Browser; 4],
     phone: Browser,
-    /// Those of her certificates, and the bystander's.
-    check_links: [String; 3],
+    /// Those of her certificates and her portfolio, and the bystander's.
+    check_links: [String; 4],
+    /// Her licence request's photo at the console.
+    photo: String,
+    did: String,
 }
 
 fn save_job(desk: &mut Browser) -> &mut Browser {
@@ -91,6 +105,55 @@ fn organisation_at(home: &Path) -> String {
     text(&asked.ok().json()["name"])
 }
 
+/// She gets a position in a project, and is counted in its sponsor's staff map.
+fn work_for(guild: &Association, sponsor: &mut Browser, phone: &mut Browser) {
+    sponsor.follow("Projects").follow("New project").fill("Project title", "Substation");
+    sponsor
+        .fill_id("name-0", "Lead")
+        .fill_id("gains-0", "lead a team")
+        .fill_id("certificates-0", "Safe Wiring");
+    sponsor.press("Add another position").tick(COLLEGE).proceed().sees("Looking for people");
+    sponsor.follow("Search").fill("Job title or skills", "electrician").press("Search");
+    sponsor.tick("Select").press("Contact");
+    sponsor.fill("Job title", "Helper").fill("Invite to a project", "Substation").proceed();
+    settle();
+    phone.go(&guild.url("/app/inbox")).follow("Helper").follow("I'm interested");
+    phone.fill("Your name", TEAMMATE).proceed().sees("Other applicants see nothing of you");
+    phone.proceed().sees("You have applied");
+    settle();
+    sponsor.follow("Projects").follow("Substation").sees(TEAMMATE).proceed().sees("Fully staffed");
+
+    phone.go(&sponsor.follow("Staff skills").link_in("staff-link")).fill("Add a certificate", COUNTED);
+    phone.press("Add to the list").proceed().sees("You are counted until");
+}
+
+/// Returns the link.
+fn share_portfolio(guild: &Association, phone: &mut Browser) -> String {
+    phone.go(&guild.url("/app/portfolio")).fill("Your name", PORTFOLIO[0]);
+    let page = phone.fill("In your own words", PORTFOLIO[1]).press("Create portfolio").text();
+    let link = page.split(' ').find(|word| word.contains("/c/")).expect("a link");
+    settle();
+    Browser::open(link).sees(PORTFOLIO[0]).sees(PORTFOLIO[1]);
+    link.to_owned()
+}
+
+/// Returns where the console shows the photo.
+fn ask_for_licence(guild: &Association, console: &mut Browser, phone: &mut Browser) -> String {
+    phone.go(&guild.url("/app/licence")).fill("Licence", "Forklift");
+    phone.fill("Name on the licence", LICENCE[0]).fill("Licence number", LICENCE[1]);
+    phone.attach_picture("Photo or digital certificate", "licence.png", PHOTO);
+    phone.press("Send to").sees("is checking it");
+    let listed = console.go(&guild.work("/console/licences")).crawl();
+    let place = listed.iter().find(|(_, page)| found_in(page, &LICENCE).count() == 2).expect("her request").0;
+    let photo = guild.work(&format!("{place}/photo"));
+    assert!(is_jpeg(&console.file_at(&photo)), "{photo}");
+    photo
+}
+
+fn is_jpeg(bytes: &[u8]) -> bool {
+    bytes.starts_with(b"\xff\xd8")
+}
+
 impl Scene {
     /// She enrols with other addresses than her account's.
     fn new() -> Scene {
@@ -99,6 +162,7 @@ impl Scene {
         guild.partner_with(&mut console, &union, &mut union_console);
         let mut works = guild.open_workspace(&mut console, "Sample Works", RECRUITER, false);
         let mut agency = guild.open_workspace(&mut console, AGENCY, SOURCER, false);
+        let mut sponsor = guild.open_workspace(&mut console, SPONSOR, "paula@example.org", false);
         let mut school = guild.open_workspace(&mut console, COLLEGE, TEACHER, true);
         union_console.go(&union.work("/console"));
         let mut clinic = union.open_workspace(&mut union_console, CLINIC, RECRUITER, false);
@@ -157,6 +221,9 @@ impl Scene {
             .fill("Your reason", REASON)
             .press("Send and decline");
         save_job(&mut clinic).sees(INTRODUCTION);
+        work_for(&guild, &mut sponsor, &mut phone);
+        let portfolio = share_portfolio(&guild, &mut phone);
+        let photo = ask_for_licence(&guild, &mut console, &mut phone);
         guild.join(BYSTANDER);
         settle();
         // Its pages are searched from these results on.
@@ -178,9 +245,12 @@ impl Scene {
             Browser::open(&link).sees(person);
             link
         };
-        let check_links = [link(COLLEGE, GRADUATE[0]), link(GUILD, LISTED), link(GUILD, &name(BYSTANDER))];
-        let scene =
-            Scene { guild, union, console, school, employers: [works, agency, clinic], phone, check_links };
+        let check_links =
+            [link(COLLEGE, GRADUATE[0]), link(GUILD, LISTED), portfolio, link(GUILD, &name(BYSTANDER))];
+        let graduates = guild.run_at(COLLEGE, &["issuer", "pickup", "list"]).ok().json();
+        let (did, employers) = (text(&graduates[0]["holder"]), [works, agency, clinic, sponsor]);
+        let scene = Scene { guild, union, console, school, employers, phone, check_links, photo, did };
+        assert!(scene.sponsor_has_her_did());
         let planted = scene.traces(&ERASED);
         let missing =
             Vec::from_iter(ERASED.iter().filter(|marker| planted.iter().all(|(found, _)| found != **marker)));
@@ -209,23 +279,36 @@ impl Scene {
         traces
     }
 
-    fn assert_only_the_registers_have_her(&mut self) {
+    fn sponsor_has_her_did(&self) -> bool {
+        self.traces(&[self.did.as_str()]).iter().any(|(_, place)| place == SPONSOR)
+    }
+
+    /// `unlinked` are further markers that stay in a workspace's files, and on no page.
+    fn assert_only_what_was_named_stays(&mut self, unlinked: &[(&str, &str)]) {
         settle();
         let own_address = address(HER);
         let registered =
             [(LISTED, GUILD), (own_address.as_str(), GUILD), (GRADUATE[0], COLLEGE), (GRADUATE[1], COLLEGE)];
-        let markers = Vec::from_iter(ERASED.into_iter().chain(registered.map(|(marker, _)| marker)));
+        let markers =
+            Vec::from_iter(ERASED.into_iter().chain(SEALED).chain(registered.map(|(marker, _)| marker)));
+        let named = registered.iter().chain(unlinked);
         let expected =
-            BTreeSet::from(registered.map(|(marker, issuer)| (marker.to_owned(), issuer.to_owned())));
+            BTreeSet::from_iter(named.map(|(marker, place)| (marker.to_string(), place.to_string())));
         let traces = self.traces(&markers);
         let mut faults =
             Vec::from_iter(traces.symmetric_difference(&expected).map(|one| format!("files: {one:?}")));
 
-        for link in &self.check_links[..2] {
+        faults.extend(self.sponsor_has_her_did().then(|| "the sponsor has her DID".to_owned()));
+        faults.extend(
+            is_jpeg(&self.console.file_at(&self.photo)).then(|| "the console has her photo".to_owned()),
+        );
+        let project = self.employers[3].go(&self.guild.work("/projects")).follow("Substation").text();
+        faults.extend((!project.contains("Not filled yet")).then_some(project));
+        for link in &self.check_links[..3] {
             let page = world::request(Request::get(link).body(Vec::new()).expect("a request")).into_body();
             faults.extend(found_in(&page, &markers).map(|marker| format!("`{marker}` is on its check page")));
         }
-        Browser::open(&self.check_links[2]).sees(&name(BYSTANDER));
+        Browser::open(&self.check_links[3]).sees(&name(BYSTANDER));
         for (hub, employer) in [(&self.guild, AGENCY), (&self.union, CLINIC)] {
             let kept = ["1", "2"].map(|rank| hub.run_at(employer, &["score", "show", rank]));
             if kept.iter().filter(|shown| shown.code == Some(0)).count() != 1 {
@@ -298,13 +381,13 @@ fn after_her_erasure_only_the_registers_that_the_screen_named_have_her() {
     };
     named(phone);
     named(phone.tick("I understand").press("Erase everything").sees("Everything is erased, except"));
-    scene.assert_only_the_registers_have_her();
+    scene.assert_only_what_was_named_stays(&[]);
     scene.let_the_issuers_decide();
 }
 
 #[test]
 #[virtual_time]
-fn after_the_operators_erasure_only_the_registers_that_the_screen_named_have_her() {
+fn after_the_operators_erasure_only_the_registers_and_the_staff_map_that_the_screen_named_have_her() {
     let _app = phone::install_app();
     let mut scene = Scene::new();
     scene
@@ -313,8 +396,9 @@ fn after_the_operators_erasure_only_the_registers_that_the_screen_named_have_her
         .fill("e-mail address", &address(HER))
         .press("Find");
     scene.console.sees("QR codes on paper").sees("stays in the registers of hosted issuers");
+    scene.console.sees("staff map has no name and cannot be found: it stays until its consent ends");
     scene.console.tick("Erase everything").press("Decide");
-    scene.assert_only_the_registers_have_her();
+    scene.assert_only_what_was_named_stays(&[(COUNTED, SPONSOR)]);
     scene.let_the_issuers_decide();
 }
 

@@ -5,17 +5,20 @@ use knackmesh_protocol::{
     extension::Envelope,
     forget::{Forget, Forgotten},
     hub::{
-        moderation::{Measure, Ruled, Ruling},
+        cases::Outcome,
+        moderation::{Matter, Measure, Ruled, Ruling},
         request::Stored,
         sealed::Body,
     },
     id::NodeId,
     key::PublicKey,
+    message::Request,
     peer::Index,
     reissue::Reissue,
 };
 use tracing::warn;
 
+use super::operation::by_command;
 use crate::{api::Error, clock::now, node::Node};
 
 impl Node {
@@ -38,8 +41,25 @@ impl Node {
             let cancelled = self.own.cancel_passed_erasure(&view);
             self.own.commit(cancelled)?;
         }
+        if ruled.is_ok()
+            && let Err(error) = self.decline_licence_checks(view, &ruling.by)
+        {
+            warn!(%error, "an erased member's licence request stays until it is decided or expires");
+        }
         self.doorbell.note_erasure();
         ruled
+    }
+
+    /// A decision deletes the name, number and photo.
+    fn decline_licence_checks(&mut self, view: PublicKey, by: &str) -> Result<(), Error> {
+        let mut cases = self.moderate(|hub, table| hub.open_cases(table))?;
+        cases.retain(|case| case.matter == Matter::Licence && case.sender == Some(view));
+        for case in cases {
+            let decline = by_command(Measure::Close(Outcome::LicenceDeclined, None));
+            let ruling = Ruling { by: by.to_owned(), case: Some(case.number), ..decline };
+            self.moderate(|hub, table| hub.rule(table, now(), &ruling))??;
+        }
+        Ok(())
     }
 
     /// Those of `views` that are withdrawn and not published again, with their ceilings.
@@ -64,7 +84,7 @@ impl Node {
         }
     }
 
-    /// A hosted school knows a member by her DID, and her hub by her pseudonym. The number of her party is what both have.
+    /// A hosted school or sponsor knows a member by her DID, and her hub by her pseudonym. The number of her party is what both have.
     pub(super) fn note_party(&mut self, stored: &Stored) {
         if crate::system::is_browser() || self.host.is_none() {
             return;
@@ -73,16 +93,22 @@ impl Node {
             return;
         };
         let Body::Request(request) = &message.body else { return };
-        let Ok(envelope) = Envelope::decode(request) else { return };
-        let noted = match (envelope.open::<Enrol>(), envelope.open::<Reissue>()) {
-            (Some(asked), _) if !asked.cancels => {
-                self.own.note_student_party(&NodeId::of(&message.from), &asked.course, stored.party)
+        let from = NodeId::of(&message.from);
+        let noted = if let Ok(envelope) = Envelope::decode(request) {
+            match (envelope.open::<Enrol>(), envelope.open::<Reissue>()) {
+                (Some(asked), _) if !asked.cancels => {
+                    self.own.note_student_party(&from, &asked.course, stored.party)
+                }
+                (_, Some(asked)) => self.own.note_holder_party(&asked, &message.from.did(), stored.party),
+                _ => return,
             }
-            (_, Some(asked)) => self.own.note_holder_party(&asked, &message.from.did(), stored.party),
-            _ => return,
+        } else if let Ok(Request::Team(exchange)) = Request::decode(request) {
+            self.own.note_applicant_party(exchange.contract, &from, stored.party).map_err(Error::from)
+        } else {
+            return;
         };
         if let Err(error) = self.own.commit(noted) {
-            warn!(%error, "an erasure by the operator will find a student only by her address");
+            warn!(%error, "an erasure by the operator may miss a student or an applicant");
         }
     }
 }

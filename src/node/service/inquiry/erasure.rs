@@ -84,6 +84,7 @@ impl OpenHome {
     /// Erases a member whom the operator of this workspace's hub has erased.
     pub(crate) fn erase_member(&mut self, member: &ErasedMember) -> Result<(), Error> {
         self.forget_member_as_issuer(member)?;
+        self.erasures.needs_compaction |= self.erase_party_from_contracts(member.party)?;
         Ok(self.erase_leaver(member.view)?)
     }
 

@@ -2,7 +2,7 @@
 
 use knackmesh_protocol::{
     credential::presentation,
-    id::Id,
+    id::{Id, NodeId},
     inquiry::Inquiry,
     key::PublicKey,
     team::{Held, Part},
@@ -67,6 +67,33 @@ impl OpenHome {
         Ok(has_erased)
     }
 
+    /// The same for a member of this workspace's hub, which knows her party and not her DID.
+    pub(crate) fn erase_party_from_contracts(&mut self, party: u64) -> Result<bool, StoreError> {
+        let mut has_erased = false;
+        for (contract, _) in self.store.teams.all()? {
+            for (_, holder) in self.sponsorship(contract)?.parties.into_iter().filter(|one| one.0 == party) {
+                has_erased |= self.erase_from_contracts(holder)?;
+            }
+        }
+        Ok(has_erased)
+    }
+
+    /// After a restore, one node may have brought the joins of several members. None of them is then taken for its own.
+    pub(crate) fn note_applicant_party(
+        &self,
+        contract: Id,
+        from: &NodeId,
+        party: u64,
+    ) -> Result<(), StoreError> {
+        self.change_sponsorship(contract, |own| {
+            let keys = Vec::from_iter(own.applicants.iter().filter(|one| one.0 == *from).map(|one| one.1));
+            if let [holder] = keys[..] {
+                own.parties.retain(|one| one.1 != holder);
+                own.parties.insert((party, holder));
+            }
+        })
+    }
+
     /// Her seat becomes vacant. If she was awarded, the statements on which all awards rest remain.
     pub(super) fn erase_applicant(&mut self, held: &Held, holder: PublicKey) -> Result<(), StoreError> {
         let contract = held.contract().id();
@@ -96,6 +123,7 @@ impl OpenHome {
         }
         sponsorship.erased.extend(erased);
         sponsorship.applicants.retain(|(_, key)| is_awarded || *key != holder);
+        sponsorship.parties.retain(|(_, key)| *key != holder);
         if let Some(mut team) = self.store.teams.get(contract)?.filter(|_| sponsorship.is_private) {
             team.nodes.retain(|node| sponsorship.applicants.iter().any(|(known, _)| known == node));
             self.store.teams.put(contract, &team)?;

@@ -42,6 +42,8 @@ pub(crate) struct Sponsorship {
     pub is_closed: bool,
     /// The node from which each applicant's join came.
     pub applicants: BTreeSet<(NodeId, PublicKey)>,
+    /// The number under which a workspace's hub brings each applicant's requests.
+    pub parties: BTreeSet<(u64, PublicKey)>,
     /// The steps for which a hub has been asked to send an e-mail, oldest first.
     pub notified: Vec<Id>,
     /// Erased parts, which other members may offer again.
