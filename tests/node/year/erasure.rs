@@ -350,6 +350,7 @@ impl Scene {
         let mut school = self.guild.sign_in_at_work(&asked(TEACHER), TEACHER);
         school.follow(&format!("{} , Safe Wiring", GRADUATE[0])).press("Delete the entry");
         let mut console = self.guild.console_at(&asked(OFFICE));
+        assert!(!console.text().contains("Nothing waits for you"), "her request counts");
         console.sees("ask you to delete").follow(&format!("{LISTED} , ")).press("Keep the entry");
         assert!(
             !console.go(&self.guild.work("/recipients")).sees(LISTED).text().contains("ask you to delete")

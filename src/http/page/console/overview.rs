@@ -66,9 +66,9 @@ pub(super) async fn show(page: Page, form: Form) -> Outcome {
         ("schools", desk.confirmed(Kind::School).into()),
         ("jobs", postings.iter().filter(|one| one.is_on_board).count().into()),
     ];
-    let title = page
-        .language
-        .with("console-waiting", [("n", queues.iter().map(|(.., rows)| rows.len()).sum::<usize>().into())]);
+    let erasures = page.site.client().privacy().register_requests().await?.len();
+    let queued: usize = queues.iter().map(|(.., rows)| rows.len()).sum();
+    let title = page.language.with("console-waiting", [("n", (queued + erasures).into())]);
     let body = html! {
         div.row-head {
             p.soft { (page.language.with("console-figures", figures)) }
