@@ -90,6 +90,7 @@ test("a job is posted, read, applied to with a CV, and answered", async () => {
     await page.getByText("Show the rest of the advert").click();
     await page.getByText("Free <b>parking</b>.").waitFor();
     await open(page, "Apply");
+    await open(page, "Apply without e-mails");
     await page.getByLabel("Your name").fill("Maren Okafor");
     await page.getByLabel("E-mail or phone").fill("maren.okafor@example.org");
     await page.getByLabel("CV", { exact: true }).setInputFiles(CV);
