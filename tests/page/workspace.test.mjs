@@ -251,7 +251,8 @@ test("a school issues to 24 through the hub's relay, revokes one, and issues fro
   assert.match(mails[0], /^Reply-To: .*<office@example.org>$/m);
   assert.match(mails[0], /The people who run localhost can read yours/);
   assert.doesNotMatch(mails[0], /attach/i);
-  assert.match(JSON.stringify(await nurse.ask("import", found(mails[0], /^(KNACK1-\S+)$/m))), /Wound Course/);
+  await setting.collect(nurse, found(mails[0], /^(KNACK1-\S+)$/m), "student0@example.org");
+  assert.match(JSON.stringify(await nurse.ask("credential", "list")), /Wound Course/);
 
   const [reader, link] = [new Visitor(setting, guild.origin), found(mails[1], /(https:\S+\/c\/\S+)/)];
   assert.doesNotMatch((await reader.get(link)).text, /Revoked/);
