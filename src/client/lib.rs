@@ -303,9 +303,10 @@ impl Client {
         params: &M,
     ) -> Result<M::Output, Error> {
         const { assert!(!Flag::Internal.is_in(M::FLAGS), "a duty's node is of its own version") };
-        match self.call(params).await {
+        match self.connection.call(Call::of(params)?).await {
             Err(error) if compat::lacks_method(&error) => Ok(M::Output::default()),
-            result => result,
+            // An answer that cannot be decoded is no missing method.
+            answer => method::decode(answer?),
         }
     }
 }

@@ -144,7 +144,7 @@ impl Shares<'_> {
 
     /// The path of the status lists that this home's site serves for the owner of a link.
     async fn lists_beside(&self, key: &share::ShareKey) -> Result<String, Error> {
-        Ok(match self.client.call_if_known(&GetShareFolder { key: key.to_string() }).await? {
+        Ok(match self.client.call(&GetShareFolder { key: key.to_string() }).await? {
             Some(folder) => format!("{}/{folder}", share::STATUS_PATH),
             None => STATUS_PATH.to_owned(),
         })

@@ -10,7 +10,7 @@ impl Search<'_> {
     /// # Errors
     /// When the home cannot be read.
     pub async fn shortlist(&self) -> Result<Vec<ListedRow>, Error> {
-        self.client.call_if_known(&RefreshShortlist {}).await?;
+        self.client.call(&RefreshShortlist {}).await?;
         self.shortlist_after(ShortlistOrder::List).await
     }
 
