@@ -26,7 +26,7 @@ pub use self::pages::portfolio_page;
 use super::public::{ClientAddress, frame::Accepted};
 use crate::{
     api::{Code, Error},
-    client::Client,
+    client::{Client, share::Validity},
     clock::now,
     wallet_settings::STATUS_PATH,
     words::Language,
@@ -52,6 +52,7 @@ pub(crate) fn router(client: Client, origin: &str, serves_own_lists: bool) -> Ro
     let mut routes = Router::new()
         .route(&format!("{CHECK_PATH}/{{key}}"), get(check))
         .route(&format!("{CHECK_PATH}/{{key}}/file"), get(download))
+        .route(&format!("{CHECK_PATH}/{{key}}/status"), get(ended_status))
         .route(&format!("{CONTROL_PATH}/{{key}}"), get(personal).post(end))
         .route(&format!("{}/{{folder}}/{{name}}", share::STATUS_PATH), get(hosted_list));
     if serves_own_lists {
@@ -90,12 +91,14 @@ impl State {
         if let Some(text) = text {
             return Ok((key, text));
         }
+        Err(pages::withdrawn(language, self.ended(language, &key).await?))
+    }
+
+    /// Whether the certificate of an ended link is revoked or suspended, or else the page that says nothing of it.
+    async fn ended(&self, language: Language, key: &ShareKey) -> Result<Validity, Response> {
         let _place = self.verifying.acquire().await.map_err(|_| pages::unavailable(language))?;
-        Err(match self.client.shares().check_ended(&key, &self.origin).await {
-            Ok(Some(validity)) => pages::withdrawn(language, validity),
-            Ok(None) => pages::gone(language),
-            Err(error) => failed(language, &error),
-        })
+        let validity = self.client.shares().check_ended(key, &self.origin).await;
+        validity.map_err(|error| failed(language, &error))?.ok_or_else(|| pages::gone(language))
     }
 
     async fn show(
@@ -136,6 +139,17 @@ async fn check(
         true => Ok(([(header::CONTENT_TYPE, "application/ld+json")], opened.1).into_response()),
         false => state.show(language, opened, false).await,
     }
+}
+
+/// The verdict of an ended link's page, for a verifier.
+async fn ended_status(
+    extract::State(state): extract::State<State>,
+    Accepted(language): Accepted,
+    Path(key): Path<String>,
+) -> Result<Response, Response> {
+    let key: ShareKey = key.parse().map_err(|_| pages::gone(language))?;
+    let validity = serde_json::json!(state.ended(language, &key).await?);
+    Ok(([(header::CONTENT_TYPE, "application/json")], validity.to_string()).into_response())
 }
 
 async fn download(

@@ -16,7 +16,7 @@ use knackmesh_protocol::{
 };
 
 use crate::{
-    api::{Code, Error, Exit},
+    api::{Code, Error, Exit, share::Validity},
     fetch::{FetchConfig, FetchError, Fetcher, Kind},
     files::{
         self, Found, encoding,
@@ -174,15 +174,12 @@ impl Source {
         };
         if source.starts_with("https://") || source.starts_with("http://") {
             let is_link = source.rsplit_once("/c/").is_some_and(|(_, key)| key.parse::<ShareKey>().is_ok());
-            let fetched = asker.get(source, Kind::Credential, 0).await.map_err(|e| match e {
-                FetchError::Status { status: 404, .. } if is_link => {
-                    let message =
-                        "this link does not work: it was ended, is mistyped, or is not at its site yet";
-                    Error::new(Exit::Network, message, "ask the person who gave it to you")
-                        .with_code(Code::SHARE_NOT_FOUND)
+            let fetched = match asker.get(source, Kind::Credential, 0).await {
+                Err(FetchError::Status { status: 404, .. }) if is_link => {
+                    return Err(why_ended(source, asker).await);
                 }
-                e => not_fetched(&e),
-            })?;
+                fetched => fetched.map_err(|e| not_fetched(&e))?,
+            };
             File::new(source, fetched.bytes).open()
         } else if let Some((scheme, _)) = source.split_once("://").filter(|_| !Path::new(source).exists()) {
             let message = format!("{}: {} is not fetched, https is", shown(source), shown(scheme));
@@ -191,6 +188,25 @@ impl Source {
             File::read(source)?.open()
         }
     }
+}
+
+/// What the site says of a check link that has no document.
+async fn why_ended(link: &str, asker: &Asker<'_>) -> Error {
+    let validity = match asker.get(&format!("{link}/status"), Kind::Credential, 0).await {
+        Ok(fetched) => serde_json::from_slice::<Validity>(&fetched.bytes).ok(),
+        Err(FetchError::Status { status: 404, .. }) => None,
+        Err(e) => return not_fetched(&e),
+    };
+    let message = match validity {
+        Some(Validity::Revoked) => "Revoked: the link was ended, and the issuer has revoked its certificate",
+        Some(Validity::Suspended) => "Suspended: the link was ended, and the issuer has suspended its certificate",
+        _ => {
+            let message = "this link does not work: it was ended, is mistyped, or is not at its site yet";
+            return Error::new(Exit::Network, message, "ask the person who gave it to you")
+                .with_code(Code::SHARE_NOT_FOUND);
+        }
+    };
+    Error::new(Exit::NotVerified, message, "do not rely on it; ask its issuer").with_code(Code::SHARE_REVOKED)
 }
 
 /// What happens while issuers are asked.

@@ -19,6 +19,8 @@ use crate::{
 impl Code {
     /// The link is unknown, was ended or has expired.
     pub const SHARE_NOT_FOUND: Code = Code::new("share_not_found");
+    /// The link was ended, and its site says that the certificate is revoked or suspended.
+    pub const SHARE_REVOKED: Code = Code::new("share_revoked");
     /// A file is a certificate's printed copy, or that of its check page, which its recipient cannot prove to be theirs.
     pub const SHARE_COPY: Code = Code::new("share_copy");
     /// A portfolio has no name, a text that is too long, or a credential that cannot be presented.

@@ -170,11 +170,16 @@ fn switching_a_link_off_hides_the_name_and_no_revocation() {
         Browser::open(&text(&pickup["personal_link"])).press("Switch off now");
     }
     assert!(page(&after["check"]["url"]).1.contains("This link does not work"));
+    let reader = guild.computer("reader", &[]);
+    let verify = |pickup: &Value| reader.run(&["verify", &text(&pickup["check"]["url"])]);
+    assert!(verify(&after).stderr.contains("this link does not work"));
     // The school learns of the end first.
     world::advance(1);
     revoke(&after);
     guild.restart();
     for pickup in [&before, &after] {
+        let verdict = verify(pickup);
+        assert!(verdict.code == Some(3) && verdict.stderr.contains("Revoked"), "{verdict:?}");
         let file = json!(format!("{}/file", text(&pickup["check"]["url"])));
         for link in [&pickup["check"]["url"], &pickup["personal_link"], &file] {
             let (status, markup) = page(link);
