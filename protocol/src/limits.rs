@@ -238,8 +238,8 @@ limits! {
     PAGE_SESSION_TTL_MS: u64 = 2_592_000_000;
     /// Searches that the page can be asked for again.
     PAGE_SEARCHES_MAX: usize = 16;
-    /// How long the page shows a result whose profile neither the node nor its host holds.
-    PAGE_RESULT_UNCHECKED_MS: u64 = 900_000;
+    /// The time in which the page shows the results of a search without asking the network again.
+    PAGE_RESULT_UNCHECKED_MS: u64 = 3000;
     /// The age from which a query states the date of its status lists.
     STATUS_DATE_SHOWN_MS: u64 = 60_000;
     /// Tables of people that the page has checked and keeps for signing.

@@ -16,12 +16,12 @@ use knackmesh_protocol::{
 use super::{CandidateClaim, CandidateProfile, Hiring, Support, Verification};
 use crate::{
     api::{
-        ClaimRow, Error,
+        ClaimRow, Error, QueryOrder,
         hiring::methods::CountLeads,
         hub::search::Subject,
         jobs::Advert,
         search::listing::{
-            Entry, ExplainResults, ListPresence, ListResults, Listing, Presence, RefreshResults,
+            Entry, ExplainResults, ListLeads, ListPresence, ListResults, Listing, Presence, RefreshResults,
             RememberAdvert,
         },
     },
@@ -64,6 +64,7 @@ pub struct Findings {
     pub gone: usize,
     /// When the search ended, and whose profiles the node or its host held then.
     held: (Timestamp, BTreeSet<String>),
+    order: QueryOrder,
 }
 
 impl Find {
@@ -162,7 +163,8 @@ impl Hiring<'_> {
         let query = Query { top, ..Query::new(find.text(vocabulary)) };
         let (order, _) = query.into_order();
         let hubs = self.client.hub().search(Subject::Query(order.clone())).await?;
-        let listing = self.client.call(&ListResults { order, hubs, advert: find.job().cloned() }).await?;
+        let asked = ListResults { order, hubs, advert: find.job().cloned() };
+        let listing = self.client.call(&asked).await?;
         let mut held = self.presence(&listing).await?;
         held.retain(|(_, presence)| *presence == Presence::Held);
         let is_empty = listing.matches() == 0;
@@ -179,23 +181,32 @@ impl Hiring<'_> {
             without,
             gone: 0,
             held: (now(), held.into_iter().map(|(view, _)| view).collect()),
+            order: asked.order,
         })
     }
 
     /// Earlier findings without the people who have since withdrawn, been removed or asked for erasure.
     ///
-    /// Nobody tells a node of the end of a profile that it does not hold, so such a result is shown only briefly.
+    /// Nobody tells a node of the end of a profile that it does not hold, so hubs and peers must find such a result again.
     #[doc(hidden)]
     pub async fn still_found(&self, findings: &Findings) -> Result<Findings, Error> {
         let (at, held) = &findings.held;
-        let is_recent = now().since_ms(*at) < PAGE_RESULT_UNCHECKED_MS;
-        let is_gone = |(view, presence): &(String, Presence)| match presence {
-            Presence::Held => false,
-            Presence::Ended => true,
-            Presence::Unknown => held.contains(view) || !is_recent,
-        };
-        let people = self.presence(&findings.listing).await?;
-        let gone = BTreeSet::from_iter(people.into_iter().filter(is_gone).map(|(view, _)| view));
+        let (mut gone, mut elsewhere) = (BTreeSet::new(), BTreeSet::new());
+        for (view, presence) in self.presence(&findings.listing).await? {
+            match presence {
+                Presence::Held => {}
+                Presence::Unknown if !held.contains(&view) => _ = elsewhere.insert(view),
+                Presence::Unknown | Presence::Ended => _ = gone.insert(view),
+            }
+        }
+        if !elsewhere.is_empty() && now().since_ms(*at) >= PAGE_RESULT_UNCHECKED_MS {
+            let order = findings.order.clone();
+            let hubs = self.client.hub().search(Subject::Query(order.clone())).await?;
+            for view in self.client.call(&ListLeads { order, hubs }).await? {
+                elsewhere.remove(&view);
+            }
+            gone.append(&mut elsewhere);
+        }
         let mut left = Findings { gone: gone.len(), ..findings.clone() };
         left.listing.entries.retain(|entry| !gone.contains(&entry.view));
         left.listing.report.withheld.retain(|row| !gone.contains(&row.view));

@@ -25,7 +25,7 @@ use crate::{
         method::{encode, not_understood},
         search::{
             candidate::{RunSearch, SearchReport},
-            listing::ListResults,
+            listing::{ListLeads, ListResults},
         },
         wallet::words::ReviewCv,
     },
@@ -51,6 +51,8 @@ pub(super) enum Wait {
         index: Option<crate::shared_index::SharedIndex>,
         sender: super::methods::Sender,
     },
+    /// A search that only tells who is still found.
+    Leads(super::methods::Sender),
     Query {
         searcher: Searcher,
         text: String,
@@ -77,6 +79,7 @@ impl Wait {
                 let _ = sender.send(Err(refusal));
             }
             Wait::Query { searcher, .. } => searcher.answer(Err(refusal)),
+            Wait::Leads(sender) => drop(sender.send(Err(refusal))),
             Wait::Matches { sender, .. } => super::hiring::respond(sender, Err(refusal)),
         }
     }
@@ -232,6 +235,23 @@ impl Node {
         self.search_for(order, hubs, Searcher::Listing(sender, advert.map(Box::new)))
     }
 
+    pub(super) fn list_leads(
+        &mut self,
+        ListLeads { order, hubs }: ListLeads,
+        sender: super::methods::Sender,
+    ) -> Result<(), NodeError> {
+        match self.specification(&order) {
+            Ok((Specification { query, top, deadline_ms, .. }, _)) => {
+                // Presentations can lift somebody into the results whose stated claims rank below them.
+                let top = top.saturating_mul(2).min(SEARCH_LEADS_MAX);
+                let specification = Specification::leads_only(query, top, deadline_ms);
+                self.search_after_hubs(specification, &hubs.unwrap_or_default(), Wait::Leads(sender));
+            }
+            Err(refusal) => Wait::Leads(sender).refuse(refusal),
+        }
+        Ok(())
+    }
+
     fn search_for(
         &mut self,
         order: QueryOrder,
@@ -268,6 +288,20 @@ impl Node {
         let (sender, answer) = match (wait, reply) {
             (Wait::Matches { number, hubs, index, sender }, reply) => {
                 self.finish_job_search(number, &hubs, index, sender, reply, trace);
+                return Ok(());
+            }
+            (Wait::Leads(sender), PeerReply::Found(result)) => {
+                let ranked = trace.ranked.into_iter().flat_map(|(_, results)| results);
+                let mut views = Vec::from_iter(ranked.map(|one| one.summary.body().view().to_string()));
+                let answer = match result {
+                    Ok(outcome) => {
+                        let report = QueryReport::new("", Vec::new(), &outcome, &self.own.vocabulary);
+                        views.extend(report.withheld.into_iter().map(|row| row.view));
+                        encode(&views)
+                    }
+                    Err(e) => Err(Error::new(Exit::Refused, e.to_string(), "try again in a moment")),
+                };
+                let _ = sender.send(answer);
                 return Ok(());
             }
             (Wait::Publish { sender, linked, left_out }, PeerReply::Published(result)) => {

@@ -4,7 +4,10 @@ use axum::http::Request;
 use serde_json::{Value, json};
 
 use super::{integrations::System, licensing::settle, *};
-use crate::badge_site::{BadgeSite, SITE};
+use crate::{
+    badge_site::{BadgeSite, SITE},
+    harness::visitor::Visitor,
+};
 
 const APP: &str = "https://localhost:8443/app";
 const SCHOOL: &str = "Sample College";
@@ -67,6 +70,33 @@ fn an_earlier_search_shows_the_verdict_and_the_people_of_now() {
         assert_eq!(results.contains(&format!("{name}marker")), is_shown, "{name}: {results}");
     }
     assert!(!desk.go(&screens[1]).text().contains("beamarker"));
+}
+
+#[test]
+#[virtual_time]
+fn a_node_that_holds_no_profiles_shows_only_the_people_whom_its_hub_still_finds() {
+    let (guild, _console) = Association::found();
+    let [ada, bea, cleo] = ["ada", "bea", "cleo"].map(|name| guild.electrician(name));
+    for member in [&ada, &bea, &cleo] {
+        member.json(&["publish"]);
+    }
+    // A member's node asks its hub, and holds nobody else's profile.
+    let mut seeker = guild.computer("seeker", &[]);
+    seeker.up(&[]);
+    settle();
+    let desk = Visitor::of(&seeker);
+    desk.post("/find", "skill=electrician");
+    let shown = || {
+        world::sleep(MOMENT);
+        let results = desk.get("/find/1");
+        ["ada", "bea", "cleo"].map(|name| results.contains(&format!("{name}marker")))
+    };
+    assert_eq!((shown(), &seeker.status()["index"]["summaries"]), ([true; 3], &json!(0)));
+    bea.json(&["withdraw"]);
+    guild.hub.json(&["hub", "remove", &cleo.view()]);
+    assert_eq!(shown(), [true, false, false]);
+    world::sleep(Duration::from_secs(3600));
+    assert_eq!(shown(), [true, false, false], "a profile that is still published stays");
 }
 
 #[test]

@@ -58,6 +58,9 @@ methods! {
     RememberAdvert "search.remember_advert" { advert: Advert } -> () where Computer => |home, p| home.remember_advert(&p.advert);
     /// One for each pseudonym.
     ListPresence "search.presence" { views: Vec<String> } -> Vec<Presence> where Computer => |node, p| node.presence(p).await;
+    /// The pseudonyms that a query finds now. No holder is asked, and the last query stays.
+    ListLeads "search.leads" { order: QueryOrder, hubs: Option<HubAnswers> } -> Vec<String> where Computer
+        => |node, p, sender| node.list_leads(p, sender);
     /// Fetches the status lists that are due for these entries into the cache.
     RefreshResults "search.refresh_results" { entries: Vec<Entry> } -> bool where Computer, WithoutIndex
         => |node, p, sender| node.refresh_results(&p.entries, sender).await;
