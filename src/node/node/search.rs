@@ -1,6 +1,6 @@
 //! The shortlist and earlier results, with what the network says of each publication.
 
-use knackmesh_protocol::{key::PublicKey, text::shown};
+use knackmesh_protocol::{key::PublicKey, peer::Index, text::shown};
 
 use super::Node;
 use crate::{
@@ -22,7 +22,7 @@ impl Node {
         let threads = self.own.store.inquiries.all(true)?;
         let row = |(number, listed): (u64, Listed)| {
             let asked = threads.iter().filter(|(_, thread)| thread.inquiry.body().view() == listed.view);
-            let found = self.own.reverified(&listed, asked)?;
+            let found = self.own.reverified(&listed, asked, self.shelf.summary(&listed.view).as_ref())?;
             let stands = listed.published_until > now() && !self.peer.has_withdrawn(&listed.view);
             Ok(row_of(number, listed, found, stands))
         };

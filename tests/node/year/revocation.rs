@@ -143,6 +143,47 @@ fn an_employers_own_node_shows_the_verdict_of_now_or_its_time() {
 
 #[test]
 #[virtual_time]
+fn a_shortlist_entry_without_its_credentials_is_judged_by_the_profile_of_now() {
+    let (guild, mut console) = Association::found();
+    guild.open_workspace(&mut console, SCHOOL, TEACHER, true);
+    let mut employer = guild.computer("employer", &["--employer"]);
+    let [ada, bea] = ["ada", "bea"].map(|name| guild.electrician(name));
+    for member in [&ada, &bea] {
+        guild.certify(SCHOOL, member, &COURSE);
+    }
+    employer.up(&[]);
+    settle();
+    employer.json(&["query", SKILL]);
+    employer.json(&["shortlist", "add", "1", "2"]);
+    employer.stop();
+    // As format 10 stored them. The second profile is one that the node does not hold.
+    let store = rusqlite::Connection::open(employer.home().join("own.db")).expect("a store");
+    for number in [1, 2] {
+        let sql = "select value from shortlist where number = ?1";
+        let stored: Vec<u8> = store.query_row(sql, [number], |row| row.get(0)).expect("an entry");
+        let mut listed: knackmesh_store::Listed = knackmesh_protocol::wire::decode_kept(&stored).expect("read");
+        listed.grounds.clear();
+        if number == 2 {
+            listed.view = employer.view().parse().expect("a pseudonym");
+        }
+        let row = rusqlite::params![number, knackmesh_protocol::wire::encode(&listed)];
+        store.execute("update shortlist set value = ?2 where number = ?1", row).expect("written");
+    }
+    drop(store);
+    let verdicts = || {
+        let rows = employer.json(&["shortlist", "list"]);
+        [0, 1].map(|at| (rows[at]["skills"].to_string().contains(SKILL), rows[at]["recognised"] == true))
+    };
+    assert_eq!(verdicts(), [(true, true), (false, false)]);
+    for name in ["ada", "bea"] {
+        guild.school_does("revoke", name);
+    }
+    world::advance(1);
+    assert_eq!(verdicts(), [(false, false); 2]);
+}
+
+#[test]
+#[virtual_time]
 fn an_export_does_not_offer_a_revoked_certificate_on_request() {
     let (guild, mut console) = Association::found();
     let mut desk = guild.open_workspace(&mut console, "Sample Works", RECRUITER, false);

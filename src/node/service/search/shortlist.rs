@@ -22,6 +22,7 @@ impl OpenHome {
         &self,
         listed: &Listed,
         asked: impl Iterator<Item = &'t (u64, Thread)>,
+        current: Option<&Signed<Summary>>,
     ) -> Result<FoundRow, Error> {
         let found: FoundRow =
             serde_json::from_str(&listed.found).map_err(|_| StoreError::Entry("shortlist"))?;
@@ -39,7 +40,7 @@ impl OpenHome {
                 });
             }
         }
-        self.found_again(listed, found)
+        self.found_again(listed, found, current)
     }
 
     pub(crate) fn shortlist(&self, order: ShortlistOrder) -> Result<(), Error> {

@@ -11,6 +11,7 @@ use knackmesh_protocol::{
     peer::{Found, Proof},
     published::{Proofs, Published},
     ranking::{self, Standing},
+    signed::Signed,
     skill::{Level, SkillId, Tier},
     summary::Summary,
     time::Timestamp,
@@ -40,7 +41,7 @@ pub(super) struct Presented {
 }
 
 /// The credentials behind a shortlist entry that comes from a search. The rest of the profile is not kept.
-#[derive(Serialize, Deserialize)]
+#[derive(Default, Serialize, Deserialize)]
 pub(super) struct Grounds {
     /// Published proofs, each with its claims.
     published: Vec<(String, Vec<SkillId>)>,
@@ -65,6 +66,11 @@ impl Grounds {
 
     pub fn of(listed: &Listed) -> Option<Grounds> {
         wire::decode_kept(&listed.grounds).ok()
+    }
+
+    /// For an entry that keeps none: the proofs that its holder publishes now.
+    fn published_in(current: Option<&Signed<Summary>>) -> Grounds {
+        current.map(|summary| Grounds::new(summary.body(), None)).unwrap_or_default()
     }
 
     fn credentials(&self) -> impl Iterator<Item = Credential> {
@@ -208,11 +214,35 @@ impl OpenHome {
         Ok(())
     }
 
-    /// A shortlist entry that comes from a search, as it verifies now.
-    pub(super) fn found_again(&self, listed: &Listed, mut found: FoundRow) -> Result<FoundRow, Error> {
-        let Some(Grounds { published, presented }) = Grounds::of(listed) else {
-            return self.without_grounds(listed, found);
+    /// A shortlist entry that comes from a search, as it verifies now. `current` is its holder's summary, if the node has it.
+    pub(super) fn found_again(
+        &self,
+        listed: &Listed,
+        found: FoundRow,
+        current: Option<&Signed<Summary>>,
+    ) -> Result<FoundRow, Error> {
+        if let Some(grounds) = Grounds::of(listed) {
+            return self.by_grounds(listed, found, grounds);
+        }
+        let (mut found, grounds) = (self.without_grounds(listed, found)?, Grounds::published_in(current));
+        // Only a presentation has left checks.
+        let is_published = |one: &SkillRow| {
+            found.checks.is_empty() || grounds.published.iter().any(|(_, skills)| skills.contains(&one.skill))
         };
+        let (skills, presented): (Vec<_>, Vec<_>) = found.skills.iter().cloned().partition(is_published);
+        let checks = std::mem::take(&mut found.checks);
+        let mut found = self.by_grounds(listed, FoundRow { skills, ..found }, grounds)?;
+        found.skills.extend(presented);
+        found.checks = [checks, found.checks].concat();
+        Ok(found)
+    }
+
+    fn by_grounds(
+        &self,
+        listed: &Listed,
+        mut found: FoundRow,
+        Grounds { published, presented }: Grounds,
+    ) -> Result<FoundRow, Error> {
         let trust = &self.trust.for_candidates;
         // Each proven skill, and whether its issuer is recognised for it.
         let mut proofs: Vec<(SkillId, bool)> = Vec::new();
@@ -256,7 +286,7 @@ impl OpenHome {
         Ok(found)
     }
 
-    /// An entry whose credentials are not kept. The status that it was listed with ages like any other.
+    /// The presentation of an entry whose credentials are not kept. The status that it was listed with ages like any other.
     fn without_grounds(&self, listed: &Listed, mut found: FoundRow) -> Result<FoundRow, Error> {
         for row in &mut found.checks {
             let was_verified = row.verified;
@@ -277,9 +307,14 @@ impl OpenHome {
     }
 
     /// The credentials whose status the shortlist shows, apart from those of conversations.
-    pub(crate) fn shortlist_credentials(&self) -> Result<Vec<Credential>, Error> {
-        let all = self.store.shortlist.all(now())?;
-        let grounds = Vec::from_iter(all.iter().filter_map(|(_, listed)| Grounds::of(listed)));
+    pub(crate) fn shortlist_credentials(
+        &self,
+        current: impl Fn(&PublicKey) -> Option<Signed<Summary>>,
+    ) -> Result<Vec<Credential>, Error> {
+        let of = |(_, listed): &(u64, Listed)| {
+            Grounds::of(listed).unwrap_or_else(|| Grounds::published_in(current(&listed.view).as_ref()))
+        };
+        let grounds = Vec::from_iter(self.store.shortlist.all(now())?.iter().map(of));
         Ok(with_distinct_lists(grounds.iter().flat_map(Grounds::credentials)))
     }
 }
