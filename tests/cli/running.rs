@@ -102,6 +102,25 @@ fn down_says_how_to_stop_a_node_of_an_earlier_release() {
 }
 
 #[test]
+fn an_answer_that_cannot_be_decoded_is_an_error_and_no_empty_list() {
+    let home = Knack::new("home");
+    let node = UnixListener::bind(home.home().join("control.sock")).expect("a socket");
+    std::thread::spawn(move || {
+        for mut stream in node.incoming().map_while(Result::ok) {
+            let mut request = String::new();
+            if BufReader::new(&stream).read_line(&mut request).is_ok_and(|bytes| bytes > 0) {
+                // It answers the request for the shortlist, and none of the typed methods.
+                writeln!(stream, "{}", serde_json::json!({"ok": {"shortlist": []}})).expect("sent");
+            }
+        }
+    });
+    for command in [["shortlist", "list"], ["portfolio", "list"]] {
+        let refused = home.run(&command);
+        assert!(refused.code != Some(0) && refused.stderr.contains("does not understand"), "{refused:?}");
+    }
+}
+
+#[test]
 fn a_home_with_a_very_long_path_has_its_socket_elsewhere_and_as_closed() {
     let long = "a-folder-with-a-rather-long-name/".repeat(6);
     let mut home = Knack::within("long", &long);
