@@ -538,14 +538,21 @@ pub fn proof_lines<'a>(proofs: impl Iterator<Item = (&'a ClaimProof, &'a str)>) 
             let sponsor = proof.sponsor.as_ref().map(ToString::to_string);
             let is_award = sponsor.is_some();
             groups
-                .entry((proof.state, sponsor.unwrap_or_else(|| who(proof)), proof.unrevoked_as_of, is_award))
+                .entry((
+                    proof.state,
+                    sponsor.unwrap_or_else(|| who(proof)),
+                    proof.unrevoked_as_of,
+                    is_award,
+                    proof.is_only_seen(),
+                ))
                 .or_default()
                 .push(label);
         }
     }
-    let line = |((state, who, as_of, is_award), labels): ((_, String, _, bool), Vec<&str>)| {
+    let line = |((state, who, as_of, is_award, is_seen), labels): ((_, String, _, bool, bool), Vec<&str>)| {
         let verdict = match state {
             _ if is_award => format!("project award from {who}{}", status_date(as_of)),
+            _ if is_seen => format!("seen by {who}, holder not checked{}", status_date(as_of)),
             Verification::Verified => format!("{GOOD}verified by {who}{GOOD:#}{}", status_date(as_of)),
             Verification::StatusUnknown => {
                 format!("not verified, the status list of {who} is missing or out of date")

@@ -499,7 +499,9 @@ impl Associations<'_> {
         checks.retain(|(_, state)| *state != CheckState::Waiting);
         let rows = if checks.is_empty() { Vec::new() } else { self.client.wallet().credentials().await? };
         let end = |(check, _): (OwnCheck, CheckState)| {
-            let proofs = rows.iter().filter(|row| row.skills.iter().any(|one| one.skill == check.licence));
+            let seen = crate::api::hub::confirmations::unchecked::claim(&check.licence);
+            let is_of_it = |skill: &SkillId| *skill == check.licence || Some(skill) == seen.as_ref();
+            let proofs = rows.iter().filter(|row| row.skills.iter().any(|one| is_of_it(&one.skill)));
             let until = proofs.map(|row| row.valid_until).max_by_key(|until| (until.is_none(), *until))??;
             (until.unix_ms().abs_diff(now().unix_ms()) <= CONFIRMATION_WARNING_MS)
                 .then_some((check.licence, until))

@@ -227,15 +227,15 @@ test("a licence is confirmed on request, and the credential says what was checke
   await maren.getByText("is checking it").waitFor();
   await task("Licences", review("Request"), () => olga.getByText("RN 000000").waitFor(), ...decide("Confirm the licence", ""));
   await sheSees("/licence", /has confirmed your licence/);
-  await sheSees("/profile", /licence seen by Sample Guild/);
+  await sheSees("/profile", /Holder not checked: Registered Nurse licence/);
   const [{ id }] = await homes.nurse.ask("credential", "list");
   assert.match(printed(homes.nurse, "credential", "export", id), /That the holder is the person named on it was not checked\. Sample Guild is not the licensing body/);
   let seen = "";
   await eventually(async () => {
     seen = JSON.stringify(await homes.nurse.ask("publish", "--proofs")) + printed(homes.hospital, "query", "wound care");
-    return /verified by Sample Guild/i.test(seen);
+    return /seen by Sample Guild, holder not checked/.test(seen);
   }).catch((error) => assert.fail(`${error}: ${seen}`));
-  assert.doesNotMatch(printed(homes.hospital, "query", "wound care"), /Seen By/);
+  assert.doesNotMatch(printed(homes.hospital, "query", "wound care"), /verified by Sample Guild/i);
 });
 
 test("a data request is answered, and a false nurse is removed and returns on undo", async () => {

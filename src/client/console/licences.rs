@@ -21,7 +21,9 @@ use super::{
 };
 use crate::{
     Client,
-    api::hub::confirmations::{Confirmation, ListConfirmations, Requester, SetConfirmation, origin},
+    api::hub::confirmations::{
+        Confirmation, ListConfirmations, Requester, SetConfirmation, origin, unchecked,
+    },
     api::issuer::pickup::{PickupFilter, PickupRow, PickupState},
     api::{Code, Error, Exit},
     clock::now,
@@ -56,6 +58,8 @@ pub enum Method {
     Register,
     Photo,
     Badge,
+    /// A badge that verifies, and names the sender's confirmed e-mail address. The hub finds this out itself.
+    Address,
     Person,
 }
 
@@ -72,9 +76,29 @@ impl Method {
         Self::ALL.iter().find(|(_, known)| *known == name).map(|(method, _)| *method)
     }
 
+    /// Whether it shows that the sender is the person whom the licence names. If not, the confirmation is [`unchecked`].
+    pub const fn checks_holder(self) -> bool {
+        match self {
+            Method::Members | Method::Register | Method::Address | Method::Person => true,
+            Method::Photo | Method::Badge => false,
+        }
+    }
+
     pub fn sentence(self, language: Language) -> String {
+        if self == Method::Address {
+            return language.say("badge-by-address");
+        }
         let name = Self::ALL.iter().find(|(method, _)| *method == self).map_or("", |(_, name)| name);
         language.say(&format!("licence-method-{name}"))
+    }
+
+    /// A confirmation of `licence`, without what this method does not establish.
+    fn limit(self, mut certificate: Certificate, licence: &SkillId) -> Certificate {
+        if !self.checks_holder() {
+            certificate.achievement = unchecked::title(licence);
+            certificate.skills = vec![format!("credential:{}", certificate.achievement)];
+        }
+        certificate
     }
 }
 
@@ -235,7 +259,7 @@ impl Console<'_> {
             ("day", language.day(at).into()),
             ("method", method.sentence(language).into()),
         ];
-        Ok(update!(Certificate {
+        let certificate = update!(Certificate {
             achievement: language
                 .with("licence-title", [("licence", label.into()), ("hub", hub.as_str().into())]),
             description: Some(language.with("licence-statement", values)),
@@ -245,7 +269,8 @@ impl Console<'_> {
             valid_until: Some(until),
             status: true,
             ..Certificate::default()
-        }))
+        });
+        Ok(method.limit(certificate, licence))
     }
 
     /// Issues the confirmation, and deletes the document. The member's node collects it by itself.
@@ -263,12 +288,12 @@ impl Console<'_> {
                 Error::new(Exit::Refused, message, "compare the licence with the sender's identity document");
             return Err(error.with_code(Code::LICENCE_SENDER_UNKNOWN));
         }
-        let badge = if method == Method::Badge && file.has_badge() {
+        let badge = if matches!(method, Method::Badge | Method::Person) && file.has_badge() {
             self.examine_badge(&file).await.ok()
         } else {
             None
         };
-        if badge.as_ref().is_some_and(|badge| is_void(&badge.checks)) {
+        if method == Method::Badge && badge.as_ref().is_some_and(|badge| is_void(&badge.checks)) {
             return Err(unverified("the badge is revoked, expired or forged"));
         }
         let badge = badge.as_ref().filter(|badge| badge.checks.verified);
@@ -285,6 +310,8 @@ impl Console<'_> {
         language: Language,
     ) -> Result<Decided, Error> {
         let LicenceFile { check, label, requester, .. } = file;
+        let is_hers = badge.is_some_and(|badge| !badge.obstacles.contains(&Obstacle::Address));
+        let method = if method == Method::Badge && is_hers { Method::Address } else { method };
         let recipient = file.recipient();
         let name = recipient.clone().unwrap_or_else(|| shown(&check.name));
         let (mut certificate, mut label) = (Certificate::new(name, "", ""), label.clone());
@@ -293,12 +320,13 @@ impl Console<'_> {
                 label.clone_from(&badge.checks.credential);
             }
             let address = requester.as_ref().and_then(|one| one.address.as_deref());
-            let is_hers = !badge.obstacles.contains(&Obstacle::Address);
             // A badge does not back the name that she typed.
-            if let Some(address) = address.filter(|_| is_hers || recipient.is_none()) {
+            if let Some(address) =
+                address.filter(|_| method != Method::Person && (is_hers || recipient.is_none()))
+            {
                 (certificate.name, certificate.email) = (address.to_lowercase(), address.to_lowercase());
             }
-            let criteria = if is_hers { language.say("badge-by-address") } else { method.sentence(language) };
+            let criteria = method.sentence(language);
             let accepted = badge.issuer.as_accepted(&self.client.trust().badge_issuers().await?);
             let issuer = accepted.as_ref().unwrap_or(&badge.issuer);
             let values = [
@@ -312,9 +340,14 @@ impl Console<'_> {
             certificate.valid_until = until.into_iter().chain(badge.until).min();
             (certificate.criteria, certificate.skills, certificate.status) =
                 (Some(criteria), vec![check.licence.to_string()], true);
+            certificate = method.limit(certificate, &check.licence);
         } else {
             let class = self.confirmation(&check.licence, method, until.ok_or_else(mismatch)?, language)?;
             certificate = update!(Certificate { name: certificate.name, ..class });
+        }
+        let mut kept_label = file.label.clone();
+        if !method.checks_holder() {
+            (label, kept_label) = (certificate.achievement.clone(), certificate.achievement.clone());
         }
         // A class of its own, so that a namesake never gets this one's code.
         certificate.batch = Some(format!("#{number} {}", check.at.unix_ms()));
@@ -329,7 +362,7 @@ impl Console<'_> {
             number: digest,
             badge,
             issuer,
-            ..Confirmation::new(&pickup.row, her.view, file.label.clone())
+            ..Confirmation::new(&pickup.row, her.view, kept_label)
         });
         self.client.call(&SetConfirmation { pickup: pickup.row.number, kept }).await?;
         let code = pickup.code.ok_or_else(mismatch)?;

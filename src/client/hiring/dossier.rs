@@ -15,7 +15,7 @@ use serde_json::{Value, json};
 use super::Support;
 use super::Verification;
 use crate::{
-    api::hub::confirmations::origin,
+    api::hub::confirmations::{origin, unchecked},
     api::{
         ChecksRow, ListedRow, hiring::export::Background, inquiry::details::Attachment,
         search::number::person,
@@ -103,8 +103,13 @@ impl Dossier {
             .map(|(skill, label, ..)| name(skill, label));
         let own_title = content.as_ref().and_then(|content| content.own_words().titles().first().cloned());
         let certificate = |row: &ChecksRow| {
-            let verdict =
-                || language.say(if row.recognised { "dossier-recognised" } else { "dossier-unrecognised" });
+            let verdict = || {
+                language.say(match row.recognised {
+                    true if unchecked::is_title(&row.credential) => "dossier-seen",
+                    true => "dossier-recognised",
+                    false => "dossier-unrecognised",
+                })
+            };
             let issuer = issuers
                 .get(&row.issuer)
                 .map_or_else(|| language.say("dossier-unnamed-issuer"), |name| shown(name));
@@ -126,6 +131,7 @@ impl Dossier {
                         (Support::SelfDeclared, Some(Verification::Invalid)) => remarked("dossier-invalid"),
                         _ => name(skill, label),
                     };
+                    let support = if unchecked::is_claim(skill) { Support::SelfDeclared } else { support };
                     (name, level.filter(|_| has_levels(skill)), support)
                 })
                 .collect(),

@@ -199,7 +199,9 @@ async fn why_ended(link: &str, asker: &Asker<'_>) -> Error {
     };
     let message = match validity {
         Some(Validity::Revoked) => "Revoked: the link was ended, and the issuer has revoked its certificate",
-        Some(Validity::Suspended) => "Suspended: the link was ended, and the issuer has suspended its certificate",
+        Some(Validity::Suspended) => {
+            "Suspended: the link was ended, and the issuer has suspended its certificate"
+        }
         _ => {
             let message = "this link does not work: it was ended, is mistyped, or is not at its site yet";
             return Error::new(Exit::Network, message, "ask the person who gave it to you")

@@ -8,7 +8,7 @@ use knackmesh_protocol::{time::Timestamp, vocabulary::licence};
 use maud::{Markup, PreEscaped, html};
 
 use crate::{
-    api::{Error, party::PartyStanding},
+    api::{Error, hub::confirmations::unchecked, party::PartyStanding},
     client::{
         Client,
         share::{OwnWords, ShareReport, SharedCredential, Validity},
@@ -134,8 +134,15 @@ fn is_known(one: &SharedCredential) -> bool {
     }
 }
 
-/// Says which of its licences the hub has not named its issuer for.
+fn is_only_seen(one: &SharedCredential) -> bool {
+    one.validity == Validity::Valid && unchecked::is_title(&one.title)
+}
+
+/// Says that its holder was not checked, or which of its licences the hub has not named its issuer for.
 fn licence_warning(language: Language, one: &SharedCredential) -> Option<String> {
+    if is_only_seen(one) {
+        return Some(language.say("link-unchecked-why"));
+    }
     let names = Vec::from_iter(one.unrecognised_licences.iter().map(licence::label)).join("; ");
     [("link-licence-unverified-why", names), ("link-no-licence-why", one.mentioned_licences.join("; "))]
         .into_iter()
@@ -153,6 +160,7 @@ fn certificate(language: Language, one: &SharedCredential) -> Markup {
     let title = match one.validity {
         _ if is_replaced => language.say("link-key-replaced"),
         _ if is_anonymous => language.say("check-unrecognised"),
+        _ if is_only_seen(one) => language.say("link-unchecked"),
         _ if !one.unrecognised_licences.is_empty() => language.say("link-licence-unverified"),
         _ if warning.is_some() => language.say("link-no-licence"),
         Validity::Valid if one.employment.is_some() => language.say("link-valid-reference"),

@@ -213,7 +213,9 @@ impl Node {
     }
 
     pub(super) async fn refresh_shortlist(&mut self, sender: Sender) -> Result<(), NodeError> {
-        let due = self.own.shortlist_credentials(|view| knackmesh_protocol::peer::Index::summary(&self.shelf, view));
+        let due = self
+            .own
+            .shortlist_credentials(|view| knackmesh_protocol::peer::Index::summary(&self.shelf, view));
         self.fetch_safe_needs(due, sender).await
     }
 

@@ -295,8 +295,7 @@ impl Node {
                 let mut views = Vec::from_iter(ranked.map(|one| one.summary.body().view().to_string()));
                 let answer = match result {
                     Ok(outcome) => {
-                        let report = QueryReport::new("", Vec::new(), &outcome, &self.own.vocabulary);
-                        views.extend(report.withheld.into_iter().map(|row| row.view));
+                        views.extend(outcome.withheld.iter().map(|one| one.view.to_string()));
                         encode(&views)
                     }
                     Err(e) => Err(Error::new(Exit::Refused, e.to_string(), "try again in a moment")),

@@ -1,6 +1,8 @@
 //! No screen, list or file keeps "verified" or "visible" once it is no longer true.
 
 use axum::http::Request;
+use cbor4ii::core::Value as Cbor;
+use knackmesh_protocol::{key::PublicKey, wire};
 use serde_json::{Value, json};
 
 use super::{integrations::System, licensing::settle, *};
@@ -161,12 +163,17 @@ fn a_shortlist_entry_without_its_credentials_is_judged_by_the_profile_of_now() {
     for number in [1, 2] {
         let sql = "select value from shortlist where number = ?1";
         let stored: Vec<u8> = store.query_row(sql, [number], |row| row.get(0)).expect("an entry");
-        let mut listed: knackmesh_store::Listed = knackmesh_protocol::wire::decode_kept(&stored).expect("read");
-        listed.grounds.clear();
-        if number == 2 {
-            listed.view = employer.view().parse().expect("a pseudonym");
+        let Ok(Cbor::Map(mut fields)) = cbor4ii::serde::from_slice(&stored) else { panic!("no map") };
+        let is = |name: &Cbor, text: &str| matches!(name, Cbor::Text(name) if name == text);
+        fields.retain(|(name, _)| !is(name, "grounds"));
+        for (_, view) in fields.iter_mut().filter(|(name, _)| number == 2 && is(name, "view")) {
+            let other: PublicKey = employer.view().parse().expect("a pseudonym");
+            *view = cbor4ii::serde::from_slice(&wire::encode(&other)).expect("a key");
         }
-        let row = rusqlite::params![number, knackmesh_protocol::wire::encode(&listed)];
+        let row = rusqlite::params![
+            number,
+            cbor4ii::serde::to_vec(Vec::new(), &Cbor::Map(fields)).expect("written")
+        ];
         store.execute("update shortlist set value = ?2 where number = ?1", row).expect("written");
     }
     drop(store);
@@ -333,6 +340,60 @@ fn an_accepted_site_vouches_for_itself_until_it_is_removed() {
     world::sleep(MOMENT);
     assert!(!desk.go(&format!("{WORK}/find/1")).sees(of_academy).text().contains(of_site));
     assert!(guild.mail.read(&address(0), "no longer confirmed").text.contains("accepts"));
+}
+
+#[test]
+fn no_licence_follows_from_a_confirmation_whose_holder_was_not_checked() {
+    use knackmesh_node::api::hub::confirmations::unchecked;
+    use knackmesh_protocol::vocabulary::licence;
+    for known in licence::all() {
+        let claim = licence::credential_id(&unchecked::title(&known.id)).expect("a claim");
+        assert!(unchecked::is_claim(&claim) && licence::statutory(&claim).is_none(), "{claim}");
+    }
+    let long = licence::slug_id(&"ab ".repeat(76)).expect("a claim");
+    assert!(unchecked::claim(&long).is_some_and(|claim| unchecked::is_claim(&claim)));
+}
+
+#[test]
+#[virtual_time]
+fn only_a_method_that_checks_the_holder_verifies_a_licence() {
+    let (site, (guild, mut console)) = (BadgeSite::start(), Association::found());
+    let mut desk = guild.open_workspace(&mut console, "Sample Works", RECRUITER, false);
+    let mut employer = guild.computer("employer", &["--employer"]);
+    employer.up(&[]);
+    let badge = site.award("Registered Nurse licence (RN)", "Sample Board", "lender@example.org", None);
+    for (number, method) in (1..).zip(["photo", "badge", "person"]) {
+        let (member, is_checked) = (guild.electrician(method), method == "person");
+        let (photo, word) = (member.file("licence.png"), format!("{method}marker"));
+        fs::write(&photo, include_bytes!("../../../src/web/icon-192.png")).expect("written");
+        member.json(&["profile", "--claim", "RN"]);
+        let file = if method == "badge" { &badge } else { &photo };
+        member.json(&["hub", "confirm-licence", "RN", "--name", "Dana Sample", "--file", file]);
+        settle();
+        guild.hub.json(&["hub", "licences", &number.to_string(), "--confirm", method]);
+        for _ in 0..3 {
+            settle();
+            member.json(&["inquiry", "inbox"]);
+        }
+        member.json(&["publish", "--proofs-from", "all"]);
+        settle();
+
+        let card = desk.go(&format!("{WORK}/find")).fill("Job title or skills", &word).press("Search").text();
+        let says = ["Verified by", "Seen by Sample Guild; holder not checked"].map(|one| card.contains(one));
+        assert_eq!(says, [is_checked, !is_checked], "{method}: {card}");
+        let printed = employer.run(&["query", &format!("text:{word}")]).ok().stdout;
+        let says =
+            ["verified by", "seen by Sample Guild, holder not checked"].map(|one| printed.contains(one));
+        assert_eq!(says, [is_checked, !is_checked], "{method}: {printed}");
+        let proven = employer.run(&["query", "RN tier:issuer", "--json"]).json()["results"].to_string();
+        assert_eq!(proven.contains(&member.view()), is_checked, "{method}: {proven}");
+
+        let pickups = guild.run_at("Sample Guild", &["issuer", "pickup", "list"]).ok().json();
+        let pickup = pickups.as_array().expect("rows").iter().find(|row| row["number"] == number);
+        let markup = page(&pickup.expect("its pickup")["check"]["url"]).1;
+        let says = ["<h1>Valid certificate", "<h1>Holder not checked"].map(|one| markup.contains(one));
+        assert_eq!(says, [is_checked, !is_checked], "{method}: {markup}");
+    }
 }
 
 #[test]

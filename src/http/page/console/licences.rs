@@ -184,7 +184,7 @@ pub(super) async fn show(page: Page, number: u64, form: Form) -> Outcome {
         Method::Photo => file.has_photo(),
         Method::Badge => file.has_badge(),
         Method::Person => true,
-        Method::Members => false,
+        Method::Members | Method::Address => false,
     };
     let (title, shown, actions, fields): (_, _, &[&str], _) = match &opened {
         Ok(file) => {
@@ -197,8 +197,13 @@ pub(super) async fn show(page: Page, number: u64, form: Form) -> Outcome {
             if methods.len() == 1 {
                 methods.insert(0, (String::new(), page.say("console-method-none")));
             }
-            let fields =
-                html! { (form.field("method", "console-method").options(methods)) (validity(&form)) };
+            let fields = html! {
+                (form.field("method", "console-method").options(methods))
+                @if Method::ALL.iter().any(|(one, _)| !one.checks_holder() && is_offered(*one, file, is_known)) {
+                    p.small { (page.say("console-method-unchecked")) }
+                }
+                (validity(&form))
+            };
             (file.label.clone(), evidence(&page, number, file).await?, &["accept", "refuse"], fields)
         }
         Err(error) => {

@@ -52,7 +52,9 @@ impl Proof {
             | Backing::Dated(..) => Proof::Verified,
             Backing::Unverified(Verification::Invalid) => Proof::Invalid,
             Backing::SelfDeclared => Proof::Declared,
-            Backing::Certificate | Backing::Unverified(_) | Backing::Explained(_) => Proof::Unverified,
+            Backing::Certificate | Backing::Seen(_) | Backing::Unverified(_) | Backing::Explained(_) => {
+                Proof::Unverified
+            }
             Backing::OnRequest => Proof::OnRequest,
         }
     }

@@ -22,7 +22,11 @@ use super::{
 };
 use crate::client::hiring::{CandidateClaim, Support, Verification};
 use crate::{
-    api::{hub::confirmations::origin, place::AreaAndHours, search::confirmation},
+    api::{
+        hub::confirmations::{origin, unchecked},
+        place::AreaAndHours,
+        search::confirmation,
+    },
     page::jobs::facts::day_text,
 };
 
@@ -75,6 +79,8 @@ pub(crate) enum Backing {
         sponsor: String,
         by: Option<String>,
     },
+    /// This issuer has seen a licence, and has not checked its holder.
+    Seen(String),
     Certificate,
     /// A certificate that was seen, and why it does not count.
     Unverified(Verification),
@@ -91,6 +97,7 @@ impl Backing {
             return Backing::Award { sponsor: party.name.clone().unwrap_or_default(), by: party.by.clone() };
         }
         let backing = match (&claim.proof, claim.support) {
+            (Some(proof), _) if proof.is_only_seen() => return Backing::Seen(proof.issuer_label()),
             (Some(proof), _) if !proof.mentioned_licences.is_empty() => Backing::NoLicence {
                 issuer: proof.issuer_label(),
                 licences: proof.mentioned_licences.join("; "),
@@ -123,6 +130,7 @@ impl Backing {
     pub(crate) fn say(&self, language: Language) -> String {
         match self {
             Backing::Verified(issuer) => language.with("card-verified", [("who", issuer.as_str().into())]),
+            Backing::Seen(issuer) => language.with("card-seen", [("who", issuer.as_str().into())]),
             Backing::Evidence(issuer) => language.with("card-evidence", [("who", issuer.as_str().into())]),
             Backing::Checked { issuer, by } => language
                 .with("card-checked", [("issuer", issuer.as_str().into()), ("who", by.as_str().into())]),
@@ -151,6 +159,9 @@ pub(crate) type Titles = BTreeMap<SkillId, String>;
 
 /// A claim's name in the reader's language, or `fallback` where that says more than the id.
 pub(crate) fn name(site: &Site, language: Language, skill: &SkillId, fallback: String) -> String {
+    if let Some(licence) = unchecked::label(skill) {
+        return language.with("card-unchecked", [("licence", licence.into())]);
+    }
     let vocabulary = site.vocabulary();
     let is_known = vocabulary.get(skill).is_some()
         || vocabulary.occupation(skill).is_some()

@@ -145,8 +145,43 @@ pub mod origin {
         badges.any(|badge| issuer(claim, badge).is_some())
     }
 
-    fn label(badge: &SkillId) -> Option<String> {
+    pub(super) fn label(badge: &SkillId) -> Option<String> {
         licence::credential_name(badge).or_else(|| Some(licence::get(badge)?.label.clone()))
+    }
+}
+
+/// A confirmation whose holder nobody checked does not state the licence. Its title is its only claim, so a holder cannot
+/// present the licence without the caveat.
+///
+/// Specification: `spec/hub-directory.md`.
+pub mod unchecked {
+    use super::{SHOWN_TEXT_BYTES_MAX, SkillId, licence, origin};
+
+    /// `Holder not checked: LICENCE`, shortened until its claim can be recognised.
+    pub fn title(of: &SkillId) -> String {
+        let mut title =
+            format!("Holder not checked: {}", origin::label(of).unwrap_or_else(|| of.to_string()));
+        while (title.len() > SHOWN_TEXT_BYTES_MAX || !is_title(&title)) && title.pop().is_some() {}
+        title
+    }
+
+    pub fn claim(of: &SkillId) -> Option<SkillId> {
+        licence::slug_id(&title(of))
+    }
+
+    pub fn is_claim(claim: &SkillId) -> bool {
+        licence::is_named_credential(claim) && claim.as_str().contains(":holder-not-checked")
+    }
+
+    pub fn is_title(title: &str) -> bool {
+        licence::slug_id(title).is_some_and(|claim| is_claim(&claim))
+    }
+
+    /// The name of the licence that such a claim is about.
+    pub fn label(seen: &SkillId) -> Option<String> {
+        let name = licence::credential_name(seen).filter(|_| is_claim(seen))?;
+        let known = licence::all().iter().find(|known| claim(&known.id).as_ref() == Some(seen));
+        known.map(|known| known.label.clone()).or_else(|| Some(name.splitn(4, ' ').nth(3)?.to_owned()))
     }
 }
 

@@ -90,6 +90,13 @@ impl ClaimProof {
         self.state == Verification::Invalid && knackmesh_protocol::vocabulary::licence::is_exact(&self.skill)
     }
 
+    /// Whether a recognised issuer has seen a licence, and has not checked its holder.
+    #[doc(hidden)]
+    pub fn is_only_seen(&self) -> bool {
+        self.state == Verification::Verified
+            && crate::api::hub::confirmations::unchecked::is_claim(&self.skill)
+    }
+
     /// The issuer's name, or else the end of its DID.
     pub fn issuer_label(&self) -> String {
         let did = self.issuer.as_str();

@@ -93,7 +93,10 @@ impl Node {
             _ => None,
         };
         self.peer.trace_search(CommandId(self.next_command), known);
-        if matches!(wait, Wait::Matches { .. } | Wait::Leads(_) | Wait::Query { searcher: Searcher::Listing(..), .. }) {
+        if matches!(
+            wait,
+            Wait::Matches { .. } | Wait::Leads(_) | Wait::Query { searcher: Searcher::Listing(..), .. }
+        ) {
             self.peer.defer_explanations(CommandId(self.next_command));
         }
         self.command(Command::Search(specification), wait);

@@ -7,6 +7,7 @@ use knackmesh_protocol::{
     vocabulary::licence,
 };
 
+use crate::api::hub::confirmations::{origin, unchecked};
 use crate::{
     api::{
         Code, Error, Exit,
@@ -264,8 +265,9 @@ impl OpenHome {
 /// The entry that an expiring confirmation of one licence stands for.
 fn record_of(pickup: &PickupRecord) -> Option<RollRecord> {
     // The confirmation of a badge ends with that badge, so no list continues it.
+    // Nor does a list continue one that states no licence.
     knackmesh_protocol::vocabulary::licence::slug_id(&pickup.achievement)
-        .filter(|title| !crate::api::hub::confirmations::origin::is_origin(title))?;
+        .filter(|title| !origin::is_origin(title) && !unchecked::is_claim(title))?;
     let ([subject], Some(until)) = (pickup.skills.as_slice(), pickup.valid_until) else { return None };
     let (name, email) = (pickup.name.clone(), pickup.email.clone());
     let member = Member { number: String::new(), name, email, grade: String::new(), until, lapses: until };

@@ -2,6 +2,7 @@
 
 dossier-empty = Die Auswahl ist leer.
 dossier-recognised = bestätigt, Aussteller anerkannt
+dossier-seen = eingesehen, Person nicht geprüft
 dossier-unrecognised = bestätigt, Aussteller nicht anerkannt
 dossier-unknown-issuer = { $skill } (Aussteller nicht anerkannt)
 dossier-invalid = { $skill } (Zertifikat nicht mehr gültig)

@@ -2,6 +2,7 @@
 
 dossier-empty = The shortlist is empty.
 dossier-recognised = verified, issuer recognised
+dossier-seen = seen, holder not checked
 dossier-unrecognised = verified, issuer not recognised
 dossier-unknown-issuer = { $skill } (issuer not recognised)
 dossier-invalid = { $skill } (certificate no longer valid)

@@ -41,7 +41,7 @@ async fn badges_arrive(column: Column) -> Result<(), Error> {
 
     arrives!(story, ROWS[0], hub.console("").licence(1).await?.has_badge());
     hub.console("")
-        .confirm_licence(1, Method::Badge, now().plus_ms(90 * 86_400_000), Language::English)
+        .confirm_licence(1, Method::Person, now().plus_ms(90 * 86_400_000), Language::English)
         .await?;
 
     let (organisation, mut invitations) = (story.begin(ORGANISATION).await, Vec::new());

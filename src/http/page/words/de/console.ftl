@@ -406,6 +406,7 @@ console-method-badge = Den digitalen Nachweis
 console-method-person = Die Zulassung, anhand eines Ausweises
 console-method-none = Noch nichts
 console-method-needed = Wählen Sie, was Sie geprüft haben.
+console-method-unchecked = Ein Foto lässt sich kopieren, ebenso ein Nachweis ohne die bestätigte E-Mail-Adresse der Person. Haben Sie nur das geprüft, lesen Arbeitgeber „Person nicht geprüft“, und die Zulassung bleibt eine eigene Angabe.
 error-licence-sender-unknown = Keine Mitgliederliste führt die Adresse der Person unter diesem Namen. Vergleichen Sie die Zulassung mit ihrem Ausweis.
 console-link = Die Einladung
 console-link-once = Kopieren Sie sie jetzt: Sie wird nur einmal angezeigt. Sie gilt 30 Tage.

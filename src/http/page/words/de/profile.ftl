@@ -1,6 +1,8 @@
 card-certificate = Nachweis
 card-evidence = Arbeitsbeleg, bestätigt von { $who }
 card-verified = Bestätigt von { $who }
+card-seen = Eingesehen von { $who }; Person nicht geprüft
+card-unchecked = Person nicht geprüft: { $licence }
 card-no-licence = Nicht die Zulassung „{ $licences }“, sondern ein Nachweis von { $who }
 card-checked = Ausgestellt von { $issuer }, bestätigt von { $who }
 card-unknown-issuer = Nachweis eines Ausstellers, den Sie nicht bestätigt haben

@@ -406,6 +406,7 @@ console-method-badge = The digital certificate
 console-method-person = The licence, against an ID document
 console-method-none = Nothing yet
 console-method-needed = Choose what you checked.
+console-method-unchecked = Anybody can copy a photo, or a certificate that does not name the sender’s confirmed e-mail address. If you checked only that, employers read “Holder not checked”, and the licence stays self-declared.
 error-licence-sender-unknown = No member list has the sender’s address under this name. Compare the licence with the sender’s ID document.
 console-link = The invitation
 console-link-once = Copy it now: it is shown only once. It is valid for 30 days.

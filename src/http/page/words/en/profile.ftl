@@ -1,6 +1,8 @@
 card-certificate = Certificate
 card-evidence = Work evidence, verified by { $who }
 card-verified = Verified by { $who }
+card-seen = Seen by { $who }; holder not checked
+card-unchecked = Holder not checked: { $licence }
 card-no-licence = Not the { $licences }, but a certificate from { $who }
 card-checked = Issued by { $issuer }, verified by { $who }
 card-unknown-issuer = Certificate from an issuer that you have not verified
