@@ -438,7 +438,7 @@ impl Run {
         for asked in server.fetch(now_ms, &from, view, view.public(), view) {
             let conversation = asked.conversation;
             if let Ok(message) = Sealed::new(view, asked.from, conversation, Vec::new(), asked.body) {
-                let action = Action::Reply { conversation, message, erasure: false };
+                let action = Action::Reply { conversation, message, erasure: false, until: None };
                 node.unsent.push(Unsent { hub: node.hub, signer: view.clone(), action });
             }
         }

@@ -338,7 +338,7 @@ impl Inquiries {
             journal.erased.take_if(|_| is_answer);
         })?;
         disclosure.map_or(Ok(()), |disclosure| self.present(number, disclosure, at))?;
-        self.sweep_by(thread.retained_until(at))?;
+        self.sweep_by(thread.retained_until(at.min(letter.body().written())))?;
         Ok(true)
     }
 

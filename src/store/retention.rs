@@ -123,6 +123,9 @@ impl Inquiries {
         let sql = "select at from presented where number = ?1";
         let presented = self.0.row(sql, [super::integer(number)], |row| row.get(0).map(super::natural))?;
         let Some(start) = presented.map(Timestamp::from_unix_ms).or(answered) else { return Ok(None) };
+        // However long a hub has kept her answer, the period ends when `latest_retention_end` tells her.
+        let latest = thread.acceptance().map(|one| one.body().written().plus_ms(LETTER_DELIVERY_MS));
+        let start = latest.map_or(start, |latest| start.min(latest));
         let end = thread.period_end(&journal).into_iter().fold(thread.retained_until(start), Timestamp::min);
         // Earlier releases kept the letters after an erasure request.
         Ok(Some(thread.recalled.filter(|at| *at >= start).unwrap_or(end.max(thread.agreed_until(&journal)))))

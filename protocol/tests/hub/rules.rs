@@ -196,8 +196,12 @@ fn a_flood_uses_up_no_budget_of_a_member_or_of_another_party() {
     assert_eq!(bench.put(1, &key(4), &member, message(1)), DONE);
     assert_eq!(bench.drain(&member, &member), [message(1)], "from the flooding address");
 
-    let reply =
-        Action::Reply { conversation: key(4).public(), message: message_of(1, 256 * 1024), erasure: false };
+    let reply = Action::Reply {
+        conversation: key(4).public(),
+        message: message_of(1, 256 * 1024),
+        erasure: false,
+        until: None,
+    };
     let mut forged = bench.signed(&member, reply);
     *forged.last_mut().unwrap() ^= 1;
     let answers: Vec<_> = (0..100).map(|_| bench.send(&party(2), &forged)).collect();

@@ -151,7 +151,7 @@ impl Bench {
     }
 
     pub fn reply(&mut self, member: &SecretKey, to: &SecretKey, message: Sealed, erasure: bool) -> Response {
-        self.order(member, Action::Reply { conversation: to.public(), message, erasure })
+        self.order(member, Action::Reply { conversation: to.public(), message, erasure, until: None })
     }
 
     pub fn status(&mut self, member: &SecretKey) -> Mailbox {

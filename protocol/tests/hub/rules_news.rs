@@ -132,3 +132,21 @@ fn a_message_waits_until_the_end_that_its_sender_names_within_the_bounds() {
         }
     }
 }
+
+#[test]
+fn a_reply_waits_until_the_end_that_its_member_names_and_never_outlasts_an_erasure_request() {
+    let cases = [(false, None, 30), (false, Some(1), 30), (false, Some(250), 250), (false, Some(9000), 365)];
+    for (erasure, named, lasts) in cases.into_iter().chain([(true, None, 365), (true, Some(1), 365)]) {
+        let (member, employer) = (key(1), key(4));
+        let mut bench = Bench::with_member(&member);
+        let until = named.map(|days: u64| bench.now.plus_ms(days * DAY_MS));
+        let reply = Action::Reply { conversation: employer.public(), message: message(1), erasure, until };
+        assert_eq!(bench.order(&member, reply), DONE);
+        for day in 1..=lasts {
+            bench.wait(DAY_MS);
+            bench.status(&member);
+            let waiting = bench.fetch(&employer, member.public()).0.len();
+            assert_eq!(waiting, usize::from(day < lasts), "{erasure} {named:?} on day {day}");
+        }
+    }
+}

@@ -126,7 +126,8 @@ fn cases() -> Vec<(&'static str, Value)> {
     let open = order(0, 1, opening(&view, ""));
     let put = |at_ms, n| order(at_ms, 4, Action::Put { member, message: message(n), until: None });
     let fetch = |at_ms, signer| order(at_ms, signer, Action::Fetch { member });
-    let reply = |n, erasure| order(0, 1, Action::Reply { conversation, message: message(n), erasure });
+    let reply =
+        |n, erasure| order(0, 1, Action::Reply { conversation, message: message(n), erasure, until: None });
     let large = order(0, 4, Action::Put { member, message: message_of(9, 256 * 1024), until: None });
     let acknowledge = order(0, 1, Action::Acknowledge { member, ids: vec![message(1).id()] });
     let series = series(&view, start(), 9);
@@ -308,7 +309,7 @@ fn every_wire_type_is_as_the_schema_says() {
         Action::Join { code: "code".to_owned() },
         Action::Put { member, message: message(1), until: None },
         Action::Receipt { member, message: message(2), until: None },
-        Action::Reply { conversation: key(4).public(), message: message(3), erasure: false },
+        Action::Reply { conversation: key(4).public(), message: message(3), erasure: false, until: None },
         status_lists(),
         Action::Fetch { member },
         Action::Summaries(vec![member]),

@@ -58,7 +58,7 @@ impl Hubs<'_> {
                 self.order(
                     hub,
                     &view,
-                    Action::Reply { conversation, message: message.clone(), erasure: false },
+                    Action::Reply { conversation, message: message.clone(), erasure: false, until: None },
                 )
                 .await?;
             }

@@ -92,6 +92,9 @@ pub enum Action {
         message: Sealed,
         /// Whether it is an erasure request, which is kept longer.
         erasure: bool,
+        /// As for `Put`.
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        until: Option<Timestamp>,
     },
     /// Lists the oldest messages for the signer: the member, or the key of a conversation. Answered by [`Response::Messages`].
     Fetch {

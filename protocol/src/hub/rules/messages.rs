@@ -116,17 +116,19 @@ pub(super) fn body(storage: &dyn Storage, head_key: &[u8]) -> Result<Vec<u8>> {
 }
 
 pub(super) fn append(storage: &mut dyn Storage, queue: &Queue, head: &Head, body: &[u8]) -> Result<()> {
-    let ttl_ms = if head.room == Room::Erasure { MAILBOX_ERASURE_TTL_MS } else { MAILBOX_MESSAGE_TTL_MS };
-    append_until(storage, queue, head, body, head.at.plus_ms(ttl_ms))
+    append_until(storage, queue, head, body, None)
 }
 
+/// `until` is the end of the message's conversation, as its sender states it.
 fn append_until(
     storage: &mut dyn Storage,
     queue: &Queue,
     head: &Head,
     body: &[u8],
-    until: Timestamp,
+    until: Option<Timestamp>,
 ) -> Result<()> {
+    let ttl_ms = if head.room == Room::Erasure { MAILBOX_ERASURE_TTL_MS } else { MAILBOX_MESSAGE_TTL_MS };
+    let until = until.unwrap_or(head.at).clamp(head.at.plus_ms(ttl_ms), head.at.plus_ms(MAILBOX_KEPT_MAX_MS));
     let counter = Table::State.key(&[b"number"]);
     let number = storage.read::<u64>(&counter)?.unwrap_or(0);
     storage.write(&counter, &(number + 1), None)?;
@@ -270,9 +272,7 @@ impl Hub {
                 let displaced = self.displaced(storage, member, &heads, &head)?.ok_or(Denial::Full)?;
                 delete(storage, displaced)?;
             }
-            let (earliest, latest) = (now.plus_ms(MAILBOX_MESSAGE_TTL_MS), now.plus_ms(MAILBOX_KEPT_MAX_MS));
-            let until = until.map_or(earliest, |until| until.clamp(earliest, latest));
-            append_until(storage, &queue, &head, message.as_bytes(), until)?;
+            append_until(storage, &queue, &head, message.as_bytes(), *until)?;
         }
         if !allowances.is_empty() {
             storage.spend(&allowances)?;
@@ -311,16 +311,16 @@ impl Hub {
     pub(super) fn reply(
         &self,
         storage: &mut dyn Storage,
-        now: Timestamp,
         member: &PublicKey,
-        conversation: &PublicKey,
+        head: &Head,
         message: &Sealed,
-        is_erasure: bool,
+        until: Option<Timestamp>,
     ) -> Result<(), Failure> {
-        require(member != conversation, Denial::Illegal)?;
-        let room = if is_erasure { Room::Erasure } else { Room::Reply };
-        let head = Head::new(now, message.as_bytes(), room, *conversation);
-        self.send(storage, member, &Queue::to_conversation(member, conversation), &head, message.as_bytes())
+        require(*member != head.conversation, Denial::Illegal)?;
+        // No reply outlasts the erasure request that follows it.
+        let until = until.map(|until| until.min(head.at.plus_ms(MAILBOX_ERASURE_TTL_MS)));
+        let queue = Queue::to_conversation(member, &head.conversation);
+        self.send(storage, member, &queue, head, message.as_bytes(), until)
     }
 
     /// Keeps a report until it is due, if its conversation is established.
@@ -356,6 +356,7 @@ impl Hub {
         queue: &Queue,
         head: &Head,
         body: &[u8],
+        until: Option<Timestamp>,
     ) -> Result<(), Failure> {
         let is_erasure = head.room == Room::Erasure;
         require(!is_erasure || head.bytes <= MAILBOX_ERASURE_BYTES_MAX, Denial::TooLarge)?;
@@ -363,7 +364,7 @@ impl Hub {
         if !self.is_repeat(storage, queue, &heads, head)? {
             let has_room = is_erasure || self.has_room(storage, head.bytes)?;
             require(has_room && fits(&heads, head, 1, |_| true), Denial::Full)?;
-            append(storage, queue, head, body)?;
+            append_until(storage, queue, head, body, until)?;
         }
         let until = head.at.plus_ms(MAILBOX_ERASURE_TTL_MS);
         Ok(storage.remember(&self.established(member, &head.conversation), until)?)

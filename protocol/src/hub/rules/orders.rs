@@ -2,7 +2,7 @@
 
 use super::{
     Effect, Errand, Failure, Hub, Next, Outcome, Result, folders, gateway, listing,
-    messages::{self, Incoming},
+    messages::{self, Head, Incoming, Room},
     nodes, organisations, relays, require, staff_maps,
 };
 use crate::{
@@ -99,8 +99,10 @@ impl Hub {
                 let incoming = Incoming { member, conversation: signer, message, notifies: false, until };
                 done(self.put(storage, now, from, &incoming)?)
             }
-            Action::Reply { conversation, message, erasure } => {
-                self.reply(storage, now, &account?.view, &conversation, &message, erasure)?;
+            Action::Reply { conversation, message, erasure, until } => {
+                let room = if erasure { Room::Erasure } else { Room::Reply };
+                let head = Head::new(now, message.as_bytes(), room, conversation);
+                self.reply(storage, &account?.view, &head, &message, until)?;
                 let effects = self.notify_watcher(storage, now, &conversation)?;
                 Outcome { recipient: Some(NodeId::of(&conversation)), ..done(effects) }
             }

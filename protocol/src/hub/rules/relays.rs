@@ -245,7 +245,7 @@ impl Hub {
         let room = if request.starts_with(RECALL) { Room::Erasure } else { Room::Reply };
         let head = Head::new(now, request, room, conversation_of(&to));
         let route = Route { to, member: *member, tries: 0 };
-        self.send(storage, member, &route.queue(), &head, request)?;
+        self.send(storage, member, &route.queue(), &head, request, None)?;
         if !storage.contains(&route.key())? {
             storage.write(&route.key(), &route, Some(now))?;
         }

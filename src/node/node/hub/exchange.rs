@@ -428,7 +428,12 @@ impl Node {
                 let used = self.own.used_hubs()?.into_iter().map(|one| one.hub).collect();
                 let sealed =
                     Sealed::new(&identity.view, searcher, conversation, used, Body::Request(request));
-                let reply = |message| Action::Reply { conversation, message, erasure };
+                let inquiries = &self.own.store.inquiries;
+                let until = match inquiries.of_inquiry(parcel.inquiry)? {
+                    Some((number, thread)) => thread.latest_retention_end(&inquiries.journal(number)?),
+                    None => None,
+                };
+                let reply = |message| Action::Reply { conversation, message, erasure, until };
                 (sealed.map(reply), requests * conversations.len())
             }
             Way::Relay(by) if by == *hub && *step < requests => {
