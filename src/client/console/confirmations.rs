@@ -18,7 +18,7 @@ use tracing::warn;
 use super::{Console, Decided};
 use crate::{
     api::{
-        Code, Error,
+        Code, Error, Standing,
         hub::{
             confirmations::{BadgeIssuer, Confirmation, GetRequester, ListConfirmations, SetConfirmation},
             console::GetCase,
@@ -119,24 +119,35 @@ impl Console<'_> {
         Ok(all.iter().filter(|one| one.view == *view).map(shown).collect())
     }
 
-    /// Deletes the records of confirmations that have expired, were revoked or erased, or that the member roll continues.
+    /// Tells holders of changes, and deletes the records of confirmations that have expired, were revoked or erased. One
+    /// that the member roll continues stays while its pickup has no address.
     async fn still_valid(&self, all: Vec<Confirmation>) -> Result<Vec<Confirmation>, Error> {
         let (office, mut valid) = (self.office().await?, Vec::new());
-        for one in all {
-            let row = match office.issuer().pickup_row(one.pickup).await {
+        for before in all {
+            let row = match office.issuer().pickup_row(before.pickup).await {
                 Err(error) if error.code == Code::PICKUP_NOT_FOUND => None,
-                row => Some(row?).filter(|row| row.batch == one.batch && row.valid_until == one.until),
+                row => Some(row?).filter(|row| {
+                    row.batch == before.batch && (row.valid_until == before.until || row.email.is_empty())
+                }),
             };
-            // Such a pickup has no address, so only the hub can tell her.
-            if row.as_ref().is_some_and(|row| row.state == PickupState::Revoked && row.email.is_empty()) {
-                self.tell_holder(&one, "confirmation-revoked", now()).await?;
+            // The workspace cannot write to a pickup without an address.
+            if let Some(row) = row.as_ref().filter(|row| row.email.is_empty())
+                && let Some(message) = news_of(row, &before)
+            {
+                self.tell_holder(&before, message, now()).await?;
             }
-            let stands = row.is_some_and(|row| row.state != PickupState::Revoked);
-            if stands && one.until.is_none_or(|until| now() < until) {
-                valid.push(one);
-            } else {
-                self.client.call(&SetConfirmation { pickup: one.pickup, kept: None }).await?;
+            let kept = row
+                .filter(|row| row.state != PickupState::Revoked)
+                .map(|row| Confirmation {
+                    until: row.valid_until,
+                    is_suspended: row.standing == Some(Standing::Suspended),
+                    ..before.clone()
+                })
+                .filter(|one| one.until.is_none_or(|until| now() < until));
+            if kept.as_ref() != Some(&before) {
+                self.client.call(&SetConfirmation { pickup: before.pickup, kept: kept.clone() }).await?;
             }
+            valid.extend(kept);
         }
         office.release().await;
         Ok(valid)
@@ -261,5 +272,15 @@ impl Console<'_> {
         let text = Vec::from_iter(parts).join("\n\n") + "\n";
         mailer.submit(Mail::plain(&to, say(Language::English, &format!("{message}-subject")), text));
         Ok(())
+    }
+}
+
+/// The message about what has changed since a confirmation's last review.
+fn news_of(row: &PickupRow, before: &Confirmation) -> Option<&'static str> {
+    match (row.standing == Some(Standing::Suspended), before.is_suspended) {
+        _ if row.state == PickupState::Revoked => Some("confirmation-revoked"),
+        (true, false) => Some("confirmation-suspended"),
+        (false, true) => Some("confirmation-reinstated"),
+        _ => None,
     }
 }

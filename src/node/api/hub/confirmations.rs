@@ -75,6 +75,9 @@ pub struct Confirmation {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub issuer: Option<String>,
     pub unverified_since: Option<Timestamp>,
+    /// Whether its holder was last told that it is suspended.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub is_suspended: bool,
 }
 
 impl Confirmation {
@@ -89,6 +92,7 @@ impl Confirmation {
             badge: None,
             issuer: None,
             unverified_since: None,
+            is_suspended: false,
         }
     }
 }

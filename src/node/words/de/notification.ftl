@@ -80,6 +80,10 @@ notice-lapsed = Ihre Bestätigung „{ $title }“ ist abgelaufen, weil die Mitg
 notice-reinstated = Ihr Zertifikat „{ $title }“ von { $issuer } ist wieder gültig.
 confirmation-revoked-subject = Neues von { $hub }
 confirmation-revoked = { $hub } hat die Bestätigung von „{ $licence }“ widerrufen. Sie ist nicht mehr gültig. Falls das ein Irrtum ist, wenden Sie sich an { $hub }.
+confirmation-suspended-subject = Neues von { $hub }
+confirmation-suspended = { $hub } bestätigt „{ $licence }“ für Sie nicht mehr, etwa weil die Mitgliederliste das nicht mehr deckt. Es gilt nicht als bestätigt. Für eine Verlängerung wenden Sie sich an { $hub }.
+confirmation-reinstated-subject = Neues von { $hub }
+confirmation-reinstated = Die Bestätigung von „{ $licence }“ durch { $hub } ist wieder gültig.
 
 alert-mail-subject = Ihr Wochenüberblick von { $hub }
 alert-mail-endings = Diese Woche gibt es keine neuen Stellen für Sie.

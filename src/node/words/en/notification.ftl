@@ -80,6 +80,10 @@ notice-lapsed = Your confirmation “{ $title }” has ended, because the member
 notice-reinstated = Your certificate “{ $title }” from { $issuer } is valid again.
 confirmation-revoked-subject = News from { $hub }
 confirmation-revoked = { $hub } has revoked its confirmation of “{ $licence }”. It is no longer valid. If that is a mistake, ask { $hub }.
+confirmation-suspended-subject = News from { $hub }
+confirmation-suspended = { $hub } no longer confirms “{ $licence }” for you, for example because its member list does not. It does not count as verified. To have it renewed, ask { $hub }.
+confirmation-reinstated-subject = News from { $hub }
+confirmation-reinstated = The confirmation of “{ $licence }” by { $hub } is valid again.
 
 alert-mail-subject = Your weekly update from { $hub }
 alert-mail-endings = There are no new jobs for you this week.
