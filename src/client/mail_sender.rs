@@ -29,15 +29,24 @@ impl MailSender {
         self.standing == MailStanding::Barred
     }
 
+    /// Its name, which says if nobody has confirmed it. `None` while it is barred.
+    pub(crate) fn label(&self, language: Language) -> Option<String> {
+        match self.standing {
+            MailStanding::Barred => None,
+            MailStanding::Owner | MailStanding::Confirmed => Some(self.name.clone()),
+            MailStanding::Unconfirmed => {
+                Some(format!("{} ({})", self.name, language.say("email-unconfirmed")))
+            }
+        }
+    }
+
     /// `None` while it is barred.
     pub fn mailer(&self, language: Language) -> Option<Mailer> {
-        let name = match self.standing {
-            MailStanding::Barred => return None,
-            MailStanding::Owner => return Some(self.owner.clone()),
-            MailStanding::Confirmed => self.name.clone(),
-            MailStanding::Unconfirmed => format!("{} ({})", self.name, language.say("email-unconfirmed")),
-        };
-        Some(self.owner.clone().named(format!("{name} via {}", self.owner.name())))
+        let (label, owner) = (self.label(language)?, self.owner.clone());
+        Some(match self.standing {
+            MailStanding::Owner => owner,
+            _ => owner.named(format!("{label} via {}", self.owner.name())),
+        })
     }
 }
 

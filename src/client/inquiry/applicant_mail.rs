@@ -1,7 +1,8 @@
 //! A hosted workspace's e-mails to applicants who have confirmed no address at its hub.
 //!
 //! Nobody has checked the address in an application. So an e-mail has a fixed text without the recruiter's message, counts
-//! towards the workspace's quota, and can be unsubscribed from.
+//! towards the workspace's quota, and can be unsubscribed from. An inbox list shows its sender and its subject, so both name
+//! only the hub.
 
 use std::time::Duration;
 
@@ -70,10 +71,11 @@ impl Inquiries<'_> {
             return Ok(ApplicantMail::Impossible);
         };
         let language = self.client.owners_language().await?;
-        let Some(mailer) = sender.mailer(language) else { return Ok(ApplicantMail::Due) };
+        let Some(name) = sender.label(language) else { return Ok(ApplicantMail::Due) };
+        let mailer = sender.owner;
         *keep_alive = Some(mailer.keep_alive());
         let mut own = self.organisation().await?.unwrap_or_default();
-        own.name = sender.name;
+        own.name = name;
         if [&own.name, &own.contact, &one.role].iter().any(|text| is_unfit_to_relay(text)) {
             return Ok(ApplicantMail::Impossible);
         }
