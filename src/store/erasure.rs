@@ -58,11 +58,7 @@ impl Inquiries {
             if erasure.views.contains(&thread.inquiry.body().view())
                 && self.retention_end(number, &thread)?.is_some()
             {
-                self.erase(
-                    number,
-                    Thread { recalled: Some(erasure.at), has_news: true, ..thread },
-                    erasure.at,
-                )?;
+                self.erase(number, Thread { recalled: Some(erasure.at), ..thread }, erasure.at)?;
                 erasure.inquiries.push(number);
             }
         }
@@ -99,6 +95,7 @@ impl Inquiries {
         self.0.erase_children(records::Parent::Conversation, number)?;
         self.erase_application(number, &thread)?;
         thread.letters.clear();
+        thread.has_news = false;
         // Published proofs are credentials too.
         thread.summary.take_if(|summary| !summary.body().content().proofs().is_empty());
         // An applicant's summary was never public.

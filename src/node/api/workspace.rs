@@ -170,6 +170,8 @@ pub struct Notified {
 pub enum Waiting {
     /// An unread reply or application, by a digest of its conversation and its time.
     Conversation(u64),
+    /// A conversation that was erased for its candidate, by the same kind of digest.
+    Recall(u64),
     /// Students without a result, by the count of all enrolments so far.
     Enrolment(u64),
     /// A report, or an organisation's request to be confirmed.
@@ -189,7 +191,7 @@ pub enum Waiting {
 impl Waiting {
     pub fn concerns(self, roles: &Roles) -> bool {
         match self {
-            Waiting::Conversation(_) | Waiting::Project(_) => roles.recruits(),
+            Waiting::Conversation(_) | Waiting::Recall(_) | Waiting::Project(_) => roles.recruits(),
             Waiting::Case(_) | Waiting::Key(_) | Waiting::School(_) => roles.owner,
             Waiting::Licence(_) | Waiting::Enrolment(_) | Waiting::Erasure(_) => roles.issues(),
         }

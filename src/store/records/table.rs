@@ -173,6 +173,7 @@ records! {
         EXPIRING: Key<Vec<u64>> = "expiring_conversations", WithHome, Internal, Keep;
         UNREACHED_APPLICANTS: Key = "unreached_applicants", WithHome, Internal, Keep;
         REPLIES_ANNOUNCED: Key<Timestamp> = "replies_announced", WithHome, Internal, Keep;
+        RECENT_RECALLS: Key<Vec<(u64, Timestamp)>> = "recent_recalls", WithHome, Internal, Keep;
         RETENTION_DUE: Key<Timestamp> = "retention_due", WithHome, Internal, Keep;
         ERASURES: Prefix<(Id, Erasure)> = "erasure/", By("dequeue_erasure"), Internal, Keep;
 

@@ -129,6 +129,7 @@ fn mail(origin: &str, name: &str, account: &Account, items: &BTreeSet<Waiting>) 
         .filter(|item| item.concerns(&account.roles))
         .map(|item| match item {
             Waiting::Conversation(_) => ("waiting-mail-conversations", "/inbox"),
+            Waiting::Recall(_) => ("waiting-mail-recalls", "/inbox"),
             Waiting::Enrolment(_) => ("waiting-mail-enrolments", "/results"),
             Waiting::Case(_) | Waiting::School(_) => ("waiting-mail-cases", "/console"),
             Waiting::Project(_) => ("waiting-mail-projects", "/projects"),

@@ -66,7 +66,9 @@ pub(super) fn status(thread: &Thread, details: &Details) -> Option<ApplicationSt
             ApplicationStatus::Withdrawn
         }
         None if details.retention.is_some_and(|one| one.until <= now()) => ApplicationStatus::Closed,
-        None if details.interview.as_ref().is_some_and(|one| one.state != Step::Cancelled) => {
+        None if details.interview.as_ref().is_some_and(|one| one.state != Step::Cancelled)
+            && !super::interview::is_undone(thread) =>
+        {
             ApplicationStatus::Interview
         }
         None if thread.inquiry.body().undertaking().purpose == posting::PURPOSE => ApplicationStatus::Applied,

@@ -100,6 +100,7 @@ impl OpenHome {
             listed.holder == did.as_str() || listed.view == holder
         })?;
         self.store.inquiries.erase_holder(holder, &mut erasure)?;
+        self.note_recalls(&erasure.inquiries)?;
         self.erasures.needs_compaction |= self.erase_from_contracts(holder)?;
         // Entries without the DID are known to be this person's only now.
         let views = erasure.views.clone();

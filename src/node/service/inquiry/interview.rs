@@ -1,6 +1,7 @@
 //! Interviews. Their state is not stored: it follows from the letters, so it travels and is erased with them.
 
 use knackmesh_protocol::{
+    decision::Decision,
     id::Id,
     interview::{Agreement, Occasion, Slot, Step},
     letter::Tidings,
@@ -47,12 +48,21 @@ fn uid(thread: &Thread) -> String {
     }
 }
 
+/// Whether a hire was taken back after the latest proposal. The application then starts anew, without an interview.
+pub(super) fn is_undone(thread: &Thread) -> bool {
+    let turns = messages(thread).filter_map(|(is_employers, at, text)| {
+        let undoes = is_employers && matches!(Decision::read(text), Some((Decision::Reopened, _)));
+        (undoes || matches!(Slot::read(text), Some((Step::Proposed, ..)))).then_some((at, undoes))
+    });
+    turns.max_by_key(|(at, _)| *at).is_some_and(|(_, undoes)| undoes)
+}
+
 /// After an erasure the employer knows nothing of it.
 pub(super) fn of(thread: &Thread, is_erased: bool) -> Option<Interview> {
     let Agreement { slot, is_employers, step, .. } = agreement(thread)?;
     let (is_own, is_to_come) = (is_employers == thread.sent, now() < slot.start);
-    let state =
-        if (is_erased || thread.state == Progress::Ended) && is_to_come { Step::Cancelled } else { step };
+    let is_over = is_erased || thread.state == Progress::Ended || is_undone(thread);
+    let state = if is_over && is_to_come { Step::Cancelled } else { step };
     let Slot { round, start, offset_minutes, minutes, place, .. } = slot;
     let can_be_accepted = state == Step::Proposed && !is_own && is_to_come;
     let replaced_start = Occasion::of(messages(thread)).replaced;

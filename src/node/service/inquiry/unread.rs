@@ -1,13 +1,15 @@
-//! The replies and enrolments that wait for an organisation, as e-mails tell of them.
+//! The replies, erasures and enrolments that wait for an organisation, as e-mails tell of them.
 
 use knackmesh_protocol::{
     id::{Id, NodeId},
+    limits::UNREACHED_NOTICE_MS,
     time::Timestamp,
     wire,
 };
 
 use crate::{
     api::workspace::Waiting,
+    clock::now,
     service::OpenHome,
     store::{StoreError, records},
 };
@@ -24,6 +26,7 @@ impl OpenHome {
         };
         let mut all =
             Vec::from_iter(self.unread_replies()?.into_iter().map(digest).map(Waiting::Conversation));
+        all.extend(self.recent_recalls()?.into_iter().map(digest).map(Waiting::Recall));
         if self.store.get(records::OPEN_ENROLMENTS)? > Some(0) {
             all.push(Waiting::Enrolment(self.store.get(records::ENROLMENTS_RECEIVED)?.unwrap_or(0)));
         }
@@ -37,17 +40,34 @@ impl OpenHome {
         inquiries.unread_sent()?.into_iter().map(heard).collect()
     }
 
+    /// The conversations that were lately erased for their candidates, and when. Nothing in them is left to read.
+    fn recent_recalls(&self) -> Result<Vec<(u64, Timestamp)>, StoreError> {
+        let mut all = self.store.get(records::RECENT_RECALLS)?.unwrap_or_default();
+        all.retain(|(_, at)| now().since_ms(*at) < UNREACHED_NOTICE_MS);
+        Ok(all)
+    }
+
+    pub(super) fn note_recalls(&self, conversations: &[u64]) -> Result<(), StoreError> {
+        if conversations.is_empty() {
+            return Ok(());
+        }
+        let mut all = self.recent_recalls()?;
+        all.extend(conversations.iter().map(|number| (*number, now())));
+        self.store.put(records::RECENT_RECALLS, &all)
+    }
+
     /// A hub e-mails by itself about an application, and about the replies of its own members.
     pub(crate) fn unannounced_reply(&self, hubs: &[NodeId]) -> Result<Option<Timestamp>, StoreError> {
         let (inquiries, mut last) = (&self.store.inquiries, None);
         let announced = self.store.get(records::REPLIES_ANNOUNCED)?.unwrap_or_default();
-        for (number, heard) in self.unread_replies()?.into_iter().filter(|(_, heard)| announced < *heard) {
+        let news = [self.unread_replies()?, self.recent_recalls()?].concat();
+        for (number, heard) in news.into_iter().filter(|(_, heard)| announced < *heard) {
             let Some(thread) = inquiries.get(number)? else { continue };
             let is_watched = inquiries.searcher_route(thread.inquiry.id())?.is_some_and(|route| {
                 route.newest.is_hub && route.all_hubs().iter().any(|hub| hubs.contains(&hub.node))
             });
             let is_application = thread.letters.len() == 1 && self.store.is_answer_to_application(number)?;
-            if !is_watched && !is_application && !thread.letters.is_empty() {
+            if !is_watched && !is_application && (!thread.letters.is_empty() || thread.recalled.is_some()) {
                 last = last.max(Some(heard));
             }
         }

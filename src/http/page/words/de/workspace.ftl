@@ -160,6 +160,7 @@ account-mails-stop = Diese E-Mails abbestellen
 account-mails-start = E-Mails senden
 waiting-mail-subject = Bei { $name } wartet etwas auf Sie
 waiting-mail-conversations = Es gibt neue Antworten oder Bewerbungen: { $link }
+waiting-mail-recalls = Eine Person hat sich zurückgezogen, und ihre Daten sind gelöscht. Löschen Sie auch Ihre Kopien: { $link }
 waiting-mail-enrolments = Es gibt neue Anmeldungen zu einem Kurs: { $link }
 waiting-mail-key = Eine Organisation beantragt einen neuen Schlüssel: { $link }
 waiting-mail-cases = Meldungen oder Anfragen warten auf Ihre Entscheidung: { $link }

@@ -160,6 +160,7 @@ account-mails-stop = Stop these e-mails
 account-mails-start = Send me e-mails
 waiting-mail-subject = Something waits for you at { $name }
 waiting-mail-conversations = Candidates have replied or applied: { $link }
+waiting-mail-recalls = A candidate has withdrawn, and their data is erased. Delete any copies that you have made: { $link }
 waiting-mail-enrolments = Students have enrolled in a course: { $link }
 waiting-mail-key = An organisation asks for a new key: { $link }
 waiting-mail-cases = Reports or requests wait for your decision: { $link }
