@@ -253,10 +253,13 @@ async fn is_joined(site: &Site, hub: &str) -> Result<bool, Error> {
 /// Returns the way back to the hub's entry.
 async fn change_mail(site: &Site, form: &Form, address: &str) -> Outcome {
     let (hubs, hub, language) = (site.client().hub(), form.sent.get("hub"), form.language.tag());
-    match is_joined(site, hub).await? {
-        true => hubs.set_joined_mail(hub, address, language).await.and_then(|_| to_joined()),
-        false => hubs.set_mail(Some(hub), address, language).await.and_then(|_| done()),
-    }
+    let (awaits_code, back) = if is_joined(site, hub).await? {
+        let row = hubs.set_joined_mail(hub, address, language).await?;
+        (!row.mail.is_empty() && !row.mail_confirmed, to_joined())
+    } else {
+        (hubs.set_mail(Some(hub), address, language).await?.unconfirmed_mail().is_some(), done())
+    };
+    if awaits_code { Ok(Answer::Go(format!("/settings#code-{hub}"))) } else { back }
 }
 
 fn to_joined() -> Outcome {

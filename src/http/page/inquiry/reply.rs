@@ -121,7 +121,7 @@ pub(crate) fn fields(
     }
 }
 
-/// The choice to show the names that the issuers of these certificates have checked.
+/// The choice to show the names that the issuers of these certificates have checked. It is hidden while none is chosen.
 fn checked_name(form: &Form, showable: &[ShowableRow], checked: &[OwnName]) -> Markup {
     let is_showable = |own: &&OwnName| {
         showable.iter().any(|row| row.issuer == own.issuer && row.credential == own.credential)
@@ -130,7 +130,7 @@ fn checked_name(form: &Form, showable: &[ShowableRow], checked: &[OwnName]) -> M
     let names = Vec::from_iter(names).join(" / ");
     html! {
         @if !names.is_empty() {
-            div {
+            div.checked-name {
                 label.pick {
                     input type="checkbox" name="checked-name" value="yes" checked[!form.sent.get("checked-name").is_empty()];
                     (form.language.with("reply-checked-name", [("name", names.as_str().into())]))
