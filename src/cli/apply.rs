@@ -9,7 +9,7 @@ use super::{
     Outcome, Screen, announced, applications, client,
     having::Having,
     inquiries::names::Names,
-    screen::{STRONG, counted},
+    screen::{STRONG, counted, typed},
     writing::write_new,
 };
 use crate::{
@@ -177,6 +177,7 @@ impl Args {
             checked_name: self.checked_name,
             ..Acceptance::default()
         });
+        confirm_address(home, posting, !reply.contact.trim().is_empty(), screen).await?;
         let row = client(home).jobs().send_application(posting, reply, None, vocabulary).await?;
         let line = format!("{}: {}", shown(&row.title), applications::state(&row));
         let code = match row.state {
@@ -243,4 +244,30 @@ fn print(report: &Report, by: &str) {
             data!("nothing was written: `--out FILE` writes the application, to submit at {}", report.page)
         }
     }
+}
+
+/// Has a person at the terminal confirm an address if she needs one. A script is not asked.
+async fn confirm_address(
+    home: &Home,
+    posting: PublicKey,
+    has_contact: bool,
+    screen: &Screen,
+) -> Result<(), Error> {
+    let client = client(home);
+    let refusal = match client.jobs().require_address(posting, has_contact).await {
+        Err(error) if error.code == Code::APPLICATION_NEEDS_ADDRESS => error,
+        other => return other,
+    };
+    let Some(address) = typed("Your e-mail address, at which your hub tells you of the answer: ") else {
+        return Ok(());
+    };
+    if address.is_empty() {
+        return Err(refusal);
+    }
+    let first = client.hub().list().await?.used().next().map(|hub| hub.node.clone());
+    client.hub().set_mail(first.as_deref(), &address, "en").await?;
+    let code = typed("The code from the e-mail: ").ok_or(refusal)?;
+    let hub = client.hub().confirm_mail(&code).await?;
+    screen.say(&format!("{} notifies {}", hub.name, hub.mail));
+    Ok(())
 }

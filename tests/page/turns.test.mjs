@@ -90,7 +90,13 @@ test("a job is posted, read, applied to with a CV, and answered", async () => {
     await page.getByText("Show the rest of the advert").click();
     await page.getByText("Free <b>parking</b>.").waitFor();
     await open(page, "Apply");
-    await open(page, "Apply without e-mails");
+    await open(page, "Confirm an e-mail address");
+    await page.getByLabel("Your e-mail address").fill("maren.okafor@example.org");
+    await press(page, "Continue");
+    const code = page.getByLabel("Code from the e-mail");
+    await code.waitFor();
+    const mails = guild.codes("maren.okafor@example.org");
+    await code.fill(mails().match(/^\d{8}(?=\r?$)/m)?.[0] ?? "");
     await page.getByLabel("Your name").fill("Maren Okafor");
     await page.getByLabel("E-mail or phone").fill("maren.okafor@example.org");
     await page.getByLabel("CV", { exact: true }).setInputFiles(CV);

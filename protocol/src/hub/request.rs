@@ -362,6 +362,9 @@ pub struct Mailbox {
     /// Whether the relay refused the last e-mail to it.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub mail_refused: bool,
+    /// Whether the member has stopped her e-mails, and confirmed no address since.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub mail_stopped: bool,
 }
 
 /// A message in a mailbox.

@@ -275,6 +275,7 @@ impl Hubs<'_> {
             mail: if unconfirmed.is_empty() { plain(&mailbox.mail) } else { unconfirmed },
             mail_ended: None,
             mail_refused: false,
+            mail_stopped: mailbox.mail_stopped,
             mail_next: mail_next.filter(|next| !mailbox.mail.is_empty() && *next != mailbox.mail),
             joined: now(),
             left: None,

@@ -8,6 +8,7 @@ use knackmesh_protocol::{
     extension,
     follow_up::Part,
     growth::{Coverage, Holding},
+    host_notice,
     hub::HubAddress,
     id::{Id, NodeId},
     key::PublicKey,
@@ -65,6 +66,7 @@ impl Jobs<'_> {
     ///
     /// # Errors
     /// [`Code::ALREADY_APPLIED`], [`Code::APPLICATION_CHANGED`], and as for [`Jobs::preview_application`].
+    /// [`Code::APPLICATION_NEEDS_ADDRESS`] only while no node of the home runs, which would fetch the answer.
     pub async fn send_application(
         &self,
         posting: PublicKey,
@@ -73,6 +75,11 @@ impl Jobs<'_> {
         vocabulary: &Vocabulary,
     ) -> Result<ApplicationRow, Error> {
         let (vacancy, role, hub) = self.vacancy(posting).await?;
+        if crate::system::is_browser()
+            || !self.client.admin().node_status().await?.is_some_and(|status| status.running)
+        {
+            self.require_address_for(&vacancy, !reply.contact.trim().is_empty()).await?;
+        }
         if reply.share.is_empty() && !reply.bare {
             let showable = self.preview_for(vacancy.clone(), &role, vocabulary).await?.showable;
             reply.share = showable.iter().filter(|row| row.asked).map(|row| row.skill.to_string()).collect();
@@ -96,6 +103,39 @@ impl Jobs<'_> {
         }
         drop(attempt);
         Ok(self.applications().await?.into_iter().find(|row| row.posting == posting).unwrap_or(queued))
+    }
+
+    /// Refuses while no e-mail would tell the applicant of the answer, although her hub sends e-mails. A front end asks this
+    /// for a person even while her node runs, since she will stop it. `has_contact` is whether the application states one.
+    ///
+    /// # Errors
+    /// [`Code::APPLICATION_NEEDS_ADDRESS`], and as for [`Jobs::preview_application`].
+    #[doc(hidden)]
+    pub async fn require_address(&self, posting: PublicKey, has_contact: bool) -> Result<(), Error> {
+        self.require_address_for(&self.vacancy(posting).await?.0, has_contact).await
+    }
+
+    async fn require_address_for(&self, vacancy: &Vacancy, has_contact: bool) -> Result<(), Error> {
+        let hubs = self.client.hub();
+        let mut used = hubs.memberships().await?;
+        used.retain(|one| one.is_used());
+        let is_settled = !used.first().is_some_and(|first| first.offers_mail && !first.is_lost)
+            || used.iter().any(|one| one.mail_confirmed || one.mail_stopped);
+        // An address would tell the hub whose a discreet profile is.
+        if is_settled || self.client.privacy().is_discreet().await? {
+            return Ok(());
+        }
+        // An employer that her hub hosts writes to the contact in her application.
+        if let (_, Some(host)) = host_notice::split(&vacancy.terms.contact)
+            && has_contact
+            && hubs.uses_domain(host).await?
+        {
+            return Ok(());
+        }
+        let message =
+            "your hub has no confirmed e-mail address of yours, so you would not hear of the answer";
+        let hint = "nothing was sent: run `knack hub use HUB --mail ADDRESS`, then `knack hub confirm CODE`";
+        Err(Error::new(Exit::Refused, message, hint).with_code(Code::APPLICATION_NEEDS_ADDRESS))
     }
 
     /// The home's applications, newest first.

@@ -69,6 +69,8 @@ impl Code {
     pub const POSTING_EXTERNAL: Code = Code::new("posting_external");
     /// The posting or the profile is not what the applicant was shown.
     pub const APPLICATION_CHANGED: Code = Code::new("application_changed");
+    /// The applicant would not hear of the answer. Confirm an e-mail address at the hub.
+    pub const APPLICATION_NEEDS_ADDRESS: Code = Code::new("application_needs_address");
     /// The home has applied to this job already.
     pub const ALREADY_APPLIED: Code = Code::new("already_applied");
     /// No application to this job is waiting to be sent.

@@ -347,6 +347,7 @@ impl Hub {
     pub(super) fn status(&self, storage: &dyn Storage, now: Timestamp, view: &PublicKey) -> Result<Mailbox> {
         let account = Account::load(storage, view)?;
         let mail_refused = account.as_ref().is_some_and(|account| account.is_refused);
+        let mail_stopped = account.as_ref().is_some_and(|account| account.has_stopped);
         let recipient = account.and_then(|account| account.recipient);
         let deposit = deposits::load(storage, view)?.filter(|deposit| now < deposit.expires);
         Ok(Mailbox {
@@ -355,6 +356,7 @@ impl Hub {
             withdrawn: deposits::ceiling(storage, view)?,
             mail: recipient.map(|recipient| recipient.address).unwrap_or_default(),
             mail_refused,
+            mail_stopped,
         })
     }
 

@@ -22,7 +22,7 @@ use crate::{
 
 pub(super) async fn show(site: &Site, language: Language, asked: &Sent) -> Outcome {
     let Ok(key) = asked.get("key").parse() else { return Ok(Answer::Nothing) };
-    screen(site, language, key, None, asked.get("address") != "none").await
+    screen(site, language, key, None).await
 }
 
 pub(super) async fn send(site: &Site, language: Language, sent: Sent) -> Outcome {
@@ -35,8 +35,12 @@ pub(super) async fn send(site: &Site, language: Language, sent: Sent) -> Outcome
         form.required("name");
     }
     if !form.has_faults() {
-        let reply = reply::keep(site, reply).await;
-        match site.client().jobs().send_application(key, reply, Some(seen), site.vocabulary()).await {
+        let (reply, jobs) = (reply::keep(site, reply).await, site.client().jobs());
+        let sent = match jobs.require_address(key, !reply.contact.trim().is_empty()).await {
+            Ok(()) => jobs.send_application(key, reply, Some(seen), site.vocabulary()).await,
+            Err(error) => Err(error),
+        };
+        match sent {
             Ok(row) => {
                 let is_sent = row.state == ApplicationState::Sent || (row.at_hub && row.complete);
                 return notifying::after(site, if is_sent { "applied" } else { "" }, &address(&row));
@@ -44,7 +48,7 @@ pub(super) async fn send(site: &Site, language: Language, sent: Sent) -> Outcome
             Err(error) => form.error("", &error),
         }
     }
-    screen(site, language, key, Some(form), false).await
+    screen(site, language, key, Some(form)).await
 }
 
 pub(super) async fn cancel(site: &Site, language: Language, sent: &Sent) -> Outcome {
@@ -70,37 +74,28 @@ fn address(row: &ApplicationRow) -> String {
     row.inquiry.map_or_else(|| format!("/job?key={}", row.posting), |number| format!("/inbox/{number}"))
 }
 
-/// Whether her hub would e-mail her of the employer's answer if it had an address, and nobody else does. An employer
-/// that her hub hosts writes to the address in her application.
-async fn lacks_address(site: &Site, employer_contact: &str) -> Result<bool, Error> {
-    let hubs = site.client().hub();
-    let is_hosted = match host_notice::split(employer_contact) {
-        (_, Some(host)) => hubs.uses_domain(host).await?,
-        _ => false,
-    };
-    let list = hubs.list().await?;
-    Ok(!is_hosted && list.used().next().is_some_and(|hub| hub.offers_mail && !hub.mail_confirmed))
-}
-
-fn address_question(language: Language, key: PublicKey) -> Markup {
-    let form = format!("/job/apply?key={key}&address=none");
-    let next = form_urlencoded::Serializer::new(String::new()).append_pair("next", &form).finish();
-    html! {
-        p { (language.say("apply-address-why")) }
-        p.actions {
-            a.button.main-action href={ "/notify?" (next) } { (language.say("apply-address")) }
-            a href=(form) { (language.say("apply-address-skip")) }
-        }
-    }
-}
-
-async fn screen(
+/// The step that confirms an address and leads back to the form, if she needs one.
+async fn address_step(
     site: &Site,
     language: Language,
     key: PublicKey,
-    form: Option<Form>,
-    asks_address: bool,
-) -> Outcome {
+    has_contact: bool,
+) -> Result<Option<Markup>, Error> {
+    match site.client().jobs().require_address(key, has_contact).await {
+        Err(error) if error.code == Code::APPLICATION_NEEDS_ADDRESS => {}
+        other => return other.map(|()| None),
+    }
+    let form = format!("/job/apply?key={key}");
+    let next = form_urlencoded::Serializer::new(String::new()).append_pair("next", &form).finish();
+    Ok(Some(html! {
+        p.actions {
+            a.button.main-action href={ "/notify?" (next) } { (language.say("apply-address")) }
+            a href={ "/job?key=" (key) } { (language.say("apply-back")) }
+        }
+    }))
+}
+
+async fn screen(site: &Site, language: Language, key: PublicKey, form: Option<Form>) -> Outcome {
     let jobs = site.client().jobs();
     let market = jobs.market_of(jobs.board_of_key(key).await?).await?;
     let (rows, names) = (market.rows(None, site.vocabulary()), Names::read(site).await?);
@@ -126,8 +121,10 @@ async fn screen(
         }
         Err(error) => return Err(error),
     };
-    if asks_address && lacks_address(site, &preview.terms.contact).await? {
-        return Screen::of(title, PLACE, html! { (head) (address_question(language, key)) });
+    let has_contact = form.as_ref().is_none_or(|form| !form.sent.get("contact").trim().is_empty());
+    let step = address_step(site, language, key, has_contact).await?;
+    if let (Some(step), None) = (&step, &form) {
+        return Screen::of(title, PLACE, html! { (head) p { (language.say("apply-address-why")) } (step) });
     }
     let caution = site.client().privacy().caution(&row.by.to_string()).await?;
     let form = match form {
@@ -149,6 +146,7 @@ async fn screen(
     let body = html! {
         (head)
         (form.summary())
+        @if let Some(step) = &step { (step) }
         form.shown method="post" action="/job/apply" enctype="multipart/form-data" data-draft {
             h2 { (language.say("apply-shown")) }
             div.flow {

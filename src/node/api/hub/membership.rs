@@ -93,6 +93,9 @@ pub struct Membership {
     pub mail_ended: Option<String>,
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub mail_refused: bool,
+    /// Whether she has unsubscribed, or removed her confirmed address.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub mail_stopped: bool,
     /// An address that replaces the confirmed one when its code is entered.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub mail_next: Option<String>,
@@ -193,6 +196,7 @@ pub enum Change {
     MailEnded,
     /// Whether its relay refused the last e-mail to that address.
     MailRefused(bool),
+    MailStopped(bool),
     Lost(bool),
     Clocks(Clocks),
     /// Another computer used the mailbox at that time.

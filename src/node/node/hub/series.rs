@@ -349,10 +349,15 @@ impl Node {
 
     /// Learns whether a hub has the series, and of a "Hide me" or another copy of this home.
     pub(in crate::node) fn note_mailbox(&mut self, params: NoteMailbox) -> Result<(), Error> {
-        let NoteMailbox { hub, mailbox: Mailbox { series: listed, withdrawn, mail, mail_refused, .. } } =
-            params;
+        let NoteMailbox {
+            hub,
+            mailbox: Mailbox { series: listed, withdrawn, mail, mail_refused, mail_stopped, .. },
+        } = params;
         if self.own.memberships()?.iter().any(|one| one.hub.node == hub && one.mail_refused != mail_refused) {
             self.own.change_membership(&hub, membership::Change::MailRefused(mail_refused))?;
+        }
+        if self.own.memberships()?.iter().any(|one| one.hub.node == hub && one.mail_stopped != mail_stopped) {
+            self.own.change_membership(&hub, membership::Change::MailStopped(mail_stopped))?;
         }
         let mut state = self.series_state()?;
         // These numbers are unsigned: a hub must not be able to use up the view's sequences.

@@ -76,6 +76,7 @@ impl OpenHome {
                 one.mail_next = Some(address);
             }
             Change::Mail { address, confirmed } => {
+                one.mail_stopped = !confirmed && (one.mail_stopped || one.mail_confirmed);
                 (one.mail, one.mail_confirmed, one.mail_ended, one.mail_next) =
                     (address, confirmed, None, None);
                 one.mail_refused = false;
@@ -86,6 +87,7 @@ impl OpenHome {
             }
             Change::MailEnded => {}
             Change::MailRefused(is_refused) => one.mail_refused = is_refused,
+            Change::MailStopped(is_stopped) => one.mail_stopped = is_stopped,
             Change::Lost(is_lost) => {
                 one.is_lost = is_lost;
                 one.observed.hold = one.observed.hold.or(is_lost.then_some(Hold::Removed));
