@@ -81,6 +81,7 @@ fn a_stop_by_either_link_covers_the_hub_and_its_workspaces() {
     let mut school = guild.open_workspace(&mut console, "Sample College", TEACHER, true);
     for (member, path) in [(cleo, "/unsubscribe/"), (visitor, "/no-certificates/")] {
         assert_eq!(guild.mails_after(&address(member), || propose(&mut desk, member)), 1);
+        assert_eq!(guild.last_mail(&address(member)).sender, "Sample Guild");
         Browser::open(guild.last_mail(&address(member)).link(path)).proceed().sees("You get no more");
     }
     let to_both = || guild.mail.sent().iter().filter(|mail| mail.to.starts_with("member")).count();
@@ -203,19 +204,140 @@ fn a_member_is_told_when_a_confirmation_that_she_asked_for_is_revoked() {
 
 #[test]
 #[virtual_time]
+fn a_member_is_told_when_the_list_suspends_and_reinstates_a_confirmation_that_she_asked_for() {
+    let (guild, _) = Association::found();
+    let mut home = guild.member_at_home("");
+    guild.confirm_address(&home, 0);
+    home.json(&["hub", "confirm-licence", "RN", "--name", &name(0), "--number", "4711"]);
+    let number = guild.hub.json(&["hub", "licences"])[0]["number"].to_string();
+    guild.hub.json(&["hub", "licences", &number, "--confirm", "person"]);
+    home.up(&[]);
+    world::advance(1);
+    home.stop();
+    let options = ["--licence", "RN", "--complete"];
+    let rows = |members: &[usize]| {
+        let names = Vec::from_iter(members.iter().map(|one| format!("{one},{}", name(*one))));
+        format!("Member number,Name\n{}\n", names.join("\n"))
+    };
+    guild.apply(&rows(&[0, 1]), &[&options[..], &["--same", "2"]].concat());
+    world::advance(2);
+    for (told, (members, words)) in
+        [(&[1][..], "no longer confirms"), (&[0, 1], "valid again")].iter().enumerate()
+    {
+        guild.apply(&rows(members), &options);
+        world::advance(3);
+        assert_eq!(guild.days_of(&address(0), "News from Sample Guild").len(), told + 1);
+        assert!(guild.last_mail(&address(0)).text.contains(words), "{words}");
+    }
+}
+
+#[test]
+#[virtual_time]
+fn an_undone_hire_leaves_neither_party_with_an_invitation_to_an_interview() {
+    let _app = phone::install_app();
+    let (guild, mut console) = Association::found();
+    let mut desk = guild.with_applicants(&mut console, &[3]);
+    propose(&mut desk, 3);
+    fill(&mut desk, 3);
+    desk.follow("Jobs").follow(TITLE).press("Reopen").go(&format!("{WORK}/hire/1?tab=interested"));
+    desk.press("Undo hire");
+    let mut phone = guild.opens_news(3);
+    assert!(!phone.sees("Applied").follow(TITLE).sees("called off").text().contains("Accept this time"));
+    desk.go(&format!("{WORK}/inbox")).follow(&name(3)).sees("called off");
+    propose(&mut desk, 3);
+    guild.opens_news(3).follow(TITLE).sees("Accept this time");
+}
+
+#[test]
+#[virtual_time]
+fn a_recruiter_is_mailed_a_withdrawal_and_an_erasure_and_has_nothing_erased_to_read() {
+    let _app = phone::install_app();
+    let (guild, mut console) = Association::found();
+    let mut desk = guild.with_applicants(&mut console, &[3, 6]);
+    let [mut ada, mut bea] = [3, 6].map(|member| guild.sign_in(&format!("{APP}/inbox"), member));
+    ada.follow(TITLE);
+    assert_eq!(guild.mails_after(RECRUITER, || _ = ada.press("End the conversation")), 1);
+    desk.go(&format!("{WORK}/inbox")).follow(&name(3));
+    bea.go(&format!("{APP}/seen-by")).follow("Erase everything").tick("I understand");
+    assert_eq!(guild.mails_after(RECRUITER, || _ = bea.press("Erase everything")), 1);
+    assert!(guild.last_mail(RECRUITER).text.contains("their data is erased"));
+    let inbox = desk.go(&format!("{WORK}/inbox")).sees("Your turn 0").text();
+    assert!(!inbox.contains("Unread") && !inbox.contains(&name(6)), "{inbox}");
+}
+
+impl Association {
+    /// An employer whose own node runs, and has posted a job at the hub.
+    fn with_own_node(&self) -> Knack {
+        let mut employer = self.computer("employer", &["--employer"]);
+        let invitation = text(&self.hub.json(&["hub", "invite", "--employer"])["link"]);
+        employer.json(&["hub", "join", &invitation, "--mail", AGENT]);
+        employer.json(&["hub", "confirm", self.mail.read(AGENT, "confirmation code").code()]);
+        employer.json(&["inquiry", "organisation", "--name", "Example Kitchen", "--contact", AGENT]);
+        employer.up(&[]);
+        let advert = employer.file("advert.txt");
+        fs::write(&advert, COOK).expect("written");
+        employer.json(&["job", "publish", &advert, "--until", &hiring::date(20)]);
+        settle();
+        employer
+    }
+}
+
+#[test]
+#[virtual_time]
+fn a_script_applies_with_a_confirmed_address_after_a_stop_discreetly_or_beside_a_running_node() {
+    let (guild, _) = Association::found();
+    let _employer = guild.with_own_node();
+    let apply = ["job", "apply", "Line Cook", "--send", "--bare", "--contact", "cook@example.org", "--json"];
+    for case in 0..4 {
+        let mut home = guild.member_at_home("");
+        home.json(&["profile", "--claim", "use cooking techniques=3"]);
+        home.json(&["job", "list"]);
+        let refusal = format!("{:?}", home.run(&apply));
+        assert!(
+            refusal.contains("application_needs_address") && refusal.contains("--mail ADDRESS"),
+            "{refusal}"
+        );
+        assert_eq!(home.json(&["job", "applications"]), json!([]));
+        match case {
+            0 => guild.confirm_address(&home, 0),
+            1 => {
+                guild.confirm_address(&home, 1);
+                home.json(&["hub", "use", "https://localhost:8443", "--mail", ""]);
+            }
+            2 => _ = home.json(&["profile", "--discreet", "yes"]),
+            _ => _ = home.up(&[]),
+        }
+        home.run(&apply).ok();
+    }
+}
+
+#[test]
+#[virtual_time]
+fn a_reply_waits_for_an_employer_who_is_offline_for_longer_than_a_month() {
+    let (guild, _) = Association::found();
+    let mut employer = guild.with_own_node();
+    let mut home = guild.member_at_home("");
+    home.json(&["profile", "--claim", "use cooking techniques=3"]);
+    home.up(&[]);
+    settle();
+    home.json(&["job", "apply", "Line Cook", "--send", "--bare", "--contact", "cook@example.org"]);
+    world::sleep(HOUR);
+    employer.stop();
+    home.json(&["inquiry", "message", "1", "I have moved to Leeds."]);
+    world::sleep(HOUR);
+    home.stop();
+    world::advance(70);
+    employer.up(&[]);
+    world::sleep(HOUR);
+    assert!(employer.json(&["inquiry", "show", "1"]).to_string().contains("I have moved to Leeds."));
+}
+
+#[test]
+#[virtual_time]
 fn an_employers_own_node_and_its_applicant_both_get_e_mails() {
     let _app = phone::install_app();
     let (guild, _) = Association::found();
-    let mut employer = guild.computer("employer", &["--employer"]);
-    let invitation = text(&guild.hub.json(&["hub", "invite", "--employer"])["link"]);
-    employer.json(&["hub", "join", &invitation, "--mail", AGENT]);
-    employer.json(&["hub", "confirm", guild.mail.read(AGENT, "confirmation code").code()]);
-    employer.json(&["inquiry", "organisation", "--name", "Example Kitchen", "--contact", AGENT]);
-    employer.up(&[]);
-    let advert = employer.file("advert.txt");
-    fs::write(&advert, COOK).expect("written");
-    employer.json(&["job", "publish", &advert, "--until", &hiring::date(20)]);
-    settle();
+    let employer = guild.with_own_node();
 
     // Nobody else would e-mail her, so she is asked before the form.
     let mut phone = Browser::open(&text(&guild.hub.json(&["hub", "invite"])["link"]));
@@ -225,7 +347,9 @@ fn an_employers_own_node_and_its_applicant_both_get_e_mails() {
         .fill("Town", "Leeds")
         .proceed()
         .skip_sign_in();
-    phone.go(&format!("{APP}/jobs")).follow("Line Cook").follow("Apply").follow("Confirm an e-mail address");
+    phone.go(&format!("{APP}/jobs")).follow("Line Cook").follow("Apply");
+    assert!(!phone.text().contains("Send my application"));
+    phone.follow("Confirm an e-mail address");
     phone.fill("#address", &address(3)).proceed();
     guild.enter_code(&mut phone, 3);
     phone.fill("Your name", &name(3));

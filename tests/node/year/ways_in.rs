@@ -146,6 +146,8 @@ fn her_old_address_works_until_the_new_one_is_confirmed() {
     assert!(!phone.press(&format!("Keep {old}")).text().contains("typo@"));
 
     phone.fill("New e-mail address", NEW).press("Send me a code");
+    let field = phone.url.fragment().expect("the code's field").to_owned();
+    assert!(field.starts_with("code-") && phone.text_of(&field).is_empty(), "{field}");
     phone.fill("Code from the e-mail", guild.mail.read(NEW, "code").code()).press("Confirm the address");
     assert_eq!(phone.text_of("ways-in"), format!("With a code by e-mail to {NEW}"));
     assert!(!phone.sees(&format!("You get an e-mail at {NEW}")).text().contains(&old));
