@@ -36,7 +36,7 @@ impl App {
     pub(super) async fn devices(&mut self, visit: &Visit) -> Result<Response<Body>, Error> {
         self.refresh().await?.map_or(Ok(()), Err)?;
         // The hub learns of a new passkey here, or else with the next pass.
-        let _ = Box::pin(self.keep_escrow()).await;
+        self.keep_escrow_or_defer().await;
         let has_passkey =
             matches!(notifying::recovery(&self.main_site()?).await?, Some(Recovery::Passkey(_)));
         let needs_link = !has_passkey && !matches!(self.device.kept, Kept::Mail(_));
@@ -78,7 +78,7 @@ impl App {
     async fn replace_key(&mut self, key: SignInKey, passkey: Option<Passkey>) -> Result<(), Error> {
         for _ in 0..ATTEMPTS {
             // The hub carries over the way that it knows. After an unsubscribe link it refuses to hear that again.
-            let _ = Box::pin(self.keep_escrow()).await;
+            self.keep_escrow_or_defer().await;
             let escrow = match notifying::recovery(&self.main_site()?).await? {
                 Some(Recovery::Mail) => Escrow::Mail(key),
                 Some(Recovery::Passkey(_)) => {

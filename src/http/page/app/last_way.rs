@@ -223,8 +223,7 @@ impl App {
                 match self.device.held.clone() {
                     Some(held) => self.send_held(held, visit).await?,
                     None => {
-                        // The next pass tries again.
-                        let _ = Box::pin(self.keep_escrow()).await;
+                        self.keep_escrow_or_defer().await;
                         go("/home")
                     }
                 }

@@ -48,10 +48,17 @@ impl App {
     pub(super) async fn learn_ways(&mut self) -> Result<(), Error> {
         if self.refresh().await?.is_none() {
             self.knows_ways = false;
-            // The next pass tries again.
-            let _ = Box::pin(self.keep_escrow()).await;
+            self.keep_escrow_or_defer().await;
         }
         Ok(())
+    }
+
+    /// For steps that must go on without a connection. The screens show only what the hub has confirmed, and the next
+    /// pass tries again.
+    pub(super) async fn keep_escrow_or_defer(&mut self) {
+        if let Err(error) = Box::pin(self.keep_escrow()).await {
+            tracing::warn!(%error, "the hub has not confirmed how she gets back in");
+        }
     }
 
     /// Tells the hub what to keep, once a visit and after each change: a restore may have lost it.

@@ -307,8 +307,7 @@ impl App {
             false => self.refresh().await?,
         };
         if !self.knows_ways && obstacle.is_none() && !visit.is_change() {
-            // The next pass tries again.
-            let _ = Box::pin(self.keep_escrow()).await;
+            self.keep_escrow_or_defer().await;
         }
         match visit.path() {
             "/sync" => return self.report_news(obstacle).await,
@@ -447,8 +446,7 @@ impl App {
     async fn report_news(&mut self, obstacle: Option<VaultError>) -> Result<Response<Body>, Error> {
         obstacle.map_or(Ok(()), Err)?;
         self.exchange(true).await?;
-        // The next pass tries again.
-        let _ = Box::pin(self.keep_escrow()).await;
+        self.keep_escrow_or_defer().await;
         Ok((StatusCode::OK, axum::Json(self.client()?.admin().status().await?.news)).into_response())
     }
 
