@@ -62,7 +62,13 @@ fn open_starts_a_node_and_its_address_opens_the_page_once() {
     assert!(hide(&format!("Origin: http://{host}")).starts_with("HTTP/1.1 303"));
     assert!(answer(host, &format!("GET /hide\n{cookie}")).starts_with("HTTP/1.1 404"), "GET changes nothing");
 
-    assert!(home.json(&["open", "--print"])["started"].is_null());
+    let again = home.json(&["open", "--print"]);
+    assert!(again["started"].is_null());
+    let (_, path) = again["url"].as_str().and_then(|link| link.rsplit_once('/')).expect("a URL");
+    let safari = "User-Agent: Mozilla/5.0 (Macintosh) AppleWebKit/605.1.15 Version/18.1 Safari/605.1.15";
+    let way_on = answer(address, &format!("GET /{path}\n{safari}"));
+    assert!(way_on.contains(&format!("href=\"http://{host}/open?")), "{way_on}");
+    assert!(way_on.contains(&format!("127.0.0.1 {name}")) && !way_on.contains("set-cookie"), "{way_on}");
     crate::harness::machine::signal("TERM", u32::try_from(process).expect("a process id"));
     // A request that meets the node while it ends is cut off, and prints an error instead.
     until("the node to end", || (home.run(&["status", "--json"]).json()["running"] == false).then_some(()));

@@ -78,6 +78,11 @@ impl Door {
         format!("http://{}:{}", self.name, self.address.port())
     }
 
+    /// The host of its sessions.
+    pub(super) fn name(&self) -> &str {
+        &self.name
+    }
+
     /// Whether the `Host` of a request is that of its sessions. A tunnel may have another port.
     pub(super) fn is_named_by(&self, host: &str) -> bool {
         let name = host.split(':').next().unwrap_or_default();

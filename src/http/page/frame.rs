@@ -240,6 +240,19 @@ pub(super) fn locked(language: Language) -> Html<String> {
     document(language, &language.say("locked"), ["plain", FOOT], false, &body)
 }
 
+/// The way on for a browser that may not find the host `name`, since its own error page would name no remedy.
+pub(super) fn before_name(language: Language, to: &str, name: &str) -> Html<String> {
+    let body = html! {
+        header.top { (brand(false)) }
+        main #main {
+            p { a.button.main-action href=(to) target="_blank" { (language.say("leading-on")) } }
+            p { (language.say("name-unresolved")) }
+            p.raw { "127.0.0.1 " (name) }
+        }
+    };
+    document(language, "Knack", ["plain", FOOT], false, &body)
+}
+
 /// What a browser sees for a moment when it comes in.
 pub(super) fn leading_on(language: Language, to: &str) -> Html<String> {
     let body = html! { main #main { p { a href=(to) { (language.say("leading-on")) } } } };

@@ -47,6 +47,12 @@ pub(super) fn is_below_localhost(headers: &HeaderMap) -> bool {
         .is_some_and(|name| name.ends_with(".localhost"))
 }
 
+/// Safari leaves names below `localhost` to the system's resolver. Other browsers name Safari too, but no `Version`.
+pub(super) fn is_safari(headers: &HeaderMap) -> bool {
+    text(headers, header::USER_AGENT.as_str())
+        .is_some_and(|agent| agent.contains(" Version/") && agent.contains(" Safari/"))
+}
+
 /// Whether the browser was let in.
 pub fn is_known(headers: &HeaderMap, door: &Door) -> bool {
     session(headers, door).is_some()

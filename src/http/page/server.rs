@@ -217,7 +217,11 @@ async fn open(State(site): State<Site>, request: Request) -> Response {
         return (StatusCode::SERVICE_UNAVAILABLE, "the system gives no random numbers\n").into_response();
     };
     if !has_arrived {
-        return go(&format!("{}/open?{secret}", door.origin()));
+        let onward = format!("{}/open?{secret}", door.origin());
+        return match guard::is_safari(request.headers()) {
+            true => frame::before_name(language, &onward, door.name()).into_response(),
+            false => go(&onward),
+        };
     }
     // The browser comes from another host, so a strict cookie would not be sent with its next request.
     let age = knackmesh_protocol::limits::PAGE_SESSION_TTL_MS / 1000;

@@ -6,6 +6,7 @@ sign-visible = Sichtbar bis { $day }
 locked = Öffnen Sie Knack über das Anwendungsmenü
 locked-why = So sind Ihre Daten vor anderen Personen und Programmen auf diesem Computer geschützt. Sie können auch dies in einem Terminal ausführen:
 leading-on = Weiter zu Knack
+name-unresolved = Falls Safari den Server nicht findet, öffnen Sie den Link dieser Schaltfläche in Chrome, Edge oder Firefox. Um in Safari zu bleiben, tragen Sie einmal diese Zeile in die Datei /etc/hosts ein:
 nothing-home = Zur Startseite
 trouble = Fehler: { $what }
 weekday-1 = Montag

@@ -6,6 +6,7 @@ sign-visible = Visible until { $day }
 locked = Open Knack from your applications menu
 locked-why = This protects your data from other people and programs on this computer. You can also run this in a terminal:
 leading-on = Continue to Knack
+name-unresolved = If Safari cannot find the server, open the link of this button in Chrome, Edge or Firefox. To stay in Safari, add this line to the file /etc/hosts once:
 nothing-home = Go to the start page
 trouble = Error: { $what }
 weekday-1 = Monday
