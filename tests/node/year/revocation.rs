@@ -158,6 +158,7 @@ fn a_shortlist_entry_without_its_credentials_is_judged_by_the_profile_of_now() {
     employer.json(&["query", SKILL]);
     employer.json(&["shortlist", "add", "1", "2"]);
     employer.stop();
+    let other: PublicKey = employer.view().parse().expect("a pseudonym");
     // As format 10 stored them. The second profile is one that the node does not hold.
     let store = rusqlite::Connection::open(employer.home().join("own.db")).expect("a store");
     for number in [1, 2] {
@@ -167,7 +168,6 @@ fn a_shortlist_entry_without_its_credentials_is_judged_by_the_profile_of_now() {
         let is = |name: &Cbor, text: &str| matches!(name, Cbor::Text(name) if name == text);
         fields.retain(|(name, _)| !is(name, "grounds"));
         for (_, view) in fields.iter_mut().filter(|(name, _)| number == 2 && is(name, "view")) {
-            let other: PublicKey = employer.view().parse().expect("a pseudonym");
             *view = cbor4ii::serde::from_slice(&wire::encode(&other)).expect("a key");
         }
         let row = rusqlite::params![
