@@ -157,7 +157,7 @@ pub fn unpack_with(
         mark_restored(&store, now, series)?;
     }
     store.flush()?;
-    store.database.checkpoint()?;
+    store.database.clear_all_slack()?;
     Ok((files, is_replayed))
 }
 

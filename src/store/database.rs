@@ -8,7 +8,7 @@ use std::{
     ops::{Deref, DerefMut},
     path::{Path, PathBuf},
     sync::{
-        Mutex, MutexGuard, OnceLock, PoisonError,
+        Mutex, MutexGuard, PoisonError,
         atomic::{AtomicBool, AtomicU64, Ordering},
     },
     time::Duration,
@@ -20,17 +20,20 @@ use tempfile::{NamedTempFile, TempDir};
 
 use super::{
     StoreError,
-    replica::{Checkpoint, Tap},
+    replica::{Checkpoint, Tap, wal},
+    slack,
 };
 use crate::system;
 
 const ESCAPED_IN_PATHS: &AsciiSet = &NON_ALPHANUMERIC.remove(b'/');
 
 /// How each file is opened: by this process alone, and with a commit that is on disk once it returns. What is deleted is overwritten.
+/// SQLite makes no checkpoint by itself, since [`slack`] has to follow each.
 /// On macOS only `fullfsync` flushes the drive's cache; other systems ignore it.
 const SETTINGS: &str = "
     pragma secure_delete = on; pragma locking_mode = exclusive; pragma journal_mode = wal; pragma synchronous = full;
-    pragma fullfsync = on; pragma trusted_schema = off; pragma journal_size_limit = 4194304; pragma cache_size = -16384;";
+    pragma fullfsync = on; pragma trusted_schema = off; pragma journal_size_limit = 4194304; pragma cache_size = -16384;
+    pragma wal_autocheckpoint = 0;";
 
 /// In a browser the file itself has every commit, since it is what the vault holds.
 const BROWSER_SETTINGS: &str = "
@@ -70,8 +73,8 @@ impl Form {
     }
 }
 
-/// The largest file that [`Database::scrub`] rewrites. Nothing else can use it meanwhile.
-const REWRITTEN_BYTES_MAX: u64 = 64 << 20;
+/// A longer log is checkpointed, unless a tap decides that. `journal_size_limit` cuts it back to this.
+const LOG_BYTES_MAX: u64 = 4 << 20;
 
 /// The name of a copy that is only read.
 const COPY: &str = "copy.db";
@@ -83,9 +86,9 @@ pub(super) struct Database {
     path: PathBuf,
     /// Nothing can be written to it.
     pub read_only: bool,
+    /// It stays open, since closing any descriptor of a file ends the process's locks on it. A browser has none.
+    file: Option<fs::File>,
     _copy: Option<TempDir>,
-    /// It stays open, since closing any descriptor of a file ends the process's locks on it.
-    file: OnceLock<fs::File>,
     /// Of a home's `own.db`. It is dropped after the connection.
     tap: Option<Tap>,
     /// The next commit ends something.
@@ -137,19 +140,20 @@ impl Drop for Session<'_> {
     }
 }
 
-/// SQLite's own checkpoint at closing would bypass the journal.
+/// SQLite's own checkpoint at closing would bypass the journal, and leave stale copies in pages.
 impl Drop for Database {
     fn drop(&mut self) {
-        let Some(tap) = self.tap() else { return };
+        if self.tap().is_none() && self.writable_file().is_none() {
+            return;
+        }
         self.undo();
         let connection = self.connection.lock().unwrap_or_else(PoisonError::into_inner);
-        if !matches!(
-            tap.checkpoint(Checkpoint::Required, || self.run_checkpoint(&connection, "truncate")),
-            Some(Ok(()))
-        ) {
+        if !matches!(self.required_checkpoint(&connection), Some(Ok(()))) {
             let _ = connection.set_db_config(DbConfig::SQLITE_DBCONFIG_NO_CKPT_ON_CLOSE, true);
         }
-        tap.detach();
+        if let Some(tap) = self.tap() {
+            tap.detach();
+        }
     }
 }
 
@@ -196,13 +200,18 @@ impl Database {
                 refused => refused,
             },
         )?;
-        if let Some(tap) = &mut tap {
+        let mut file = None;
+        if !system::is_browser() {
             // The first read takes the lock of a new file.
             connection.pragma_query_value(None, "user_version", |_| Ok(())).map_err(refused)?;
+            let opened = fs::File::options().read(true).write(true).open(path);
+            file = Some(opened.map_err(|e| StoreError::of_file(path, &e))?);
+        }
+        if let Some(tap) = &mut tap {
             tap.attach(&connection).map_err(|e| StoreError::of_file(path, &e))?;
         }
         let mut database = Self::over(connection, path, false);
-        database.tap = tap;
+        (database.tap, database.file) = (tap, file);
         Ok(database)
     }
 
@@ -211,6 +220,9 @@ impl Database {
         let version = self.version()?;
         let lacking = form.lacks(version).ok_or(StoreError::Version(version))?;
         if version != form.version() {
+            if version != 0 {
+                self.clear_all_slack()?;
+            }
             let migrate = |connection: &mut Connection| {
                 let transaction = connection.transaction()?;
                 transaction.execute_batch(&lacking.concat())?;
@@ -241,8 +253,9 @@ impl Database {
             let encoded = percent_encode(path.as_os_str().as_encoded_bytes(), ESCAPED_IN_PATHS);
             let uri = format!("file:{encoded}?immutable=1");
             let connection = Connection::open_with_flags(uri, flags).map_err(|e| refusal(path, &e))?;
-            let database = Self::over(connection, path, true);
+            let mut database = Self::over(connection, path, true);
             if database.version()? == form.version() {
+                database.file = Some(fs::File::open(path).map_err(|e| StoreError::of_file(path, &e))?);
                 return Ok(database);
             }
         }
@@ -269,7 +282,7 @@ impl Database {
             path: path.to_owned(),
             read_only,
             _copy: None,
-            file: OnceLock::new(),
+            file: None,
             tap: None,
             is_expedited: AtomicBool::new(false),
             owes_checkpoint: AtomicBool::new(false),
@@ -335,44 +348,72 @@ impl Database {
         connection.execute_batch("commit").map_err(|e| {
             let _ = connection.execute_batch("rollback");
             self.refusal(&e)
-        })
+        })?;
+        let is_long = || fs::metadata(beside(&self.path, "-wal")).is_ok_and(|log| log.len() > LOG_BYTES_MAX);
+        if self.tap().is_none()
+            && self.writable_file().is_some()
+            && is_long()
+            && let Err(error) = self.run_checkpoint(&connection, "restart")
+        {
+            tracing::debug!(%error, "the next commit tries the checkpoint again");
+        }
+        Ok(())
     }
 
     /// Brings all that was kept from the log into the file itself, so that the file alone can be moved.
     /// While a backup reads the file, that happens at its next use afterwards.
     pub fn checkpoint(&self) -> Result<(), StoreError> {
         let connection = self.connection();
-        let run = || self.run_checkpoint(&connection, "truncate");
-        let Some(tap) = self.tap() else { return run() };
-        let done = tap.checkpoint(Checkpoint::Required, run);
+        let done = self.required_checkpoint(&connection);
         self.owes_checkpoint.store(done.is_none(), Ordering::Relaxed);
         done.unwrap_or(Ok(()))
     }
 
-    /// Commits, and takes deleted rows out of the log. A small file is also rewritten, since `secure_delete` misses the
-    /// copies that an earlier rebalancing has left.
-    pub fn scrub(&self) -> Result<(), StoreError> {
-        self.commit()?;
-        if self.size_bytes() <= REWRITTEN_BYTES_MAX {
-            self.read(|c| c.execute_batch("vacuum"))?;
-        }
-        self.checkpoint()
+    /// The same for a file whose pages something else has written: an earlier release, or `vacuum into`. It reads all of them.
+    pub fn clear_all_slack(&self) -> Result<(), StoreError> {
+        self.checkpoint()?;
+        let _connection = self.connection();
+        let cleared = self.writable_file().map_or(Ok(()), |file| slack::clear_in(file, 0..));
+        cleared.map_err(|e| StoreError::of_file(&self.path, &e))
     }
 
-    fn run_checkpoint(&self, connection: &Connection, mode: &str) -> Result<(), StoreError> {
-        match connection.query_row(&format!("pragma wal_checkpoint({mode})"), [], |row| row.get(0)) {
-            Ok(0_i64) => Ok(()),
-            Ok(_) => Err(StoreError::Locked(self.path.clone())),
-            Err(e) => Err(self.refusal(&e)),
+    /// `None` while a backup reads the file.
+    fn required_checkpoint(&self, connection: &Connection) -> Option<Result<(), StoreError>> {
+        let run = || self.run_checkpoint(connection, "truncate");
+        match self.tap() {
+            Some(tap) => tap.checkpoint(Checkpoint::Required, run),
+            None => Some(run()),
         }
+    }
+
+    /// The log names the pages that may hold stale copies. It ends only once they are cleared, so a kill loses none.
+    fn run_checkpoint(&self, connection: &Connection, mode: &str) -> Result<(), StoreError> {
+        let run =
+            |mode: &str| match connection
+                .query_row(&format!("pragma wal_checkpoint({mode})"), [], |row| row.get(0))
+            {
+                Ok(0_i64) => Ok(()),
+                Ok(_) => Err(StoreError::Locked(self.path.clone())),
+                Err(e) => Err(self.refusal(&e)),
+            };
+        if let Some(file) = self.writable_file() {
+            let refused = |e: io::Error| StoreError::of_file(&self.path, &e);
+            let pages = wal::pages(&self.path).map_err(refused)?;
+            if !pages.is_empty() {
+                run("full")?;
+                slack::clear_in(file, pages).map_err(refused)?;
+            }
+        }
+        run(mode)
+    }
+
+    fn writable_file(&self) -> Option<&fs::File> {
+        self.file.as_ref().filter(|_| cfg!(not(target_os = "wasi")) && !self.read_only)
     }
 
     /// The file, to be read after a checkpoint.
     pub fn file(&self) -> io::Result<&fs::File> {
-        match self.file.get() {
-            Some(file) => Ok(file),
-            None => fs::File::open(&self.path).map(|file| self.file.get_or_init(|| file)),
-        }
+        self.file.as_ref().ok_or_else(|| io::ErrorKind::Unsupported.into())
     }
 
     /// Bytes of the file that were freed, and are used before it grows.

@@ -133,21 +133,6 @@ impl Store {
         self.set_muted(records::RETENTION_DUE, &at)
     }
 
-    /// Commits and rewrites the file. `secure_delete` zeroes a deleted row, but not the stale copies that an earlier
-    /// rebalancing of its page may have left.
-    #[doc(hidden)]
-    pub fn compact(&self) -> Result<(), StoreError> {
-        self.flush()?;
-        self.database.read(|c| c.execute_batch("vacuum"))
-    }
-
-    /// As [`Store::compact`] with the log emptied, but a large file is not rewritten. Returns its bytes.
-    #[doc(hidden)]
-    pub fn scrub(&self) -> Result<u64, StoreError> {
-        self.flush()?;
-        self.database.scrub().map(|()| self.database.size_bytes())
-    }
-
     /// Queues an event. Anybody can cause one that erased nothing, so those get only a tenth of the queue.
     #[doc(hidden)]
     pub fn queue_erasure(&self, id: Id, erasure: &Erasure) -> Result<(), StoreError> {

@@ -40,7 +40,8 @@ const FORM: Form = Form {
         ) strict;
         create index headers on items (kind, expires, issued, view, id, sequence);
         create index leases on items (kind, expires, issued);"],
-    later: &[],
+    // The step to format 2 only clears what earlier releases have left in the pages.
+    later: &[&[]],
 };
 
 /// The values of `kind`.
@@ -221,7 +222,7 @@ impl ItemTable {
     /// Leaves what was deleted in no file.
     pub fn scrub(&self) -> Result<(), StoreError> {
         self.commit()?;
-        self.file.marking(self.file.database.scrub())
+        self.file.marking(self.file.database.checkpoint())
     }
 
     /// Accepts changes again after a failed commit.

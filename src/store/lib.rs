@@ -51,6 +51,7 @@ mod saved_jobs;
 mod settings;
 pub mod shares;
 mod shortlist;
+mod slack;
 #[cfg(target_os = "wasi")]
 #[path = "memory_trees.rs"]
 mod sled;
@@ -324,7 +325,7 @@ impl Store {
         self.database.commit()
     }
 
-    /// The same, and leaves nothing that was deleted in the write-ahead log.
+    /// The same, and leaves what was deleted in no file.
     ///
     /// # Errors
     /// When the disk refuses.

@@ -15,7 +15,7 @@ mod sources;
 mod spool;
 #[cfg(test)]
 mod tests;
-mod wal;
+pub(super) mod wal;
 
 use std::{
     collections::BTreeMap,

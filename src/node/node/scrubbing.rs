@@ -1,6 +1,6 @@
-//! Removing from the files what was deleted from the stores: write-ahead logs, stale copies in pages, and the index's words.
+//! Removing from the files what was deleted from the stores: write-ahead logs, and the index's words.
 //!
-//! That rewrites a file. So a first deletion is followed within seconds, and the next after a pause that grows with the file.
+//! The latter rewrites segments. So a first withdrawal is followed within seconds, and the next after a pause that grows with the store.
 
 use std::time::Duration;
 
@@ -15,9 +15,8 @@ const DELAY: Duration = Duration::from_secs(2);
 /// The pause after a failure, and the longest one.
 const RETRY: Duration = Duration::from_secs(60);
 const PAUSE_MAX: Duration = Duration::from_secs(24 * 3600);
-/// The bytes that are rewritten on average in a second at most. A hub's replica gets all those of `own.db`.
+/// The bytes that are rewritten on average in a second at most.
 const SUMMARIES_BYTES_PER_SECOND: u64 = 256 << 10;
-const OWN_BYTES_PER_SECOND: u64 = 16 << 10;
 
 /// When the summaries and `own.db` are scrubbed next.
 pub(super) struct Scrubs {
@@ -45,12 +44,9 @@ impl Scrub {
         self.due.is_some_and(|due| is_stopping || due <= Instant::now())
     }
 
-    fn record(&mut self, bytes: Result<u64, impl std::fmt::Display>, per_second: u64) {
-        match bytes {
-            Ok(bytes) => {
-                let pause = Duration::from_secs(bytes / per_second).min(PAUSE_MAX);
-                *self = Scrub { due: None, earliest: Instant::now() + pause };
-            }
+    fn record(&mut self, pause: Result<Duration, impl std::fmt::Display>) {
+        match pause {
+            Ok(pause) => *self = Scrub { due: None, earliest: Instant::now() + pause.min(PAUSE_MAX) },
             Err(error) => {
                 debug!(%error, "deleted data is still in a file");
                 self.due = Some(Instant::now() + RETRY);
@@ -76,10 +72,11 @@ impl Node {
         scrubs.own.request(std::mem::take(&mut self.own.erasures.has_stale_copies));
         if scrubs.summaries.is_due(is_stopping) {
             self.commit_summaries();
-            scrubs.summaries.record(self.shelf.scrub(), SUMMARIES_BYTES_PER_SECOND);
+            let pause = |bytes: u64| Duration::from_secs(bytes / SUMMARIES_BYTES_PER_SECOND);
+            scrubs.summaries.record(self.shelf.scrub().map(pause));
         }
         if scrubs.own.is_due(is_stopping) {
-            scrubs.own.record(self.own.store.scrub(), OWN_BYTES_PER_SECOND);
+            scrubs.own.record(self.own.store.flush_erased().map(|()| Duration::ZERO));
         }
         scrubs.summaries.due.into_iter().chain(scrubs.own.due).min()
     }

@@ -198,7 +198,7 @@ fn the_listing_rereads_only_what_changed_and_works_without_a_writable_disk() {
         stale
     };
     assert_eq!(refresh(&store), [1, 2, 3]);
-    store.compact().unwrap();
+    store.flush().unwrap();
     store.inquiries.record(2, |journal| journal.heard = Some(NOW)).unwrap();
     assert_eq!(refresh(&store), [2]);
     store.undo();

@@ -147,7 +147,7 @@ fn a_restore_equals_the_hub_after_any_history() {
             let home = dice.below(2);
             match dice.below(16) {
                 0 => hub = Hub::open(hub.kill()),
-                1 => hub.stores[home].compact().unwrap(),
+                1 => hub.stores[home].database.read(|c| c.execute_batch("vacuum")).unwrap(),
                 2 => hub.stores[home].flush_erased().unwrap(),
                 3 => hub.back_up(Occasion::Due).unwrap(),
                 4 | 5 => hub.replica.replicate(true).unwrap(),
@@ -213,7 +213,7 @@ fn commits_and_erasures_go_on_while_a_backup_is_read() {
             self.2 += 1;
             for home in 0..2 {
                 self.0.write(home, self.2 % 3, 50_000);
-                self.0.stores[home].compact().and_then(|()| self.0.stores[home].flush_erased()).unwrap();
+                self.0.stores[home].flush_erased().unwrap();
             }
             self.1.write(bytes)
         }

@@ -1,7 +1,7 @@
 //! Reading SQLite's write-ahead log (<https://sqlite.org/fileformat2.html#walformat>).
 
 use std::{
-    collections::BTreeMap,
+    collections::{BTreeMap, BTreeSet},
     fs::File,
     io::{self, BufReader, Read, Seek, SeekFrom},
     ops::Range,
@@ -9,7 +9,7 @@ use std::{
 };
 
 use super::{entries::Writer, invalid};
-use crate::database::beside;
+use crate::{database::beside, slack};
 
 const HEADER: usize = 32;
 const FRAME_HEADER: usize = 24;
@@ -63,8 +63,32 @@ pub fn committed_frames(database: &Path) -> io::Result<u32> {
     }
 }
 
+/// The indexes of the pages that have a frame in the log of a database, committed or not.
+pub fn pages(database: &Path) -> io::Result<BTreeSet<u64>> {
+    let mut pages = BTreeSet::new();
+    let mut scan = || -> io::Result<()> {
+        let (mut log, mut header, mut frame) =
+            (File::open(beside(database, "-wal"))?, [0; HEADER], [0; FRAME_HEADER]);
+        log.read_exact(&mut header)?;
+        let Some(size) = page_size(&header) else { return Ok(()) };
+        loop {
+            log.read_exact(&mut frame)?;
+            // Frames with another salt are older than the last checkpoint.
+            if frame[8..16] != header[16..24] {
+                return Ok(());
+            }
+            pages.extend(u64::from(word(&frame, 0)).checked_sub(1));
+            log.seek(SeekFrom::Current(size as i64))?;
+        }
+    };
+    match scan() {
+        Err(e) if ![io::ErrorKind::NotFound, io::ErrorKind::UnexpectedEof].contains(&e.kind()) => Err(e),
+        _ => Ok(pages),
+    }
+}
+
 /// Writes the last version of each page in `frames`, which end with a commit, and the database's length.
-pub fn copy(database: &Path, frames: Range<u32>, to: &mut Writer<'_>) -> io::Result<()> {
+pub(super) fn copy(database: &Path, frames: Range<u32>, to: &mut Writer<'_>) -> io::Result<()> {
     if frames.is_empty() {
         return Ok(());
     }
@@ -87,6 +111,7 @@ pub fn copy(database: &Path, frames: Range<u32>, to: &mut Writer<'_>) -> io::Res
     let pages = Some(word(&frame, 1)).filter(|pages| *pages > 0).ok_or_else(damaged)?;
     for (number, offset) in latest.range(..pages) {
         read(*offset, &mut page)?;
+        slack::clear(&mut page, u64::from(*number), u64::from(pages));
         to.bytes(u64::from(*number) * size, &page)?;
     }
     to.length(u64::from(pages) * size)

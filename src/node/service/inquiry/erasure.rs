@@ -36,8 +36,9 @@ pub(crate) struct Erasures {
     pub during_search: BTreeSet<PublicKey>,
     /// Whether the webhook and open pages have yet to be woken.
     pub is_unannounced: bool,
-    needs_compaction: bool,
-    /// Whether the file may have copies of deleted rows, for a running node to remove soon.
+    /// Whether an interrupted backup may have what was erased.
+    has_erased: bool,
+    /// Whether the file or its log may have deleted rows, for a running node to remove soon.
     pub has_stale_copies: bool,
     /// The count of the store's changes when no sweep was due, and when the next one is.
     checked: Option<(u64, Option<Timestamp>)>,
@@ -77,14 +78,14 @@ impl OpenHome {
         if !(erasure.inquiries.is_empty() && erasure.shortlist.is_empty()) {
             self.report_erasure(Id::of(&wire::encode(&erasure)), &erasure)?;
         }
-        self.erasures.needs_compaction |= !erasure.views.is_empty();
+        self.erasures.has_erased |= !erasure.views.is_empty();
         self.commit_erasure()
     }
 
     /// Erases a member whom the operator of this workspace's hub has erased.
     pub(crate) fn erase_member(&mut self, member: &ErasedMember) -> Result<(), Error> {
         self.forget_member_as_issuer(member)?;
-        self.erasures.needs_compaction |= self.erase_party_from_contracts(member.party)?;
+        self.erasures.has_erased |= self.erase_party_from_contracts(member.party)?;
         Ok(self.erase_leaver(member.view)?)
     }
 
@@ -101,7 +102,7 @@ impl OpenHome {
         })?;
         self.store.inquiries.erase_holder(holder, &mut erasure)?;
         self.note_recalls(&erasure.inquiries)?;
-        self.erasures.needs_compaction |= self.erase_from_contracts(holder)?;
+        self.erasures.has_erased |= self.erase_from_contracts(holder)?;
         // Entries without the DID are known to be this person's only now.
         let views = erasure.views.clone();
         self.erase_results(&mut erasure, |row| view_of(row).is_some_and(|view| views.contains(&view)))?;
@@ -163,7 +164,7 @@ impl OpenHome {
         self.store.saved_jobs().forget(&view, u64::MAX)?;
         self.drop_result_of(&view, u64::MAX)?;
         self.exports_with(&[view.to_string()], true)?;
-        self.erasures.needs_compaction = true;
+        self.erasures.has_erased = true;
         Ok(())
     }
 
@@ -236,19 +237,17 @@ impl OpenHome {
     /// Commits, and leaves the erased data in no file.
     pub(crate) fn commit_erasure(&mut self) -> Result<(), StoreError> {
         self.store.flush_erased()?;
-        if self.erasures.needs_compaction {
+        if self.erasures.has_erased {
             // An interrupted backup leaves a copy of the store. Usually there is none.
             let _ = std::fs::remove_file(self.home.dir().join("archive.partial"));
-            self.store.compact()?;
-            self.store.flush_erased()?;
-            self.erasures.needs_compaction = false;
+            self.erasures.has_erased = false;
         }
         Ok(())
     }
 
     fn report_erasure(&mut self, id: Id, erasure: &Erasure) -> Result<(), StoreError> {
         self.erasures.is_unannounced = true;
-        self.erasures.needs_compaction |= !erasure.views.is_empty();
+        self.erasures.has_erased |= !erasure.views.is_empty();
         match self.home.config() {
             Ok(config) if config.page.webhook.is_none() => Ok(()),
             _ => self.store.queue_erasure(id, erasure),
