@@ -226,7 +226,7 @@ impl Privacy<'_> {
     /// # Errors
     /// When the home cannot be read.
     pub async fn recipients(&self) -> Result<Vec<Recipient>, Error> {
-        self.client.call_if_known(&ListRecipients {}).await
+        self.client.call(&ListRecipients {}).await
     }
 
     /// What other profiles would lose by [`request_erasure`](super::publication::Publication::request_erasure) with this `from`.

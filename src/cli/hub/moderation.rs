@@ -399,7 +399,13 @@ impl Member {
         }
         if self.remove {
             // The workspace may be down, which must not hold a removal up.
-            for row in console.confirmations_held_by(member.view).await.unwrap_or_default() {
+            let held = console.confirmations_held_by(member.view).await.unwrap_or_else(|error| {
+                screen.say(&format!(
+                    "any confirmations of this member stay valid, and cannot be listed: {error}"
+                ));
+                Vec::new()
+            });
+            for row in held {
                 let title = knackmesh_protocol::text::shown(&row.achievement);
                 screen.say(&format!(
                     "without --revoke, this stays valid: {title} (number {} under Recipients)",

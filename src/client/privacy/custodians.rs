@@ -22,13 +22,13 @@ impl Privacy<'_> {
     /// Who has this profile's data besides its [recipients](Privacy::recipients).
     #[doc(hidden)]
     pub async fn custodians(&self) -> Result<Vec<Custodian>, Error> {
-        self.client.call_if_known(&ListCustodians {}).await
+        self.client.call(&ListCustodians {}).await
     }
 
     /// At an issuer: the pickups whose people have asked for erasure, and wait for a decision.
     #[doc(hidden)]
     pub async fn register_requests(&self) -> Result<Vec<u64>, Error> {
-        self.client.call_if_known(&ListErasureRequests {}).await
+        self.client.call(&ListErasureRequests {}).await
     }
 
     /// At an issuer: answers such a request by keeping the entry. Its check link stays ended.
