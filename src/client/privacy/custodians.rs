@@ -12,7 +12,7 @@ use super::Privacy;
 use crate::{
     api::{
         Error, Exit,
-        privacy::{Custodian, KeepRegisterEntry, ListCustodians, ListErasureRequests},
+        privacy::{Custodian, KeepRegisterEntry, ListCustodians, ListErasureRequests, Recipient},
     },
     hub::outbox::{DIRECT_WAIT, Dial, NodeRequest},
 };
@@ -23,6 +23,18 @@ impl Privacy<'_> {
     #[doc(hidden)]
     pub async fn custodians(&self) -> Result<Vec<Custodian>, Error> {
         self.client.call(&ListCustodians {}).await
+    }
+
+    /// Whom erasing this profile alone concerns: its recipients, and the employers who wrote to it.
+    #[doc(hidden)]
+    pub async fn holders(&self) -> Result<Vec<Recipient>, Error> {
+        let mut all = self.recipients().await?;
+        for Custodian { recipient, custody, .. } in self.custodians().await? {
+            if !custody.is_by_did() && !all.iter().any(|one| one.reachable && one.to == recipient.to) {
+                all.push(recipient);
+            }
+        }
+        Ok(all)
     }
 
     /// At an issuer: the pickups whose people have asked for erasure, and wait for a decision.

@@ -62,8 +62,9 @@ impl Privacy<'_> {
             plan.recipients.extend(client.privacy().recipients().await?);
             for one in client.privacy().custodians().await? {
                 match one.custody {
-                    Custody::Summary => {}
-                    Custody::Reason | Custody::Enrolment => plan.recipients.push(one.recipient),
+                    Custody::Summary | Custody::Reason | Custody::Enrolment => {
+                        plan.recipients.push(one.recipient)
+                    }
                     Custody::Register => plan.issuers.push(one.recipient),
                 }
             }

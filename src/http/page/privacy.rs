@@ -169,7 +169,7 @@ pub(super) async fn ask_to_remove(site: &Site, form: &Form) -> Outcome {
     }
     let profile = site.client().profiles().open(name)?;
     let (holders, affected) =
-        (profile.privacy().recipients().await?, profile.privacy().affected_by_erasure(None).await?);
+        (profile.privacy().holders().await?, profile.privacy().affected_by_erasure(None).await?);
     let names = Names::read(site).await?;
     let title = language.with("profiles-remove", [("name", called(language, name).into())]);
     let body = html! {

@@ -375,7 +375,7 @@ fn after_her_erasure_only_the_registers_that_the_screen_named_have_her() {
         std::io::read_to_string(archive.by_name("data.json").expect("data")).expect("text").contains(ALERT)
     );
 
-    phone.follow("Erase everything").sees("the QR code on your paper").sees(AGENCY);
+    phone.follow("Erase everything").sees("the QR code on your paper").sees(AGENCY).sees(CLINIC);
     let named = |phone: &Browser| {
         let stays = phone.text().split_once("What stays").expect("a section").1.to_owned();
         assert!(stays.contains(GUILD) && stays.contains(COLLEGE), "{stays}");
