@@ -276,6 +276,8 @@ pub enum Response {
     Invitation(String),
     /// The hub's word on the member's confirmed address.
     Voucher(Signed<crate::pickup::Voucher>),
+    /// At most [`HOSTED_ISSUERS_MAX`](crate::limits::HOSTED_ISSUERS_MAX).
+    Issuers(Vec<HostedIssuer>),
     /// How a vault stands.
     Vault(vault::State),
     /// The hub's backup lacked the last version of a vault.
@@ -365,6 +367,28 @@ pub struct Mailbox {
     /// Whether the member has stopped her e-mails, and confirmed no address since.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub mail_stopped: bool,
+}
+
+/// An issuer that a hub hosts, and whose register has a member's address.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+#[non_exhaustive]
+pub struct HostedIssuer {
+    /// What signs its certificates.
+    pub did: crate::key::Did,
+    /// The name of its workspace.
+    pub name: String,
+    /// Where it takes requests.
+    pub node: NodeId,
+    /// Whether any of those certificates was collected.
+    pub collected: bool,
+}
+
+impl HostedIssuer {
+    /// With all of its fields.
+    pub fn new(did: crate::key::Did, name: String, node: NodeId, collected: bool) -> Self {
+        HostedIssuer { did, name, node, collected }
+    }
 }
 
 /// A message in a mailbox.

@@ -151,6 +151,10 @@ pub enum Next {
     },
     /// Look a node up, and answer [`Response::Addresses`].
     Locate(NodeId),
+    /// Ask the workspaces about this member's addresses. Answer [`Response::Done`] until [`Response::Issuers`] is known.
+    Issuers(PublicKey),
+    /// Pass this member's erasure on to the workspaces, and answer [`Response::Done`].
+    Erase(PublicKey),
     /// Send a confirmation code by e-mail, and answer [`Response::Done`].
     SendCode {
         /// To whom.

@@ -19,6 +19,14 @@ limits! {
     VAULT_MOVE_MS: u64 = 86_400_000;
     /// How often a member can replace her sign-in key in a day.
     VAULT_REKEYS_PER_DAY: u32 = 10;
+    /// Issuers that a hub names to a member who erases her account.
+    HOSTED_ISSUERS_MAX: usize = 64;
+    /// How long a hub waits for its workspaces before it names them.
+    ISSUER_LOOKUP_WAIT_MS: u64 = 6_000;
+    /// How long it repeats that answer.
+    ISSUER_LOOKUP_TTL_MS: u64 = 30_000;
+    /// How often in a day a hub passes a member's own erasure on.
+    ERASURES_PER_DAY: u32 = 10;
     /// Passes in one order, and sign-in keys whose passes a home keeps.
     PASSES_MAX: usize = 8;
     /// How long a hub demands a pass after its last use: 800 days, so that it outlasts a vault.

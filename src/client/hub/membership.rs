@@ -202,10 +202,16 @@ impl Hubs<'_> {
     }
 
     /// Closes every mailbox, those of hubs that were left too. Returns the hubs that did not confirm it.
-    pub(crate) async fn close_mailboxes(&self) -> Result<Vec<String>, Error> {
+    ///
+    /// If no profile stays, each hub first passes the erasure on, for which it needs her address.
+    pub(crate) async fn close_mailboxes(&self, has_survivors: bool) -> Result<Vec<String>, Error> {
         let mut open = Vec::new();
         for one in self.memberships().await? {
-            if !matches!(self.order_as_member(&one.hub, Action::Close).await, Ok(Response::Done)) {
+            let is_passed_on = has_survivors
+                || matches!(self.order_as_member(&one.hub, Action::Erase).await, Ok(Response::Done));
+            if !is_passed_on
+                || !matches!(self.order_as_member(&one.hub, Action::Close).await, Ok(Response::Done))
+            {
                 open.push(one.label());
             }
         }

@@ -1,11 +1,18 @@
 //! Erasure at schools, issuers and employers to whom no consent was recorded: the owner's request, and an issuer's decision.
 
+use std::time::Duration;
+
 use knackmesh_protocol::{
     extension,
     forget::{Forget, Forgotten},
+    hub::{
+        HubAddress,
+        request::{Action, HostedIssuer, Response},
+    },
     id::Id,
+    limits::{HOSTED_ISSUERS_MAX, ISSUER_LOOKUP_WAIT_MS},
 };
-use tokio::time::timeout;
+use tokio::time::{sleep, timeout};
 use tracing::debug;
 
 use super::Privacy;
@@ -17,12 +24,42 @@ use crate::{
     hub::outbox::{DIRECT_WAIT, Dial, NodeRequest},
 };
 
+const LOOKUP_POLL: Duration = Duration::from_secs(1);
+const LOOKUP_WAIT: Duration = Duration::from_millis(2 * ISSUER_LOOKUP_WAIT_MS);
+
 #[knackmesh_macros::boxed]
 impl Privacy<'_> {
     /// Who has this profile's data besides its [recipients](Privacy::recipients).
     #[doc(hidden)]
     pub async fn custodians(&self) -> Result<Vec<Custodian>, Error> {
-        self.client.call(&ListCustodians {}).await
+        self.client.call(&ListCustodians { hosted: Vec::new() }).await
+    }
+
+    /// The same with the issuers that her hubs host, and of which this home may know nothing.
+    pub(super) async fn all_custodians(&self) -> Result<Vec<Custodian>, Error> {
+        let mut hosted = Vec::new();
+        for one in
+            self.client.hub().memberships().await?.into_iter().filter(|one| one.is_used() && one.offers_mail)
+        {
+            match timeout(LOOKUP_WAIT, self.issuers_at(&one.hub)).await {
+                Ok(Ok(found)) => hosted.extend(found.into_iter().map(|issuer| (one.hub.clone(), issuer))),
+                // The erasure reports such a hub, since it cannot close the mailbox there either.
+                failed => debug!(?failed, "a hub has not named its issuers"),
+            }
+        }
+        self.client.call(&ListCustodians { hosted }).await
+    }
+
+    async fn issuers_at(&self, hub: &HubAddress) -> Result<Vec<HostedIssuer>, Error> {
+        loop {
+            match self.client.hub().order_as_member(hub, Action::Issuers).await? {
+                Response::Done => sleep(LOOKUP_POLL).await,
+                Response::Issuers(found) if found.len() <= HOSTED_ISSUERS_MAX => return Ok(found),
+                _ => {
+                    return Err(Error::new(Exit::Refused, "the hub's answer is invalid", "tell its operator"));
+                }
+            }
+        }
     }
 
     /// Whom erasing this profile alone concerns: its recipients, and the employers who wrote to it.

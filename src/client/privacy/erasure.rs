@@ -60,7 +60,7 @@ impl Privacy<'_> {
             plan.profiles.push(home.profile_file().name);
             plan.issued += client.admin().status().await?.issued;
             plan.recipients.extend(client.privacy().recipients().await?);
-            for one in client.privacy().custodians().await? {
+            for one in client.privacy().all_custodians().await? {
                 match one.custody {
                     Custody::Summary | Custody::Reason | Custody::Enrolment => {
                         plan.recipients.push(one.recipient)
@@ -121,7 +121,7 @@ impl Privacy<'_> {
     }
 
     async fn withdraw_and_close(&self, homes: &[Home], erase: &Erase) -> Result<EraseReport, Error> {
-        let mut all = Vec::new();
+        let (mut all, has_survivors) = (Vec::new(), matches!(homes, [home] if home.is_profile()));
         // One after the other, so that no two profiles sign in the same instant.
         for home in homes {
             let (name, client) = (home.profile_file().name, self.client.profiles().switch_to(home).await?);
@@ -133,7 +133,7 @@ impl Privacy<'_> {
                 senders: Vec::new(),
                 report: EraseReport::default(),
             };
-            let begun = one.begin(home.is_profile() && homes.len() == 1).await;
+            let begun = one.begin(has_survivors).await;
             one.note_failure(begun);
             all.push(one);
         }
@@ -149,8 +149,12 @@ impl Privacy<'_> {
         for mut one in all {
             if may_close {
                 let _ = timeout(HANDING_OVER, one.ask_to_forget(&one.senders)).await;
-                let open =
-                    one.client.hub().close_mailboxes().await.map(|open| one.note_all(Step::Mailbox, open));
+                let open = one
+                    .client
+                    .hub()
+                    .close_mailboxes(has_survivors)
+                    .await
+                    .map(|open| one.note_all(Step::Mailbox, open));
                 one.note_failure(open);
             }
             if let Some(node) = one.node.take() {
@@ -259,7 +263,7 @@ impl ProfileErasure {
 
     /// Issuers know her by the DID that all profiles share, so they are asked only when none stays.
     async fn list_custodians(&mut self, has_survivors: bool) -> Result<(), Error> {
-        let mut all = self.client.privacy().custodians().await?;
+        let mut all = self.client.privacy().all_custodians().await?;
         all.retain(|one| !(has_survivors && one.custody.is_by_did()));
         let issuers = all.iter().filter(|one| one.custody == Custody::Register);
         self.report.issuers = issuers.map(|one| one.recipient.clone()).collect();

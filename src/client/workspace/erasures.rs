@@ -13,7 +13,10 @@ use tracing::debug;
 use super::{Tenancy, Workspace};
 use crate::api::{
     Error,
-    privacy::{EraseMember, FindWithdrawn, ForgetWithdrawn, ListFoundViews, SettleErasedMembers},
+    privacy::{
+        EraseMember, FindInRegister, FindWithdrawn, ForgetWithdrawn, ListFoundViews, SettleErasedMembers,
+        SettleLookups,
+    },
 };
 
 const PAUSE_MIN: Duration = Duration::from_secs(2);
@@ -47,6 +50,11 @@ impl Workspace<'_> {
     }
 
     async fn erase_members(&self, tenancy: &Tenancy) -> Result<(), Error> {
+        let answer = |answers| SettleLookups { id: tenancy.workspace_id().to_owned(), answers };
+        for (view, addresses) in tenancy.hub().call(&answer(Vec::new())).await? {
+            let found = self.client.call(&FindInRegister(addresses)).await?;
+            tenancy.hub().call(&answer(vec![(view, found)])).await?;
+        }
         let settle = |done| SettleErasedMembers { id: tenancy.workspace_id().to_owned(), done };
         for member in tenancy.hub().call(&settle(Vec::new())).await? {
             let done = vec![member.view];

@@ -2,7 +2,9 @@
 
 use knackmesh_protocol::{
     forget::Forget,
-    key::PublicKey,
+    hub::{HubAddress, request::HostedIssuer},
+    id::NodeId,
+    key::{Did, PublicKey},
     skill::SkillId,
     summary::{Content, Identifier},
     text::counted,
@@ -337,6 +339,17 @@ pub struct ErasedMember {
     pub addresses: Vec<String>,
     /// The number under which the hub brought her requests to that workspace.
     pub party: u64,
+    /// The node that her mailbox names.
+    pub node: Option<NodeId>,
+    /// She has erased her account herself, and asked all whom it knew. Only certificates that nobody collected are left.
+    pub is_own_request: bool,
+}
+
+/// What a workspace tells its hub if its register has a member's address.
+#[derive(Clone, Debug, Serialize, Deserialize)]
+pub struct RegisterMatch {
+    pub issuer: Did,
+    pub is_collected: bool,
 }
 
 /// What a searcher's home holds on one candidate, besides what the numbers lead to.
@@ -367,7 +380,14 @@ methods! {
     GetPreferences "privacy.preferences" {} -> Map<String, Value> => |home, _| home.store.preferences();
     GetWaitingReply "privacy.waiting_reply" { posting: PublicKey } -> Option<Acceptance>
         => |home, p| home.waiting_reply(&p.posting);
-    ListCustodians "privacy.custodians" {} -> Vec<Custodian> => |home, _| home.custodians();
+    /// With the issuers that her hubs have named.
+    ListCustodians "privacy.custodians" { hosted: Vec<(HubAddress, HostedIssuer)> } -> Vec<Custodian>
+        => |home, p| home.custodians(p.hosted);
+    /// At a hub: the members and addresses that a workspace has yet to look for, after its `answers`.
+    SettleLookups "privacy.settle_lookups" { id: String, answers: Vec<(PublicKey, Option<RegisterMatch>)> }
+        -> Vec<(PublicKey, Vec<String>)> where Computer, Internal => |home, p| home.settle_lookups(&p.id, p.answers);
+    FindInRegister "privacy.find_in_register" (Vec<String>) -> Option<RegisterMatch> where Computer, Internal
+        => |home, p| home.find_in_register(&p.0);
     /// The pickups whose people have asked for erasure, and about which the issuer has not decided.
     ListErasureRequests "privacy.erasure_requests" {} -> Vec<u64> where Computer => |home, _| home.register_erasure_requests();
     KeepRegisterEntry "privacy.keep_register_entry" { number: u64 } -> () where Computer => |home, p| home.keep_register_entry(p.number);

@@ -92,6 +92,8 @@ records! {
         /// JSON, oldest first.
         COLLECTIONS: Key<String> = "collections", WithHome, Owner(Section::Collections), Keep;
         ENROLMENTS: Key = "enrolments", WithHome, Owner(Section::Enrolments), Keep;
+        /// The issuers of credentials that the owner has removed, whom her erasure asks too.
+        FORMER_ISSUERS: Prefix = "former_issuer/", WithHome, Internal, Keep;
         FETCHED_COPIES: Key = "fetched_copies", WithHome, Internal, Keep;
         SINGLE_USE_KEYS: Key<u32> = "single_use_keys", WithHome, Internal, Skip(restore::skip_keys);
         /// The owner's awards that have a status, each with the lists that its team brought. They outlive the contract.

@@ -82,6 +82,7 @@ struct Scene {
     /// Her licence request's photo at the console.
     photo: String,
     did: String,
+    is_awarded: bool,
 }
 
 fn save_job(desk: &mut Browser) -> &mut Browser {
@@ -249,7 +250,18 @@ impl Scene {
             [link(COLLEGE, GRADUATE[0]), link(GUILD, LISTED), portfolio, link(GUILD, &name(BYSTANDER))];
         let graduates = guild.run_at(COLLEGE, &["issuer", "pickup", "list"]).ok().json();
         let (did, employers) = (text(&graduates[0]["holder"]), [works, agency, clinic, sponsor]);
-        let scene = Scene { guild, union, console, school, employers, phone, check_links, photo, did };
+        let scene = Scene {
+            guild,
+            union,
+            console,
+            school,
+            employers,
+            phone,
+            check_links,
+            photo,
+            did,
+            is_awarded: false,
+        };
         assert!(scene.sponsor_has_her_did());
         let planted = scene.traces(&ERASED);
         let missing =
@@ -259,6 +271,22 @@ impl Scene {
             "{missing:?}: {planted:?}"
         );
         scene
+    }
+
+    /// Her project succeeds, and she publishes the award.
+    fn award(&mut self) {
+        let news = |phone: &mut Browser| {
+            world::sleep(Duration::from_secs(20 * 60));
+            phone.go(&self.guild.url("/app/projects")).follow("Substation");
+        };
+        let sponsor = self.employers[3].go(&self.guild.work("/projects"));
+        sponsor.follow("Substation").fill("Result", "On time").proceed();
+        news(&mut self.phone);
+        self.phone.sees("On time").proceed();
+        news(&mut self.phone);
+        self.phone.sees("You earned a certificate").proceed().sees("Employers can find you by its skills");
+        settle();
+        self.is_awarded = true;
     }
 
     /// Each marker that is found, with the workspace, the other file or the log that has it.
@@ -298,12 +326,14 @@ impl Scene {
         let mut faults =
             Vec::from_iter(traces.symmetric_difference(&expected).map(|one| format!("files: {one:?}")));
 
-        faults.extend(self.sponsor_has_her_did().then(|| "the sponsor has her DID".to_owned()));
+        let has_did = self.sponsor_has_her_did();
+        faults.extend((has_did != self.is_awarded).then(|| format!("the sponsor has her DID: {has_did}")));
         faults.extend(
             is_jpeg(&self.console.file_at(&self.photo)).then(|| "the console has her photo".to_owned()),
         );
         let project = self.employers[3].go(&self.guild.work("/projects")).follow("Substation").text();
-        faults.extend((!project.contains("Not filled yet")).then_some(project));
+        let seat = if self.is_awarded { "Revoke this certificate" } else { "Not filled yet" };
+        faults.extend((!project.contains(seat)).then_some(project));
         for link in &self.check_links[..3] {
             let page = world::request(Request::get(link).body(Vec::new()).expect("a request")).into_body();
             faults.extend(found_in(&page, &markers).map(|marker| format!("`{marker}` is on its check page")));
@@ -386,11 +416,7 @@ fn after_her_erasure_only_the_registers_that_the_screen_named_have_her() {
     scene.let_the_issuers_decide();
 }
 
-#[test]
-#[virtual_time]
-fn after_the_operators_erasure_only_the_registers_and_the_staff_map_that_the_screen_named_have_her() {
-    let _app = phone::install_app();
-    let mut scene = Scene::new();
+fn erase_as_operator(scene: &mut Scene) {
     scene
         .console
         .go(&scene.guild.work("/console/members"))
@@ -400,7 +426,119 @@ fn after_the_operators_erasure_only_the_registers_and_the_staff_map_that_the_scr
     scene.console.sees("staff map has no name and cannot be found: it stays until its consent ends");
     scene.console.tick("Erase everything").press("Decide");
     scene.assert_only_what_was_named_stays(&[(COUNTED, SPONSOR)]);
+}
+
+#[test]
+#[virtual_time]
+fn after_the_operators_erasure_only_the_registers_and_the_staff_map_that_the_screen_named_have_her() {
+    let _app = phone::install_app();
+    let mut scene = Scene::new();
+    erase_as_operator(&mut scene);
     scene.let_the_issuers_decide();
+}
+
+#[test]
+#[virtual_time]
+fn after_her_erasure_an_award_stays_without_her_name() {
+    let _app = phone::install_app();
+    let mut scene = Scene::new();
+    scene.award();
+    let phone = scene.phone.go(&scene.guild.url("/app/seen-by")).follow("Erase everything");
+    phone
+        .sees("keeps the record of an award")
+        .tick("I understand")
+        .press("Erase everything")
+        .sees("Everything is erased");
+    scene.assert_only_what_was_named_stays(&[]);
+}
+
+#[test]
+#[virtual_time]
+fn after_the_operators_erasure_an_award_stays_without_her_name() {
+    let _app = phone::install_app();
+    let mut scene = Scene::new();
+    scene.award();
+    erase_as_operator(&mut scene);
+}
+
+#[test]
+#[virtual_time]
+fn the_operators_erasure_finds_a_project_application_of_an_earlier_release() {
+    let _app = phone::install_app();
+    let mut scene = Scene::new();
+    // She never returns.
+    scene.phone = Browser::open(&scene.guild.url("/jobs"));
+    scene.guild.hub.stop();
+    let mut changed = 0;
+    for file in
+        files_below(&scene.guild.hub.home().join("workspaces")).iter().filter(|file| file.ends_with("own.db"))
+    {
+        // Those releases noted no parties, and an unknown field is ignored.
+        let sql = "update settings set value = unhex(replace(hex(value), hex('parties'), hex('unknown')))
+            where name glob 'sponsorship/*' and instr(value, cast('parties' as blob))";
+        changed +=
+            rusqlite::Connection::open(file).and_then(|store| store.execute(sql, [])).expect("written");
+    }
+    assert_eq!(changed, 1);
+    scene.guild.resume();
+    settle();
+    scene
+        .console
+        .go(&scene.guild.work("/console/members"))
+        .fill("e-mail address", &address(HER))
+        .press("Find");
+    scene.console.tick("Erase everything").press("Decide");
+    settle();
+    assert!(!scene.sponsor_has_her_did());
+}
+
+#[test]
+#[virtual_time]
+fn her_erasure_names_and_asks_the_issuers_of_removed_and_uncollected_certificates() {
+    const ACADEMY: &str = "Sample Academy";
+    let _app = phone::install_app();
+    let (guild, mut console) = Association::found();
+    let mut phone = guild.join(HER);
+    let issue = |school: &mut Browser, title: &str, [name, email]: [&str; 2]| {
+        school
+            .go(&guild.work("/certificates/new"))
+            .fill("Title", title)
+            .fill("Skills", "install electric switches");
+        school.attach("Upload your class list", "class.csv", &format!("Name,Email\n{name},{email}\n"));
+        school.press("Preview").press("Issue ").press("Send ");
+    };
+    // Her hub does not know this address.
+    let mut college = guild.open_workspace(&mut console, COLLEGE, TEACHER, true);
+    issue(&mut college, "Safe Wiring", GRADUATE);
+    phone.go(guild.mail.read(GRADUATE[1], "Safe Wiring").link("/app/")).press("Collect my certificate");
+    phone.prove(&guild.mail, GRADUATE[1]);
+    settle();
+    phone.go(&guild.url("/app/profile")).sees("Safe Wiring").press("Remove this certificate");
+    let mut academy = guild.open_workspace(&mut console, ACADEMY, SOURCER, true);
+    issue(&mut academy, "Cable Craft", [LISTED, address(HER).as_str()]);
+    issue(&mut academy, "Cable Care", [name(BYSTANDER).as_str(), address(BYSTANDER).as_str()]);
+    guild.open_workspace(&mut console, "Sample Institute", "paula@example.org", true);
+    settle();
+    let rows = guild.run_at(COLLEGE, &["issuer", "pickup", "list"]).ok().json();
+    let link = text(&rows[0]["check"]["url"]);
+    Browser::open(&link).sees(GRADUATE[0]);
+
+    let named = |phone: &Browser| {
+        let stays = phone.text().split_once("What stays").expect("a section").1.to_owned();
+        let found = [COLLEGE, ACADEMY, "Sample Institute", "cannot reach"].map(|words| stays.contains(words));
+        assert_eq!(found, [true, true, false, false], "{stays}");
+    };
+    named(phone.go(&guild.url("/app/seen-by")).follow("Erase everything"));
+    named(phone.tick("I understand").press("Erase everything").sees("Everything is erased, except"));
+    settle();
+    let page = world::request(Request::get(&link).body(Vec::new()).expect("a request")).into_body();
+    assert_eq!(found_in(&page, &GRADUATE).count(), 0);
+    college
+        .go(&guild.work("/recipients"))
+        .sees("ask you to delete")
+        .follow(&format!("{} , Safe Wiring", GRADUATE[0]));
+    let asked = academy.go(&guild.work("/recipients")).sees("ask you to delete").text();
+    assert!(asked.contains(&format!("{LISTED} , Cable Craft")) && !asked.contains(", Cable Care"), "{asked}");
 }
 
 #[test]

@@ -278,6 +278,11 @@ pub enum Action {
     },
     /// Says that the member now publishes and writes elsewhere, until her next `Open`. Her mailbox stays.
     Leave,
+    /// Asks which hosted issuers have the member's confirmed address in their register. Answered by [`Response::Issuers`],
+    /// or by `Done` if she is to ask again.
+    Issuers,
+    /// Says that the member erases her account. The hosted issuers are asked about the certificates that she never collected.
+    Erase,
     /// Has the hub fetch a document that a browser cannot. Answered by [`Response::Forwarded`], or `Absent` if it is gone.
     Document {
         /// Where it is.
@@ -372,6 +377,7 @@ impl Action {
                 | Hosted
                 | Postings { .. }
                 | Advert(_)
+                | Action::Issuers
                 | Action::Summaries(_)
                 | Action::Jobs(_)
                 | Folder { .. }

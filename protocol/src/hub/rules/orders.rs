@@ -11,6 +11,7 @@ use crate::{
         storage::Storage,
     },
     id::NodeId,
+    limits::ERASURES_PER_DAY,
     peer::Contact,
     time::Timestamp,
 };
@@ -200,6 +201,16 @@ impl Hub {
                 Next::Locate(node).into()
             }
             Action::Vault { token, operation } => self.vault(storage, now, &signer, token, operation)?.into(),
+            Action::Issuers => Next::Issuers(account?.view).into(),
+            // She repeats it if another hub has not confirmed, by when this mailbox is closed.
+            Action::Erase if !is_member => done(Vec::new()),
+            Action::Erase => {
+                let allowance =
+                    [self.allowance(now, "erasures", &[signer.as_bytes()], ERASURES_PER_DAY.into())];
+                require(storage.allows(&allowance)?, Denial::Busy)?;
+                storage.spend(&allowance)?;
+                Next::Erase(signer).into()
+            }
             Action::Leave => {
                 self.note_leaving(storage, now, &account?.view)?;
                 done(Vec::new())

@@ -6,8 +6,8 @@ use knackmesh_protocol::{
     forget::{Forget, Forgotten},
     hub::{
         cases::Outcome,
-        moderation::{Matter, Measure, Ruled, Ruling},
-        request::Stored,
+        moderation::{Matter, Measure, MemberRecord, Ruled, Ruling},
+        request::{Denial, Response, Stored},
         sealed::Body,
     },
     id::NodeId,
@@ -19,7 +19,12 @@ use knackmesh_protocol::{
 use tracing::warn;
 
 use super::operation::by_command;
-use crate::{api::Error, clock::now, node::Node};
+use crate::{api::Error, clock::now, node::Node, service::workspace::erased_members::Lookup};
+
+fn busy(error: &Error) -> Response {
+    warn!(%error, "a member's erasure did not reach the workspaces; she will repeat it");
+    Response::Denied(Denial::Busy)
+}
 
 impl Node {
     /// Records a ruling. An erasure is first passed on to the workspaces, since it deletes her means of asking them.
@@ -27,15 +32,7 @@ impl Node {
         let Measure::Erase(view) = ruling.measure else {
             return Ok(self.moderate(|hub, table| hub.rule(table, now(), ruling))??);
         };
-        let member = self.moderate(|hub, table| hub.members(table, |other, _| *other == view))?.pop();
-        let is_known = member.is_some();
-        if let Some((member, server)) = member.zip(self.hub_server.as_ref()) {
-            let for_recovery = member.vault.and_then(|vault| vault.recovery_address);
-            let addresses = member.address.into_iter().chain(for_recovery).map(|one| one.to_lowercase());
-            let passed =
-                self.own.pass_erasure_on(view, addresses.collect(), |node| server.hub.party_at(node, &view));
-            self.own.commit(passed)?;
-        }
+        let is_known = self.pass_erasure_on(view, false)?;
         let ruled = self.moderate(|hub, table| hub.rule(table, now(), ruling)).and_then(|ruled| Ok(ruled?));
         if is_known && ruled.is_err() {
             let cancelled = self.own.cancel_passed_erasure(&view);
@@ -48,6 +45,42 @@ impl Node {
         }
         self.doorbell.note_erasure();
         ruled
+    }
+
+    fn member_record(&mut self, view: PublicKey) -> Result<Option<MemberRecord>, Error> {
+        Ok(self.moderate(|hub, table| hub.members(table, |other, _| *other == view))?.pop())
+    }
+
+    /// Returns whether the hub knows her.
+    fn pass_erasure_on(&mut self, view: PublicKey, is_own_request: bool) -> Result<bool, Error> {
+        let member = self.member_record(view)?;
+        let Some((member, server)) = member.zip(self.hub_server.as_ref()) else { return Ok(false) };
+        let passed =
+            self.own.pass_erasure_on(&member, is_own_request, |node| server.hub.party_at(node, &view));
+        self.own.commit(passed)?;
+        Ok(true)
+    }
+
+    /// Answers the action `erase`.
+    pub(super) fn answer_erase(&mut self, view: PublicKey) -> Response {
+        let passed = self.pass_erasure_on(view, true);
+        self.doorbell.note_erasure();
+        passed.map_or_else(|error| busy(&error), |_| Response::Done)
+    }
+
+    /// Answers the action `issuers`.
+    pub(super) fn answer_issuers(&mut self, view: PublicKey) -> Response {
+        if self.own.lookup_of(&view).is_none() {
+            let member = self.member_record(view);
+            if let Err(error) =
+                member.and_then(|member| member.map_or(Ok(()), |one| self.own.begin_lookup(&one)))
+            {
+                return busy(&error);
+            }
+            self.doorbell.note_erasure();
+        }
+        let found = self.own.lookup_of(&view).map_or(Some(Vec::new()), Lookup::result);
+        found.map_or(Response::Done, Response::Issuers)
     }
 
     /// A decision deletes the name, number and photo.

@@ -377,6 +377,14 @@ impl Node {
             Next::Respond(response) => self.send_hub_response(requester, response).await,
             Next::Forward { to, request } => self.forward_request(to, request, requester).await,
             Next::Locate(node) => self.locate_node(node, requester).await,
+            Next::Issuers(view) => {
+                let response = self.answer_issuers(view);
+                self.respond_as_hub(requester, response).await;
+            }
+            Next::Erase(view) => {
+                let response = self.answer_erase(view);
+                self.respond_as_hub(requester, response).await;
+            }
             Next::SendCode { address, language, code } => {
                 self.queue_confirmation(address, language, code, requester).await;
             }

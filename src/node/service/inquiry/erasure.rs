@@ -3,7 +3,10 @@
 //! A searcher's home holds it in inquiries with their outbox, the shortlist, the matches of saved jobs, and the last query.
 //! Specification: `spec/letter.md`, "Recall".
 
-use std::{collections::BTreeSet, time::Duration};
+use std::{
+    collections::{BTreeMap, BTreeSet},
+    time::Duration,
+};
 
 use knackmesh_protocol::{
     id::Id,
@@ -22,7 +25,7 @@ use crate::{
         search::candidate::SearchReport,
     },
     clock::now,
-    service::{OpenHome, publication::consent::kept_until},
+    service::{OpenHome, publication::consent::kept_until, workspace::erased_members::Lookup},
     store::{Erasure, Listed, StoreError},
 };
 
@@ -40,6 +43,8 @@ pub(crate) struct Erasures {
     has_erased: bool,
     /// Whether the file or its log may have deleted rows, for a running node to remove soon.
     pub has_stale_copies: bool,
+    /// At a hub: the members who want to know which workspaces have them in a register.
+    pub lookups: BTreeMap<PublicKey, Lookup>,
     /// The count of the store's changes when no sweep was due, and when the next one is.
     checked: Option<(u64, Option<Timestamp>)>,
 }
@@ -82,10 +87,13 @@ impl OpenHome {
         self.commit_erasure()
     }
 
-    /// Erases a member whom the operator of this workspace's hub has erased.
+    /// Erases a member whose erasure this workspace's hub has passed on.
     pub(crate) fn erase_member(&mut self, member: &ErasedMember) -> Result<(), Error> {
         self.forget_member_as_issuer(member)?;
-        self.erasures.has_erased |= self.erase_party_from_contracts(member.party)?;
+        if member.is_own_request {
+            return Ok(self.commit_erasure()?);
+        }
+        self.erasures.has_erased |= self.erase_member_from_contracts(member)?;
         Ok(self.erase_leaver(member.view)?)
     }
 

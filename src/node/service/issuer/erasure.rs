@@ -9,7 +9,10 @@ use knackmesh_protocol::{
 };
 
 use crate::{
-    api::{Error, privacy::ErasedMember},
+    api::{
+        Error,
+        privacy::{ErasedMember, RegisterMatch},
+    },
     service::OpenHome,
     store::{
         events::{EventData, EventKind},
@@ -29,21 +32,37 @@ impl OpenHome {
         records.into_iter().try_for_each(|record| self.request_register_erasure(&record))
     }
 
-    /// For a member whom the hub's operator has erased. The caller commits.
+    /// For a member whose erasure the hub has passed on. The caller commits.
     pub(crate) fn forget_member_as_issuer(&mut self, member: &ErasedMember) -> Result<(), Error> {
+        let mut records = self.pickups_to(&member.addresses)?;
+        if member.is_own_request {
+            // Another account with the same address may hold the others.
+            records.retain(|record| record.collected.is_none());
+            return records.iter().try_for_each(|record| self.request_register_erasure(record));
+        }
         let mut numbers = self.forget_enrolled_member(member)?;
         let held = self.store.settings_under(HOLDER_PARTIES)?.into_iter();
         numbers.extend(
             held.filter(|(_, party)| *party == member.party).filter_map(|(key, _)| key.parse::<u64>().ok()),
         );
-        let mut records = Vec::new();
         for number in numbers {
             records.extend(self.store.pickups().get(number)?);
         }
-        for address in &member.addresses {
+        records.into_iter().try_for_each(|record| self.request_register_erasure(&record))
+    }
+
+    pub(crate) fn find_in_register(&self, addresses: &[String]) -> Result<Option<RegisterMatch>, Error> {
+        let records = self.pickups_to(addresses)?;
+        let is_collected = records.iter().any(|record| record.collected.is_some());
+        Ok((!records.is_empty()).then(|| RegisterMatch { issuer: self.identity.root.did(), is_collected }))
+    }
+
+    fn pickups_to(&self, addresses: &[String]) -> Result<Vec<PickupRecord>, Error> {
+        let mut records = Vec::new();
+        for address in addresses {
             records.extend(self.store.pickups().of_address(address)?);
         }
-        records.into_iter().try_for_each(|record| self.request_register_erasure(&record))
+        Ok(records)
     }
 
     /// Remembers under which number the hub brings a holder's requests: her account may have another address than the register.

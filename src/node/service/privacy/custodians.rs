@@ -5,13 +5,14 @@ use std::collections::BTreeMap;
 use knackmesh_protocol::{
     credential::Credential,
     forget::Forget,
-    hub::HubAddress,
+    hub::{HubAddress, request::HostedIssuer},
     id::{Id, NodeId},
     letter::Tidings,
     limits::LETTER_DELIVERY_MS,
     text::shown,
     wire,
 };
+use serde::{Deserialize, Serialize};
 
 use crate::{
     api::{
@@ -22,8 +23,22 @@ use crate::{
     },
     clock::now,
     service::{OpenHome, publication::consent::kept_until},
-    store::Thread,
+    store::{
+        Thread,
+        records::{self, Prefix},
+    },
 };
+
+const FORMER: Prefix<Issuer> = records::FORMER_ISSUERS.of();
+
+/// Who has issued a credential about the owner.
+#[derive(Serialize, Deserialize)]
+struct Issuer {
+    did: String,
+    name: Option<String>,
+    source: Option<Source>,
+    credential: Id,
+}
 
 /// One custodian for each node and key that it knows her by, or else for each issuer.
 struct Custodians {
@@ -61,9 +76,15 @@ impl Custodians {
 }
 
 impl OpenHome {
-    pub(crate) fn custodians(&self) -> Result<Vec<Custodian>, Error> {
+    pub(crate) fn custodians(
+        &self,
+        hosted: Vec<(HubAddress, HostedIssuer)>,
+    ) -> Result<Vec<Custodian>, Error> {
         let mut found = Custodians { profile: self.home.profile_file().name, all: BTreeMap::new() };
-        self.add_issuers(&mut found)?;
+        let former = self.store.settings_under(FORMER)?.into_iter().map(|(_, one)| one);
+        for one in self.issuers_of(|_| true)?.into_iter().chain(former) {
+            found.add(Custody::Register, (one.did.as_str(), one.name), one.source, one.credential);
+        }
         for one in self.enrolments()? {
             let custody = match one.state {
                 EnrolmentState::Failed | EnrolmentState::Closed => continue,
@@ -84,22 +105,43 @@ impl OpenHome {
             let employer = thread.other().did();
             found.add(custody, (employer.as_str(), thread.stated_name()), source, thread.inquiry.id());
         }
+        for (hub, one) in hosted {
+            // Her hub asks about uncollected certificates, so that their issuer does not learn her DID.
+            let item = Id::of(one.node.as_bytes());
+            let source = one.collected.then(|| Source {
+                node: one.node.clone(),
+                addresses: Vec::new(),
+                hubs: vec![hub],
+            });
+            let issuer = found.add(Custody::Register, (one.did.as_str(), Some(one.name)), source, item);
+            issuer.recipient.reachable = true;
+        }
         Ok(found.all.into_values().collect())
     }
 
-    fn add_issuers(&self, found: &mut Custodians) -> Result<(), Error> {
+    /// Call it before credentials are removed: their issuers still have her name and a check page.
+    pub(crate) fn remember_issuers(&self, is_removed: impl Fn(&Id) -> bool) -> Result<(), Error> {
+        for one in self.issuers_of(is_removed)? {
+            let key = Id::of(&wire::encode(&(&one.did, one.source.as_ref().map(|source| &source.node))));
+            self.store.put(&FORMER.at(key), &one)?;
+        }
+        Ok(())
+    }
+
+    fn issuers_of(&self, is_meant: impl Fn(&Id) -> bool) -> Result<Vec<Issuer>, Error> {
         let mut sources = BTreeMap::new();
         for check in self.version_checks(0)?.due.into_iter().filter(|check| check.reader.is_none()) {
             sources.extend(check.request.held.iter().map(|held| (held.version, check.source.clone())));
         }
-        let own = self.identity.root.did();
-        for id in self.store.credential_ids_about(&own)? {
+        let (own, mut all) = (self.identity.root.did(), Vec::new());
+        for id in self.store.credential_ids_about(&own)?.into_iter().filter(is_meant) {
             let credential = self.store.credential(&id)?.and_then(|kept| Credential::parse(&kept.text).ok());
             if let Some(one) = credential.filter(|one| one.issuer() != own.as_str()) {
-                found.add(Custody::Register, (one.issuer(), one.issuer_name()), sources.remove(&id), id);
+                let (did, name) = (one.issuer().to_owned(), one.issuer_name());
+                all.push(Issuer { did, name, source: sources.remove(&id), credential: id });
             }
         }
-        Ok(())
+        Ok(all)
     }
 
     fn source_at(&self, node: &NodeId, hubs: Vec<NodeId>) -> Result<Source, Error> {

@@ -8,8 +8,9 @@ use knackmesh_protocol::{
     team::{Held, Part},
 };
 
-use super::sponsorship::{SETTING, is_running};
+use super::sponsorship::{SETTING, Sponsorship, is_running};
 use crate::{
+    api::privacy::ErasedMember,
     clock::now,
     service::OpenHome,
     store::{
@@ -67,11 +68,24 @@ impl OpenHome {
         Ok(has_erased)
     }
 
-    /// The same for a member of this workspace's hub, which knows her party and not her DID.
-    pub(crate) fn erase_party_from_contracts(&mut self, party: u64) -> Result<bool, StoreError> {
+    /// The same for a member of this workspace's hub, which knows her party and her node, and not her DID.
+    ///
+    /// She only states her node, so it counts just for applications from before parties were noted.
+    pub(crate) fn erase_member_from_contracts(&mut self, member: &ErasedMember) -> Result<bool, StoreError> {
         let mut has_erased = false;
         for (contract, _) in self.store.teams.all()? {
-            for (_, holder) in self.sponsorship(contract)?.parties.into_iter().filter(|one| one.0 == party) {
+            let Sponsorship { parties, applicants, .. } = self.sponsorship(contract)?;
+            let mut holders =
+                Vec::from_iter(parties.iter().filter(|one| one.0 == member.party).map(|one| one.1));
+            // After a restore, one node may have brought the joins of several members.
+            let brought =
+                Vec::from_iter(applicants.iter().filter(|one| member.node.as_ref() == Some(&one.0)));
+            if let [(_, holder)] = brought[..]
+                && parties.iter().all(|one| one.1 != *holder)
+            {
+                holders.push(*holder);
+            }
+            for holder in holders {
                 has_erased |= self.erase_from_contracts(holder)?;
             }
         }

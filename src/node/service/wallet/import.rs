@@ -201,6 +201,7 @@ impl OpenHome {
             let title = || Credential::parse(&kept.text).map_or_else(|_| short(id), |c| c.title());
             chosen.insert(id, kept.badge.as_ref().map_or_else(title, |badge| badge.name.clone()));
         }
+        self.remember_issuers(|id| chosen.contains_key(id))?;
         for id in chosen.keys() {
             self.store.remove_credential(id)?;
             self.change_copies(*id, |_| {})?;

@@ -1,12 +1,23 @@
-//! At a hub: the members whom the operator has erased, until each workspace has erased them too.
+//! At a hub: the erased members, until each workspace has erased them too, and the search for their issuers before that.
 
 use std::collections::BTreeMap;
 
-use knackmesh_protocol::{id::NodeId, key::PublicKey};
+use knackmesh_protocol::{
+    hub::{moderation::MemberRecord, request::HostedIssuer},
+    id::NodeId,
+    key::PublicKey,
+    limits::{HOSTED_ISSUERS_MAX, ISSUER_LOOKUP_TTL_MS, ISSUER_LOOKUP_WAIT_MS},
+    time::Timestamp,
+};
 use serde::{Deserialize, Serialize};
 
 use crate::{
-    api::{Error, privacy::ErasedMember},
+    api::{
+        Error,
+        privacy::{ErasedMember, RegisterMatch},
+        workspace::Hosted,
+    },
+    clock::now,
     service::OpenHome,
     store::records::{self, Prefix},
 };
@@ -17,22 +28,95 @@ const PENDING: Prefix<Pending> = records::ERASED_MEMBERS.of();
 struct Pending {
     view: PublicKey,
     addresses: Vec<String>,
+    node: Option<NodeId>,
+    is_own_request: bool,
     /// The workspaces that have yet to erase her, each with the number by which it knows her.
     workspaces: BTreeMap<String, u64>,
 }
 
+/// A search for a member's addresses in the registers of the workspaces. It is only in memory.
+pub(crate) struct Lookup {
+    began: Timestamp,
+    addresses: Vec<String>,
+    unanswered: BTreeMap<String, Hosted>,
+    found: Vec<HostedIssuer>,
+}
+
+impl Lookup {
+    /// `None` while workspaces are waited for.
+    pub fn result(&self) -> Option<Vec<HostedIssuer>> {
+        let is_over = self.unanswered.is_empty() || now().since_ms(self.began) >= ISSUER_LOOKUP_WAIT_MS;
+        is_over.then(|| self.found.iter().take(HOSTED_ISSUERS_MAX).cloned().collect())
+    }
+}
+
+fn addresses_of(member: &MemberRecord) -> Vec<String> {
+    let for_recovery = member.vault.as_ref().and_then(|vault| vault.recovery_address.as_ref());
+    member.address.iter().chain(for_recovery).map(|one| one.to_lowercase()).collect()
+}
+
 impl OpenHome {
+    /// The lookup for a member, unless it is too old to be repeated.
+    pub(crate) fn lookup_of(&mut self, view: &PublicKey) -> Option<&Lookup> {
+        self.expire_lookups();
+        self.erasures.lookups.get(view)
+    }
+
+    fn expire_lookups(&mut self) {
+        self.erasures.lookups.retain(|_, one| now().since_ms(one.began) < ISSUER_LOOKUP_TTL_MS);
+    }
+
+    pub(crate) fn begin_lookup(&mut self, member: &MemberRecord) -> Result<(), Error> {
+        let addresses = addresses_of(member);
+        let open = self
+            .hosted_workspaces()?
+            .into_values()
+            .filter(|hosted| !hosted.is_closed && !addresses.is_empty());
+        let unanswered = BTreeMap::from_iter(open.map(|hosted| (hosted.id.clone(), hosted)));
+        self.erasures
+            .lookups
+            .insert(member.view, Lookup { began: now(), addresses, unanswered, found: Vec::new() });
+        Ok(())
+    }
+
+    /// Records a workspace's answers, and returns what it has not answered.
+    pub(crate) fn settle_lookups(
+        &mut self,
+        id: &str,
+        answers: Vec<(PublicKey, Option<RegisterMatch>)>,
+    ) -> Result<Vec<(PublicKey, Vec<String>)>, Error> {
+        self.expire_lookups();
+        for (view, answer) in answers {
+            if let Some(lookup) = self.erasures.lookups.get_mut(&view)
+                && let Some((hosted, found)) = lookup.unanswered.remove(id).zip(answer)
+            {
+                lookup.found.push(HostedIssuer::new(
+                    found.issuer,
+                    hosted.name,
+                    hosted.node,
+                    found.is_collected,
+                ));
+            }
+        }
+        let open = self.erasures.lookups.iter().filter(|(_, one)| one.unanswered.contains_key(id));
+        Ok(open.map(|(view, one)| (*view, one.addresses.clone())).collect())
+    }
+
     /// The caller commits.
     pub(crate) fn pass_erasure_on(
         &self,
-        view: PublicKey,
-        addresses: Vec<String>,
+        member: &MemberRecord,
+        is_own_request: bool,
         party_at: impl Fn(&NodeId) -> u64,
     ) -> Result<(), Error> {
+        let (view, addresses, node) = (member.view, addresses_of(member), member.node.parse().ok());
         let open = self.hosted_workspaces()?.into_values().filter(|hosted| !hosted.is_closed);
         let workspaces = BTreeMap::from_iter(open.map(|hosted| (hosted.id, party_at(&hosted.node))));
-        if !workspaces.is_empty() {
-            self.store.put(&PENDING.at(view), &Pending { view, addresses, workspaces })?;
+        // Her own request must not replace the operator's, which goes further.
+        let is_covered = is_own_request && (addresses.is_empty() || self.store.has(&PENDING.at(view))?);
+        if !workspaces.is_empty() && !is_covered {
+            self.store
+                .put(&PENDING.at(view), &Pending { view, addresses, node, is_own_request, workspaces })?;
         }
         Ok(())
     }
@@ -61,8 +145,9 @@ impl OpenHome {
             } else if one.workspaces.len() < before {
                 self.store.put(&PENDING.at(key), &one)?;
             }
-            let Pending { view, addresses, workspaces } = one;
-            due.extend(workspaces.get(id).map(|party| ErasedMember { view, addresses, party: *party }));
+            let Pending { view, addresses, node, is_own_request, workspaces } = one;
+            let party = workspaces.get(id).copied();
+            due.extend(party.map(|party| ErasedMember { view, addresses, party, node, is_own_request }));
         }
         Ok(due)
     }

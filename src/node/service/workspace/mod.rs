@@ -1,7 +1,7 @@
 //! A workspace's team, activity log and sessions, and its checks after a restore from a backup.
 
 mod closing;
-mod erased_members;
+pub(crate) mod erased_members;
 mod hosting;
 mod standing;
 
