@@ -7,6 +7,7 @@ mod copies;
 mod drafts;
 mod extraction;
 mod fairness;
+mod forget;
 mod guesses;
 mod hub;
 mod jobs;

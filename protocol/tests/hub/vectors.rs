@@ -4,20 +4,25 @@ use std::{collections::BTreeMap, env, fs, path::PathBuf};
 
 use cddl::validate_cbor_from_slice;
 use knackmesh_protocol::{
+    extension::{self, Envelope},
+    forget::{Forget, Forgotten},
     hub::{
         HubAddress,
         alerts::JobRequest,
         mirror::{ListsWanted, tag_of},
         moves::Moved,
-        request::{Action, Order, Request, Response},
+        pass::Pass,
+        request::{Action, HostedIssuer, Order, Request, Response},
         sealed::{Body, Sealed, conversation_key},
         succession::{Succession, latest},
         withdrawals,
     },
     id::Id,
-    key::SecretKey,
+    key::{PublicKey, SecretKey},
     limits::HUB_CHALLENGE_TTL_MS,
+    pickup::{Secret, Voucher},
     signed::Signed,
+    vault::SignInKey,
     wire::{self, hex},
 };
 use serde_json::{Value, json};
@@ -52,6 +57,30 @@ fn secret(value: &Value) -> SecretKey {
 }
 
 fn outcome(case: &Value) -> Value {
+    if let Some(request) = case.get("forget").map(bytes) {
+        return match Envelope::decode(&request).ok().and_then(|envelope| envelope.open::<Forget>()) {
+            Some(one) => {
+                let courses = Vec::from_iter(one.courses.iter().map(|course| hex(course.as_bytes())));
+                json!({ "courses": courses, "nonce": hex(&one.nonce.0) })
+            }
+            None => json!({ "error": "illegal" }),
+        };
+    }
+    if let Some(encoded) = case.get("voucher").map(bytes) {
+        let Ok(voucher) = wire::decode::<Signed<Voucher>>(&encoded, encoded.len()) else {
+            return json!({ "error": "illegal" });
+        };
+        let pickup = Secret::new(bytes(&case["pickup_secret"]).try_into().unwrap());
+        let subject =
+            Voucher::subject(&pickup, &PublicKey::from_bytes(bytes(&case["holder"]).try_into().unwrap()));
+        let covers = voucher.body().covers(subject, case["address"].as_str().unwrap());
+        return json!({ "hub": hex(voucher.body().hub.as_bytes()), "subject": hex(&subject.0), "covers": covers });
+    }
+    if let Some(link) = case.get("sign_in_key").map(bytes) {
+        let view = PublicKey::from_bytes(bytes(&case["view"]).try_into().unwrap());
+        let pass = Pass::of(&SignInKey::new(link.try_into().unwrap()), &node(&hub_key()), &view);
+        return json!({ "pass": hex(&wire::encode(&pass)) });
+    }
     if let Some(inquiry) = case.get("inquiry") {
         let key = conversation_key(&secret(&case["secret"]), Id(bytes(inquiry).try_into().unwrap()));
         return json!({ "conversation": hex(key.public().as_bytes()) });
@@ -118,6 +147,64 @@ fn chain(description: &str, pairs: &[(u8, u8)]) -> Value {
 
 fn status_lists() -> Action {
     Action::StatusLists(ListsWanted::new(hub_key().public(), vec![tag_of("a sample list")], true))
+}
+
+fn forget() -> Forget {
+    Forget::new(vec![key(5).public(), key(6).public()], Id([7; 32]))
+}
+
+fn voucher() -> Signed<Voucher> {
+    Voucher::sign(&hub_key(), Voucher::subject(&Secret::new([1; 16]), &key(2).public()), "ada@example.org")
+}
+
+fn pass() -> Pass {
+    Pass::of(&SignInKey::new([1; 16]), &node(&hub_key()), &key(1).public())
+}
+
+/// Erasure requests, vouchers and passes.
+fn account_cases() -> Vec<(&'static str, Value)> {
+    let asked =
+        |description: &str, request: &[u8]| json!({ "description": description, "forget": hex(request) });
+    let request = extension::request(&forget());
+    let mut misnamed = request.clone();
+    misnamed[request.windows(5).position(|word| word == b"nonce").unwrap()] = b'o';
+    let vouched = |description: &str, voucher: &[u8], holder: u8, address: &str| {
+        json!({ "description": description, "voucher": hex(voucher), "pickup_secret": hex(&[1; 16]),
+            "holder": hex(key(holder).public().as_bytes()), "address": address })
+    };
+    let signed = wire::encode(&voucher());
+    let mut forged = signed.clone();
+    *forged.last_mut().unwrap() ^= 1;
+    let passed = |description: &str, view: u8| json!({ "description": description, "sign_in_key": hex(&[1; 16]), "view": hex(key(view).public().as_bytes()) });
+    let steps = |description: &str, steps: Value| json!({ "description": description, "steps": steps });
+    let open = order(0, 1, opening(&key(1), ""));
+    let lock = order(0, 1, Action::Lock { pass: pass(), folder: None });
+    vec![
+        ("forget", asked("an erasure with two enrolments", &request)),
+        (
+            "forget-no-courses",
+            asked("one without any", &extension::request(&Forget::new(Vec::new(), Id([7; 32])))),
+        ),
+        ("bad-forget-field", asked("an unknown field in place of the nonce", &misnamed)),
+        ("voucher", vouched("the case of an address is ignored", &signed, 2, "Ada@Example.org")),
+        ("voucher-other-address", vouched("it is for another address", &signed, 2, "eve@example.org")),
+        ("voucher-other-holder", vouched("it is for another holder", &signed, 4, "ada@example.org")),
+        ("bad-voucher-bit", vouched("one bit is flipped", &forged, 2, "ada@example.org")),
+        (
+            "vouch-absent",
+            steps("a member without an address", json!([open, order(0, 1, Action::Vouch(Id([7; 32])))])),
+        ),
+        ("pass", passed("the pass of a profile at the hub", 1)),
+        ("pass-other-view", passed("another profile has another pass", 2)),
+        ("lock-refused", steps("a lock outside a `rekey`", json!([open, lock]))),
+        (
+            "erase-closed",
+            steps(
+                "a view without a mailbox",
+                json!([order(0, 1, Action::Issuers), order(0, 1, Action::Erase)]),
+            ),
+        ),
+    ]
 }
 
 fn cases() -> Vec<(&'static str, Value)> {
@@ -258,7 +345,7 @@ fn cases() -> Vec<(&'static str, Value)> {
 #[test]
 fn the_files_are_the_cases_with_their_outcomes() {
     let folder = PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("../vectors/hub");
-    let written = cases().into_iter().map(|(name, mut case)| {
+    let written = cases().into_iter().chain(account_cases()).map(|(name, mut case)| {
         case["expect"] = outcome(&case);
         assert_eq!(case["expect"].get("error").is_some(), name.starts_with("bad-"), "{name}");
         (folder.join(format!("{name}.json")), format!("{case:#}\n"))
@@ -370,6 +457,20 @@ fn every_wire_type_is_as_the_schema_says() {
     samples.push(("moved", wire::encode(&Moved::new(vec![address.clone()], start()))));
     samples.push(("withdrawals-request", wire::encode(&withdrawals::Request::Offer(vec![tombstones]))));
     samples.push(("withdrawals-response", wire::encode(&withdrawals::Response::Taken)));
+    samples.push(("forget-request", wire::encode(&forget())));
+    samples
+        .extend([Forgotten::Done, Forgotten::Unavailable].map(|one| ("forget-answer", wire::encode(&one))));
+    samples.push(("pickup-voucher", wire::encode(voucher().body())));
+    let issuer = HostedIssuer::new(key(9).did(), "Sample College".to_owned(), node(&key(9)), true);
+    for response in [Response::Voucher(voucher()), Response::Issuers(vec![issuer])] {
+        samples.push(("hub-response", wire::encode(&response)));
+    }
+    for action in
+        [Action::Issuers, Action::Erase, Action::Vouch(id), Action::Lock { pass: pass(), folder: None }]
+    {
+        let order = Order::sign_with(&view, node(&hub_key()), info.challenge, action, vec![pass()]);
+        samples.push(("hub-order", order.unwrap().bytes().to_vec()));
+    }
     validate(&samples).unwrap();
     samples.push(("hub-request", wire::encode(&DONE)));
     assert!(validate(&samples).is_err());

@@ -56,7 +56,11 @@ impl Privacy<'_> {
                 Response::Done => sleep(LOOKUP_POLL).await,
                 Response::Issuers(found) if found.len() <= HOSTED_ISSUERS_MAX => return Ok(found),
                 _ => {
-                    return Err(Error::new(Exit::Refused, "the hub's answer is invalid", "tell its operator"));
+                    return Err(Error::new(
+                        Exit::Refused,
+                        "the hub's answer is invalid",
+                        "tell its operator",
+                    ));
                 }
             }
         }
