@@ -101,6 +101,29 @@ fn down_says_how_to_stop_a_node_of_an_earlier_release() {
     assert!(refused.code == Some(1) && refused.stderr.contains("SIGTERM"), "{refused:?}");
 }
 
+#[tokio::test]
+async fn a_node_that_is_not_understood_is_not_taken_for_one_without_issuers() {
+    let home = Knack::new("home");
+    let other = UnixListener::bind(home.home().join("control.sock")).expect("a socket");
+    std::thread::spawn(move || {
+        for mut stream in other.incoming().flatten() {
+            let message = "the node does not understand the command: unknown variant";
+            let refusal = serde_json::json!({"err": {"exit": "usage", "message": message, "hint": ""}});
+            if BufReader::new(&stream).read_line(&mut String::new()).is_ok_and(|bytes| bytes > 0) {
+                writeln!(stream, "{refusal}").expect("sent");
+            }
+        }
+    });
+    let client = knackmesh::Client::open(home.home()).expect("a home");
+    let privacy = client.privacy();
+    let errors = [
+        privacy.custodians().await.err(),
+        privacy.register_requests().await.err(),
+        privacy.recipients().await.err(),
+    ];
+    assert!(errors.iter().all(Option::is_some), "{errors:?}");
+}
+
 #[test]
 fn an_answer_that_cannot_be_decoded_is_an_error_and_no_empty_list() {
     let home = Knack::new("home");

@@ -28,7 +28,7 @@ pub(crate) mod tlog;
 pub(crate) mod trust;
 pub(crate) mod wallet;
 pub mod workforce;
-mod workspace;
+pub(crate) mod workspace;
 
 use knackmesh_protocol::id::Id;
 

@@ -226,8 +226,27 @@ impl Hub {
         storage: &dyn Storage,
         is_meant: impl Fn(&PublicKey, Option<&str>) -> bool,
     ) -> Result<Vec<MemberRecord>> {
+        self.records_of(storage, self.accounts_and_owners(storage)?, is_meant)
+    }
+
+    /// One member. Only for one without a mailbox are the others read.
+    #[doc(hidden)]
+    pub fn member(&self, storage: &dyn Storage, view: &PublicKey) -> Result<Option<MemberRecord>> {
+        let accounts = match Account::load(storage, view)? {
+            Some(account) => vec![account],
+            None => self.accounts_and_owners(storage)?,
+        };
+        Ok(self.records_of(storage, accounts, |other, _| other == view)?.pop())
+    }
+
+    fn records_of(
+        &self,
+        storage: &dyn Storage,
+        accounts: Vec<Account>,
+        is_meant: impl Fn(&PublicKey, Option<&str>) -> bool,
+    ) -> Result<Vec<MemberRecord>> {
         let mut found = Vec::new();
-        for Account { view, node, day, recipient, .. } in self.accounts_and_owners(storage)? {
+        for Account { view, node, day, recipient, .. } in accounts {
             let address = recipient.map(|recipient| recipient.address);
             let vault = self.vault_record(storage, &view)?;
             let for_recovery = vault.as_ref().and_then(|vault| vault.recovery_address.as_deref());

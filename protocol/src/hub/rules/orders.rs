@@ -207,8 +207,7 @@ impl Hub {
             Action::Erase => {
                 let allowance =
                     [self.allowance(now, "erasures", &[signer.as_bytes()], ERASURES_PER_DAY.into())];
-                require(storage.allows(&allowance)?, Denial::Busy)?;
-                storage.spend(&allowance)?;
+                require(storage.spend(&allowance)?, Denial::Busy)?;
                 Next::Erase(signer).into()
             }
             Action::Leave => {

@@ -48,7 +48,7 @@ impl Node {
     }
 
     fn member_record(&mut self, view: PublicKey) -> Result<Option<MemberRecord>, Error> {
-        Ok(self.moderate(|hub, table| hub.members(table, |other, _| *other == view))?.pop())
+        self.moderate(|hub, table| hub.member(table, &view))
     }
 
     /// Returns whether the hub knows her.
