@@ -96,6 +96,16 @@ impl ControlKey {
         ShareKey::derive("knackmesh/1 share key", &self.0.0)
     }
 
+    /// Encrypts the e-mail address of a certificate's recipient, so that only the personal link opens it.
+    pub fn seal_address(&self, address: &str) -> Option<Vec<u8>> {
+        self.0.seal(address)
+    }
+
+    /// Decrypts that address.
+    pub fn open_address(&self, sealed: &[u8]) -> Option<String> {
+        self.0.open(sealed)
+    }
+
     /// The personal link at the site with this origin.
     pub fn link(&self, origin: &str) -> String {
         format!("{origin}{CONTROL_PATH}/{}", self.0)
@@ -212,6 +222,14 @@ pub enum Upload {
         /// [`ShareKey::id`].
         id: Id,
         /// The entries, which name nobody, by [`ShareKey::seal`].
+        #[serde(with = "wire::bytes")]
+        sealed: Vec<u8>,
+    },
+    /// Names the address that whoever opens a share's personal link has to prove.
+    Recipient {
+        /// [`ShareKey::id`].
+        id: Id,
+        /// [`ControlKey::seal_address`].
         #[serde(with = "wire::bytes")]
         sealed: Vec<u8>,
     },

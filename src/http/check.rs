@@ -8,6 +8,7 @@ use std::sync::{Arc, Mutex, PoisonError};
 
 use axum::{
     Router,
+    body::Bytes,
     extract::{self, Path, Request},
     http::{HeaderMap, HeaderValue, StatusCode, header},
     middleware::{Next, from_fn_with_state},
@@ -18,6 +19,7 @@ use knackmesh_protocol::{
     credential::{Format, token_status},
     limits::{CHECKS_AT_ONCE_MAX, CHECKS_BURST, CHECKS_EVERY_MS},
     peer::RateLimit,
+    pickup::AddressCode,
     share::{self, CHECK_PATH, CONTROL_PATH, ControlKey, ShareKey},
 };
 use tokio::sync::Semaphore;
@@ -53,7 +55,7 @@ pub(crate) fn router(client: Client, origin: &str, serves_own_lists: bool) -> Ro
         .route(&format!("{CHECK_PATH}/{{key}}"), get(check))
         .route(&format!("{CHECK_PATH}/{{key}}/file"), get(download))
         .route(&format!("{CHECK_PATH}/{{key}}/status"), get(ended_status))
-        .route(&format!("{CONTROL_PATH}/{{key}}"), get(personal).post(end))
+        .route(&format!("{CONTROL_PATH}/{{key}}"), get(personal).post(act))
         .route(&format!("{}/{{folder}}/{{name}}", share::STATUS_PATH), get(hosted_list));
     if serves_own_lists {
         routes = routes.route(&format!("{STATUS_PATH}/{{name}}"), get(own_list));
@@ -101,11 +103,12 @@ impl State {
         validity.map_err(|error| failed(language, &error))?.ok_or_else(|| pages::gone(language))
     }
 
+    /// `personal` is the code that has opened the personal page, which is empty if it needs none.
     async fn show(
         &self,
         language: Language,
         (key, text): (ShareKey, String),
-        is_personal: bool,
+        personal: Option<&str>,
     ) -> Result<Response, Response> {
         let _place = self.verifying.acquire().await.map_err(|_| pages::unavailable(language))?;
         let report = self.client.shares().check_link(&key, &text, &self.origin).await;
@@ -114,7 +117,7 @@ impl State {
             &report.map_err(|error| failed(language, &error))?,
             &key.link(&self.origin),
             (
-                is_personal,
+                personal,
                 self.client.console("").settings().is_ok_and(|hub| hub.url.as_deref() == Some(&self.origin)),
             ),
         ))
@@ -137,7 +140,7 @@ async fn check(
     let accepted = headers.get(header::ACCEPT).and_then(|value| value.to_str().ok()).unwrap_or_default();
     match accepted.contains("json") && !accepted.contains("text/html") {
         true => Ok(([(header::CONTENT_TYPE, "application/ld+json")], opened.1).into_response()),
-        false => state.show(language, opened, false).await,
+        false => state.show(language, opened, None).await,
     }
 }
 
@@ -170,21 +173,43 @@ async fn personal(
     Accepted(language): Accepted,
     Path(key): Path<String>,
 ) -> Result<Response, Response> {
-    let opened = state.open(language, key.parse().ok().map(|control: ControlKey| control.key())).await?;
-    state.show(language, opened, true).await
+    let control: ControlKey = key.parse().map_err(|_| pages::gone(language))?;
+    let opened = state.open(language, Some(control.key())).await?;
+    match state.client.issuer().link_recipient(control).await.map_err(|error| failed(language, &error))? {
+        Some(recipient) => Ok(pages::address_code(language, &recipient.masked, None)),
+        None => state.show(language, opened, Some("")).await,
+    }
 }
 
-async fn end(
+/// Sends the code to the certificate's address. With that code it shows the personal page, or ends the link.
+async fn act(
     extract::State(state): extract::State<State>,
     Accepted(language): Accepted,
     Path(key): Path<String>,
-) -> Response {
-    let Ok(control) = key.parse::<ControlKey>() else { return pages::gone(language) };
-    match state.client.shares().end(control.key()).await {
-        Ok(true) => pages::ended(language),
-        Ok(false) => pages::gone(language),
-        Err(error) => failed(language, &error),
+    body: Bytes,
+) -> Result<Response, Response> {
+    let control: ControlKey = key.parse().map_err(|_| pages::gone(language))?;
+    let (issuer, fail) = (state.client.issuer(), |error: Error| failed(language, &error));
+    let field = |name: &str| {
+        form_urlencoded::parse(&body).find(|(one, _)| one == name).map(|(_, value)| value.into_owned())
+    };
+    if let Some(recipient) = issuer.link_recipient(control).await.map_err(fail)? {
+        let Some(typed) = field("code") else {
+            issuer.send_link_code(control, &recipient, language).await.map_err(fail)?;
+            return Ok(pages::address_code(language, &recipient.masked, Some("offer-code-sent")));
+        };
+        if !AddressCode::read(&recipient.code).is_some_and(|code| code.is(&typed)) {
+            return Ok(pages::address_code(language, &recipient.masked, Some("offer-code-wrong")));
+        }
+        if field("end").is_none() {
+            let opened = state.open(language, Some(control.key())).await?;
+            return state.show(language, opened, Some(&recipient.code)).await;
+        }
     }
+    Ok(match state.client.shares().end(control.key()).await.map_err(fail)? {
+        true => pages::ended(language),
+        false => pages::gone(language),
+    })
 }
 
 async fn hosted_list(

@@ -36,6 +36,9 @@ pub struct ShareRecord {
     /// What stays of an ended certificate: its status entries, which name nobody.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub status: Option<String>,
+    /// The address that whoever opens its personal link has to prove.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub recipient: Option<String>,
     pub created: Timestamp,
     pub until: Timestamp,
     /// The titles in a portfolio; `None` for a certificate.

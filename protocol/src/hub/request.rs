@@ -367,6 +367,9 @@ pub struct Mailbox {
     /// Whether the member has stopped her e-mails, and confirmed no address since.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub mail_stopped: bool,
+    /// Whether its owner lacks an invitation, and so publishes nothing here.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub is_visitor: bool,
 }
 
 /// An issuer that a hub hosts, and whose register has a member's address.

@@ -17,7 +17,9 @@ limits! {
     ADDRESS_CODE_PAUSE_MS: u64 = 60_000;
     /// The pause after a relay has put that e-mail off.
     ADDRESS_CODE_RETRY_MS: u64 = 120_000;
-    /// Mailboxes that the link to one person of a member list opens until she has collected.
+    /// Such codes that a hub e-mails in a day for one issuer without a relay.
+    ADDRESS_CODES_PER_ISSUER: u32 = 500;
+    /// Visitors' mailboxes that the link to one person of a member list opens in a day, beyond the limits for visitors.
     PERSONAL_INVITATION_USES: u32 = 4;
     /// Collection codes that a holder's home remembers.
     COLLECTIONS_MAX: usize = 64;

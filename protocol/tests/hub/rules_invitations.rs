@@ -1,9 +1,12 @@
-//! A member's invitation for a further profile.
+//! Invitations: a member's for a further profile, and those of a member list.
 
 use knackmesh_protocol::{
-    hub::request::{Action, Denial, Response},
+    hub::{
+        request::{Action, Denial, Response},
+        rules::Next,
+    },
     key::SecretKey,
-    limits::{MEMBER_INVITATION_EVERY_MS, MEMBER_INVITATION_TTL_MS},
+    limits::{MAIL_CODES_PER_DAY, MEMBER_INVITATION_EVERY_MS, MEMBER_INVITATION_TTL_MS},
 };
 
 use super::rules_fixture::*;
@@ -47,4 +50,49 @@ fn at_a_members_only_hub_the_operator_alone_invites() {
     let mut bench = by_invitation(&member);
     bench.hub.settings_mut().members_only = true;
     assert_eq!(bench.order(&member, Action::Invite), denied(Denial::Unsupported));
+}
+
+#[test]
+fn the_link_of_a_member_list_admits_only_with_the_code_for_its_address() {
+    const CODE: &str = "4d1f-a93c-77e0";
+    for members_only in [false, true] {
+        let (mut bench, people) = (by_invitation(&key(1)), [10, 11, 12, 13, 14, 15].map(key));
+        bench.hub.settings_mut().members_only = members_only;
+        let (until, listed) = (bench.now.plus_ms(DAY_MS), ("dana@clinic.example", CODE));
+        let link = bench.hub.invite_personally(&mut bench.storage, b"1", until, listed).unwrap();
+        for one in &people {
+            bench.order(one, opening(one, &link));
+            for guess in ["", "0000-0000-0000", listed.0] {
+                bench.order(one, Action::Admit { code: guess.to_owned() });
+            }
+            assert!(bench.status(one).is_visitor);
+            assert_eq!(bench.order(one, deposit(&series(one, bench.now, 7))), denied(Denial::Code));
+            assert_eq!(bench.hub.is_admitted(&bench.storage, &node(one)).unwrap(), !members_only);
+        }
+        let [stranger, .., dana] = &people;
+        for one in [dana, stranger] {
+            bench.order(one, Action::Admit { code: CODE.to_uppercase() });
+        }
+        assert!(bench.status(stranger).is_visitor && !bench.status(dana).is_visitor);
+        assert!(bench.hub.is_admitted(&bench.storage, &node(dana)).unwrap());
+        assert!(matches!(bench.order(dana, deposit(&series(dana, bench.now, 7))), Response::Mailbox(_)));
+    }
+}
+
+#[test]
+fn a_hub_mails_only_a_code_for_an_issuer_and_only_a_few() {
+    let (school, stranger) = (key(1), key(2));
+    let mut bench = by_invitation(&school);
+    bench.hub.settings_mut().mail = true;
+    let mail = |code: &str| Action::MailCode {
+        address: "dana@clinic.example".to_owned(),
+        language: "en".to_owned(),
+        code: code.to_owned(),
+    };
+    assert_eq!(bench.order(&stranger, mail("4d1f-a93c-77e0")), denied(Denial::NotMember));
+    assert_eq!(bench.order(&school, mail("https://shop.example")), denied(Denial::Illegal));
+    for _ in 0..MAIL_CODES_PER_DAY {
+        assert!(matches!(bench.next(&school, mail("4d1f-a93c-77e0")), Next::SendCode { .. }));
+    }
+    assert_eq!(bench.order(&school, mail("4d1f-a93c-77e0")), denied(Denial::Busy));
 }

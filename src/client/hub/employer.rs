@@ -58,8 +58,14 @@ impl Hubs<'_> {
             }
             Err(error) => return Err(error),
         }
-        let admission =
-            Admission { hub, name: info.name, joined: now(), is_guest: false, mail: Default::default() };
+        let admission = Admission {
+            hub,
+            name: info.name,
+            joined: now(),
+            is_guest: false,
+            mail: Default::default(),
+            offers_mail: info.mail,
+        };
         self.client.call(&AddJoinedHub { admission: admission.clone() }).await?;
         self.client.associations().introduce_everywhere().await;
         self.client.jobs().follow_hubs().await?;

@@ -129,7 +129,14 @@ impl Hubs<'_> {
             Err(error) if is_guest && error.code != Code::HUB_FULL => return Err(error),
             _ => {}
         }
-        let admission = Admission { hub, name: info.name, joined: now(), is_guest, mail: Default::default() };
+        let admission = Admission {
+            hub,
+            name: info.name,
+            joined: now(),
+            is_guest,
+            mail: Default::default(),
+            offers_mail: info.mail,
+        };
         self.client.call(&AddJoinedHub { admission: admission.clone() }).await?;
         Ok(admission.into())
     }

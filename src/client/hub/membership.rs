@@ -151,6 +151,27 @@ impl Hubs<'_> {
         Ok(self.memberships().await?.iter().any(Membership::is_used))
     }
 
+    /// Whether this home uses hubs, and each of them has it only as a visitor.
+    #[doc(hidden)]
+    pub async fn is_visitor(&self) -> Result<bool, Error> {
+        let mut used = self.memberships().await?;
+        used.retain(Membership::is_used);
+        Ok(!used.is_empty() && used.iter().all(|one| one.is_visitor))
+    }
+
+    /// Has a hub admit its visitor who has opened the link of a member list: by her confirmed address, or the code for the listed one.
+    pub(crate) async fn prove_listed_address(&self, hub: &HubAddress, code: String) -> Result<(), Error> {
+        match self.order_as_member(hub, Action::Admit { code }).await? {
+            Response::Mailbox(mailbox) if mailbox.is_visitor => Ok(()),
+            Response::Mailbox(_) => {
+                self.change_membership(&hub.node, Change::Visitor(false)).await?;
+                self.client.associations().refresh().await;
+                Ok(())
+            }
+            _ => Err(unexpected()),
+        }
+    }
+
     /// Whether the home is a member of the hub at a domain.
     #[doc(hidden)]
     pub async fn uses_domain(&self, domain: &str) -> Result<bool, Error> {
@@ -282,6 +303,7 @@ impl Hubs<'_> {
             mail_ended: None,
             mail_refused: false,
             mail_stopped: mailbox.mail_stopped,
+            is_visitor: mailbox.is_visitor,
             mail_next: mail_next.filter(|next| !mailbox.mail.is_empty() && *next != mailbox.mail),
             joined: now(),
             left: None,

@@ -332,11 +332,26 @@ impl Hubs<'_> {
                 let differs =
                     own.is_some_and(|own| (own.members_only, own.offers_mail) != (members_only, mail));
                 self.note_of_hub(node, differs.then_some(Change::Offers { members_only, mail })).await;
+                if !is_browser()
+                    && let Err(error) = self.note_offer_of_mail(node, mail).await
+                {
+                    tracing::debug!(%error, "a hub's offer of e-mail was not noted");
+                }
                 Ok((info, session))
             }
             (Response::Denied(denial), _) => Err(denial.into()),
             _ => Err(unexpected()),
         }
+    }
+
+    async fn note_offer_of_mail(&self, node: &NodeId, offers_mail: bool) -> Result<(), Error> {
+        if self.admissions().await?.iter().any(|one| one.hub.node == *node && one.offers_mail != offers_mail)
+        {
+            self.client
+                .call(&crate::api::hub::employer::NoteOfferOfMail { node: node.clone(), offers_mail })
+                .await?;
+        }
+        Ok(())
     }
 
     /// Tries the preferred route, then the others. Every action may be repeated.

@@ -84,7 +84,7 @@ impl Wallet<'_> {
         let address_code = address_code.map(|typed| AddressCode::read(typed).ok_or_else(wrong_address_code));
         let (address_code, id) = (address_code.transpose()?, find_code(text)?.secret().id().short());
         if let Some(invitation) = crate::invitation::beside_code(text)
-            && !self.client.hub().is_member().await?
+            && (!self.client.hub().is_member().await? || self.visits(&invitation).await?)
         {
             match self.client.hub().use_hub(&crate::hub::UseHub::new(invitation)).await {
                 // The certificate does not depend on it, and its issuer replaces an expired link.
@@ -121,6 +121,16 @@ impl Wallet<'_> {
             Collection { state: CollectionState::NeedsCode, error: Some(error), .. } => Err(error),
             collection => Ok(collection),
         }
+    }
+
+    /// Whether this home is a visitor at the hub of an invitation link.
+    async fn visits(&self, invitation: &str) -> Result<bool, Error> {
+        let is_there =
+            |url: &String| invitation.strip_prefix(url.as_str()).is_some_and(|path| path.starts_with('/'));
+        let all = self.client.hub().memberships().await?;
+        Ok(all
+            .iter()
+            .any(|own| own.is_used() && own.is_visitor && own.hub.url.as_ref().is_some_and(is_there)))
     }
 
     /// Goes on with a collection that needs a code. Without one, the issuer sends it again. `None` if it has ended.
@@ -315,8 +325,24 @@ impl Wallet<'_> {
         }
     }
 
+    /// The same proof admits a visitor to the issuer's hub. It goes first, since collecting ends the link's invitation.
+    async fn ask_for_admission(&self, code: &CollectionCode, asking: Asking) -> Result<(), Error> {
+        let (named, hubs) = (self.hubs_for(code).await?, self.client.hub());
+        for own in hubs.memberships().await? {
+            if own.is_used() && own.is_visitor && named.iter().any(|hub| hub.node == own.hub.node) {
+                let typed = asking.address_code.map(|given| given.to_string()).unwrap_or_default();
+                match hubs.prove_listed_address(&own.hub, typed).await {
+                    Err(error) if error.code == Code::HUB_NOT_MEMBER => {}
+                    result => result?,
+                }
+            }
+        }
+        Ok(())
+    }
+
     /// Asks the issuer and stores the credential.
     async fn fetch_certificate(&self, code: &CollectionCode, asking: Asking) -> Result<Fetched, Error> {
+        self.ask_for_admission(code, asking).await?;
         let proof = match asking.address_code {
             Some(given) => Some(AddressProof::Code(given.to_string())),
             None => self.voucher(code).await?,

@@ -143,6 +143,10 @@ impl Issuer<'_> {
             pickup.row.issuer_name = sender.name;
         }
         let (mut papers, tenancy) = (self.papers(language).await?, self.client.tenancy.as_ref());
+        if papers.host.is_none() && !self.site_sends_codes().await? {
+            // It would work for whoever gets the e-mail. The printed certificate has it.
+            pickup.personal_link = None;
+        }
         if papers.host.is_some() {
             let Some(tenancy) = tenancy else {
                 return Ok(moved(Queued, Queued, Some("the hub does not run")));
@@ -151,7 +155,7 @@ impl Issuer<'_> {
                 MailPermit::Granted(token) => {
                     papers.relayed = Some((token, self.reply_address(&papers).await?));
                     if pickup.row.collected.is_none() {
-                        papers.invitation = tenancy.invitation(number, pickup.row.code_expires).await?;
+                        papers.invitation = self.invitation_of(number).await?;
                     }
                 }
                 MailPermit::Later(why) => return Ok(moved(Queued, Queued, Some(&why))),

@@ -289,9 +289,11 @@ impl Papers {
             ]);
         }
         let mut checking = Vec::new();
-        if let (Some(link), Some(own), None) = (&row.check, personal_link, &joining) {
+        if let (Some(link), None) = (row.check.as_ref().filter(|link| link.is_open()), &joining) {
             checking.extend([language.say("email-check-link"), link.url.clone()]);
-            checking.extend([language.say("email-personal-link"), own.clone()]);
+            checking.extend(
+                personal_link.iter().flat_map(|own| [language.say("email-personal-link"), own.clone()]),
+            );
         }
         // People follow the first link, so one that collects comes before these.
         if code.as_ref().and_then(|code| self.app_link(code)).is_none() {

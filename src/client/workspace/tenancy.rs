@@ -176,6 +176,7 @@ impl Host {
                 joined: now(),
                 is_guest: false,
                 mail: Default::default(),
+                offers_mail: info.mail,
             };
             client.call(&AddJoinedHub { admission }).await?;
         }
@@ -269,8 +270,13 @@ impl Tenancy {
     }
 
     /// The member's invitation that goes with a pickup of the association.
-    pub async fn invitation(&self, pickup: u64, until: Timestamp) -> Result<Option<String>, Error> {
-        self.host.hub.call(&InviteWithPickup { id: self.id.clone(), pickup, until }).await
+    pub async fn invitation(
+        &self,
+        pickup: u64,
+        until: Timestamp,
+        (address, code): (String, String),
+    ) -> Result<Option<String>, Error> {
+        self.host.hub.call(&InviteWithPickup { id: self.id.clone(), pickup, until, address, code }).await
     }
 
     pub async fn end_invitation(&self, pickup: u64) -> Result<(), Error> {

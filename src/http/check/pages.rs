@@ -15,7 +15,7 @@ use crate::{
     },
     clock::now,
     markup,
-    public::frame::STYLE,
+    public::frame::{STYLE, address_form},
     qr,
     words::{Language, Translate},
 };
@@ -44,7 +44,7 @@ pub(super) fn check(
     language: Language,
     report: &ShareReport,
     link: &str,
-    (is_personal, takes_reports): (bool, bool),
+    (code, takes_reports): (Option<&str>, bool),
 ) -> Response {
     let only = report.confirmed.iter().chain(&report.unconfirmed).next();
     let only = only.filter(|one| report.own_words.is_none() && one.validity != Validity::NotAuthentic);
@@ -60,7 +60,7 @@ pub(super) fn check(
                 p { (advice(language, Validity::NotAuthentic)) }
             }
         }
-        @if is_personal { (personal(language, only, link)) }
+        @if let Some(code) = code { (personal(language, only, link, code)) }
         details.on-screen {
             summary { (language.say("link-check-yourself")) }
             p {
@@ -86,6 +86,12 @@ pub(super) fn check(
         if report.own_words.is_some() { "link-portfolio" } else { "link-title" },
         body,
     )
+}
+
+/// Before the personal page, of which it shows nothing. `said` is the result of the last step.
+pub(super) fn address_code(language: Language, address: &str, said: Option<&str>) -> Response {
+    let body = html! { h1 { (language.say("link-prove")) } (address_form(language, address, said)) };
+    page(language, StatusCode::OK, "link-prove", body)
 }
 
 pub(super) fn gone(language: Language) -> Response {
@@ -287,7 +293,7 @@ fn facts(language: Language, one: &SharedCredential) -> Markup {
 }
 
 /// Sharing, LinkedIn, and ending the link.
-fn personal(language: Language, one: Option<&SharedCredential>, link: &str) -> Markup {
+fn personal(language: Language, one: Option<&SharedCredential>, link: &str, code: &str) -> Markup {
     html! {
         section.personal.on-screen aria-labelledby="personal" {
             h2 #personal { (language.say("link-share")) }
@@ -300,7 +306,10 @@ fn personal(language: Language, one: Option<&SharedCredential>, link: &str) -> M
             details {
                 summary { (language.say("link-end")) }
                 p { (language.say("link-end-why")) }
-                form method="post" { button.main-action { (language.say("link-end-now")) } }
+                form method="post" {
+                    input type="hidden" name="code" value=(code);
+                    button.main-action name="end" value="yes" { (language.say("link-end-now")) }
+                }
             }
         }
     }

@@ -27,8 +27,6 @@ pub(super) struct Preferences {
     pub entered_link: Option<String>,
     /// Whether she said, when she registered, that the hub is not to keep her key.
     pub withholds_key: bool,
-    /// Whether the hub gave her a mailbox without an invitation, and so publishes nothing of hers.
-    pub is_visitor: bool,
     /// The collections whose certificate she has not seen arrive.
     pub awaited: Vec<String>,
     /// In a hub's console.

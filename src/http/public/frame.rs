@@ -9,7 +9,10 @@ use axum::{
 };
 use maud::{Markup, html};
 
-use crate::{markup, words::Language};
+use crate::{
+    markup,
+    words::{Language, Translate},
+};
 
 pub(crate) const STYLE: &str = include_str!("style.css");
 
@@ -42,4 +45,20 @@ pub(crate) async fn stylesheet() -> Response {
     let headers =
         [(header::CONTENT_TYPE, "text/css; charset=utf-8"), (header::CACHE_CONTROL, "max-age=3600")];
     (headers, STYLE).into_response()
+}
+
+/// Asks for the code that is sent to a certificate's address. `said` is the result of the last step.
+pub(crate) fn address_form(language: Language, address: &str, said: Option<&str>) -> Markup {
+    html! {
+        p { (language.with("offer-code-why", [("address", address.into())])) }
+        @if let Some(said) = said {
+            p.note role="status" { (language.say(said)) }
+            form.flow method="post" {
+                label.ask { (language.say("offer-code")) input name="code" autocomplete="one-time-code" required; }
+                button.main-action { (language.say("offer-code-continue")) }
+            }
+        } @else {
+            form method="post" { button.main-action { (language.say("offer-code-send")) } }
+        }
+    }
 }

@@ -94,18 +94,7 @@ pub(super) fn offer(language: Language, url: &str, id: &str, offered: &Offered) 
 /// Before the offer of a pickup whose address is not proven. `said` is the result of the last step.
 pub(super) fn address_code(language: Language, offered: &Offered, said: Option<&str>) -> Response {
     let address = offered.unproven.as_deref().unwrap_or_default();
-    let body = html! {
-        p { (language.with("offer-code-why", [("address", address.into())])) }
-        @if let Some(said) = said {
-            p.note role="status" { (language.say(said)) }
-            form.flow method="post" {
-                label.ask { (language.say("offer-code")) input name="code" autocomplete="one-time-code" required; }
-                button.main-action { (language.say("offer-code-continue")) }
-            }
-        } @else {
-            form method="post" { button.main-action { (language.say("offer-code-send")) } }
-        }
-    };
+    let body = crate::public::frame::address_form(language, address, said);
     page(language, Some(&offered.issuer_name), &offered.achievement, body)
 }
 

@@ -403,8 +403,9 @@ methods! {
     PermitMail "hosting.permit_mail" { id: String, pickup: Option<u64>, address: String, is_code: bool } -> MailPermit
         where Computer, Internal => |home, p| home.permit_mail(&p);
     /// The member's invitation that goes with a pickup, if the workspace is the association's.
-    InviteWithPickup "hosting.invite" { id: String, pickup: u64, until: Timestamp } -> Option<String> where Computer, Internal
-        => |home, p| home.invite_with_pickup(&p.id, p.pickup, p.until);
+    InviteWithPickup "hosting.invite" { id: String, pickup: u64, until: Timestamp, address: String, code: String }
+        -> Option<String> where Computer, Internal
+        => |home, p| home.invite_with_pickup(&p.id, p.pickup, p.until, (&p.address, &p.code));
     /// Ends that invitation.
     EndPickupInvitation "hosting.end_invitation" { id: String, pickup: u64 } -> () where Computer, Internal
         => |home, p| home.end_pickup_invitation(&p.id, p.pickup);

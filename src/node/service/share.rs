@@ -57,7 +57,7 @@ pub(super) fn link_of(record: &ShareRecord) -> Option<CheckLink> {
 /// The record without its document.
 fn ended(record: ShareRecord) -> ShareRecord {
     let status = record.text.as_deref().and_then(status_stub).or(record.status);
-    ShareRecord { text: None, status, ..record }
+    ShareRecord { text: None, status, recipient: None, ..record }
 }
 
 impl OpenHome {
@@ -191,6 +191,7 @@ impl OpenHome {
             hub,
             text: Some(text),
             status: None,
+            recipient: None,
             created: now(),
             until,
             portfolio,
@@ -253,13 +254,14 @@ impl OpenHome {
             return Ok(due);
         }
         let mut room = SHARE_BYTES_MAX;
-        for record in self.store.shares().due(hub, UPLOADS_AT_ONCE_MAX)? {
+        for record in self.store.shares().due(hub, UPLOADS_AT_ONCE_MAX / 2)? {
             let (id, until) = (record.id(), record.until);
             let sealed = record.text.and_then(|text| record.control.key().seal(&text));
             let status = record.status.and_then(|stub| record.control.key().seal(&stub));
+            let recipient = record.recipient.and_then(|address| record.control.seal_address(&address));
             let bytes = sealed.as_ref().or(status.as_ref()).map_or(0, Vec::len);
             let Some(left) = room.checked_sub(bytes) else { break };
-            room = left;
+            room = left.saturating_sub(recipient.as_ref().map_or(0, Vec::len));
             due.shares.push((id, sealed.is_none()));
             let upload = match (sealed, record.replaced) {
                 (None, _) => status.map_or(Upload::End(id), |sealed| Upload::Retire { id, sealed }),
@@ -269,7 +271,8 @@ impl OpenHome {
                     Upload::Replace { id, sealed, until }
                 }
             };
-            due.uploads.push(wire::hex(&wire::encode(&upload)));
+            let uploads = [Some(upload), recipient.map(|sealed| Upload::Recipient { id, sealed })];
+            due.uploads.extend(uploads.iter().flatten().map(|upload| wire::hex(&wire::encode(upload))));
         }
         Ok(due)
     }
@@ -342,6 +345,15 @@ impl OpenHome {
         }
         let sealed = self.hub_rules().retired_share(&self.store.mailboxes(), now(), key.id())?;
         Ok(sealed.and_then(|sealed| key.open(&sealed)))
+    }
+
+    /// The address behind a personal link of this home's site, if its certificate has one.
+    pub(super) fn share_recipient(&self, control: ControlKey) -> Result<Option<String>, Error> {
+        if let Some(own) = self.served_share(control.key())? {
+            return Ok(own.recipient);
+        }
+        let sealed = self.hub_rules().share_recipient(&self.store.mailboxes(), control.key().id())?;
+        Ok(sealed.and_then(|sealed| control.open_address(&sealed)))
     }
 
     pub(crate) fn end_share(&mut self, key: &str) -> Result<bool, Error> {

@@ -212,6 +212,8 @@ records! {
         COPY_SLOTS: Prefix<Vec<Option<Id>>> = "copy_slots ", By("erase_pickup"), Internal, Keep;
         /// How far the proof of a pickup's address has come.
         ADDRESS_CHECKS: Prefix = "address_check ", With(Pickup), Internal, Keep;
+        /// Set once the links and invitations from before format 11 know their addresses.
+        ADDRESSES_TIED: Key<bool> = "addresses_tied", WithHome, Internal, Keep;
         /// The suspension of a pickup that has no status index yet.
         SUSPENDED_PICKUPS: Prefix<Mark> = "suspended_pickup ", With(Pickup), OnRequest(RECIPIENT), Keep;
         /// By pickup: its person has asked for erasure. True until the issuer has decided to keep the entry.

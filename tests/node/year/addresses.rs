@@ -33,6 +33,13 @@ impl Relay {
 }
 
 impl Browser {
+    /// On a personal link.
+    #[track_caller]
+    pub fn open_own_page(&mut self, relay: &Relay, address: &str) -> &mut Self {
+        self.press("Send me the code");
+        self.fill("Code from the e-mail", &code_in(&relay.read(address, "certificate's page"))).proceed()
+    }
+
     /// On the screen that asks for the code to the certificate's address.
     #[track_caller]
     pub fn prove(&mut self, relay: &Relay, address: &str) -> &mut Self {
@@ -75,6 +82,12 @@ fn strangers_get_nothing_by_her_link_and_she_keeps_her_licence_under_a_private_a
     assert_eq!(other.run(&["join", &link]).code, REFUSED);
     assert_eq!(other.run(&["join", &link, "--pin", WRONG, "--json"]).code, REFUSED);
     assert_eq!(other.json(&["credential", "list"]), json!([]));
+    // He has only a visitor's mailbox, and so have any number of others.
+    stranger.go(&guild.url("/app/start/cv")).fill("Job title", "nurse").fill("Town", "Leeds").proceed();
+    stranger.go(&guild.url("/app/others-see")).sees("publishes only its members' profiles");
+    for number in 2..7 {
+        guild.sign_in(&link, number).sees("Collect my certificate");
+    }
     let holder = || guild.hub.json(&["hub", "member", &address(0)]);
     assert!(guild.mail.read(AT_WORK, SUBJECT).text.contains("your link still works"));
     assert_eq!(guild.days_of(&address(1), SUBJECT), [0; 0]);
@@ -138,6 +151,72 @@ fn she_proves_her_address_to_a_school_that_is_never_online_with_her() {
     school_looks_in();
     dana.json(&["inquiry", "inbox"]);
     assert!(dana.json(&["credential", "list"]).to_string().contains("Safe Wiring"));
+}
+
+#[test]
+#[virtual_time]
+fn a_school_without_a_relay_has_its_hub_send_the_code() {
+    let (guild, _console) = Association::found();
+    let mut joined = computer("joined");
+    joined.json(&["join", &text(&guild.hub.json(&["hub", "invite", "--employer"])["link"])]);
+    let (mut member, dana) = (guild.member_at_home(""), guild.member_at_home(""));
+    for (school, title) in [(&mut member, "Safe Wiring"), (&mut joined, "Safe Ladders")] {
+        school.json(&["node", "config", "set", "issuer.name", "Sample College"]);
+        school.up(&[]);
+        let out = school.file("out");
+        let order = [
+            "issue",
+            "--pickup",
+            "--name",
+            "Dana",
+            "--email",
+            AT_WORK,
+            "--out",
+            &out,
+            "--achievement",
+            title,
+        ];
+        let code = text(&school.json(&order)["code"]);
+        dana.run(&["import", &code]);
+        settle();
+        let pin = code_in(&guild.mail.read(AT_WORK, "confirmation code"));
+        assert!(!dana.json(&["credential", "list"]).to_string().contains(title));
+        dana.run(&["import", &code, "--pin", &pin]);
+        settle();
+        dana.json(&["inquiry", "inbox"]);
+        assert!(dana.json(&["credential", "list"]).to_string().contains(title));
+    }
+}
+
+#[test]
+#[virtual_time]
+fn a_forwarded_personal_link_shows_nothing_and_ends_nothing() {
+    let (guild, _console) = Association::found();
+    let school = guild.member_at_home("");
+    let pickup = award(&school, &guild.mail, "Safe Wiring");
+    let (own, public) = (text(&pickup["personal_link"]), text(&pickup["check"]["url"]));
+    let post = |form: &str| {
+        let request = axum::http::Request::post(&own).body(form.as_bytes().to_vec());
+        String::from_utf8_lossy(world::request(request.expect("a request")).body()).into_owned()
+    };
+    Browser::open(&own).sees("d***@clinic.example");
+    assert_eq!(guild.days_of(AT_WORK, SUBJECT), [0; 0]);
+    for form in ["end=yes", "end=yes&code=", &format!("end=yes&code={WRONG}"), &format!("code={WRONG}")] {
+        let page = post(form);
+        assert!(page.contains("d***@") && !page.contains("Dana") && !page.contains(&public), "{page}");
+    }
+    Browser::open(&public).sees("Dana");
+
+    let mut page = Browser::open(&own);
+    page.open_own_page(&guild.mail, AT_WORK).sees("Dana").sees("Add to LinkedIn");
+    for _ in 0..8 {
+        post("");
+    }
+    assert_eq!(
+        guild.days_of(AT_WORK, SUBJECT).len(),
+        knackmesh_protocol::limits::MAIL_CODES_PER_DAY as usize
+    );
+    page.press("Switch off now").sees("Your link is switched off");
 }
 
 #[test]

@@ -245,7 +245,9 @@ fn switching_a_link_off_hides_the_name_and_no_revocation() {
     };
     revoke(&before);
     for pickup in [&before, &after] {
-        Browser::open(&text(&pickup["personal_link"])).press("Switch off now");
+        Browser::open(&text(&pickup["personal_link"]))
+            .open_own_page(&guild.mail, &text(&pickup["email"]))
+            .press("Switch off now");
     }
     assert!(page(&after["check"]["url"]).1.contains("This link does not work"));
     let reader = guild.computer("reader", &[]);

@@ -195,6 +195,21 @@ pub enum Action {
     /// Asks for the hub's word on the member's confirmed address, for a [`subject`](crate::pickup::Voucher::subject).
     /// Answered by [`Response::Voucher`], or [`Response::Absent`].
     Vouch(Id),
+    /// Makes a member of a visitor who has opened the link of a member list, if she proves its address. Answered by
+    /// [`Response::Mailbox`].
+    Admit {
+        /// The code that was sent to that address; empty if it is her confirmed one.
+        code: String,
+    },
+    /// Signed by a member or an employer's node: has the hub e-mail the code that proves a certificate's address.
+    MailCode {
+        /// To whom.
+        address: String,
+        /// `en` or `de`.
+        language: String,
+        /// An [`AddressCode`](crate::pickup::AddressCode).
+        code: String,
+    },
     /// Has the hub send an employer's invitation to its address again, in a form that admits only the signer.
     MailInvitation {
         /// The invitation's code.
@@ -417,6 +432,8 @@ impl Action {
                 Action::Escrow { .. }
                     | Action::Recover(_)
                     | Action::MailInvitation { .. }
+                    | Action::MailCode { .. }
+                    | Action::Admit { .. }
                     | Action::Lock { .. }
             )
             && !matches!(

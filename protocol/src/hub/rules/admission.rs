@@ -3,9 +3,10 @@
 use serde::{Deserialize, Serialize};
 
 use super::{
-    Failure, Hub, Next, Result, folders, hosting,
+    Failure, Hub, Next, Result, cases, folders, hosting,
+    mail::is_address,
     marks::DAY_MS,
-    node_key, require,
+    node_key, organisations, require,
     restoration::{Replay, kind},
     tables::{ALL, Table},
 };
@@ -18,7 +19,7 @@ use crate::{
     id::{Id, NodeId},
     key::PublicKey,
     limits::{
-        MAIL_CODES_PER_DAY, MEMBER_INVITATION_EVERY_MS, MEMBER_INVITATION_TTL_MS, PERSONAL_INVITATION_USES,
+        ADDRESS_CODES_PER_ISSUER, MAIL_CODES_PER_DAY, MEMBER_INVITATION_EVERY_MS, MEMBER_INVITATION_TTL_MS,
     },
     pickup::AddressCode,
     time::Timestamp,
@@ -30,6 +31,11 @@ pub const EMPLOYER_CODE_PREFIX: &str = "employer-";
 
 /// What separates an employer's code from the proof of its address.
 const BEFORE_PROOF: char = '~';
+
+/// For how long 0.6.0 made the invitation valid that answered an organisation's request.
+const GRANT_TTL_MS: u64 = 30 * DAY_MS;
+/// How long after making that invitation it has closed the request at most.
+const GRANT_DELAY_MS: u64 = 60_000;
 
 /// Whom a code invites.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -51,14 +57,17 @@ struct Invitation {
     is_by_member: bool,
     #[serde(default, skip_serializing_if = "Option::is_none")]
     named: Option<Named>,
-    /// The e-mail address that it was sent to, and for which alone it works.
+    /// The e-mail address that it was sent to, and for which alone it works. Empty if the operator hands it over.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     address: Option<String>,
+    /// For one person of a member list: the digests of her address and of the code that is sent there. Either admits.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    proofs: Vec<Id>,
 }
 
 impl Invitation {
     fn new(invited: Invited, uses: u32, expires: Timestamp, is_by_member: bool) -> Self {
-        Invitation { invited, uses, expires, is_by_member, named: None, address: None }
+        Invitation { invited, uses, expires, is_by_member, named: None, address: None, proofs: Vec::new() }
     }
 }
 
@@ -77,9 +86,19 @@ fn id_of(key: &[u8]) -> String {
 }
 
 /// Case, spaces and dashes do not matter.
-fn invitation_key(code: &str) -> Vec<u8> {
+fn digest_of(code: &str) -> Id {
     let plain: Vec<u8> = code.to_ascii_lowercase().bytes().filter(|c| !matches!(c, b'-' | b' ')).collect();
-    Table::Invitation.key(&[&Id::of(&plain).0])
+    Id::of(&plain)
+}
+
+fn invitation_key(code: &str) -> Vec<u8> {
+    Table::Invitation.key(&[&digest_of(code).0])
+}
+
+/// The digest of a valid code that admits only with a proof of its address.
+pub(super) fn awaited(storage: &dyn Storage, now: Timestamp, code: &str) -> Result<Option<Id>> {
+    let found = storage.read::<Invitation>(&invitation_key(code))?;
+    Ok(found.is_some_and(|found| now < found.expires && !found.proofs.is_empty()).then(|| digest_of(code)))
 }
 
 /// A finer time would record who invited whom.
@@ -123,7 +142,9 @@ impl Hub {
         invited: Invited,
     ) -> Result<bool> {
         let key = invitation_key(code);
-        let is_valid = |found: &Invitation| found.invited == invited && found.uses > 0 && now < found.expires;
+        let is_valid = |found: &Invitation| {
+            found.invited == invited && found.uses > 0 && now < found.expires && found.proofs.is_empty()
+        };
         let Some(mut invitation) = storage.read::<Invitation>(&key)?.filter(is_valid) else {
             return Ok(false);
         };
@@ -195,7 +216,47 @@ impl Hub {
         code: &str,
     ) -> Result<Option<String>> {
         let found = storage.read::<Invitation>(&invitation_key(code))?;
-        Ok(found.filter(|found| now < found.expires).and_then(|found| found.address))
+        Ok(match found.filter(|found| now < found.expires) {
+            // 0.6.0 kept the address only in the request that it closed at that moment.
+            Some(Invitation { address: None, named: Some(named), expires, .. }) => {
+                let made_ms = expires.unix_ms().saturating_sub(GRANT_TTL_MS);
+                let granted =
+                    cases::granted_requests(storage)?.into_iter().filter_map(|(at, asked, address)| {
+                        let delay_ms =
+                            at.unix_ms().checked_sub(made_ms).filter(|ms| *ms <= GRANT_DELAY_MS)?;
+                        Some((asked != named, delay_ms, address))
+                    });
+                granted.min().map(|(.., address)| address)
+            }
+            found => found.and_then(|found| found.address),
+        }
+        .filter(|address| !address.is_empty()))
+    }
+
+    /// The e-mail with the code for a certificate's address, for an issuer that has no relay.
+    pub(super) fn mail_address_code(
+        &self,
+        storage: &mut dyn Storage,
+        now: Timestamp,
+        signer: &PublicKey,
+        (address, language, code): (String, String, &str),
+    ) -> Result<Next, Failure> {
+        require(self.settings.mail, Denial::Unsupported)?;
+        self.require_owner(storage, signer)?;
+        require(!organisations::is_barred(storage, &NodeId::of(signer))?, Denial::NotMember)?;
+        require(is_address(&address) && ["en", "de"].contains(&language.as_str()), Denial::Illegal)?;
+        let (code, to) = (AddressCode::read(code).ok_or(Denial::Illegal)?, address.to_lowercase());
+        let allowances = [
+            self.allowance(now, "codes of issuer", &[signer.as_bytes()], ADDRESS_CODES_PER_ISSUER.into()),
+            self.allowance(
+                now,
+                "codes to recipient",
+                &[signer.as_bytes(), to.as_bytes()],
+                MAIL_CODES_PER_DAY.into(),
+            ),
+        ];
+        require(storage.spend(&allowances)?, Denial::Busy)?;
+        Ok(Next::SendCode { address, language, code: code.to_string() })
     }
 
     /// Has an employer's code work only for the address that it is sent to.
@@ -222,7 +283,11 @@ impl Hub {
         let key = invitation_key(code);
         let Some(invitation) = storage.read::<Invitation>(&key)? else { return Ok(()) };
         let expires = invitation.expires;
-        storage.write(&key, &Invitation { named: Some(named), ..invitation }, Some(expires))
+        storage.write(
+            &key,
+            &Invitation { named: Some(named), address: Some(String::new()), ..invitation },
+            Some(expires),
+        )
     }
 
     /// What the operator's lists call a code.
@@ -337,7 +402,7 @@ impl Hub {
         Ok(code)
     }
 
-    /// A code for one person of a member list, with spare uses, so that a stranger who opens her link does not shut her out.
+    /// A code for one person of a member list. It admits only somebody who has confirmed `address`, or has the code that is sent there.
     /// The same `subject` and end give the same code, which is made once. Another end replaces it.
     #[doc(hidden)]
     pub fn invite_personally(
@@ -345,6 +410,7 @@ impl Hub {
         storage: &mut dyn Storage,
         subject: &[u8],
         expires: Timestamp,
+        (address, address_code): (&str, &str),
     ) -> Result<String> {
         let made = self.mark("invited personally", &[&expires.unix_ms().to_be_bytes(), subject]);
         let code = self.personal_code(subject, expires.unix_ms());
@@ -352,10 +418,40 @@ impl Hub {
             self.end_personal_invitation(storage, subject)?;
             storage.remember(&made, expires)?;
             storage.write(&self.mark("personal end", &[subject]), &expires.unix_ms(), Some(expires))?;
-            let invitation = Invitation::new(Invited::Members, PERSONAL_INVITATION_USES, expires, true);
-            storage.write(&invitation_key(&code), &invitation, Some(expires))?;
+        } else if !storage.contains(&invitation_key(&code))? {
+            return Ok(code);
         }
+        let proofs = self.proofs_of(Some(address), address_code);
+        let invitation = Invitation { proofs, ..Invitation::new(Invited::Members, 1, expires, true) };
+        storage.write(&invitation_key(&code), &invitation, Some(expires))?;
         Ok(code)
+    }
+
+    fn proofs_of(&self, address: Option<&str>, address_code: &str) -> Vec<Id> {
+        let by_address =
+            address.map(|own| self.keyed("listed address", &[own.to_ascii_lowercase().as_bytes()]));
+        let by_code = AddressCode::read(address_code)
+            .map(|code| self.keyed("listed code", &[code.to_string().as_bytes()]));
+        by_address.into_iter().chain(by_code).collect()
+    }
+
+    /// Uses up the [`awaited`] code, if a confirmed address or the code that was sent to it proves its address.
+    pub(super) fn redeem_proven(
+        &self,
+        storage: &mut dyn Storage,
+        now: Timestamp,
+        (view, awaited): (&PublicKey, Id),
+        (address, address_code): (Option<&str>, &str),
+    ) -> Result<bool> {
+        let (key, shown) = (Table::Invitation.key(&[&awaited.0]), self.proofs_of(address, address_code));
+        let is_proven = storage
+            .read::<Invitation>(&key)?
+            .is_some_and(|found| now < found.expires && found.proofs.iter().any(|one| shown.contains(one)));
+        if is_proven {
+            storage.remove(&key)?;
+            self.note_invitation(storage, now, view)?;
+        }
+        Ok(is_proven)
     }
 
     /// Ends the latest code for a `subject`.
@@ -467,5 +563,75 @@ impl Hub {
         };
         let finds = self.allowance(now, "finds", &[&payer], self.settings.finds_per_day.into());
         Ok(require(storage.spend(&[finds])?, Denial::Busy))
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    #![allow(clippy::unwrap_used)]
+
+    use super::*;
+    use crate::{
+        hub::{
+            HubAddress,
+            cases::{Decision, Outcome},
+            directory::Kind,
+            memory::Memory,
+            moderation::{Case, Matter},
+            rules::Settings,
+        },
+        key::SecretKey,
+    };
+
+    #[test]
+    fn an_invitation_of_an_earlier_release_has_the_address_of_its_request() {
+        let key = SecretKey::from_seed([1; 32]);
+        let hub = Hub::new(key.clone(), Settings::new(HubAddress::of(NodeId::of(&key.public()))));
+        let (mut memory, start) = (Memory::default(), Timestamp::from_unix_ms(1000 * DAY_MS));
+        let storage: &mut dyn Storage = &mut memory;
+        let named = |name: &str| Named { name: name.to_owned(), kind: Kind::School };
+        // Two are granted within a second, one under another name, and the last has no request.
+        let all = [
+            (0, "Ward", Some("Ward"), Some("0@clinic.example")),
+            (1, "Clinic", Some("Clinic"), Some("1@clinic.example")),
+            (DAY_MS, "Sample College", Some("college"), Some("2@clinic.example")),
+            (2 * DAY_MS, "Ward", None, None),
+        ];
+        for (number, (ms, name, asked, address)) in (0..).zip(all) {
+            let (at, invited) = (start.plus_ms(ms), Invited::Employers);
+            let stored = Invitation {
+                named: Some(named(name)),
+                ..Invitation::new(invited, 1, at.plus_ms(GRANT_TTL_MS), false)
+            };
+            storage.write(&invitation_key(&ms.to_string()), &stored, None).unwrap();
+            let (Some(asked), Some(address)) = (asked, address) else { continue };
+            let (subject, reason, passed_to) = Default::default();
+            let decision = Decision {
+                at: at.plus_ms(50),
+                outcome: Outcome::Confirmed,
+                subject,
+                reason,
+                case: None,
+                code: None,
+            };
+            let case = Case {
+                number,
+                id: Id::of(address.as_bytes()),
+                at,
+                matter: Matter::Request { named: named(asked), website: String::new() },
+                sender: None,
+                email: address.to_owned(),
+                closed: Some((number, decision)),
+                from_hub: None,
+                passed_to,
+            };
+            cases::save(storage, &case).unwrap();
+        }
+        for (ms, .., address) in all {
+            assert_eq!(hub.invited_address(storage, start, &ms.to_string()).unwrap().as_deref(), address);
+        }
+        let new = hub.invite(storage, [0; 16], Invited::Employers, 1, start.plus_ms(GRANT_TTL_MS)).unwrap();
+        hub.name_invitation(storage, &new, named("Ward")).unwrap();
+        assert_eq!(hub.invited_address(storage, start, &new).unwrap(), None);
     }
 }

@@ -8,8 +8,8 @@ use super::{
 };
 use crate::{
     hub::{
-        cases::{Decision, Decisions, Submission},
-        moderation::{Case, Matter},
+        cases::{Decision, Decisions, Outcome, Submission},
+        moderation::{Case, Matter, Named},
         request::Denial,
         sealed::Sealed,
         storage::Storage,
@@ -108,6 +108,21 @@ pub(super) fn save(storage: &mut dyn Storage, case: &Case) -> Result<()> {
     let due = is_licence.then(|| case.at.plus_ms(LICENCE_CHECK_TTL_MS));
     index_keys(case).try_for_each(|key| storage.write(&key, &(case.id, is_licence), due))?;
     storage.write(&Queue::of(case).key(case.number), case, due)
+}
+
+/// When each request of an organisation was granted, the name that it asked for, and its address.
+pub(super) fn granted_requests(storage: &dyn Storage) -> Result<Vec<(Timestamp, Named, String)>> {
+    let granted = |(_, case): (Vec<u8>, Case)| match (case.matter, case.closed) {
+        (Matter::Request { named, .. }, Some((_, decision))) if decision.outcome == Outcome::Confirmed => {
+            Some((decision.at, named, case.email))
+        }
+        _ => None,
+    };
+    Ok(storage
+        .rows::<Case>(&Table::Case.key(&[&[Queue::Closed as u8]]), ALL)?
+        .into_iter()
+        .filter_map(granted)
+        .collect())
 }
 
 pub(super) fn decisions_of(storage: &dyn Storage, key: &PublicKey) -> Result<Vec<Decision>> {

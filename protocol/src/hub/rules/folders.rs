@@ -24,7 +24,7 @@ use crate::{
     id::{Id, NodeId},
     key::PublicKey,
     limits::{
-        FOLDER_BYTES_MAX, FOLDER_PAGE_MAX, HOSTED_STATUS_LIST_BYTES_MAX, SHARE_BYTES_MAX,
+        FOLDER_BYTES_MAX, FOLDER_PAGE_MAX, HOSTED_STATUS_LIST_BYTES_MAX, MAIL_CODES_PER_DAY, SHARE_BYTES_MAX,
         SHARE_STATUS_BYTES_MAX, SHARE_TTL_MAX_MS, UPLOADS_AT_ONCE_MAX,
     },
     share::{FolderKey, Upload, Uploaded, status_list_id},
@@ -46,6 +46,9 @@ struct File {
     /// What stays of an ended certificate: its encrypted status entries.
     #[serde(default, with = "wire::bytes", skip_serializing_if = "Vec::is_empty")]
     status: Vec<u8>,
+    /// The encrypted address of a certificate's recipient, until its share is ended.
+    #[serde(default, with = "wire::bytes", skip_serializing_if = "Vec::is_empty")]
+    recipient: Vec<u8>,
 }
 
 /// Apart by kind, so that nobody can take the place of another's status list with a share.
@@ -123,7 +126,7 @@ fn is_status_list(text: &str) -> bool {
 }
 
 fn count(storage: &mut dyn Storage, file: &File, sign: i64) -> Result<()> {
-    let bytes = ROW_BYTES + (file.bytes.len() + file.status.len()) as u64;
+    let bytes = ROW_BYTES + (file.bytes.len() + file.status.len() + file.recipient.len()) as u64;
     let (key, change) = (folder_key(&file.folder), sign * bytes.cast_signed());
     match storage.read::<u64>(&key)?.unwrap_or(0).saturating_add_signed(change) {
         0 => _ = storage.remove(&key)?,
@@ -274,6 +277,19 @@ impl Hub {
         mail::queue(storage, now, view, &format!("ending {}", digest.short()), event)
     }
 
+    /// The encrypted address that a share's personal link needs a proof of.
+    #[doc(hidden)]
+    pub fn share_recipient(&self, storage: &dyn Storage, id: Id) -> Result<Option<Vec<u8>>> {
+        let file = storage.read::<File>(&file_key(Kind::Share, id))?;
+        Ok(file.map(|file| file.recipient).filter(|sealed| !sealed.is_empty()))
+    }
+
+    /// Counts an e-mail with the code for that address, and says whether it is within the day's limit.
+    #[doc(hidden)]
+    pub fn count_share_code(&self, storage: &mut dyn Storage, now: Timestamp, id: Id) -> Result<bool> {
+        storage.spend(&[self.allowance(now, "codes of share", &[&id.0], MAIL_CODES_PER_DAY.into())])
+    }
+
     /// The name of the folder that holds a share.
     pub fn folder_of_share(&self, storage: &dyn Storage, id: Id) -> Result<Option<String>> {
         Ok(storage.read::<File>(&file_key(Kind::Share, id))?.map(|file| file.folder))
@@ -283,7 +299,7 @@ impl Hub {
     pub fn end_share(&self, storage: &mut dyn Storage, id: Id) -> Result<bool> {
         let Some(file) = storage.read::<File>(&file_key(Kind::Share, id))? else { return Ok(false) };
         self.note_lasting(storage, kind::SHARE, &id.0, 0)?;
-        put(storage, Kind::Share, &File { bytes: Vec::new(), ..file }).map(|()| true)
+        put(storage, Kind::Share, &File { bytes: Vec::new(), recipient: Vec::new(), ..file }).map(|()| true)
     }
 
     /// The same, and keeps a certificate's encrypted status entries.
@@ -358,7 +374,7 @@ impl Hub {
         require(uploads.len() <= UPLOADS_AT_ONCE_MAX, Denial::Illegal)?;
         let (folder, latest) = (key.name(), now.plus_ms(SHARE_TTL_MAX_MS));
         let (mut changes, mut added, mut has_new) = (Vec::new(), 0, false);
-        let mut lists = Vec::new();
+        let (mut lists, mut recipients) = (Vec::new(), Vec::new());
         for upload in uploads {
             let replaces = matches!(upload, Upload::Replace { .. });
             let list = if let Upload::StatusList { name, text } = &upload {
@@ -371,6 +387,11 @@ impl Hub {
                 Upload::Share { id, sealed, until } | Upload::Replace { id, sealed, until } => {
                     require((1..=SHARE_BYTES_MAX).contains(&sealed.len()), Denial::TooLarge)?;
                     (Kind::Share, id, sealed, until.min(latest))
+                }
+                Upload::Recipient { id, sealed } => {
+                    require(sealed.len() <= SHARE_STATUS_BYTES_MAX, Denial::TooLarge)?;
+                    recipients.push((id, sealed));
+                    continue;
                 }
                 Upload::End(id) => (Kind::Share, id, Vec::new(), latest),
                 Upload::Retire { id, sealed } => {
@@ -413,18 +434,28 @@ impl Hub {
                 text,
                 is_changed,
             }));
+            let recipient =
+                earlier.as_ref().filter(|_| !bytes.is_empty()).map(|earlier| earlier.recipient.clone());
             let growth =
                 earlier.map_or(0, |earlier| (bytes.len() + status.len()).saturating_sub(earlier.bytes.len()));
             changes.push((
                 kind,
-                File { folder: folder.clone(), id, bytes, until, status },
+                File {
+                    folder: folder.clone(),
+                    id,
+                    bytes,
+                    until,
+                    status,
+                    recipient: recipient.unwrap_or_default(),
+                },
                 is_changed,
                 growth as u64,
             ));
         }
         let used = storage.read::<u64>(&folder_key(&folder))?.unwrap_or(0);
         let grown: u64 = changes.iter().map(|(.., growth)| growth).sum();
-        require(used + grown <= 2 * FOLDER_BYTES_MAX, Denial::Full)?;
+        let named: u64 = recipients.iter().map(|(_, sealed)| sealed.len() as u64).sum();
+        require(used + grown + named <= 2 * FOLDER_BYTES_MAX, Denial::Full)?;
         if has_new {
             self.require_owner(storage, signer)?;
             let owner = owner_key(&NodeId::of(signer));
@@ -451,6 +482,12 @@ impl Hub {
                 self.note_uploaded_list(storage, now, &file.bytes, is_news)?;
             }
             put(storage, *kind, file)?;
+        }
+        for (id, recipient) in recipients {
+            let file = storage.read::<File>(&file_key(Kind::Share, id))?;
+            if let Some(file) = file.filter(|file| file.folder == folder && !file.bytes.is_empty()) {
+                put(storage, Kind::Share, &File { recipient, ..file })?;
+            }
         }
         Ok(lists)
     }

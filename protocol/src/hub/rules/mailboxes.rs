@@ -43,6 +43,9 @@ pub(super) struct Account {
     /// It came without an invitation, for a job or a certificate.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub is_visitor: bool,
+    /// The invitation of a member list that this visitor has opened, until she proves its address.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub awaits: Option<Id>,
     /// It is not closed as idle before this time.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub kept_until: Option<Timestamp>,
@@ -70,6 +73,7 @@ impl Account {
             pending: None,
             is_subscriber: false,
             is_visitor: false,
+            awaits: None,
             kept_until: None,
             has_stopped: false,
             is_refused: false,
@@ -210,12 +214,20 @@ impl Hub {
     }
 
     /// Somebody who has stopped her e-mails still has the address with which she signs in.
-    pub(super) fn vouch(&self, storage: &dyn Storage, account: &Account, subject: Id) -> Result<Response> {
-        let address = match &account.recipient {
+    pub(super) fn confirmed_address(
+        &self,
+        storage: &dyn Storage,
+        account: &Account,
+    ) -> Result<Option<String>> {
+        Ok(match &account.recipient {
             Some(recipient) => Some(recipient.address.clone()),
             None => self.vault_record(storage, &account.view)?.and_then(|vault| vault.recovery_address),
-        };
-        Ok(address
+        })
+    }
+
+    pub(super) fn vouch(&self, storage: &dyn Storage, account: &Account, subject: Id) -> Result<Response> {
+        Ok(self
+            .confirmed_address(storage, account)?
             .map_or(Response::Absent, |own| Response::Voucher(Voucher::sign(&self.node, subject, &own))))
     }
 
@@ -310,18 +322,26 @@ impl Hub {
                     require(self.recalled(storage, kind, view.as_bytes())? != Some(0), Denial::NotMember)?;
                 }
                 require(!self.is_full(storage)?, Denial::Full)?;
+                let awaits = admission::awaited(storage, now, code)?;
                 let mut is_visitor = lapse.as_ref().is_some_and(|lapse| lapse.is_visitor)
                     && !self.admit_member(storage, now, code, &view)?;
                 if lapse.is_none()
                     && !self.was_member(storage, &view)?
                     && !self.admit_member(storage, now, code, &view)?
                 {
-                    is_visitor = self.admits_visitor(storage, now, code, &view)?;
+                    let is_expected = self.expects_visitor(storage, now, awaits)?;
+                    is_visitor = match awaits {
+                        Some(_) => {
+                            self.settings.needs_code()
+                                && (is_expected || self.has_room_for_visitor(storage)?)
+                        }
+                        None => self.admits_visitor(storage, now, code, &view)?,
+                    };
                     let is_open = !self.settings.needs_code() && !code.starts_with(EMPLOYER_CODE_PREFIX);
                     require(is_open || is_visitor, Denial::Code)?;
                     let party = Party::of(from).number().to_be_bytes();
                     let openings = self.allowance(now, "openings", &[&party], HUB_OPENINGS_PER_PARTY.into());
-                    require(storage.spend(&[openings])?, Denial::Busy)?;
+                    require(is_expected || storage.spend(&[openings])?, Denial::Busy)?;
                 }
                 self.end_subscription(storage, &view)?;
                 self.note_lasting(
@@ -330,10 +350,10 @@ impl Hub {
                     view.as_bytes(),
                     if is_visitor { VISITOR } else { 1 },
                 )?;
-                Account { is_visitor, ..Account::new(view, node, now) }
+                Account { is_visitor, awaits: awaits.filter(|_| is_visitor), ..Account::new(view, node, now) }
             }
         };
-        storage.write(&admission::member_key(&account.node, &view), &view, None)?;
+        self.admit_node_of(storage, &account)?;
         account.save(storage)?;
         retention::start(storage, now, view)?;
         if let Some(recipient) = lapse.map_or(Ok(None), |lapse| lapse.recipient(storage, &view))? {
@@ -367,6 +387,7 @@ impl Hub {
         let account = Account::load(storage, view)?;
         let mail_refused = account.as_ref().is_some_and(|account| account.is_refused);
         let mail_stopped = account.as_ref().is_some_and(|account| account.has_stopped);
+        let is_visitor = self.is_visitor(storage, account.as_ref())?;
         let recipient = account.and_then(|account| account.recipient);
         let deposit = deposits::load(storage, view)?.filter(|deposit| now < deposit.expires);
         Ok(Mailbox {
@@ -376,6 +397,7 @@ impl Hub {
             mail: recipient.map(|recipient| recipient.address).unwrap_or_default(),
             mail_refused,
             mail_stopped,
+            is_visitor,
         })
     }
 

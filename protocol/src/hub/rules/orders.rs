@@ -72,6 +72,13 @@ impl Hub {
             Action::MailInvitation { code } => {
                 self.mail_invitation(storage, now, &NodeId::of(&signer), &code)?.into()
             }
+            Action::MailCode { address, language, code } => {
+                self.mail_address_code(storage, now, &signer, (address, language, &code))?.into()
+            }
+            Action::Admit { code } => {
+                self.admit_proven(storage, now, &mut account?, &code)?;
+                Response::Mailbox(self.status(storage, now, &signer)?).into()
+            }
             Action::Vouch(subject) => self.vouch(storage, &account?, subject)?.into(),
             Action::Guest => {
                 self.receive_guest(storage, now, from, &NodeId::of(&signer))?;

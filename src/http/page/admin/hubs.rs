@@ -19,7 +19,6 @@ use crate::{
         },
     },
     client::{hub::UseHub, invitation::InvitationKind},
-    page::preferences::Preferences,
     system::is_browser,
 };
 
@@ -230,11 +229,10 @@ pub(in crate::page) async fn accept_as_visitor(site: &Site, form: &mut Form) -> 
         }
         _ => form.fault("invitation", form.language.say("review-visitor")),
     }
-    if form.has_faults() {
-        Ok(())
-    } else {
-        Preferences::change(site.home(), |preferences| preferences.is_visitor = false)
+    if !form.has_faults() && site.client().hub().is_visitor().await? {
+        form.fault("invitation", form.language.say("review-visitor"));
     }
+    Ok(())
 }
 
 pub(super) async fn add(site: &Site, mut form: Form) -> Outcome {

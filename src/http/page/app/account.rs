@@ -159,14 +159,13 @@ impl App {
 
     /// Makes a member of a visitor who has opened an invitation. A member leaves it unused.
     pub(super) async fn take_invitation(&mut self) -> Result<(), Error> {
-        if self.has_invitation() && Preferences::read(&self.home).is_visitor {
+        if self.has_invitation() && self.client()?.hub().is_visitor().await? {
             let code = self.device.invitation.clone();
             match Box::pin(self.join(&code)).await {
                 // She is asked for another one when she publishes.
                 Err(error) if [Code::HUB_CODE, Code::HUB_ADDRESS].contains(&error.code) => {}
                 joined => {
                     joined?;
-                    Preferences::change(&self.home, |preferences| preferences.is_visitor = false)?;
                     self.gate.save()?;
                 }
             }
@@ -243,10 +242,7 @@ impl App {
             joined => joined?,
         }
         if is_new {
-            let is_visitor = code.starts_with(VISITOR_CODE_PREFIX) && self.gate.needs_invitation();
-            Preferences::change(&self.home, |preferences| {
-                (preferences.recovery, preferences.is_visitor) = (Recovery::Unchosen, is_visitor);
-            })?;
+            Preferences::change(&self.home, |preferences| preferences.recovery = Recovery::Unchosen)?;
             self.gate.save()?;
             Box::pin(self.register_address(form.language)).await?;
         }

@@ -41,8 +41,8 @@ use crate::{
 
 /// How often a request is run, while other devices save first.
 const ATTEMPTS: usize = 4;
-/// Changes that are run again even if a part of them was saved.
-const REPEATABLE: [&str; 4] = ["/collect", "/hide", "/others-see", "/stay"];
+/// Changes that are run again even if a part of them was saved. `*` stands for one segment.
+const REPEATABLE: [&str; 5] = ["/collect", "/collect/*/code", "/hide", "/others-see", "/stay"];
 /// A screen that only reads may show what was loaded, or fetched, this long ago.
 const FRESH: Duration = Duration::from_secs(5);
 /// The same for the status of her certificates, which costs her hub a request for each list.
@@ -373,7 +373,7 @@ impl App {
                         Err(_) => with_notice(response, &visit.language.say("recovery-unconfirmed")),
                     });
                 }
-                Err(VaultError::Conflict) if !attempt.has_saved || REPEATABLE.contains(&visit.path()) => {
+                Err(VaultError::Conflict) if !attempt.has_saved || is_repeatable(visit.path()) => {
                     obstacle = self.refresh().await?
                 }
                 Err(VaultError::TooLarge | VaultError::Denied(_))
@@ -482,6 +482,13 @@ impl App {
         let outcome = collecting::confirm(&site, visit.language, code).await;
         Ok(routes::framed(&site, visit.language, Some("/".to_owned()), outcome).await)
     }
+}
+
+fn is_repeatable(path: &str) -> bool {
+    REPEATABLE.iter().any(|one| match one.split_once('*') {
+        Some((head, tail)) => path.strip_prefix(head).is_some_and(|rest| rest.ends_with(tail)),
+        None => *one == path,
+    })
 }
 
 /// The page shows the notice above the screen.

@@ -33,7 +33,7 @@ use crate::{
     },
     client::publication::review::{Approval, Approved, digest},
     clock::now,
-    page::{admin, labels::Labels, preferences::Preferences},
+    page::{admin, labels::Labels},
 };
 
 const DAY_MS: u64 = 24 * 60 * 60 * 1000;
@@ -137,6 +137,7 @@ async fn draw(site: &Site, form: &Form) -> Outcome {
     let lacks_job =
         !is_step && held.is_empty() && !all.claims().iter().any(|claim| claim.skill().is_occupation());
     let renewing = publication.renewal().await?;
+    let is_visitor = site.client().hub().is_visitor().await?;
     let fold = |name: &str, is_open: bool, body: Markup| html! { details open[is_open] data-wide { summary { (language.say(name)) } (body) } };
     let body = html! {
         (head)
@@ -146,7 +147,7 @@ async fn draw(site: &Site, form: &Form) -> Outcome {
         form.flow method="post" action="/others-see" data-draft[is_step] {
             input type="hidden" name="seen" value=(digest(all));
             input type="hidden" name="step" value=(sent.get("step"));
-            @if Preferences::read(site.home()).is_visitor { (form.field("invitation", "app-invitation").hint("review-visitor").required()) }
+            @if is_visitor { (form.field("invitation", "app-invitation").hint("review-visitor").required()) }
             @if !asked.0.is_empty() { div.flow.narrow { (asked) } p { (what) } }
             div.split {
                 div.flow {

@@ -63,6 +63,8 @@ pub struct Admission {
     pub is_guest: bool,
     #[serde(default)]
     pub mail: Subscription,
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub offers_mail: bool,
 }
 
 impl Admission {
@@ -78,7 +80,7 @@ impl Admission {
 
 impl From<Admission> for JoinedHub {
     fn from(admission: Admission) -> Self {
-        let (label, Admission { hub, name, joined, is_guest, mail }) = (admission.label(), admission);
+        let (label, Admission { hub, name, joined, is_guest, mail, .. }) = (admission.label(), admission);
         let mail_confirmed = matches!(mail, Subscription::Confirmed(_));
         let (mail, mail_ended) = match mail {
             Subscription::Unconfirmed(address) | Subscription::Confirmed(address) => (address, None),
@@ -108,6 +110,8 @@ methods! {
     AddJoinedHub "add_joined_hub" { admission: Admission } -> () where Computer => |node, p| node.add_joined_hub(p).await;
     SetSubscription "set_subscription" { node: NodeId, mail: Subscription } -> () where Computer
         => |home, p| home.set_subscription(p);
+    NoteOfferOfMail "note_offer_of_mail" { node: NodeId, offers_mail: bool } -> () where Computer
+        => |home, p| home.note_offer_of_mail(&p.node, p.offers_mail);
     /// Forgets a joined hub.
     RemoveJoinedHub "remove_joined_hub" { node: NodeId } -> () where Computer => |node, p| node.remove_joined_hub(p).await;
 }

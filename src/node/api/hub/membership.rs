@@ -96,6 +96,9 @@ pub struct Membership {
     /// Whether she has unsubscribed, or removed her confirmed address.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub mail_stopped: bool,
+    /// Whether the hub has given it a mailbox without an invitation, and so publishes nothing of it.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub is_visitor: bool,
     /// An address that replaces the confirmed one when its code is entered.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub mail_next: Option<String>,
@@ -197,6 +200,7 @@ pub enum Change {
     /// Whether its relay refused the last e-mail to that address.
     MailRefused(bool),
     MailStopped(bool),
+    Visitor(bool),
     Lost(bool),
     Clocks(Clocks),
     /// Another computer used the mailbox at that time.

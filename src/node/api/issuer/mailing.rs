@@ -1,6 +1,6 @@
 //! The e-mails that an issuer sends through its own SMTP relay.
 
-use knackmesh_protocol::time::Timestamp;
+use knackmesh_protocol::{hub::HubAddress, share::ControlKey, time::Timestamp};
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
@@ -106,7 +106,34 @@ pub struct CodeMail {
     pub was_mailed: bool,
 }
 
+/// Whom a secret was sent to, and the code that proves it.
+#[derive(Clone, Debug, Serialize, Deserialize)]
+pub struct Recipient {
+    pub address: String,
+    /// What a stranger may see of the address.
+    pub masked: String,
+    pub code: String,
+}
+
+/// A hub that e-mails codes for an issuer without a relay.
+#[derive(Clone, Debug, Serialize, Deserialize)]
+pub struct CodeHub {
+    pub hub: HubAddress,
+    pub is_member: bool,
+}
+
 methods! {
+    ListCodeHubs "list_code_hubs" {} -> Vec<CodeHub> where Computer => |home, _| home.code_hubs();
+    /// With the end of its collection code.
+    GetPickupRecipient "get_pickup_recipient" { number: u64 } -> (Recipient, Timestamp) where Computer
+        => |home, p| home.pickup_recipient(p.number);
+    /// `None` if that personal link needs no proof.
+    GetLinkRecipient "get_link_recipient" { control: ControlKey } -> Option<Recipient> where Computer
+        => |home, p| home.link_recipient(p.control);
+    CountLinkCode "count_link_code" { control: ControlKey } -> bool where Computer
+        => |home, p| home.count_link_code(p.control);
+    TieEarlierLinks "tie_earlier_links" {} -> Option<Vec<u64>> where Computer => |home, _| home.tie_earlier_links();
+    FinishTying "finish_tying" {} -> () where Computer => |home, _| home.finish_tying();
     /// Some of those that have not left, by key.
     ListNotices "issuer.notices" {} -> Vec<(String, Notice)> where Computer, Internal => |home, _| home.due_notices();
     /// Deletes one, unless one of another kind has replaced it.

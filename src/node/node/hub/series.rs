@@ -351,13 +351,16 @@ impl Node {
     pub(in crate::node) fn note_mailbox(&mut self, params: NoteMailbox) -> Result<(), Error> {
         let NoteMailbox {
             hub,
-            mailbox: Mailbox { series: listed, withdrawn, mail, mail_refused, mail_stopped, .. },
+            mailbox: Mailbox { series: listed, withdrawn, mail, mail_refused, mail_stopped, is_visitor, .. },
         } = params;
         if self.own.memberships()?.iter().any(|one| one.hub.node == hub && one.mail_refused != mail_refused) {
             self.own.change_membership(&hub, membership::Change::MailRefused(mail_refused))?;
         }
         if self.own.memberships()?.iter().any(|one| one.hub.node == hub && one.mail_stopped != mail_stopped) {
             self.own.change_membership(&hub, membership::Change::MailStopped(mail_stopped))?;
+        }
+        if self.own.memberships()?.iter().any(|one| one.hub.node == hub && one.is_visitor != is_visitor) {
+            self.own.change_membership(&hub, membership::Change::Visitor(is_visitor))?;
         }
         let mut state = self.series_state()?;
         // These numbers are unsigned: a hub must not be able to use up the view's sequences.

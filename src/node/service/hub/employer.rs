@@ -24,6 +24,14 @@ impl OpenHome {
         Ok(self.store.get(SETTING)?.unwrap_or_default())
     }
 
+    pub(crate) fn note_offer_of_mail(&self, node: &NodeId, offers_mail: bool) -> Result<(), Error> {
+        let mut hubs = self.all_joined_hubs()?;
+        for known in hubs.iter_mut().filter(|known| known.hub.node == *node) {
+            known.offers_mail = offers_mail;
+        }
+        Ok(self.store.put(SETTING, &hubs)?)
+    }
+
     /// Adds a hub, or updates its name and addresses.
     pub(crate) fn add_joined_hub(&self, admission: Admission) -> Result<(), Error> {
         let mut hubs = self.all_joined_hubs()?;

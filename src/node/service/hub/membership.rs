@@ -88,6 +88,7 @@ impl OpenHome {
             Change::MailEnded => {}
             Change::MailRefused(is_refused) => one.mail_refused = is_refused,
             Change::MailStopped(is_stopped) => one.mail_stopped = is_stopped,
+            Change::Visitor(is_visitor) => one.is_visitor = is_visitor,
             Change::Lost(is_lost) => {
                 one.is_lost = is_lost;
                 one.observed.hold = one.observed.hold.or(is_lost.then_some(Hold::Removed));

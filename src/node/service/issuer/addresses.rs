@@ -6,6 +6,7 @@ use knackmesh_protocol::{
     id::{Id, NodeId},
     limits::{ADDRESS_CODE_PAUSE_MS, ADDRESS_CODE_RETRY_MS, MAIL_CODES_PER_DAY},
     pickup::{AddressCode, AddressProof, Claim, Handover, Voucher},
+    share::ControlKey,
     time::Timestamp,
 };
 use serde::{Deserialize, Serialize};
@@ -13,14 +14,14 @@ use serde::{Deserialize, Serialize};
 use crate::{
     api::{
         Error,
-        issuer::mailing::{AddressTask, CodeMail},
+        issuer::mailing::{AddressTask, CodeHub, CodeMail, Recipient},
     },
     clock::now,
     hub_settings::HubSettings,
     service::OpenHome,
     store::{
         mails::MailStage,
-        pickups::{PickupRecord, Stage},
+        pickups::{PickupQuery, PickupRecord, Stage},
         records::{self, Prefix},
     },
 };
@@ -55,15 +56,78 @@ impl OpenHome {
         self.hand_over(&claim.secret, claim.holder.did())
     }
 
-    /// A PIN takes the code's place, since it travels apart from the link. Without a relay no code can be sent.
+    /// A PIN takes the code's place, since it travels apart from the link.
     pub(super) fn needs_address_proof(&self, record: &PickupRecord) -> Result<bool, Error> {
         if record.collected.is_some() || record.email.is_empty() || record.pin.is_some() {
             return Ok(false);
         }
+        self.can_send_codes()
+    }
+
+    /// By a relay, or through a hub. Otherwise Knack e-mails no secret either.
+    fn can_send_codes(&self) -> Result<bool, Error> {
         Ok(match HubSettings::of_host(&self.home)? {
             Some(host) => host.mail.is_some(),
-            None => self.mail_relay()?.is_some(),
+            None => {
+                self.mail_relay()?.is_some()
+                    || HubSettings::load(&self.home)?.is_some_and(|own| own.mail.is_some())
+                    || !self.code_hubs()?.is_empty()
+            }
         })
+    }
+
+    /// The hubs that would e-mail a code for this home.
+    pub(crate) fn code_hubs(&self) -> Result<Vec<CodeHub>, Error> {
+        let used =
+            self.used_hubs()?.into_iter().filter(|one| one.offers_mail && !one.is_lost && !one.is_visitor);
+        let joined = self.joined_hubs()?.into_iter().filter(|one| one.offers_mail);
+        let joined = joined.map(|one| CodeHub { hub: one.hub, is_member: false });
+        Ok(used.map(|one| CodeHub { hub: one.hub, is_member: true }).chain(joined).collect())
+    }
+
+    /// Whose address a personal link of this home's site needs a proof of.
+    pub(crate) fn link_recipient(&self, control: ControlKey) -> Result<Option<Recipient>, Error> {
+        let Some(address) = self.share_recipient(control)? else { return Ok(None) };
+        let code = self.code_for(String::from(control).as_bytes(), &address).to_string();
+        Ok(self.can_send_codes()?.then(|| Recipient { masked: masked(&address), address, code }))
+    }
+
+    /// Over the limit nothing is to be sent: the earlier e-mails have the same code.
+    pub(crate) fn count_link_code(&self, control: ControlKey) -> Result<bool, Error> {
+        let mut table = self.store.mailboxes();
+        let is_within = self.hub_rules().count_share_code(&mut table, now(), control.key().id())?;
+        table.commit()?;
+        Ok(is_within)
+    }
+
+    pub(crate) fn pickup_recipient(&self, number: u64) -> Result<(Recipient, Timestamp), Error> {
+        let record = self.pickup_record(number)?;
+        let code = self.address_code(&record).to_string();
+        Ok((Recipient { masked: masked(&record.email), address: record.email, code }, record.expires))
+    }
+
+    /// Gives the links of earlier releases their addresses, and returns the waiting pickups that were e-mailed.
+    /// `None` once that is finished.
+    pub(crate) fn tie_earlier_links(&self) -> Result<Option<Vec<u64>>, Error> {
+        if self.store.get(records::ADDRESSES_TIED)?.is_some() {
+            return Ok(None);
+        }
+        let (all, _) = self.store.pickups().list(&PickupQuery::default(), 0, u32::MAX.into())?;
+        let mut mailed = Vec::new();
+        for record in &all {
+            self.address_check_link(record)?;
+            if record.stage == Stage::Waiting
+                && now() < record.expires
+                && self.store.mails().get(record.number)?.is_some()
+            {
+                mailed.push(record.number);
+            }
+        }
+        Ok((!all.is_empty()).then_some(mailed))
+    }
+
+    pub(crate) fn finish_tying(&self) -> Result<(), Error> {
+        Ok(self.store.put(records::ADDRESSES_TIED, &true)?)
     }
 
     fn is_proven(&self, record: &PickupRecord, claim: &Claim) -> Result<bool, Error> {
@@ -81,8 +145,12 @@ impl OpenHome {
     }
 
     pub(super) fn address_code(&self, record: &PickupRecord) -> AddressCode {
+        self.code_for(record.secret.as_bytes().as_slice(), &record.email)
+    }
+
+    fn code_for(&self, secret: &[u8], address: &str) -> AddressCode {
         let key = blake3::derive_key("knackmesh/1 address code", &self.identity.node.seed());
-        let parts = [record.secret.as_bytes().as_slice(), record.email.as_bytes()].concat();
+        let parts = [secret, address.as_bytes()].concat();
         AddressCode::of(Id(*blake3::keyed_hash(&key, &parts).as_bytes()))
     }
 

@@ -56,7 +56,20 @@ impl OpenHome {
         let share = self.add_share((control, text), Some(site), now().plus_ms(SHARE_TTL_MAX_MS), None)?;
         record.share = Some(share.id());
         record.places.push(place);
-        Ok(true)
+        self.address_check_link(record).map(|()| true)
+    }
+
+    /// Has the pickup's personal link ask for a proof of its present address.
+    pub(super) fn address_check_link(&self, record: &PickupRecord) -> Result<(), Error> {
+        let recipient = Some(record.email.clone()).filter(|address| !address.is_empty());
+        match self.check_share(record)?.filter(|share| share.text.is_some() && share.recipient != recipient) {
+            Some(share) => Ok(self.store.shares().put(&ShareRecord {
+                recipient,
+                is_due: share.hub.is_some(),
+                ..share
+            })?),
+            None => Ok(()),
+        }
     }
 
     /// Puts the record's content behind its link. Earlier documents are revoked unless they `are_true` and have its name.

@@ -244,6 +244,7 @@ impl OpenHome {
             if !earlier.is_empty() && earlier != record.email {
                 self.new_check_link(&mut record)?;
             }
+            self.address_check_link(&record)?;
         }
         self.store.mails().remove(record.number)?;
         self.reset_address_check(record.number)?;

@@ -227,6 +227,7 @@ impl OpenHome {
             self.mail_confirmation(number, &record.member, &terms)?;
         } else if let Some(email) = email {
             pickup.email = email;
+            self.address_check_link(&pickup)?;
             self.store.pickups().put(&mut pickup)?;
         }
         Ok(())

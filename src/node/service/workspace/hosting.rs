@@ -239,13 +239,18 @@ impl OpenHome {
         id: &str,
         pickup: u64,
         until: Timestamp,
+        proofs: (&str, &str),
     ) -> Result<Option<String>, Error> {
         if !self.store.get(&REGISTER.at(id))?.is_some_and(|hosted| hosted.is_association) {
             return Ok(None);
         }
         let mut table = self.store.mailboxes();
-        let code =
-            self.hub_rules().invite_personally(&mut table, format!("{id} {pickup}").as_bytes(), until)?;
+        let code = self.hub_rules().invite_personally(
+            &mut table,
+            format!("{id} {pickup}").as_bytes(),
+            until,
+            proofs,
+        )?;
         table.commit()?;
         Ok(Some(code))
     }

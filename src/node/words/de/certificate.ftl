@@ -40,6 +40,13 @@ email-address-code =
     { $code }
 
     Geben Sie ihn nicht weiter. Wenn Sie ihn nicht angefordert haben, hat jemand anderes Ihren Link geöffnet. Ohne diesen Code erhält die Person nichts, und Ihr Link gilt weiter.
+email-link-code-subject = Bestätigen Sie Ihre Adresse, um die Seite Ihres Zertifikats zu öffnen
+email-link-code =
+    Um Ihre eigene Seite Ihres Zertifikats zu öffnen, geben Sie diesen Code ein:
+
+    { $code }
+
+    Geben Sie ihn niemandem. Wenn Sie ihn nicht angefordert haben, hat jemand anderes Ihren persönlichen Link geöffnet. Ohne diesen Code kann diese Person nichts ändern.
 email-address-code-back = Wenn Sie auf dem Handy begonnen und die Seite geschlossen haben, geht es hier weiter:
 email-certificate = herzlichen Glückwunsch! Ihr Zertifikat „{ $achievement }“ von { $issuer } finden Sie im Anhang. Öffnen Sie ihn zum Drucken.
 email-certificate-released = Sie möchten Ihr Zertifikat „{ $achievement }“ von { $issuer } in ein anderes Ihrer Konten übernehmen. Holen Sie es dort ab; das erste wird dann widerrufen. Wenn Sie das nicht veranlasst haben, teilen Sie es dem Absender mit.

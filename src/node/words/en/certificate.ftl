@@ -40,6 +40,13 @@ email-address-code =
     { $code }
 
     Do not give it to anybody. If you did not ask for it, somebody else has opened your link. That person gets nothing without this code, and your link still works.
+email-link-code-subject = Confirm your address to open your certificate's page
+email-link-code =
+    To open your own page of your certificate, enter this code:
+
+    { $code }
+
+    Do not give it to anybody. If you did not ask for it, somebody else has opened your personal link. That person can change nothing without this code.
 email-address-code-back = If you began on your phone and have closed that page, go on here:
 email-certificate = Congratulations! Your certificate "{ $achievement }" from { $issuer } is attached. Open it to print it.
 email-certificate-released = You asked to move your certificate "{ $achievement }" from { $issuer } to another of your accounts. Collect it there; the first one is then revoked. If you did not ask for this, tell the sender.

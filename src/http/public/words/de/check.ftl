@@ -45,6 +45,7 @@ link-evidence = Beruht auf Arbeitsbelegen
 link-employed = Beschäftigt
 link-issued = Ausgestellt
 link-awarded = Verliehen
+link-prove = Bestätigen Sie, dass dies Ihre Seite ist
 link-share = Teilen
 link-share-how = Die Seite, auf der Sie sind, ist nur für Sie. Geben Sie Arbeitgebern stattdessen diesen Link oder QR-Code:
 link-linkedin = Zu LinkedIn hinzufügen

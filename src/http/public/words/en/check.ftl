@@ -45,6 +45,7 @@ link-evidence = Based on recorded work
 link-employed = Employed
 link-issued = Issued
 link-awarded = Awarded
+link-prove = Confirm that this page is yours
 link-share = Share it
 link-share-how = The page that you are on is for you alone. Give employers this link or QR code instead:
 link-linkedin = Add to LinkedIn
