@@ -145,6 +145,20 @@ async function open(link) {
   return phone.goto(link);
 }
 
+/**
+ * Opens the personal link, and proves its address.
+ * @param {Mail} mail
+ */
+async function openOwnPage(mail) {
+  await open(linkIn(mail, "my"));
+  await heading("Confirm that this page is yours");
+  await phone.getByRole("button", { name: "Send me the code" }).click();
+  await phone.getByText("The code is on its way").waitFor();
+  await look(phone, "personal-code");
+  await phone.getByLabel("Code from the e-mail").fill(/^\w{4}-\w{4}-\w{4}/m.exec(guild.codes(mail.to)())?.[0] ?? assert.fail("no code"));
+  await phone.getByRole("button", { name: "Continue" }).click();
+}
+
 test("the printed QR code opens a page that is valid, then revoked, then gone", async () => {
   const [mail, paper] = [mailTo(0), await chromium.newPage()];
   await paper.setContent(mail.page);
@@ -176,7 +190,7 @@ test("the printed QR code opens a page that is valid, then revoked, then gone", 
   writeFileSync(file, signed.replace("Student <b>", "Impostor <b>"));
   await assert.rejects(student.ask("verify", file), { code: 3 });
 
-  await open(linkIn(mail, "my"));
+  await openOwnPage(mail);
   const linkedin = new URL((await phone.getByRole("link", { name: "Add to LinkedIn" }).getAttribute("href")) ?? "");
   assert.deepEqual(["name", "organizationName", "certUrl"].map((name) => linkedin.searchParams.get(name)), [TITLE, SCHOOL, link]);
   await look(phone, "personal");
@@ -191,7 +205,7 @@ test("the printed QR code opens a page that is valid, then revoked, then gone", 
   await look(phone, "revoked");
   await assert.rejects(student.ask("verify", link), { code: 3 }, "the cached list is not used");
 
-  await open(linkIn(mail, "my"));
+  await openOwnPage(mail);
   await phone.getByText("Switch the link off").click();
   await phone.getByRole("button", { name: "Switch off now" }).click();
   await heading("Your link is switched off");

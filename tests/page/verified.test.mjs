@@ -15,6 +15,8 @@ const [guild, school, mill, clinic, student, rival, cheat] = [new Hub(), ...Arra
 let chromium;
 /** @type {import("playwright-core").Page} */
 let desk;
+/** @type {(holder: Home) => string} */
+const addressOf = (holder) => `maren${[student, rival, cheat].indexOf(holder)}@example.org`;
 
 before(async () => {
   [chromium] = await Promise.all([browser(), guild.serve()]);
@@ -22,7 +24,12 @@ before(async () => {
     home.run("node", "config", "set", "fetch.allow_loopback", "true");
     await home.ask("join", home === clinic ? guild.origin : guild.invite());
   }
-  for (const home of [student, rival, cheat]) await home.ask("profile", "--claim", "nurse", "--claim", "infection control=3");
+  for (const home of [student, rival, cheat]) {
+    await home.ask("profile", "--claim", "nurse", "--claim", "infection control=3");
+    // The hub then vouches for her address, so no code is sent.
+    await home.ask("hub", "use", guild.origin, "--mail", addressOf(home));
+    await home.ask("hub", "confirm", /^\d{8}/m.exec(guild.codes(addressOf(home))())?.[0] ?? assert.fail("no code"));
+  }
 });
 
 after(async () => {
@@ -39,7 +46,7 @@ async function graduate(issuer, holder) {
   issuer.run("node", "config", "set", "issuer.name", SCHOOL);
   const [list, template, out] = ["class.csv", "course.toml", "out"].map((name) => join(issuer.folder, name));
   writeFileSync(template, 'achievement = "Wound Course"\nskills = ["carry out wound care"]\nlevel = 4\n');
-  writeFileSync(list, "Name,Email\nMaren Sample,maren@example.org\n");
+  writeFileSync(list, `Name,Email\nMaren Sample,${addressOf(holder)}\n`);
   await issuer.ask("issue", "batch", list, "--template", template, "--pickup", "--out", out);
   const mail = readdirSync(out, { recursive: true }).find((name) => String(name).endsWith(".eml"));
   await assert.rejects(holder.ask("import", join(out, String(mail))), { stdout: /"at_hub": true/ });

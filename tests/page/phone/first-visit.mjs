@@ -1,6 +1,6 @@
 // One visit is enough: to be found, to apply, and to get back in. Everybody is sample data.
 import assert from "node:assert/strict";
-import { existsSync, readdirSync, readFileSync } from "node:fs";
+import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { after, before, test } from "node:test";
 import { Home } from "../home.mjs";
@@ -355,10 +355,9 @@ test("from the board a newcomer applies in one visit and at most 8 actions with 
 
 test("a school's link admits its student, and Home says when the certificate has arrived", async () => {
   const out = join(school.folder, "out");
-  const person = ["--name", "Sam Sample", "--email", "sam@example.org", "--achievement", "Wound Course"];
-  await online(school, () => school.ask("issue", "--pickup", ...person, "--skill", "carry out wound care", "--level", "4", "--out", out));
-  const mail = readFileSync(join(out, readdirSync(out).find((name) => name.endsWith(".eml")) ?? ""), "utf8").replace(/=\r?\n/g, "");
-  const link = await visit(/http\S+\/app\/collect#\S+/.exec(mail)?.[0] ?? assert.fail(mail), async (phone) => {
+  const person = ["--name", "Sam Sample", "--achievement", "Wound Course"];
+  const { code } = await online(school, () => school.ask("issue", "--pickup", ...person, "--skill", "carry out wound care", "--level", "4", "--out", out));
+  const link = await visit(`${guild.origin}/app/collect#${code}`, async (phone) => {
     await phone.skip();
     await phone.look("collect-newcomer");
     await phone.proceed(/How shall we tell you/);
@@ -376,12 +375,11 @@ test("a school's link admits its student, and Home says when the certificate has
 
 test("a second account's certificate is collected again into her profile, while the school is never online with her", async () => {
   const [out, address] = [join(school.folder, "again"), "wes@example.org"];
-  const person = ["--name", "Wes Sample", "--email", address, "--achievement", "Ladder Course"];
-  await online(school, () => school.ask("issue", "--pickup", ...person, "--skill", "first aid", "--level", "3", "--out", out));
-  const mail = readFileSync(join(out, readdirSync(out).find((name) => name.endsWith(".eml")) ?? ""), "utf8").replace(/=\r?\n/g, "");
-  const link = /http\S+\/app\/collect#\S+/.exec(mail)?.[0] ?? assert.fail(mail);
+  const person = ["--name", "Wes Sample", "--achievement", "Ladder Course"];
+  const { code } = await online(school, () => school.ask("issue", "--pickup", ...person, "--skill", "first aid", "--level", "3", "--out", out));
+  const link = `${guild.origin}/app/collect#${code}`;
   /** @param {(row: {state: string, is_released?: boolean}) => unknown} holds */
-  const answers = (holds) => schoolAnswers(async () => holds((await school.ask("issuer", "pickup", "list")).find((/** @type {{email: string}} */ row) => row.email === address)));
+  const answers = (holds) => schoolAnswers(async () => holds((await school.ask("issuer", "pickup", "list")).find((/** @type {{name: string}} */ row) => row.name === "Wes Sample")));
   await visit(guild.invite(), async (phone) => {
     await phone.follow("Create my profile");
     await signIn(phone, address);

@@ -156,7 +156,7 @@ async function cvOf(number) {
 test("she collects a certificate from the school's link, and an employer verifies it", async (t) => {
   const out = join(school.folder, "out");
   const address = await online(school, async () => {
-    const person = ["--name", "Maren Sample", "--email", "maren@example.org", "--achievement", "Wound Course"];
+    const person = ["--name", "Maren Sample", "--achievement", "Wound Course"];
     await school.ask("issue", "--pickup", ...person, "--skill", "carry out wound care", "--level", "4", "--out", out);
     const paper = await chromium.newPage({ deviceScaleFactor: 3 });
     await paper.goto(`file://${out}/${readdirSync(out).find((name) => name.endsWith(".html"))}`);
