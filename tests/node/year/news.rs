@@ -212,20 +212,17 @@ fn a_member_is_told_when_the_list_suspends_and_reinstates_a_confirmation_that_sh
     let number = guild.hub.json(&["hub", "licences"])[0]["number"].to_string();
     guild.hub.json(&["hub", "licences", &number, "--confirm", "person"]);
     home.up(&[]);
-    world::advance(1);
+    world::sleep(HOUR);
     home.stop();
     let options = ["--licence", "RN", "--complete"];
-    let rows = |members: &[usize]| {
-        let names = Vec::from_iter(members.iter().map(|one| format!("{one},{}", name(*one))));
-        format!("Member number,Name\n{}\n", names.join("\n"))
-    };
+    let rows = |members: &[usize]| list(members.iter().copied());
     guild.apply(&rows(&[0, 1]), &[&options[..], &["--same", "2"]].concat());
-    world::advance(2);
+    world::advance(1);
     for (told, (members, words)) in
         [(&[1][..], "no longer confirms"), (&[0, 1], "valid again")].iter().enumerate()
     {
         guild.apply(&rows(members), &options);
-        world::advance(3);
+        world::advance(2);
         assert_eq!(guild.days_of(&address(0), "News from Sample Guild").len(), told + 1);
         assert!(guild.last_mail(&address(0)).text.contains(words), "{words}");
     }
@@ -257,12 +254,15 @@ fn a_recruiter_is_mailed_a_withdrawal_and_an_erasure_and_has_nothing_erased_to_r
     let [mut ada, mut bea] = [3, 6].map(|member| guild.sign_in(&format!("{APP}/inbox"), member));
     ada.follow(TITLE);
     assert_eq!(guild.mails_after(RECRUITER, || _ = ada.press("End the conversation")), 1);
-    desk.go(&format!("{WORK}/inbox")).follow(&name(3));
+    for member in [3, MEMBERS] {
+        desk.go(&format!("{WORK}/inbox")).follow(&name(member));
+    }
     bea.go(&format!("{APP}/seen-by")).follow("Erase everything").tick("I understand");
     assert_eq!(guild.mails_after(RECRUITER, || _ = bea.press("Erase everything")), 1);
     assert!(guild.last_mail(RECRUITER).text.contains("their data is erased"));
-    let inbox = desk.go(&format!("{WORK}/inbox")).sees("Your turn 0").text();
-    assert!(!inbox.contains("Unread") && !inbox.contains(&name(6)), "{inbox}");
+    let inbox = desk.go(&format!("{WORK}/inbox")).sees("Data deleted").sees("Your turn 1").text();
+    // The one is the visitor's application, which is read and not answered.
+    assert!(!inbox.contains("Unread") && !inbox.contains("1 new") && !inbox.contains(&name(6)), "{inbox}");
 }
 
 impl Association {
