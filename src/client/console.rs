@@ -393,6 +393,9 @@ impl Console<'_> {
                     ("warn", Measure::Warn(Target::Member(view))),
                     ("remove", Measure::Remove(view)),
                 ]);
+                if !self.confirmations_held_by(view).await?.is_empty() {
+                    all.push(("remove_and_revoke", Measure::Remove(view)));
+                }
             }
             Some(Target::Link(key)) => all.push(("end_link", Measure::EndLink(key))),
             _ if case.posting.is_some() => {
@@ -422,7 +425,12 @@ impl Console<'_> {
             return Err(error.with_code(Code::MODERATION_INVALID));
         };
         let subject = case.stated.as_deref().filter(|_| action == "bar").unwrap_or(&case.title);
-        self.decide(measure.clone(), reason, subject, (action != "pass_on").then_some(number)).await
+        match (action, measure) {
+            ("remove_and_revoke", Measure::Remove(view)) => {
+                self.remove_and_revoke(*view, reason, subject, Some(number)).await
+            }
+            _ => self.decide(measure.clone(), reason, subject, (action != "pass_on").then_some(number)).await,
+        }
     }
 
     /// An invitation. With `named`, it works once and confirms the organisation that uses it.

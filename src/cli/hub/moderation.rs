@@ -393,7 +393,7 @@ impl Member {
         };
         if self.revoke {
             return conclude(
-                &console.remove_and_revoke(member.view, &self.why.reason, &subject).await?,
+                &console.remove_and_revoke(member.view, &self.why.reason, &subject, None).await?,
                 screen,
             );
         }

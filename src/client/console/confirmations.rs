@@ -229,10 +229,11 @@ impl Console<'_> {
         view: PublicKey,
         reason: &str,
         subject: &str,
+        case: Option<u64>,
     ) -> Result<Decided, Error> {
         // The removal deletes her address.
         let held = self.confirmations_held_by(view).await?;
-        let decided = self.decide(Measure::Remove(view), reason, subject, None).await?;
+        let decided = self.decide(Measure::Remove(view), reason, subject, case).await?;
         for row in held {
             self.revoke_confirmation(row.number, "The member was removed.").await?;
             self.record("revoke_confirmation", subject).await?;

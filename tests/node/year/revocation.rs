@@ -401,6 +401,16 @@ fn only_a_method_that_checks_the_holder_verifies_a_licence() {
 #[test]
 #[virtual_time]
 fn removing_a_member_offers_to_revoke_her_confirmations() {
+    remove_a_confirmed_member(false);
+}
+
+#[test]
+#[virtual_time]
+fn removing_a_reported_member_offers_to_revoke_her_confirmations() {
+    remove_a_confirmed_member(true);
+}
+
+fn remove_a_confirmed_member(is_reported: bool) {
     let (guild, mut console) = Association::found();
     let dana = guild.electrician("dana");
     guild.confirm_address(&dana, 0);
@@ -416,7 +426,17 @@ fn removing_a_member_offers_to_revoke_her_confirmations() {
     let link =
         guild.run_at("Sample Guild", &["issuer", "pickup", "list"]).ok().json()[0]["check"]["url"].clone();
     assert!(!page(&link).1.contains("<h1>Revoked"));
-    find(&mut console);
+    if is_reported {
+        dana.json(&["publish"]);
+        settle();
+        let reporter = guild.electrician("eva");
+        assert_eq!(reporter.finds("electrician"), [dana.view()]);
+        reporter.json(&["hub", "report", "--profile", &dana.view(), "--ground", "impersonation"]);
+        settle();
+        console.follow("Reports").follow("Review");
+    } else {
+        find(&mut console);
+    }
     console.tick("revoke your confirmations").fill("Reason", "The licence is not yours.").press("Decide");
     world::sleep(MOMENT);
     assert!(page(&link).1.contains("<h1>Revoked"));

@@ -112,7 +112,7 @@ pub(super) async fn act(page: Page, mut form: Form) -> Outcome {
     let decided = match measure {
         Some(measure) => Some(console.decide(measure, reason, &subject, None).await),
         None if form.sent.get("do") == "remove_and_revoke" => {
-            Some(console.remove_and_revoke(member.view, reason, &subject).await)
+            Some(console.remove_and_revoke(member.view, reason, &subject, None).await)
         }
         None => None,
     };
