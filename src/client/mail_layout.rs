@@ -34,9 +34,8 @@ pub(crate) struct MailLayout {
 impl MailLayout {
     pub fn into_mail(self, language: Language, to: &str) -> Mail {
         let MailLayout { subject, text, items, button, mut footer, unsubscribe } = self;
-        footer.extend(
-            unsubscribe.clone().map(|url| MailLink { label: language.say("unsubscribe-title"), url }),
-        );
+        let unlabelled = unsubscribe.clone().filter(|url| footer.iter().all(|link| link.url != *url));
+        footer.extend(unlabelled.map(|url| MailLink { label: language.say("unsubscribe-title"), url }));
         let html = button.as_ref().map(|button| {
             let page = html! {
                 (DOCTYPE)

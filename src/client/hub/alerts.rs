@@ -166,7 +166,11 @@ impl Composer<'_> {
             }
         }
         match &self.hub.url {
-            Some(origin) => layout.unsubscribe = Some(format!("{origin}{STOP_ALERT_PATH}/{}", digest.token)),
+            Some(origin) => {
+                let url = format!("{origin}{STOP_ALERT_PATH}/{}", digest.token);
+                layout.unsubscribe = Some(url.clone());
+                layout.footer.push(MailLink { label: language.say("alert-mail-stop-link"), url });
+            }
             None => paragraphs.push(language.say("alert-mail-stop")),
         }
         MailLayout { text: paragraphs.join("\n\n"), ..layout }

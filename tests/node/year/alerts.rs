@@ -46,6 +46,7 @@ fn a_weekly_e_mail_names_each_job_that_fits_once() {
     let first = guild.mail.read(&address(ELECTRICIAN), SUBJECT);
     assert_eq!(named(&first.text), ["Site"]);
     Browser::open(first.link("/jobs/")).sees("Site Electrician");
+    assert!(first.text.contains("Stop the job alert:") && !first.text.contains("Stop these e-mails"));
     // A mail scanner follows the link.
     Browser::open(first.link("/alerts/stop/"));
 

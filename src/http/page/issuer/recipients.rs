@@ -390,7 +390,7 @@ pub(super) async fn person(site: &Site, mut form: Form, number: u64, asked: &Sen
         @if !is_revoked && !row.is_revocable() { p.soft { (language.say("certs-irrevocable")) } }
         @if !is_revoked && row.is_revocable() {
             details open[form.is_faulty("why")] {
-                summary { (language.say("award-revoke")) }
+                summary { (language.say(if row.standing == Some(Standing::NoStatus) { "certs-revoke-page" } else { "award-revoke" })) }
                 form.panel method="post" action=(here) {
                     p { (language.say(consequence)) }
                     (form.field("why", "cancel-why").hint("cancel-hint"))

@@ -99,6 +99,7 @@ alert-mail-newest = Dies sind die neuesten { $n }.
 alert-mail-closes = Bewerbung bis { $day }
 alert-mail-profile-ends = Arbeitgeber finden Ihr Profil noch bis { $day }.
 alert-mail-button = Alle Stellen ansehen
+alert-mail-stop-link = Job-Mail abbestellen
 alert-mail-stop = Sie können diese Job-Mail in Knack unter Stellen abbestellen.
 
 notification-sign-in-subject = Ihr Anmeldecode für { $hub }

@@ -99,6 +99,7 @@ alert-mail-newest = These are the newest { $n }.
 alert-mail-closes = apply by { $day }
 alert-mail-profile-ends = Employers can find your profile until { $day }.
 alert-mail-button = See all jobs
+alert-mail-stop-link = Stop the job alert
 alert-mail-stop = You can stop this job alert in Knack, under Jobs.
 
 notification-sign-in-subject = Your sign-in code for { $hub }

@@ -117,6 +117,7 @@ certs-training-hours-fault = Geben Sie die Stunden als Zahl ein, etwa 8 oder 7,5
 certs-resent = Der neue Code ist erstellt. Senden Sie jetzt die E-Mail.
 certs-revoke-code = Das Zertifikat wurde noch nicht abgeholt. Sein Code wird ungültig.
 certs-irrevocable = Dieses Zertifikat wurde ohne Widerrufsliste abgeholt und kann deshalb nicht widerrufen werden.
+certs-revoke-page = Nur das gedruckte Zertifikat widerrufen
 certs-revoke-unseen = Ein Widerruf erscheint nur auf der Prüfseite. Das digitale Zertifikat wurde ohne Widerrufsliste abgeholt und bleibt für Arbeitgeber gültig.
 certs-revoke-listed = Andere sehen den Widerruf, sobald Sie die neue Widerrufsliste auf Ihrer Website veröffentlichen.
 certs-revoked-code = Der Code ist ungültig, und es wurde damit kein digitales Zertifikat ausgestellt.

@@ -117,6 +117,7 @@ certs-training-hours-fault = Enter the hours as a number, such as 8 or 7.5.
 certs-resent = The new code is ready. Now send the e-mail.
 certs-revoke-code = The certificate has not been collected. Its code will stop working.
 certs-irrevocable = This certificate was collected without a revocation list, so it cannot be revoked.
+certs-revoke-page = Revoke the printed certificate only
 certs-revoke-unseen = A revocation shows only on the check page. The digital certificate was collected without a revocation list, and stays valid for employers.
 certs-revoke-listed = Others will see the revocation once you publish the new revocation list on your website.
 certs-revoked-code = The code no longer works, and no digital certificate was issued with it.
