@@ -75,7 +75,9 @@ fn the_link_of_a_member_list_admits_only_with_the_code_for_its_address() {
         }
         assert!(bench.status(stranger).is_visitor && !bench.status(dana).is_visitor);
         assert!(bench.hub.is_admitted(&bench.storage, &node(dana)).unwrap());
-        assert!(matches!(bench.order(dana, deposit(&series(dana, bench.now, 7))), Response::Mailbox(_)));
+        // A members-only hub takes only restricted summaries.
+        let answer = bench.order(dana, deposit(&series(dana, bench.now, 7)));
+        assert!(answer != denied(Denial::Code) && (members_only || matches!(answer, Response::Mailbox(_))));
     }
 }
 

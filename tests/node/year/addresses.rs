@@ -84,7 +84,7 @@ fn strangers_get_nothing_by_her_link_and_she_keeps_her_licence_under_a_private_a
     assert_eq!(other.json(&["credential", "list"]), json!([]));
     // He has only a visitor's mailbox, and so have any number of others.
     stranger.go(&guild.url("/app/start/cv")).fill("Job title", "nurse").fill("Town", "Leeds").proceed();
-    stranger.go(&guild.url("/app/others-see")).sees("publishes only its members' profiles");
+    stranger.press("Save and continue").sees("publishes only its members' profiles");
     for number in 2..7 {
         guild.sign_in(&link, number).sees("Collect my certificate");
     }
