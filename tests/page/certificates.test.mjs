@@ -5,6 +5,7 @@ import { createServer } from "node:http";
 import { join } from "node:path";
 import { after, before, test } from "node:test";
 import { Home } from "./home.mjs";
+import { eventually } from "./phone/phone.mjs";
 import { Actions, accessible, browser, enter, shot, until } from "./visit.mjs";
 
 /** @typedef {import("playwright-core").Page} Page */
@@ -112,6 +113,23 @@ test("a class of six collects its certificates with the codes in their e-mails",
   await office.getByRole("navigation").getByRole("link", { name: "Certificates" }).click();
   await office.getByText("6 issued, 6 collected").waitFor();
   await look(office, "certificates");
+});
+
+test("a reply offers the name on her certificates only while one is chosen", async (t) => {
+  const [clinic, lena] = [new Home(), students[5]];
+  t.after(() => clinic.end());
+  await clinic.up(...lena.listen);
+  await lena.ask("publish");
+  await eventually(async () => (await clinic.ask("query", "wound care")).results.length > 0);
+  await clinic.ask("inquiry", "send", "1", "--role", "Nurse", "--contact", "jobs@example.org");
+  await eventually(async () => (await lena.ask("inquiry", "inbox")).length > 0);
+  const page = await enter(chromium, lena);
+  await page.goto(new URL("/inbox/1/reply", page.url()).href);
+  const [boxes, name] = [page.locator("#share").getByRole("checkbox"), page.getByLabel("were issued to Lena Voigt")];
+  for (const box of await boxes.all()) await box.uncheck();
+  assert.equal(await name.isVisible(), false);
+  await boxes.first().check();
+  assert.deepEqual([await name.isVisible(), await name.isChecked()], [true, true]);
 });
 
 test("the school sets up revocation, and a student without e-mail collects from print and sees it revoked", async (t) => {
