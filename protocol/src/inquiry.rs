@@ -156,6 +156,16 @@ impl Statement for Inquiry {
     }
 }
 
+impl Signed<Inquiry> {
+    /// What its seeker keeps of somebody who is erased: the same id, and a placeholder for her skills. It cannot be answered.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn without_skills(&self) -> Self {
+        let skills = Vec::from_iter("urn:knackmesh:erased".parse::<SkillId>().ok());
+        Signed::redacted(self.id(), Inquiry { skills, ..self.body().clone() })
+    }
+}
+
 impl Inquiry {
     /// Asks the holder of `summary` to prove `skills`.
     ///

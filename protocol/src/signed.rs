@@ -11,6 +11,8 @@
 //! Specification: `spec/signed.md`.
 
 mod cache;
+#[doc(hidden)]
+pub mod redaction;
 
 use std::sync::Arc;
 
@@ -94,6 +96,16 @@ struct Envelope {
 }
 
 impl Envelope {
+    fn into_verified<T: Statement, E: de::Error>(self) -> Result<Signed<T>, E> {
+        let digest = cache::digest::<T>(&self);
+        if cache::VERIFIED.contains(&digest) {
+            return self.into_kept().map_err(E::custom);
+        }
+        let signed = Stated::read(self).and_then(Stated::verify).map_err(E::custom)?;
+        cache::VERIFIED.insert(digest);
+        Ok(signed)
+    }
+
     /// Only for an envelope that was verified before.
     fn into_kept<T: Statement>(self) -> Result<Signed<T>, WireError> {
         Ok(Signed::over(T::decode_kept(&self.body)?, self.body, self.signature, self.restricted))
@@ -278,14 +290,7 @@ impl<T: Statement> Serialize for Signed<T> {
 /// Verifies the signature, unless this process has verified the very same envelope before.
 impl<'de, T: Statement> Deserialize<'de> for Signed<T> {
     fn deserialize<D: Deserializer<'de>>(d: D) -> Result<Self, D::Error> {
-        let envelope = Envelope::deserialize(d)?;
-        let digest = cache::digest::<T>(&envelope);
-        if cache::VERIFIED.contains(&digest) {
-            return envelope.into_kept().map_err(de::Error::custom);
-        }
-        let signed = Stated::read(envelope).and_then(Stated::verify).map_err(de::Error::custom)?;
-        cache::VERIFIED.insert(digest);
-        Ok(signed)
+        Envelope::deserialize(d)?.into_verified()
     }
 }
 

@@ -65,15 +65,16 @@ impl Inquiries {
         Ok(())
     }
 
-    /// Erases the rest of the inquiries to the pseudonyms in `erasure`, for somebody who has left: their summaries, and
-    /// those that she has not answered.
+    /// Erases the rest of the inquiries to the pseudonyms in `erasure`, for somebody who has left: their summaries and
+    /// skills, and those that she has not answered.
     #[doc(hidden)]
     pub fn erase_rest(&self, erasure: &mut Erasure) -> Result<(), StoreError> {
         for (number, mut thread) in self.all(true)? {
-            if !erasure.views.contains(&thread.other()) || thread.summary.take().is_none() {
+            if !erasure.views.contains(&thread.other()) || thread.inquiry.is_redacted() {
                 continue;
             }
-            if self.journal(number)?.erased.is_some() {
+            thread.inquiry = thread.inquiry.without_skills();
+            if thread.summary.take().is_none() || self.journal(number)?.erased.is_some() {
                 self.put(number, &thread)?;
             } else {
                 let thread = Thread { state: Progress::Ended, recalled: Some(erasure.at), ..thread };

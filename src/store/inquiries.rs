@@ -42,7 +42,8 @@ pub struct Inquiries(pub(super) Arc<Database>);
 /// An inquiry, and what became of it.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Thread {
-    /// What was asked.
+    /// What was asked. After an erasure it lacks the skills, once it cannot be answered any more.
+    #[serde(with = "knackmesh_protocol::signed::redaction")]
     pub inquiry: Signed<Inquiry>,
     /// Whether this home asked.
     pub sent: bool,
@@ -471,6 +472,14 @@ impl Inquiries {
                     Some(end) if end <= now => self.erase(number, thread, now)?,
                     None if is_over && now > self.last_activity(number, &thread)?.plus_ms(KEPT_MS) => {
                         self.0.execute("delete from inquiries where number = ?1", [integer(number)])?;
+                    }
+                    None if sent
+                        && thread.summary.is_none()
+                        && now > asked.reply_by()
+                        && !thread.inquiry.is_redacted()
+                        && self.journal(number)?.erased.is_some() =>
+                    {
+                        self.put(number, &Thread { inquiry: thread.inquiry.without_skills(), ..thread })?;
                     }
                     _ => {}
                 }

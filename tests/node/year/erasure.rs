@@ -47,6 +47,8 @@ const TEAMMATE: &str = "qzteammate";
 const COUNTED: &str = "qzcounted";
 const PORTFOLIO: [&str; 2] = ["qzportfolio", "qznarrative"];
 const LICENCE: [&str; 2] = ["qzlicensee", "qznumber7"];
+/// How her profile, and an inquiry about it, name her certificate.
+const CLAIM: &str = "urn:knackmesh:credential:safe-wiring";
 const PHOTO: &[u8] = include_bytes!("../../../src/web/icon-192.png");
 /// What is stored encrypted, and shows only on pages.
 const SEALED: [&str; 4] = [PORTFOLIO[0], PORTFOLIO[1], LICENCE[0], LICENCE[1]];
@@ -262,7 +264,10 @@ impl Scene {
             did,
             is_awarded: false,
         };
-        assert!(scene.sponsor_has_her_did());
+        assert!(
+            scene.sponsor_has_her_did()
+                && scene.employers_with_her_claim().contains(&"Sample Works".to_owned())
+        );
         let planted = scene.traces(&ERASED);
         let missing =
             Vec::from_iter(ERASED.iter().filter(|marker| planted.iter().all(|(found, _)| found != **marker)));
@@ -307,6 +312,12 @@ impl Scene {
         traces
     }
 
+    /// Without the sponsor, whose project asks for that certificate.
+    fn employers_with_her_claim(&self) -> Vec<String> {
+        let places = self.traces(&[CLAIM]).into_iter().map(|(_, place)| place);
+        places.filter(|place| ["Sample Works", AGENCY, CLINIC].contains(&place.as_str())).collect()
+    }
+
     fn sponsor_has_her_did(&self) -> bool {
         self.traces(&[self.did.as_str()]).iter().any(|(_, place)| place == SPONSOR)
     }
@@ -326,6 +337,7 @@ impl Scene {
         let mut faults =
             Vec::from_iter(traces.symmetric_difference(&expected).map(|one| format!("files: {one:?}")));
 
+        faults.extend(self.employers_with_her_claim().iter().map(|place| format!("{place} has her claim")));
         let has_did = self.sponsor_has_her_did();
         faults.extend((has_did != self.is_awarded).then(|| format!("the sponsor has her DID: {has_did}")));
         faults.extend(

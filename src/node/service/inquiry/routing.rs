@@ -136,7 +136,11 @@ impl OpenHome {
             inquiries.put_searcher_route(&route)?;
             self.touched.insert(id);
             // The holder has the inquiry from before, and cannot answer without its conversation key.
-            if known.is_none() && thread.state != Progress::Underway && now() < open_until {
+            if known.is_none()
+                && thread.state != Progress::Underway
+                && now() < open_until
+                && !thread.inquiry.is_redacted()
+            {
                 let request = Request::Inquire(thread.inquiry.clone()).encode();
                 self.post(&Parcel { to: route.newest.node, request, inquiry: id, until: open_until })?;
             }

@@ -94,7 +94,9 @@ impl OpenHome {
             && let Some(thread) = self.store.inquiries.get(number)?
             && now() < thread.inquiry.body().reply_by()
         {
-            return Ok(Applied::Inquiry(Box::new(thread.inquiry)));
+            // A copy of an erased account's application must not bring her back.
+            let is_gone = thread.inquiry.is_redacted();
+            return Ok(if is_gone { Applied::Closed } else { Applied::Inquiry(Box::new(thread.inquiry)) });
         }
         self.check_room_for_applicant()?;
         let terms = apply.terms.clone();
