@@ -160,7 +160,7 @@ pub struct Report {
 
     /// A profile that a search has found, by its pseudonym
     #[arg(long, value_name = "DID", group = "item")]
-    profile: Option<PublicKey>,
+    candidate: Option<PublicKey>,
 
     /// What is wrong
     #[arg(long, value_parser = clap::builder::PossibleValuesParser::new(Ground::ALL.iter().map(|(_, name)| *name)), default_value = "other")]
@@ -178,7 +178,7 @@ pub struct Report {
 impl Report {
     pub async fn run(self, home: &Home, screen: &Screen) -> Outcome {
         let knack = client(home);
-        let about = match (self.inquiry, self.profile, self.job.unwrap_or_default()) {
+        let about = match (self.inquiry, self.candidate, self.job.unwrap_or_default()) {
             (Some(number), ..) => Complaint::Inquiry(number),
             (_, Some(view), _) => Complaint::Profile(view),
             (.., name) => {

@@ -71,6 +71,21 @@ fn the_command_line_is_consistent() {
     grouped(Cli::command()).debug_assert();
 }
 
+/// Clap gives such an option's value to the global one.
+#[test]
+fn no_command_has_an_option_with_the_name_of_a_global_one() {
+    let root = Cli::command();
+    let globals =
+        Vec::from_iter(root.get_arguments().filter(|one| one.is_global_set()).map(clap::Arg::get_id));
+    assert_eq!(globals.len(), 4);
+    let mut commands = Vec::from_iter(root.get_subcommands());
+    while let Some(command) = commands.pop() {
+        let shadowed = command.get_arguments().find(|one| globals.contains(&one.get_id()));
+        assert!(shadowed.is_none(), "{}: {shadowed:?}", command.get_name());
+        commands.extend(command.get_subcommands());
+    }
+}
+
 #[test]
 fn the_parser_of_named_commands_agrees_with_the_whole_one() {
     for line in [

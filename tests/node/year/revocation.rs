@@ -431,7 +431,7 @@ fn remove_a_confirmed_member(is_reported: bool) {
         settle();
         let reporter = guild.electrician("eva");
         assert_eq!(reporter.finds("electrician"), [dana.view()]);
-        reporter.json(&["hub", "report", "--profile", &dana.view(), "--ground", "impersonation"]);
+        reporter.json(&["hub", "report", "--candidate", &dana.view(), "--ground", "impersonation"]);
         settle();
         console.follow("Reports").follow("Review");
     } else {
