@@ -374,7 +374,10 @@ pub(super) fn adopt(home: &Home, plain: NamedTempFile, find_log: FindLog<'_>) ->
     // With this file the home is one.
     let refused = |e: io::Error, hint: &str| Error::new(Exit::Failed, e.to_string(), hint);
     plain.as_file().sync_all().map_err(|e| refused(e, "check the disk"))?;
-    plain.persist_noclobber(home.own()).map_err(|e| refused(e.error, "restore into an empty home"))?;
+    // WASI's `linkat` can resolve both of its paths into one buffer, and a browser has no second process.
+    let moved =
+        if system::is_browser() { plain.persist(home.own()) } else { plain.persist_noclobber(home.own()) };
+    moved.map_err(|e| refused(e.error, "restore into an empty home"))?;
     home.init()?;
     Ok(is_replayed)
 }
