@@ -157,6 +157,25 @@ fn her_old_address_works_until_the_new_one_is_confirmed() {
 
 #[test]
 #[virtual_time]
+fn her_next_reply_offers_her_new_address() {
+    let _app = phone::install_app();
+    let (guild, mut console) = Association::found();
+    let mut desk = guild.open_workspace(&mut console, "Sample Works", RECRUITER, false);
+    let mut phone = guild.join(1);
+    moves::contact(&mut desk, "Site Electrician", "install electric switches");
+    licensing::settle();
+    open(&mut phone, "/inbox").follow("Site Electrician").follow("I'm interested");
+    phone.fill("Your name", &name(1)).press("Send my reply");
+    assert!(open(&mut phone, "/profile").text_of("kept").contains(&address(1)));
+
+    open(&mut phone, "/settings").fill("New e-mail address", NEW).press("Send me a code");
+    phone.fill("Code from the e-mail", guild.mail.read(NEW, "code").code()).press("Confirm the address");
+    let kept = open(&mut phone, "/profile").text_of("kept");
+    assert!(kept.contains(NEW) && !kept.contains(&address(1)), "{kept}");
+}
+
+#[test]
+#[virtual_time]
 fn after_stopping_the_e_mails_the_app_knows_that_a_code_still_works() {
     let _app = phone::install_app();
     let (guild, mut console) = Association::found();

@@ -76,6 +76,9 @@ impl OpenHome {
                 one.mail_next = Some(address);
             }
             Change::Mail { address, confirmed } => {
+                if confirmed && one.mail_confirmed {
+                    self.replace_kept_contact(&one.mail, &address)?;
+                }
                 one.mail_stopped = !confirmed && (one.mail_stopped || one.mail_confirmed);
                 (one.mail, one.mail_confirmed, one.mail_ended, one.mail_next) =
                     (address, confirmed, None, None);

@@ -60,6 +60,15 @@ impl OpenHome {
         Ok(if kept == old { Ok(()) } else { self.store.put(SETTING, &kept) }?)
     }
 
+    /// Otherwise her next application would give an address that she has left.
+    pub(crate) fn replace_kept_contact(&self, old: &str, new: &str) -> Result<(), Error> {
+        let kept = self.kept_names()?;
+        if kept.contact.trim().eq_ignore_ascii_case(old) {
+            self.store.put(SETTING, &KeptReply { contact: new.to_owned(), ..kept })?;
+        }
+        Ok(())
+    }
+
     pub(crate) fn forget_reply(&self) -> Result<(), Error> {
         self.store.put_own_file(SETTING.name().as_bytes(), &[])?;
         Ok(self.store.remove(SETTING)?)
