@@ -58,9 +58,13 @@ impl Issuer<'_> {
         }
         let values = || [("issuer", sender.name.clone().into()), ("title", shown(&notice.title).into())];
         let app = host.and_then(|host| host.url).filter(|_| AppFiles::find().is_ok());
+        let mut text = language.with(message_of(notice.kind), values());
+        if app.is_some() {
+            text = format!("{text}\n\n{}", language.say("notice-other-address"));
+        }
         let layout = MailLayout {
             subject: language.with("notice-subject", values()),
-            text: language.with(message_of(notice.kind), values()),
+            text,
             button: app.map(|origin| MailLink {
                 label: language.say("notification-app"),
                 url: format!("{origin}{APP_PATH}/home"),

@@ -72,6 +72,7 @@ applicant-mail-closed = Ihre Bewerbung wurde ohne Entscheidung geschlossen. Viel
 
 # An issuer's e-mails about a result or a status.
 notice-subject = Neues von { $issuer }
+notice-other-address = Falls Ihr Knack-Konto eine andere E-Mail-Adresse hat, melden Sie sich mit dieser an.
 notice-failed = { $issuer } hat Ihr Ergebnis für „{ $title }“ eingetragen: Sie haben nicht bestanden.
 notice-declined = { $issuer } hat Ihre Anmeldung zu „{ $title }“ ohne Zertifikat beendet.
 notice-revoked = { $issuer } hat Ihr Zertifikat „{ $title }“ widerrufen. Es ist nicht mehr gültig. Falls das ein Irrtum ist, wenden Sie sich an { $issuer }.

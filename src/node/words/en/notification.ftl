@@ -72,6 +72,7 @@ applicant-mail-closed = Your application was closed without a decision. Thank yo
 
 # An issuer's e-mails about a result or a status.
 notice-subject = News from { $issuer }
+notice-other-address = If your Knack account has another e-mail address, sign in with that one.
 notice-failed = { $issuer } has recorded your result for “{ $title }”: you have not passed.
 notice-declined = { $issuer } has ended your enrolment in “{ $title }” without a certificate.
 notice-revoked = { $issuer } has revoked your certificate “{ $title }”. It is no longer valid. If that is a mistake, ask { $issuer }.

@@ -83,7 +83,7 @@ advice-vault-full = H채ngen Sie eine kleinere Datei an, oder warten Sie, bis fr�
 
 ## In the phone app these replace the message of the same name without "phone-".
 
-phone-foot = Knack l채uft in diesem Browser. Ihre Daten liegen verschl체sselt bei Ihrem Hub.
+phone-foot = Knack l채uft in diesem Browser. Konten liegen verschl체sselt beim Hub.
 phone-nothing = Diese Seite gibt es in der Handy-App nicht
 phone-check-unsigned-why = Der Schl체ssel des Ausstellers ist hier nicht bekannt.
 phone-check-no-news-why = Die Liste des Ausstellers wurde nicht abgerufen.

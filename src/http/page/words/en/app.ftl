@@ -83,7 +83,7 @@ advice-vault-full = Attach a smaller file, or wait until earlier files are deliv
 
 ## In the phone app these replace the message of the same name without "phone-".
 
-phone-foot = Knack runs in this browser. Your data is stored encrypted at your hub.
+phone-foot = Knack runs in this browser. Accounts are stored encrypted at the hub.
 phone-nothing = This page is not in the phone app
 phone-check-unsigned-why = The issuer's key is not known here.
 phone-check-no-news-why = The issuer's list has not been fetched.
