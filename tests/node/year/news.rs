@@ -305,7 +305,7 @@ fn a_script_applies_with_a_confirmed_address_after_a_stop_discreetly_or_beside_a
                 home.json(&["hub", "use", "https://localhost:8443", "--mail", ""]);
             }
             2 => _ = home.json(&["profile", "--discreet", "yes"]),
-            _ => _ = home.up(&[]),
+            _ => home.up(&[]),
         }
         home.run(&apply).ok();
     }
