@@ -294,9 +294,10 @@ fn an_associations_first_year() {
     // Erasures are due on days 190, 250 and 380. The daily duty warns of them.
     assert_eq!(guild.days_of(RECRUITER, "deleted soon"), [176, 236, 367]);
     assert_eq!(guild.days_of(RECRUITER, "closes soon"), [66]);
-    assert_eq!(guild.days_of(RECRUITER, "waits for you"), [0, 0, 10, 55, 55, 400]);
+    // An applicant withdraws on day 12.
+    assert_eq!(guild.days_of(RECRUITER, "waits for you"), [0, 0, 10, 12, 55, 55, 400]);
     assert_eq!(guild.days_of(OFFICE, "partner"), [170, 171, 401], "its request, and each outage");
-    assert_eq!(guild.mail.sent().len(), 283, "no e-mail is sent twice");
+    assert_eq!(guild.mail.sent().len(), 284, "no e-mail is sent twice");
 
     guild.hub.stop();
     crate::harness::records::assert_declared(guild.hub.home());
