@@ -104,7 +104,7 @@ impl Hiring<'_> {
         let saved = self.draft(number).await?.advert;
         draft.advert.keep_days = draft.advert.keep_days.or(saved.keep_days);
         if let Ok(home) = self.client.home() {
-            requote(&mut draft.advert, &saved, &taxonomies::vocabulary(home));
+            requote(&mut draft.advert, &saved, &taxonomies::vocabulary(home))?;
         }
         draft.advert.keep_decisions(&saved)?;
         self.replace(number, draft).await

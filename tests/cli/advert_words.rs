@@ -231,6 +231,23 @@ fn the_unread_lines_of_a_job_of_an_earlier_release_can_be_settled() {
 }
 
 #[test]
+fn an_advert_past_the_limit_is_refused_by_every_command() {
+    let home = Knack::new("employer");
+    let line = "- Preparing lesson plans\n";
+    let lines = knackmesh_protocol::limits::ADVERT_READ_BYTES_MAX / line.len() * 2;
+    let file = written(&home, &format!("{TEACHER}{}", line.repeat(lines)));
+    let (client, input) =
+        (Client::open(home.home()).expect("a home"), Input::open(file.as_ref()).expect("a text"));
+    let read = client.jobs().read_advert_as(&input, None, &Vocabulary::standard());
+    assert!(read.is_err_and(|error| error.code == knackmesh::api::Code::ADVERT_TOO_LONG));
+    for command in [&["job", "show", file.as_str()][..], &["query", "--role", file.as_str(), "--explain"][..]]
+    {
+        let outcome = home.run(command);
+        assert!(outcome.code == Some(2) && outcome.stderr.contains("64 KiB"), "{outcome:?}");
+    }
+}
+
+#[test]
 fn an_advert_without_skills_asks_for_the_occupation() {
     let mut home = Knack::new("shop");
     home.json(&["inquiry", "organisation", "--name", "Sample Shop", "--contact", "jobs@example.org"]);

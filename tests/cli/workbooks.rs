@@ -7,6 +7,7 @@ use std::{
 };
 
 use knackmesh::batch::Table;
+use knackmesh_protocol::limits::{WORKBOOK_EXPANDED_BYTES_MAX, WORKBOOK_STRINGS_MAX};
 use proptest::{prelude::*, sample::Index, test_runner::RngSeed};
 use serde_json::Value;
 use zip::{ZipWriter, write::SimpleFileOptions};
@@ -315,6 +316,38 @@ fn a_taxonomy_may_be_larger_than_other_tables() {
     assert!(Table::read(table.as_bytes(), &[], None).is_err_and(|e| e.message.contains("over 16 MiB")));
     fs::write(&file, table).expect("written");
     assert_eq!(home.json(&["taxonomy", "import", &file, "--release", "1"])["skills"], 40);
+}
+
+#[test]
+fn a_small_workbook_that_would_cost_much_work_is_refused() {
+    let count = WORKBOOK_STRINGS_MAX + 1;
+    let with_strings = |main: &str, workbook: &[u8], strings: &[u8], sheet: &[u8]| {
+        let [main, links] = [format!("xl/{main}"), format!("xl/_rels/{main}.rels")];
+        zipped(&[
+            (main.as_str(), workbook),
+            (links.as_str(), LINKS),
+            ("xl/strings", strings),
+            ("xl/sheet", sheet),
+        ])
+    };
+    let strings = format!("<sst>{}</sst>", "<si/>".repeat(count));
+    let binary_strings = record(19, &[&[0; 5]]).repeat(count);
+    let binary_book = record(156, &[&[0; 8], &wide("1"), &wide("People")]);
+    // Hidden rows take no memory.
+    let hidden =
+        "<row hidden='1'><c t='s'><v>0</v></c></row>".repeat(WORKBOOK_EXPANDED_BYTES_MAX / 1_000_000 + 1);
+    let repeats = "<table-row visibility='collapse'><table-cell number-columns-repeated='1000'><p>TEXT</p></table-cell></table-row>"
+        .replace("TEXT", &"a".repeat(10_000))
+        .repeat(WORKBOOK_EXPANDED_BYTES_MAX / 10_000_000 + 1);
+    let books = [
+        with_strings("workbook.xml", b"<w><sheet name='A' r:id='1'/></w>", strings.as_bytes(), b"<w/>"),
+        with_strings("workbook.bin", &binary_book, &binary_strings, &xlsb_sheet()),
+        xlsx("0", &"a".repeat(1_000_000), format!("<w>{hidden}</w>").as_bytes()),
+        zipped(&[("content.xml", format!("<d><table name='A'>{repeats}</table></d>").as_bytes())]),
+    ];
+    for (at, book) in books.iter().enumerate() {
+        assert!(Table::read(book, &["name"], None).is_err_and(|e| e.message.contains("too large")), "{at}");
+    }
 }
 
 proptest! {

@@ -1,4 +1,4 @@
-//! Bounds on the memory that reading a file takes.
+//! Bounds on the memory and the work that reading a file takes.
 
 limits! {
     /// Credentials of its owner that a home verifies for each draft. A larger wallet is drafted from digests.
@@ -11,6 +11,8 @@ limits! {
     BUNDLE_MEMORY_BYTES_MAX: usize = 160 * 1024 * 1024;
     /// Values of a job advert or another document in JSON.
     DOCUMENT_JSON_VALUES_MAX: usize = 200_000;
+    /// The text of an advert that is read. It is twice that of a posted job, so that a long one can be shortened.
+    ADVERT_READ_BYTES_MAX: usize = 65_536;
     /// Estimated memory of the parsed objects of a PDF.
     PDF_MEMORY_BYTES_MAX: usize = 256 * 1024 * 1024;
     /// One unpacked object stream or cross-reference stream of a PDF.
@@ -29,6 +31,12 @@ limits! {
     EVIDENCE_RESULTS_MAX: usize = 200_000;
     /// Operands of one operator in a PDF.
     PDF_OPERANDS_MAX: usize = 200_000;
+    /// Operators that are run for all pages of a PDF together. Each use of a stream counts.
+    PDF_OPERATORS_MAX: usize = 8_000_000;
+    /// The same for each byte of the file, so that a small file cannot cost much.
+    PDF_OPERATORS_PER_BYTE_MAX: usize = 3;
+    /// Operators that even the smallest PDF may run.
+    PDF_OPERATORS_MIN: usize = 500_000;
     /// Pictures of one scanned PDF in which text is recognised.
     OCR_PICTURES_MAX: usize = 20;
     /// How long the recognition of one picture may take.

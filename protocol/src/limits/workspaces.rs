@@ -25,6 +25,8 @@ limits! {
     WORKSPACE_READING_BYTES_MAX: u64 = 536_870_912;
     /// Requests of one workspace in a minute that fetch from other sites.
     WORKSPACE_FETCHES_PER_MINUTE: u32 = 60;
+    /// Attempts at one request to a certificate authority that rejects its nonce.
+    ACME_REQUEST_ATTEMPTS_MAX: usize = 25;
     /// The hub's search slots that all its workspaces share.
     WORKSPACE_SEARCHES_MAX: usize = 4;
     /// Certificate e-mails of a hosted workspace in a day, unless `hub.toml` says otherwise.

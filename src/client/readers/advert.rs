@@ -14,7 +14,7 @@ use std::collections::BTreeMap;
 use knackmesh_protocol::{
     extraction::{Extraction, Genre, Importance, Proposal, advert_clauses, extract},
     growth::Need,
-    limits::{NEED_SKILLS_MAX, ROLE_NEEDS_MAX},
+    limits::{ADVERT_READ_BYTES_MAX, NEED_SKILLS_MAX, ROLE_NEEDS_MAX},
     linking::Linker,
     place,
     role::{Draft, Drafted, Omissions, RoleDraft},
@@ -28,7 +28,7 @@ use knackmesh_protocol::{
 use super::job_file::{NeedLine, RoleFile, is_role_json, occupation, parsed};
 use crate::{
     api::{
-        Error,
+        Code, Error, Exit,
         jobs::{Advert, AdvertAnswer, AdvertQuestion, Doubt},
     },
     clock::today,
@@ -58,6 +58,7 @@ impl Reading {
             let advert = Advert::of_role(&parsed(&text, &input.name, vocabulary)?.role(vocabulary)?);
             return Ok(Reading { advert, ..Reading::default() });
         }
+        check_length(&text)?;
         let mut reading = Reading::of_text(text, linker, vocabulary);
         reading.advert.unread.extend(skipped.clone());
         reading.notes.extend(skipped);
@@ -71,9 +72,14 @@ impl Reading {
         Ok(reading)
     }
 
-    pub(crate) fn of_text(text: String, linker: &mut Linker, vocabulary: &Vocabulary) -> Reading {
+    /// Reads the start of a text that is too long, so that one entry does not stop a feed.
+    pub(crate) fn of_text(mut text: String, linker: &mut Linker, vocabulary: &Vocabulary) -> Reading {
+        let is_cut = text.len() > ADVERT_READ_BYTES_MAX;
+        let end = (0..=text.len().min(ADVERT_READ_BYTES_MAX)).rfind(|at| text.is_char_boundary(*at));
+        text.truncate(end.unwrap_or_default());
         let own = lines::without_board(&text);
         let mut found = extract(&own, Genre::Advert, linker, vocabulary);
+        found.is_cut |= is_cut;
         add_german(&mut found, &own);
         let mut reading = Reading::default();
         reading.read_facts(&mut found, text);
@@ -223,11 +229,20 @@ impl Reading {
     }
 }
 
-/// Updates the quotations of a job whose text was edited. Its needs stay, so what the text now requires besides is not compared.
-pub(crate) fn requote(advert: &mut Advert, saved: &Advert, vocabulary: &Vocabulary) {
-    if advert.text.is_empty() || advert.text.split_whitespace().eq(saved.text.split_whitespace()) {
-        return;
+fn check_length(text: &str) -> Result<(), Error> {
+    if text.len() <= ADVERT_READ_BYTES_MAX {
+        return Ok(());
     }
+    let message = format!("the advert has more than {} KiB of text", ADVERT_READ_BYTES_MAX / 1024);
+    Err(Error::new(Exit::Usage, message, "shorten it to about ten pages").with_code(Code::ADVERT_TOO_LONG))
+}
+
+/// Updates the quotations of a job whose text was edited. Its needs stay, so what the text now requires besides is not compared.
+pub(crate) fn requote(advert: &mut Advert, saved: &Advert, vocabulary: &Vocabulary) -> Result<(), Error> {
+    if advert.text.is_empty() || advert.text.split_whitespace().eq(saved.text.split_whitespace()) {
+        return Ok(());
+    }
+    check_length(&advert.text)?;
     let Reading { advert: read, sources, .. } =
         Reading::of_text(advert.text.clone(), &mut Linker::new(), vocabulary);
     let is_asked = |need: &Need| {
@@ -242,6 +257,7 @@ pub(crate) fn requote(advert: &mut Advert, saved: &Advert, vocabulary: &Vocabula
     let texts = read.uncompared().into_iter().chain(added).collect();
     advert.set_conditions(texts);
     advert.wordings = read.wordings;
+    Ok(())
 }
 
 /// Invitations, instructions and notices often follow the requirements without a heading. They require nothing.

@@ -91,7 +91,7 @@ pub enum DocumentError {
     UnmappedFonts,
     /// A web page or an office document without text.
     NoText,
-    /// It exceeds a limit on bytes, pages or elements.
+    /// It exceeds a limit on bytes, pages, elements or operators.
     TooLarge,
     /// A job board's listing.
     SeveralPostings,
@@ -111,7 +111,7 @@ impl DocumentError {
             Self::UnmappedFonts => "a PDF document whose fonts do not say which letters they draw",
             Self::NoText => "a document without text",
             Self::TooLarge => {
-                "too large: more than 4 MiB of text, 16 MiB of data or 1,000 pages, or nested too deeply"
+                "too large: more than 4 MiB of text, 16 MiB of data or 1,000 pages, too much drawing, or nested too deeply"
             }
             Self::SeveralPostings => "a list of several job adverts",
             Self::NoDescription => "a job advert without its description",

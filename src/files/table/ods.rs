@@ -88,7 +88,7 @@ impl Reader {
                 let first = self.column;
                 self.column += count("number-columns-repeated")?;
                 if is_hidden()? {
-                    book.hide_columns(first, self.column - 1);
+                    book.hide_columns(first, self.column - 1)?;
                 }
             }
             "table-row-group" => self.groups.push(element.text("display")? == "false"),

@@ -2,7 +2,9 @@
 
 use std::io::{BufRead, BufReader, Cursor, Read};
 
-use knackmesh_protocol::limits::{TABLE_RECORD_BYTES_MAX, WORKBOOK_DEPTH_MAX, WORKBOOK_UNPACKED_BYTES_MAX};
+use knackmesh_protocol::limits::{
+    TABLE_RECORD_BYTES_MAX, WORKBOOK_DEPTH_MAX, WORKBOOK_TOKENS_MAX, WORKBOOK_UNPACKED_BYTES_MAX,
+};
 use quick_xml::{
     Reader, XmlVersion,
     escape::resolve_predefined_entity,
@@ -18,6 +20,17 @@ use super::{
 pub(super) struct Package<'b> {
     archive: ZipArchive<Cursor<&'b [u8]>>,
     bytes_left: u64,
+    tokens: Tokens,
+}
+
+/// How many more XML tokens or binary records may be read.
+pub(super) struct Tokens(usize);
+
+impl Tokens {
+    pub fn spend(&mut self) -> Result<(), TableError> {
+        self.0 = self.0.checked_sub(1).ok_or(TooLarge)?;
+        Ok(())
+    }
 }
 
 /// A link from one part to another (ECMA-376 part 2, 9.3).
@@ -41,7 +54,11 @@ pub(super) struct Element<'e>(&'e BytesStart<'e>);
 impl<'b> Package<'b> {
     pub fn open(bytes: &'b [u8]) -> Result<Self, TableError> {
         let archive = ZipArchive::new(Cursor::new(bytes)).map_err(|_| Damaged)?;
-        Ok(Package { archive, bytes_left: WORKBOOK_UNPACKED_BYTES_MAX as u64 })
+        Ok(Package {
+            archive,
+            bytes_left: WORKBOOK_UNPACKED_BYTES_MAX as u64,
+            tokens: Tokens(WORKBOOK_TOKENS_MAX),
+        })
     }
 
     /// Part names ignore case, and some writers use backslashes.
@@ -55,13 +72,13 @@ impl<'b> Package<'b> {
         self.index(path).is_some()
     }
 
-    pub fn part(&mut self, path: &str) -> Result<impl BufRead, TableError> {
+    pub fn part(&mut self, path: &str) -> Result<(impl BufRead, &mut Tokens), TableError> {
         let index = self.index(path).ok_or(Damaged)?;
         let file = self.archive.by_index(index).map_err(|_| Damaged)?;
         let size = file.size();
         self.bytes_left = self.bytes_left.checked_sub(size).ok_or(TooLarge)?;
         // The checksum is verified by the read past the end.
-        Ok(BufReader::new(file.take(size + 1)))
+        Ok((BufReader::new(file.take(size + 1)), &mut self.tokens))
     }
 
     /// The path of the workbook part.
@@ -111,7 +128,8 @@ impl<'b> Package<'b> {
         path: &str,
         each: &mut dyn FnMut(Xml<'_>) -> Result<(), TableError>,
     ) -> Result<(), TableError> {
-        let mut reader = Reader::from_reader(self.part(path)?.take(0));
+        let (part, tokens) = self.part(path)?;
+        let mut reader = Reader::from_reader(part.take(0));
         reader.config_mut().expand_empty_elements = true;
         let (mut buffer, mut depth) = (Vec::new(), 0_usize);
         loop {
@@ -120,6 +138,9 @@ impl<'b> Package<'b> {
             let event = reader.read_event_into(&mut buffer);
             if reader.get_ref().limit() == 0 || depth > WORKBOOK_DEPTH_MAX {
                 return Err(TooLarge);
+            }
+            if !matches!(event, Ok(Event::End(_) | Event::Eof)) {
+                tokens.spend()?;
             }
             match event.map_err(|_| Damaged)? {
                 Event::Start(start) => {
@@ -174,4 +195,24 @@ impl Element<'_> {
 pub(super) fn append(text: &mut String, more: &str) -> Result<(), TableError> {
     text.push_str(more);
     if text.len() > TABLE_RECORD_BYTES_MAX { Err(TooLarge) } else { Ok(()) }
+}
+
+#[cfg(test)]
+mod tests {
+    use std::io::Write;
+
+    use zip::{ZipWriter, write::SimpleFileOptions};
+
+    use super::*;
+
+    #[test]
+    fn the_tokens_of_all_parts_count_together() {
+        let mut writer = ZipWriter::new(Cursor::new(Vec::new()));
+        writer.start_file("part", SimpleFileOptions::default()).unwrap();
+        writer.write_all(b"<a><b/><!-- c -->d</a>").unwrap();
+        let bytes = writer.finish().unwrap().into_inner();
+        let mut package = Package { tokens: Tokens(7), ..Package::open(&bytes).unwrap() };
+        assert!(package.xml("part", &mut |_| Ok(())).is_ok());
+        assert!(matches!(package.xml("part", &mut |_| Ok(())), Err(TooLarge)));
+    }
 }

@@ -5,7 +5,10 @@
 use std::collections::BTreeSet;
 
 use knackmesh_protocol::{
-    limits::{TABLE_MEMORY_BYTES_MAX, WORKBOOK_COLUMNS_MAX, WORKBOOK_ENTRIES_MAX, WORKBOOK_NAME_BYTES_MAX},
+    limits::{
+        TABLE_MEMORY_BYTES_MAX, WORKBOOK_COLUMNS_MAX, WORKBOOK_ENTRIES_MAX, WORKBOOK_EXPANDED_BYTES_MAX,
+        WORKBOOK_NAME_BYTES_MAX, WORKBOOK_STRINGS_MAX,
+    },
     text::shown,
 };
 
@@ -52,10 +55,12 @@ struct Sheet {
 pub(super) struct Workbook<'f> {
     pub styles: Styles,
     strings: Strings,
+    string_count: usize,
     fits: Fits<'f>,
     wanted: Option<&'f str>,
     rows_max: usize,
     bytes: usize,
+    expanded_bytes: usize,
     /// Every sheet, and whether it is hidden.
     names: Vec<(String, bool)>,
     best: Option<Sheet>,
@@ -75,10 +80,12 @@ pub(super) fn read(
     let mut book = Workbook {
         styles: Styles::default(),
         strings: Strings::default(),
+        string_count: 0,
         fits,
         wanted,
         rows_max,
         bytes: 0,
+        expanded_bytes: 0,
         names: Vec::new(),
         best: None,
         sheet: Sheet::default(),
@@ -118,7 +125,17 @@ impl Workbook<'_> {
         if self.bytes + self.row_bytes > TABLE_MEMORY_BYTES_MAX { Err(TableError::TooLarge) } else { Ok(()) }
     }
 
+    /// Counts what is copied, even if it is not kept.
+    fn expand(&mut self, bytes: usize) -> Result<(), TableError> {
+        self.expanded_bytes += bytes;
+        if self.expanded_bytes > WORKBOOK_EXPANDED_BYTES_MAX { Err(TableError::TooLarge) } else { Ok(()) }
+    }
+
     pub fn add_string(&mut self, text: &str) -> Result<(), TableError> {
+        self.string_count += 1;
+        if self.string_count > WORKBOOK_STRINGS_MAX {
+            return Err(TableError::TooLarge);
+        }
         self.charge(text.len() + size_of::<usize>())?;
         self.strings.push(text);
         Ok(())
@@ -152,8 +169,11 @@ impl Workbook<'_> {
         self.best.as_ref().is_none_or(|best| self.sheet.fit > best.fit)
     }
 
-    pub fn hide_columns(&mut self, first: usize, last: usize) {
-        self.sheet.hidden_columns.extend(first..=last.min(WORKBOOK_COLUMNS_MAX));
+    pub fn hide_columns(&mut self, first: usize, last: usize) -> Result<(), TableError> {
+        let columns = first..last.min(WORKBOOK_COLUMNS_MAX) + 1;
+        self.expand(columns.len() * size_of::<Cell>())?;
+        self.sheet.hidden_columns.extend(columns);
+        Ok(())
     }
 
     /// Records cells that are merged from row `first` to row `last`.
@@ -165,13 +185,17 @@ impl Workbook<'_> {
 
     /// Puts a cell into the current row, in `count` adjacent columns.
     pub fn put(&mut self, column: usize, count: usize, cell: &Cell) -> Result<(), TableError> {
-        if cell.text.trim().is_empty() {
-            return Ok(());
+        if cell.text.trim().is_empty() || column >= WORKBOOK_COLUMNS_MAX {
+            self.is_row_wide |= !cell.text.trim().is_empty();
+            return self.expand(cell.text.len());
         }
         self.is_row_wide |= column + count > WORKBOOK_COLUMNS_MAX;
         for column in column..(column + count).min(WORKBOOK_COLUMNS_MAX) {
             self.row_bytes += cell.text.len() + cell.value.as_ref().map_or(0, String::len);
             self.charge(0)?;
+            self.expand(
+                cell.text.len() + size_of::<Cell>() * (column + 1).saturating_sub(self.row.len()).max(1),
+            )?;
             self.row.resize(self.row.len().max(column + 1), Cell::default());
             self.row[column] = cell.clone();
         }

@@ -112,7 +112,7 @@ fn sheet(stream: &mut Stream<'_>, book: &mut Workbook<'_>) -> Result<(), TableEr
             COLUMNS => {
                 let (first, last) = (stream.record.uint(2)?, stream.record.uint(2)?);
                 if stream.record.skip(4)?.uint(1)? & 1 == 1 {
-                    book.hide_columns(first, last);
+                    book.hide_columns(first, last)?;
                 }
             }
             MERGE => {

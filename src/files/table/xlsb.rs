@@ -7,7 +7,7 @@ use knackmesh_protocol::limits::TABLE_RECORD_BYTES_MAX;
 
 use super::{
     TableError::{self, Damaged},
-    package::Package,
+    package::{Package, Tokens},
     record::{Record, error},
     workbook::{Cell, Workbook, check_entry},
 };
@@ -69,7 +69,7 @@ pub(super) fn read(package: &mut Package<'_>, main: &str, book: &mut Workbook<'_
     Ok(())
 }
 
-fn sheet(part: impl BufRead, book: &mut Workbook<'_>) -> Result<(), TableError> {
+fn sheet(part: (impl BufRead, &mut Tokens), book: &mut Workbook<'_>) -> Result<(), TableError> {
     let (mut row, mut next_column, mut is_hidden) = (0, 0, false);
     records(part, |kind, mut record| {
         match kind {
@@ -81,7 +81,7 @@ fn sheet(part: impl BufRead, book: &mut Workbook<'_>) -> Result<(), TableError> 
             COLUMNS => {
                 let (first, last) = (record.uint(4)?, record.uint(4)?);
                 if record.skip(8)?.uint(1)? & 1 == 1 {
-                    book.hide_columns(first, last);
+                    book.hide_columns(first, last)?;
                 }
             }
             MERGE => book.merge(record.uint(4)?, record.uint(4)?),
@@ -112,11 +112,12 @@ fn sheet(part: impl BufRead, book: &mut Workbook<'_>) -> Result<(), TableError> 
 }
 
 fn records(
-    mut part: impl BufRead,
+    (mut part, tokens): (impl BufRead, &mut Tokens),
     mut each: impl FnMut(usize, Record<'_>) -> Result<(), TableError>,
 ) -> Result<(), TableError> {
     let mut body = Vec::new();
     while !part.fill_buf().map_err(|_| Damaged)?.is_empty() {
+        tokens.spend()?;
         let (kind, len) = (varint(&mut part)?, varint(&mut part)?);
         if len > TABLE_RECORD_BYTES_MAX {
             return Err(TableError::TooLarge);

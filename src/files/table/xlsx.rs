@@ -77,7 +77,7 @@ fn sheet(package: &mut Package<'_>, path: &str, book: &mut Workbook<'_>) -> Resu
         match event {
             Xml::Open("col", element) if element.flag("hidden")? => {
                 let index = |name| element.number(name)?.and_then(|n| n.checked_sub(1)).ok_or(Damaged);
-                book.hide_columns(index("min")?, index("max")?);
+                book.hide_columns(index("min")?, index("max")?)?;
             }
             Xml::Open("row", element) => {
                 (row, column) = (element.number("r")?.map_or(row, |n| n.saturating_sub(1)), 0);

@@ -288,10 +288,13 @@ impl<'a> Interpreter<'a> {
 
     /// Returns whether all of `content` could be parsed.
     fn run_to_end(&mut self, content: &[u8], frame: &mut Frame<'a>) -> Result<bool, DocumentError> {
+        // A line that cannot be parsed costs as much as an operator.
+        self.pdf.spend_operator()?;
         for operation in Content::decode_iter(&[content, b"\n", SENTINEL.as_bytes()].concat()).flatten() {
             if operation.operator == SENTINEL {
                 return Ok(true);
             }
+            self.pdf.spend_operator()?;
             self.execute(&operation, frame)?;
             if frame.saved.len().max(frame.marks.len()).max(self.page.dots.len()) > DOCUMENT_PAGE_GLYPHS_MAX {
                 return Err(DocumentError::TooLarge);

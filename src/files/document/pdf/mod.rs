@@ -18,7 +18,10 @@ mod tests;
 use std::{cell::Cell, collections::BTreeMap};
 
 use knackmesh_protocol::{
-    limits::{ARCHIVE_BYTES_MAX, DOCUMENT_BYTES_MAX, DOCUMENT_PAGES_MAX},
+    limits::{
+        ARCHIVE_BYTES_MAX, DOCUMENT_BYTES_MAX, DOCUMENT_PAGES_MAX, PDF_OPERATORS_MAX, PDF_OPERATORS_MIN,
+        PDF_OPERATORS_PER_BYTE_MAX,
+    },
     text::shown,
 };
 use lopdf::{DecompressError, Dictionary, Object, ObjectId, Stream};
@@ -139,11 +142,22 @@ struct Pdf {
     file: lopdf::Document,
     /// What may still be unpacked or generated. Each use of a stream counts, so forms that draw each other come to an end.
     bytes_left: Cell<usize>,
+    operators_left: Cell<usize>,
 }
 
 impl Pdf {
     fn load(bytes: &[u8]) -> Result<Self, DocumentError> {
-        Ok(Pdf { file: loader::load(bytes)?, bytes_left: Cell::new(ARCHIVE_BYTES_MAX) })
+        let operators = bytes.len().saturating_mul(PDF_OPERATORS_PER_BYTE_MAX);
+        Ok(Pdf {
+            file: loader::load(bytes)?,
+            bytes_left: Cell::new(ARCHIVE_BYTES_MAX),
+            operators_left: Cell::new(operators.clamp(PDF_OPERATORS_MIN, PDF_OPERATORS_MAX)),
+        })
+    }
+
+    fn spend_operator(&self) -> Result<(), DocumentError> {
+        self.operators_left.set(self.operators_left.get().checked_sub(1).ok_or(DocumentError::TooLarge)?);
+        Ok(())
     }
 
     fn spend(&self, bytes: usize) -> Result<(), DocumentError> {

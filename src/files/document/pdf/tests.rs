@@ -156,6 +156,20 @@ fn lost_text_is_an_error() {
     check("(Java) Tj\n--1 w\n(SQL) '", "Java\nSQL");
 }
 
+#[test]
+fn the_operators_of_all_pages_count_together() {
+    let pages = |count: usize| {
+        let mut file = document(&format!("(Cook) Tj {}", "q Q\n".repeat(PDF_OPERATORS_MIN / 100)));
+        let page = file.get_dictionary(file.get_pages()[&1]).unwrap().clone();
+        let kids: Vec<Object> = (0..count).map(|_| file.add_object(page.clone()).into()).collect();
+        let tree = file.get_dictionary_mut(page.get(b"Parent").unwrap().as_reference().unwrap()).unwrap();
+        tree.set("Kids", kids);
+        text(&saved(file), &mut Vec::new())
+    };
+    assert_eq!(pages(5).unwrap().matches("Cook").count(), 5);
+    assert_eq!(pages(60), Err(DocumentError::TooLarge));
+}
+
 proptest! {
     #![proptest_config(ProptestConfig { cases: 128, rng_seed: RngSeed::Fixed(1), ..ProptestConfig::default() })]
 
