@@ -21,7 +21,7 @@ use crate::{
 Examples:
   knack node config show
   knack node config set issuer.status_url https://school.example/status
-  knack node config set network.upnp false")]
+  knack node config set network.upnp true")]
 pub struct Args {
     #[command(subcommand)]
     order: Order,

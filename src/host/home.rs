@@ -484,7 +484,7 @@ impl Home {
         let path = self.settings();
         match fs::read_to_string(&path) {
             Ok(text) if text.trim().is_empty() && self.had_settings() => Err(HomeError::ConfigEmptied(path)),
-            Ok(text) => toml::from_str(&text).map_err(|e| HomeError::Config(path, e)),
+            Ok(text) => ConfigFile::parse(&text).map_err(|e| HomeError::Config(path, e)),
             Err(e) if e.kind() == io::ErrorKind::NotFound => Ok(ConfigFile::default()),
             Err(e) => Err(HomeError::Io(path, e)),
         }

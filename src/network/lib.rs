@@ -140,7 +140,7 @@ impl Default for NetworkConfig {
             discovery: true,
             reach: Reach::default(),
             lan: false,
-            upnp: true,
+            upnp: false,
             crowding: Crowding::default(),
             metrics: false,
             trial: Trial::default(),

@@ -67,10 +67,10 @@ fn joining_where_nobody_answers_says_so_and_exits_with_6() {
 fn settings_are_changed_by_key_and_a_wrong_value_changes_nothing() {
     let home = Knack::new("home");
     let file = home.home().join("config.toml");
-    home.run(&["config", "set", "network.upnp", "false"]).ok();
-    assert_eq!(home.json(&["config", "show"])["network"]["upnp"], false);
-    home.run(&["config", "unset", "network.upnp"]).ok();
+    home.run(&["config", "set", "network.upnp", "true"]).ok();
     assert_eq!(home.json(&["config", "show"])["network"]["upnp"], true);
+    home.run(&["config", "unset", "network.upnp"]).ok();
+    assert_eq!(home.json(&["config", "show"])["network"]["upnp"], false);
     let before = std::fs::read_to_string(&file).expect("the settings");
     for (key, value) in [("network.upnp", "perhaps"), ("network.unp", "true"), ("listen", "everywhere")] {
         let outcome = home.run(&["config", "set", key, value]);

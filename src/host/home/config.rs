@@ -15,7 +15,10 @@ use knackmesh_protocol::{
 };
 use serde::{Deserialize, Serialize};
 
-use crate::fetch::{FetchConfig, LedgerSettings};
+use crate::{
+    fetch::{FetchConfig, LedgerSettings},
+    settings::drop_unasked_upnp,
+};
 
 /// What `config.toml` says.
 #[derive(Clone, Debug, Serialize, Deserialize, PartialEq, Eq)]
@@ -72,6 +75,16 @@ impl Default for ConfigFile {
 }
 
 impl ConfigFile {
+    pub(super) fn parse(text: &str) -> Result<Self, toml::de::Error> {
+        let mut file: ConfigFile = toml::from_str(text)?;
+        if file.network.upnp {
+            file.network.upnp = !text
+                .parse::<toml_edit::DocumentMut>()
+                .is_ok_and(|mut settings| drop_unasked_upnp(&mut settings));
+        }
+        Ok(file)
+    }
+
     /// The settings of a workspace on a hub. Every key is named, so that a new one does not build until it is classified.
     pub(super) fn hosted_at(self, hub: ConfigFile) -> ConfigFile {
         let ConfigFile { fetch, ledgers, .. } = hub;
@@ -256,7 +269,7 @@ impl Default for NetworkSettings {
         NetworkSettings {
             announce: Vec::new(),
             reachable: Reachable::default(),
-            upnp: true,
+            upnp: false,
             lan: false,
             connections_per_group: knackmesh_protocol::limits::CONNECTIONS_PER_GROUP_MAX,
             count_loopback: false,
@@ -407,10 +420,10 @@ mod tests {
                 && refresh("[fetch]\nrefresh_status = true").is_err()
         );
         assert!(toml::from_str::<Config>("[fetch]\nallow_privat = true").is_err());
-        let text = "[network]\nreachable = \"never\"\nupnp = false\n";
+        let text = "[network]\nreachable = \"never\"\nupnp = true\n";
         let network = toml::from_str::<Config>(text).unwrap().network;
         let expected =
-            NetworkSettings { reachable: Reachable::Never, upnp: false, ..NetworkSettings::default() };
+            NetworkSettings { reachable: Reachable::Never, upnp: true, ..NetworkSettings::default() };
         assert_eq!(network, expected);
         let text = "[issuer]\ndid = \"did:web:school.example\"\nname = \"School\"\n";
         let issuer = toml::from_str::<Config>(text).unwrap().issuer;
