@@ -39,26 +39,35 @@ impl CertificateError {
 #[derive(Clone, Debug)]
 pub struct ServerCertificate {
     pub key: Arc<CertifiedKey>,
+    pub begins: Timestamp,
     pub expires: Timestamp,
 }
 
 impl ServerCertificate {
     /// Reads a chain and its key, which must belong together and be for `domain`. An expired one is read too.
     pub fn read(cert: &Path, key: &Path, domain: &str) -> Result<Self, CertificateError> {
-        let chain = read_chain(cert)?;
+        Self::parse((cert, &read_pem(cert)?), (key, &read_pem(key)?), domain)
+    }
+
+    fn parse(
+        (cert, chain): (&Path, &[u8]),
+        (key, secret): (&Path, &[u8]),
+        domain: &str,
+    ) -> Result<Self, CertificateError> {
+        let chain = parse_chain(cert, chain)?;
         let Some(leaf) = chain.first() else {
             return Err(CertificateError::new(cert, "it holds no certificate"));
         };
-        let expires =
-            expiry(leaf).ok_or_else(|| CertificateError::new(cert, "it is not an X.509 certificate"))?;
+        let (begins, expires) =
+            validity(leaf).ok_or_else(|| CertificateError::new(cert, "it is not an X.509 certificate"))?;
         if !is_for(leaf, domain) {
             return Err(CertificateError::new(cert, format!("the certificate is not for {domain}")));
         }
-        let secret = PrivateKeyDer::from_pem_slice(&read_pem(key)?)
+        let secret = PrivateKeyDer::from_pem_slice(secret)
             .map_err(|_| CertificateError::new(key, "it holds no unencrypted private key in PEM format"))?;
         let certified = CertifiedKey::from_der(chain, secret, &provider())
             .map_err(|e| CertificateError::new(key, format!("the key does not fit the certificate ({e})")))?;
-        Ok(ServerCertificate { key: Arc::new(certified), expires })
+        Ok(ServerCertificate { key: Arc::new(certified), begins, expires })
     }
 }
 
@@ -85,14 +94,18 @@ fn read_pem(file: &Path) -> Result<Vec<u8>, CertificateError> {
 }
 
 pub fn read_chain(file: &Path) -> Result<Vec<CertificateDer<'static>>, CertificateError> {
-    let pem = read_pem(file)?;
-    let chain: Result<Vec<_>, _> = CertificateDer::pem_slice_iter(&pem).collect();
+    parse_chain(file, &read_pem(file)?)
+}
+
+fn parse_chain(file: &Path, pem: &[u8]) -> Result<Vec<CertificateDer<'static>>, CertificateError> {
+    let chain: Result<Vec<_>, _> = CertificateDer::pem_slice_iter(pem).collect();
     chain.map_err(|e| CertificateError::new(file, e))
 }
 
-fn expiry(certificate: &CertificateDer<'_>) -> Option<Timestamp> {
+fn validity(certificate: &CertificateDer<'_>) -> Option<(Timestamp, Timestamp)> {
     let (_, parsed) = x509_parser::parse_x509_certificate(certificate.as_ref()).ok()?;
-    Timestamp::nearest_unix_ms(parsed.validity().not_after.timestamp().saturating_mul(1000))
+    let at = |seconds: i64| Timestamp::nearest_unix_ms(seconds.saturating_mul(1000));
+    at(parsed.validity().not_before.timestamp()).zip(at(parsed.validity().not_after.timestamp()))
 }
 
 fn is_for(certificate: &CertificateDer<'_>, domain: &str) -> bool {
@@ -146,7 +159,13 @@ impl AcmeFiles {
     pub fn certificate(&self) -> Result<Option<ServerCertificate>, CertificateError> {
         let file = self.home.dir().join(self.file);
         let pem = self.pem().map_err(|e| CertificateError::new(&file, e))?;
-        pem.map(|_| ServerCertificate::read(&file, &file, &self.domain)).transpose()
+        pem.map(|pem| self.parse(&pem)).transpose()
+    }
+
+    /// A private key and a chain, as [`AcmeFiles::save_pem`] takes them.
+    pub fn parse(&self, pem: &[u8]) -> Result<ServerCertificate, CertificateError> {
+        let file = self.home.dir().join(self.file);
+        ServerCertificate::parse((&file, pem), (&file, pem), &self.domain)
     }
 
     fn read(&self, name: &str) -> io::Result<Option<Vec<u8>>> {

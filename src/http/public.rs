@@ -1,5 +1,6 @@
 //! A server for the public internet: HTTPS with a certificate that stays current, or plain HTTP behind a proxy. It logs no addresses.
 
+mod acme;
 pub(super) mod frame;
 pub(crate) mod overload;
 mod renewal;

@@ -103,7 +103,8 @@ class Hub(Case):
         }
         config = self.folder / "pebble.json"
         config.write_text(json.dumps({"pebble": settings}))
-        env = {"PEBBLE_VA_NOSLEEP": "1", "PEBBLE_WFE_NONCEREJECT": "0"}
+        # Half of all good nonces are rejected, so that nearly every order meets a rejection.
+        env = {"PEBBLE_VA_NOSLEEP": "1", "PEBBLE_WFE_NONCEREJECT": "50"}
         pebble = self.start("pebble", ["pebble", "-config", str(config), "-dnsserver", dns], env)
         acme_port, management_port = (int(address.split(":")[1]) for address in (acme, management))
         root = self.folder / "root.pem"
@@ -122,6 +123,7 @@ class Hub(Case):
 
         node, site = self.hub.up(), Site(self.port, root)
         node.wait_for("obtained a new certificate")
+        self.assertNotIn("no new certificate", node.output())
         certificate, description = site.certificate(), site.description()
         self.assertEqual((description["peer_id"], description["contact"]), (report["peer_id"], CONTACT))
         self.assertEqual((self.hub.path / "acme/certificate.pem").stat().st_mode & 0o077, 0)

@@ -2,25 +2,22 @@
 
 use std::{
     future::pending,
-    io,
     path::PathBuf,
     sync::{Arc, PoisonError, RwLock},
     time::Duration,
 };
 
-use async_trait::async_trait;
 use axum_server::tls_rustls::RustlsConfig;
-use futures::StreamExt;
+use futures::stream::{BoxStream, StreamExt};
 use rustls::{
-    ClientConfig, ServerConfig,
+    ClientConfig, RootCertStore, ServerConfig,
     server::{ClientHello, ResolvesServerCert},
     sign::CertifiedKey,
 };
-use rustls_acme::{
-    AccountCache, AcmeConfig, AcmeState, CertCache, EventError, EventOk, acme::ACME_TLS_ALPN_NAME,
-};
-use tokio::time::{Instant, Interval, MissedTickBehavior};
+use rustls_acme::acme::ACME_TLS_ALPN_NAME;
+use tokio::time::{Interval, MissedTickBehavior};
 
+use super::acme::Orders;
 use crate::{
     api::{Error, Exit, hub::site::CertificateSource},
     certificates::{self, AcmeFiles, ServerCertificate},
@@ -29,15 +26,12 @@ use crate::{
 
 /// How often certificate files are checked for a change.
 const RELOAD_INTERVAL: Duration = Duration::from_secs(2);
-/// The pauses after failed orders. Authorities allow only a few failed validations an hour.
-const ORDER_PAUSES: [Duration; 4] =
-    [Duration::from_secs(60), Duration::from_secs(240), Duration::from_secs(960), Duration::from_secs(3600)];
 
 /// What happened to the certificate, or why there is no new one.
-type Event = Result<&'static str, String>;
+pub(super) type Event = Result<&'static str, String>;
 
 pub(super) enum Renewal {
-    Acme(Box<Orders>),
+    Acme(BoxStream<'static, Event>),
     Files(Box<Reloads>),
     /// Nothing is renewed; the reason, if it is a fault, is reported once.
     Idle(Option<String>),
@@ -87,25 +81,28 @@ impl Renewal {
                 Ok((Renewal::Files(Box::new(reloads)), Some(resolver)))
             }
             CertificateSource::Acme { directory, ca } => {
-                let mut config = AcmeConfig::new([domain]).directory(directory);
-                if contact.contains('@') {
-                    config = config.contact_push(format!("mailto:{contact}"));
-                }
-                if let Some(ca) = ca {
-                    let client = ClientConfig::builder_with_provider(certificates::provider())
-                        .with_safe_default_protocol_versions()
-                        .map_err(tls_failure)?
-                        .with_root_certificates(certificates::read_authorities(ca)?)
-                        .with_no_client_auth();
-                    config = config.client_tls_config(Arc::new(client));
-                }
+                let roots = match ca {
+                    Some(ca) => certificates::read_authorities(ca)?,
+                    None => RootCertStore { roots: webpki_roots::TLS_SERVER_ROOTS.to_vec() },
+                };
+                let client = ClientConfig::builder_with_provider(certificates::provider())
+                    .with_safe_default_protocol_versions()
+                    .map_err(tls_failure)?
+                    .with_root_certificates(roots)
+                    .with_no_client_auth();
                 let files = AcmeFiles::new(home, domain, directory);
-                let state =
-                    config.cache(Cache(if is_second { files.of_workspaces() } else { files })).state();
-                let resolver = state.resolver();
+                let orders = Orders {
+                    domain: domain.to_owned(),
+                    directory: directory.clone(),
+                    contact: Vec::from_iter(contact.contains('@').then(|| format!("mailto:{contact}"))),
+                    tls: Arc::new(client),
+                    files: if is_second { files.of_workspaces() } else { files },
+                    served: Arc::default(),
+                };
+                let resolver = orders.served.clone();
                 let renewal = match source.obstacle(domain) {
                     Some(reason) => Renewal::Idle(Some(reason)),
-                    None => Renewal::Acme(Box::new(Orders { state, failures: 0, resume: Instant::now() })),
+                    None => Renewal::Acme(orders.events()),
                 };
                 Ok((renewal, Some(resolver)))
             }
@@ -120,7 +117,10 @@ impl Renewal {
     /// Works until something has happened. Safe to cancel.
     pub async fn next(&mut self) -> Event {
         match self {
-            Renewal::Acme(orders) => orders.next().await,
+            Renewal::Acme(events) => match events.next().await {
+                Some(event) => event,
+                None => pending().await,
+            },
             Renewal::Files(reloads) => reloads.next().await,
             Renewal::Idle(reason) => match reason.take() {
                 Some(reason) => Err(reason),
@@ -160,67 +160,6 @@ fn tls(resolver: Resolver, challenge: Option<&[u8]>) -> Result<RustlsConfig, Err
 
 fn tls_failure(error: rustls::Error) -> Error {
     Error::new(Exit::Failed, format!("TLS cannot be set up: {error}"), "report this")
-}
-
-/// Orders a certificate when there is none, and when two thirds of its life have passed.
-pub(super) struct Orders {
-    state: AcmeState<io::Error>,
-    failures: usize,
-    resume: Instant,
-}
-
-impl Orders {
-    async fn next(&mut self) -> Event {
-        tokio::time::sleep_until(self.resume).await;
-        loop {
-            match self.state.next().await {
-                Some(Ok(EventOk::CertCacheStore)) => {
-                    self.failures = 0;
-                    return Ok("obtained a new certificate");
-                }
-                Some(Ok(EventOk::DeployedCachedCert)) => return Ok("using the saved certificate"),
-                Some(Ok(EventOk::DeployedNewCert | EventOk::AccountCacheStore)) => {}
-                Some(Err(error)) => {
-                    if matches!(error, EventError::Order(_) | EventError::NewCertParse(_)) {
-                        self.resume =
-                            Instant::now() + ORDER_PAUSES[self.failures.min(ORDER_PAUSES.len() - 1)];
-                        self.failures += 1;
-                    }
-                    return Err(error.to_string());
-                }
-                None => pending::<()>().await,
-            }
-        }
-    }
-}
-
-/// The files as rustls-acme's cache.
-struct Cache(AcmeFiles);
-
-#[async_trait]
-impl CertCache for Cache {
-    type EC = io::Error;
-
-    async fn load_cert(&self, _domains: &[String], _directory: &str) -> io::Result<Option<Vec<u8>>> {
-        self.0.pem()
-    }
-
-    async fn store_cert(&self, _domains: &[String], _directory: &str, pem: &[u8]) -> io::Result<()> {
-        self.0.save_pem(pem)
-    }
-}
-
-#[async_trait]
-impl AccountCache for Cache {
-    type EA = io::Error;
-
-    async fn load_account(&self, _contact: &[String], _directory: &str) -> io::Result<Option<Vec<u8>>> {
-        self.0.account()
-    }
-
-    async fn store_account(&self, _contact: &[String], _directory: &str, key: &[u8]) -> io::Result<()> {
-        self.0.save_account(key)
-    }
 }
 
 /// Follows certificate files. While they are unusable, such as between the two writes of a renewal, the last good pair is served.
