@@ -1,5 +1,6 @@
 // A required identity provider locks no owner out, and is not bypassed while it works. All people are samples.
 import assert from "node:assert/strict";
+import { generateKeyPairSync, sign } from "node:crypto";
 import { once } from "node:events";
 import { createServer } from "node:http";
 import { after, before, test } from "node:test";
@@ -136,4 +137,66 @@ test("an own server asks for the password or the authenticator app, and for both
   ({ visitor } = await begin());
   assert.match((await visitor.post("/sign-in/code", { password: PASSWORD })).text, /your authenticator app/);
   assert.match((await visitor.get("/workspace")).path, /^\/sign-in/);
+});
+
+test("providers that differ from the usual one", async (t) => {
+  const { url, invitation } = await setting.serve(setting.home(), "--owner", OWNER);
+  const owner = await new Visitor(setting, url).join(invitation, "Marta Sample");
+  const { privateKey } = generateKeyPairSync("rsa", { modulusLength: 2048 });
+
+  /**
+   * Saves a new provider, whose ID tokens also have `claims`, and returns the page after an attempt to link it.
+   * @param {{ claims?: object, method?: "client_secret_basic" | "client_secret_post", end?: string, typedEnd?: string }} habits
+   */
+  const link = async ({ claims = {}, method = "client_secret_basic", end = "", typedEnd = "" }) => {
+    const port = await freePort();
+    const client = { client_id: "knack", client_secret: "first", redirect_uris: [`${owner.origin}/sign-in/provider`] };
+    const provider = new Provider(`http://127.0.0.1:${port}${end}`, {
+      clients: [{ ...client, token_endpoint_auth_method: method }],
+      clientAuthMethods: [method],
+      jwks: { keys: [privateKey.export({ format: "jwk" })] },
+    });
+    provider.use(async (context, next) => {
+      if (context.path !== "/token") return next();
+      if (Boolean(context.get("authorization")) !== (method === "client_secret_basic")) {
+        return Object.assign(context, { status: 401, body: { error: "invalid_client" } });
+      }
+      await next();
+      const answer = /** @type {{ id_token: string }} */ (context.body);
+      const [header, payload = ""] = answer.id_token.split(".");
+      const changed = { ...JSON.parse(Buffer.from(payload, "base64url").toString()), ...claims };
+      const signed = `${header}.${Buffer.from(JSON.stringify(changed)).toString("base64url")}`;
+      answer.id_token = `${signed}.${sign("sha256", Buffer.from(signed), privateKey).toString("base64url")}`;
+    });
+    const server = provider.listen(port, "127.0.0.1");
+    await once(server, "listening");
+    t.after(() => server.close().closeAllConnections());
+    const settings = { issuer: `http://127.0.0.1:${port}${typedEnd}`, client: "knack", secret: "first" };
+    assert.equal((await owner.post("/workspace/sign-in", settings)).path, "/workspace");
+    const page = await visitProvider(owner, await owner.post("/account", { do: "provider" }), OWNER);
+    // Only an owner who has linked her sign-in can require it.
+    const isLinked = (await owner.post("/workspace/sign-in", { ...settings, required: "yes" })).path === "/workspace";
+    return { page, isLinked };
+  };
+
+  for (const [name, habits] of /** @type {const} */ ([
+    ["a further audience, with `azp`", { claims: { aud: ["knack", "project"], azp: "knack" } }],
+    ["the secret only in the body", { method: "client_secret_post" }],
+    ["a boolean and a date as text", { claims: { email_verified: "true", updated_at: "2026-01-02T03:04:05Z" } }],
+    ["a final slash that the owner leaves out", { end: "/" }],
+    ["a final slash that the owner adds", { typedEnd: "/" }],
+  ])) {
+    await t.test(`${name} links an account`, async () => {
+      const { page, isLinked } = await link(habits);
+      assert.ok(isLinked, page.text);
+    });
+  }
+
+  await t.test("a token of another client links none", async () => {
+    for (const claims of [{ aud: ["knack", "project"] }, { aud: ["knack", "project"], azp: "project" }, { aud: "project", azp: "knack" }]) {
+      const { page, isLinked } = await link({ claims });
+      assert.match(page.text, /audience/);
+      assert.ok(!isLinked);
+    }
+  });
 });

@@ -13,9 +13,12 @@ use axum::{
     response::{IntoResponse, Response},
 };
 use openidconnect::{
-    AuthorizationCode, ClientId, ClientSecret, CsrfToken, DiscoveryError, HttpRequest, HttpResponse,
-    IssuerUrl, Nonce, PkceCodeChallenge, PkceCodeVerifier, RedirectUrl, RequestTokenError, TokenResponse,
-    core::{CoreAuthenticationFlow, CoreClient, CoreErrorResponseType, CoreProviderMetadata},
+    AuthType, AuthorizationCode, ClientId, ClientSecret, CsrfToken, DiscoveryError, EndpointMaybeSet,
+    EndpointNotSet, EndpointSet, HttpRequest, HttpResponse, IssuerUrl, Nonce, PkceCodeChallenge,
+    PkceCodeVerifier, RedirectUrl, RequestTokenError, TokenResponse,
+    core::{
+        CoreAuthenticationFlow, CoreClient, CoreClientAuthMethod, CoreErrorResponseType, CoreProviderMetadata,
+    },
 };
 
 use super::{
@@ -59,16 +62,40 @@ fn failed(cause: impl std::fmt::Display) -> Error {
 
 type Http<'h> = &'h dyn Fn(HttpRequest) -> io::Result<HttpResponse>;
 type Discovery = Result<CoreProviderMetadata, DiscoveryError<io::Error>>;
+type Confidential = CoreClient<
+    EndpointSet,
+    EndpointNotSet,
+    EndpointNotSet,
+    EndpointNotSet,
+    EndpointMaybeSet,
+    EndpointMaybeSet,
+>;
+
+/// A client that sends its secret by HTTP Basic, unless the provider takes it only in the body (OpenID Connect Discovery, 3).
+fn confidential(
+    metadata: CoreProviderMetadata,
+    id: ClientId,
+    secret: ClientSecret,
+    back: RedirectUrl,
+) -> Confidential {
+    let is_posted = metadata.token_endpoint_auth_methods_supported().is_some_and(|methods| {
+        methods.contains(&CoreClientAuthMethod::ClientSecretPost)
+            && !methods.contains(&CoreClientAuthMethod::ClientSecretBasic)
+    });
+    CoreClient::from_provider_metadata(metadata, id, Some(secret))
+        .set_auth_type(if is_posted { AuthType::RequestBody } else { AuthType::BasicAuth })
+        .set_redirect_uri(back)
+}
 
 /// Runs `work` on a thread, with the provider's metadata and a client that follows no redirect and reaches no private address.
 async fn with_provider<T: Send + 'static>(
     server: &Server,
-    provider: &Provider,
+    issuer: &str,
     work: impl FnOnce(Discovery, Http<'_>) -> Result<T, Error> + Send + 'static,
 ) -> Result<T, Error> {
     let fetcher =
         Fetcher::new(&FetchConfig::from(&server.client.home()?.config()?.fetch), None).map_err(failed)?;
-    let issuer = IssuerUrl::new(provider.issuer.clone()).map_err(failed)?;
+    let issuer = IssuerUrl::new(issuer.to_owned()).map_err(failed)?;
     let run = move || {
         let http = |request: HttpRequest| -> io::Result<HttpResponse> {
             let value = |name| Some((name, request.headers().get(name)?.to_str().ok()?.to_owned()));
@@ -87,9 +114,20 @@ async fn with_provider<T: Send + 'static>(
     system::spawn_blocking(run).await.map_err(failed)?
 }
 
-/// Whether the provider describes itself.
-pub(super) async fn check(server: &Server, provider: &Provider) -> Result<(), Error> {
-    with_provider(server, provider, |metadata, _| metadata.map(drop).map_err(failed)).await
+/// The issuer as the provider spells it, which may differ from `typed` by a final slash.
+pub(super) async fn issuer(server: &Server, typed: &str) -> Result<String, Error> {
+    let other = typed.strip_suffix('/').map_or_else(|| format!("{typed}/"), str::to_owned);
+    let other = IssuerUrl::new(other).map_err(failed)?;
+    with_provider(server, typed, move |metadata, http| {
+        let metadata = match metadata {
+            Err(mismatch @ DiscoveryError::Validation(_)) => {
+                CoreProviderMetadata::discover(&other, &http).map_err(|_| mismatch)
+            }
+            found => found,
+        };
+        Ok(metadata.map_err(failed)?.issuer().to_string())
+    })
+    .await
 }
 
 /// Whether the provider is gone, or rejects this client. A working one answers the made-up code with `invalid_grant`.
@@ -98,14 +136,14 @@ async fn is_out_of_service(server: &Server, provider: &Provider, progress: &Prog
     let (id, secret) =
         (ClientId::new(provider.client_id.clone()), ClientSecret::new(provider.secret.clone()));
     let back = RedirectUrl::new(return_url(server)).map_err(failed)?;
-    with_provider(server, provider, move |metadata, http| {
+    with_provider(server, &provider.issuer, move |metadata, http| {
         let metadata = match metadata {
             Ok(metadata) => metadata,
             // Anybody can run this server into a rate limit.
             Err(DiscoveryError::Response(status, ..)) if status.as_u16() == 429 => return Ok(false),
             Err(_) => return Ok(true),
         };
-        let client = CoreClient::from_provider_metadata(metadata, id, Some(secret)).set_redirect_uri(back);
+        let client = confidential(metadata, id, secret, back);
         let request =
             client.exchange_code(AuthorizationCode::new("connection.test".to_owned())).map_err(failed)?;
         let answer = request.set_pkce_verifier(PkceCodeChallenge::new_random_sha256().1).request(&http);
@@ -161,7 +199,7 @@ pub(super) async fn leave(
     count_request(server, &progress)?;
     let (id, back) =
         (ClientId::new(provider.client_id.clone()), RedirectUrl::new(return_url(server)).map_err(failed)?);
-    let (url, pending) = with_provider(server, provider, move |metadata, _| {
+    let (url, pending) = with_provider(server, &provider.issuer, move |metadata, _| {
         let (challenge, verifier) = PkceCodeChallenge::new_random_sha256();
         let client =
             CoreClient::from_provider_metadata(metadata.map_err(failed)?, id, None).set_redirect_uri(back);
@@ -262,9 +300,8 @@ async fn redeem(
         AuthorizationCode::new(sent.get("code").to_owned()),
         RedirectUrl::new(return_url(server)).map_err(failed)?,
     );
-    with_provider(server, provider, move |metadata, http| {
-        let client = CoreClient::from_provider_metadata(metadata.map_err(failed)?, id, Some(secret))
-            .set_redirect_uri(back);
+    with_provider(server, &provider.issuer, move |metadata, http| {
+        let client = confidential(metadata.map_err(failed)?, id.clone(), secret, back);
         let request =
             client.exchange_code(code).map_err(failed)?.set_pkce_verifier(PkceCodeVerifier::new(verifier));
         let tokens = match request.request(&http) {
@@ -277,7 +314,13 @@ async fn redeem(
             answer => answer.map_err(failed)?,
         };
         let token = tokens.id_token().ok_or_else(|| failed("it sent no ID token"))?;
-        let claims = token.claims(&client.id_token_verifier(), &Nonce::new(nonce)).map_err(failed)?;
+        let checks = client.id_token_verifier().set_other_audience_verifier_fn(|_| true);
+        let claims = token.claims(&checks, &Nonce::new(nonce)).map_err(failed)?;
+        // OpenID Connect Core, 3.1.3.7: a token for several audiences must have been issued to this client.
+        let is_shared = claims.audiences().iter().any(|audience| audience.as_str() != id.as_str());
+        if is_shared && claims.authorized_party() != Some(&id) {
+            return Err(failed("its ID token has other audiences, and `azp` does not name this client"));
+        }
         let signed_in_ms = claims.auth_time().and_then(|at| u64::try_from(at.timestamp_millis()).ok());
         Ok(Redeemed::Person {
             identity: (claims.issuer().to_string(), claims.subject().to_string()),

@@ -119,10 +119,20 @@ pub(super) async fn show(seat: &Seat, mut form: Form) -> Outcome {
 
 pub(super) async fn set_sign_in(seat: &Seat, mut form: Form) -> Outcome {
     let (language, earlier) = (form.language, seat.team.provider.as_ref());
-    let [issuer, client_id, secret] =
+    let [mut issuer, client_id, secret] =
         ["issuer", "client", "secret"].map(|field| form.sent.get(field).to_owned());
     let [requires_authenticator, is_required] =
         ["authenticator", "required"].map(|field| !form.sent.get(field).is_empty());
+    // A provider that is out of service can still be made optional.
+    let is_known = earlier.is_some_and(|earlier| earlier.issuer == issuer && earlier.client_id == client_id);
+    let mut failure = None;
+    if !issuer.is_empty() && (is_required || !is_known) {
+        let found = provider::issuer(&seat.place.server, &issuer).await;
+        match found {
+            Ok(spelling) => issuer = spelling,
+            Err(error) => failure = Some(error),
+        }
+    }
     // The saved secret goes to no other provider, and identities do not carry over to one.
     let same = earlier.filter(|earlier| earlier.issuer == issuer && earlier.client_id == client_id);
     let secret = same.filter(|_| secret.is_empty()).map_or(secret, |same| same.secret.clone());
@@ -130,13 +140,11 @@ pub(super) async fn set_sign_in(seat: &Seat, mut form: Form) -> Outcome {
     if requires_authenticator && seat.account.authenticator.is_none() {
         form.fault("authenticator", language.say("workspace-own-authenticator"));
     }
-    // A provider that is out of service can still be made optional.
-    let needs_check = is_required || same.is_none();
     if let Some(provider) = &provider {
         if provider.client_id.is_empty() || provider.secret.is_empty() {
             form.fault("issuer", language.say("workspace-provider-incomplete"));
-        } else if needs_check && let Err(error) = provider::check(&seat.place.server, provider).await {
-            form.error("issuer", &error);
+        } else if let Some(error) = &failure {
+            form.error("issuer", error);
         } else if is_required && (same.is_none() || seat.account.identity.is_none()) {
             form.fault("required", language.say("workspace-own-link"));
         }
