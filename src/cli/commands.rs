@@ -290,6 +290,7 @@ commands! {
                 "export" = "export-data" (personal_data::Own, async home),
                 "erase" (erase::Args, async home),
                 "config" (config::Args, sync home),
+                "confirm-clock" (confirm_clock::Args, async home),
                 "autostart" (autostart::Args, sync home),
                 "peers" (peers::Args, async home),
                 "token" (token::Args, sync home),

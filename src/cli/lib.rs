@@ -31,6 +31,7 @@ mod columns;
 mod commands;
 mod completions;
 mod config;
+mod confirm_clock;
 mod consent;
 mod contract;
 mod credentials;

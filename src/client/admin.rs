@@ -66,6 +66,14 @@ impl Client {
 
 #[knackmesh_macros::boxed]
 impl Admin<'_> {
+    /// Confirms that the clock is right after a jump or a long outage, and returns its time. What has expired is then deleted.
+    ///
+    /// # Errors
+    /// When the disk refuses, or the home is a hosted workspace.
+    pub async fn confirm_clock(&self) -> Result<knackmesh_protocol::time::Timestamp, Error> {
+        self.client.call(&crate::api::admin::ConfirmClock {}).await
+    }
+
     /// The state of the home and its node.
     ///
     /// # Errors

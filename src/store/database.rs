@@ -101,6 +101,8 @@ pub(super) struct Database {
     pub temporary: AtomicU64,
     /// Transactions that may have changed a hub's job board.
     pub board_changes: AtomicU64,
+    /// How far the clock was ahead of the trusted time when that was last asked for.
+    pub clock_ahead_ms: AtomicU64,
 }
 
 /// The locked connection. When it is released, the tap learns what was committed.
@@ -289,6 +291,7 @@ impl Database {
             muted: AtomicU64::new(0),
             temporary: AtomicU64::new(0),
             board_changes: AtomicU64::new(0),
+            clock_ahead_ms: AtomicU64::new(0),
         }
     }
 

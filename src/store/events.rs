@@ -266,6 +266,7 @@ impl Database {
 
     /// Returns whether any was deleted. The caller stores `log`.
     fn expire_events(&self, log: &mut EventLog, now: Timestamp) -> Result<bool, StoreError> {
+        let now = now.minus_ms(self.clock_ahead_ms.load(std::sync::atomic::Ordering::Relaxed));
         let (sql, before) = ("select serial, at from events order by serial limit 1", log.expired);
         while let Some((serial, at)) = self.row::<(i64, i64)>(sql, [], |row| row.try_into())?
             && (log.rows > EVENTS_MAX as u64 || natural(at) + EVENT_TTL_MS < now.unix_ms())

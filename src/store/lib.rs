@@ -16,6 +16,7 @@ mod adverts;
 mod applications;
 mod archive;
 mod attachments;
+mod clock;
 mod consents;
 mod credentials;
 mod database;

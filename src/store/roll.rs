@@ -1,6 +1,6 @@
 //! An association's member roll: who is confirmed for what, and until when. It holds no key or pseudonym of a member.
 
-use knackmesh_protocol::{time::Timestamp, wire};
+use knackmesh_protocol::{hub::rules::TrustedTime, time::Timestamp, wire};
 use rusqlite::{Params, params};
 use serde::{Deserialize, Serialize};
 
@@ -106,10 +106,24 @@ impl Roll<'_> {
     }
 
     /// Entries that are due. Lapsed ones come first and alone, so that a failure to sign delays no suspension.
-    pub fn due(&self, now: Timestamp, most: usize) -> Result<Vec<RollRecord>, StoreError> {
-        let bound = [ms(now), integer(most as u64)];
+    pub fn due(&self, time: TrustedTime, most: usize) -> Result<Vec<RollRecord>, StoreError> {
+        let bound = [ms(time.get()), integer(most as u64)];
         let lapsed = self.select("lapses <= ?1 and +due <= ?1 limit ?2", bound)?;
         if lapsed.is_empty() { self.select("due <= ?1 order by due limit ?2", bound) } else { Ok(lapsed) }
+    }
+
+    /// Makes the entries due that were taken for lapsed by a clock that was ahead. Every current entry has a due time.
+    pub fn recall_current(&self, time: TrustedTime) -> Result<(), StoreError> {
+        // A small correction of the clock reinstates nobody.
+        let after = ms(time.get().plus_ms(knackmesh_protocol::limits::HUB_CLOCK_JUMP_MS));
+        let any = "select exists (select 1 from roll where due is null and lapses > ?1)";
+        if time.is_settled() && self.0.scalar::<bool>(any, [after])? {
+            self.0.execute(
+                "update roll set due = ?2 where due is null and lapses > ?1",
+                [after, ms(time.get())],
+            )?;
+        }
+        Ok(())
     }
 
     pub fn next_due(&self) -> Result<Option<Timestamp>, StoreError> {

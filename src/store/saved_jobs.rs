@@ -6,6 +6,7 @@ pub(crate) mod scores;
 
 use std::collections::BTreeMap;
 
+use knackmesh_protocol::hub::rules::TrustedTime;
 use knackmesh_protocol::{
     hub::series,
     id::Id,
@@ -317,8 +318,8 @@ impl SavedJobs<'_> {
     }
 
     /// Deletes the matches that have expired. Returns whether there were any, and writes nothing otherwise.
-    pub fn forget_expired(&self, now: Timestamp) -> Result<bool, StoreError> {
-        let now = integer(now.unix_ms());
+    pub fn forget_expired(&self, time: TrustedTime) -> Result<bool, StoreError> {
+        let now = integer(time.get().unix_ms());
         let had_members = self.delete_any("job_members where expires <= ?1", params![now])?;
         Ok(self.delete_any("job_matches where expires <= ?1", params![now])? || had_members)
     }

@@ -1,6 +1,7 @@
 //! Shares: the signed documents that this home shows behind links.
 
 use knackmesh_protocol::{
+    hub::rules::TrustedTime,
     id::{Id, NodeId},
     share::ControlKey,
     time::Timestamp,
@@ -102,9 +103,9 @@ impl Shares<'_> {
     }
 
     /// Deletes the portfolios that have expired.
-    pub fn expire(&self, now: Timestamp) -> Result<(), StoreError> {
+    pub fn expire(&self, time: TrustedTime) -> Result<(), StoreError> {
         let sql = "delete from shares where is_portfolio and until <= ?1";
-        self.0.execute(sql, [integer(now.unix_ms())])
+        self.0.execute(sql, [integer(time.get().unix_ms())])
     }
 
     pub fn of_hub(&self, hub: &NodeId) -> Result<Vec<ShareRecord>, StoreError> {

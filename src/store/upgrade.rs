@@ -12,6 +12,7 @@ use std::{
 
 use knackmesh_host::{backup, clock::now};
 use knackmesh_protocol::{
+    hub::rules::TrustedTime,
     limits::{HUB_BACKUP_EVERY_MS, HUB_BACKUPS_KEPT},
     time::Timestamp,
 };
@@ -31,7 +32,7 @@ const EXPIRES: &str = "expires";
 
 /// Upgrades the main home or the hub that `home` belongs to, if `home` has an earlier format.
 pub(super) fn prepare(home: &Home) -> Result<(), StoreError> {
-    expire_upgrade_backup(home, now());
+    expire_upgrade_backup(home, crate::clock::time_before_opening(home));
     let main = home.host().unwrap_or_else(|| home.main());
     let is_single = !is_hub(&main) && !main.dir().join(PROFILES).exists();
     if is_single || outdated(home)?.is_none() {
@@ -58,10 +59,10 @@ pub(super) fn prepare(home: &Home) -> Result<(), StoreError> {
 }
 
 /// Deletes the backup of an upgrade once it has expired, since it holds data that may have been erased since.
-pub fn expire_upgrade_backup(home: &Home, now: Timestamp) {
+pub fn expire_upgrade_backup(home: &Home, time: TrustedTime) {
     let folder = home.dir().join(UPGRADE_BACKUP);
     let expires = || fs::read_to_string(folder.join(EXPIRES)).ok()?.trim().parse::<Timestamp>().ok();
-    if expires().is_some_and(|at| at <= now)
+    if expires().is_some_and(|at| time.has_reached(at))
         // It is emptied first: an interrupted deletion may have removed the date.
         && let Err(error) = fs::write(folder.join(SEALED), []).and_then(|()| trees::remove_folder(&folder))
     {

@@ -57,7 +57,7 @@ use serde::Deserialize;
 
 pub use self::{
     admission::{EMPLOYER_CODE_PREFIX, Invited},
-    clock::{ClockJump, clock_jump},
+    clock::{ClockJump, ClockRecord, TrustedTime, clock_jump, clock_record},
     copies::forget_consents,
     gateway::Errand,
     hosting::HostedPosting,

@@ -36,8 +36,10 @@ limits! {
     /// How long after a message arrived a hub releases the member's report that it was fetched.
     MAILBOX_REPORT_DELAY_MS: u64 = 2_505_600_000;
     /// A larger step of a hub's clock, or a longer outage, is distrusted.
-    HUB_CLOCK_JUMP_MS: u64 = 604_800_000;
-    /// How long it is distrusted while no neighbour confirms or contradicts it.
+    HUB_CLOCK_JUMP_MS: u64 = 129_600_000;
+    /// The same for a home that is no hub, which is often off for months.
+    HOME_CLOCK_JUMP_MS: u64 = 25_920_000_000;
+    /// How long a clock that was set back by more is expected to return.
     HUB_CLOCK_DOUBT_MS: u64 = 2_592_000_000;
     /// How far a member's clock may be ahead of its hub's for the member to sign by the hub's time.
     MEMBER_CLOCK_AHEAD_MAX_MS: u64 = 86_400_000;

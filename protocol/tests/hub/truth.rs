@@ -91,9 +91,12 @@ fn a_clock_that_jumps_a_year_deletes_nothing_and_all_goes_on_when_it_returns() {
 fn an_email_that_a_jump_has_skipped_is_next_due_when_it_can_be_sent() {
     let (mut bench, _) = settled(&key(1));
     bench.now = start().plus_ms(YEAR_MS);
-    let jump = watch(&mut bench, None).unwrap();
+    let confirmed = watch(&mut bench, None).unwrap().to.plus_ms(30 * DAY_MS);
     let mut last = bench.now;
-    while bench.now <= jump.until {
+    while bench.now <= confirmed {
+        if bench.now == confirmed {
+            bench.hub.confirm_clock(&mut bench.storage, bench.now).unwrap();
+        }
         watch(&mut bench, None);
         let next = bench.hub.next_at(&bench.storage, Work::Mails).unwrap();
         let due = bench.hub.due_mails(&bench.storage, bench.now, 9).unwrap();
@@ -104,11 +107,11 @@ fn an_email_that_a_jump_has_skipped_is_next_due_when_it_can_be_sent() {
         }
         bench.now = bench.now.plus_ms(DAY_MS);
     }
-    assert_eq!(last, jump.until, "the reminder of the series' end waits until the clock is trusted");
+    assert_eq!(last, confirmed, "the reminder of the series' end waits until the clock is trusted");
 }
 
 #[test]
-fn a_jump_is_trusted_once_neighbours_confirm_it_or_nobody_has_contradicted_it_for_long() {
+fn a_jump_is_trusted_once_neighbours_confirm_it_and_never_by_itself() {
     let run = |days: u64, neighbours: Option<i64>| {
         let (mut bench, _) = settled(&key(1));
         bench.now = start().plus_ms(YEAR_MS);
@@ -119,11 +122,29 @@ fn a_jump_is_trusted_once_neighbours_confirm_it_or_nobody_has_contradicted_it_fo
         }
         (held(&mut bench), clock_jump(&bench.storage, bench.now).unwrap().is_some())
     };
-    let doubt = HUB_CLOCK_DOUBT_MS / DAY_MS;
     assert_eq!(run(1, Some(500)), ([0, 0, 0], false));
-    assert_eq!(run(doubt - 1, None), ([1, 1, 1], true));
-    assert_eq!(run(doubt, None), ([0, 0, 0], false));
-    assert_eq!(run(doubt + 5, Some(YEAR_MS as i64)), ([1, 0, 1], true), "the message has had its 30 days");
+    assert_eq!(run(29, None), ([1, 1, 1], true));
+    for neighbours in [None, Some(YEAR_MS as i64)] {
+        assert_eq!(run(35, neighbours), ([1, 0, 1], true), "the message has had its 30 days");
+    }
+}
+
+#[test]
+fn a_clock_that_was_behind_is_trusted_when_it_returns_but_not_beyond_or_much_later() {
+    let run = |days: u64, forward_ms: u64| {
+        let (mut bench, _) = settled(&key(1));
+        bench.now = start().minus_ms(YEAR_MS);
+        assert_eq!(watch(&mut bench, None), None);
+        for _ in 0..days {
+            bench.now = bench.now.plus_ms(DAY_MS);
+            watch(&mut bench, None);
+        }
+        bench.now = bench.now.plus_ms(forward_ms);
+        watch(&mut bench, None).map(|jump| jump.ahead_ms)
+    };
+    assert_eq!(run(10, YEAR_MS), None);
+    assert_eq!(run(0, 3 * YEAR_MS), Some(2 * YEAR_MS));
+    assert_eq!(run(HUB_CLOCK_DOUBT_MS / DAY_MS, YEAR_MS), Some(YEAR_MS));
 }
 
 #[test]

@@ -19,6 +19,7 @@ use super::{Console, Decided};
 use crate::{
     api::{
         Code, Error, Standing,
+        admin::GetTrustedTime,
         hub::{
             confirmations::{BadgeIssuer, Confirmation, GetRequester, ListConfirmations, SetConfirmation},
             console::GetCase,
@@ -53,7 +54,10 @@ impl Console<'_> {
             return Ok(());
         }
         if *review.due.get_or_insert_with(|| Instant::now() + FIRST_AFTER) <= Instant::now() {
-            if self.client.hosting().association().await?.is_some() {
+            // A badge that a wrong clock takes for expired would be revoked.
+            if self.client.hosting().association().await?.is_some()
+                && self.client.call(&GetTrustedTime {}).await?.is_settled()
+            {
                 if !review.has_adopted {
                     self.adopt_earlier().await?;
                     review.has_adopted = true;
@@ -122,6 +126,7 @@ impl Console<'_> {
     /// Tells holders of changes, and deletes the records of confirmations that have expired, were revoked or erased. One
     /// that the member roll continues stays while its pickup has no address.
     async fn still_valid(&self, all: Vec<Confirmation>) -> Result<Vec<Confirmation>, Error> {
+        let time = self.client.call(&GetTrustedTime {}).await?;
         let (office, mut valid) = (self.office().await?, Vec::new());
         for before in all {
             let row = match office.issuer().pickup_row(before.pickup).await {
@@ -143,7 +148,7 @@ impl Console<'_> {
                     is_suspended: row.standing == Some(Standing::Suspended),
                     ..before.clone()
                 })
-                .filter(|one| one.until.is_none_or(|until| now() < until));
+                .filter(|one| one.until.is_none_or(|until| !time.has_reached(until)));
             if kept.as_ref() != Some(&before) {
                 self.client.call(&SetConfirmation { pickup: before.pickup, kept: kept.clone() }).await?;
             }

@@ -219,6 +219,10 @@ impl Console<'_> {
         if !HubSettings::path(self.client.home()?).exists() {
             return Ok(());
         }
+        // A lease of the future would outrank those of the corrected clock.
+        if self.client.call(&crate::api::admin::GetTrustedTime {}).await?.ahead_ms() > 0 {
+            return Ok(());
+        }
         // A time that is too far ahead was set by a wrong clock.
         let is_due = |at: Timestamp| !(1..=FEED_EVERY_MS).contains(&at.since_ms(now()));
         if renewal.is_none_or(is_due) {

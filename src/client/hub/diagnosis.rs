@@ -2,7 +2,7 @@
 
 use std::{cmp::Ordering, collections::BTreeMap, io, time::Duration};
 
-use knackmesh_protocol::{limits::SERIES_MAX_MS, text::counted};
+use knackmesh_protocol::text::counted;
 use tokio::time::{Instant, timeout};
 
 use super::{Hubs, is_mail_address};
@@ -289,12 +289,9 @@ fn quotas(status: &HubStatus) -> CheckRow {
     }
 }
 
-/// An outage can explain a short jump.
 fn clock_jump(status: &HubStatus) -> Option<CheckRow> {
-    let jump = status.clock_jump?;
-    let state = if jump.ahead_ms > SERIES_MAX_MS { State::Wrong } else { State::Weak };
-    let hint = "if the clock is wrong, set it and have it kept right (NTP); the hub continues by itself";
-    Some(row("hub-clock", state, HubStatus::clock_notice(&jump), hint))
+    let hint = "if the clock is wrong, set it and have it kept right (NTP); if it is right, run `knack node confirm-clock`";
+    Some(row("hub-clock", State::Wrong, HubStatus::clock_notice(&status.clock_jump?), hint))
 }
 
 fn disk(home: &Home, status: &HubStatus) -> CheckRow {

@@ -14,10 +14,10 @@ use crate::{
     Client,
     api::{
         Error,
+        admin::GetTrustedTime,
         inquiry::{delivery::Tracking, retention::ApplicantMail},
         workspace::CloseConversations,
     },
-    clock::now,
     home::Home,
     hub_settings::HubSettings,
     language::{Language, Translate},
@@ -69,7 +69,7 @@ impl Hosting<'_> {
     pub async fn tidy(&self) -> Result<Vec<Hosted>, Error> {
         let mut open = Vec::new();
         for one in self.all().await? {
-            if !one.is_closed && self.deletion_due(&one).await.is_none_or(|due| now() <= due) {
+            if !one.is_closed && !self.has_moved_out(&one).await? {
                 open.push(one);
             // A restore brings back the name and the home of one that was closed after the backup.
             } else if !one.name.is_empty() || self.home_of(&one.id)?.dir().exists() {
@@ -77,6 +77,11 @@ impl Hosting<'_> {
             }
         }
         Ok(open)
+    }
+
+    async fn has_moved_out(&self, hosted: &Hosted) -> Result<bool, Error> {
+        let Some(due) = self.deletion_due(hosted).await else { return Ok(false) };
+        Ok(self.client.call(&GetTrustedTime {}).await?.has_reached(due))
     }
 
     /// When the hub deletes a paused workspace unasked: never, unless a backup was downloaded during the pause and the

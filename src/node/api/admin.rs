@@ -176,5 +176,9 @@ pub struct SendExtension {
 methods! {
     /// Asks a running node to shut down. Its loop answers, and then ends.
     Stop "node.stop" () -> () => |home, _| home.refuse_stop();
+    GetTrustedTime "node.trusted_time" {} -> knackmesh_protocol::hub::rules::TrustedTime where Computer
+        => |home, _| home.trusted_time().map_err(crate::api::Error::from);
+    /// The output is what the clock shows.
+    ConfirmClock "node.confirm_clock" {} -> Timestamp where Computer, WithoutIndex => |node, _| node.confirm_clock();
     SendExtension "send_extension" _ -> String => |node, p, sender| node.send_extension(p, sender).await;
 }

@@ -205,14 +205,15 @@ impl Node {
     }
 
     pub(super) fn tend_jobs(&mut self, _: TendJobs) -> Result<Activity, Error> {
-        let store = &self.own.store;
-        if !store.is_read_only() && store.saved_jobs().forget_expired(now())? {
+        let (store, time) = (&self.own.store, self.own.trusted_time()?);
+        if !store.is_read_only() && store.saved_jobs().forget_expired(time)? {
             store.flush_erased()?;
         }
         let (admitted, is_connected) = (self.job_news.admitted, self.nodes_reached() > 0);
         let open_jobs = store.saved_jobs().numbers(true)?;
         self.job_news.keep_only(&open_jobs);
-        let next_expiry = store.saved_jobs().next_expiry()?.filter(|_| !store.is_read_only());
+        let next_expiry =
+            store.saved_jobs().next_expiry()?.filter(|_| !store.is_read_only()).map(|at| time.on_clock(at));
         Ok(Activity { open_jobs, admitted, is_connected, next_expiry })
     }
 

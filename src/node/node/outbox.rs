@@ -176,6 +176,11 @@ impl Node {
 
     /// Gives up a parcel whose time is over. A searcher's has not failed if a hub took it: members send no read receipts.
     pub(super) fn expire_parcel(&mut self, number: u64, parcel: &Parcel) {
+        // It waits in the store until the clock is right.
+        if !self.own.trusted_time().is_ok_and(|time| time.has_reached(parcel.until)) {
+            self.post.waiting.remove(&number);
+            return;
+        }
         let store = &self.own.store;
         let drop_if_taken = || -> Result<(), StoreError> {
             let Some((inquiry, thread)) = store.inquiries.of_inquiry(parcel.inquiry)? else { return Ok(()) };

@@ -3,11 +3,13 @@
 use std::time::Duration;
 
 use futures::future::BoxFuture;
-use knackmesh_protocol::time::Timestamp;
+use knackmesh_protocol::{hub::rules::TrustedTime, time::Timestamp};
 use tokio::time::{Instant, timeout_at};
+use tracing::debug;
 
 use super::Node;
 use crate::{
+    api::Error,
     clock::{self, now},
     service::inquiry::erasure::SWEEP_INTERVAL,
     socket::Handle,
@@ -23,13 +25,21 @@ pub(super) struct Sweeps {
     due: Option<Instant>,
     /// The last sweep, by both clocks.
     last: (Timestamp, Instant),
+    /// How far the clock was ahead of the trusted time then, and whether it was settled.
+    doubt: (u64, bool),
 }
 
 impl Sweeps {
     /// Every request enforces retention first, so the many idle homes of a hub need not sweep as often.
     pub fn new(is_hosted: bool) -> Self {
         let interval = if is_hosted { 12 * SWEEP_INTERVAL } else { SWEEP_INTERVAL };
-        Sweeps { interval, poll: Box::pin(async {}), due: None, last: (now(), Instant::now()) }
+        Sweeps {
+            interval,
+            poll: Box::pin(async {}),
+            due: None,
+            last: (now(), Instant::now()),
+            doubt: (0, true),
+        }
     }
 
     pub fn schedule(&mut self) {
@@ -52,14 +62,42 @@ impl Node {
             handle.note_activity();
         }
         self.own.enforce_retention();
+        let time = self
+            .review_clock(sweeps, handle)
+            .inspect_err(|error| debug!(%error, "the clock was not reviewed"))
+            .ok();
         #[cfg(not(target_os = "wasi"))]
-        crate::store::expire_upgrade_backup(&self.own.home, now());
+        if let Some(time) = time {
+            crate::store::expire_upgrade_backup(&self.own.home, time);
+        }
         self.count_postings();
         self.tell_news();
         self.schedule_hub_check();
-        let retention = self.own.store.next_sweep().ok().flatten();
+        let retention =
+            self.own.store.next_sweep().ok().flatten().zip(time).map(|(at, time)| time.on_clock(at));
         sweeps.due =
             retention.and_then(|at| Instant::now().checked_add(at.until(now()).max(sweeps.interval)));
         sweeps.poll = Box::pin(clock::poll(sweeps.interval));
+    }
+
+    /// Wakes what has waited for the trusted time, and lets neighbours confirm the clock of a home that is no hub.
+    fn review_clock(&mut self, sweeps: &mut Sweeps, handle: &Handle) -> Result<TrustedTime, Error> {
+        let time = self.own.trusted_time()?;
+        let doubt = (time.ahead_ms(), time.is_settled());
+        let has_changed = std::mem::replace(&mut sweeps.doubt, doubt) != doubt;
+        if has_changed {
+            handle.note_activity();
+            self.own.has_posted = true;
+        }
+        if time.is_settled() || self.own.store.has_hub_clock(&self.own.home)? {
+            return Ok(time);
+        }
+        if has_changed {
+            self.peer.forget_clocks();
+        } else if self.peer.clock_difference().is_some_and(|clock| !clock.is_wrong()) {
+            let confirmed = self.own.store.confirm_clock().map_err(Error::from);
+            self.own.commit(confirmed)?;
+        }
+        Ok(time)
     }
 }

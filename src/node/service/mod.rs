@@ -3,6 +3,7 @@
 //! Each feature has a module of its noun, with methods on `OpenHome`.
 
 pub(crate) mod admin;
+mod clock;
 mod events;
 pub mod hiring;
 pub mod hub;

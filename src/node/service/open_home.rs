@@ -143,6 +143,7 @@ impl OpenHome {
         if !is_browser() && open.replacement()?.generation > open.former.len() {
             return Err(HomeError::KeyGone(home.replacements_file()).into());
         }
+        open.share_clock();
         open.open_log()?;
         if let Err(error) = open.migrate_directories() {
             tracing::warn!(%error, "the issuers of the hubs' directories were not updated");

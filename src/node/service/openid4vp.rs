@@ -2,6 +2,7 @@
 
 use knackmesh_protocol::{
     credential::Signer,
+    hub::rules::TrustedTime,
     jose::{Header, Jws},
     key::Algorithm,
     limits::{WALLET_ASK_TTL_MS, WALLET_ASKS_MAX},
@@ -87,10 +88,10 @@ impl OpenHome {
     }
 
     /// Deletes those whose time is over, with what holders presented. Returns when the next one's is.
-    pub(crate) fn erase_ended_asks(&self, at: Timestamp) -> Result<Option<Timestamp>, StoreError> {
+    pub(crate) fn erase_ended_asks(&self, time: TrustedTime) -> Result<Option<Timestamp>, StoreError> {
         let mut all = self.asks()?;
         let before = all.len();
-        all.retain(|ask| at < kept_until(ask));
+        all.retain(|ask| !time.has_reached(kept_until(ask)));
         if all.len() < before {
             self.store.put(
                 records::PRESENTATION_REQUESTS,

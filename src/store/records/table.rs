@@ -15,6 +15,7 @@ use knackmesh_protocol::{
     hub::{
         HubAddress,
         directory::{Blocklist, Directory},
+        rules::ClockRecord,
         series::{Leases, Tombstones},
     },
     id::{Id, NodeId},
@@ -176,6 +177,7 @@ records! {
         UNREACHED_APPLICANTS: Key = "unreached_applicants", WithHome, Internal, Keep;
         REPLIES_ANNOUNCED: Key<Timestamp> = "replies_announced", WithHome, Internal, Keep;
         RECENT_RECALLS: Key<Vec<(u64, Timestamp)>> = "recent_recalls", WithHome, Internal, Keep;
+        CLOCK: Key<ClockRecord> = "clock", WithHome, Internal, Keep;
         RETENTION_DUE: Key<Timestamp> = "retention_due", WithHome, Internal, Keep;
         ERASURES: Prefix<(Id, Erasure)> = "erasure/", By("dequeue_erasure"), Internal, Keep;
 

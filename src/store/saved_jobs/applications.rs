@@ -6,6 +6,7 @@ use std::collections::BTreeMap;
 
 use knackmesh_protocol::{
     decision::Decision,
+    hub::rules::TrustedTime,
     id::Id,
     interview::{Agreement, Step},
     key::PublicKey,
@@ -229,9 +230,14 @@ impl SavedJobs<'_> {
     }
 
     /// Deletes old ratings and notes on people who have no conversation, and are not among the `current` candidates.
-    pub fn tidy_applications(&self, job: u64, current: &[String], now: Timestamp) -> Result<(), StoreError> {
+    pub fn tidy_applications(
+        &self,
+        job: u64,
+        current: &[String],
+        time: TrustedTime,
+    ) -> Result<(), StoreError> {
         let mut old = self.applications(job, None)?.0;
-        old.retain(|_, one| !one.is_asked && one.at.plus_ms(CANDIDATE_MARK_TTL_MS) <= now);
+        old.retain(|_, one| !one.is_asked && time.has_reached(one.at.plus_ms(CANDIDATE_MARK_TTL_MS)));
         for view in current {
             if !old.is_empty() {
                 old.remove(&person(view));

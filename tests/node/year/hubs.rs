@@ -111,8 +111,9 @@ impl Association {
         union
     }
 
-    /// Starts the stopped hub at the addresses that it had.
+    /// Starts the stopped hub at the addresses that it had. Its operator confirms that it was off for that long.
     pub fn resume(&mut self) {
+        self.hub.json(&["node", "confirm-clock"]);
         self.hub.up_with(&[]);
         world::sleep(Duration::from_secs(2));
     }

@@ -167,6 +167,7 @@ fn an_hr_system_follows_an_applicant_from_her_application_to_her_erasure() {
 
     guild.hub.stop();
     world::advance(91);
+    guild.hub.json(&["node", "confirm-clock"]);
     guild.hub.up(&[]);
     settle();
     assert_eq!(hr.refusal(early), (410, json!("cursor_expired")));
@@ -174,6 +175,7 @@ fn an_hr_system_follows_an_applicant_from_her_application_to_her_erasure() {
 
     guild.hub.stop();
     world::advance(309);
+    guild.hub.json(&["node", "confirm-clock"]);
     guild.hub.up(&[]);
     settle();
     assert_eq!(hr.news(), ["conversation.erased"]);

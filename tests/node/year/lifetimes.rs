@@ -68,6 +68,7 @@ impl Association {
     fn skip_to(&mut self, day: u32) {
         self.hub.stop();
         wait_for(day);
+        self.hub.json(&["node", "confirm-clock"]);
         self.hub.up(&[]);
     }
 }

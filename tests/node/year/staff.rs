@@ -236,7 +236,6 @@ fn a_consent_that_is_not_renewed_ends_after_a_year_and_its_list_is_deleted() {
     }
     assert_eq!(row(&guild, WIRING), "5-9 [0, 0, 0, 5, 0]");
 
-    // After this outage the hub distrusts its clock for 30 days, which end before the reminders are due.
     guild.hub.stop();
     world::advance(311);
     guild.resume();

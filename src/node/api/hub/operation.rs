@@ -103,10 +103,10 @@ impl HubStatus {
     #[doc(hidden)]
     pub fn clock_notice(jump: &ClockJump) -> String {
         format!(
-            "the clock jumped {} days ahead, or the hub was off for that long; nothing is deleted because of it until \
-             a neighbour confirms the time, or until {}",
-            jump.ahead_ms / 86_400_000,
-            jump.until.to_rfc3339_seconds()
+            "the clock jumped {} days ahead, to {}, or the hub was off for that long; nothing is deleted by the new time \
+             until a neighbour or `knack node confirm-clock` confirms it",
+            jump.ahead_ms.saturating_add(43_200_000) / 86_400_000,
+            jump.to.to_rfc3339_seconds()
         )
     }
 }

@@ -2,7 +2,7 @@
 
 use knackmesh_protocol::{
     advert,
-    hub::request::Denial,
+    hub::{request::Denial, rules::TrustedTime},
     id::Id,
     key::{PublicKey, SecretKey},
     limits::{ADVERT_TEXT_BYTES_MAX, LEASE_MAX_MS, NOTICE_URL_BYTES_MAX},
@@ -48,8 +48,8 @@ impl Content {
         Details::split(self.posting.page().unwrap_or_default()).1
     }
 
-    fn is_expired(&self) -> bool {
-        self.details().end().is_some_and(|end| end <= now())
+    fn is_expired(&self, time: TrustedTime) -> bool {
+        self.details().end().is_some_and(|end| time.has_reached(end))
     }
 }
 
@@ -92,14 +92,16 @@ impl Node {
         &mut self,
         draft: OutsideDraft,
     ) -> Result<Result<PublicKey, SkipReason>, Error> {
+        self.own.require_trusted_clock()?;
         let (origin, id) = (draft.origin.clone(), draft.origin.id);
         if self.is_source_retired(&source_of(&origin))? {
             return Ok(Err(SkipReason::Removed));
         }
         let earlier: Option<Content> = self.own.store.get(&CONTENTS.at(id))?;
         let posted = earlier.and_then(|content| content.details().posted).unwrap_or_else(now);
+        let time = self.own.trusted_time()?;
         let content = match self.outside_content(draft, posted) {
-            Ok(content) if content.is_expired() => {
+            Ok(content) if content.is_expired(time) => {
                 return self.close_outside_job(id).map(|()| Err(SkipReason::Expired));
             }
             Ok(content) => content,
@@ -119,7 +121,8 @@ impl Node {
         let origin: Option<JobOrigin> = self.own.store.get(&ORIGINS.at(id))?;
         let content: Option<Content> = self.own.store.get(&CONTENTS.at(id))?;
         let Some((origin, content)) = origin.zip(content) else { return Ok(()) };
-        if content.is_expired() || self.is_source_retired(&source_of(&origin))? {
+        let time = self.own.trusted_time()?;
+        if content.is_expired(time) || self.is_source_retired(&source_of(&origin))? {
             return self.close_outside_job(id);
         }
         let is_due = |ends: Timestamp| {

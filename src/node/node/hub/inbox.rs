@@ -85,7 +85,7 @@ impl Node {
         match params.inquiry {
             Some(inquiry) => _ = self.own.touched.insert(inquiry),
             None => {
-                self.own.store.inquiries.tidy_routes(now())?;
+                self.own.store.inquiries.tidy_routes(self.own.trusted_time()?.get())?;
                 self.own.has_posted = true;
             }
         }

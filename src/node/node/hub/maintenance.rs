@@ -9,12 +9,13 @@ use knackmesh_protocol::{
     },
     key::PublicKey,
     limits::ADDRESSES_MAX,
+    time::Timestamp,
 };
 use tokio::time::Instant;
 use tracing::{debug, info};
 
 use crate::{
-    api::{Error, hub::operation::HubStatus},
+    api::{Error, Exit, hub::operation::HubStatus},
     clock::now,
     network::{self, Audience},
     node::Node,
@@ -131,7 +132,23 @@ impl Node {
                 self.reload_withdrawals();
             }
         }
+        self.own.share_clock();
         decision.saved
+    }
+
+    /// The owner says that the clock is right. Returns what it shows.
+    pub(in crate::node) fn confirm_clock(&mut self) -> Result<Timestamp, Error> {
+        if self.own.home.host().is_some() {
+            let hint = "run the command in the hub's home";
+            return Err(Error::new(Exit::Refused, "a workspace keeps the time of its hub", hint));
+        }
+        if self.own.store.has_hub_clock(&self.own.home)? {
+            let (server, store) = self.operated_hub()?;
+            server.transact(store, |hub, table| hub.confirm_clock(table, now()))?;
+            self.own.store.share_clock(&self.own.home)?;
+        }
+        self.own.store.confirm_clock()?;
+        Ok(now())
     }
 
     fn expire_rows(&mut self) -> Result<(), StorageError> {

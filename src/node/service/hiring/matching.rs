@@ -155,7 +155,7 @@ impl OpenHome {
         record.is_partial = is_partial.unwrap_or(record.is_partial);
         self.put_record(number, &record)?;
         if !pipeline.applications.is_empty() {
-            jobs.tidy_applications(number, &pipeline.open_views(), at)?;
+            jobs.tidy_applications(number, &pipeline.open_views(), self.trusted_time()?)?;
         }
         recorded.has_new =
             jobs.set_matches(number, &matches, at, self.home.config()?.page.webhook.is_some())?;

@@ -9,6 +9,7 @@ use std::{
 };
 
 use knackmesh_protocol::{
+    hub::rules::TrustedTime,
     id::Id,
     key::{Did, PublicKey},
     recall::Recall,
@@ -179,14 +180,15 @@ impl OpenHome {
     /// Erases what is past its retention period. If the disk refuses, the next call tries again.
     pub(crate) fn enforce_retention(&mut self) {
         if !self.store.is_read_only()
-            && let Err(error) = self.sweep(now())
+            && let Err(error) = self.store.watch_clock(&self.home).and_then(|time| self.sweep(time))
         {
             warn!(%error, "data past its retention period is not erased yet");
             self.store.undo();
         }
     }
 
-    fn sweep(&mut self, at: Timestamp) -> Result<(), StoreError> {
+    fn sweep(&mut self, time: TrustedTime) -> Result<(), StoreError> {
+        let at = time.get();
         let is_later = |next: Option<Timestamp>| next.is_none_or(|next| at < next);
         if self
             .erasures
@@ -203,17 +205,18 @@ impl OpenHome {
         }
         // It stays due until the write-ahead log is truncated, in case the process is killed in between.
         self.store.schedule_sweep(Timestamp::EPOCH)?;
+        self.store.record_clock()?;
         let mut erasure = Erasure { at, ..Erasure::default() };
         let mut next = kept_until(at, 1);
-        next = self.erase_ended_asks(at)?.map_or(next, |end| end.min(next));
+        next = self.erase_ended_asks(time)?.map_or(next, |end| end.min(next));
         let mut expiring = Vec::new();
         for (number, thread) in self.store.inquiries.all(true)? {
             let Some(end) = self.store.inquiries.retention_end(number, &thread)? else { continue };
-            let (thread, due) = self.close_if_due(number, thread, end)?;
+            let (thread, due) = self.close_if_due(number, thread, end, time)?;
             if at < end {
                 next = next.min(due);
                 expiring.extend(
-                    (Retention::warning_at(end) <= now() && thread.acceptance().is_some()).then_some(number),
+                    (Retention::warning_at(end) <= at && thread.acceptance().is_some()).then_some(number),
                 );
                 continue;
             }

@@ -2,6 +2,7 @@
 
 use knackmesh_protocol::{
     decision::Decision,
+    hub::rules::TrustedTime,
     key::PublicKey,
     letter::Tidings,
     limits::{RETENTION_CLOSING_MS, RETENTION_DAYS_MAX},
@@ -155,9 +156,10 @@ impl OpenHome {
         number: u64,
         thread: Thread,
         end: Timestamp,
+        time: TrustedTime,
     ) -> Result<(Thread, Timestamp), StoreError> {
         let (warning, closing) = (Retention::warning_at(end), end.minus_ms(RETENTION_CLOSING_MS));
-        if let Some(next) = [warning, closing].into_iter().find(|at| now() < *at) {
+        if let Some(next) = [warning, closing].into_iter().find(|at| !time.has_reached(*at)) {
             return Ok((thread, next));
         }
         let is_about_job = self.store.inquiries.journal(number)?.keep_days.is_some()

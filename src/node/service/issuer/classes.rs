@@ -239,9 +239,9 @@ impl OpenHome {
 
     /// Results are deleted once their codes have expired.
     pub(crate) fn record_results(&mut self, results: &[NewResult]) -> Result<Vec<ResultReceipt>, Error> {
-        let mut known = BTreeMap::new();
+        let (time, mut known) = (self.trusted_time()?, BTreeMap::new());
         for (key, record) in self.store.settings_under(STUDENTS)? {
-            if record.result().is_some() && now().since_ms(record.changed) > PICKUP_CODE_TTL_MAX_MS {
+            if record.result().is_some() && time.get().since_ms(record.changed) > PICKUP_CODE_TTL_MAX_MS {
                 self.store.remove(&STUDENTS.at(key))?;
             } else {
                 known.insert(record.id(&key), (key, record));

@@ -95,9 +95,9 @@ impl OpenHome {
 
     /// Deletes those that are too old, or no longer true.
     pub(crate) fn due_notices(&self) -> Result<Vec<(String, Notice)>, Error> {
-        let mut due = Vec::new();
+        let (time, mut due) = (self.trusted_time()?, Vec::new());
         for (key, queued) in self.store.settings_between(OUTBOX, "", "~", LISTED_MAX)? {
-            let is_recent = now().since_ms(queued.at) < ISSUER_NOTICE_TTL_MS;
+            let is_recent = time.get().since_ms(queued.at) < ISSUER_NOTICE_TTL_MS;
             match self.notice_of(queued)?.filter(|_| is_recent) {
                 Some(notice) => due.push((key, notice)),
                 None => self.store.remove(&OUTBOX.at(&key))?,

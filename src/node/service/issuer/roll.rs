@@ -97,6 +97,7 @@ impl OpenHome {
         &mut self,
         WriteRoll { subject, revision, terms, members }: WriteRoll,
     ) -> Result<(), Error> {
+        self.require_trusted_clock()?;
         if self.store.get(records::ROLL_REVISION)?.unwrap_or(0_u64) != revision {
             let message = "the member roll has changed since this preview";
             return Err(
@@ -145,19 +146,21 @@ impl OpenHome {
                 && (pickup.email.is_empty()
                     || roll.of_address(&pickup.email)?.iter().any(|newer| newer.subject == record.subject));
             if !is_over {
-                roll.put(&record, Some(now()))?;
+                roll.put(&record, Some(self.trusted_time()?.get()))?;
             }
         }
         Ok(())
     }
 
     pub(crate) fn reconcile_roll(&mut self) -> Result<Option<Timestamp>, Error> {
-        let (at, next) = (now(), self.store.roll().next_due()?);
-        if next.is_none_or(|next| at < next) {
-            return Ok(next);
+        let time = self.trusted_time()?;
+        self.store.roll().recall_current(time)?;
+        let next = self.store.roll().next_due()?;
+        if next.is_none_or(|next| !time.has_reached(next)) {
+            return Ok(next.map(|next| time.on_clock(next)));
         }
-        for mut record in self.store.roll().due(at, ISSUE_AT_ONCE_MAX)? {
-            let is_current = at < record.member.lapses;
+        for mut record in self.store.roll().due(time, ISSUE_AT_ONCE_MAX)? {
+            let is_current = !time.has_reached(record.member.lapses);
             match record.pickup.map(|number| self.pickup_record(number)).transpose()? {
                 Some(pickup) => match self.hold_of(&pickup)? {
                     Some(Hold::Revoked) => {}
@@ -182,7 +185,7 @@ impl OpenHome {
             }
             self.store.roll().put(&record, is_current.then_some(record.member.lapses))?;
         }
-        Ok(self.store.roll().next_due()?)
+        Ok(self.store.roll().next_due()?.map(|next| time.on_clock(next)))
     }
 
     fn end_confirmation(&mut self, pickup: &PickupRecord) -> Result<(), Error> {
@@ -259,7 +262,7 @@ impl OpenHome {
                 ("the member roll does not confirm this person now", "upload a list that does");
             return Err(Error::new(Exit::Refused, message, hint).with_code(Code::ROLL_LAPSED));
         }
-        Ok(roll.put(&RollRecord { has_suspended: false, ..record }, Some(now()))?)
+        Ok(roll.put(&RollRecord { has_suspended: false, ..record }, Some(self.trusted_time()?.get()))?)
     }
 }
 

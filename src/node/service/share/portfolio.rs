@@ -37,7 +37,7 @@ fn audience(record: &ShareRecord) -> String {
 impl OpenHome {
     pub(crate) async fn create_portfolio(&mut self, draft: PortfolioDraft) -> Result<Portfolio, Error> {
         check(&draft)?;
-        self.store.shares().expire(now())?;
+        self.store.shares().expire(self.trusted_time()?)?;
         if self.store.shares().portfolios(now())?.len() >= PORTFOLIOS_MAX {
             return Err(invalid(format!("this home has {PORTFOLIOS_MAX} portfolios"), "end some of them"));
         }

@@ -137,9 +137,9 @@ impl OpenHome {
     }
 
     pub(crate) fn erase_expired_staff(&mut self) -> Result<(), Error> {
-        let mut erased = Vec::new();
+        let (time, mut erased) = (self.trusted_time()?, Vec::new());
         for (name, held) in self.store.settings_under(CONSENTS)? {
-            if held.kept_until <= now() || held.key != self.identity.root.public() {
+            if time.has_reached(held.kept_until) || held.key != self.identity.root.public() {
                 let mut settings = self.staff_settings()?;
                 settings.bytes = settings.bytes.saturating_sub(held.bytes());
                 self.store.put(SETTINGS, &settings)?;

@@ -121,7 +121,7 @@ impl OpenHome {
     }
 
     fn build_map(&mut self, organisation: Option<&Did>) -> Result<String, Error> {
-        self.store.teams.tidy(now())?;
+        self.store.teams.tidy(self.trusted_time()?.get())?;
         let (mut own, at) = self.own_survey(organisation)?;
         let one = &mut own[at];
         let surveys = self.counted(&one.organisation)?;

@@ -96,7 +96,8 @@ impl OpenHome {
         if activity.action == "tokens" {
             self.store.expedite();
         }
-        self.store.remove_between(ACTIVITY, "", &activity_row(now().minus_ms(WORKSPACE_ACTIVITY_TTL_MS)))?;
+        let oldest = self.trusted_time()?.get().minus_ms(WORKSPACE_ACTIVITY_TTL_MS);
+        self.store.remove_between(ACTIVITY, "", &activity_row(oldest))?;
         self.store.put(
             &ACTIVITY.at(format!("{}-{:08x}", activity_row(activity.at), self.store.changes())),
             activity,
