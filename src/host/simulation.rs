@@ -35,6 +35,7 @@ struct Shared {
     streams: Mutex<BTreeMap<&'static str, blake3::OutputReader>>,
     parts: Mutex<BTreeMap<TypeId, Box<dyn Any + Send>>>,
     outside_changes: watch::Sender<()>,
+    clock_error_ms: std::sync::atomic::AtomicI64,
 }
 
 /// Takes the thread out of the simulation when it is dropped.
@@ -58,7 +59,7 @@ impl Simulation {
 
     /// The same for a phone. Like a browser's worker, it has a runtime of its own, which its requests block.
     pub fn browser(&self, runtime: &Handle) -> Self {
-        let origin = (self.now(), instant(runtime));
+        let origin = (self.true_time(), instant(runtime));
         Simulation { runtime: runtime.clone(), origin, is_browser: true, shared: self.shared.clone() }
     }
 
@@ -75,6 +76,17 @@ impl Simulation {
     }
 
     pub fn now(&self) -> Timestamp {
+        let error_ms = self.shared.clock_error_ms.load(std::sync::atomic::Ordering::Relaxed);
+        Timestamp::from_unix_ms(self.true_time().unix_ms().saturating_add_signed(error_ms))
+    }
+
+    /// Makes the wall clock of all nodes that much too late or too early. Timers stay.
+    pub fn set_clock_error(&self, ahead_ms: i64) {
+        self.shared.clock_error_ms.store(ahead_ms, std::sync::atomic::Ordering::Relaxed);
+        self.note_outside_change();
+    }
+
+    fn true_time(&self) -> Timestamp {
         self.origin.0.plus_ms((instant(&self.runtime) - self.origin.1).as_millis() as u64)
     }
 

@@ -12,6 +12,7 @@ mod bars;
 mod board;
 mod browser;
 mod checklist;
+mod clock;
 mod closing;
 mod devices;
 mod entrance;

@@ -42,7 +42,7 @@ impl Log {
     }
 }
 
-fn healthz() -> (u16, String) {
+pub fn healthz() -> (u16, String) {
     let request = Request::get("https://localhost:8443/healthz").header("accept", "text/html");
     let response = world::request(request.body(Vec::new()).expect("a request"));
     (response.status().as_u16(), String::from_utf8_lossy(response.body()).into_owned())
