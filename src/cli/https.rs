@@ -2,7 +2,11 @@
 
 use std::{net::SocketAddr, path::PathBuf};
 
-use crate::{api::hub::site::CertificateSource, client::issuer::openid4vci::WalletSetUp, mail::MailSettings};
+use crate::{
+    api::{Error, hub::site::CertificateSource},
+    client::issuer::openid4vci::WalletSetUp,
+    mail::MailSettings,
+};
 
 #[derive(Debug, clap::Args)]
 pub(super) struct HttpsOptions {
@@ -78,6 +82,10 @@ pub(super) struct MailOptions {
     #[arg(long, value_name = "ADDRESS", requires = "smtp")]
     mail_from: Option<String>,
 
+    /// A file with the password of the relay's user [default: ask for it]
+    #[arg(long, value_name = "FILE", requires = "smtp", conflicts_with = "smtp_token_command")]
+    smtp_password_file: Option<PathBuf>,
+
     /// The authority of the relay's certificate, in PEM, if the system does not know it
     #[arg(long, value_name = "FILE", requires = "smtp")]
     smtp_ca: Option<PathBuf>,
@@ -88,9 +96,10 @@ pub(super) struct MailOptions {
 }
 
 impl MailOptions {
-    pub fn settings(self) -> Option<MailSettings> {
-        let mut mail = MailSettings::smtp(self.smtp?, self.mail_from?);
-        mail.ca = self.smtp_ca.map(|file| std::path::absolute(&file).unwrap_or(file));
-        Some(mail.with_token_command(self.smtp_token_command.as_deref()))
+    pub fn settings(self) -> Result<Option<MailSettings>, Error> {
+        let Some((url, from)) = self.smtp.zip(self.mail_from) else { return Ok(None) };
+        let mut mail = MailSettings::smtp(url, from).with_token_command(self.smtp_token_command.as_deref());
+        mail.ca = self.smtp_ca;
+        crate::secret::relay_password(mail, self.smtp_password_file.as_deref()).map(Some)
     }
 }

@@ -74,17 +74,20 @@ enum Action {
     /// Exits with 6 while some are queued, which a running node tries again, and with 5 if the relay refused some.
     #[command(after_help = "\
 Examples:
-  knack issuer pickup send --batch 2026 --smtp smtps://USER:PASSWORD@HOST --from office@school.example
+  knack issuer pickup send --batch 2026 --smtp smtps://USER@HOST --from office@school.example
   knack issuer pickup send --again --number 3")]
     Send {
         #[command(flatten)]
         which: Which,
-        /// The relay, which is saved: smtps://USER:PASSWORD@HOST, smtp://USER:PASSWORD@HOST?tls=required, or smtp://localhost
+        /// The relay, which is saved: smtps://USER@HOST, smtp://USER@HOST?tls=required, or smtp://localhost
         #[arg(long, value_name = "URL", requires = "from")]
         smtp: Option<String>,
         /// The sender's address, which is saved
         #[arg(long, value_name = "ADDRESS", requires = "smtp")]
         from: Option<String>,
+        /// A file with the password of the relay's user [default: ask for it]
+        #[arg(long, value_name = "FILE", requires = "smtp", conflicts_with = "smtp_token_command")]
+        smtp_password_file: Option<PathBuf>,
         /// A command that prints an OAuth access token, which replaces the relay's password; it is saved
         #[arg(long, value_name = "COMMAND", requires = "smtp")]
         smtp_token_command: Option<String>,
@@ -212,13 +215,21 @@ impl Args {
                 });
                 advise(&client, &pickups, screen).await?;
             }
-            Action::Send { which, smtp, from, smtp_token_command, number, again, language } => {
+            Action::Send {
+                which,
+                smtp,
+                from,
+                smtp_password_file,
+                smtp_token_command,
+                number,
+                again,
+                language,
+            } => {
                 if let Some((url, from)) = smtp.zip(from) {
-                    issuer
-                        .set_relay(Some(
-                            MailSettings::smtp(url, from).with_token_command(smtp_token_command.as_deref()),
-                        ))
-                        .await?;
+                    let relay =
+                        MailSettings::smtp(url, from).with_token_command(smtp_token_command.as_deref());
+                    let relay = crate::secret::relay_password(relay, smtp_password_file.as_deref())?;
+                    issuer.set_relay(Some(relay)).await?;
                 }
                 return send(&client, &which.filter(), number, language, again, screen).await;
             }

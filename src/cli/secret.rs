@@ -12,6 +12,7 @@ use knackmesh_protocol::key::SecretKey;
 use crate::{
     api::{Error, Exit},
     files::encoding,
+    mail::MailSettings,
     system,
 };
 
@@ -21,7 +22,7 @@ pub(super) const VARIABLE: &str = "KNACK_PASSPHRASE";
 /// The passphrase in `file`, in the environment, or as it is typed: twice, where it is `new`.
 pub(super) fn passphrase(file: Option<&Path>, new: bool) -> Result<String, Error> {
     let phrase = match (file, std::env::var(VARIABLE)) {
-        (Some(file), _) => first_line(file)?,
+        (Some(file), _) => first_line(file, "passphrase")?,
         (None, Ok(phrase)) if !phrase.is_empty() => phrase,
         _ => {
             let phrase = typed("passphrase: ")?;
@@ -34,9 +35,26 @@ pub(super) fn passphrase(file: Option<&Path>, new: bool) -> Result<String, Error
     Ok(phrase)
 }
 
-fn first_line(file: &Path) -> Result<String, Error> {
+/// The settings with the relay's password from `file`, or as it is typed if the relay's user has none.
+pub(super) fn relay_password(mail: MailSettings, file: Option<&Path>) -> Result<MailSettings, Error> {
+    let hint = "write the relay as smtps://USER@HOST, and give the password with --smtp-password-file";
+    let password = match file {
+        Some(file) => first_line(file, "password")?,
+        None if mail.lacks_password() => system::read_secret("the relay's password: ").map_err(|_| {
+            Error::new(Exit::Usage, "there is no terminal to ask for the relay's password", hint)
+        })?,
+        None => return Ok(mail),
+    };
+    mail.with_password(&password).map_err(|e| Error::new(Exit::Usage, e.to_string(), hint))
+}
+
+fn first_line(file: &Path, secret: &str) -> Result<String, Error> {
     let refuse = |why: &str| {
-        Error::new(Exit::Usage, format!("{}: {why}", file.display()), "name a file with the passphrase")
+        Error::new(
+            Exit::Usage,
+            format!("{}: {why}", file.display()),
+            format!("name a file with the {secret}"),
+        )
     };
     let text = String::from_utf8(fs::read(file).map_err(|e| refuse(&e.to_string()))?).or_else(|other| {
         // A guessed code page could seal the backup with letters that nobody typed.

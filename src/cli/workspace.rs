@@ -24,7 +24,7 @@ use crate::{
 #[command(after_help = "\
 Examples:
   knack workspace set-up hiring.example.org --owner marta@example.org
-  knack workspace set-up hiring.example.org --smtp smtps://USER:PASSWORD@mail.example --mail-from jobs@example.org
+  knack workspace set-up hiring.example.org --smtp smtps://USER@mail.example --mail-from jobs@example.org
   knack workspace set-up hiring.example.org --behind-proxy")]
 pub struct SetUp {
     /// A domain that points to this machine, with :PORT unless HTTPS is on port 443
@@ -47,7 +47,7 @@ impl SetUp {
         let options = OwnServer {
             domain: self.domain,
             owner: self.owner,
-            mail: self.mail.settings(),
+            mail: self.mail.settings()?,
             listen: self.https.listen,
             certificate: self.https.certificate(),
             program: crate::system::installed_program().ok(),
@@ -74,6 +74,9 @@ impl SetUp {
                     "start it with `knack up`, or install {} as a service",
                     report.service_file
                 )),
+            }
+            if let Some(file) = crate::client::hub::systemd::environment_file(&report.service_file) {
+                screen.say(&format!("the service also needs {file} in /etc/systemd/system/, with mode 600"));
             }
         });
         Ok(ExitCode::SUCCESS)

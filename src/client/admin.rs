@@ -209,7 +209,7 @@ impl Admin<'_> {
     }
 
     /// A client that asks the running node alone.
-    fn node(&self) -> Result<Client, Error> {
+    pub(crate) fn node(&self) -> Result<Client, Error> {
         Ok(match self.client.connection {
             Connection::Home(_) => Client::of_socket(self.client.home()?),
             Connection::Node(_) | Connection::Socket(_) => self.client.clone(),

@@ -34,8 +34,10 @@ mod syndication;
 pub mod systemd;
 pub(crate) mod transport;
 mod trends;
+mod unit;
 
-pub(crate) use self::set_up::{Origin, is_mail_address, plan_https, write_service};
+pub(crate) use self::set_up::{Origin, is_mail_address, plan_https};
+pub(crate) use self::unit::write_service;
 use super::Client;
 pub use crate::api::hub::{
     employer::JoinedHub,

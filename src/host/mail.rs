@@ -3,17 +3,12 @@
 mod mailer;
 mod message;
 mod outbox;
+mod program;
 #[cfg_attr(target_os = "wasi", path = "mail/no_relay.rs")]
 mod relay;
 
-use std::{
-    io::{self, Write},
-    path::PathBuf,
-    process::{Child, Command, ExitStatus, Stdio},
-    time::{Duration, Instant},
-};
+use std::path::{self, PathBuf};
 
-use knackmesh_protocol::limits::MAIL_DATA_TIMEOUT_MS;
 use lettre::Address;
 use rustls::pki_types::CertificateDer;
 use serde::{Deserialize, Serialize};
@@ -27,17 +22,8 @@ pub use self::{
 };
 use crate::{certificates, fetch::system_authorities};
 
-/// Between two looks at whether a command has ended.
-const COMMAND_POLL: Duration = Duration::from_millis(20);
-
-/// How long the command that prints a token may take.
-const TOKEN_TIMEOUT: Duration = Duration::from_secs(60);
-
 /// What to do about [`MailError::NeedsToken`].
 pub const TOKEN_HINT: &str = "leave the password out of the relay's URL, and add --smtp-token-command with a program that prints an OAuth access token";
-
-/// How `sendmail` says that the user or the host is unknown (`sysexits.h`).
-const UNKNOWN_ADDRESS_EXITS: [i32; 2] = [67, 68];
 
 /// What `hub.toml` says under `[mail]`.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -91,6 +77,12 @@ pub enum MailError {
     /// It takes no message now, whoever the recipient is.
     #[error("the mail relay is busy: {0}")]
     Busy(String),
+    /// It defers every recipient outside its own domains, as Postfix does for a client that it does not know.
+    #[error("the mail relay takes e-mails only for its own domains: {0}")]
+    OwnDomainsOnly(String),
+    /// It hangs, or ends with a status that blames neither the recipient nor the message.
+    #[error("the mail command failed: {0}")]
+    Command(String),
     #[error("the e-mail expired before the mail relay took it")]
     Expired,
 }
@@ -98,8 +90,20 @@ pub enum MailError {
 impl MailError {
     /// Whether the relay lacks the message, and a later attempt may succeed.
     pub fn is_temporary(&self) -> bool {
-        use MailError::{Account, Busy, Deferred, NeedsToken, Settings, Unreachable};
-        matches!(self, Settings(_) | Account(_) | NeedsToken(_) | Deferred(_) | Unreachable(_) | Busy(_))
+        use MailError::{
+            Account, Busy, Command, Deferred, NeedsToken, OwnDomainsOnly, Settings, Unreachable,
+        };
+        matches!(
+            self,
+            Settings(_)
+                | Account(_)
+                | NeedsToken(_)
+                | Deferred(_)
+                | Unreachable(_)
+                | Busy(_)
+                | OwnDomainsOnly(_)
+                | Command(_)
+        )
     }
 }
 
@@ -123,12 +127,66 @@ impl MailSettings {
         MailSettings { token_command: line.map(words).unwrap_or_default(), ..self }
     }
 
+    /// Whether the relay's URL names a user, who has neither a password nor a token command.
+    #[doc(hidden)]
+    pub fn lacks_password(&self) -> bool {
+        let login = self.smtp.as_deref().and_then(login_of);
+        self.token_command.is_empty() && login.is_some_and(|login| !login.is_empty() && !login.contains(':'))
+    }
+
+    /// The same with the password of the URL's user, which may have any character.
+    #[doc(hidden)]
+    pub fn with_password(self, password: &str) -> Result<Self, MailError> {
+        let parts =
+            self.smtp.as_deref().filter(|_| self.lacks_password()).and_then(|url| url.rsplit_once('@'));
+        let Some((user, host)) = parts else {
+            return Err(MailError::Settings("for this password, write the relay as USER@HOST".to_owned()));
+        };
+        if password.is_empty() {
+            return Err(MailError::Settings("the relay's password is empty".to_owned()));
+        }
+        let smtp = Some(format!("{user}:{}@{host}", escaped(password)));
+        Ok(MailSettings { smtp, ..self })
+    }
+
+    /// The same with full paths, since a service has another folder and another `PATH`.
+    #[doc(hidden)]
+    pub fn with_full_paths(mut self) -> Result<Self, MailError> {
+        if let Some(ca) = &mut self.ca {
+            *ca = path::absolute(&ca).map_err(|e| MailError::Settings(format!("`ca`: {e}")))?;
+        }
+        for name in self.command.first_mut().into_iter().chain(self.token_command.first_mut()) {
+            *name = program::locate(name)?.display().to_string();
+        }
+        Ok(self)
+    }
+
+    #[doc(hidden)]
+    pub fn runs_programs(&self) -> bool {
+        self.programs().next().is_some()
+    }
+
+    /// A program that runs as another user or group, which a service does not allow.
+    #[doc(hidden)]
+    pub fn privileged_program(&self) -> Option<PathBuf> {
+        self.programs().find(|file| program::is_privileged(file))
+    }
+
+    /// The group with which a service can send through Postfix's `sendmail`, if that is the command.
+    #[doc(hidden)]
+    pub fn postfix_group(&self) -> Option<u32> {
+        self.programs().find_map(|file| program::postfix_group(&file))
+    }
+
+    fn programs(&self) -> impl Iterator<Item = PathBuf> {
+        self.command.first().into_iter().chain(self.token_command.first()).map(PathBuf::from)
+    }
+
     /// The relay `HOST` or `HOST:PORT`, with the encryption that is usual for its port. `user` may be empty.
     #[doc(hidden)]
     pub fn of_server(server: &str, user: &str, password: &str, from: String) -> Self {
-        let encoded = |text| percent_encoding::utf8_percent_encode(text, percent_encoding::NON_ALPHANUMERIC);
         let login =
-            if user.is_empty() { String::new() } else { format!("{}:{}@", encoded(user), encoded(password)) };
+            if user.is_empty() { String::new() } else { format!("{}:{}@", escaped(user), escaped(password)) };
         let is_local = ["localhost", "127.0.0.1"].contains(&server.split(':').next().unwrap_or_default());
         let (scheme, query) = match server.rsplit_once(':') {
             Some((_, "465")) => ("smtps", ""),
@@ -179,54 +237,15 @@ impl MailSettings {
             _ => Err(MailError::Settings("set either `smtp` or `command`".to_owned())),
         }
     }
-
-    /// The recipient is in the message alone, never among the arguments.
-    fn pipe(&self, message: &[u8]) -> Result<(), MailError> {
-        let [program, arguments @ ..] = self.command.as_slice() else {
-            return Err(MailError::Settings("`command` is empty".to_owned()));
-        };
-        let failed = |e: io::Error| MailError::Unreachable(format!("{program}: {e}"));
-        let mut child = Command::new(program)
-            .args(arguments)
-            .stdin(Stdio::piped())
-            .stdout(Stdio::null())
-            .spawn()
-            .map_err(failed)?;
-        let written = child.stdin.take().map_or(Ok(()), |mut input| input.write_all(message));
-        let status = wait(&mut child, Duration::from_millis(MAIL_DATA_TIMEOUT_MS)).map_err(failed)?;
-        match status.code() {
-            Some(0) => written.map_err(failed),
-            Some(code) if UNKNOWN_ADDRESS_EXITS.contains(&code) => {
-                Err(MailError::Address(format!("{program}: {status}")))
-            }
-            _ => Err(MailError::Deferred(format!("{program}: {status}"))),
-        }
-    }
 }
 
-fn wait(child: &mut Child, timeout: Duration) -> io::Result<ExitStatus> {
-    let end = Instant::now() + timeout;
-    while child.try_wait()?.is_none() {
-        if Instant::now() >= end {
-            child.kill()?;
-        }
-        std::thread::sleep(COMMAND_POLL);
-    }
-    child.wait()
+/// What a URL has between its scheme and its host, as it was written.
+fn login_of(url: &str) -> Option<&str> {
+    Some(url.split_once("://")?.1.rsplit_once('@')?.0)
 }
 
-/// What a command prints.
-#[cfg_attr(target_os = "wasi", allow(dead_code))]
-fn token(program: &str, arguments: &[String]) -> Result<String, MailError> {
-    let run = || {
-        let mut child =
-            Command::new(program).args(arguments).stdin(Stdio::null()).stdout(Stdio::piped()).spawn()?;
-        let status = wait(&mut child, TOKEN_TIMEOUT)?;
-        let printed = child.stdout.take().filter(|_| status.success()).map(io::read_to_string).transpose()?;
-        let token = printed.map(|text| text.trim().to_owned()).filter(|token| !token.is_empty());
-        token.ok_or_else(|| io::Error::other(format!("it printed no token ({status})")))
-    };
-    run().map_err(|e| MailError::Account(format!("{program}: {e}")))
+fn escaped(text: &str) -> String {
+    percent_encoding::utf8_percent_encode(text, percent_encoding::NON_ALPHANUMERIC).to_string()
 }
 
 /// A domain in punycode, or an IP address without brackets.
@@ -265,6 +284,22 @@ mod tests {
             let settings = MailSettings::smtp(url.to_owned(), "hub@guild.example".to_owned());
             assert_eq!(settings.validate().is_ok(), is_valid, "{url}");
         }
+    }
+
+    #[test]
+    fn a_password_that_a_url_would_change_is_refused_with_the_way_to_give_it() {
+        let relay = |login: &str| {
+            MailSettings::smtp(format!("smtps://{login}@mail.example"), "hub@guild.example".to_owned())
+        };
+        for password in ["my#secret", "my/secret", "25/secret", "my?secret", "HG%5656yt", "my%ffsecret"] {
+            let said = relay(&format!("office:{password}")).validate().map_err(|e| e.to_string()).err();
+            assert!(
+                said.is_some_and(|said| said.contains("--smtp-password-file") && !said.contains(password))
+            );
+            let apart = relay("office@guild.example").with_password(password);
+            assert!(apart.and_then(|settings| settings.validate()).is_ok(), "{password}");
+        }
+        assert!(relay("office:one").with_password("two").is_err());
     }
 
     #[test]

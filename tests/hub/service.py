@@ -13,7 +13,7 @@ from harness import KNACK, PATIENCE_S, Case, Home, free_port
 
 CONTACT = "office@guild.example"
 SUDO = '#!/bin/sh\nexec "$@"\n'
-INSTALL = '#!/bin/sh\n[ "$1 $2 $4" = "-m 644 /etc/systemd/system/" ] && cp "$3" "$SYSTEM"\n'
+INSTALL = '#!/bin/sh\n[ "$1 $4" = "-m /etc/systemd/system/" ] && /usr/bin/install -m "$2" "$3" "$SYSTEM"\n'
 SYSTEMCTL = """#!/bin/sh
 cd "$SYSTEM"
 main=$(cat pid 2>/dev/null)

@@ -187,7 +187,7 @@ limits! {
     MAIL_CONNECTIONS_MAX: usize = 3;
     /// How long the relay may take over its greeting or a command (RFC 5321).
     MAIL_STEP_TIMEOUT_MS: u64 = 300_000;
-    /// How long it, or a command that sends mail, may take to accept a message.
+    /// How long it may take to accept a message.
     MAIL_DATA_TIMEOUT_MS: u64 = 600_000;
     /// The time between two probes of a first hub by its standby.
     STANDBY_PROBE_MS: u64 = 1_800_000;

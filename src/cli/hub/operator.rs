@@ -303,10 +303,15 @@ pub struct TestMail {
 
 impl TestMail {
     pub async fn run(self, home: &Home, screen: &Screen) -> Outcome {
-        client(home).hub().test_mail(&self.address).await?;
+        let client = client(home);
+        client.hub().test_mail(&self.address).await?;
+        let runs = client.admin().node_status().await?.is_some();
         screen.show(&json!({ "sent_to": self.address }), || {
             data!("sent to {}", self.address);
             screen.say("check that it arrives, and not as spam");
+            if !runs {
+                screen.say("the hub does not run, so this command sent it; test again once the hub runs");
+            }
         });
         Ok(ExitCode::SUCCESS)
     }

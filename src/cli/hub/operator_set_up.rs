@@ -10,7 +10,7 @@ use crate::{
         hub::site::{CertificateSource, LETS_ENCRYPT, SetUp, SetUpReport},
     },
     client,
-    client::hub::Hubs,
+    client::hub::{Hubs, systemd::environment_file},
     home::Home,
     https::{HttpsOptions, MailOptions},
     hub_settings::{Audience, HubSettings},
@@ -32,7 +32,7 @@ Examples:
   knack hub set-up guild.example --backup-to s3://guild-backup/hub
   knack hub set-up guild.example --members-only
   knack hub set-up guild.example --workspaces work.guild.example
-  knack hub set-up guild.example --smtp smtps://USER:PASSWORD@mail.example --mail-from hub@guild.example
+  knack hub set-up guild.example --smtp smtps://USER@mail.example --mail-from hub@guild.example
   knack hub set-up guild.example --cert fullchain.pem --key privkey.pem
   knack hub set-up guild.example --behind-proxy")]
 pub struct Args {
@@ -85,7 +85,7 @@ pub struct Args {
 impl Args {
     pub async fn run(self, home: &Home, screen: &Screen) -> Outcome {
         let (client, starts_service) = (client(home), self.service);
-        let report = client.hub().set_up(&self.options()).await?;
+        let report = client.hub().set_up(&self.options()?).await?;
         let service_command =
             if starts_service { None } else { Some(client.hub().set_up_command(&["--service"])?) };
         screen.show(&report, || {
@@ -112,8 +112,8 @@ impl Args {
         Ok(if started.is_ok() { ExitCode::SUCCESS } else { ExitCode::FAILURE })
     }
 
-    fn options(self) -> SetUp {
-        update!(SetUp {
+    fn options(self) -> Result<SetUp, Error> {
+        Ok(update!(SetUp {
             domain: self.domain,
             contact: self.contact,
             name: self.name,
@@ -121,7 +121,7 @@ impl Args {
                 .members_only
                 .then_some(Audience::Members)
                 .or(self.public.then_some(Audience::Network)),
-            mail: self.mail.settings(),
+            mail: self.mail.settings()?,
             workspaces: self.workspaces,
             backup_folder: self.backup_to,
             listen: self.https.listen,
@@ -129,7 +129,7 @@ impl Args {
             port: self.port,
             program: crate::system::installed_program().ok(),
             ..SetUp::default()
-        })
+        }))
     }
 }
 
@@ -183,16 +183,21 @@ fn next_steps(report: &SetUpReport, service_command: Option<&str>) -> Vec<String
             "restart the running hub: `sudo systemctl restart knackmesh-hub`, or `knack down` and `knack up`"
                 .to_owned(),
         ),
-        Some(command) => lines.extend([
-            "start it with `knack up`, or as a service, which may use port 443:".to_owned(),
-            format!("  {command}"),
-            "that does the same as:".to_owned(),
-            format!(
-                "  sudo install -m 644 '{}' /etc/systemd/system/",
-                report.service_file.replace('\'', r"'\''")
-            ),
-            "  sudo systemctl daemon-reload && sudo systemctl enable --now knackmesh-hub".to_owned(),
-        ]),
+        Some(command) => {
+            let install = |mode: &str, file: &str| {
+                format!("  sudo install -m {mode} '{}' /etc/systemd/system/", file.replace('\'', r"'\''"))
+            };
+            lines.extend([
+                "start it with `knack up`, or as a service, which may use port 443:".to_owned(),
+                format!("  {command}"),
+                "that does the same as:".to_owned(),
+            ]);
+            lines.extend(environment_file(&report.service_file).map(|file| install("600", &file)));
+            lines.extend([
+                install("644", &report.service_file),
+                "  sudo systemctl daemon-reload && sudo systemctl enable --now knackmesh-hub".to_owned(),
+            ]);
+        }
         None => {}
     }
     lines.push(format!("employers find the members of a public hub after `knack join {url}`"));

@@ -193,7 +193,8 @@ impl Hubs<'_> {
             Some(fault) => fault.clone(),
             // What the relay said may name a recipient.
             None if status.mail_outage.is_some() => {
-                let found = format!("the relay takes no e-mail; waiting: {}", status.mails_waiting);
+                let carrier = if mail.smtp.is_some() { "relay" } else { "mail command" };
+                let found = format!("the {carrier} takes no e-mail; waiting: {}", status.mails_waiting);
                 row("mail", State::Wrong, found, hint)
             }
             None if !unsent.is_empty() => {

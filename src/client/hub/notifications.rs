@@ -7,14 +7,11 @@ use knackmesh_protocol::limits::MAIL_CONNECTIONS_MAX;
 use tokio::time::{Instant, sleep};
 use tracing::debug;
 
-use super::{
-    Hubs, is_mail_address,
-    mail_texts::{compose, label},
-};
+use super::{Hubs, is_mail_address, mail_texts::compose};
 use crate::{
     api::{
-        Error, Exit,
-        hub::operation::{DueMail, MailKind, MailOutcome},
+        Code, Error, Exit,
+        hub::operation::{DueMail, MailKind, MailOutcome, TestMail},
     },
     duties::Pass,
     hub_settings::HubSettings,
@@ -36,15 +33,12 @@ const SETTINGS_RETRY: Duration = Duration::from_secs(30);
 
 #[knackmesh_macros::boxed]
 impl Hubs<'_> {
-    /// Sends a test e-mail with the hub's mail settings.
+    /// Sends a test e-mail with the hub's mail settings. A hub that runs sends it itself.
     ///
     /// # Errors
     /// When mail is not set up, or the relay refuses.
     pub async fn test_mail(&self, address: &str) -> Result<(), Error> {
-        let (hub, mailer) = self.require_mailer()?;
-        let (subject, text) =
-            (format!("Test message from {}", label(&hub)), "This hub can send e-mail notifications.\n");
-        Ok(mailer.urgent().attempt(&Mail::plain(address, subject, text.to_owned())).await?)
+        self.try_mail(Some(address)).await
     }
 
     /// One attempt to e-mail the hub's contact, if that is an address and mail is set up. It writes nothing to the disk.
@@ -61,8 +55,18 @@ impl Hubs<'_> {
     /// # Errors
     /// When mail is not set up, or the relay refuses.
     pub async fn check_mail(&self) -> Result<(), Error> {
+        self.try_mail(None).await
+    }
+
+    /// In the running hub, whose rights and environment are not those of its operator's shell.
+    async fn try_mail(&self, to: Option<&str>) -> Result<(), Error> {
         let (_, mailer) = self.require_mailer()?;
-        Ok(mailer.probe().await?)
+        let test = TestMail { from: mailer.name().to_owned(), to: to.map(str::to_owned) };
+        let node = self.client.admin().node()?;
+        match node.call(&test).await {
+            Err(error) if error.code == Code::NODE_STOPPED => Ok(mailer.test(to).await?),
+            tested => tested,
+        }
     }
 
     /// Passes due e-mails to the outbox: all codes, and a few notifications at once, so that a slow one holds up no other.
@@ -138,11 +142,13 @@ async fn deliver(mailer: Mailer, mail: Mail, due: DueMail) -> (u64, MailOutcome,
         Err(MailError::Recipient | MailError::Address(_)) => (MailOutcome::AddressRefused, None),
         Err(MailError::Mailbox(_)) if due.kind.is_code() => (MailOutcome::AddressRefused, None),
         Err(MailError::Mailbox(_) | MailError::Refused(_)) => (MailOutcome::Refused, None),
-        Err(MailError::Deferred(_) | MailError::Unconfirmed(_) | MailError::Expired) => {
-            (MailOutcome::Deferred, None)
-        }
+        Err(
+            MailError::Deferred(_) | MailError::Unconfirmed(_) | MailError::Command(_) | MailError::Expired,
+        ) => (MailOutcome::Deferred, None),
         Err(MailError::Account(_) | MailError::NeedsToken(_)) => (MailOutcome::Deferred, Some(ACCOUNT_RETRY)),
-        Err(MailError::Busy(_)) => (MailOutcome::Unreachable, Some(BUSY_RETRY)),
+        Err(MailError::Busy(_) | MailError::OwnDomainsOnly(_)) => {
+            (MailOutcome::Unreachable, Some(BUSY_RETRY))
+        }
         Err(MailError::Settings(_) | MailError::Unreachable(_)) => (MailOutcome::Unreachable, Some(RETRY)),
     };
     (due.number, outcome, pause)

@@ -2,19 +2,22 @@
 
 use std::{
     net::{IpAddr, Ipv4Addr, Ipv6Addr, SocketAddr},
-    path::{self, Path, PathBuf},
+    path::{self, PathBuf},
     time::Duration,
 };
 
 use knackmesh_protocol::{limits::HUB_TEXT_BYTES_MAX, text::shown};
 
-use super::Hubs;
+use super::{
+    Hubs,
+    unit::{check_mail_command, service_user, write_service},
+};
 pub use crate::api::hub::site::{CertificateSource, InvitationLink, SetUp, SetUpReport};
 use crate::{
     api::{Error, Exit, hub::site::JOIN_PATH},
     certificates::{self, ServerCertificate},
     clock::now,
-    home::{self, Home, HomeError, write_new},
+    home::{self, Home, HomeError},
     hub_settings::{BackupSettings, HttpsSettings, HubSettings, Members},
     settings,
     storage::Destination,
@@ -33,8 +36,6 @@ const FIRST_INVITATION_TIME: Duration = Duration::from_secs(30 * 86_400);
 
 /// Of the backups' passphrase, with 11 bits each.
 const PASSPHRASE_WORDS: usize = 7;
-
-const SERVICE_TEMPLATE: &str = include_str!("knackmesh-hub.service.in");
 
 #[knackmesh_macros::boxed]
 impl Hubs<'_> {
@@ -69,7 +70,7 @@ impl Hubs<'_> {
         let earlier_domain = earlier.as_ref().and_then(HubSettings::domain);
         configure_node(home, &origin, earlier_domain, port, earlier_port != Some(port))?;
         self.configure_replica().await?;
-        let service_file = write_service(home, "hub", options.program.as_deref())?;
+        let service_file = write_service(home, "hub", options.program.as_deref(), hub.mail.as_ref())?;
         let invitation = match earlier_domain {
             None => Some(self.invite_by_link(FIRST_INVITATION_USES, FIRST_INVITATION_TIME, false).await?),
             Some(_) => None,
@@ -88,6 +89,8 @@ impl Hubs<'_> {
         warnings.extend(
             crate::app_files::AppFiles::find().err().map(|why| format!("{why}: {}", crate::app_files::HINT)),
         );
+        let unfit = check_mail_command(hub.mail.as_ref()).err();
+        warnings.extend(unfit.map(|error| format!("{}; {}", error.message, error.hint)));
         let place = |hub: &HubSettings| {
             hub.backup
                 .as_ref()
@@ -248,11 +251,10 @@ fn plan(
     hub.audience = options.audience.unwrap_or(hub.audience);
     if let Some(mail) = &options.mail {
         mail.validate().map_err(|e| usage(e.to_string(), "correct --smtp, --smtp-ca and --mail-from"))?;
-        let mut mail = mail.clone();
-        if let Some(ca) = &mut mail.ca {
-            *ca = path::absolute(&ca).map_err(|e| HomeError::Io(ca.clone(), e))?;
-        }
-        hub.mail = Some(mail);
+    }
+    if let Some(mail) = options.mail.clone().or(hub.mail.take()) {
+        let hint = "give the program's full path, in --smtp-token-command or under [mail] in hub.toml";
+        hub.mail = Some(mail.with_full_paths().map_err(|e| usage(e.to_string(), hint))?);
     }
     if let Some(name) = &options.backup_folder {
         let destination = Destination::named(name)
@@ -401,38 +403,6 @@ fn effects_on_members(earlier: &HubSettings, hub: &HubSettings) -> Vec<String> {
     effects
 }
 
-fn service_user(home: &Home) -> Result<u32, Error> {
-    system::owner(home.dir()).map_err(|e| {
-        let message = format!("no systemd service can be written for {}: {e}", home.dir().display());
-        Error::new(Exit::Failed, message, "set a hub up on a Linux server")
-    })
-}
-
-/// Writes the systemd unit of a `hub` or a `workspace` into its home.
-pub(crate) fn write_service(home: &Home, kind: &str, program: Option<&Path>) -> Result<PathBuf, Error> {
-    let unit = service(service_user(home)?, program.unwrap_or(Path::new("/usr/bin/knack")), home.dir());
-    let unit = ["Knackmesh hub", "knack hub"]
-        .iter()
-        .fold(unit, |unit, name| unit.replace(name, &name.replace("hub", kind)));
-    let file = home.dir().join(format!("knackmesh-{kind}.service"));
-    write_new(&file, unit.as_bytes())?;
-    Ok(file)
-}
-
-/// The systemd unit.
-fn service(user: u32, program: &Path, home: &Path) -> String {
-    let quoted = |path: &Path| {
-        let text = path.display().to_string();
-        format!(
-            "\"{}\"",
-            text.replace('\\', "\\\\").replace('"', "\\\"").replace('\n', "\\n").replace('%', "%%")
-        )
-    };
-    // systemd expands variables in arguments, but not in the program's path.
-    let command = format!("{} --home {}", quoted(program), quoted(home).replace('$', "$$"));
-    SERVICE_TEMPLATE.replace("@USER@", &user.to_string()).replace("@PROGRAM@ --home @HOME@", &command)
-}
-
 fn usage(message: impl Into<String>, hint: &str) -> Error {
     Error::new(Exit::Usage, message, hint)
 }
@@ -461,13 +431,6 @@ mod tests {
         ] {
             assert!(Origin::parse(text).is_err(), "{text}");
         }
-    }
-
-    #[test]
-    fn paths_stay_one_argument_in_the_service_file() {
-        let unit = service(1000, Path::new("/opt/my knack"), Path::new("/srv/100%/$a\"\nb"));
-        assert!(unit.contains("\nUser=1000\n"), "{unit}");
-        assert!(unit.contains(r#"ExecStart="/opt/my knack" --home "/srv/100%%/$$a\"\nb" up"#), "{unit}");
     }
 
     proptest! {

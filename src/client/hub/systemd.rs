@@ -9,7 +9,11 @@ use std::{
 
 use tokio::time::{sleep, timeout};
 
-use super::{Hubs, SetUpReport};
+pub use super::unit::environment_file;
+use super::{
+    Hubs, SetUpReport,
+    unit::{INSTALLED_IN, check_mail_command},
+};
 use crate::{
     Client,
     api::{CheckRow, Error, Exit, State},
@@ -32,6 +36,7 @@ impl Hubs<'_> {
     #[doc(hidden)]
     pub async fn start_service(&self, set_up: &SetUpReport) -> Result<Vec<CheckRow>, Error> {
         let refusal = |message: &str, hint: &str| Err(Error::new(Exit::Failed, message, hint));
+        check_mail_command(HubSettings::load(self.client.home()?)?.and_then(|hub| hub.mail).as_ref())?;
         match (set_up.needs_restart, is_active()?) {
             (true, false) => {
                 return refusal(
@@ -50,14 +55,18 @@ impl Hubs<'_> {
         self.client.release().await;
         // This process has just written the file.
         let is_root = system::owner(Path::new(&set_up.service_file)).is_ok_and(|user| user == 0);
-        let steps: [&[&str]; 4] = [
-            &["install", "-m", "644", &set_up.service_file, "/etc/systemd/system/"],
-            &["systemctl", "daemon-reload"],
-            &["systemctl", "enable", "--quiet", UNIT],
-            &["systemctl", "restart", UNIT],
-        ];
+        let environment = environment_file(&set_up.service_file);
+        let mut steps = Vec::from_iter(
+            environment.as_deref().map(|file| vec!["install", "-m", "600", file, INSTALLED_IN]),
+        );
+        steps.extend([
+            vec!["install", "-m", "644", set_up.service_file.as_str(), INSTALLED_IN],
+            vec!["systemctl", "daemon-reload"],
+            vec!["systemctl", "enable", "--quiet", UNIT],
+            vec!["systemctl", "restart", UNIT],
+        ]);
         for step in steps {
-            let words = [&["sudo"], step].concat();
+            let words = [vec!["sudo"], step].concat();
             run(&words[usize::from(is_root)..], "run this again as a user who may use sudo")?;
         }
         timeout(START_TIMEOUT, first_faults(self.client.home()?))

@@ -47,6 +47,8 @@ impl Issuer<'_> {
     /// # Errors
     /// [`Code::RELAY_INVALID`], [`Code::RELAY_UNREACHABLE`], [`Code::RELAY_NEEDS_TOKEN`]; then nothing is saved.
     pub async fn set_relay(&self, relay: Option<MailSettings>) -> Result<(), Error> {
+        let relay = relay.map(MailSettings::with_full_paths).transpose();
+        let relay = relay.map_err(|error| invalid(error.to_string()))?;
         if let Some(relay) = relay.clone() {
             relay.validate().map_err(|error| invalid(error.to_string()))?;
             if relay.smtp.is_none() {
@@ -208,6 +210,6 @@ impl Issuer<'_> {
 }
 
 fn invalid(message: impl Into<String>) -> Error {
-    let hint = "name one: `knack issuer pickup send --smtp smtps://USER:PASSWORD@HOST --from ADDRESS`";
+    let hint = "name one: `knack issuer pickup send --smtp smtps://USER@HOST --from ADDRESS`";
     Error::new(Exit::Usage, message, hint).with_code(Code::RELAY_INVALID)
 }

@@ -61,7 +61,8 @@ impl Workspace<'_> {
         if let Some(mail) = &options.mail {
             self.client.issuer().set_relay(Some(mail.clone())).await?;
         }
-        let service_file = write_service(home, "workspace", options.program.as_deref())?;
+        let relay = self.client.issuer().relay().await?;
+        let service_file = write_service(home, "workspace", options.program.as_deref(), relay.as_ref())?;
         let settings = WorkspaceSettings { url: origin.url(), contact, https };
         settings.save(home)?;
         let invitation = match owner {
@@ -74,7 +75,7 @@ impl Workspace<'_> {
             certificate,
             service_file: service_file.display().to_string(),
             invitation,
-            has_mail: self.client.issuer().relay().await?.is_some(),
+            has_mail: relay.is_some(),
             needs_restart: self.client.admin().node_status().await?.is_some(),
         })
     }

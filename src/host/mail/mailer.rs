@@ -11,7 +11,9 @@ use tokio::{
     time::{sleep, timeout},
 };
 
-use super::{Mail, MailError, MailSettings, Outbox, Sessions, message, outbox::Slot, relay::Transaction};
+use super::{
+    Mail, MailError, MailSettings, Outbox, Sessions, message, outbox::Slot, program, relay::Transaction,
+};
 use crate::clock::now;
 
 /// The pause after a relay has refused the account. Repeated logins could get that locked.
@@ -50,6 +52,7 @@ pub struct KeepAlive {
 /// A message whose sender and recipient are accepted. Nothing is sent before [`Handover::finish`].
 pub struct Handover {
     mailer: Mailer,
+    to: String,
     transport: Transport,
     _slot: Slot,
     _entry: Arc<()>,
@@ -99,14 +102,26 @@ impl Mailer {
         let (own, sessions) = (self.clone(), slot.sessions.clone());
         let probe = move || {
             let caller = own.settings.caller(own.domain.as_deref())?;
-            own.settings.relay()?.map_or(Ok(()), |relay| relay.probe(&sessions, &caller))
+            match own.settings.relay()? {
+                Some(relay) => relay.probe(&sessions, &caller),
+                None => own.settings.command.first().map_or(Ok(()), |name| program::check(name)),
+            }
         };
         blocking(probe, MailError::Unreachable).await
     }
 
+    /// Sends a test e-mail. Without a recipient, it only probes.
+    pub async fn test(self, to: Option<&str>) -> Result<(), MailError> {
+        let Some(to) = to else { return self.probe().await };
+        let (subject, text) =
+            (format!("Test message from {}", self.name), "This hub can send e-mail notifications.\n");
+        self.urgent().attempt(&Mail::plain(to, subject, text.to_owned())).await
+    }
+
     /// One attempt, for a caller whose own records say when the next is due.
     pub async fn attempt(&self, mail: &Mail) -> Result<(), MailError> {
-        let message = message::write(&self.settings, &self.name, mail).inspect_err(|e| self.record(e))?;
+        let message =
+            message::write(&self.settings, &self.name, mail).inspect_err(|e| self.record(&mail.to, e))?;
         self.begin(&mail.to, message).await?.finish().await
     }
 
@@ -131,18 +146,18 @@ impl Mailer {
     /// [`Mailer::deliver`] in the background.
     pub fn submit(self, mail: Mail) {
         if self.outbox.waiting() >= MAIL_CODES_WAITING_MAX {
-            return self.record(&MailError::Expired);
+            return self.record(&mail.to, &MailError::Expired);
         }
         tokio::spawn(async move { self.deliver(&mail).await });
     }
 
     /// The first half of an attempt with a finished message, for a caller that must never send one twice.
     pub async fn begin(&self, to: &str, message: Vec<u8>) -> Result<Handover, MailError> {
-        Box::pin(self.open(to, message)).await.inspect_err(|e| self.record(e))
+        Box::pin(self.open(to, message)).await.inspect_err(|e| self.record(to, e))
     }
 
     async fn open(&self, to: &str, message: Vec<u8>) -> Result<Handover, MailError> {
-        let to = super::address(to).ok_or(MailError::Recipient)?;
+        let recipient = super::address(to).ok_or(MailError::Recipient)?;
         let entry = self.outbox.enter();
         let slot = self.outbox.slot(self.is_urgent).await;
         if self.has_expired() {
@@ -152,10 +167,11 @@ impl Mailer {
         let begin = move || -> Result<Transport, MailError> {
             let Some(relay) = own.settings.relay()? else { return Ok(Transport::Command(message)) };
             let (caller, from) = (own.settings.caller(own.domain.as_deref())?, own.settings.sender()?);
-            relay.begin(&sessions, &caller, from, to, message).map(Box::new).map(Transport::Relay)
+            relay.begin(&sessions, &caller, from, recipient, message).map(Box::new).map(Transport::Relay)
         };
         let transport = blocking(begin, MailError::Deferred).await?;
-        let handover = Handover { mailer: self.clone(), transport, _slot: slot, _entry: entry };
+        let handover =
+            Handover { mailer: self.clone(), to: to.to_owned(), transport, _slot: slot, _entry: entry };
         // A slow relay can take minutes to get this far.
         if self.has_expired() {
             handover.abandon().await;
@@ -177,7 +193,7 @@ impl Mailer {
             };
             if until.until(now()) <= pause {
                 if self.expires.is_some() {
-                    self.record(&MailError::Expired);
+                    self.record(&mail.to, &MailError::Expired);
                 }
                 return Err(error);
             }
@@ -197,8 +213,8 @@ impl Mailer {
         self.expires.is_some_and(|at| at <= now())
     }
 
-    fn record(&self, error: &MailError) {
-        self.outbox.record_failure(error, self.is_urgent);
+    fn record(&self, to: &str, error: &MailError) {
+        self.outbox.record_failure(to, error, self.is_urgent);
     }
 }
 
@@ -215,14 +231,17 @@ impl Handover {
     }
 
     pub async fn finish(self) -> Result<(), MailError> {
-        let Handover { mailer, transport, _slot, _entry } = self;
+        let Handover { mailer, to, transport, _slot, _entry } = self;
         let settings = mailer.settings.clone();
         let finish = move || match transport {
             Transport::Relay(transaction) => transaction.finish(),
-            Transport::Command(message) => settings.pipe(&message),
+            Transport::Command(message) => {
+                program::pipe(&settings.command, settings.sender()?.as_ref(), message, program::TIMEOUT)
+            }
         };
-        blocking(finish, MailError::Unconfirmed).await.inspect_err(|e| mailer.record(e))?;
-        mailer.outbox.record_sent();
+        blocking(finish, MailError::Unconfirmed).await.inspect_err(|e| mailer.record(&to, e))?;
+        let domain = |address: &str| address.rsplit('@').next().map(str::to_lowercase);
+        mailer.outbox.record_sent(domain(&to) != domain(mailer.address()));
         Ok(())
     }
 }

@@ -3,7 +3,8 @@
 //! It is in memory, so it works on a full disk. Reasons: `docs/dev/decisions/mail.md`.
 
 use std::{
-    collections::BTreeMap,
+    collections::{BTreeMap, BTreeSet},
+    hash::{BuildHasher, RandomState},
     path::{Path, PathBuf},
     sync::{Arc, Mutex, MutexGuard, PoisonError, Weak},
     time::Duration,
@@ -24,6 +25,9 @@ const YIELD: Duration = Duration::from_secs(5);
 /// How long an outage is reported without a further failed attempt.
 const OUTAGE_TTL: Duration = Duration::from_secs(10 * 60);
 
+/// A relay that defers so many recipients, and takes nothing in between, is out of order. One may be greylisted.
+const DEFERRED_IN_OUTAGE: usize = 2;
+
 /// The outbox of a hub and its workspaces, or of an organisation with its own relay.
 pub struct Outbox {
     connections: Arc<Semaphore>,
@@ -38,7 +42,11 @@ pub struct Outbox {
 struct State {
     sessions: Weak<Sessions>,
     yield_until: Option<Instant>,
+    /// `None` for an outage that no probe would find again, and that only an e-mail to another domain ends.
     outage_until: Option<Instant>,
+    /// Hashes of the recipients that were deferred since the last e-mail left.
+    deferred: BTreeSet<u64>,
+    hasher: RandomState,
     counters: MailCounters,
 }
 
@@ -112,28 +120,41 @@ impl Outbox {
         Slot { sessions, _permits: [connection, ordinary] }
     }
 
-    pub(super) fn record_sent(&self) {
+    pub(super) fn record_sent(&self, is_to_other_domain: bool) {
         let mut state = self.state();
         state.counters.sent += 1;
-        if state.counters.outage.take().is_some() {
+        state.deferred.clear();
+        let ends_outage = is_to_other_domain || state.outage_until.is_some();
+        if ends_outage && state.counters.outage.take().is_some() {
             info!("the mail relay takes e-mails again");
         }
     }
 
     /// Logs an outage once, and never the relay's reply, which may name the recipient.
-    pub(super) fn record_failure(&self, error: &MailError, is_urgent: bool) {
+    pub(super) fn record_failure(&self, to: &str, error: &MailError, is_urgent: bool) {
+        let (mut state, defers_all) = (self.state(), "the mail relay defers all e-mails");
         let (reason, outage) = match error {
             MailError::Recipient | MailError::Address(_) => ("address_refused", None),
             MailError::Mailbox(_) | MailError::Refused(_) => ("refused", None),
-            MailError::Deferred(_) | MailError::Unconfirmed(_) => ("deferred", None),
+            MailError::Deferred(_) | MailError::Unconfirmed(_) => {
+                if state.deferred.len() < DEFERRED_IN_OUTAGE {
+                    let recipient = state.hasher.hash_one(to.to_lowercase());
+                    state.deferred.insert(recipient);
+                }
+                ("deferred", (state.deferred.len() >= DEFERRED_IN_OUTAGE).then(|| defers_all.to_owned()))
+            }
             MailError::Expired => ("expired", None),
-            MailError::Busy(_) => ("deferred", Some("the mail relay defers all e-mails".to_owned())),
+            MailError::Busy(_) => ("deferred", Some(defers_all.to_owned())),
+            MailError::OwnDomainsOnly(_) => {
+                ("deferred", Some("the mail relay takes e-mails only for its own domains".to_owned()))
+            }
             MailError::Account(_) | MailError::NeedsToken(_) => {
                 ("account_refused", Some("the mail relay refuses the account or the sender".to_owned()))
             }
-            MailError::Settings(_) | MailError::Unreachable(_) => ("unreachable", Some(error.to_string())),
+            MailError::Settings(_) | MailError::Unreachable(_) | MailError::Command(_) => {
+                ("unreachable", Some(error.to_string()))
+            }
         };
-        let mut state = self.state();
         *state.counters.failures.entry(reason.to_owned()).or_default() += 1;
         if is_urgent && matches!(error, MailError::Busy(_)) {
             state.yield_until = Some(Instant::now() + YIELD);
@@ -144,7 +165,8 @@ impl Outbox {
                     warn!(error = %outage, "e-mails are delayed");
                 }
                 state.counters.outage = Some(outage);
-                state.outage_until = Some(Instant::now() + OUTAGE_TTL);
+                let lapses = !matches!(error, MailError::OwnDomainsOnly(_));
+                state.outage_until = lapses.then(|| Instant::now() + OUTAGE_TTL);
             }
             None => warn!(error = %reason, "an e-mail was not sent"),
         }

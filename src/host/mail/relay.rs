@@ -20,7 +20,7 @@ use lettre::{
 use percent_encoding::percent_decode_str;
 use url::Url;
 
-use super::{Caller, MailError, ascii_host};
+use super::{Caller, MailError, ascii_host, login_of, program};
 
 /// How long a probe may take over each step: somebody waits for it.
 const PROBE_TIMEOUT: Duration = Duration::from_secs(20);
@@ -85,9 +85,14 @@ impl Relay {
     /// No error repeats the URL, which may hold a password.
     pub fn parse(text: &str, token_command: &[String]) -> Result<Relay, MailError> {
         let wrong = |cause: &str| MailError::Settings(format!("`smtp`: {cause}"));
+        if login_of(text).is_some_and(is_misread) {
+            return Err(wrong(
+                "a URL cannot hold this login as it is, since /, #, ? and % have a meaning there; write USER@HOST, and type the password when asked or give --smtp-password-file",
+            ));
+        }
         let url = Url::parse(text).map_err(|e| wrong(&e.to_string()))?;
         if url.fragment().is_some() {
-            return Err(wrong("write a # in a password as %23"));
+            return Err(wrong("nothing may follow a #"));
         }
         let (security, port) = match (url.scheme(), url.query().filter(|query| !query.is_empty())) {
             ("smtp", None) => (Security::Plain, 25),
@@ -190,7 +195,7 @@ impl Relay {
                 })?;
             }
             Some(Login::Token { user, program, arguments }) => {
-                let login = Credentials::new(user.clone(), super::token(program, arguments)?);
+                let login = Credentials::new(user.clone(), program::token(program, arguments)?);
                 let refused = |error: smtp::Error| MailError::Account(error.to_string());
                 connection.auth(&[Mechanism::Xoauth2], &login).map_err(refused)?;
             }
@@ -243,6 +248,8 @@ impl Session {
             // A relay that takes only its own domain.
             _ if matches!(status(&reply), Some([5, 7, _] | [5, 1, 7 | 8])) => Err(MailError::Account(reply)),
             _ if error.is_permanent() => Err(MailError::Mailbox(reply)),
+            // Greylisting has the same status, but the code 450 or 451.
+            _ if reply.contains("(454): 4.7.1") => Err(MailError::OwnDomainsOnly(reply)),
             _ => Err(MailError::Deferred(reply)),
         }
     }
@@ -277,6 +284,17 @@ impl Drop for Session {
             self.0.abort();
         }
     }
+}
+
+/// Whether a login was pasted into a URL without escapes. Nobody escapes a letter or a digit, so `%56` is meant as it stands.
+fn is_misread(login: &str) -> bool {
+    let escapes_letter = |rest: &str| {
+        let byte = rest.get(..2).and_then(|digits| u8::from_str_radix(digits, 16).ok());
+        byte.is_some_and(|byte| byte.is_ascii_alphanumeric())
+    };
+    login.contains(['/', '#', '?'])
+        || login.split('%').skip(1).any(escapes_letter)
+        || percent_decode_str(login).decode_utf8().is_err()
 }
 
 /// A domain, or an address literal (RFC 5321, section 4.1.4).

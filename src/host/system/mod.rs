@@ -92,6 +92,18 @@ pub fn is_same_disk(one: &std::path::Path, other: &std::path::Path) -> bool {
     device(one).is_some_and(|one| Some(one) == device(other))
 }
 
+/// The mode and the group of a file, on a system that has those.
+pub fn permissions(file: &std::path::Path) -> Option<(u32, u32)> {
+    #[cfg(unix)]
+    let read = |found: fs::Metadata| {
+        use std::os::unix::fs::MetadataExt;
+        Some((found.mode(), found.gid()))
+    };
+    #[cfg(not(unix))]
+    let read = |_: fs::Metadata| None;
+    fs::metadata(file).ok().and_then(read)
+}
+
 /// Tesseract, where an installer left it outside `PATH`: that of Windows does not set it, and a node that macOS starts at
 /// login lacks the folders of Homebrew and MacPorts. An empty `PATH` means that no program is to be found.
 pub fn unlisted_tesseract() -> Option<PathBuf> {

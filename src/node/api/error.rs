@@ -147,6 +147,13 @@ impl From<MailError> for Error {
             | MailError::Unconfirmed(_) => {
                 (Exit::Refused, "check the login and the sender under [mail] in hub.toml")
             }
+            MailError::OwnDomainsOnly(_) => (
+                Exit::Refused,
+                "log in at the relay, or have it trust this machine (`mynetworks` in Postfix)",
+            ),
+            MailError::Command(_) => {
+                (Exit::Failed, "see the hub's log; after a change of `command`, run `knack hub set-up` again")
+            }
             MailError::Unreachable(_) => {
                 (Exit::Network, "check the host, port, TLS and `ca` under [mail] in hub.toml")
             }

@@ -123,6 +123,28 @@ fn only_a_refusal_of_the_recipient_says_that_an_address_is_unknown() {
 
 #[test]
 #[virtual_time]
+fn a_relay_that_defers_everybody_is_an_outage_and_one_greylisted_recipient_is_not() {
+    let relay = Relay::start();
+    let outbox = Outbox::of(relay.url.as_ref());
+    let is_down_after = |to: &str, is_sent: bool| {
+        assert_eq!(world::block_on(mailer(&relay).attempt(&note(to))).is_ok(), is_sent, "{to}");
+        world::block_on(async { outbox.counters().outage.is_some() })
+    };
+    relay.refuse(&[("RCPT TO:<out", "450 4.7.1 Greylisted")]);
+    assert!((0..3).all(|_| !is_down_after("out1@example.org", false)));
+    assert!(is_down_after("out2@example.org", false));
+    assert!(!is_down_after(OFFICE, true));
+
+    relay.refuse(&[("RCPT TO:<out", "454 4.7.1 Relay access denied")]);
+    assert!(is_down_after("out1@example.org", false));
+    world::sleep(60 * MINUTE);
+    assert!(is_down_after(OFFICE, true), "neither time nor an alert to the operator ends it");
+    relay.refuse(&[]);
+    assert!(!is_down_after("out1@example.org", true));
+}
+
+#[test]
+#[virtual_time]
 fn a_workspace_writes_as_the_directory_names_it_and_not_at_all_while_it_is_barred() {
     let (guild, _) = Association::found();
     let mut school = Browser::open(&text(&guild.hub.json(&["hub", "invite", "--employer"])["link"]));

@@ -52,11 +52,11 @@ fn the_commands_for_mail_and_the_replica_work_and_only_a_working_setting_counts(
 
     let (command, relay) = (console.text_of("command-smtp"), guild.mail.url.clone());
     guild.mail.refuse(&[("EHLO", "554 not from you")]);
-    type_in(&mut guild, &command, ("smtps://USER:PASSWORD@HOST", &relay));
+    type_in(&mut guild, &command, ("smtps://USER@HOST", &relay));
     assert_done(&mut console, "mail", false);
     assert!(console.text_of("step-mail").contains("It is set up, but"));
     guild.mail.refuse(&[]);
-    type_in(&mut guild, &command, ("smtps://USER:PASSWORD@HOST", &relay));
+    type_in(&mut guild, &command, ("smtps://USER@HOST", &relay));
     assert_done(&mut console, "mail", true);
     console.press("Send me a test e-mail").sees("Check that it arrives");
     guild.mail.read(OFFICE, "Test message");

@@ -94,9 +94,11 @@ async fn is_done(
 ) -> Result<Option<bool>, Error> {
     let state = |name: &str| facts.check(name).map(|row| row.state);
     Ok(Some(match (step, page.site.seat()) {
-        // A command that sends e-mail is not checked.
-        (Step::Mail, _) => settings.mail.as_ref().is_some_and(|mail| {
-            mail.smtp.is_none() || matches!(state("mail"), Some(State::Good | State::Weak))
+        // A command that sends e-mail is judged only by its failures.
+        (Step::Mail, _) => settings.mail.as_ref().is_some_and(|mail| match state("mail") {
+            Some(State::Good | State::Weak) => true,
+            Some(State::Wrong) => false,
+            _ => mail.smtp.is_none(),
         }),
         (Step::Replica, _) => {
             state("hub-backup") == Some(State::Good) && state("hub-replica") != Some(State::Wrong)
@@ -141,7 +143,7 @@ fn on_the_server(
         Step::Mail => (
             settings.mail.is_some(),
             &["mail"][..],
-            vec![("smtp", "", vec!["--smtp", "smtps://USER:PASSWORD@HOST", "--mail-from", sender])],
+            vec![("smtp", "", vec!["--smtp", "smtps://USER@HOST", "--mail-from", sender])],
         ),
         _ => (
             settings.backup.is_some(),

@@ -203,6 +203,9 @@ methods! {
     /// Earlier releases send `is_sent` alone.
     SettleMail "hub.settle_mail" { number: u64, is_sent: bool, outcome: Option<MailOutcome> } -> () where Computer
         => |node, p| node.settle_mail(p).await;
+    /// Sends a test e-mail from the node's own process, in the name `from`. Without a recipient, it only logs in.
+    TestMail "hub.test_mail" { from: String, to: Option<String> } -> () where Computer
+        => |node, p, sender| node.test_mail(p, sender);
     CheckHideToken "hub.check_hide_token" { token: String } -> HideState where Computer => |node, p| node.check_hide_token(&p.token);
     HasMailRecovery "hub.has_mail_recovery" { token: String } -> bool where Computer, Internal
         => |node, p| node.has_mail_recovery(&p.token);

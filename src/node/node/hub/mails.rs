@@ -14,14 +14,15 @@ use tokio::time::Instant;
 use super::server::Requester;
 use crate::{
     api::{
-        Error,
-        hub::operation::{DueMail, HideState, MailKind, MailOutcome, SettleMail},
+        Error, Exit,
+        hub::operation::{DueMail, HideState, MailKind, MailOutcome, SettleMail, TestMail},
+        method::encode,
     },
     clock::now,
     home::Home,
     hub_settings::HubSettings,
-    mail::Outbox,
-    node::Node,
+    mail::{Mailer, Outbox},
+    node::{Node, NodeError, methods::Sender},
 };
 
 /// How long a member waits for the relay to take a confirmation code: less than a request may take.
@@ -221,6 +222,27 @@ impl Node {
             };
             self.respond_as_hub(requester, response).await;
         }
+        Ok(())
+    }
+
+    /// The relay may take minutes, so the node does not wait for it.
+    pub(in crate::node) fn test_mail(&self, params: TestMail, sender: Sender) -> Result<(), NodeError> {
+        let (outbox, hub) =
+            (Outbox::of(&HubSettings::path(&self.own.home)), HubSettings::load(&self.own.home));
+        let mailer = hub.map_err(Error::from).and_then(|hub| {
+            let hub = hub.unwrap_or_default();
+            let unset = || Error::new(Exit::Usage, "e-mail is not set up", "see `knack hub set-up --help`");
+            Ok(Mailer::new(outbox, hub.mail.clone().ok_or_else(unset)?, hub.domain()).named(params.from))
+        });
+        let to = params.to;
+        tokio::spawn(async move {
+            let tested = match mailer {
+                Ok(mailer) => mailer.test(to.as_deref()).await.map_err(Error::from),
+                Err(error) => Err(error),
+            };
+            // A client that hung up does not want the answer.
+            let _ = sender.send(tested.and_then(|()| encode(&())));
+        });
         Ok(())
     }
 

@@ -1,0 +1,141 @@
+//! The systemd unit of a hub or a workspace, and the file with its environment.
+
+use std::{
+    env, fs, io,
+    path::{self, Path, PathBuf},
+};
+
+use crate::{
+    api::{Error, Exit},
+    home::{Home, HomeError, write_new},
+    mail::MailSettings,
+    system,
+};
+
+const TEMPLATE: &str = include_str!("knackmesh-hub.service.in");
+
+/// Where root keeps its copies of both files.
+pub(super) const INSTALLED_IN: &str = "/etc/systemd/system/";
+
+/// What a service takes from the shell that sets it up. Only mail programs need the last.
+const VARIABLES: [&str; 5] = ["HTTPS_PROXY", "NO_PROXY", "SSL_CERT_FILE", "SSL_CERT_DIR", "PATH"];
+
+pub(super) fn service_user(home: &Home) -> Result<u32, Error> {
+    system::owner(home.dir()).map_err(|e| {
+        let message = format!("no systemd service can be written for {}: {e}", home.dir().display());
+        Error::new(Exit::Failed, message, "set a hub up on a Linux server")
+    })
+}
+
+/// Writes the systemd unit of a `hub` or a `workspace` into its home.
+pub(crate) fn write_service(
+    home: &Home,
+    kind: &str,
+    program: Option<&Path>,
+    mail: Option<&MailSettings>,
+) -> Result<PathBuf, Error> {
+    let file = home.dir().join(format!("knackmesh-{kind}.service"));
+    let runs_programs = mail.is_some_and(MailSettings::runs_programs);
+    let mut settings = Vec::new();
+    if write_environment(&file.with_extension("env"), runs_programs)? {
+        settings.push(format!("EnvironmentFile={INSTALLED_IN}knackmesh-{kind}.env"));
+    }
+    // Node.js and its like compile code as they run.
+    if !runs_programs {
+        settings.push("MemoryDenyWriteExecute=yes".to_owned());
+    }
+    let group = mail.and_then(MailSettings::postfix_group);
+    settings.extend(group.map(|group| format!("SupplementaryGroups={group}")));
+
+    let template = ["Knackmesh hub", "knack hub"]
+        .iter()
+        .fold(TEMPLATE.to_owned(), |unit, name| unit.replace(name, &name.replace("hub", kind)))
+        .replace("@SETTINGS@", &settings.join("\n"));
+    let program = program.unwrap_or(Path::new("/usr/bin/knack"));
+    write_new(&file, service(&template, service_user(home)?, program, home.dir()).as_bytes())?;
+    Ok(file)
+}
+
+/// The environment of a unit, if it has one. It is a file of its own: every user can read a unit, and a proxy may have a password.
+pub fn environment_file(service_file: &str) -> Option<String> {
+    let file = Path::new(service_file).with_extension("env");
+    file.exists().then(|| file.display().to_string())
+}
+
+/// Refuses a mail command that would fail in the service.
+pub(super) fn check_mail_command(mail: Option<&MailSettings>) -> Result<(), Error> {
+    let Some(program) = mail.and_then(MailSettings::privileged_program) else { return Ok(()) };
+    Err(Error::new(
+        Exit::Usage,
+        format!("the service cannot run {}, which needs another user's or group's rights", program.display()),
+        "send to this machine's mail server instead: --smtp smtp://localhost --mail-from ADDRESS",
+    ))
+}
+
+fn service(template: &str, user: u32, program: &Path, home: &Path) -> String {
+    let quoted = |path: &Path| {
+        let text = path.display().to_string();
+        format!(
+            "\"{}\"",
+            text.replace('\\', "\\\\").replace('"', "\\\"").replace('\n', "\\n").replace('%', "%%")
+        )
+    };
+    // systemd expands variables in arguments, but not in the program's path.
+    let command = format!("{} --home {}", quoted(program), quoted(home).replace('$', "$$"));
+    template.replace("@USER@", &user.to_string()).replace("@PROGRAM@ --home @HOME@", &command)
+}
+
+/// Returns whether there is any variable.
+fn write_environment(file: &Path, with_path: bool) -> Result<bool, HomeError> {
+    let failed = |e: io::Error| HomeError::Io(file.to_owned(), e);
+    let earlier = if file.exists() { fs::read_to_string(file).map_err(failed)? } else { String::new() };
+    let mut lines = String::new();
+    for name in VARIABLES.into_iter().filter(|name| with_path || *name != "PATH") {
+        lines.extend(assignment(name, shell_value(name).map_err(failed)?.as_deref(), &earlier));
+    }
+    if !lines.is_empty() {
+        write_new(file, lines.as_bytes())?;
+    } else if file.exists() {
+        fs::remove_file(file).map_err(failed)?;
+    }
+    Ok(!lines.is_empty())
+}
+
+/// A variable as this program reads it, with full paths, since the service starts in another folder.
+fn shell_value(name: &str) -> io::Result<Option<String>> {
+    if name.ends_with("_PROXY") {
+        let values = Vec::from_iter([name.to_lowercase().as_str(), name].into_iter().flat_map(env::var));
+        return Ok(values.iter().find(|value| !value.trim().is_empty()).or(values.first()).cloned());
+    }
+    let Some(value) = env::var_os(name) else { return Ok(None) };
+    let paths = env::split_paths(&value).filter(|one| !one.as_os_str().is_empty());
+    let full = paths.map(|one| path::absolute(one).map(|one| one.display().to_string()));
+    Ok(Some(full.collect::<io::Result<Vec<_>>>()?.join(":")))
+}
+
+/// A variable's line. One that the shell lacks stays as it was, and an empty one is removed.
+fn assignment(name: &str, value: Option<&str>, earlier: &str) -> Option<String> {
+    let Some(value) = value.map(str::trim) else {
+        return earlier
+            .lines()
+            .find(|line| line.starts_with(&format!("{name}=")))
+            .map(|line| format!("{line}\n"));
+    };
+    let escaped =
+        ['\\', '"', '$', '`'].into_iter().fold(value.replace(['\n', '\r'], " "), |text, special| {
+            text.replace(special, &format!("\\{special}"))
+        });
+    (!value.is_empty()).then(|| format!("{name}=\"{escaped}\"\n"))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn paths_stay_one_argument_in_the_service_file() {
+        let unit = service(TEMPLATE, 1000, Path::new("/opt/my knack"), Path::new("/srv/100%/$a\"\nb"));
+        assert!(unit.contains("\nUser=1000\n"), "{unit}");
+        assert!(unit.contains(r#"ExecStart="/opt/my knack" --home "/srv/100%%/$$a\"\nb" up"#), "{unit}");
+    }
+}
