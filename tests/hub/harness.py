@@ -112,7 +112,10 @@ class Home:
 
     def run(self, *args: str, code: int = 0) -> subprocess.CompletedProcess[str]:
         command = self.command(*args)
-        done = subprocess.run(command, check=False, input="", capture_output=True, text=True, timeout=PATIENCE_S)
+        # Without a terminal, on which it could ask for a secret.
+        done = subprocess.run(
+            command, check=False, input="", capture_output=True, text=True, timeout=PATIENCE_S, start_new_session=True
+        )
         assert done.returncode == code, f"{args} ended with {done.returncode}:\n{done.stdout}{done.stderr}"
         return done
 

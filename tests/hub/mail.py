@@ -42,6 +42,7 @@ class Script:
         self.slow: set[str] = set()
         self.released = threading.Event()
         self.asked: list[str] = []
+        self.senders: list[str] = []
         # The name in EHLO, whether TLS was used, and the message.
         self.received: dict[str, tuple[str, bool, EmailMessage]] = {}
 
@@ -57,6 +58,7 @@ class Script:
     async def handle_DATA(self, _server: object, session: Session, envelope: Envelope) -> str:
         mail = email.message_from_bytes(envelope.content, policy=email.policy.default)
         assert isinstance(mail, EmailMessage)
+        self.senders.append(envelope.mail_from)
         self.received[envelope.rcpt_tos[0]] = (session.host_name, session.ssl is not None, mail)
         return "250 OK"
 
@@ -152,6 +154,20 @@ class Notifications(Case):
         self.hub.run("hub", "test-mail", "anna@müller.example")
         self.assertEqual(relay.received["anna@xn--mller-kva.example"][:2], ("localhost", True))
         self.assertIn("refused the address", self.hub.run("hub", "test-mail", "jörg@example.org", code=5).stderr)
+
+    def test_a_password_from_a_file_may_have_any_character(self) -> None:
+        password, file = " my#/?@:%56 sécret", self.folder / "password"
+        login = (SENDER.encode(), password.encode())
+        relay = self.scripted_relay(auth_require_tls=False, auth_callback=lambda _mechanism, *given: given == login)
+        set_up = ["hub", "set-up", f"localhost:{self.port}", "--mail-from", SENDER, "--smtp"]
+        for user in "hub:my#secret", "hub:HG%5656yt", "hub":
+            refused = self.hub.run(*set_up, f"smtp://{user}@127.0.0.1:{self.smtp_port}", code=2)
+            self.assertIn("--smtp-password-file", refused.stderr)
+        file.write_text(f"{password}\n")
+        self.hub.run(*set_up, f"smtp://{SENDER}@127.0.0.1:{self.smtp_port}", "--smtp-password-file", str(file))
+        self.hub.run("hub", "test-mail", MEMBER)
+        relay.mail_to(MEMBER)
+        self.assertNotIn("cret", self.hub.run("node", "config", "show").stdout.replace("secret", ""))
 
     def test_nothing_is_sent_in_the_clear_where_tls_is_required(self) -> None:
         relay = self.scripted_relay()

@@ -76,6 +76,26 @@ class Service(Case):
         self.shell(self.line("--service"))
         self.assertEqual(os.readlink(f"/proc/{self.main()}/exe"), program)
 
+    def test_the_service_gets_the_token_command_the_proxy_and_the_authorities_of_the_shell(self) -> None:
+        unit, variables = self.system / "knackmesh-hub.service", self.system / "knackmesh-hub.env"
+        self.shell(self.line(""))
+        self.assertIn("\nMemoryDenyWriteExecute=yes\n", (self.hub.path / unit.name).read_text())
+        mail = f"--smtp smtp://hub@127.0.0.1:{free_port()} --mail-from {CONTACT} --smtp-token-command sample-token"
+        self.assertIn("is not found", self.shell(self.line(mail), code=2).stderr)
+        (self.system / "sample-token").touch(mode=0o755)
+        proxy = f"http://hub:hunter2@127.0.0.1:{free_port()}"
+        self.shell(f"cd {self.folder} && HTTPS_PROXY={proxy} SSL_CERT_FILE=ca.pem {self.line(mail)}")
+        self.assertIn(f'token_command = ["{self.system}/sample-token"]', (self.hub.path / "hub.toml").read_text())
+
+        self.shell(f"env -u SSL_CERT_FILE {self.line('--service')}")
+        self.assertIn(f"\nEnvironmentFile=/etc/systemd/system/{variables.name}\n", unit.read_text())
+        self.assertNotRegex(unit.read_text(), "MemoryDenyWriteExecute|hunter2")
+        self.assertEqual(variables.stat().st_mode & 0o777, 0o600)
+        for line in f'HTTPS_PROXY="{proxy}"\n', f'SSL_CERT_FILE="{self.folder}/ca.pem"\n', f'PATH="{self.system}:':
+            self.assertIn(line, variables.read_text())
+        self.shell(f"HTTPS_PROXY= {self.line('')}")
+        self.assertNotIn("HTTPS_PROXY", (self.hub.path / variables.name).read_text())
+
     def test_a_failed_start_is_reported_and_costs_no_secret(self) -> None:
         with socket.create_server(("127.0.0.1", self.port)):
             done = self.shell(self.line("--workspaces work.localhost --service --json"), code=1)
