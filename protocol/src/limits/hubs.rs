@@ -101,6 +101,10 @@ limits! {
     HTTP_BYTES_PER_SECOND_MIN: u64 = 2000;
     /// How long a request to a hub's S3 storage may make no progress.
     STORAGE_STALL_MS: u64 = 20_000;
+    /// How long a running hub repeats a request to that storage.
+    STORAGE_RETRY_MS: u64 = 1500;
+    /// How long a restore repeats one.
+    STORAGE_RESTORE_RETRY_MS: u64 = 90_000;
     /// How long that storage may take to join the parts of an object.
     STORAGE_ASSEMBLY_MS: u64 = 120_000;
     /// One part of an upload to it. S3 takes 10,000 parts.

@@ -9,7 +9,7 @@ use std::{
 
 use ureq::{
     Agent, AsSendBody, Body,
-    http::{Request, Response, header},
+    http::{Request, Response},
     tls::RootCerts,
 };
 
@@ -29,6 +29,12 @@ pub(crate) struct Session {
 pub(crate) struct Streamed {
     pub status: u16,
     pub etag: Option<String>,
+    /// `Content-Length`.
+    pub length: Option<u64>,
+    /// `Content-Range`.
+    pub range: Option<String>,
+    /// `x-amz-version-id`.
+    pub version: Option<String>,
     pub body: Box<dyn Read + Send>,
 }
 
@@ -74,9 +80,13 @@ impl Session {
             ureq::Error::BadUri(_) => io::Error::other("the URL is invalid"),
             error => error.into_io(),
         })?;
+        let field = |name: &str| Some(response.headers().get(name)?.to_str().ok()?.to_owned());
         Ok(Streamed {
             status: response.status().as_u16(),
-            etag: response.headers().get(header::ETAG).and_then(|tag| tag.to_str().ok()).map(str::to_owned),
+            etag: field("etag"),
+            length: field("content-length").and_then(|length| length.parse().ok()),
+            range: field("content-range"),
+            version: field("x-amz-version-id"),
             body: Box::new(response.into_body().into_reader()),
         })
     }

@@ -7,7 +7,7 @@ use std::{
 
 use serde::{Deserialize, Serialize};
 
-use super::{checked, invalid};
+use super::{checked, invalid, outage::Patience};
 
 /// What servers without regions expect in a signature.
 const DEFAULT_REGION: &str = "us-east-1";
@@ -28,6 +28,8 @@ pub struct Bucket {
     pub(super) session_token: Option<String>,
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(super) ca: Option<PathBuf>,
+    #[serde(skip)]
+    pub(super) patience: Patience,
 }
 
 impl Bucket {
@@ -53,6 +55,7 @@ impl Bucket {
             secret_access_key,
             session_token: read("AWS_SESSION_TOKEN"),
             ca: read("AWS_CA_BUNDLE").map(path::absolute).transpose()?,
+            patience: Patience::Brief,
         };
         bucket.check().map(|()| bucket)
     }

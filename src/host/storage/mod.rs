@@ -1,14 +1,18 @@
 //! Where a hub keeps its replica: immutable objects in a folder or an S3-compatible bucket. Every call blocks.
 //!
 //! Names are relative, with `/` after a subfolder. The error kinds `NotFound` and `AlreadyExists` are always about the
-//! named object: a missing folder or bucket is an outage, and has another kind.
+//! named object: a missing folder or bucket has another kind. No fault of the network has a kind that a reader of the
+//! object could take for damage, such as `UnexpectedEof`: see [`is_outage`].
 
 mod bucket;
+mod download;
 mod folder;
+mod outage;
 mod s3;
 #[cfg(test)]
 mod tests;
 mod upload;
+mod versions;
 mod xml;
 
 use std::{
@@ -20,11 +24,13 @@ use std::{
 
 use serde::{Deserialize, Serialize};
 
-pub use self::bucket::Bucket;
+pub use self::{bucket::Bucket, outage::is_outage};
 use crate::{clock::now, system::IS_BROWSER_BUILD};
 
 /// How the name of an unfinished file begins.
 const PARTIAL: &str = ".new-";
+/// How the name of a test object begins. It counts as unfinished.
+const PROBE: &str = ".new-probe-";
 /// How the names of a hub's objects and subfolders begin. Cleaning up spares whatever else shares the destination.
 const OWN: &str = "hub-";
 
@@ -48,6 +54,15 @@ impl Destination {
             }
             _ => path::absolute(name).map(Destination::Folder),
         }
+    }
+
+    /// The same place for a restore, which waits an outage out.
+    #[must_use]
+    pub fn patient(mut self) -> Destination {
+        if let Destination::Bucket(bucket) = &mut self {
+            bucket.patience = outage::Patience::Restore;
+        }
+        self
     }
 
     pub fn folder(&self) -> Option<&Path> {
@@ -124,14 +139,14 @@ impl Storage {
         if self.exists(name)? { Err(taken(name)) } else { self.backend.create(name, write) }
     }
 
-    /// Deletes what a killed [`Storage::create`] left over a day ago.
+    /// Deletes what a killed [`Storage::create`] left over a day ago, and the versions that a bucket keeps of deleted objects.
     pub fn remove_partial(&self) -> io::Result<()> {
         self.backend.remove_partial()
     }
 
     /// Lists, writes, reads and deletes, as a hub must be able to.
     pub fn probe(&self) -> io::Result<()> {
-        let name = format!("{PARTIAL}probe-{}-{}", process::id(), now().unix_ms());
+        let name = format!("{PROBE}{}-{}", process::id(), now().unix_ms());
         self.list("")?;
         self.create(&name, &mut |out| out.write_all(name.as_bytes()))?;
         let read = self.read(&name).and_then(|body| io::read_to_string(body.take(name.len() as u64 + 1)));

@@ -2,8 +2,10 @@
 
 use std::{
     io::{self, ErrorKind, Read, Write},
-    sync::atomic::{AtomicBool, Ordering::Relaxed},
-    thread,
+    sync::{
+        Arc,
+        atomic::{AtomicBool, Ordering::Relaxed},
+    },
     time::{Duration, SystemTime},
 };
 
@@ -20,7 +22,16 @@ use md5::{Digest, Md5};
 use quick_xml::escape::escape;
 use rusty_s3::{Method, UrlStyle, signing::sign};
 
-use super::{Backend, Bucket, OWN, missing, taken, upload::Upload, xml::Element};
+use super::{
+    Backend, Bucket, OWN,
+    download::Download,
+    missing,
+    outage::{Patience, cut, outage},
+    taken,
+    upload::Upload,
+    versions,
+    xml::Element,
+};
 use crate::{
     clock::now,
     fetch::{Session, Streamed},
@@ -30,14 +41,21 @@ use crate::{
 const SIGNATURE_VALID_SECONDS: u64 = 900;
 /// S3 takes 1,000, which a slow server does not delete within the timeout.
 const DELETED_AT_ONCE: usize = 250;
-/// S3 fails some requests in normal operation, and a restore makes tens of thousands.
-const RETRY_PAUSES_MS: [u64; 2] = [100, 1_000];
 
+/// Its clones share their connections.
+#[derive(Clone)]
 pub(super) struct S3 {
     bucket: Bucket,
     urls: rusty_s3::Bucket,
-    session: Session,
-    rejects_conditions: AtomicBool,
+    session: Arc<Session>,
+    rejects_conditions: Arc<AtomicBool>,
+    shows_versions: Arc<AtomicBool>,
+}
+
+/// What is to be deleted.
+pub(super) struct Object {
+    pub name: String,
+    pub version: Option<String>,
 }
 
 #[derive(Clone, Copy)]
@@ -60,6 +78,10 @@ impl<'a> Request<'a> {
         Request { body: Some(body), ..self }
     }
 
+    pub fn range(self, range: &'a str) -> Self {
+        Request { header: Some(("range", range)), ..self }
+    }
+
     /// For a server that is silent while it joins the parts of an object.
     pub fn slow(self) -> Self {
         Request { stall_ms: STORAGE_ASSEMBLY_MS, ..self }
@@ -76,11 +98,25 @@ impl S3 {
         let base = url::Url::parse(&format!("{endpoint}/")).map_err(io::Error::other)?;
         let urls = rusty_s3::Bucket::new(base, style, bucket.name.clone(), bucket.region.clone())
             .map_err(io::Error::other)?;
-        let session = Session::new(urls.base_url().as_str(), bucket.ca.clone())?;
-        Ok(S3 { bucket: bucket.clone(), urls, session, rejects_conditions: AtomicBool::new(false) })
+        let session = Arc::new(Session::new(urls.base_url().as_str(), bucket.ca.clone())?);
+        let (rejects_conditions, shows_versions) = (Arc::default(), Arc::default());
+        Ok(S3 { bucket: bucket.clone(), urls, session, rejects_conditions, shows_versions })
     }
 
-    /// Makes a request that is safe to repeat, and returns its successful response.
+    pub fn key(&self, name: &str) -> String {
+        self.bucket.key(name)
+    }
+
+    pub fn patience(&self) -> Patience {
+        self.bucket.patience
+    }
+
+    /// Whether an answer has named a version. That needs no permission, unlike asking for the bucket's settings.
+    pub fn has_shown_versions(&self) -> bool {
+        self.shows_versions.load(Relaxed)
+    }
+
+    /// Makes a request that is safe to repeat and has a short answer, and returns its successful response.
     pub fn call(&self, request: Request<'_>) -> io::Result<Streamed> {
         accepted(self.send_with_retries(request)?, request.name)
     }
@@ -105,24 +141,28 @@ impl S3 {
         self.call(Request::new(Method::Delete, name, &[("uploadId", upload)])).and_then(body).map(drop)
     }
 
-    fn send_with_retries(&self, request: Request<'_>) -> io::Result<Streamed> {
-        use ErrorKind::{BrokenPipe, ConnectionAborted, ConnectionReset, UnexpectedEof};
-        for pause in RETRY_PAUSES_MS {
-            match self.send(request) {
-                Ok(response) if matches!(response.status, 429 | 500 | 502..=504) => {}
-                Err(e)
-                    if matches!(
-                        e.kind(),
-                        BrokenPipe | ConnectionAborted | ConnectionReset | UnexpectedEof
-                    ) => {}
-                response => return response,
+    pub fn remove_objects(&self, objects: &[Object]) -> io::Result<()> {
+        objects.chunks(DELETED_AT_ONCE).try_for_each(|objects| match self.remove_at_once(objects) {
+            Err(error) if error.kind() == ErrorKind::Unsupported => {
+                objects.iter().try_for_each(|object| self.remove_one(object))
             }
-            thread::sleep(Duration::from_millis(pause));
-        }
-        self.send(request)
+            removed => removed,
+        })
     }
 
-    fn send(&self, request: Request<'_>) -> io::Result<Streamed> {
+    /// The body is read too, so that an answer that is cut is asked for again.
+    fn send_with_retries(&self, request: Request<'_>) -> io::Result<Streamed> {
+        self.patience().retry(|| {
+            let mut response = self.send(request)?;
+            if is_busy(response.status) {
+                return accepted(response, request.name);
+            }
+            response.body = Box::new(io::Cursor::new(short(&mut response.body)?));
+            Ok(response)
+        })
+    }
+
+    pub fn send(&self, request: Request<'_>) -> io::Result<Streamed> {
         let Bucket { endpoint, region, access_key_id, secret_access_key, session_token, .. } = &self.bucket;
         let url = match request.name {
             "" => self.urls.base_url().clone(),
@@ -150,21 +190,32 @@ impl S3 {
         );
         let stall = Duration::from_millis(request.stall_ms);
         let sent = self.session.send(request.method.to_str(), url.as_str(), &headers, request.body, stall);
-        sent.map_err(|error| io::Error::new(error.kind(), format!("{endpoint}: {error}")))
+        let response = sent.map_err(|error| match error.kind() {
+            // TLS has refused the server, which no second attempt changes.
+            ErrorKind::InvalidData => io::Error::other(format!("{endpoint}: {error}")),
+            _ => outage(format!("{endpoint}: {error}")),
+        })?;
+        self.shows_versions.fetch_or(response.version.as_deref().is_some_and(|id| id != "null"), Relaxed);
+        Ok(response)
     }
 
-    fn remove_at_once(&self, names: &[String]) -> io::Result<()> {
-        let object = |name: &String| format!("<Object><Key>{}</Key></Object>", escape(self.bucket.key(name)));
+    fn remove_at_once(&self, objects: &[Object]) -> io::Result<()> {
+        let element = |Object { name, version }: &Object| {
+            let version = version.as_deref().map(|id| format!("<VersionId>{}</VersionId>", escape(id)));
+            format!("<Object><Key>{}</Key>{}</Object>", escape(self.key(name)), version.unwrap_or_default())
+        };
         let list =
-            format!("<Delete><Quiet>true</Quiet>{}</Delete>", String::from_iter(names.iter().map(object)));
+            format!("<Delete><Quiet>true</Quiet>{}</Delete>", String::from_iter(objects.iter().map(element)));
         let result =
             document(self.call(Request::new(Method::Post, "", &[("delete", "")]).with(list.as_bytes()))?)?;
-        let failed = result.all("Error").find(|error| error.text("Code") != "NoSuchKey");
+        let failed =
+            result.all("Error").find(|error| !matches!(error.text("Code"), "NoSuchKey" | "NoSuchVersion"));
         failed.map_or(Ok(()), |error| Err(refusal(200, error)))
     }
 
-    fn remove_one(&self, name: &str) -> io::Result<()> {
-        match self.call(Request::new(Method::Delete, name, &[])) {
+    fn remove_one(&self, object: &Object) -> io::Result<()> {
+        let query = Vec::from_iter(object.version.as_deref().map(|id| ("versionId", id)));
+        match self.call(Request::new(Method::Delete, &object.name, &query)) {
             Err(error) if error.kind() == ErrorKind::NotFound => Ok(()),
             response => response.and_then(body).map(drop),
         }
@@ -197,9 +248,7 @@ impl Backend for S3 {
 
     /// Not by HEAD, whose response cannot say why it failed, nor whether the object or the bucket is missing.
     fn exists(&self, name: &str) -> io::Result<bool> {
-        let request =
-            Request { header: Some(("range", "bytes=0-0")), ..Request::new(Method::Get, name, &[]) };
-        let response = self.send_with_retries(request)?;
+        let response = self.send_with_retries(Request::new(Method::Get, name, &[]).range("bytes=0-0"))?;
         let is_empty = response.status == 416;
         match accepted(response, name).and_then(body) {
             Err(error) if error.kind() == ErrorKind::NotFound => Ok(false),
@@ -209,16 +258,12 @@ impl Backend for S3 {
     }
 
     fn read(&self, name: &str) -> io::Result<Box<dyn Read + Send>> {
-        Ok(self.call(Request::new(Method::Get, name, &[]))?.body)
+        Ok(Box::new(Download::begin(self, name)?))
     }
 
     fn remove(&self, names: &[String]) -> io::Result<()> {
-        names.chunks(DELETED_AT_ONCE).try_for_each(|names| match self.remove_at_once(names) {
-            Err(error) if error.kind() == ErrorKind::Unsupported => {
-                names.iter().try_for_each(|name| self.remove_one(name))
-            }
-            removed => removed,
-        })
+        let object = |name: &String| Object { name: name.clone(), version: None };
+        self.remove_objects(&Vec::from_iter(names.iter().map(object)))
     }
 
     fn create(&self, name: &str, write: &mut dyn FnMut(&mut dyn Write) -> io::Result<()>) -> io::Result<()> {
@@ -229,6 +274,7 @@ impl Backend for S3 {
 
     /// Takes one page of uploads; the next call takes the rest.
     fn remove_partial(&self) -> io::Result<()> {
+        versions::remove_old(self)?;
         let own = self.bucket.key(OWN);
         let response = self.send_with_retries(Request::new(
             Method::Get,
@@ -253,10 +299,19 @@ impl Backend for S3 {
     }
 }
 
-pub(super) fn body(response: Streamed) -> io::Result<Vec<u8>> {
+pub(super) fn body(mut response: Streamed) -> io::Result<Vec<u8>> {
+    short(&mut response.body)
+}
+
+fn short(body: impl Read) -> io::Result<Vec<u8>> {
     let mut bytes = Vec::new();
-    response.body.take(STORAGE_XML_BYTES_MAX as u64).read_to_end(&mut bytes)?;
+    body.take(STORAGE_XML_BYTES_MAX as u64).read_to_end(&mut bytes).map_err(cut)?;
     Ok(bytes)
+}
+
+/// S3 fails some requests in normal operation, and asks clients to repeat them.
+fn is_busy(status: u16) -> bool {
+    matches!(status, 408 | 429 | 500 | 502..=504)
 }
 
 /// The XML of a successful response. A slow operation reports its failure there, after the status 200.
@@ -269,7 +324,7 @@ pub(super) fn not_s3() -> io::Error {
     io::Error::other("the endpoint does not answer as an S3 server does")
 }
 
-fn accepted(response: Streamed, name: &str) -> io::Result<Streamed> {
+pub(super) fn accepted(response: Streamed, name: &str) -> io::Result<Streamed> {
     let status = response.status;
     if (200..300).contains(&status) {
         return Ok(response);
@@ -290,6 +345,15 @@ pub(super) fn refusal(status: u16, error: &Element) -> io::Error {
     // With signed URLs, a wrong clock or region has no code of its own.
     let says = |phrases: &[&str]| phrases.iter().any(|phrase| message.contains(*phrase));
     let is_skewed = says(&["Request has expired", "not yet valid", "not valid yet", "request time"]);
+    let label = if code.is_empty() { format!("HTTP {status}") } else { shown(code) };
+    if is_busy(status) {
+        let said = if message.is_empty() || says(&["X-Amz-"]) {
+            String::new()
+        } else {
+            format!(": {}", shown(message))
+        };
+        return outage(format!("the server is busy or failing{said} ({label})"));
+    }
     let cause = match code {
         "NoSuchBucket" => "the bucket does not exist".to_owned(),
         "InvalidAccessKeyId" => "the server does not know the access key ID".to_owned(),
@@ -311,6 +375,5 @@ pub(super) fn refusal(status: u16, error: &Element) -> io::Error {
     let is_unsupported = matches!(status, 405 | 501)
         || matches!(code, "NotImplemented" | "InvalidArgument" | "InvalidRequest");
     let kind = if is_unsupported { ErrorKind::Unsupported } else { ErrorKind::Other };
-    let label = if code.is_empty() { format!("HTTP {status}") } else { shown(code) };
     io::Error::new(kind, format!("{cause} ({label})"))
 }

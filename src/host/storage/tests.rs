@@ -17,6 +17,7 @@ use proptest::{prelude::*, test_runner::RngSeed};
 use super::{xml::Element, *};
 
 const ABSENT: (u16, &str) = (404, "<Error><Code>NoSuchKey</Code></Error>");
+const NO_VERSIONS: (u16, &str) = (501, "");
 const DONE: (u16, &str) = (200, "");
 
 fn in_folder() -> (tempfile::TempDir, Storage) {
@@ -37,23 +38,30 @@ fn bucket(place: &str, variables: &[(&str, &str)]) -> io::Result<Bucket> {
 }
 
 /// A bucket whose server gives these responses in turn, and the heads of the requests that it got.
-fn scripted(responses: &[(u16, &'static str)]) -> (Storage, mpsc::Receiver<String>) {
+fn scripted(responses: &[(u16, &str)]) -> (Storage, mpsc::Receiver<String>) {
+    let whole = |(status, body): &(u16, &str)| {
+        answer(*status, &format!("etag: x\r\ncontent-length: {}", body.len()), body)
+    };
+    served(responses.iter().map(whole).collect())
+}
+
+fn answer(status: u16, fields: &str, body: &str) -> String {
+    format!("HTTP/1.1 {status} X\r\nconnection: close\r\n{fields}\r\n\r\n{body}")
+}
+
+fn served(responses: Vec<String>) -> (Storage, mpsc::Receiver<String>) {
     let listener = TcpListener::bind("127.0.0.1:0").unwrap();
     let endpoint = format!("http://{}", listener.local_addr().unwrap());
-    let (responses, (heard, heads)) = (responses.to_vec(), mpsc::channel());
+    let (heard, heads) = mpsc::channel();
     thread::spawn(move || {
-        for (status, body) in responses {
+        for response in responses {
             let (mut stream, mut head) = (BufReader::new(listener.accept().unwrap().0), String::new());
             while stream.read_line(&mut head).unwrap() > 2 {}
             let length =
                 head.lines().find_map(|line| line.strip_prefix("content-length: ")?.parse::<usize>().ok());
             stream.read_exact(&mut vec![0; length.unwrap_or(0)]).unwrap();
             heard.send(head).unwrap();
-            let fields = format!("connection: close\r\netag: x\r\ncontent-length: {}", body.len());
-            stream
-                .get_mut()
-                .write_all(format!("HTTP/1.1 {status} X\r\n{fields}\r\n\r\n{body}").as_bytes())
-                .unwrap();
+            stream.get_mut().write_all(response.as_bytes()).unwrap();
         }
     });
     (
@@ -196,13 +204,106 @@ fn a_bucket_is_cleaned_without_bulk_deletion_and_reports_what_stays() {
     let uploads = "<R><Upload><Key>p/hub-1</Key><UploadId>1</UploadId><Initiated>2020-01-01T00:00:00Z</Initiated></Upload>\
                    <Upload><Key>p/hub-2</Key><UploadId>2</UploadId><Initiated>2200-01-01T00:00:00Z</Initiated></Upload></R>";
     let denied = "<R><Error><Code>AccessDenied</Code></Error></R>";
-    let (storage, heads) = scripted(&[(200, uploads), DONE, (501, ""), ABSENT, (200, denied)]);
+    let (storage, heads) =
+        scripted(&[NO_VERSIONS, NO_VERSIONS, (200, uploads), DONE, (501, ""), ABSENT, (200, denied)]);
     storage.remove_partial().unwrap();
     storage.remove(&["a".to_owned()]).unwrap();
     assert!(storage.remove(&["b".to_owned()]).unwrap_err().to_string().contains("permission"));
     let deleted =
         heads.try_iter().filter_map(|head| Some(head.strip_prefix("DELETE ")?.split_once('?')?.0.to_owned()));
     assert_eq!(Vec::from_iter(deleted), ["/b/p/hub-1", "/b/p/a"]);
+}
+
+#[test]
+fn a_cut_download_is_resumed_where_it_broke() {
+    let rest = |from: usize, body: &str| {
+        let fields = format!("etag: x\r\ncontent-length: {}\r\ncontent-range: bytes {from}-5/6", 6 - from);
+        answer(206, &fields, body)
+    };
+    // With a length, in chunks, and ended only by the connection.
+    for (fields, body) in [
+        ("etag: x\r\ncontent-length: 6", "ab"),
+        ("etag: x\r\ntransfer-encoding: chunked", "2\r\nab\r\n"),
+        ("etag: x", "ab"),
+    ] {
+        let busy = answer(503, "content-length: 0", "");
+        let (storage, heads) = served(vec![answer(200, fields, body), busy, rest(2, "cd"), rest(4, "ef")]);
+        assert_eq!(io::read_to_string(storage.read("a").unwrap()).unwrap(), "abcdef", "{fields}");
+        assert!(heads.try_iter().last().unwrap().contains("range: bytes=4-"));
+    }
+    let (storage, _heads) = served(vec![answer(200, "etag: x", "ab"), answer(416, "content-length: 0", "")]);
+    assert_eq!(io::read_to_string(storage.read("a").unwrap()).unwrap(), "ab");
+}
+
+#[test]
+fn a_download_that_cannot_be_resumed_does_not_look_damaged() {
+    let failure = |rest: Option<String>| {
+        let first = answer(200, "etag: x\r\ncontent-length: 4", "ab");
+        let (storage, _heads) = served([first].into_iter().chain(rest).collect());
+        io::read_to_string(storage.read("a").unwrap()).unwrap_err()
+    };
+    assert!(is_outage(&failure(None)));
+    let replaced = answer(206, "etag: y\r\ncontent-length: 2\r\ncontent-range: bytes 2-3/4", "cd");
+    let from_the_start = answer(200, "etag: x\r\ncontent-length: 4", "abcd");
+    for rest in [replaced, from_the_start] {
+        assert_eq!(failure(Some(rest)).kind(), ErrorKind::Other);
+    }
+}
+
+#[test]
+fn a_cut_listing_is_repeated_and_a_hub_soon_gives_up_on_a_busy_server() {
+    let page = "<R><IsTruncated>false</IsTruncated><Contents><Key>p/1</Key></Contents></R>";
+    let length = format!("content-length: {}", page.len());
+    let (storage, _heads) = served(vec![answer(200, &length, &page[..9]), answer(200, &length, page)]);
+    assert_eq!(storage.list("").unwrap(), ["1"]);
+    let (storage, heads) = scripted(&[(503, "<Error><Code>SlowDown</Code></Error>"); 9]);
+    assert!(is_outage(&storage.list("").unwrap_err()));
+    assert!(heads.try_iter().count() <= 4);
+}
+
+#[test]
+fn a_hubs_old_versions_are_deleted_before_their_markers_and_others_stay() {
+    let entry = |kind: &str, key: &str, id: &str, is_latest: bool| {
+        format!(
+            "<{kind}><Key>p/{key}</Key><VersionId>{id}</VersionId><IsLatest>{is_latest}</IsLatest></{kind}>"
+        )
+    };
+    let first = format!(
+        "<R><IsTruncated>true</IsTruncated><NextKeyMarker>k</NextKeyMarker>{}</R>",
+        entry("DeleteMarker", "hub-0123abcd-a", "marker", true)
+    );
+    let last = format!(
+        "<R><IsTruncated>false</IsTruncated>{}{}{}</R>",
+        entry("Version", "hub-0123abcd-a", "old", false),
+        entry("Version", "hub-0123abcd-b", "current", true),
+        entry("Version", "hub-notes-1", "foreign", false)
+    );
+    let refused = (501, "");
+    let (storage, heads) = scripted(&[
+        (200, first.as_str()),
+        (200, last.as_str()),
+        refused,
+        DONE,
+        refused,
+        DONE,
+        refused,
+        refused,
+    ]);
+    storage.remove_partial().unwrap();
+    let version = |head: String| Some(head.split_once("versionId=")?.1.split(['&', ' ']).next()?.to_owned());
+    assert_eq!(Vec::from_iter(heads.try_iter().filter_map(version)), ["old", "marker"]);
+}
+
+#[test]
+fn a_key_must_list_versions_only_where_there_are_some() {
+    let denied = answer(403, "content-length: 0", "");
+    for (version, is_clean) in [("null", true), ("7", false)] {
+        let object = answer(206, &format!("content-length: 1\r\nx-amz-version-id: {version}"), "x");
+        let (storage, _heads) = served(vec![object, denied.clone(), denied.clone(), denied.clone()]);
+        assert!(storage.exists("a").unwrap());
+        let said = storage.remove_partial().err().map(|error| error.to_string().contains("old versions"));
+        assert_eq!(said, (!is_clean).then_some(true));
+    }
 }
 
 proptest! {
