@@ -2,16 +2,21 @@
 
 use std::{path::PathBuf, process::ExitCode};
 
+use indicatif::ProgressBar;
 use knackmesh_protocol::text::counted;
 
 use super::{
     Outcome, Screen, client,
-    screen::instant,
+    screen::{instant, typed},
     secret::{passphrase, words},
+    terminal::Terminal,
 };
 use crate::{
     api::{Error, Exit},
-    client::{Client, admin::HubRestore},
+    client::{
+        Client,
+        admin::{HubRestore, RestoreLoss},
+    },
     home::Home,
     hub_settings::HubSettings,
 };
@@ -59,6 +64,10 @@ pub struct Args {
     /// For a journal that is damaged or had stopped: apply its good part, and have owners review their workspaces
     #[arg(long, requires = "file")]
     cautious: bool,
+
+    /// Do not ask before a hub's restore drops anything
+    #[arg(long, requires = "file")]
+    yes: bool,
 }
 
 impl Args {
@@ -81,6 +90,7 @@ impl Args {
                 }
                 let bar = screen.progress("decrypting");
                 let how = HubRestore::new(self.log.clone(), self.cautious, self.without_log);
+                let how = how.asking(operator(self.yes, bar.clone()));
                 let report = client.admin().restore_as(file, &phrase, how).await;
                 bar.finish_and_clear();
                 report?
@@ -136,6 +146,25 @@ impl Args {
             }
         });
         Ok(ExitCode::SUCCESS)
+    }
+}
+
+/// Names a loss, and asks whether to accept it.
+fn operator(yes: bool, bar: ProgressBar) -> impl Fn(&RestoreLoss) -> Option<bool> + Send + Sync + 'static {
+    // The question comes from another thread, which cannot tell.
+    let is_captured = Terminal::current().is_some();
+    move |loss: &RestoreLoss| {
+        bar.suspend(|| {
+            if is_captured {
+                yes.then_some(true)
+            } else if yes {
+                Screen::TEXT.say(&loss.to_string());
+                Some(true)
+            } else {
+                let answer = typed(&format!("{loss}\ntype restore to continue: "));
+                answer.map(|word| word.eq_ignore_ascii_case("restore"))
+            }
+        })
     }
 }
 

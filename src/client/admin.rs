@@ -13,7 +13,7 @@ use tokio::time::Instant;
 
 pub(super) use self::backup::{partial_file, reserve};
 #[doc(hidden)]
-pub use self::hub_restore::HubRestore;
+pub use self::hub_restore::{HubRestore, RestoreLoss};
 use super::{Client, Connection, PATIENCE};
 pub use crate::api::admin::outcome::{
     AutostartReport, BackupReport, InviteReport, JoinReport, RestoreReport,

@@ -8,6 +8,7 @@
 //! Reasons and the format: `docs/dev/decisions/replica.md`.
 
 mod base;
+mod endings;
 mod entries;
 mod recovery;
 mod shipping;
@@ -35,6 +36,7 @@ use tokio::sync::{Notify, watch};
 pub(crate) use self::sources::{Checkpoint, Tap};
 pub use self::{
     base::{DailyBackup, Occasion, check, daily_backups},
+    endings::read_endings,
     recovery::{Recovery, is_base, plaintext},
     shipping::Receipts,
 };

@@ -121,6 +121,8 @@ limits! {
     ENDINGS_CHECKPOINT_MS: u64 = 300_000;
     /// How long that log keeps an ending.
     ENDINGS_KEPT_MS: u64 = 5_184_000_000;
+    /// The objects of such a log in a bucket, before they are joined into one.
+    ENDINGS_PARTS_MAX: usize = 128;
     /// Endings that wait while the log cannot be written. Beyond them, earlier backups are restored without it.
     ENDINGS_WAITING_MAX: usize = 1_000_000;
     /// The time between two automatic backups of a hub.

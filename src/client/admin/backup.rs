@@ -10,7 +10,10 @@ use std::{
 use knackmesh_protocol::{key::SecretKey, limits::PAGE_BODY_BYTES_MAX, time::Timestamp};
 use tempfile::{NamedTempFile, TempPath};
 
-use super::{Admin, BackupReport, LOCK_POLL, RestoreReport, did, hub_restore::HubRestore};
+use super::{
+    Admin, BackupReport, LOCK_POLL, RestoreReport, did,
+    hub_restore::{HubRestore, unreachable},
+};
 use crate::{
     PATIENCE,
     api::{Code, Error, Exit, Reply, Request},
@@ -21,6 +24,7 @@ use crate::{
     hub_settings::HubSettings,
     mismatch,
     node::random_number,
+    storage::is_outage,
     store::{FindLog, Store, StoreError, add_to_archive, parts_folder, replica, unpack_with},
     system::{self, control},
     writing::PARTIAL,
@@ -235,9 +239,7 @@ impl Admin<'_> {
         let _lock = reserve(home)?;
         vacate(home)?;
         if !system::is_browser() && replica::is_base(staged.path()) {
-            return HubRestore { is_backup_only: true, ..HubRestore::default() }
-                .adopt(home, staged, None, false)
-                .map(drop);
+            return HubRestore::new(None, false, true).adopt(home, staged, None, false).map(drop);
         }
         adopt(home, staged, &mut |_, _| None).map(drop)
     }
@@ -338,6 +340,7 @@ pub(super) fn decrypt(
             BackupError::Passphrase => {
                 (Code::WRONG_PASSPHRASE, "try again; without the passphrase nobody can read it")
             }
+            BackupError::Io(cause) if is_outage(cause) => return unreachable(cause),
             BackupError::Io(_) => (
                 Code::BACKUP_UNREADABLE,
                 "name a file that `knack node backup` wrote, and see that there is room for it",
@@ -351,7 +354,18 @@ pub(super) fn decrypt(
 
 /// Makes a home of an archive that lies in its folder, decrypted. Says whether a hub's log was replayed.
 pub(super) fn adopt(home: &Home, plain: NamedTempFile, find_log: FindLog<'_>) -> Result<bool, Error> {
+    adopt_if(home, plain, find_log, &|_| Ok(()))
+}
+
+/// The same, unless `agree` objects. It learns whether the log was replayed, before the home is touched.
+pub(super) fn adopt_if(
+    home: &Home,
+    plain: NamedTempFile,
+    find_log: FindLog<'_>,
+    agree: &dyn Fn(bool) -> Result<(), Error>,
+) -> Result<bool, Error> {
     let (files, is_replayed) = unpack_with(plain.path(), now(), random_number()?, find_log)?;
+    agree(is_replayed)?;
     home.put(&files)?;
     // A profile's own archive holds no further ones.
     for (name, bytes) in files.iter().filter(|_| !home.is_profile()) {

@@ -204,6 +204,7 @@ impl Hubs<'_> {
         }];
         checks.extend(settings.backup.as_ref().map(|_| replica_check(&status)));
         checks.extend(log.file.map(|file| match log.failure {
+            failure if file.starts_with("s3:") => bucket_log_check(&file, failure),
             Some((since, cause)) => {
                 let (lacking, since) = (counted(log.waiting, "ending"), since.to_rfc3339_seconds());
                 let found =
@@ -292,6 +293,19 @@ impl Hubs<'_> {
             }
             Some((_, found)) => good(CHECK, found),
         })
+    }
+}
+
+/// A bucket fails some requests in normal operation.
+fn bucket_log_check(log: &Path, failure: Option<(Timestamp, String)>) -> CheckRow {
+    let log = log.with_extension("");
+    match failure.filter(|(since, _)| now().since_ms(*since) > OUTAGE_MS) {
+        Some((since, cause)) => {
+            let found =
+                format!("{} is not written since {}: {cause}", log.display(), since.to_rfc3339_seconds());
+            row("hub-log", State::Wrong, found, format!("{UNREACHABLE}; the hub then catches up by itself"))
+        }
+        None => good("hub-log", log.display().to_string()),
     }
 }
 

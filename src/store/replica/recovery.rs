@@ -81,7 +81,7 @@ impl Recovery {
             .chain((!only_beside).then_some(&target.destination))
             .filter(|place| !place.folder().is_some_and(is_absent))
         {
-            let (storage, name) = (place.open()?, place.to_string());
+            let (storage, name) = (place.clone().patient().open()?, place.to_string());
             let first = target.segments(&storage).map_err(at(&name))?.first().copied();
             let is_later = |one: &DailyBackup| one.prefix == target.prefix && one.made > self.made;
             let has_later = daily_backups(&storage).map_err(at(&name))?.iter().any(is_later);
@@ -215,7 +215,8 @@ fn fetch(
     Reader::new(plain)
 }
 
-/// What is wrong with a segment. It fails if the storage only could not be read, which another attempt may cure.
+/// What is wrong with a segment. It fails if the storage only could not be read, which another attempt may cure: a
+/// [`Storage`] gives no fault of the network one of these kinds.
 fn damage(name: &str, error: io::Error) -> io::Result<io::Error> {
     match error.kind() {
         io::ErrorKind::NotFound => Ok(invalid(format!("{name} is missing"))),

@@ -61,6 +61,8 @@ struct LogWriter {
     hub: Hub,
     /// Only read.
     table: Mailboxes,
+    home: Home,
+    /// Begins with `s3:` for a log in the hub's bucket.
     file: PathBuf,
     /// With the number that the log reaches by it.
     writing: Option<(u64, Writing)>,
@@ -114,7 +116,15 @@ impl LogWriter {
         self.pruned = if prunes { now() } else { self.pruned };
         self.tried = Some(now());
         self.burst.1 += 1;
-        self.writing = Some((next, in_thread(move || append(&file, &text, prunes))));
+        let home = self.home.clone();
+        let write = move || {
+            if file.starts_with("s3:") {
+                Replica::of(&home).append_endings(&text, prunes.then(|| now().minus_ms(ENDINGS_KEPT_MS)))
+            } else {
+                append(&file, &text, prunes)
+            }
+        };
+        self.writing = Some((next, in_thread(write)));
     }
 
     fn finish(&mut self) -> bool {
@@ -143,6 +153,7 @@ impl OpenHome {
             self.backups.log = file.map(|file| LogWriter {
                 hub: self.hub_rules(),
                 table: self.store.mailboxes(),
+                home: self.home.clone(),
                 file,
                 writing: None,
                 tried: None,
@@ -298,14 +309,17 @@ impl OpenHome {
     }
 
     fn keep_log_in(&mut self, folder: Option<&Path>) -> Result<(), Error> {
-        let Some(folder) = folder else {
-            // Nothing can be appended to an object in a bucket.
-            self.store.remove(ENDINGS_FILE).and_then(|()| self.store.flush())?;
-            return Ok(self.open_log()?);
-        };
         let (hub, mut table) = (self.hub_rules(), self.store.mailboxes());
-        let file = folder.join(hub.log_name());
-        system::private_file().append(true).open(&file).map_err(|e| unwritten(&file, &e))?;
+        let file = match (folder, Target::of(&self.home)) {
+            (Some(folder), _) => {
+                let file = folder.join(hub.log_name());
+                system::private_file().append(true).open(&file).map_err(|e| unwritten(&file, &e))?;
+                file
+            }
+            (None, Some(target)) => PathBuf::from(format!("{}/{}", target.destination, hub.log_name())),
+            // The hub's first start sets the bucket up, and begins the log with a backup.
+            (None, None) => return Ok(()),
+        };
         self.store.put(ENDINGS_FILE, &file)?;
         hub.keep_endings(&mut table, now())?;
         table.commit().and_then(|()| self.store.flush())?;
