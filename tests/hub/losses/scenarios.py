@@ -168,7 +168,8 @@ class Faults(Replicated):
         middle.unlink()
         self.assert_refused(middle.name)
 
-        hub.recover("--cautious")
+        self.assertIn(middle.name, hub.restore("--cautious", code=2).stdout)
+        hub.recover("--cautious", "--yes")
         self.ledger.check()
         self.write()
         self.assert_a_loss_costs_nothing()
