@@ -355,6 +355,7 @@ portfolio-delete = Löschen
 error-portfolio-invalid = Dieses Portfolio lässt sich nicht erstellen. Kürzen Sie Ihren Text, oder wählen Sie weniger Nachweise.
 error-share-copy = Diese Datei ist die Kopie für Arbeitgeber. Um das Zertifikat in Ihr Profil zu übernehmen, laden Sie die E-Mail Ihrer Schule hoch oder geben Sie deren Code ein.
 error-share-not-found = Dieses Portfolio wurde beendet oder ist abgelaufen.
+error-share-revoked = Dieser Link wurde abgeschaltet, und sein Zertifikat ist widerrufen oder ausgesetzt.
 profile-introduction = Über Sie (freiwillig)
 profile-introduction-hint = Zwei oder drei Sätze dazu, was Sie gut können und was Sie suchen, bis zu 280 Zeichen. Alle können sie lesen: Lassen Sie Namen, Arbeitgeber, Kontaktdaten und Ihr Alter weg.
 profile-career = Karrierestufe (freiwillig)

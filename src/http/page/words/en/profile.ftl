@@ -355,6 +355,7 @@ portfolio-delete = Delete
 error-portfolio-invalid = This portfolio cannot be made. Shorten your text, or choose fewer certificates.
 error-share-copy = This file is the copy for employers. To add the certificate to your profile, upload your school’s e-mail or enter its code.
 error-share-not-found = This portfolio was ended or has expired.
+error-share-revoked = This link was switched off, and its certificate is revoked or suspended.
 profile-introduction = About you (optional)
 profile-introduction-hint = Two or three sentences on what you do well and what you look for, up to 280 characters. Everybody can read them: leave out names, your employer, contact details and your age.
 profile-career = Career stage (optional)
