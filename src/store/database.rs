@@ -249,12 +249,7 @@ impl Database {
         let log = beside(path, "-wal");
         let has_log = fs::metadata(&log).is_ok_and(|log| log.len() > 0);
         if !has_log {
-            let flags = OpenFlags::SQLITE_OPEN_READ_ONLY
-                | OpenFlags::SQLITE_OPEN_NO_MUTEX
-                | OpenFlags::SQLITE_OPEN_URI;
-            let encoded = percent_encode(path.as_os_str().as_encoded_bytes(), ESCAPED_IN_PATHS);
-            let uri = format!("file:{encoded}?immutable=1");
-            let connection = Connection::open_with_flags(uri, flags).map_err(|e| refusal(path, &e))?;
+            let connection = immutable(path).map_err(|e| refusal(path, &e))?;
             let mut database = Self::over(connection, path, true);
             if database.version()? == form.version() {
                 database.file = Some(fs::File::open(path).map_err(|e| StoreError::of_file(path, &e))?);
@@ -450,8 +445,20 @@ impl Database {
     }
 
     fn refusal(&self, e: &rusqlite::Error) -> StoreError {
-        refusal(&self.path, e)
+        let refused = refusal(&self.path, e);
+        if let (StoreError::Damaged(_), Some(tap)) = (&refused, self.tap()) {
+            tap.note_damage();
+        }
+        refused
     }
+}
+
+/// Opens a file for reading, without its log and without a lock.
+pub(super) fn immutable(path: &Path) -> rusqlite::Result<Connection> {
+    let flags =
+        OpenFlags::SQLITE_OPEN_READ_ONLY | OpenFlags::SQLITE_OPEN_NO_MUTEX | OpenFlags::SQLITE_OPEN_URI;
+    let encoded = percent_encode(path.as_os_str().as_encoded_bytes(), ESCAPED_IN_PATHS);
+    Connection::open_with_flags(format!("file:{encoded}?immutable=1"), flags)
 }
 
 /// Whether the drive of `path` has locks. SQLite says of one without that another process has the file locked; a new file is nobody

@@ -8,9 +8,11 @@
 //! Reasons and the format: `docs/dev/decisions/replica.md`.
 
 mod base;
+mod damage;
 mod endings;
 mod entries;
 mod recovery;
+mod repair;
 mod shipping;
 mod sources;
 mod spool;
@@ -35,9 +37,11 @@ use tokio::sync::{Notify, watch};
 
 pub(crate) use self::sources::{Checkpoint, Tap};
 pub use self::{
-    base::{DailyBackup, Occasion, check, daily_backups},
+    base::{DailyBackup, Occasion, check, daily_backups, find_gap, newest},
+    damage::damaged_homes,
     endings::read_endings,
     recovery::{Recovery, is_base, plaintext},
+    repair::Repaired,
     shipping::Receipts,
 };
 use self::{sources::Source, spool::Spool};

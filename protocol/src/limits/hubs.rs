@@ -127,7 +127,7 @@ limits! {
     ENDINGS_WAITING_MAX: usize = 1_000_000;
     /// The time between two automatic backups of a hub.
     HUB_BACKUP_EVERY_MS: u64 = 86_400_000;
-    /// Days for which an automatic backup is kept.
+    /// Automatic backups of a hub that are kept.
     HUB_BACKUPS_KEPT: usize = 14;
     /// The time between two segments of a busy hub's journal.
     JOURNAL_SEGMENT_MS: u64 = 1000;

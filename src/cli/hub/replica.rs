@@ -24,11 +24,31 @@ pub struct Args {
     /// Also if the journal has changes of a second copy of the hub, which are then lost
     #[arg(long, requires = "restart")]
     discard_other_copy: bool,
+
+    /// Replace each damaged store by its copy in the replica, and keep the others; stop the hub first
+    #[arg(long, conflicts_with = "restart")]
+    repair: bool,
 }
 
 impl Args {
     pub async fn run(self, home: &Home, screen: &Screen) -> Outcome {
         let knack = client(home);
+        if self.repair {
+            let repaired = knack.hub().repair_stores().await?;
+            if repaired.is_empty() {
+                screen.say("no store is damaged");
+            }
+            for one in repaired {
+                screen.say(&format!("restored {}", one.store.display()));
+                if one.is_old_copy {
+                    screen.say("the journal lacked its last changes, so it returns as from a backup: owners must repeat what they did since");
+                }
+                screen.say(&format!(
+                    "delete {}* when you no longer need the damaged data",
+                    one.damaged.display()
+                ));
+            }
+        }
         if self.restart && knack.hub().replica().await?.is_some() {
             knack.hub().restart_replica(self.discard_other_copy).await?;
         }

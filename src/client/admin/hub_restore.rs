@@ -9,13 +9,12 @@ use std::{
     sync::Arc,
 };
 
-use knackmesh_protocol::{hub::endings::EndingLog, limits::HUB_BACKUP_EVERY_MS, time::Timestamp};
+use knackmesh_protocol::{hub::endings::EndingLog, time::Timestamp};
 use tempfile::NamedTempFile;
 
 use super::backup::{Reach, adopt_if, decrypt, no_room};
 use crate::{
     api::{Code, Error, Exit},
-    clock::now,
     home::Home,
     node::random_number,
     storage::{Destination, is_outage},
@@ -136,6 +135,7 @@ impl HubRestore {
             );
             return Err(Error::new(Exit::Failed, error.to_string(), hint).with_code(Code::BACKUP_UNREADABLE));
         }
+        require_whole(&recovery, self.is_cautious)?;
         if self.is_cautious || recovery.until.is_none() {
             let damage = rolled.err().map(|error| error.to_string());
             let loss = RestoreLoss { reached: Some(reached), damage, log_until: None };
@@ -212,6 +212,19 @@ impl HubRestore {
     }
 }
 
+/// Earlier releases replicated damage. A hub whose every backup has it in one workspace can still be restored cautiously.
+fn require_whole(recovery: &Recovery, is_cautious: bool) -> Result<(), Error> {
+    let mut damaged = recovery.damaged().map_err(unreadable)?;
+    damaged.retain(|store| !is_cautious || !store.starts_with("workspaces"));
+    if damaged.is_empty() {
+        return Ok(());
+    }
+    let names = Vec::from_iter(damaged.iter().map(|store| store.display().to_string())).join(", ");
+    let hint = "nothing was restored; name the file of an earlier backup, or add --without-log to read this backup without its journal; --cautious accepts a damaged workspace";
+    Err(Error::new(Exit::Failed, format!("the backup has a damaged store: {names}"), hint)
+        .with_code(Code::BACKUP_UNREADABLE))
+}
+
 /// The name of the newest backup in a replica.
 fn newest(place: &Destination) -> Result<String, Error> {
     let all = place.open().and_then(|storage| daily_backups(&storage)).map_err(|e| {
@@ -224,12 +237,7 @@ fn newest(place: &Destination) -> Result<String, Error> {
         };
         Error::new(Exit::Failed, format!("{place}: {e}"), hint).with_code(Code::BACKUP_UNREADABLE)
     })?;
-    // One from a clock that was ahead has been superseded.
-    let first = all
-        .iter()
-        .find(|one| one.made <= now().plus_ms(HUB_BACKUP_EVERY_MS))
-        .or(all.first())
-        .ok_or_else(|| unreadable(format!("{place} holds no daily backup of a hub")))?;
+    let first = all.first().ok_or_else(|| unreadable(format!("{place} holds no daily backup of a hub")))?;
     match all.iter().find(|other| other.prefix != first.prefix) {
         Some(other) => {
             Err(unreadable(format!("{place} holds several hubs: {} and {}", first.name, other.name)))

@@ -29,8 +29,9 @@ use crate::{
     clock::now,
     duties::Pass,
     hub_settings::HubSettings,
+    node::random_number,
     storage::Destination,
-    store::replica::{self, DailyBackup, Occasion, Target},
+    store::replica::{self, DailyBackup, Occasion, Repaired, Replica, Target},
     system,
 };
 
@@ -40,7 +41,7 @@ const OUTAGE_MS: u64 = 30_000;
 const HINT: &str = "name a folder on another disk, or a bucket: `knack hub set-up DOMAIN --backup-to FOLDER`";
 const UNREACHABLE: &str = "check that the storage is mounted or reachable, and has room";
 
-async fn blocking<T: Send + 'static>(
+pub(super) async fn blocking<T: Send + 'static>(
     work: impl FnOnce() -> io::Result<T> + Send + 'static,
 ) -> Result<T, Error> {
     let done = system::spawn_blocking(work).await.map_err(io::Error::other).and_then(|done| done);
@@ -51,11 +52,8 @@ async fn new_key(passphrase: String) -> Result<BackupKey, Error> {
     blocking(move || BackupKey::generate(&passphrase).map_err(io::Error::other)).await
 }
 
-/// The newest daily backup that is not dated in the future.
 fn latest(destination: &Destination, prefix: &str) -> io::Result<Option<DailyBackup>> {
-    Ok(replica::daily_backups(&destination.open()?)?
-        .into_iter()
-        .find(|one| one.prefix == prefix && one.made <= now()))
+    replica::newest(&destination.open()?, prefix)
 }
 
 /// Reads a backup to its end, unless this process has done so since the file changed.
@@ -153,6 +151,24 @@ impl Hubs<'_> {
         self.back_up(if discards_other_copy { Occasion::Takeover } else { Occasion::Restart }).await
     }
 
+    /// Replaces the damaged stores of a stopped hub by their copies in the replica.
+    #[doc(hidden)]
+    pub async fn repair_stores(&self) -> Result<Vec<Repaired>, Error> {
+        let (home, series) = (self.client.home()?.clone(), random_number()?);
+        if Target::of(&home).is_none() {
+            return Err(Error::new(
+                Exit::Usage,
+                "this home has no replica",
+                "restore a backup: `knack node restore FILE`",
+            ));
+        }
+        self.client.release().await;
+        let hint = "stop the hub first, and check that its replica is mounted or reachable";
+        blocking(move || Replica::of(&home).repair(series))
+            .await
+            .map_err(|error| Error::new(Exit::Failed, error.message, hint))
+    }
+
     async fn back_up(&self, occasion: Occasion) -> Result<(), Error> {
         self.await_backup(self.client.call(&BeginDailyBackup { occasion }).await?).await?;
         info!("the hub is backed up");
@@ -168,7 +184,8 @@ impl Hubs<'_> {
         let Some((status, target)) = self.replica().await?.zip(Target::of(self.client.home()?)) else {
             return Ok(());
         };
-        let is_recent = |made: &Timestamp| now().since_ms(*made) < HUB_BACKUP_EVERY_MS;
+        // One that is dated in the future says nothing about its age.
+        let is_recent = |made: &Timestamp| *made <= now() && now().since_ms(*made) < HUB_BACKUP_EVERY_MS;
         // If the storage is down the backup fails too, and the checks report that.
         let made = blocking(move || latest(&target.destination, &target.prefix)).await;
         let made = made.map_or(status.backed_up, |one| one.map(|one| one.made)).filter(is_recent);

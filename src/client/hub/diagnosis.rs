@@ -2,10 +2,11 @@
 
 use std::{cmp::Ordering, collections::BTreeMap, io, time::Duration};
 
-use knackmesh_protocol::text::counted;
+use knackmesh_protocol::{text::counted, time::Timestamp};
 use tokio::time::{Instant, timeout};
+use tracing::debug;
 
-use super::{Hubs, is_mail_address};
+use super::{Hubs, backups::blocking, is_mail_address};
 use crate::api::hub::index::IndexHubState;
 use crate::{
     Client,
@@ -24,6 +25,10 @@ use crate::{
     fetch::{FetchConfig, FetchError, Fetcher, Freshness, Kind},
     home::{Config, Home},
     hub_settings::{Audience, HttpsSettings, HubSettings},
+    store::{
+        Items,
+        replica::{Replica, Target, damaged_homes, find_gap},
+    },
 };
 
 /// How long a name or a port may take to answer.
@@ -32,6 +37,11 @@ const PROBE_TIMEOUT: Duration = Duration::from_secs(5);
 const SLOW_PROBE_TIMEOUT: Duration = Duration::from_secs(20);
 const SITE_PROBE_EVERY: Duration = Duration::from_secs(60);
 const RELAY_PROBE_EVERY: Duration = Duration::from_secs(5 * 60);
+/// It lists the whole journal, which takes a bucket up to 90 requests.
+const JOURNAL_PROBE_EVERY: Duration = Duration::from_secs(3600);
+const STORES_CHECK_EVERY: Duration = Duration::from_millis(DAY_MS);
+/// The checks that a damaged store can fail.
+const NEEDS_STORES: [&str; 6] = ["store", "hub", "hub-disk", "hub-backup", "hub-replica", "workspaces"];
 /// A certificate that expires sooner should have been renewed.
 pub(super) const CERTIFICATE_LOW_MS: u64 = 10 * DAY_MS;
 /// The share of a quota from which it is time to raise it.
@@ -45,6 +55,9 @@ pub(crate) struct Diagnosis {
     pub figures: Figures,
     site: Probe,
     relay: Probe,
+    /// With the date of the backup that it is about.
+    journal: (Option<Timestamp>, Probe),
+    stores_checked: Option<Instant>,
     is_duty: bool,
 }
 
@@ -83,8 +96,115 @@ impl Hubs<'_> {
         checks: &mut Vec<CheckRow>,
         diagnosis: &mut Diagnosis,
     ) -> Result<(), Error> {
+        let diagnosed = Box::pin(self.diagnose_service(checks, diagnosis)).await;
         let home = self.client.home()?;
-        let Diagnosis { figures, site, relay, is_duty } = diagnosis;
+        if !HubSettings::path(home).exists() {
+            return diagnosed;
+        }
+        match checks.iter_mut().find(|row| row.check == "hub-replica" && row.state == State::Good) {
+            Some(replica) => {
+                if let Some(gap) = self.journal_check(&mut diagnosis.journal).await? {
+                    *replica = gap;
+                }
+            }
+            None => diagnosis.journal = Default::default(),
+        }
+        let stores = self.stores_check(diagnosis).await?;
+        for failed in checks.iter_mut().filter(|row| row.state == State::Wrong) {
+            if stores.state == State::Wrong && NEEDS_STORES.contains(&failed.check.as_str()) {
+                failed.hint.clone_from(&stores.hint);
+            } else if failed.check == "store" && Items::is_damaged(home) {
+                failed.hint = "restart the hub, which rebuilds what other nodes published".to_owned();
+            }
+        }
+        let is_damaged = stores.state == State::Wrong;
+        checks.push(stores);
+        // The damage may be why the other checks ended early.
+        if is_damaged { Ok(()) } else { diagnosed }
+    }
+
+    /// The hub reads all stores at its start and daily. Otherwise only those in which damage was found are read.
+    async fn stores_check(&self, diagnosis: &mut Diagnosis) -> Result<CheckRow, Error> {
+        const CHECK: &str = "hub-stores";
+        let home = self.client.home()?;
+        let has_replica = Target::of(home).is_some();
+        // Only the process that has the stores open can suspend their checkpoints.
+        if diagnosis.is_duty || !self.status().await.is_ok_and(|status| status.running) {
+            // A daily backup checks them too.
+            let reads_all =
+                diagnosis.stores_checked.is_none_or(|at| !has_replica && at.elapsed() >= STORES_CHECK_EVERY);
+            if reads_all {
+                diagnosis.stores_checked = Some(Instant::now());
+            }
+            let hub = home.clone();
+            let check = move || match reads_all {
+                true => Replica::of(&hub).check_all_stores(),
+                false => Replica::of(&hub).check_stores(&damaged_homes(&hub)?),
+            };
+            // A long check goes on beside the duty, whose next run has the result.
+            let patience = if diagnosis.is_duty { SLOW_PROBE_TIMEOUT } else { STORES_CHECK_EVERY };
+            if let Ok(Err(error)) = timeout(patience, blocking(check)).await {
+                debug!(error = %error.message, "a store failed its check");
+            }
+        }
+        let damaged = match damaged_homes(home) {
+            Ok(damaged) if damaged.is_empty() => return Ok(good(CHECK, "no damage was found")),
+            Ok(damaged) => damaged,
+            Err(error) => {
+                return Ok(row(
+                    CHECK,
+                    State::Weak,
+                    error.to_string(),
+                    "check the disk and the permissions of the home folder",
+                ));
+            }
+        };
+        let names = Vec::from_iter(damaged.iter().map(|one| one.own().display().to_string()));
+        let hint = match has_replica {
+            true => format!(
+                "stop the hub, run `knack --home {} hub replica --repair`, and start it; that restores only what is damaged",
+                home.dir().display()
+            ),
+            false => "stop the hub, keep its home, and restore a backup into another: `knack --home DIR node restore FILE`".to_owned(),
+        };
+        Ok(row(CHECK, State::Wrong, format!("damaged: {}", names.join(", ")), hint))
+    }
+
+    /// A failed `hub-replica` if the replica lacks something that a restore needs.
+    async fn journal_check(
+        &self,
+        (base, probe): &mut (Option<Timestamp>, Probe),
+    ) -> Result<Option<CheckRow>, Error> {
+        let Some(target) = Target::of(self.client.home()?) else { return Ok(None) };
+        let backed_up = self.replica().await?.and_then(|status| status.backed_up);
+        if std::mem::replace(base, backed_up) != backed_up || probe.is_due() {
+            let place = target.destination.to_string();
+            let find = blocking(move || match find_gap(&target.destination.open()?, &target) {
+                // An outage says nothing about the objects, and shipping reports it.
+                Err(error) if crate::storage::is_outage(&error) => Ok(None),
+                found => found,
+            });
+            let fault = match timeout(SLOW_PROBE_TIMEOUT, find).await {
+                Ok(Ok(gap)) => {
+                    gap.map(|name| (State::Wrong, format!("{place} would not restore: {name} is missing")))
+                }
+                Ok(Err(error)) => Some((State::Wrong, format!("{place} cannot be read: {}", error.message))),
+                Err(_) => Some((State::Weak, format!("{place} was not listed in time"))),
+            };
+            let hint = "check the storage; then write a new backup: `knack hub replica --restart`";
+            let rows = fault.map(|(state, found)| row("hub-replica", state, found, hint));
+            probe.record(Vec::from_iter(rows), JOURNAL_PROBE_EVERY);
+        }
+        Ok(probe.rows.first().cloned())
+    }
+
+    async fn diagnose_service(
+        &self,
+        checks: &mut Vec<CheckRow>,
+        diagnosis: &mut Diagnosis,
+    ) -> Result<(), Error> {
+        let home = self.client.home()?;
+        let Diagnosis { figures, site, relay, is_duty, .. } = diagnosis;
         *figures = Figures { disk_free_bytes: free_bytes(home.dir()), ..Figures::default() };
         let found = match HubSettings::load(home) {
             Ok(None) => {

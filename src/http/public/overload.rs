@@ -60,7 +60,12 @@ fn explained(refusals: &Refusals, reader: Option<Language>, mut response: Respon
     };
     counter.fetch_add(1, Ordering::Relaxed);
     response.headers_mut().entry(header::RETRY_AFTER).or_insert(RETRY_AFTER_SECONDS);
-    let Some(language) = reader.filter(|_| !names_html(response.headers(), header::CONTENT_TYPE)) else {
+    // The API's error names its own cause, such as a damaged store.
+    let has_cause = response.status() == StatusCode::SERVICE_UNAVAILABLE
+        && response.headers().get(header::CONTENT_TYPE).is_some_and(|kind| kind == "application/json");
+    let Some(language) =
+        reader.filter(|_| !has_cause && !names_html(response.headers(), header::CONTENT_TYPE))
+    else {
         return response;
     };
     let ((mut parts, _), (page, body)) = (response.into_parts(), busy_page(language).into_parts());

@@ -75,7 +75,9 @@ impl Node {
     fn refused(&self) -> Option<String> {
         let own =
             self.own_refused.clone().or_else(|| self.own.store.is_read_only().then(|| READ_ONLY.to_owned()));
-        own.or_else(|| self.shelf.refused().map(str::to_owned)).or_else(|| self.notice().map(str::to_owned))
+        // A folder that was made anew keeps everything again.
+        let unkept = self.notice().filter(|_| self.shelf.items.mended != Some(crate::store::Mended::Renewed));
+        own.or_else(|| self.shelf.refused().or(unkept).map(str::to_owned))
     }
 
     fn condition_of(&self, snapshot: Option<Snapshot>) -> Result<ConditionReport, StoreError> {

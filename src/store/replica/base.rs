@@ -15,9 +15,9 @@ use tracing::info;
 
 use super::{
     Replica, Target, at,
-    entries::{Entry, Position, Writer},
+    entries::{Entry, Position, Reader, Writer},
     lock,
-    sources::{Stamp, files},
+    sources::{Stamp, files, homes},
 };
 use crate::home::{Home, LICENCE_DOCUMENTS_KEY};
 
@@ -39,18 +39,46 @@ pub struct DailyBackup {
     pub name: String,
     /// Which hub wrote it.
     pub prefix: String,
+    /// The number that the journal had reached. Releases up to 0.6 named none.
+    pub number: Option<u64>,
     pub made: Timestamp,
 }
 
-/// The daily backups of all hubs in a storage, the newest first.
+/// The daily backups of all hubs in a storage, the newest first. Dates order only those without a number, which are older.
 pub fn daily_backups(storage: &Storage) -> io::Result<Vec<DailyBackup>> {
     let parse = |name: String| {
-        let (id, date) = name.strip_prefix("hub-")?.strip_suffix(".age")?.split_once('-')?;
-        Some(DailyBackup { prefix: format!("hub-{id}"), made: date.replace('.', ":").parse().ok()?, name })
+        let (id, rest) = name.strip_prefix("hub-")?.strip_suffix(".age")?.split_once('-')?;
+        let (number, date) = match rest.split_once('-')? {
+            (number, date) if number.len() > "YYYY".len() => (Some(number.parse().ok()?), date),
+            _ => (None, rest),
+        };
+        let made = date.replace('.', ":").parse().ok()?;
+        Some(DailyBackup { prefix: format!("hub-{id}"), number, made, name })
     };
     let mut all = Vec::from_iter(storage.list("")?.into_iter().filter_map(parse));
-    all.sort_by_key(|one| std::cmp::Reverse(one.made));
+    let tomorrow = now().plus_ms(HUB_BACKUP_EVERY_MS);
+    all.sort_by_key(|one| std::cmp::Reverse((one.number, one.made <= tomorrow, one.made)));
     Ok(all)
+}
+
+/// The backup of one hub with which a restore begins.
+pub fn newest(storage: &Storage, prefix: &str) -> io::Result<Option<DailyBackup>> {
+    Ok(daily_backups(storage)?.into_iter().find(|one| one.prefix == prefix))
+}
+
+/// The first object that a restore would lack, in a replica that has a journal. It reads only the backup's header.
+pub fn find_gap(storage: &Storage, target: &Target) -> io::Result<Option<String>> {
+    let Some(base) = newest(storage, &target.prefix)? else {
+        return Ok(Some(format!("{}-NUMBER-DATE.age", target.prefix)));
+    };
+    let (_, header) = Reader::new(target.key.open(storage.read(&base.name)?)?).map_err(at(&base.name))?;
+    let Entry::Base { journal: Some((_, before)), .. } = header else { return Ok(None) };
+    let segments = target.segments(storage)?;
+    let last = segments.last().copied().unwrap_or(0).max(before.number + 1);
+    let missing = (before.number + 1..=last).find(|number| segments.binary_search(number).is_err());
+    // A new backup deletes the segments before it.
+    let is_current = newest(storage, &target.prefix)?.is_some_and(|still| still.name == base.name);
+    Ok(missing.filter(|_| is_current).map(|number| target.segment(number)))
 }
 
 /// Reads a backup to its end.
@@ -111,11 +139,13 @@ impl Replica {
     ) -> io::Result<(Storage, Vec<String>)> {
         let (storage, made) = (target.destination.open()?, now());
         self.check_homes(workspaces)?;
-        self.prepare_journal(target, &storage, occasion)?;
+        let last = newest(&storage, &target.prefix)?.and_then(|last| last.number).unwrap_or(0);
+        self.prepare_journal(target, &storage, occasion, last)?;
+        let head = self.with_spool(|spool| Ok(spool.head())).unwrap_or(None);
+        let number = head.map_or(0, |head| head.number).max(last + 1);
         // A file name has no colon.
-        let name = format!("{}-{}.age", target.prefix, made.to_rfc3339_seconds().replace(':', "."));
-        // One of the same second is superseded.
-        discard(&storage, &name)?;
+        let date = made.to_rfc3339_seconds().replace(':', ".");
+        let name = format!("{}-{number:012}-{date}.age", target.prefix);
         let mut before = None;
         storage.create(&name, &mut |to| {
             before = self.write_base(made, &target.key, to)?;
@@ -124,12 +154,8 @@ impl Replica {
         })?;
         check(&storage, &name, &target.key).inspect_err(|_| drop(discard(&storage, &name)))?;
 
-        let is_expired = |old: &DailyBackup| {
-            old.prefix == target.prefix
-                && made.since_ms(old.made) >= HUB_BACKUPS_KEPT as u64 * HUB_BACKUP_EVERY_MS
-        };
-        let mut old =
-            Vec::from_iter(daily_backups(&storage)?.into_iter().filter(is_expired).map(|old| old.name));
+        let own = daily_backups(&storage)?.into_iter().filter(|one| one.prefix == target.prefix);
+        let mut old = Vec::from_iter(own.skip(HUB_BACKUPS_KEPT).map(|old| old.name));
         let is_superseded = |number: &u64| before.is_none_or(|before| *number <= before.number);
         old.extend(
             target.segments(&storage)?.into_iter().filter(is_superseded).map(|number| target.segment(number)),
@@ -142,19 +168,23 @@ impl Replica {
     }
 
     fn check_homes(self: &Arc<Self>, workspaces: &[Home]) -> io::Result<()> {
+        let mut all = homes(&self.root)?;
         for home in workspaces.iter().chain([&self.root]) {
             home.keys().map_err(io::Error::other)?;
-            self.check_file(&home.own())?;
+            if !all.contains(home) {
+                all.push(home.clone());
+            }
         }
-        Ok(())
+        self.check_stores(&all)
     }
 
-    /// Begins a new journal where the present one cannot go on.
+    /// Begins a new journal where the present one cannot go on. Its numbers follow that of the `last` backup.
     fn prepare_journal(
         self: &Arc<Self>,
         target: &Target,
         storage: &Storage,
         occasion: Occasion,
+        last: u64,
     ) -> io::Result<()> {
         let mut connection = lock(&self.connection);
         *connection = None;
@@ -172,7 +202,7 @@ impl Replica {
         }
         *connection = None;
         discard(storage, &target.conflict_marker())?;
-        let number = target.segments(storage)?.pop().max(head.map(|head| head.number)).unwrap_or(0);
+        let number = target.segments(storage)?.pop().max(head.map(|head| head.number)).unwrap_or(0).max(last);
         match self.with_spool(|spool| {
             spool.begin(self, Position { number, id: 0 }).and_then(|()| spool.cut(self, true))
         }) {

@@ -3,7 +3,7 @@
 use std::{
     fs::{self, File},
     io::{self, BufReader, Read, Seek},
-    path::Path,
+    path::{Path, PathBuf},
 };
 
 use knackmesh_host::{
@@ -16,12 +16,13 @@ use tempfile::{NamedTempFile, SpooledTempFile, TempDir, TempPath};
 
 use super::{
     DailyBackup, Replica, Target, at, daily_backups,
+    damage::find_in_closed,
     entries::{Entry, MAGIC, Position, Reader},
     invalid,
     sources::{files, homes},
 };
 use crate::{
-    Store, StoreError,
+    Store,
     home::{Home, PROFILES},
     pack, parts_folder, system,
 };
@@ -40,7 +41,7 @@ pub fn is_base(plain: &Path) -> bool {
 /// A hub that is being restored.
 pub struct Recovery {
     _dir: TempDir,
-    staged: Home,
+    pub(super) staged: Home,
     pub made: Timestamp,
     journal: Option<Journal>,
     /// The time of the last segment that was applied.
@@ -83,7 +84,10 @@ impl Recovery {
         {
             let (storage, name) = (place.clone().patient().open()?, place.to_string());
             let first = target.segments(&storage).map_err(at(&name))?.first().copied();
-            let is_later = |one: &DailyBackup| one.prefix == target.prefix && one.made > self.made;
+            let is_later = |one: &DailyBackup| {
+                one.prefix == target.prefix
+                    && one.number.map_or(one.made > self.made, |number| number > applied.number)
+            };
             let has_later = daily_backups(&storage).map_err(at(&name))?.iter().any(is_later);
             if first.is_some_and(|first| first <= applied.number + 1 || !has_later) {
                 return Ok(Some(storage));
@@ -133,6 +137,13 @@ impl Recovery {
         Ok(Ok(()))
     }
 
+    /// The stores that fail SQLite's check, as paths below the hub's home.
+    pub fn damaged(&self) -> io::Result<Vec<PathBuf>> {
+        let name =
+            |home: Home| home.own().strip_prefix(self.staged.dir()).map(Path::to_owned).map_err(invalid);
+        find_in_closed(&self.staged)?.into_iter().map(name).collect()
+    }
+
     /// Moves the hub into `home`, where it continues the journal once it runs. `series` is random.
     pub fn install(self, home: &Home, series: u64) -> io::Result<()> {
         let replica = Replica::of(&self.staged);
@@ -151,11 +162,7 @@ impl Recovery {
                 one.init().map_err(io::Error::other)?;
                 let skip =
                     |store: Store| store.skip_lost_tail(&one, now(), series).and_then(|()| store.flush());
-                match Store::open(&one).and_then(skip) {
-                    // It was damaged before the loss, and the hub's checks report it.
-                    Err(StoreError::Damaged(_)) if one.host().is_some() => {}
-                    done => done.map_err(io::Error::other)?,
-                }
+                Store::open(&one).and_then(skip).map_err(io::Error::other)?;
             }
         }
         drop(replica);

@@ -4,7 +4,7 @@ use std::{
     cell::Cell,
     collections::BTreeMap,
     fs::{self, File},
-    io::{self, Read, Seek, SeekFrom},
+    io::{self, Read, Seek, SeekFrom, Write},
     path::{Path, PathBuf},
     sync::{Arc, Mutex, atomic::Ordering},
     time::UNIX_EPOCH,
@@ -16,8 +16,9 @@ use tracing::debug;
 
 use super::{
     Replica, at,
+    damage::{self, Damage},
     entries::{BLOCK, Entry, Writer},
-    invalid, lock, wal,
+    lock, wal,
 };
 use crate::{home::Home, system};
 
@@ -51,8 +52,10 @@ pub(super) struct Source {
     users: usize,
     /// The committed frames in its log, while it is open here.
     frames: Option<u32>,
-    /// A backup reads it, so checkpoints wait.
-    is_frozen: bool,
+    /// The backups and checks that read it. Checkpoints wait for them.
+    readers: usize,
+    /// Held by a check.
+    checking: Arc<Mutex<()>>,
     /// Open until the last user leaves, since closing any descriptor of a file ends the process's locks on it.
     file: Arc<Mutex<Option<File>>>,
 }
@@ -60,7 +63,7 @@ pub(super) struct Source {
 /// One use of a database.
 pub(crate) struct Tap {
     replica: Arc<Replica>,
-    path: PathBuf,
+    pub(super) path: PathBuf,
     is_attached: bool,
 }
 
@@ -83,7 +86,15 @@ impl Tap {
 
     /// Follows the connection that has locked the database, and takes over its automatic checkpoints.
     pub fn attach(&mut self, connection: &Connection) -> io::Result<()> {
-        self.set_frames(Some(wal::committed_frames(&self.path)?));
+        let found = if self.is_of_hub() { damage::recover(&self.path) } else { wal::recover(&self.path) }?;
+        if found.drops_commit {
+            // The journal may have pages of that commit. Without a journal there is nothing to correct.
+            let _ = self.replica.with_spool(|spool| {
+                spool.restamp(name_in(&self.replica.root, &self.path), Stamp::default());
+                Ok(())
+            });
+        }
+        self.set_frames(Some(found.frames));
         self.is_attached = true;
         connection.wal_hook(Some(|_, frames| {
             COMMITTED.set(Some(frames.unsigned_abs()));
@@ -128,7 +139,7 @@ impl Tap {
             Checkpoint::Required => lock(&replica.spool),
             Checkpoint::Optional => replica.spool.try_lock().ok()?,
         };
-        let (is_frozen, frames) = self.source(|source| (source.is_frozen, source.frames.unwrap_or(0)));
+        let (is_frozen, frames) = self.source(|source| (source.readers > 0, source.frames.unwrap_or(0)));
         if is_frozen {
             return None;
         }
@@ -142,6 +153,11 @@ impl Tap {
             }
             spool.has(&name, stamp, frames)
         });
+        if spool.is_some()
+            && let Err(error) = self.check_log(frames)
+        {
+            debug!(%error, "a checkpoint copies a log that failed its check");
+        }
         let done = run();
         self.set_frames(if done.is_ok() { Some(0) } else { wal::committed_frames(&self.path).ok() });
         if let Some(spool) = spool {
@@ -150,7 +166,38 @@ impl Tap {
         Some(done)
     }
 
-    fn stamp(&self) -> Stamp {
+    pub(super) fn is_of_hub(&self) -> bool {
+        self.replica.root.dir().join("hub.toml").exists()
+    }
+
+    pub(super) fn is_open(&self) -> bool {
+        self.source(|source| source.frames.is_some())
+    }
+
+    pub(super) fn checking(&self) -> Arc<Mutex<()>> {
+        self.source(|source| source.checking.clone())
+    }
+
+    /// Whether it begins as a database does. One that was emptied would pass SQLite's check.
+    pub(super) fn has_header(&self) -> io::Result<bool> {
+        let head = read_block(&self.path, &self.source(|source| source.file.clone()), 0)?;
+        Ok(head.starts_with(b"SQLite format 3\0"))
+    }
+
+    /// Copies the file without its log.
+    pub(super) fn copy_file(&self, to: &mut dyn Write) -> io::Result<()> {
+        let file = self.source(|source| source.file.clone());
+        for_each_block(&self.path, &file, |_, block| to.write_all(block)).map(drop)
+    }
+
+    pub(super) fn require_unchanged(&self, stamp: Stamp) -> io::Result<()> {
+        if self.stamp() != stamp {
+            return Err(at(&self.path)(io::Error::other("another process changed it while it was read")));
+        }
+        Ok(())
+    }
+
+    pub(super) fn stamp(&self) -> Stamp {
         fs::metadata(&self.path).map(|file| Stamp::of(&file)).unwrap_or_default()
     }
 
@@ -195,6 +242,10 @@ impl Replica {
         Tap { replica: self.clone(), path: path.to_owned(), is_attached: false }
     }
 
+    pub(super) fn has_open_store(&self) -> bool {
+        lock(&self.sources).values().any(|source| source.frames.is_some())
+    }
+
     /// All files, with the open databases as they were at one instant. The caller holds the spool's lock.
     pub(super) fn versions(&self) -> io::Result<Vec<Version>> {
         let open = || -> BTreeMap<PathBuf, u32> {
@@ -204,7 +255,7 @@ impl Replica {
             let before = open();
             let version = |(path, file): (PathBuf, fs::Metadata)| {
                 let frames = match before.get(&path) {
-                    None if is_database(&path) => wal::committed_frames(&path).map_err(at(&path))?,
+                    None if is_database(&path) => damage::recover(&path).map_err(at(&path))?.frames,
                     frames => frames.copied().unwrap_or(0),
                 };
                 Ok(Version { name: name_in(&self.root, &path), stamp: Stamp::of(&file), frames })
@@ -231,39 +282,50 @@ impl Replica {
         }
         let tap = self.tap(&path);
         if known.is_none() {
-            self.check_file(&path)?;
             copy_whole(&path, &tap.source(|source| source.file.clone()), to)?;
         }
-        wal::copy(&path, known.unwrap_or(0)..version.frames, to)?;
-        if tap.stamp() != version.stamp {
-            return Err(at(&path)(io::Error::other("another process changed it while it was read")));
-        }
-        Ok(())
+        wal::copy(&path, known.unwrap_or(0)..version.frames, to)
+            .map_err(|error| tap.check_log(version.frames).err().unwrap_or(error))?;
+        tap.require_unchanged(version.stamp)
     }
 
-    /// Fails for a file that cannot be read, and for a database that was emptied or overwritten.
-    pub(super) fn check_file(self: &Arc<Self>, path: &Path) -> io::Result<()> {
-        let tap = self.tap(path);
-        let head = read_block(path, &tap.source(|source| source.file.clone()), 0)?;
-        if is_database(path) && !head.starts_with(b"SQLite format 3\0") {
-            return Err(at(path)(invalid("it is not a database")));
+    /// Fails for a file that must not be journaled after the first `known` frames. The caller holds the spool's lock.
+    ///
+    /// New frames of a database with a damaged page are journaled, since they keep its good copy current.
+    pub(super) fn check_version(self: &Arc<Self>, version: &Version, known: Option<u32>) -> io::Result<()> {
+        let path = self.root.dir().join(&version.name);
+        if !is_database(&path) {
+            return read_block(&path, &Mutex::default(), 0).map(drop);
+        }
+        if known.is_none() || Damage::of(&path) == Some(Damage::Log) {
+            return self.tap(&path).check(version.frames);
         }
         Ok(())
     }
 
     /// Writes a file whole while commits and cuts go on.
     pub(super) fn copy_frozen(self: &Arc<Self>, path: &Path, to: &mut Writer<'_>) -> io::Result<()> {
-        let (tap, name) = (self.tap(path), name_in(&self.root, path));
+        let name = name_in(&self.root, path);
+        self.frozen(path, |tap, frames| self.copy(&Version { name, stamp: tap.stamp(), frames }, None, to))
+    }
+
+    /// Suspends the checkpoints of a file for `read`, which gets the number of committed frames.
+    pub(super) fn frozen(
+        self: &Arc<Self>,
+        path: &Path,
+        read: impl FnOnce(&Tap, u32) -> io::Result<()>,
+    ) -> io::Result<()> {
+        let tap = self.tap(path);
         let spool = lock(&self.spool);
         let frames = tap.source(|source| {
-            source.is_frozen = true;
+            source.readers += 1;
             source.frames
         });
-        let frames = frames.map_or_else(|| wal::committed_frames(path).map_err(at(path)), Ok);
+        let frames =
+            frames.map_or_else(|| damage::recover(path).map(|found| found.frames).map_err(at(path)), Ok);
         drop(spool);
-        let done =
-            frames.and_then(|frames| self.copy(&Version { name, stamp: tap.stamp(), frames }, None, to));
-        tap.source(|source| source.is_frozen = false);
+        let done = frames.and_then(|frames| read(&tap, frames));
+        tap.source(|source| source.readers -= 1);
         done
     }
 }
@@ -279,13 +341,23 @@ fn read_block(path: &Path, shared: &Mutex<Option<File>>, offset: u64) -> io::Res
 }
 
 fn copy_whole(path: &Path, shared: &Mutex<Option<File>>, to: &mut Writer<'_>) -> io::Result<()> {
+    let length = for_each_block(path, shared, |offset, block| to.bytes(offset, block))?;
+    to.length(length)
+}
+
+/// Returns the file's length.
+fn for_each_block(
+    path: &Path,
+    shared: &Mutex<Option<File>>,
+    mut visit: impl FnMut(u64, &[u8]) -> io::Result<()>,
+) -> io::Result<u64> {
     let mut offset = 0;
     loop {
         let block = read_block(path, shared, offset)?;
         if block.is_empty() {
-            return to.length(offset);
+            return Ok(offset);
         }
-        to.bytes(offset, &block)?;
+        visit(offset, &block)?;
         offset += block.len() as u64;
     }
 }

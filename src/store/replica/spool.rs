@@ -143,18 +143,20 @@ impl Spool {
     fn try_cut(&mut self, replica: &Arc<Replica>, always: bool) -> io::Result<Position> {
         let previous =
             self.head().ok_or_else(|| io::Error::other("the journal waits for its first backup"))?;
-        let (made, mut versions) = (now(), replica.versions()?);
-        let mut stamps: BTreeMap<_, _> = versions.iter().map(|one| (one.name.clone(), one.stamp)).collect();
-        // A damaged workspace neither replaces its good copy nor holds up the others. It fails the next backup.
-        versions.retain(|one| {
-            let is_damaged = self.known(&one.name, one.stamp, one.frames).is_none()
-                && one.name.starts_with("workspaces/")
-                && replica.check_file(&replica.root.dir().join(&one.name)).is_err();
-            if is_damaged {
-                stamps.insert(one.name.clone(), Stamp::default());
+        let (made, found) = (now(), replica.versions()?);
+        let mut stamps: BTreeMap<_, _> = found.iter().map(|one| (one.name.clone(), one.stamp)).collect();
+        let mut versions = Vec::new();
+        for one in found {
+            let known = self.known(&one.name, one.stamp, one.frames);
+            match (known != Some(one.frames)).then(|| replica.check_version(&one, known)) {
+                // A damaged workspace neither replaces its good copy nor holds up the others. It fails the next backup.
+                Some(Err(_)) if one.name.starts_with("workspaces/") => {
+                    stamps.insert(one.name, Stamp::default());
+                }
+                Some(Err(error)) => return Err(error),
+                _ => versions.push(one),
             }
-            !is_damaged
-        });
+        }
         let changed: Vec<&Version> =
             versions.iter().filter(|one| !self.has(&one.name, one.stamp, one.frames)).collect();
         if !always && changed.is_empty() && stamps == self.state.stamps {

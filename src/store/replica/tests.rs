@@ -2,8 +2,8 @@
 
 use std::fs;
 
-use knackmesh_host::backup;
-use knackmesh_protocol::limits::JOURNAL_ENDING_WAIT_MS;
+use knackmesh_host::{backup, clock::now};
+use knackmesh_protocol::limits::{HUB_BACKUP_EVERY_MS, HUB_BACKUPS_KEPT, JOURNAL_ENDING_WAIT_MS};
 use tempfile::{NamedTempFile, TempDir};
 
 use super::{entries::Reader, *};
@@ -129,6 +129,7 @@ fn restore_backup(mut sealed: &[u8]) -> io::Result<Hub> {
     let [home, _] = homes(dir.path());
     let mut recovery = Recovery::unpack(plain, &home)?;
     recovery.roll_forward(&recovery.find_journal(None, false)?.unwrap())??;
+    assert_eq!(recovery.damaged()?, Vec::<PathBuf>::new());
     recovery.install(&home, 1)?;
     Ok(Hub::open(dir))
 }
@@ -253,7 +254,10 @@ fn a_bad_segment_is_named() {
     }
     fs::write(&file, later).unwrap();
     assert_eq!(error(), format!("{name} does not continue the segment before it"));
+    let gap = || find_gap(&target.destination.open().unwrap(), &target).unwrap();
+    assert_eq!(gap(), None);
     fs::remove_file(&file).unwrap();
+    assert_eq!(gap(), Some(name.clone()));
     assert_eq!(error(), format!("{name} is missing"));
 }
 
@@ -335,6 +339,150 @@ fn a_lost_or_overwritten_workspace_fails_the_backup_and_stays_in_the_replica() {
         assert!(hub.back_up(Occasion::Due).unwrap_err().to_string().contains("workspaces"));
         assert_eq!(restore(folder.path()).unwrap().contents(), expected);
     }
+}
+
+fn backups(folder: &Path) -> Vec<DailyBackup> {
+    daily_backups(&Destination::Folder(folder.to_owned()).open().unwrap()).unwrap()
+}
+
+/// Gives the newest backup the name that it would have under another clock, or from an earlier release.
+fn redate(folder: &Path, made: Timestamp, has_number: bool) {
+    let newest = backups(folder).remove(0);
+    let number =
+        newest.number.filter(|_| has_number).map_or(String::new(), |number| format!("{number:012}-"));
+    let name = format!("hub-01-{number}{}.age", made.to_rfc3339_seconds().replace(':', "."));
+    fs::rename(folder.join(newest.name), folder.join(name)).unwrap();
+}
+
+#[test]
+fn numbers_choose_the_base_and_rotation_keeps_a_count_under_any_date() {
+    let folder = TempDir::new().unwrap();
+    let hub = Hub::new(folder.path());
+    redate(folder.path(), now().plus_ms(400 * HUB_BACKUP_EVERY_MS), false);
+    assert_eq!(restore(folder.path()).unwrap().contents(), hub.contents());
+    for (round, days) in [2, 2, 45, 45, 3650, 3650, 6, 6, 365, 365, 1, 1, 15, 15, 90].into_iter().enumerate()
+    {
+        hub.back_up(Occasion::Due).unwrap();
+        let off_ms = days * HUB_BACKUP_EVERY_MS;
+        redate(
+            folder.path(),
+            if round % 2 == 0 { now().plus_ms(off_ms) } else { now().minus_ms(off_ms) },
+            true,
+        );
+        hub.write(1, round, 10);
+        hub.replica.replicate(true).unwrap();
+        assert_eq!(backups(folder.path()).len(), HUB_BACKUPS_KEPT.min(round + 2));
+        assert_eq!(restore(folder.path()).unwrap().contents(), hub.contents(), "round {round}");
+    }
+    assert!(backups(folder.path()).iter().all(|one| one.number.is_some()));
+}
+
+/// Changes a file as a disk does, or as a program does, which leaves a new modification time.
+fn alter(file: &Path, keeps_time: bool, change: impl FnOnce(&mut [u8])) {
+    let (modified, mut bytes) = (fs::metadata(file).unwrap().modified().unwrap(), fs::read(file).unwrap());
+    change(&mut bytes);
+    fs::write(file, bytes).unwrap();
+    let modified = modified + std::time::Duration::from_secs(u64::from(!keeps_time));
+    fs::File::options().write(true).open(file).unwrap().set_modified(modified).unwrap();
+}
+
+#[test]
+fn a_damaged_page_is_reported_or_harmless_and_never_restored() {
+    let (folder, mut reported) = (TempDir::new().unwrap(), 0);
+    let hub = Hub::new(folder.path());
+    (0..80).for_each(|number| hub.write(number % 2, number, number * 150));
+    // These leave free pages.
+    (0..10).for_each(|number| hub.write(number % 2, 70 + number, 1));
+    let (expected, Hub { stores, replica, _dir: dir }) = (hub.contents(), hub);
+    drop((stores, replica));
+    let (good_home, good_replica) = (TempDir::new().unwrap(), TempDir::new().unwrap());
+    copy(dir.path(), good_home.path());
+    copy(folder.path(), good_replica.path());
+
+    for seed in 0..50 {
+        for (from, to) in [(&good_home, &dir), (&good_replica, &folder)] {
+            fs::remove_dir_all(to.path()).unwrap();
+            copy(from.path(), to.path());
+        }
+        let (all, mut dice) = (homes(dir.path()), Dice::new(seed));
+        let (home, replica) = (&all[usize::from(seed % 2)], Replica::of(&all[0]));
+        alter(&home.own(), dice.below(2) == 0, |bytes| {
+            let start = dice.below(bytes.len() / 4096) * 4096;
+            dice.0.fill(&mut bytes[start..start + 4096]);
+        });
+        let replicated = replica.replicate(true);
+        let backed_up =
+            replica.write_daily_backup(&all[1..], &Target::of(&all[0]).unwrap(), Occasion::Restart);
+        assert_eq!(restore(folder.path()).unwrap().contents(), expected, "seed {seed}");
+        if let Err(error) = replicated.and(backed_up) {
+            reported += 1;
+            assert_eq!(error.to_string(), format!("{} is damaged", home.own().display()), "seed {seed}");
+            assert_eq!(damaged_homes(&all[0]).unwrap(), std::slice::from_ref(home), "seed {seed}");
+            assert_eq!(replica.repair(1).unwrap().len(), 1, "seed {seed}");
+        }
+        replica.check_all_stores().unwrap();
+        let stores = all.map(|home| Store::open(&home).unwrap());
+        assert_eq!(
+            Hub { stores, replica, _dir: TempDir::new().unwrap() }.contents(),
+            expected,
+            "seed {seed}"
+        );
+    }
+    assert!((35..50).contains(&reported), "{reported}");
+}
+
+#[test]
+fn a_changed_frame_is_reported_until_the_store_is_repaired() {
+    for (home, found_by) in
+        [0, 1].into_iter().flat_map(|home| ["cut", "backup", "checkpoint", "start"].map(|by| (home, by)))
+    {
+        let folder = TempDir::new().unwrap();
+        let mut hub = Hub::new(folder.path());
+        let before = hub.contents();
+        sql(&hub.stores[home], "replace into sample values (0, cast('sample of a CV' as blob))");
+        hub.stores[home].flush().unwrap();
+        (1..3).for_each(|number| hub.write(home, number, 10));
+        let expected = if found_by == "cut" { before } else { hub.contents() };
+        if found_by != "cut" {
+            hub.replica.replicate(true).unwrap();
+        }
+        alter(&beside(&homes(hub.dir())[home].own(), "-wal"), true, |log| {
+            let at = log.windows(14).position(|text| text == b"sample of a CV").unwrap();
+            log[at] = b'S';
+        });
+        match found_by {
+            "cut" => assert!(hub.replica.replicate(true).is_err()),
+            "checkpoint" => hub.stores[home].flush_erased().unwrap(),
+            "start" => hub = Hub::open(hub.kill()),
+            _ => {}
+        }
+        assert!(
+            hub.back_up(Occasion::Restart).unwrap_err().to_string().ends_with("own.db is damaged"),
+            "{found_by}"
+        );
+        assert!(hub.replica.repair(1).is_err(), "the hub runs");
+        let Hub { stores, replica, _dir: dir } = hub;
+        drop(stores);
+        assert!(replica.check_all_stores().is_err(), "{found_by}");
+        assert_eq!(restore(folder.path()).unwrap().contents(), expected, "{found_by}");
+        assert_eq!(replica.repair(1).unwrap()[0].store, homes(dir.path())[home].own());
+        let hub = Hub::open(dir);
+        hub.back_up(Occasion::Due).unwrap();
+        assert_eq!(hub.contents(), expected, "{found_by}");
+    }
+}
+
+#[test]
+fn a_page_that_the_log_replaces_is_no_damage() {
+    let folder = TempDir::new().unwrap();
+    let hub = Hub::new(folder.path());
+    hub.stores[1].flush_erased().unwrap();
+    hub.write(1, 0, 10);
+    let root = "select rootpage from sqlite_schema where name = 'sample'";
+    let page: u32 = hub.stores[1].database.read(|c| c.query_row(root, [], |row| row.get(0))).unwrap();
+    alter(&homes(hub.dir())[1].own(), true, |bytes| bytes[(page as usize - 1) * 4096..][..4096].fill(0));
+    hub.back_up(Occasion::Due).unwrap();
+    assert_eq!(restore(folder.path()).unwrap().contents(), hub.contents());
 }
 
 #[test]

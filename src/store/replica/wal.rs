@@ -34,33 +34,69 @@ fn checksum(sums: (u32, u32), bytes: &[u8], is_big_endian: bool) -> (u32, u32) {
     })
 }
 
-/// The number of frames that SQLite would recover from the log of a database.
-pub fn committed_frames(database: &Path) -> io::Result<u32> {
-    let mut committed = 0;
+/// The checksum that a header or a frame states, from this word on.
+fn stated(bytes: &[u8], index: usize) -> (u32, u32) {
+    (word(bytes, index), word(bytes, index + 1))
+}
+
+/// The size of a page, if the header of a log is intact.
+fn checked_page_size(header: &[u8]) -> Option<usize> {
+    page_size(header).filter(|_| checksum((0, 0), &header[..24], header[3] & 1 == 1) == stated(header, 6))
+}
+
+/// Whether a whole frame belongs to this log, and follows the frame or header with the checksum `before`.
+fn is_valid(header: &[u8], before: (u32, u32), frame: &[u8]) -> bool {
+    let is_big_endian = header[3] & 1 == 1;
+    frame[8..16] == header[16..24]
+        && checksum(checksum(before, &frame[..8], is_big_endian), &frame[FRAME_HEADER..], is_big_endian)
+            == stated(frame, 4)
+}
+
+/// What SQLite would recover from a log.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub(super) struct Recovered {
+    pub frames: u32,
+    /// It drops a commit at or after an invalid frame, as after a power cut.
+    pub drops_commit: bool,
+    /// Another commit followed that one, which was therefore once whole on the disk.
+    pub loses_commits: bool,
+}
+
+pub(super) fn recover(database: &Path) -> io::Result<Recovered> {
+    let mut found = Recovered::default();
     let mut scan = || -> io::Result<()> {
         let (mut log, mut header) = (BufReader::new(File::open(beside(database, "-wal"))?), [0; HEADER]);
         log.read_exact(&mut header)?;
-        let is_big_endian = header[3] & 1 == 1;
-        let mut sums = checksum((0, 0), &header[..24], is_big_endian);
-        let size = page_size(&header).filter(|_| sums == (word(&header, 6), word(&header, 7)));
-        let Some(mut frame) = size.map(|size| vec![0; FRAME_HEADER + size]) else { return Ok(()) };
+        let Some(size) = checked_page_size(&header) else {
+            found.drops_commit = true;
+            return Ok(());
+        };
+        let (mut frame, mut sums, mut is_broken) = (vec![0; FRAME_HEADER + size], stated(&header, 6), false);
         for count in 1.. {
             log.read_exact(&mut frame)?;
-            sums =
-                checksum(checksum(sums, &frame[..8], is_big_endian), &frame[FRAME_HEADER..], is_big_endian);
-            if frame[8..16] != header[16..24] || sums != (word(&frame, 4), word(&frame, 5)) {
-                break;
+            let follows = is_valid(&header, sums, &frame);
+            (is_broken, sums) = (is_broken || !follows, stated(&frame, 4));
+            if word(&frame, 1) == 0 || frame[8..16] != header[16..24] {
+                continue;
             }
-            if word(&frame, 1) != 0 {
-                committed = count;
+            if is_broken {
+                found.loses_commits |= found.drops_commit && follows;
+                found.drops_commit = true;
+            } else {
+                found.frames = count;
             }
         }
         Ok(())
     };
     match scan() {
         Err(e) if ![io::ErrorKind::NotFound, io::ErrorKind::UnexpectedEof].contains(&e.kind()) => Err(e),
-        _ => Ok(committed),
+        _ => Ok(found),
     }
+}
+
+/// The number of frames that SQLite would recover from the log of a database.
+pub fn committed_frames(database: &Path) -> io::Result<u32> {
+    recover(database).map(|found| found.frames)
 }
 
 /// The indexes of the pages that have a frame in the log of a database, committed or not.
@@ -88,6 +124,7 @@ pub fn pages(database: &Path) -> io::Result<BTreeSet<u64>> {
 }
 
 /// Writes the last version of each page in `frames`, which end with a commit, and the database's length.
+/// It verifies the checksum of each frame first.
 pub(super) fn copy(database: &Path, frames: Range<u32>, to: &mut Writer<'_>) -> io::Result<()> {
     if frames.is_empty() {
         return Ok(());
@@ -95,18 +132,24 @@ pub(super) fn copy(database: &Path, frames: Range<u32>, to: &mut Writer<'_>) -> 
     let mut log = File::open(beside(database, "-wal"))?;
     let mut read =
         |offset, bytes: &mut [u8]| log.seek(SeekFrom::Start(offset)).and_then(|_| log.read_exact(bytes));
-    let (mut header, mut frame, mut latest) = ([0; HEADER], [0; FRAME_HEADER], BTreeMap::new());
+    let (mut header, mut latest) = ([0; HEADER], BTreeMap::new());
     let damaged = || invalid("its write-ahead log is damaged");
     read(0, &mut header)?;
-    let mut page = vec![0; page_size(&header).ok_or_else(damaged)?];
-    let size = page.len() as u64;
+    let mut page = vec![0; checked_page_size(&header).ok_or_else(damaged)?];
+    let (size, mut frame) = (page.len() as u64, vec![0; FRAME_HEADER + page.len()]);
+    let offset = |index: u32| HEADER as u64 + u64::from(index) * (FRAME_HEADER as u64 + size);
+    let mut sums = stated(&header, 6);
+    if let Some(before) = frames.start.checked_sub(1) {
+        read(offset(before), &mut frame)?;
+        sums = stated(&frame, 4);
+    }
     for index in frames {
-        let offset = HEADER as u64 + u64::from(index) * (FRAME_HEADER as u64 + size);
-        read(offset, &mut frame)?;
-        if frame[8..16] != header[16..24] || word(&frame, 0) == 0 {
+        read(offset(index), &mut frame)?;
+        if !is_valid(&header, sums, &frame) || word(&frame, 0) == 0 {
             return Err(damaged());
         }
-        latest.insert(word(&frame, 0) - 1, offset + FRAME_HEADER as u64);
+        sums = stated(&frame, 4);
+        latest.insert(word(&frame, 0) - 1, offset(index) + FRAME_HEADER as u64);
     }
     let pages = Some(word(&frame, 1)).filter(|pages| *pages > 0).ok_or_else(damaged)?;
     for (number, offset) in latest.range(..pages) {

@@ -116,7 +116,7 @@ fn a_hub_backs_itself_up_and_catches_up_with_a_log_that_was_not_mounted() {
 
 #[test]
 #[virtual_time]
-fn a_daily_backup_has_the_hubs_further_profiles_and_replaces_the_expired_ones() {
+fn a_daily_backup_has_the_hubs_further_profiles_and_replaces_the_oldest() {
     let (other, mut hub) = (fixture::hub("other"), Knack::new("hub"));
     let second = hub.json(&["profile", "new", "second", "--hub", &fixture::address(&other)])["view"].clone();
     let folder = hub.file("backups");
@@ -132,7 +132,7 @@ fn a_daily_backup_has_the_hubs_further_profiles_and_replaces_the_expired_ones() 
     let first = until("a backup is written", || backups().pop_first());
     hub.stop();
     fs::remove_file(&first).expect("removed");
-    let prefix = &first[..first.len() - "2020-01-01T00.00.00Z.age".len()];
+    let prefix = &first[..first.len() - "000000000001-2020-01-01T00.00.00Z.age".len()];
     let old = Vec::from_iter(
         (0..HUB_BACKUPS_KEPT).map(|day| format!("{prefix}2020-01-{}T00.00.00Z.age", day + 10)),
     );
@@ -140,10 +140,8 @@ fn a_daily_backup_has_the_hubs_further_profiles_and_replaces_the_expired_ones() 
     old.iter().chain([&foreign]).for_each(|file| fs::write(file, "sample").expect("written"));
 
     fixture::start_hub(&mut hub);
-    let mut kept = until("they are deleted", || {
-        Some(backups()).filter(|all| !old.iter().any(|file| all.contains(file)))
-    });
-    assert!(kept.remove(&foreign) && kept.len() == 1, "{kept:?}");
+    let mut kept = until("the oldest is deleted", || Some(backups()).filter(|all| !all.contains(&old[0])));
+    assert!(old[1..].iter().chain([&foreign]).all(|file| kept.remove(file)) && kept.len() == 1, "{kept:?}");
     hub.stop();
     fs::rename(kept.first().expect("the new one"), hub.file("backup")).expect("moved");
     fs::write(hub.file("phrase"), "insecure passphrase for tests").expect("written");

@@ -309,6 +309,54 @@ fn a_backup_that_cannot_read_a_workspace_fails_and_deletes_no_earlier_one() {
 
 #[test]
 #[virtual_time]
+fn a_damaged_workspace_is_emailed_and_repaired_alone() {
+    let (mut guild, mut console) = Association::found();
+    guild.open_workspace(&mut console, COLLEGE, TEACHER, true);
+    let (award, database) = (guild.award(0), guild.home_of(COLLEGE).join("own.db"));
+    guild.stop();
+    let root = "select rootpage from sqlite_schema where name = 'pickups'";
+    let page: u32 = rusqlite::Connection::open(&database)
+        .and_then(|c| c.query_row(root, [], |row| row.get(0)))
+        .expect("a table");
+    let modified = fs::metadata(&database).and_then(|file| file.modified()).expect("a time");
+    let mut bytes = fs::read(&database).expect("read");
+    bytes[(page as usize - 1) * 4096..][..4096].fill(0);
+    fs::write(&database, bytes).expect("written");
+    fs::File::options()
+        .write(true)
+        .open(&database)
+        .and_then(|file| file.set_modified(modified))
+        .expect("as a disk leaves it");
+    // This one is rebuilt.
+    fs::write(guild.hub.home().join("network/items.db"), "no database".repeat(1000)).expect("written");
+    let before = guild.mail.sent().len();
+    guild.hub.up(&[]);
+    world::sleep(5 * MINUTE);
+
+    assert_eq!(check(&guild.hub, "hub-stores")["state"], "wrong");
+    assert_eq!(check(&guild.hub, "store")["state"], "good");
+    let told = Vec::from_iter(guild.mail.sent().into_iter().skip(before).filter(|mail| mail.to == OFFICE));
+    let says = |part: &str| told.iter().any(|mail| mail.text.contains(part));
+    assert!(
+        says(&database.display().to_string()) && says("replica --repair") && !says("free some"),
+        "{told:?}"
+    );
+
+    guild.stop();
+    guild.hub.json(&["hub", "replica", "--repair"]);
+    guild.hub.up(&[]);
+    world::sleep(5 * MINUTE);
+    assert_eq!(check(&guild.hub, "hub-stores")["state"], "good");
+    guild.revoke(&award);
+    Browser::open(&award.link).sees("Revoked");
+
+    fs::remove_file(files(&journal(&guild.hub), ".seg").pop_first().expect("a segment")).expect("removed");
+    let row = check(&guild.hub, "hub-replica");
+    assert!(row["state"] == "wrong" && text(&row["found"]).contains("would not restore"), "{row}");
+}
+
+#[test]
+#[virtual_time]
 fn erased_data_leaves_the_replica_within_15_days() {
     const APPLICANT: &str = "Zenobia Erasable";
     let _app = phone::install_app();

@@ -27,6 +27,7 @@ const LEDGER_BYTES: usize = 4096;
 const DISK: &str = "disk";
 const STORAGE: &str = "backup storage";
 const SECOND_COPY: &str = "second copy";
+const DAMAGE: &str = "hub-stores";
 const MAIL: &str = "mail";
 /// What fails because the disk is full.
 const NEEDS_DISK: [&str; 3] = [STORAGE, "workspaces", "index"];
@@ -104,7 +105,7 @@ impl Incidents {
                 (one.is_failing, one.since) = (fails(cause), now);
             }
             let (delay_ms, list) = match (one.is_failing, cause.as_str()) {
-                (true, DISK | STORAGE | SECOND_COPY) => (BEGINS_SOON_AFTER_MS, &mut changes.begun),
+                (true, DISK | STORAGE | SECOND_COPY | DAMAGE) => (BEGINS_SOON_AFTER_MS, &mut changes.begun),
                 (true, _) => (BEGINS_AFTER_MS, &mut changes.begun),
                 (false, _) => (ENDS_AFTER_MS, &mut changes.ended),
             };

@@ -1,0 +1,184 @@
+//! Finding damaged databases, so that none supersedes its good copy in the replica.
+//!
+//! A finding is a file beside the database. So it outlasts the process, and `knack doctor` sees it.
+
+use std::{
+    fs, io,
+    path::{Path, PathBuf},
+    sync::Arc,
+};
+
+use knackmesh_protocol::wire;
+use rusqlite::{Connection, ErrorCode};
+use serde::{Deserialize, Serialize};
+use tracing::warn;
+
+use super::{
+    Replica, at, invalid, lock,
+    sources::{Stamp, Tap, homes},
+    wal,
+};
+use crate::{
+    database::{beside, immutable},
+    home::Home,
+    system,
+};
+
+pub(super) const MARK: &str = "-damaged";
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub(super) enum Damage {
+    /// The file with this stamp is malformed. It is checked again once it has changed.
+    Pages(Stamp),
+    /// A committed frame failed its checksum. No later check can see what became of it, so only a repair ends this.
+    Log,
+}
+
+impl Damage {
+    pub fn of(database: &Path) -> Option<Damage> {
+        let bytes = fs::read(beside(database, MARK)).ok()?;
+        Some(wire::decode_kept(&bytes).unwrap_or(Damage::Pages(Stamp::default())))
+    }
+
+    /// Returns the error that names the database.
+    pub fn record(self, database: &Path) -> io::Error {
+        if Damage::of(database).is_none_or(|known| known != self && known != Damage::Log)
+            && let Err(error) = fs::write(beside(database, MARK), wire::encode(&self))
+        {
+            warn!(%error, file = %database.display(), "a damaged store was not marked");
+        }
+        invalid(format!("{} is damaged", database.display()))
+    }
+}
+
+/// The homes of a hub in whose stores damage was found.
+pub fn damaged_homes(hub: &Home) -> io::Result<Vec<Home>> {
+    let mut all = homes(hub)?;
+    all.retain(|home| Damage::of(&home.own()).is_some());
+    Ok(all)
+}
+
+impl Replica {
+    /// Checks the stores of `homes` while the hub goes on. All are checked, and the first failure is returned.
+    pub fn check_stores(self: &Arc<Self>, homes: &[Home]) -> io::Result<()> {
+        let check = |home: &Home| self.frozen(&home.own(), Tap::check);
+        Vec::from_iter(homes.iter().map(check)).into_iter().collect()
+    }
+
+    /// The same for the hub, its profiles and its workspaces.
+    pub fn check_all_stores(self: &Arc<Self>) -> io::Result<()> {
+        self.check_stores(&homes(&self.root)?)
+    }
+}
+
+impl Tap {
+    /// SQLite has met damage. The hub's next check confirms that, or withdraws it.
+    pub fn note_damage(&self) {
+        if self.is_of_hub() && Damage::of(&self.path).is_none() {
+            Damage::Pages(Stamp::default()).record(&self.path);
+        }
+    }
+
+    /// Checks the database and so many frames of its log. No checkpoint of this process may run meanwhile.
+    pub(super) fn check(&self, frames: u32) -> io::Result<()> {
+        let (path, turn) = (&self.path, self.checking());
+        let (_turn, stamp) = (lock(&turn), self.stamp());
+        let has_header = self.has_header()?;
+        let known = Damage::of(path);
+        if let Some(damage) = known.filter(|known| [Damage::Log, Damage::Pages(stamp)].contains(known)) {
+            return Err(damage.record(path));
+        }
+        self.check_log(frames)?;
+        // The file alone is malformed after a kill during a checkpoint, and the log may replace a damaged page.
+        let is_sound = has_header && (is_whole(path)? || frames > 0 && self.is_whole_with_log()?);
+        self.require_unchanged(stamp)?;
+        match (is_sound, known) {
+            (false, _) => Err(Damage::Pages(stamp).record(path)),
+            (true, Some(_)) => fs::remove_file(beside(path, MARK)).map_err(at(path)),
+            (true, None) => Ok(()),
+        }
+    }
+
+    /// SQLite verifies checksums only when it recovers a log, not when it reads or checkpoints one.
+    pub(super) fn check_log(&self, frames: u32) -> io::Result<()> {
+        let path = &self.path;
+        // Another process may restart the log of a database that is not open here.
+        if frames > 0
+            && self.is_open()
+            && wal::committed_frames(path).map_err(at(path))? < frames
+            && beside(path, "-wal").exists()
+        {
+            return Err(Damage::Log.record(path));
+        }
+        Ok(())
+    }
+
+    /// Checks a copy, since only the connection that has locked a database can read it with its log.
+    fn is_whole_with_log(&self) -> io::Result<bool> {
+        let dir = beside(&self.path, "-check");
+        let copy = dir.join("copy.db");
+        let check = || {
+            system::create_private_dir(&dir)?;
+            self.copy_file(&mut system::private_file().truncate(true).open(&copy)?)?;
+            fs::copy(beside(&self.path, "-wal"), beside(&copy, "-wal"))?;
+            verdict(Connection::open(&copy).and_then(|connection| {
+                connection.execute_batch("pragma locking_mode = exclusive; pragma synchronous = off")?;
+                integrity(&connection)
+            }))
+        };
+        let checked = check();
+        fs::remove_dir_all(&dir).and(checked).map_err(at(&self.path))
+    }
+}
+
+/// The frames that SQLite recovers from the log of a hub's database that this process has not written to.
+pub(super) fn recover(database: &Path) -> io::Result<wal::Recovered> {
+    let found = wal::recover(database)?;
+    // A log that another process writes can look so for an instant.
+    if found.loses_commits && wal::recover(database)? == found {
+        Damage::Log.record(database);
+    }
+    Ok(found)
+}
+
+/// The stores of a hub that nobody has open, and that are damaged.
+pub(super) fn find_in_closed(hub: &Home) -> io::Result<Vec<Home>> {
+    let mut damaged = Vec::new();
+    for home in homes(hub)? {
+        if !is_whole(&home.own())? {
+            damaged.push(home);
+        }
+    }
+    Ok(damaged)
+}
+
+/// Replaces a database by `good`. Returns where the damaged one is kept.
+pub(super) fn replace(database: &Path, good: &Path) -> io::Result<PathBuf> {
+    let (aside, log) = (beside(database, "-before-repair"), beside(database, "-wal"));
+    system::sync(good)?;
+    // Each step leaves a database with its mark, so that a repair that was killed can be repeated.
+    Damage::Log.record(database);
+    fs::copy(database, &aside)?;
+    if log.exists() {
+        fs::rename(log, beside(&aside, "-wal"))?;
+    }
+    fs::rename(good, database)?;
+    system::sync(database.parent().unwrap_or(database))?;
+    fs::remove_file(beside(database, MARK)).map(|()| aside)
+}
+
+/// Whether the file, without its log, is a well-formed database. It takes no lock.
+fn is_whole(database: &Path) -> io::Result<bool> {
+    verdict(immutable(database).and_then(|connection| integrity(&connection))).map_err(at(database))
+}
+
+fn integrity(connection: &Connection) -> rusqlite::Result<bool> {
+    connection.query_row("pragma integrity_check(1)", [], |row| row.get(0)).map(|found: String| found == "ok")
+}
+
+fn verdict(checked: rusqlite::Result<bool>) -> io::Result<bool> {
+    checked.or_else(|error| match error.sqlite_error_code() {
+        Some(ErrorCode::DatabaseCorrupt | ErrorCode::NotADatabase | ErrorCode::TooBig) => Ok(false),
+        _ => Err(io::Error::other(error)),
+    })
+}
