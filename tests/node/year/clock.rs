@@ -20,7 +20,7 @@ fn used_hub() -> Association {
     hiring::apply(&mut guild.join(APPLICANT), &job, APPLICANT);
     let rows = [(6, 40), (7, 200), (8, 200)]
         .map(|(one, day)| format!("{one},{},{},{}\n", name(one), address(one), hiring::date(day)));
-    guild.apply(&format!("Member ID,Name,Email,Membership expires\n{}", rows.concat()), &[]);
+    guild.apply(&format!("Member ID,Name,Email,Membership expires\n{}", rows.concat()), &["--membership"]);
     let (advert, closes) = (guild.hub.file("advert.txt"), hiring::date(1));
     fs::write(&advert, WARD_NURSE).expect("written");
     let options =
