@@ -121,6 +121,7 @@ fn is_picture(bytes: &[u8]) -> bool {
 
 fn is_scan(bytes: &[u8]) -> bool {
     pdf::is_one(bytes)
+        && pdf::pictures::has_any(bytes)
         && match document::read(bytes) {
             Ok(document) => document.text.split_whitespace().count() < STAMP_WORDS,
             Err(error) => error == DocumentError::Scanned,

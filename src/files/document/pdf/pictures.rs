@@ -12,6 +12,14 @@ const UNSUPPORTED: DocumentError = DocumentError::Unsupported(
     "a scanned PDF whose pictures are in a format that is not read, such as JBIG2",
 );
 
+/// Whether it has a picture of any size. That costs less to find out than whether it has text.
+pub(crate) fn has_any(bytes: &[u8]) -> bool {
+    Pdf::load(bytes).is_ok_and(|pdf| {
+        let mut streams = pdf.file.objects.values().filter_map(|object| object.as_stream().ok());
+        streams.any(|stream| pdf.name(&stream.dict, "Subtype") == Some("Image"))
+    })
+}
+
 /// Every picture that is large enough to be a page.
 pub(crate) fn of(bytes: &[u8]) -> Result<Vec<Vec<u8>>, DocumentError> {
     let pdf = Pdf::load(bytes)?;
