@@ -156,7 +156,8 @@ test("providers that differ from the usual one", async (t) => {
       clientAuthMethods: [method],
       jwks: { keys: [privateKey.export({ format: "jwk" })] },
     });
-    provider.use(async (context, next) => {
+    /** @typedef {{ path: string, body: unknown, get: (header: string) => string }} Context */
+    provider.use(async (/** @type {Context} */ context, /** @type {() => Promise<unknown>} */ next) => {
       if (context.path !== "/token") return next();
       if (Boolean(context.get("authorization")) !== (method === "client_secret_basic")) {
         return Object.assign(context, { status: 401, body: { error: "invalid_client" } });
