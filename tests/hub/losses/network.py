@@ -101,7 +101,7 @@ class Network(Case):
 
         # A cautious restore asks. With the bucket's log of endings, it keeps the profiles that have not ended.
         said = self.assert_nothing_is_restored("asked", self.restore("asked", self.proxy, "--cautious"), EXIT_USAGE)
-        self.assertRegex(said, "the hub returns to .* add --yes")
+        self.assertRegex(said, "(?s)the hub returns to .* add --yes")
         self.assertTrue(json.loads(hub.restore("--cautious", "--yes").stdout)["log_until"])
         hub.start()
         self.ledger.check()

@@ -8,6 +8,7 @@ import os
 import threading
 import time
 from collections.abc import Callable
+from contextlib import suppress
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 from typing import Literal
 from urllib.parse import quote
@@ -105,6 +106,11 @@ class Proxy(ThreadingHTTPServer):
 class Forwarder(BaseHTTPRequestHandler):
     protocol_version = "HTTP/1.1"
     server: Proxy
+
+    def handle(self) -> None:
+        # A hub that stops resets its connections.
+        with suppress(ConnectionError):
+            super().handle()
 
     def forward(self) -> None:
         body, fault = self.rfile.read(int(self.headers.get("content-length", 0))), self.server.choose(self.path)
