@@ -146,6 +146,20 @@ fn the_end_of_retention_erases_without_a_node_and_is_reported_once_one_runs() {
 }
 
 #[test]
+fn a_clock_that_is_a_year_ahead_erases_nothing_until_the_owner_confirms_it() {
+    let mut hiring = Hiring::new("anyone", &[]);
+    hiring.firm.kill();
+    hiring.firm.environment = shifted_clock("+365d");
+    hiring.firm.status();
+    hiring.firm.environment.clear();
+    assert_eq!(hiring.firm.json(&["inquiries", "1"])["letters"][0]["contact"], CONTACT);
+    hiring.firm.environment = shifted_clock("+365d");
+    hiring.firm.json(&["node", "confirm-clock"]);
+    hiring.firm.status();
+    hiring.assert_erased();
+}
+
+#[test]
 fn a_running_node_enforces_retention_without_any_command() {
     let Hiring { firm, candidate, webhook } = Hiring::new("ask", &[]);
     firm.json(&[&INQUIRE[..], &["--retention", "0"]].concat());

@@ -174,6 +174,10 @@ impl Jobs<'_> {
 
     /// Renews postings, and compares them with what the hubs have. Only a running node renews.
     pub(crate) async fn postings_pass(self, pass: &mut Pass<'_>) -> Result<(), Error> {
+        // By a clock that is ahead, open postings would end, and new leases would outrank those of the right one.
+        if self.client.call(&crate::api::admin::GetTrustedTime {}).await?.ahead_ms() > 0 {
+            return Ok(());
+        }
         if !pass.repeats() {
             return self.client.hub().deliver_postings().await.map(drop);
         }

@@ -224,6 +224,7 @@ impl Node {
 
     fn open_notices(&self, at: Timestamp) -> Result<Own, StoreError> {
         let mut own = self.own.own_notices()?;
+        let at = at.min(self.own.trusted_time()?.get());
         own.notices.retain(|own| own.is_open(at));
         Ok(own)
     }

@@ -139,6 +139,7 @@ impl Node {
     }
 
     fn count_statistics(&mut self) -> Result<Record, Error> {
+        let oldest = month_of(self.own.trusted_time()?.get().minus_ms(JOB_REMEMBERED_MS));
         let (server, store) = self.operated_hub()?;
         let mut record: Record = store.get(SETTING)?.unwrap_or_default();
         for (month, views) in &server.statistics.views {
@@ -163,7 +164,6 @@ impl Node {
         for code in shown {
             present.jobs += u64::from(record.jobs.insert(code, month.clone()).is_none());
         }
-        let oldest = month_of(now().minus_ms(JOB_REMEMBERED_MS));
         record.jobs.retain(|_, seen| *seen >= oldest);
         Ok(record)
     }

@@ -15,7 +15,7 @@ use std::{
 use knackmesh_protocol::{
     hub::{
         endings::EndingLog,
-        rules::{Hub, Unlogged},
+        rules::{Hub, TrustedTime, Unlogged},
     },
     limits::{ENDINGS_CHECKPOINT_MS, ENDINGS_KEPT_MS, HUB_BACKUP_EVERY_MS},
     time::Timestamp,
@@ -92,13 +92,13 @@ fn in_thread(work: impl FnOnce() -> io::Result<()> + Send + 'static) -> Writing 
 }
 
 /// The folder is not made: where a disk is not mounted, that would put the log on the hub's own.
-fn append(file: &Path, text: &str, prunes: bool) -> io::Result<()> {
+fn append(file: &Path, text: &str, oldest: Option<Timestamp>) -> io::Result<()> {
     // A missing file is not made anew: its disk may be unmounted, and the real log would seem complete.
     let mut log = File::options().append(true).open(file)?;
     log.write_all(text.as_bytes()).and_then(|()| log.sync_data())?;
-    if prunes {
+    if let Some(oldest) = oldest {
         let whole = String::from_utf8_lossy(&fs::read(file)?).into_owned();
-        let kept = EndingLog::since(&whole, now().minus_ms(ENDINGS_KEPT_MS));
+        let kept = EndingLog::since(&whole, oldest);
         if kept.len() + 1 < whole.len() {
             write_new(file, kept.as_bytes()).map_err(io::Error::other)?;
         }
@@ -111,17 +111,19 @@ impl LogWriter {
         self.hub.unlogged(&self.table, now(), BATCH).inspect_err(|error| debug!(%error)).ok()?
     }
 
-    fn write(&mut self, Unlogged { text, next, .. }: Unlogged) {
-        let (file, prunes) = (self.file.clone(), now().since_ms(self.pruned) >= HUB_BACKUP_EVERY_MS);
-        self.pruned = if prunes { now() } else { self.pruned };
+    /// Without a trusted time, it deletes no old entry.
+    fn write(&mut self, Unlogged { text, next, .. }: Unlogged, time: Option<TrustedTime>) {
+        let prunes = time.map(TrustedTime::get).filter(|at| at.since_ms(self.pruned) >= HUB_BACKUP_EVERY_MS);
+        let (file, oldest) = (self.file.clone(), prunes.map(|at| at.minus_ms(ENDINGS_KEPT_MS)));
+        self.pruned = prunes.unwrap_or(self.pruned);
         self.tried = Some(now());
         self.burst.1 += 1;
         let home = self.home.clone();
         let write = move || {
             if file.starts_with("s3:") {
-                Replica::of(&home).append_endings(&text, prunes.then(|| now().minus_ms(ENDINGS_KEPT_MS)))
+                Replica::of(&home).append_endings(&text, oldest)
             } else {
-                append(&file, &text, prunes)
+                append(&file, &text, oldest)
             }
         };
         self.writing = Some((next, in_thread(write)));
@@ -138,8 +140,7 @@ impl Drop for LogWriter {
         if self.finish()
             && let Some(last) = self.unlogged().filter(|last| last.count > 0 || self.tried.is_some())
         {
-            self.pruned = now();
-            self.write(last);
+            self.write(last, None);
             self.finish();
         }
     }
@@ -196,7 +197,7 @@ impl OpenHome {
             log.unlogged()
                 .filter(|next| next.count > 0 || is_due)
                 .into_iter()
-                .for_each(|next| log.write(next));
+                .for_each(|next| log.write(next, self.store.trusted_time(&self.home).ok()));
         }
         log.writing.is_some()
     }

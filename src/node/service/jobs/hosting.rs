@@ -145,7 +145,8 @@ impl OpenHome {
     /// A posting that has only moved to another hub gets no tombstone, nor does one that this home never knew.
     pub(crate) fn sign_unhosting(&self, hub: &NodeId, hosted: Version) -> Result<Option<String>, Error> {
         let (own, at, posting) = (self.own_notices()?, now(), hosted.posting);
-        let open = own.notices.iter().find(|own| own.key() == posting && own.is_open(at));
+        let time = self.trusted_time()?;
+        let open = own.notices.iter().find(|own| own.key() == posting && own.is_open(time.get()));
         let tombstone = match open.filter(|_| !own.is_suspended) {
             Some(open) if open.details().hub_node.as_ref() == Some(hub) => return Ok(None),
             Some(_) => None,
@@ -164,7 +165,8 @@ impl OpenHome {
 
     pub(crate) fn note_hosting(&self, NoteHosting { receipts, withdrawn }: NoteHosting) -> Result<(), Error> {
         let (mut own, at) = (self.own_notices()?, now());
-        let mut has_changed = own.withdrawn.extract_if(.., |one| one.ends <= at).count() > 0;
+        let time = self.trusted_time()?;
+        let mut has_changed = own.withdrawn.extract_if(.., |one| time.has_reached(one.ends)).count() > 0;
         for one in
             own.withdrawn.iter_mut().filter(|one| !one.is_confirmed && withdrawn.contains(&one.posting))
         {

@@ -255,7 +255,8 @@ impl OpenHome {
 
     fn joined_maps(&self) -> Result<Vec<Joined>, Error> {
         let mut all = self.store.get(JOINED)?.unwrap_or_default();
-        all.retain(|one| now() < one.own.until);
+        let time = self.trusted_time()?;
+        all.retain(|one| !time.has_reached(one.own.until));
         Ok(all)
     }
 
