@@ -90,7 +90,12 @@ impl Tap {
         }
         self.check_log(frames)?;
         // The file alone is malformed after a kill during a checkpoint, and the log may replace a damaged page.
-        let is_sound = has_header && (is_whole(path)? || frames > 0 && self.is_whole_with_log()?);
+        let is_whole_with_log = || match self.is_whole_with_log() {
+            // A full disk interrupts checkpoints, and must not prevent the backup that saves the hub.
+            Err(error) if error.kind() == io::ErrorKind::StorageFull && known.is_none() => Ok(true),
+            checked => checked,
+        };
+        let is_sound = has_header && (is_whole(path)? || frames > 0 && is_whole_with_log()?);
         self.require_unchanged(stamp)?;
         match (is_sound, known) {
             (false, _) => Err(Damage::Pages(stamp).record(path)),
@@ -126,8 +131,8 @@ impl Tap {
                 integrity(&connection)
             }))
         };
-        let checked = check();
-        fs::remove_dir_all(&dir).and(checked).map_err(at(&self.path))
+        let (checked, removed) = (check(), fs::remove_dir_all(&dir));
+        checked.and_then(|is_whole| removed.map(|()| is_whole)).map_err(at(&self.path))
     }
 }
 
