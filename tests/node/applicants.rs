@@ -176,6 +176,7 @@ fn a_hire_is_remembered_by_the_next_job_and_only_totals_outlast_the_retention_pe
         home.stop();
     }
     world::advance(400);
+    firm.json(&["node", "confirm-clock"]);
     assert_eq!(counts(&firm)["milestones"], json!({ "interview": 0, "offer": 0, "hired": 1, "rejected": 1 }));
     assert!(listed(&firm, "1", "closed", &[]).iter().all(|one| one["milestone"].is_null()));
     assert_eq!(firm.json(&["shortlist", "list"]), json!([]));

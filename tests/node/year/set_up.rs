@@ -129,6 +129,7 @@ fn upgraded(name: &str) -> Knack {
     fs::write(file, format!("{settings}[https]\nlisten = {listen}\nbehind_proxy = true\n{backup}"))
         .expect("written");
     fs::create_dir(backups).expect("made");
+    hub.json(&["node", "confirm-clock"]);
     hub.up_with(&[]);
     world::sleep(Duration::from_secs(15));
     hub
