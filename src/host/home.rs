@@ -30,6 +30,7 @@ use std::{
 
 use knackmesh_protocol::key::SecretKey;
 
+pub(crate) use self::config::drop_unasked_upnp;
 pub use self::config::{
     BudgetSettings, Config, FetchSettings, IssuerSettings, KeepingSettings, ModelSettings, NetworkSettings,
     PageSettings, Reachable, ReplicaSetting, free_port, listen_at,

@@ -61,24 +61,6 @@ pub fn replace_bootstrap(home: &Home, outdated: &[String], addresses: &[String])
     })
 }
 
-/// Release 0.1.0 wrote every default into the file, and `upnp = true` among them. Removes that line, and another default so that
-/// a later `upnp = true` counts as the owner's. Returns whether it did.
-pub(crate) fn drop_unasked_upnp(settings: &mut DocumentMut) -> bool {
-    let Some(network) = settings.as_table_mut().get_mut("network").and_then(Item::as_table_mut) else {
-        return false;
-    };
-    let flag = |key: &str| network.get(key).and_then(Item::as_bool);
-    let is_unasked = (flag("upnp"), flag("count_loopback")) == (Some(true), Some(false))
-        && ["announce", "reachable", "lan", "connections_per_group"]
-            .iter()
-            .all(|key| network.contains_key(key));
-    if is_unasked {
-        network.remove("upnp");
-        network.remove("count_loopback");
-    }
-    is_unasked
-}
-
 fn place(settings: &mut DocumentMut, key: &str, value: Value) -> Result<(), String> {
     let (table, name) = key.rsplit_once('.').unwrap_or(("", key));
     let mut at = settings.as_item_mut();
@@ -149,7 +131,7 @@ impl SettingsFile {
         let refused = |why: &str| SettingError::Refused(with_urls_redacted(why));
         let mut settings: DocumentMut =
             text.parse().map_err(|e| refused(&format!("{}: {e}", path.display())))?;
-        drop_unasked_upnp(&mut settings);
+        crate::home::drop_unasked_upnp(&mut settings);
         edit(&mut settings).map_err(SettingError::Refused)?;
         let text = settings.to_string();
         (self.check)(&text).map_err(|e| refused(e.message()))?;

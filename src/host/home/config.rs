@@ -14,11 +14,9 @@ use knackmesh_protocol::{
     peer::{Keeping, ReplicaBudget},
 };
 use serde::{Deserialize, Serialize};
+use toml_edit::{DocumentMut, Item};
 
-use crate::{
-    fetch::{FetchConfig, LedgerSettings},
-    settings::drop_unasked_upnp,
-};
+use crate::fetch::{FetchConfig, LedgerSettings};
 
 /// What `config.toml` says.
 #[derive(Clone, Debug, Serialize, Deserialize, PartialEq, Eq)]
@@ -74,13 +72,30 @@ impl Default for ConfigFile {
     }
 }
 
+/// Release 0.1.0 wrote every default into the file, and `upnp = true` among them. Removes that line, and another default so that
+/// a later `upnp = true` counts as the owner's. Returns whether it did.
+pub(crate) fn drop_unasked_upnp(settings: &mut DocumentMut) -> bool {
+    let Some(network) = settings.as_table_mut().get_mut("network").and_then(Item::as_table_mut) else {
+        return false;
+    };
+    let flag = |key: &str| network.get(key).and_then(Item::as_bool);
+    let is_unasked = (flag("upnp"), flag("count_loopback")) == (Some(true), Some(false))
+        && ["announce", "reachable", "lan", "connections_per_group"]
+            .iter()
+            .all(|key| network.contains_key(key));
+    if is_unasked {
+        network.remove("upnp");
+        network.remove("count_loopback");
+    }
+    is_unasked
+}
+
 impl ConfigFile {
     pub(super) fn parse(text: &str) -> Result<Self, toml::de::Error> {
         let mut file: ConfigFile = toml::from_str(text)?;
         if file.network.upnp {
-            file.network.upnp = !text
-                .parse::<toml_edit::DocumentMut>()
-                .is_ok_and(|mut settings| drop_unasked_upnp(&mut settings));
+            file.network.upnp =
+                !text.parse::<DocumentMut>().is_ok_and(|mut settings| drop_unasked_upnp(&mut settings));
         }
         Ok(file)
     }

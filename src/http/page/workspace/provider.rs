@@ -120,8 +120,8 @@ pub(super) async fn issuer(server: &Server, typed: &str) -> Result<String, Error
     let other = IssuerUrl::new(other).map_err(failed)?;
     with_provider(server, typed, move |metadata, http| {
         let metadata = match metadata {
-            Err(mismatch @ DiscoveryError::Validation(_)) => {
-                CoreProviderMetadata::discover(&other, &http).map_err(|_| mismatch)
+            Err(invalid @ DiscoveryError::Validation(_)) => {
+                CoreProviderMetadata::discover(&other, &http).map_err(|_| invalid)
             }
             found => found,
         };
