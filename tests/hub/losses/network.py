@@ -116,6 +116,7 @@ class Network(Case):
         Proxy(self, self.storage, lambda path: "denied" if "-journal" in path else None).use()
         done = hub.restore("--cautious", "--yes")
         self.assertIn("the rest of the journal is dropped", done.stderr)
+        self.assertTrue(json.loads(done.stdout).get("log_until"), done)
         hub.start()
         self.ledger.check()
 

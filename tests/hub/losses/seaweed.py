@@ -44,6 +44,8 @@ class Seaweed(Folder):
         # It takes long to stop in good order.
         case.addCleanup(case.start("weed", command).child.kill)
         until("the bucket exists", lambda: self.send("PUT", {})[0] in (200, 409), 0.5)
+        # Its first writes hang until it has a volume, which takes about 20 seconds.
+        until("the bucket stores objects", lambda: self.send("PUT", {}, bytes(100_000), "/bucket/ready")[0] == 200, 0.5)
         enabled = b"<VersioningConfiguration><Status>Enabled</Status></VersioningConfiguration>"
         assert self.send("PUT", {"versioning": ""}, enabled)[0] == 200
 
@@ -56,18 +58,18 @@ class Seaweed(Folder):
         entries += [(one, False) for one in page.findall("{*}DeleteMarker")]
         return [(one.findtext("{*}Key", ""), is_current) for one, is_current in entries]
 
-    def send(self, method: str, query: dict[str, str], body: bytes = b"") -> tuple[int, bytes]:
-        """A request about the bucket, with AWS Signature Version 4."""
+    def send(self, method: str, query: dict[str, str], body: bytes = b"", path: str = "/bucket") -> tuple[int, bytes]:
+        """A request with AWS Signature Version 4."""
         date, digest = time.strftime("%Y%m%dT%H%M%SZ", time.gmtime()), hashlib.sha256(body).hexdigest()
         headers = {"host": f"127.0.0.1:{self.port}", "x-amz-content-sha256": digest, "x-amz-date": date}
         asked = "&".join(f"{name}={quote(value, safe='')}" for name, value in sorted(query.items()))
         names, scope = ";".join(headers), f"{date[:8]}/us-east-1/s3/aws4_request"
-        request = "\n".join([method, "/bucket", asked, *(f"{name}:{value}" for name, value in headers.items()), "", names, digest])
+        request = "\n".join([method, path, asked, *(f"{name}:{value}" for name, value in headers.items()), "", names, digest])
         signature = f"AWS4{SECRET}".encode()
         for part in [*scope.split("/"), f"AWS4-HMAC-SHA256\n{date}\n{scope}\n{hashlib.sha256(request.encode()).hexdigest()}"]:
             signature = hmac.digest(signature, part.encode(), "sha256")
         headers["authorization"] = f"AWS4-HMAC-SHA256 Credential={KEY}/{scope}, SignedHeaders={names}, Signature={signature.hex()}"
-        answer, content = exchange(self.port, method, f"/bucket?{asked}", headers, body)
+        answer, content = exchange(self.port, method, f"{path}?{asked}", headers, body)
         return answer.status, content
 
 
