@@ -165,7 +165,7 @@ fn her_next_reply_offers_her_new_address() {
     moves::contact(&mut desk, "Site Electrician", "install electric switches");
     licensing::settle();
     open(&mut phone, "/inbox").follow("Site Electrician").follow("I'm interested");
-    phone.fill("Your name", &name(1)).press("Send my reply");
+    phone.fill("Your name", &name(1)).fill("E-mail or phone", &address(1)).press("Send my reply");
     assert!(open(&mut phone, "/profile").text_of("kept").contains(&address(1)));
 
     open(&mut phone, "/settings").fill("New e-mail address", NEW).press("Send me a code");

@@ -85,6 +85,7 @@ fn the_backup_is_deleted_after_fourteen_days() {
     let mut hub = LATEST.home("hub");
     for (days, is_kept) in [(0, true), (13, true), (15, false)] {
         hub.environment = LATEST.clock(days);
+        hub.json(&["node", "confirm-clock"]);
         hub.json(&["hub", "status"]);
         assert_eq!(folder(&hub).exists(), is_kept, "after {days} days");
     }
