@@ -143,9 +143,10 @@ impl OpenHome {
         today: Availability,
     ) -> Result<Vec<Counted>, Error> {
         let oldest = oldest_week(today);
-        let kept = oldest.min(oldest_week(Availability::from_now(self.trusted_time()?.get())));
-        for origin in [Origin::Network, Origin::Files, Origin::Hub] {
-            self.store.weekly_counts(origin).delete_before(kept)?;
+        if self.trusted_time()?.ahead_ms() == 0 {
+            for origin in [Origin::Network, Origin::Files, Origin::Hub] {
+                self.store.weekly_counts(origin).delete_before(oldest)?;
+            }
         }
         let stored = self.store.weekly_counts(origin);
         let (mut weeks, mut outcomes) = (BTreeMap::<u32, (WeekCounts, WeekCounts)>::new(), Vec::new());
