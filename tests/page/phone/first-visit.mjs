@@ -1,6 +1,6 @@
 // One visit is enough: to be found, to apply, and to get back in. Everybody is sample data.
 import assert from "node:assert/strict";
-import { existsSync, readFileSync } from "node:fs";
+import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { after, before, test } from "node:test";
 import { Home } from "../home.mjs";
@@ -90,6 +90,23 @@ function mailed(address, wanted) {
   return eventually(() => {
     const mails = existsSync(guild.mails) ? readFileSync(guild.mails, "utf8").replace(/=\r?\n/g, "").split(/^(?=From: )/m) : [];
     return mails.filter((mail) => mail.includes(address)).map((mail) => wanted.exec(mail)?.[1]).findLast(Boolean);
+  });
+}
+
+/**
+ * The school has its hub send the code for a certificate's address, and the account with this sign-in link enters it.
+ * @param {string} link
+ * @param {string} address
+ */
+async function proveAddress(link, address) {
+  const code = () => mailed(address, /^([0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{4})\r?$/m);
+  await schoolAnswers(code);
+  await visit(link, async (phone) => {
+    await phone.page.locator('main a[href*="/collect/"]').first().click();
+    await phone.idle();
+    await phone.fill("Code from the e-mail", await code());
+    await phone.press("Collect my certificate");
+    await phone.idle();
   });
 }
 
@@ -355,15 +372,17 @@ test("from the board a newcomer applies in one visit and at most 8 actions with 
 
 test("a school's link admits its student, and Home says when the certificate has arrived", async () => {
   const out = join(school.folder, "out");
-  const person = ["--name", "Sam Sample", "--achievement", "Wound Course"];
-  const { code } = await online(school, () => school.ask("issue", "--pickup", ...person, "--skill", "carry out wound care", "--level", "4", "--out", out));
-  const link = await visit(`${guild.origin}/app/collect#${code}`, async (phone) => {
+  const person = ["--name", "Sam Sample", "--email", "sam@example.org", "--achievement", "Wound Course"];
+  await online(school, () => school.ask("issue", "--pickup", ...person, "--skill", "carry out wound care", "--level", "4", "--out", out));
+  const mail = readFileSync(join(out, readdirSync(out).find((name) => name.endsWith(".eml")) ?? ""), "utf8").replace(/=\r?\n/g, "");
+  const link = await visit(/http\S+\/app\/collect#\S+/.exec(mail)?.[0] ?? assert.fail(mail), async (phone) => {
     await phone.skip();
     await phone.look("collect-newcomer");
     await phone.proceed(/How shall we tell you/);
     await phone.proceed(/Save your sign-in link/);
     return phone.saveKey();
   });
+  await proveAddress(link, "sam@example.org");
   await schoolAnswers(async () => (await school.ask("issuer", "pickup", "list", "--state", "collected")).length === 1);
   await visit(link, async (phone) => {
     await phone.sees(/Your certificate has arrived\s+Wound Course/);
@@ -375,24 +394,28 @@ test("a school's link admits its student, and Home says when the certificate has
 
 test("a second account's certificate is collected again into her profile, while the school is never online with her", async () => {
   const [out, address] = [join(school.folder, "again"), "wes@example.org"];
-  const person = ["--name", "Wes Sample", "--achievement", "Ladder Course"];
-  const { code } = await online(school, () => school.ask("issue", "--pickup", ...person, "--skill", "first aid", "--level", "3", "--out", out));
-  const link = `${guild.origin}/app/collect#${code}`;
+  const person = ["--name", "Wes Sample", "--email", address, "--achievement", "Ladder Course"];
+  await online(school, () => school.ask("issue", "--pickup", ...person, "--skill", "first aid", "--level", "3", "--out", out));
+  const mail = readFileSync(join(out, readdirSync(out).find((name) => name.endsWith(".eml")) ?? ""), "utf8").replace(/=\r?\n/g, "");
+  const link = /http\S+\/app\/collect#\S+/.exec(mail)?.[0] ?? assert.fail(mail);
   /** @param {(row: {state: string, is_released?: boolean}) => unknown} holds */
-  const answers = (holds) => schoolAnswers(async () => holds((await school.ask("issuer", "pickup", "list")).find((/** @type {{name: string}} */ row) => row.name === "Wes Sample")));
+  const answers = (holds) => schoolAnswers(async () => holds((await school.ask("issuer", "pickup", "list")).find((/** @type {{email: string}} */ row) => row.email === address)));
   await visit(guild.invite(), async (phone) => {
     await phone.follow("Create my profile");
     await signIn(phone, address);
     await phone.publishAs("welder");
   });
-  await visit(link, async (phone) => {
+  const second = await visit(link, async (phone) => {
     await phone.skip();
     await phone.proceed(/How shall we tell you/);
     await phone.fill("Your e-mail address", address);
     await phone.proceed(/Enter the code/);
     await phone.fill("Code from the e-mail", await mailed(address, /confirmation code.*?^(\d{8})\r?$/ms));
     await phone.idle();
+    await phone.go("/key");
+    return phone.saveKey();
   });
+  await proveAddress(second, address);
   await answers((row) => row.state === "collected");
   await visit(`${guild.origin}/app/`, async (phone) => {
     await signIn(phone, address);
