@@ -62,6 +62,8 @@ pub struct Findings {
     pub without: Vec<(Filter, usize)>,
     /// How many people [`Hiring::still_found`] has left out.
     pub gone: usize,
+    /// How many more it has left out, since hubs or peers that may hold them did not answer.
+    pub unchecked: usize,
     /// When the search ended, and whose profiles the node or its host held then.
     held: (Timestamp, BTreeSet<String>),
     order: QueryOrder,
@@ -180,6 +182,7 @@ impl Hiring<'_> {
             listing,
             without,
             gone: 0,
+            unchecked: 0,
             held: (now(), held.into_iter().map(|(view, _)| view).collect()),
             order: asked.order,
         })
@@ -199,15 +202,21 @@ impl Hiring<'_> {
                 Presence::Unknown | Presence::Ended => _ = gone.insert(view),
             }
         }
+        let mut unchecked = BTreeSet::new();
         if !elsewhere.is_empty() && now().since_ms(*at) >= PAGE_RESULT_UNCHECKED_MS {
             let order = findings.order.clone();
             let hubs = self.client.hub().search(Subject::Query(order.clone())).await?;
-            for view in self.client.call(&ListLeads { order, hubs }).await? {
+            let (found, is_partial) = self.client.call(&ListLeads { order, hubs }).await?;
+            for view in found {
                 elsewhere.remove(&view);
             }
-            gone.append(&mut elsewhere);
+            match is_partial {
+                true => unchecked = elsewhere,
+                false => gone.append(&mut elsewhere),
+            }
         }
-        let mut left = Findings { gone: gone.len(), ..findings.clone() };
+        let mut left = Findings { gone: gone.len(), unchecked: unchecked.len(), ..findings.clone() };
+        gone.append(&mut unchecked);
         left.listing.entries.retain(|entry| !gone.contains(&entry.view));
         left.listing.report.withheld.retain(|row| !gone.contains(&row.view));
         Ok(left)

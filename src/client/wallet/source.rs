@@ -193,7 +193,14 @@ impl Source {
 /// What the site says of a check link that has no document.
 async fn why_ended(link: &str, asker: &Asker<'_>) -> Error {
     let validity = match asker.get(&format!("{link}/status"), Kind::Credential, 0).await {
-        Ok(fetched) => serde_json::from_slice::<Validity>(&fetched.bytes).ok(),
+        Ok(fetched) => match serde_json::from_slice(&fetched.bytes) {
+            Ok(validity @ (Validity::Revoked | Validity::Suspended)) => Some(validity),
+            _ => {
+                let message =
+                    "this link shows no certificate, and its site's answer about a revocation is unreadable";
+                return Error::new(Exit::Network, message, "do not rely on it; ask its issuer");
+            }
+        },
         Err(FetchError::Status { status: 404, .. }) => None,
         Err(e) => return not_fetched(&e),
     };

@@ -52,7 +52,7 @@ pub(super) enum Wait {
         sender: super::methods::Sender,
     },
     /// A search that only tells who is still found.
-    Leads(super::methods::Sender),
+    Leads(super::methods::Sender, Vec<HubSearch>),
     Query {
         searcher: Searcher,
         text: String,
@@ -79,7 +79,7 @@ impl Wait {
                 let _ = sender.send(Err(refusal));
             }
             Wait::Query { searcher, .. } => searcher.answer(Err(refusal)),
-            Wait::Leads(sender) => drop(sender.send(Err(refusal))),
+            Wait::Leads(sender, _) => drop(sender.send(Err(refusal))),
             Wait::Matches { sender, .. } => super::hiring::respond(sender, Err(refusal)),
         }
     }
@@ -245,9 +245,10 @@ impl Node {
                 // Presentations can lift somebody into the results whose stated claims rank below them.
                 let top = top.saturating_mul(2).min(SEARCH_LEADS_MAX);
                 let specification = Specification::leads_only(query, top, deadline_ms);
-                self.search_after_hubs(specification, &hubs.unwrap_or_default(), Wait::Leads(sender));
+                let answers = hubs.unwrap_or_default();
+                self.search_after_hubs(specification, &answers, Wait::Leads(sender, answers.hubs.clone()));
             }
-            Err(refusal) => Wait::Leads(sender).refuse(refusal),
+            Err(refusal) => Wait::Leads(sender, Vec::new()).refuse(refusal),
         }
         Ok(())
     }
@@ -290,13 +291,13 @@ impl Node {
                 self.finish_job_search(number, &hubs, index, sender, reply, trace);
                 return Ok(());
             }
-            (Wait::Leads(sender), PeerReply::Found(result)) => {
+            (Wait::Leads(sender, hubs), PeerReply::Found(result)) => {
                 let ranked = trace.ranked.into_iter().flat_map(|(_, results)| results);
                 let mut views = Vec::from_iter(ranked.map(|one| one.summary.body().view().to_string()));
                 let answer = match result {
                     Ok(outcome) => {
                         views.extend(outcome.withheld.iter().map(|one| one.view.to_string()));
-                        encode(&views)
+                        encode(&(views, self.is_partial(&hubs, &outcome.coverage)))
                     }
                     Err(e) => Err(Error::new(Exit::Refused, e.to_string(), "try again in a moment")),
                 };

@@ -77,7 +77,7 @@ fn an_earlier_search_shows_the_verdict_and_the_people_of_now() {
 #[test]
 #[virtual_time]
 fn a_node_that_holds_no_profiles_shows_only_the_people_whom_its_hub_still_finds() {
-    let (guild, _console) = Association::found();
+    let (mut guild, _console) = Association::found();
     let [ada, bea, cleo] = ["ada", "bea", "cleo"].map(|name| guild.electrician(name));
     for member in [&ada, &bea, &cleo] {
         member.json(&["publish"]);
@@ -99,6 +99,39 @@ fn a_node_that_holds_no_profiles_shows_only_the_people_whom_its_hub_still_finds(
     assert_eq!(shown(), [true, false, false]);
     world::sleep(Duration::from_secs(3600));
     assert_eq!(shown(), [true, false, false], "a profile that is still published stays");
+    let says = |words: [&str; 3]| {
+        let results = desk.get("/find/1");
+        words.map(|words| results.contains(words))
+    };
+    let words = ["no longer shown", "hidden until Knack can check", "These results cannot be checked now"];
+    assert_eq!(says(words), [true, false, false]);
+
+    guild.hub.stop();
+    assert_eq!((shown(), says(words)), ([false; 3], [false, true, true]));
+    guild.resume();
+    world::sleep(Duration::from_secs(120));
+    assert_eq!((shown(), says(words)), ([true, false, false], [true, false, false]));
+}
+
+#[test]
+#[virtual_time]
+fn an_unreadable_status_of_an_ended_link_is_not_taken_for_none() {
+    let (site, reader) = (BadgeSite::start(), Knack::new("reader"));
+    reader.json(&["node", "config", "set", "fetch.allow_loopback", "true"]);
+    for (digit, (status, body, wanted)) in [
+        (404, "", "this link does not work"),
+        (200, "\"revoked\"", "Revoked"),
+        (200, "\"revo", "unreadable"),
+        (200, "\"valid\"", "unreadable"),
+    ]
+    .into_iter()
+    .enumerate()
+    {
+        let link = format!("{SITE}/c/Y96D-Z41E-W0HQ-1A41-AX3{digit}");
+        site.serve(&format!("{link}/status"), status, body);
+        let verdict = reader.run(&["verify", &link]);
+        assert!(verdict.code != Some(0) && verdict.stderr.contains(wanted), "{body}: {verdict:?}");
+    }
 }
 
 #[test]

@@ -48,7 +48,7 @@ pub(super) async fn show(site: &Site, language: Language, number: u64, sent: &Se
             return finding::show(site, &form, Some((waiting, false)));
         }
     };
-    let Findings { listing, has_more, gone, .. } = &findings;
+    let Findings { listing, has_more, gone, unchecked, .. } = &findings;
     let (report, skip, total) = (&listing.report, cards::skipped(sent), listing.entries.len());
     let matches = listing.matches();
     let entries = listing.entries.iter().skip(skip).take(cards::PAGE).cloned().collect();
@@ -85,7 +85,10 @@ pub(super) async fn show(site: &Site, language: Language, number: u64, sent: &Se
     let body = html! {
         section #results aria-labelledby="found" {
             div.row-head {
-                h2 #found { (language.with("found", [("people", matches.into())])) }
+                h2 #found {
+                    @if matches == 0 && *unchecked > 0 { (language.say("found-unknown")) }
+                    @else { (language.with("found", [("people", matches.into())])) }
+                }
                 @if advert.occupation.is_some() || !advert.required.is_empty() {
                     form method="post" action={ "/find/" (number) "/save" } { button { (language.say("find-save")) } }
                 }
@@ -107,7 +110,13 @@ pub(super) async fn show(site: &Site, language: Language, number: u64, sent: &Se
             @if skip == 0 && matches > 0 && search.find.job().is_some() && matching.iter().all(|(row, _)| row.weak_match) { p.note { (language.say("found-weak")) } }
             @if *has_more { p.note { (language.with("find-has-more", [("most", listing.ranked.into())])) } }
             @if *gone > 0 { p.note { (language.with("found-gone", [("people", (*gone).into())])) } }
-            @if matches == 0 && *gone == 0 { div.empty { (nobody(site, language, &search, &findings)) } }
+            @if *unchecked > 0 {
+                p.note.care {
+                    (language.with("found-unchecked", [("people", (*unchecked).into())]))
+                    " " a href={ "/find/" (number) } { (language.say("find-look-again")) }
+                }
+            }
+            @if matches == 0 && *gone + *unchecked == 0 { div.empty { (nobody(site, language, &search, &findings)) } }
             @for (is_further, rows) in [(false, matching), (true, further)].into_iter().filter(|(_, rows)| !rows.is_empty()) {
                 @if is_further {
                     h2 { (language.say("hire-further")) }

@@ -58,8 +58,8 @@ methods! {
     RememberAdvert "search.remember_advert" { advert: Advert } -> () where Computer => |home, p| home.remember_advert(&p.advert);
     /// One for each pseudonym.
     ListPresence "search.presence" { views: Vec<String> } -> Vec<Presence> where Computer => |node, p| node.presence(p).await;
-    /// The pseudonyms that a query finds now. No holder is asked, and the last query stays.
-    ListLeads "search.leads" { order: QueryOrder, hubs: Option<HubAnswers> } -> Vec<String> where Computer
+    /// The pseudonyms that a query finds now, and whether some may be missing. No holder is asked, and the last query stays.
+    ListLeads "search.leads" { order: QueryOrder, hubs: Option<HubAnswers> } -> (Vec<String>, bool) where Computer
         => |node, p, sender| node.list_leads(p, sender);
     /// Fetches the status lists that are due for these entries into the cache.
     RefreshResults "search.refresh_results" { entries: Vec<Entry> } -> bool where Computer, WithoutIndex

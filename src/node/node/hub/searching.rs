@@ -95,7 +95,7 @@ impl Node {
         self.peer.trace_search(CommandId(self.next_command), known);
         if matches!(
             wait,
-            Wait::Matches { .. } | Wait::Leads(_) | Wait::Query { searcher: Searcher::Listing(..), .. }
+            Wait::Matches { .. } | Wait::Leads(..) | Wait::Query { searcher: Searcher::Listing(..), .. }
         ) {
             self.peer.defer_explanations(CommandId(self.next_command));
         }

@@ -266,6 +266,11 @@ found-gone = { $people ->
     [one] 1 Profil dieser Suche wird nicht mehr gezeigt. Suchen Sie erneut, um aktuelle Ergebnisse zu sehen.
    *[other] { $people } Profile dieser Suche werden nicht mehr gezeigt. Suchen Sie erneut, um aktuelle Ergebnisse zu sehen.
 }
+found-unknown = Diese Ergebnisse lassen sich gerade nicht prüfen
+found-unchecked = Ihr Hub oder ein Teil des Netzes hat nicht geantwortet. { $people ->
+    [one] 1 Profil dieser Suche ist ausgeblendet, bis Knack prüfen kann, ob es noch veröffentlicht ist.
+   *[other] { $people } Profile dieser Suche sind ausgeblendet, bis Knack prüfen kann, ob sie noch veröffentlicht sind.
+}
 found-weak = Niemand passt gut. Diese Personen arbeiten in anderen Berufen und haben nur einige passende Kenntnisse.
 found-unproven = Nachweis auf Anfrage
 found-unproven-why = Diese Personen passen nach eigener Angabe und zeigen ihre Nachweise erst mit ihrer Antwort.

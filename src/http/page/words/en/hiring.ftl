@@ -266,6 +266,11 @@ found-gone = { $people ->
     [one] 1 profile of this search is no longer shown. Search again for current results.
    *[other] { $people } profiles of this search are no longer shown. Search again for current results.
 }
+found-unknown = These results cannot be checked now
+found-unchecked = Your hub or part of the network has not answered. { $people ->
+    [one] 1 profile of this search is hidden until Knack can check that it is still published.
+   *[other] { $people } profiles of this search are hidden until Knack can check that they are still published.
+}
 found-weak = Nobody is a good match. These people do other work, and share only some skills with the job.
 found-unproven = Certificate on request
 found-unproven-why = These people say that they match, and show their certificates only when they reply.
