@@ -40,7 +40,9 @@ async function keep({ build, files }) {
  * @param {Request} request
  */
 async function file(request) {
-  return (await caches.match(request.url, { ignoreVary: true }).catch(() => undefined)) ?? fetch(request);
+  const stored = await caches.match(request.url, { ignoreVary: true }).catch(() => undefined);
+  // The page looks for its code in the caches first, and a miss is no failure.
+  return stored ?? fetch(request).catch((error) => (request.cache === "only-if-cached" ? new Response(null, { status: 204 }) : Promise.reject(error)));
 }
 
 let keeping = Promise.resolve();
