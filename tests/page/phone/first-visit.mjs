@@ -6,7 +6,7 @@ import { after, before, test } from "node:test";
 import { Home } from "../home.mjs";
 import { Hub } from "../hub.mjs";
 import { browser } from "../visit.mjs";
-import { CVS, eventually, filesBelow, found, Phone } from "./phone.mjs";
+import { ADDRESS_CODE, CVS, eventually, filesBelow, found, Phone, schoolAnswers } from "./phone.mjs";
 
 const CV = join(CVS, "icu-nurse.pdf");
 const COOK = `Curriculum vitae (sample data)
@@ -49,19 +49,6 @@ async function online(home, work) {
 }
 
 /**
- * Runs the school until its answers are at the hub. A pass records them and then sends them, and has ended when the next begins.
- * @param {() => Promise<unknown>} isRecorded
- */
-async function schoolAnswers(isRecorded) {
-  school.logFilter = "knackmesh_client::duties=trace";
-  await online(school, async () => {
-    await eventually(isRecorded);
-    school.log = "";
-    await eventually(() => /a pass begins.*"requests"/.test(school.log));
-  });
-}
-
-/**
  * @template T
  * @param {string} address
  * @param {(phone: Phone) => Promise<T>} work
@@ -99,15 +86,9 @@ function mailed(address, wanted) {
  * @param {string} address
  */
 async function proveAddress(link, address) {
-  const code = () => mailed(address, /^([0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{4})\r?$/m);
-  await schoolAnswers(code);
-  await visit(link, async (phone) => {
-    await phone.page.locator('main a[href*="/collect/"]').first().click();
-    await phone.idle();
-    await phone.fill("Code from the e-mail", await code());
-    await phone.press("Collect my certificate");
-    await phone.idle();
-  });
+  const code = () => mailed(address, ADDRESS_CODE);
+  await schoolAnswers(school, code);
+  await visit(link, async (phone) => phone.proveAddress(await code()));
 }
 
 /** @type {(phone: Phone, address: string) => Promise<void>} */
@@ -383,7 +364,7 @@ test("a school's link admits its student, and Home says when the certificate has
     return phone.saveKey();
   });
   await proveAddress(link, "sam@example.org");
-  await schoolAnswers(async () => (await school.ask("issuer", "pickup", "list", "--state", "collected")).length === 1);
+  await schoolAnswers(school, async () => (await school.ask("issuer", "pickup", "list", "--state", "collected")).length === 1);
   await visit(link, async (phone) => {
     await phone.sees(/Your certificate has arrived\s+Wound Course/);
     await phone.look("home-certificate");
@@ -399,7 +380,7 @@ test("a second account's certificate is collected again into her profile, while 
   const mail = readFileSync(join(out, readdirSync(out).find((name) => name.endsWith(".eml")) ?? ""), "utf8").replace(/=\r?\n/g, "");
   const link = /http\S+\/app\/collect#\S+/.exec(mail)?.[0] ?? assert.fail(mail);
   /** @param {(row: {state: string, is_released?: boolean}) => unknown} holds */
-  const answers = (holds) => schoolAnswers(async () => holds((await school.ask("issuer", "pickup", "list")).find((/** @type {{email: string}} */ row) => row.email === address)));
+  const answers = (holds) => schoolAnswers(school, async () => holds((await school.ask("issuer", "pickup", "list")).find((/** @type {{email: string}} */ row) => row.email === address)));
   await visit(guild.invite(), async (phone) => {
     await phone.follow("Create my profile");
     await signIn(phone, address);

@@ -8,7 +8,7 @@ import { after, before, test } from "node:test";
 import { Home } from "../home.mjs";
 import { Hub } from "../hub.mjs";
 import { browser, enter, scan } from "../visit.mjs";
-import { CVS, eventually, filesBelow, found, Phone } from "./phone.mjs";
+import { ADDRESS_CODE, CVS, eventually, filesBelow, found, Phone, schoolAnswers } from "./phone.mjs";
 
 const [NAME, CV] = ["Maren <i>Sample</i>", join(CVS, "icu-nurse.pdf")];
 /** In that CV, and in no profile. */
@@ -156,7 +156,7 @@ async function cvOf(number) {
 test("she collects a certificate from the school's link, and an employer verifies it", async (t) => {
   const out = join(school.folder, "out");
   const address = await online(school, async () => {
-    const person = ["--name", "Maren Sample", "--achievement", "Wound Course"];
+    const person = ["--name", "Maren Sample", "--email", "maren@example.org", "--achievement", "Wound Course"];
     await school.ask("issue", "--pickup", ...person, "--skill", "carry out wound care", "--level", "4", "--out", out);
     const paper = await chromium.newPage({ deviceScaleFactor: 3 });
     await paper.goto(`file://${out}/${readdirSync(out).find((name) => name.endsWith(".html"))}`);
@@ -172,6 +172,8 @@ test("she collects a certificate from the school's link, and an employer verifie
     await phone.sees(/Your request is waiting for the issuer/);
     await phone.look("collect-waiting");
   }, address);
+  const code = await schoolAnswers(school, () => ADDRESS_CODE.exec(guild.codes("maren@example.org")())?.[1]);
+  await visit((phone) => phone.proveAddress(code));
   await online(school, () => eventually(async () => (await school.ask("issuer", "pickup", "list", "--state", "collected")).length === 1));
   // Her request for copies follows the claim, and the node may have stopped between the two. A command catches up.
   await school.ask("inquiry", "inbox");

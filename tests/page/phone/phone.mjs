@@ -8,6 +8,8 @@ import { Actions, accessible } from "../visit.mjs";
 /** @typedef {import("playwright-core").Page} Page */
 
 export const CVS = join(import.meta.dirname, "../../node/hiring");
+/** In the e-mail that proves a certificate's address. */
+export const ADDRESS_CODE = /^([0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{4})\r?$/m;
 
 /** The folder in which `src/web/profile.js` collects the calls of an instrumented app. */
 const { CALLS, SHOTS } = process.env;
@@ -100,6 +102,17 @@ export class Phone {
       await this.idle();
     };
     await this.#enterIfAsked();
+  }
+
+  /**
+   * From Home, enters the code that was e-mailed to the address of a waiting certificate.
+   * @param {string} code
+   */
+  async proveAddress(code) {
+    await this.actions.do(this.page.locator('main a[href*="/collect/"]').first().click());
+    await this.idle();
+    await this.fill("Code from the e-mail", code);
+    await this.press("Collect my certificate");
   }
 
   /** Registers without an address. */
@@ -261,6 +274,25 @@ export async function eventually(question) {
     const answer = await question();
     if (answer) return answer;
     assert.ok(Date.now() < end, `never true: ${question}`);
+  }
+}
+
+/**
+ * Runs a school until its answers are at the hub. A pass records them and then sends them, and has ended when the next begins.
+ * @template T
+ * @param {import("../home.mjs").Home} school
+ * @param {() => Promise<T> | T} recorded
+ */
+export async function schoolAnswers(school, recorded) {
+  school.logFilter = "knackmesh_client::duties=trace";
+  await school.up();
+  try {
+    const answer = await eventually(recorded);
+    school.log = "";
+    await eventually(() => /a pass begins.*"requests"/.test(school.log));
+    return answer;
+  } finally {
+    await school.down();
   }
 }
 
