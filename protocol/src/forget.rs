@@ -6,7 +6,11 @@
 
 use serde::{Deserialize, Serialize};
 
-use crate::{extension::Extension, id::Id, key::PublicKey};
+use crate::{
+    extension::Extension,
+    id::Id,
+    key::{Did, PublicKey},
+};
 
 /// The request of somebody who erases her account, to a school, an issuer or an employer. It is about whoever sealed it.
 ///
@@ -19,6 +23,14 @@ pub struct Forget {
     pub courses: Vec<PublicKey>,
     /// Changes when she gives the receiver more, since a hub returns its stored answer to the same request.
     pub nonce: Id,
+}
+
+/// What a member gives her hub with the action `erase`. Only an issuer that knows her DID can recognise it.
+pub fn holder_tag(view: &PublicKey, holder: &Did) -> Id {
+    Id(blake3::derive_key(
+        "knackmesh/1 erased holder",
+        &[&view.as_bytes()[..], holder.as_str().as_bytes()].concat(),
+    ))
 }
 
 impl Forget {

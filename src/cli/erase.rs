@@ -113,10 +113,11 @@ impl Args {
                     for one in plan.recipients.iter().filter(|one| one.reachable) {
                         screen.say(&format!("{} is asked to delete your data", shown(one.label())));
                     }
-                    if plan.issuers.iter().any(|one| one.reachable) {
+                    if plan.issuers.iter().any(|one| one.reachable) || !plan.incomplete_hubs.is_empty() {
                         screen.say("the check links of your certificates end, and with them the QR codes on your papers");
                     }
                     plan.issuers.iter().for_each(|one| screen.say(&register_of(one)));
+                    plan.incomplete_hubs.iter().for_each(|hub| screen.say(&incomplete(hub)));
                 }
             }
             screen.say(
@@ -149,6 +150,7 @@ pub(super) fn tell(report: &EraseReport, done: &str, screen: &Screen) -> ExitCod
             data!("ask {} yourself, since their node is unknown {}", shown(one.label()), one.contact);
         }
         report.issuers.iter().for_each(|one| data!("{}", register_of(one)));
+        report.incomplete_hubs.iter().for_each(|hub| data!("{}", incomplete(hub)));
         if let Some(since) = report.unrecorded_since {
             data!(
                 "this home was restored from a backup of {}: ask later recipients yourself",
@@ -176,6 +178,13 @@ fn register_of(issuer: &Recipient) -> String {
     format!("{} keeps you in its register: {rest}", shown(issuer.label()))
 }
 
+fn incomplete(hub: &str) -> String {
+    format!(
+        "the list of issuers is incomplete: the hub {} has not named all that it hosts, and asks them as soon as it has your request",
+        shown(hub)
+    )
+}
+
 fn unconfirmed(Unconfirmed { step, name, contact, .. }: &Unconfirmed) -> String {
     match step {
         Step::Network => "the withdrawal: other nodes may show you until your lease ends".to_owned(),
@@ -188,6 +197,9 @@ fn unconfirmed(Unconfirmed { step, name, contact, .. }: &Unconfirmed) -> String 
             format!("the cancellation of your application as {name}, which a hub may still deliver")
         }
         Step::Mailbox => format!("closing your mailbox at the hub {name}"),
+        Step::Issuers => {
+            format!("the request that the hub {name} asks its issuers; its operator can erase you there")
+        }
         _ => name.clone(),
     }
 }

@@ -276,8 +276,13 @@ pub enum Response {
     Invitation(String),
     /// The hub's word on the member's confirmed address.
     Voucher(Signed<crate::pickup::Voucher>),
-    /// At most [`HOSTED_ISSUERS_MAX`](crate::limits::HOSTED_ISSUERS_MAX).
-    Issuers(Vec<HostedIssuer>),
+    /// The hosted issuers that have the member's address.
+    Issuers {
+        /// At most [`HOSTED_ISSUERS_MAX`](crate::limits::HOSTED_ISSUERS_MAX).
+        found: Vec<HostedIssuer>,
+        /// Whether every workspace has answered, and none is left out.
+        complete: bool,
+    },
     /// How a vault stands.
     Vault(vault::State),
     /// The hub's backup lacked the last version of a vault.

@@ -153,8 +153,8 @@ pub enum Next {
     Locate(NodeId),
     /// Ask the workspaces about this member's addresses. Answer [`Response::Done`] until [`Response::Issuers`] is known.
     Issuers(PublicKey),
-    /// Pass this member's erasure on to the workspaces, and answer [`Response::Done`].
-    Erase(PublicKey),
+    /// Pass this member's erasure on to the workspaces, with her holder tag, and answer [`Response::Done`].
+    Erase(PublicKey, Id),
     /// Send a confirmation code by e-mail, and answer [`Response::Done`].
     SendCode {
         /// To whom.

@@ -201,7 +201,7 @@ fn account_cases() -> Vec<(&'static str, Value)> {
             "erase-closed",
             steps(
                 "a view without a mailbox",
-                json!([order(0, 1, Action::Issuers), order(0, 1, Action::Erase)]),
+                json!([order(0, 1, Action::Issuers), order(0, 1, Action::Erase { holder: Id([7; 32]) })]),
             ),
         ),
     ]
@@ -462,12 +462,16 @@ fn every_wire_type_is_as_the_schema_says() {
         .extend([Forgotten::Done, Forgotten::Unavailable].map(|one| ("forget-answer", wire::encode(&one))));
     samples.push(("pickup-voucher", wire::encode(voucher().body())));
     let issuer = HostedIssuer::new(key(9).did(), "Sample College".to_owned(), node(&key(9)), true);
-    for response in [Response::Voucher(voucher()), Response::Issuers(vec![issuer])] {
+    for response in [Response::Voucher(voucher()), Response::Issuers { found: vec![issuer], complete: true }]
+    {
         samples.push(("hub-response", wire::encode(&response)));
     }
-    for action in
-        [Action::Issuers, Action::Erase, Action::Vouch(id), Action::Lock { pass: pass(), folder: None }]
-    {
+    for action in [
+        Action::Issuers,
+        Action::Erase { holder: id },
+        Action::Vouch(id),
+        Action::Lock { pass: pass(), folder: None },
+    ] {
         let order = Order::sign_with(&view, node(&hub_key()), info.challenge, action, vec![pass()]);
         samples.push(("hub-order", order.unwrap().bytes().to_vec()));
     }

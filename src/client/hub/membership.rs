@@ -4,6 +4,7 @@ use std::time::Duration;
 
 use futures::future::join_all;
 use knackmesh_protocol::{
+    forget::holder_tag,
     hub::{
         HubAddress,
         cases::Outcome,
@@ -228,8 +229,7 @@ impl Hubs<'_> {
     pub(crate) async fn close_mailboxes(&self, has_survivors: bool) -> Result<Vec<String>, Error> {
         let mut open = Vec::new();
         for one in self.memberships().await? {
-            let is_passed_on = has_survivors
-                || matches!(self.order_as_member(&one.hub, Action::Erase).await, Ok(Response::Done));
+            let is_passed_on = has_survivors || self.pass_erasure_on(&one).await.is_ok();
             if !is_passed_on
                 || !matches!(self.order_as_member(&one.hub, Action::Close).await, Ok(Response::Done))
             {
@@ -237,6 +237,33 @@ impl Hubs<'_> {
             }
         }
         Ok(open)
+    }
+
+    /// Has a hub ask its issuers: when the mailbox is closed, or by a duty if her erasure stops before that.
+    pub(crate) async fn owe_erasure(&self, hub: &NodeId) -> Result<(), Error> {
+        self.change_membership(hub, Change::ErasureDue(true)).await
+    }
+
+    /// Tells the hubs to which an erasure is owed.
+    pub(crate) async fn pass_erasures_on(&self) -> Result<(), Error> {
+        let due = Vec::from_iter(self.memberships().await?.into_iter().filter(|one| one.is_erasure_due));
+        let mut result = Ok(());
+        for one in &due {
+            result = result.and(self.pass_erasure_on(one).await);
+        }
+        result
+    }
+
+    async fn pass_erasure_on(&self, one: &Membership) -> Result<(), Error> {
+        let keys = self.client.home()?.keys()?;
+        let holder = holder_tag(&keys.view.public(), &keys.root.did());
+        if self.order_as_member(&one.hub, Action::Erase { holder }).await? != Response::Done {
+            return Err(unexpected());
+        }
+        if one.is_erasure_due {
+            self.change_membership(&one.hub.node, Change::ErasureDue(false)).await?;
+        }
+        Ok(())
     }
 
     pub(crate) async fn become_member(
@@ -305,6 +332,7 @@ impl Hubs<'_> {
             mail_stopped: mailbox.mail_stopped,
             is_visitor: mailbox.is_visitor,
             mail_next: mail_next.filter(|next| !mailbox.mail.is_empty() && *next != mailbox.mail),
+            is_erasure_due: false,
             joined: now(),
             left: None,
             last_contact: Some(now()),
@@ -393,6 +421,9 @@ impl Hubs<'_> {
         pass.again();
         if all.iter().any(Membership::is_used) {
             self.client.call(&VisitCorrespondents {}).await?;
+        }
+        if let Err(error) = self.pass_erasures_on().await {
+            debug!(%error, "a hub is told of an erasure later");
         }
         self.check_on_gateways().await?;
         for joined in admissions {

@@ -18,7 +18,8 @@ use tracing::debug;
 use super::Privacy;
 use crate::{
     api::{
-        Error, Exit,
+        Code, Error, Exit,
+        hub::membership::Membership,
         privacy::{Custodian, KeepRegisterEntry, ListCustodians, ListErasureRequests, Recipient},
     },
     hub::outbox::{DIRECT_WAIT, Dial, NodeRequest},
@@ -35,26 +36,38 @@ impl Privacy<'_> {
         self.client.call(&ListCustodians { hosted: Vec::new() }).await
     }
 
-    /// The same with the issuers that her hubs host, and of which this home may know nothing.
-    pub(super) async fn all_custodians(&self) -> Result<Vec<Custodian>, Error> {
-        let mut hosted = Vec::new();
+    /// The same with the issuers that her hubs host, and of which this home may know nothing. Also returns the hubs that
+    /// have not named all of theirs.
+    pub(super) async fn all_custodians(&self) -> Result<(Vec<Custodian>, Vec<Membership>), Error> {
+        let (mut hosted, mut incomplete) = (Vec::new(), Vec::new());
         for one in
             self.client.hub().memberships().await?.into_iter().filter(|one| one.is_used() && one.offers_mail)
         {
-            match timeout(LOOKUP_WAIT, self.issuers_at(&one.hub)).await {
-                Ok(Ok(found)) => hosted.extend(found.into_iter().map(|issuer| (one.hub.clone(), issuer))),
-                // The erasure reports such a hub, since it cannot close the mailbox there either.
-                failed => debug!(?failed, "a hub has not named its issuers"),
+            let (found, is_complete) = match timeout(LOOKUP_WAIT, self.issuers_at(&one.hub)).await {
+                Ok(Ok(answer)) => answer,
+                // It has no address to look for.
+                Ok(Err(error)) if error.code == Code::HUB_NOT_MEMBER => continue,
+                failed => {
+                    debug!(?failed, "a hub has not named its issuers");
+                    (Vec::new(), false)
+                }
+            };
+            hosted.extend(found.into_iter().map(|issuer| (one.hub.clone(), issuer)));
+            if !is_complete {
+                incomplete.push(one);
             }
         }
-        self.client.call(&ListCustodians { hosted }).await
+        Ok((self.client.call(&ListCustodians { hosted }).await?, incomplete))
     }
 
-    async fn issuers_at(&self, hub: &HubAddress) -> Result<Vec<HostedIssuer>, Error> {
+    /// With whether that is all of them.
+    async fn issuers_at(&self, hub: &HubAddress) -> Result<(Vec<HostedIssuer>, bool), Error> {
         loop {
             match self.client.hub().order_as_member(hub, Action::Issuers).await? {
                 Response::Done => sleep(LOOKUP_POLL).await,
-                Response::Issuers(found) if found.len() <= HOSTED_ISSUERS_MAX => return Ok(found),
+                Response::Issuers { found, complete } if found.len() <= HOSTED_ISSUERS_MAX => {
+                    return Ok((found, complete));
+                }
                 _ => {
                     return Err(Error::new(
                         Exit::Refused,

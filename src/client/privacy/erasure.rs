@@ -1,11 +1,12 @@
 //! Erasing a home or a profile: hide, ask every recipient, close the mailboxes, delete.
 //!
-//! Each step before the deletion can be repeated, so nothing records how far an erasure came.
+//! Each step before the deletion can be repeated, so nothing records how far an erasure came, except that a hub is owed it.
 
 use std::{collections::BTreeSet, time::Duration};
 
 use futures::future::join_all;
 use tokio::time::{Instant, sleep, timeout};
+use tracing::debug;
 
 use super::{Erase, ErasePlan, EraseReport, Privacy, Recipient, Step, Unconfirmed};
 use crate::{
@@ -13,6 +14,7 @@ use crate::{
     admin::reserve,
     api::{
         Code, Error, Exit,
+        hub::membership::Membership,
         inquiry::delivery::Delivery,
         jobs::{applications::ApplicationState, enrolments::EnrolmentState},
         privacy::{Custodian, Custody, MayBeListed},
@@ -60,7 +62,9 @@ impl Privacy<'_> {
             plan.profiles.push(home.profile_file().name);
             plan.issued += client.admin().status().await?.issued;
             plan.recipients.extend(client.privacy().recipients().await?);
-            for one in client.privacy().all_custodians().await? {
+            let (custodians, incomplete) = client.privacy().all_custodians().await?;
+            plan.incomplete_hubs.extend(incomplete.iter().map(Membership::label));
+            for one in custodians {
                 match one.custody {
                     Custody::Summary | Custody::Reason | Custody::Enrolment => {
                         plan.recipients.push(one.recipient)
@@ -72,7 +76,7 @@ impl Privacy<'_> {
         }
         let mut named = BTreeSet::new();
         plan.recipients.retain(|one| named.insert((one.to.clone(), one.reachable)));
-        name_once(&mut plan.issuers);
+        name_once(&mut plan.issuers, &mut plan.incomplete_hubs);
         Ok(update!(ErasePlan { credentials: credentials.len(), ..plan }))
     }
 
@@ -157,6 +161,8 @@ impl Privacy<'_> {
                     .map(|open| one.note_all(Step::Mailbox, open));
                 one.note_failure(open);
             }
+            let owed = one.note_owed_erasures(may_close).await;
+            one.note_failure(owed);
             if let Some(node) = one.node.take() {
                 one.note_failure(node.stop().await.map_err(Error::from));
             }
@@ -164,15 +170,18 @@ impl Privacy<'_> {
             report.unconfirmed.append(&mut one.report.unconfirmed);
             report.contact_yourself.append(&mut one.report.contact_yourself);
             report.issuers.append(&mut one.report.issuers);
+            report.incomplete_hubs.append(&mut one.report.incomplete_hubs);
             report.unrecorded_since = report.unrecorded_since.or(one.report.unrecorded_since);
         }
-        name_once(&mut report.issuers);
+        name_once(&mut report.issuers, &mut report.incomplete_hubs);
         Ok(report)
     }
 }
 
 /// An issuer counts as reachable if any of its certificates leads there.
-fn name_once(issuers: &mut Vec<Recipient>) {
+fn name_once(issuers: &mut Vec<Recipient>, hubs: &mut Vec<String>) {
+    hubs.sort();
+    hubs.dedup();
     issuers.sort_by_key(|one| (one.to.clone(), !one.reachable));
     issuers.dedup_by(|later, first| later.to == first.to);
 }
@@ -263,7 +272,11 @@ impl ProfileErasure {
 
     /// Issuers know her by the DID that all profiles share, so they are asked only when none stays.
     async fn list_custodians(&mut self, has_survivors: bool) -> Result<(), Error> {
-        let mut all = self.client.privacy().all_custodians().await?;
+        let (mut all, incomplete) = self.client.privacy().all_custodians().await?;
+        for one in incomplete.iter().filter(|_| !has_survivors) {
+            self.client.hub().owe_erasure(&one.hub.node).await?;
+            self.report.incomplete_hubs.push(one.label());
+        }
         all.retain(|one| !(has_survivors && one.custody.is_by_did()));
         let issuers = all.iter().filter(|one| one.custody == Custody::Register);
         self.report.issuers = issuers.map(|one| one.recipient.clone()).collect();
@@ -275,6 +288,16 @@ impl ProfileErasure {
                 self.client.jobs().end_enrolment(one.request.course).await?;
             }
         }
+        Ok(())
+    }
+
+    /// Notes the hubs that have issuers to ask, and do not know it. Closing the mailboxes has tried to tell them.
+    async fn note_owed_erasures(&mut self, has_closed: bool) -> Result<(), Error> {
+        if !has_closed && let Err(error) = self.client.hub().pass_erasures_on().await {
+            debug!(%error, "a hub is told of an erasure later");
+        }
+        let all = self.client.hub().memberships().await?;
+        self.note_all(Step::Issuers, all.iter().filter(|one| one.is_erasure_due).map(Membership::label));
         Ok(())
     }
 

@@ -92,7 +92,7 @@ fn recipients(language: Language, all: &[Recipient], names: &Names) -> Markup {
 }
 
 /// What outlasts an erasure, and whom to ask about it.
-fn remains(language: Language, issuers: &[Recipient], names: &Names) -> Markup {
+fn remains(language: Language, issuers: &[Recipient], incomplete_hubs: &[String], names: &Names) -> Markup {
     html! {
         h2 { (language.say("erase-stays")) }
         @for (message, reachable) in [("erase-registers", true), ("erase-registers-yourself", false)] {
@@ -102,6 +102,7 @@ fn remains(language: Language, issuers: &[Recipient], names: &Names) -> Markup {
                 ul { @for one in some { li { (who(language, one, names)) } } }
             }
         }
+        @for hub in incomplete_hubs { p.note.care { (language.with("erase-registers-incomplete", [("name", hub.as_str().into())])) } }
         p { (language.say("erase-stays-others")) }
     }
 }
@@ -136,10 +137,10 @@ async fn ask_to_erase(site: &Site, form: &Form) -> Outcome {
         (form.summary())
         form.panel.flow method="post" action="/erase" {
             (recipients(language, &plan.recipients, &names))
-            (remains(language, &plan.issuers, &names))
+            (remains(language, &plan.issuers, &plan.incomplete_hubs, &names))
             div.note.care {
                 strong { (language.say("erase-final")) }
-                @if plan.issuers.iter().any(|one| one.reachable) { p { (language.say("erase-check-links")) } }
+                @if plan.issuers.iter().any(|one| one.reachable) || !plan.incomplete_hubs.is_empty() { p { (language.say("erase-check-links")) } }
                 @if plan.credentials > 0 { p { (language.with("erase-credentials", [("n", plan.credentials.into())])) } }
                 p { (language.say("erase-backups")) " " a href="/my-data.zip" { (language.say("data-download")) } }
                 @if plan.profiles.len() > 1 { p { (language.say("erase-together")) } }
@@ -215,7 +216,9 @@ async fn carry_out(
     let title = language.say(match (report.erased, is_whole) {
         (false, _) => "erase-waiting",
         (true, true) if report.unrecorded_since.is_some() => "erase-done-partly",
-        (true, true) if !report.issuers.is_empty() => "erase-done-registers",
+        (true, true) if !report.issuers.is_empty() || !report.incomplete_hubs.is_empty() => {
+            "erase-done-registers"
+        }
         (true, true) => "erase-done",
         (true, false) => "remove-done",
     });
@@ -226,7 +229,7 @@ async fn carry_out(
             ul { @for one in report.unconfirmed.iter().filter(|one| named.insert((one.step as u8, &one.name))) { li { (unconfirmed(language, one, &names)) } } }
         }
         (recipients(language, &report.contact_yourself, &names))
-        @if report.erased && is_whole { (remains(language, &report.issuers, &names)) }
+        @if report.erased && is_whole { (remains(language, &report.issuers, &report.incomplete_hubs, &names)) }
         @if let Some(since) = report.unrecorded_since { p { (language.with("seen-restored", [("day", dates::day(language, since).into())])) } }
         @if !report.left.is_empty() { h2 { (language.say("erase-left")) } ul { @for path in &report.left { li { (path) } } } }
     };
@@ -276,6 +279,7 @@ fn unconfirmed(
         Step::Posting => "erase-step-posting",
         Step::Application => "erase-step-application",
         Step::Mailbox => "erase-step-mailbox",
+        Step::Issuers => "erase-step-issuers",
         _ => return html! { (language.say("erase-step-failed")) (frame::technical(language, Some(name))) },
     };
     html! { (language.with(message, [("name", party(language, name, names).into())])) @if !contact.is_empty() { " " (language.say("seen-contact")) ": " (contact) } }

@@ -217,6 +217,8 @@ pub struct ErasePlan {
     /// The issuers whose registers keep the owner's name. Those that are reachable end her check links, and are asked to
     /// delete the entry.
     pub issuers: Vec<Recipient>,
+    /// The hubs that have not named all the issuers that they host, so that `issuers` may lack some. Each asks those itself.
+    pub incomplete_hubs: Vec<String>,
     /// Whether the home runs a hub, whose members would lose their mailboxes.
     pub runs_hub: bool,
     /// How many credentials it has issued, which nobody could revoke afterwards.
@@ -256,6 +258,9 @@ pub struct EraseReport {
     pub contact_yourself: Vec<Recipient>,
     /// The issuers whose registers keep the owner's name until they delete it. She has to ask those that are not reachable.
     pub issuers: Vec<Recipient>,
+    /// The hubs that have not named all the issuers that they host, so that `issuers` may lack some. Each asks those itself,
+    /// unless it is unconfirmed with [`Step::Issuers`].
+    pub incomplete_hubs: Vec<String>,
     /// The date of the backup that the home was restored from: it does not know later recipients.
     #[serde(with = "rfc3339::optional")]
     #[schemars(with = "Option<schemas::DateTime>")]
@@ -300,6 +305,8 @@ pub enum Step {
     Mailbox,
     /// The profile could not be worked on; the name is the error.
     Failed,
+    /// The named hub has neither named all its issuers nor confirmed that it asks them.
+    Issuers,
 }
 
 /// Somebody who has data of the owner that no entry in the record of consent covers.
@@ -341,8 +348,9 @@ pub struct ErasedMember {
     pub party: u64,
     /// The node that her mailbox names.
     pub node: Option<NodeId>,
-    /// She has erased her account herself, and asked all whom it knew. Only certificates that nobody collected are left.
-    pub is_own_request: bool,
+    /// Her holder tag, if she has erased her account herself. She has then asked all whom it knew, and only certificates to
+    /// her addresses are left.
+    pub own_request: Option<knackmesh_protocol::id::Id>,
 }
 
 /// What a workspace tells its hub if its register has a member's address.

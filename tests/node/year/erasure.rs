@@ -12,7 +12,7 @@ use serde_json::json;
 use super::{integrations::System, licensing::settle, *};
 use crate::{
     consent::holding,
-    harness::{finish, knack, until},
+    harness::{finish, knack, until, visitor::Visitor},
 };
 
 const HER: usize = 1;
@@ -597,4 +597,51 @@ fn postings_that_nobody_could_be_told_of_hold_up_an_erasure() {
     until("they are connected", || (firm.status()["peers"] != 0).then_some(()));
     assert_eq!(firm.json(&["node", "erase", "--yes"])["erased"], true);
     firm.stop();
+}
+
+#[test]
+#[virtual_time]
+fn the_issuers_of_a_silent_hub_are_asked_when_it_is_back_and_she_need_not_return() {
+    let (mut guild, mut console) = Association::found();
+    let mut college = guild.open_workspace(&mut console, COLLEGE, TEACHER, true);
+    let (lost, other, email) =
+        (guild.computer("dana", &[]), guild.computer("other", &[]), "dana@example.org");
+    lost.json(&["hub", "use", &guild.url(""), "--mail", email]);
+    lost.json(&["hub", "confirm", guild.mail.read(email, "code").code()]);
+    // This backup knows of no issuer.
+    let [backup, phrase] = ["backup.age", "phrase"].map(|name| lost.file(name));
+    fs::write(&phrase, "insecure passphrase for tests").expect("written");
+    lost.run(&["node", "backup", &backup, "--passphrase-file", &phrase]).ok();
+    let offer = |title| {
+        let what = ["--achievement", title, "--skill", "repair wiring", "--level", "3"];
+        text(&guild.offer_pickup(COLLEGE, &lost, &what).ok().json()["code"])
+    };
+    lost.run(&["import", &offer("Safe Wiring")]).ok();
+    guild.mail.collect(&other, &offer("Cable Craft"), email);
+    settle();
+    let rows = guild.run_at(COLLEGE, &["issuer", "pickup", "list", "--state", "collected"]).ok().json();
+    assert_eq!(rows.as_array().map(Vec::len), Some(2), "{rows}");
+    let mut dana = Knack::new("restored");
+    dana.json(&["node", "restore", &backup, "--passphrase-file", &phrase]);
+    dana.json(&["node", "config", "set", "network.upnp", "false"]);
+    dana.json(&["node", "config", "set", "fetch.allow_loopback", "true"]);
+
+    guild.hub.stop();
+    let stopped = dana.run(&["node", "erase", "--yes", "--wait", "0s", "--json"]);
+    let (report, step) = (stopped.json(), |one: &serde_json::Value| one["step"] == "issuers");
+    assert_eq!([&report["erased"], &report["issuers"]], [&json!(false), &json!([])], "{stopped:?}");
+    assert_eq!(report["incomplete_hubs"], json!([guild.name]), "{stopped:?}");
+    assert!(report["unconfirmed"].as_array().expect("steps").iter().any(step), "{stopped:?}");
+    dana.up(&[]);
+    let screen = Visitor::of(&dana).get("/erase");
+    assert!(
+        screen.contains("The list of issuers is incomplete") && screen.contains("the QR code on your paper")
+    );
+
+    guild.resume();
+    world::sleep(Duration::from_secs(11 * 60));
+    let asked = college.go(&guild.work("/recipients")).sees("ask you to delete").text();
+    assert!(asked.contains("dana , Safe Wiring") && !asked.contains("dana , Cable Craft"), "{asked}");
+    let screen = Visitor::of(&dana).get("/erase");
+    assert!(screen.contains(COLLEGE) && !screen.contains("is incomplete"));
 }

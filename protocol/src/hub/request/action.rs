@@ -296,8 +296,12 @@ pub enum Action {
     /// Asks which hosted issuers have the member's confirmed address in their register. Answered by [`Response::Issuers`],
     /// or by `Done` if she is to ask again.
     Issuers,
-    /// Says that the member erases her account. The hosted issuers are asked about the certificates that she never collected.
-    Erase,
+    /// Says that the member erases her account. The hosted issuers are asked about the certificates to her address that
+    /// nobody else has collected.
+    Erase {
+        /// The [`holder_tag`](crate::forget::holder_tag) of her DID.
+        holder: Id,
+    },
     /// Has the hub fetch a document that a browser cannot. Answered by [`Response::Forwarded`], or `Absent` if it is gone.
     Document {
         /// Where it is.

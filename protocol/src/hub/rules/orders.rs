@@ -210,12 +210,12 @@ impl Hub {
             Action::Vault { token, operation } => self.vault(storage, now, &signer, token, operation)?.into(),
             Action::Issuers => Next::Issuers(account?.view).into(),
             // She repeats it if another hub has not confirmed, by when this mailbox is closed.
-            Action::Erase if !is_member => done(Vec::new()),
-            Action::Erase => {
+            Action::Erase { .. } if !is_member => done(Vec::new()),
+            Action::Erase { holder } => {
                 let allowance =
                     [self.allowance(now, "erasures", &[signer.as_bytes()], ERASURES_PER_DAY.into())];
                 require(storage.spend(&allowance)?, Denial::Busy)?;
-                Next::Erase(signer).into()
+                Next::Erase(signer, holder).into()
             }
             Action::Leave => {
                 self.note_leaving(storage, now, &account?.view)?;

@@ -102,6 +102,9 @@ pub struct Membership {
     /// An address that replaces the confirmed one when its code is entered.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub mail_next: Option<String>,
+    /// Whether the hub has yet to be told to pass her erasure on to its issuers.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub is_erasure_due: bool,
     pub joined: Timestamp,
     /// From then on the mailbox is only drained.
     pub left: Option<Timestamp>,
@@ -202,6 +205,7 @@ pub enum Change {
     MailStopped(bool),
     Visitor(bool),
     Lost(bool),
+    ErasureDue(bool),
     Clocks(Clocks),
     /// Another computer used the mailbox at that time.
     OtherComputer(Timestamp),

@@ -10,7 +10,7 @@ use knackmesh_protocol::{
         request::{Denial, Response, Stored},
         sealed::Body,
     },
-    id::NodeId,
+    id::{Id, NodeId},
     key::PublicKey,
     message::Request,
     peer::Index,
@@ -32,7 +32,7 @@ impl Node {
         let Measure::Erase(view) = ruling.measure else {
             return Ok(self.moderate(|hub, table| hub.rule(table, now(), ruling))??);
         };
-        let is_known = self.pass_erasure_on(view, false)?;
+        let is_known = self.pass_erasure_on(view, None)?;
         let ruled = self.moderate(|hub, table| hub.rule(table, now(), ruling)).and_then(|ruled| Ok(ruled?));
         if is_known && ruled.is_err() {
             let cancelled = self.own.cancel_passed_erasure(&view);
@@ -52,18 +52,17 @@ impl Node {
     }
 
     /// Returns whether the hub knows her.
-    fn pass_erasure_on(&mut self, view: PublicKey, is_own_request: bool) -> Result<bool, Error> {
+    fn pass_erasure_on(&mut self, view: PublicKey, own_request: Option<Id>) -> Result<bool, Error> {
         let member = self.member_record(view)?;
         let Some((member, server)) = member.zip(self.hub_server.as_ref()) else { return Ok(false) };
-        let passed =
-            self.own.pass_erasure_on(&member, is_own_request, |node| server.hub.party_at(node, &view));
+        let passed = self.own.pass_erasure_on(&member, own_request, |node| server.hub.party_at(node, &view));
         self.own.commit(passed)?;
         Ok(true)
     }
 
     /// Answers the action `erase`.
-    pub(super) fn answer_erase(&mut self, view: PublicKey) -> Response {
-        let passed = self.pass_erasure_on(view, true);
+    pub(super) fn answer_erase(&mut self, view: PublicKey, holder: Id) -> Response {
+        let passed = self.pass_erasure_on(view, Some(holder));
         self.doorbell.note_erasure();
         passed.map_or_else(|error| busy(&error), |_| Response::Done)
     }
@@ -79,8 +78,8 @@ impl Node {
             }
             self.doorbell.note_erasure();
         }
-        let found = self.own.lookup_of(&view).map_or(Some(Vec::new()), Lookup::result);
-        found.map_or(Response::Done, Response::Issuers)
+        let nobody = Response::Issuers { found: Vec::new(), complete: true };
+        self.own.lookup_of(&view).map_or(nobody, Lookup::response)
     }
 
     /// A decision deletes the name, number and photo.

@@ -381,8 +381,8 @@ impl Node {
                 let response = self.answer_issuers(view);
                 self.respond_as_hub(requester, response).await;
             }
-            Next::Erase(view) => {
-                let response = self.answer_erase(view);
+            Next::Erase(view, holder) => {
+                let response = self.answer_erase(view, holder);
                 self.respond_as_hub(requester, response).await;
             }
             Next::SendCode { address, language, code } => {

@@ -46,7 +46,12 @@ impl OpenHome {
                 let hold =
                     (has_lost_mail || known.observed.hold == Some(Hold::Hidden)).then_some(Hold::Hidden);
                 let observed = Observed { hold, ..known.observed.clone() };
-                *known = Membership { joined: known.joined, observed, ..membership };
+                *known = Membership {
+                    joined: known.joined,
+                    is_erasure_due: known.is_erasure_due,
+                    observed,
+                    ..membership
+                };
             }
             None => {
                 self.follow_on_joining(&membership.hub.node)?;
@@ -92,6 +97,7 @@ impl OpenHome {
             Change::MailRefused(is_refused) => one.mail_refused = is_refused,
             Change::MailStopped(is_stopped) => one.mail_stopped = is_stopped,
             Change::Visitor(is_visitor) => one.is_visitor = is_visitor,
+            Change::ErasureDue(is_due) => one.is_erasure_due = is_due,
             Change::Lost(is_lost) => {
                 one.is_lost = is_lost;
                 one.observed.hold = one.observed.hold.or(is_lost.then_some(Hold::Removed));

@@ -91,7 +91,7 @@ impl OpenHome {
     /// Erases a member whose erasure this workspace's hub has passed on.
     pub(crate) fn erase_member(&mut self, member: &ErasedMember) -> Result<(), Error> {
         self.forget_member_as_issuer(member)?;
-        if member.is_own_request {
+        if member.own_request.is_some() {
             return Ok(self.commit_erasure()?);
         }
         self.erasures.has_erased |= self.erase_member_from_contracts(member)?;

@@ -2,6 +2,7 @@
 //! decides about her entry in the register, which the issuer may be obliged to keep.
 
 use knackmesh_protocol::{
+    forget::holder_tag,
     id::NodeId,
     key::{Did, PublicKey},
     limits::REISSUE_CREDENTIALS_MAX,
@@ -35,9 +36,11 @@ impl OpenHome {
     /// For a member whose erasure the hub has passed on. The caller commits.
     pub(crate) fn forget_member_as_issuer(&mut self, member: &ErasedMember) -> Result<(), Error> {
         let mut records = self.pickups_to(&member.addresses)?;
-        if member.is_own_request {
+        if let Some(tag) = member.own_request {
             // Another account with the same address may hold the others.
-            records.retain(|record| record.collected.is_none());
+            records.retain(|record| {
+                record.collected.as_ref().is_none_or(|one| holder_tag(&member.view, &one.holder) == tag)
+            });
             return records.iter().try_for_each(|record| self.request_register_erasure(record));
         }
         let mut numbers = self.forget_enrolled_member(member)?;

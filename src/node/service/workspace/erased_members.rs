@@ -3,8 +3,11 @@
 use std::collections::BTreeMap;
 
 use knackmesh_protocol::{
-    hub::{moderation::MemberRecord, request::HostedIssuer},
-    id::NodeId,
+    hub::{
+        moderation::MemberRecord,
+        request::{HostedIssuer, Response},
+    },
+    id::{Id, NodeId},
     key::PublicKey,
     limits::{HOSTED_ISSUERS_MAX, ISSUER_LOOKUP_TTL_MS, ISSUER_LOOKUP_WAIT_MS},
     time::Timestamp,
@@ -29,7 +32,7 @@ struct Pending {
     view: PublicKey,
     addresses: Vec<String>,
     node: Option<NodeId>,
-    is_own_request: bool,
+    own_request: Option<Id>,
     /// The workspaces that have yet to erase her, each with the number by which it knows her.
     workspaces: BTreeMap<String, u64>,
 }
@@ -43,10 +46,15 @@ pub(crate) struct Lookup {
 }
 
 impl Lookup {
-    /// `None` while workspaces are waited for.
-    pub fn result(&self) -> Option<Vec<HostedIssuer>> {
-        let is_over = self.unanswered.is_empty() || now().since_ms(self.began) >= ISSUER_LOOKUP_WAIT_MS;
-        is_over.then(|| self.found.iter().take(HOSTED_ISSUERS_MAX).cloned().collect())
+    /// `Done` while workspaces are waited for.
+    pub fn response(&self) -> Response {
+        if !self.unanswered.is_empty() && now().since_ms(self.began) < ISSUER_LOOKUP_WAIT_MS {
+            return Response::Done;
+        }
+        Response::Issuers {
+            found: self.found.iter().take(HOSTED_ISSUERS_MAX).cloned().collect(),
+            complete: self.unanswered.is_empty() && self.found.len() <= HOSTED_ISSUERS_MAX,
+        }
     }
 }
 
@@ -106,17 +114,17 @@ impl OpenHome {
     pub(crate) fn pass_erasure_on(
         &self,
         member: &MemberRecord,
-        is_own_request: bool,
+        own_request: Option<Id>,
         party_at: impl Fn(&NodeId) -> u64,
     ) -> Result<(), Error> {
         let (view, addresses, node) = (member.view, addresses_of(member), member.node.parse().ok());
         let open = self.hosted_workspaces()?.into_values().filter(|hosted| !hosted.is_closed);
         let workspaces = BTreeMap::from_iter(open.map(|hosted| (hosted.id, party_at(&hosted.node))));
         // Her own request must not replace the operator's, which goes further.
-        let is_covered = is_own_request && (addresses.is_empty() || self.store.has(&PENDING.at(view))?);
+        let is_covered =
+            own_request.is_some() && (addresses.is_empty() || self.store.has(&PENDING.at(view))?);
         if !workspaces.is_empty() && !is_covered {
-            self.store
-                .put(&PENDING.at(view), &Pending { view, addresses, node, is_own_request, workspaces })?;
+            self.store.put(&PENDING.at(view), &Pending { view, addresses, node, own_request, workspaces })?;
         }
         Ok(())
     }
@@ -145,9 +153,9 @@ impl OpenHome {
             } else if one.workspaces.len() < before {
                 self.store.put(&PENDING.at(key), &one)?;
             }
-            let Pending { view, addresses, node, is_own_request, workspaces } = one;
+            let Pending { view, addresses, node, own_request, workspaces } = one;
             let party = workspaces.get(id).copied();
-            due.extend(party.map(|party| ErasedMember { view, addresses, party, node, is_own_request }));
+            due.extend(party.map(|party| ErasedMember { view, addresses, party, node, own_request }));
         }
         Ok(due)
     }
