@@ -10,6 +10,7 @@ use crate::{api::Exit, client::issuer::CollectionState, home::Home};
 /// Exits with 6 while the issuer is not reached, and as a refusal while it waits for the code that it has e-mailed.
 pub(super) async fn run(code: &str, pin: Option<&str>, home: &Home, screen: &Screen) -> Outcome {
     super::hub::member::warn_of_direct(home, screen, "the issuer (unless a hub carries your claim)").await;
+    super::hub::trial::heed(home, code, screen).await?;
     let collect = async |pin: Option<&str>| {
         let progress = screen.progress("collecting");
         let collection = client(home).wallet().collect_with(code, pin).await;

@@ -125,6 +125,7 @@ commands! {
                 "remove" = "remove-mailbox" (hub::operator::Remove, async home),
                 "end-link" (hub::operator::EndLink, async home),
                 "test-mail" (hub::operator::TestMail, async home),
+                "trial" = "hub-trial" (hub::trial::Args, async home),
                 "workspace" = "hosted-workspaces" (workspace::Hosted, async home),
             ],
         },

@@ -15,3 +15,4 @@ pub(super) mod replica;
 mod roll;
 pub(super) mod site;
 pub(super) mod statistics;
+pub(super) mod trial;

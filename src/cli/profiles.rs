@@ -100,6 +100,11 @@ impl Options {
 
 impl Action {
     pub async fn run(self, home: &Home, screen: &Screen) -> Outcome {
+        if let Action::New { options, .. } | Action::Renew { options, .. } = &self
+            && let Some(invitation) = &options.hub
+        {
+            crate::hub::trial::heed(home, invitation, screen).await?;
+        }
         let session = client(home);
         match self {
             Action::New { name, credential, options } => {

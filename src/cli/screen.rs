@@ -78,6 +78,13 @@ impl Screen {
         self.say(&format!("{STRONG}try:{STRONG:#} {}", refusal.hint));
     }
 
+    /// Whether a person reads and can answer a question that a script may leave open.
+    pub fn can_ask(&self) -> bool {
+        let is_terminal =
+            io::IsTerminal::is_terminal(&io::stdin()) && io::IsTerminal::is_terminal(&io::stderr());
+        is_terminal && !self.json && Terminal::current().is_none()
+    }
+
     /// A line of talk. Who closed stderr does not want it.
     pub fn say(&self, line: &str) {
         match Terminal::current() {

@@ -34,6 +34,7 @@ mod syndication;
 pub mod systemd;
 pub(crate) mod transport;
 mod trends;
+mod trial;
 mod unit;
 
 pub(crate) use self::set_up::{Origin, is_mail_address, plan_https};

@@ -28,6 +28,7 @@ pub mod hub {
         SetUpReport, SignedAnew, UseHub,
     };
     pub use knackmesh_node::api::hub::index::{IndexHubRow, IndexHubState, IndexStatus};
+    pub use knackmesh_protocol::hub::{request::Caveat, rules::Safeguard};
 
     /// Setting a hub up with one call, and handing out its invitations.
     pub mod set_up {

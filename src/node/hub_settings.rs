@@ -1,13 +1,13 @@
 //! `hub.toml`: the operator's settings. A home that has this file is a hub.
 
 use std::{
-    collections::BTreeMap,
+    collections::{BTreeMap, BTreeSet},
     fs, io,
     net::{Ipv6Addr, SocketAddr},
     path::{Path, PathBuf},
 };
 
-use knackmesh_protocol::hub::moderation::Approval;
+use knackmesh_protocol::hub::{moderation::Approval, rules::Safeguard};
 use knackmesh_protocol::id::NodeId;
 use knackmesh_protocol::limits::{
     HUB_BYTES_DEFAULT, HUB_MAILBOXES_DEFAULT, HUB_TEXT_BYTES_MAX, INDEX_HUBS_MAX, INDEX_QUOTA_DEFAULT,
@@ -40,6 +40,9 @@ pub struct HubSettings {
     pub members: Members,
     /// Who can find and contact the members.
     pub audience: Audience,
+    /// What the operator has chosen to run the hub without. An entry counts only while that is not set up.
+    #[serde(skip_serializing_if = "BTreeSet::is_empty")]
+    pub without: BTreeSet<Safeguard>,
     /// How much the hub stores.
     pub quotas: Quotas,
     /// The HTTPS server. Without it, the hub is reached over libp2p alone.
@@ -330,6 +333,21 @@ impl HubSettings {
     #[doc(hidden)]
     pub fn file(home: &Home) -> SettingsFile {
         SettingsFile { path: Self::path(home), check: |text| Self::parse(text).map(drop) }
+    }
+
+    /// Whether a safeguard is set up.
+    #[doc(hidden)]
+    pub fn has(&self, safeguard: Safeguard) -> bool {
+        match safeguard {
+            Safeguard::Backup => self.backup.is_some(),
+            Safeguard::Mail => self.mail.is_some(),
+        }
+    }
+
+    /// The entries of `without` that count.
+    #[doc(hidden)]
+    pub fn declined(&self) -> BTreeSet<Safeguard> {
+        self.without.iter().copied().filter(|one| !self.has(*one)).collect()
     }
 
     /// The host of the URL.

@@ -55,6 +55,7 @@ mod syndication;
 mod three_hubs;
 mod titles;
 mod trends;
+mod trial;
 mod ways_in;
 
 use std::{cell::RefCell, fs, time::Duration};

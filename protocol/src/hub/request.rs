@@ -23,7 +23,8 @@ use crate::{
     id::{Id, NodeId},
     key::{PublicKey, SecretKey},
     limits::{
-        HUB_DOCUMENT_BYTES_MAX, HUB_ORDER_BYTES_MAX, HUB_SEARCH_DEADLINE_MAX_MS, KNOWN_LEADS_MAX, LEADS_MAX,
+        HUB_DOCUMENT_BYTES_MAX, HUB_ORDER_BYTES_MAX, HUB_SEARCH_DEADLINE_MAX_MS, HUB_TRIAL_ACCOUNTS_MAX,
+        KNOWN_LEADS_MAX, LEADS_MAX,
     },
     message::{Acknowledgement, Envelope},
     query::Query,
@@ -349,8 +350,23 @@ pub struct Info {
     pub members_only: bool,
     /// Whether it can send e-mail notifications.
     pub mail: bool,
+    /// What people must be shown before they join.
+    #[serde(default, skip_serializing_if = "BTreeSet::is_empty")]
+    pub caveats: BTreeSet<Caveat>,
     /// For the next orders.
     pub challenge: Challenge,
+}
+
+/// Why a member cannot fully rely on a hub.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum Caveat {
+    /// Its backup or its e-mail has not been shown to work, so it admits few accounts.
+    Trial,
+    /// Its operator has declined backups.
+    NoBackup,
+    /// Its operator has declined e-mail.
+    NoMail,
 }
 
 /// How a mailbox stands.
@@ -450,4 +466,7 @@ pub enum Denial {
     /// The order lacks the pass that the signer's last sign-out of other devices has made necessary.
     #[error("the hub refuses this copy of the keys, because their owner has signed out her other devices")]
     SignedOut,
+    /// The hub is a trial, and has all the mailboxes that one may have.
+    #[error("the hub is a trial, and all of its {HUB_TRIAL_ACCOUNTS_MAX} accounts are taken")]
+    Trial,
 }

@@ -48,6 +48,7 @@ mod subscribers;
 mod succession;
 mod syndication;
 mod tables;
+mod trial;
 mod vaults;
 mod visitors;
 
@@ -69,6 +70,7 @@ pub use self::{
     relays::Relay,
     restoration::Unlogged,
     settings::Settings,
+    trial::Safeguard,
     vaults::AccountChange,
     visitors::VISITOR_CODE_PREFIX,
 };
@@ -283,6 +285,7 @@ fn name_of(denial: Denial) -> &'static str {
         Denial::Stale => "stale",
         Denial::Busy => "busy",
         Denial::Full => "full",
+        Denial::Trial => "trial",
         Denial::TooLarge => "too_large",
         Denial::Code => "code",
         Denial::Unproven => "unproven",
@@ -352,6 +355,7 @@ impl Hub {
             invited_only: self.settings.needs_code(),
             members_only: self.settings.members_only,
             mail: self.settings.mail,
+            caveats: self.caveats(),
             challenge: self.challenge(now),
         }
     }

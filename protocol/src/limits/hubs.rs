@@ -77,6 +77,8 @@ limits! {
     NODE_HUBS_KEPT_MAX: usize = 4096;
     /// Mailboxes of a hub, unless its operator sets another quota.
     HUB_MAILBOXES_DEFAULT: usize = 10_000;
+    /// Mailboxes of a hub that is a trial.
+    HUB_TRIAL_ACCOUNTS_MAX: u64 = 10;
     /// Bytes of a hub's messages, unless its operator sets another quota.
     HUB_BYTES_DEFAULT: u64 = 21_474_836_480;
     /// Connections to a public HTTPS server at once.

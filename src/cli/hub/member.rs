@@ -4,10 +4,11 @@ use std::process::ExitCode;
 
 use crate::{
     Outcome, Screen,
-    api::hub::membership::{HubChange, HubRole, HubRow, UseHub},
+    api::hub::membership::{HubChange, HubRole, HubRow, UseHub, caveat_text},
     client,
     client::Client,
     home::Home,
+    language::Language,
     screen::instant,
 };
 
@@ -43,6 +44,7 @@ impl Use {
             request =
                 request.with_mail(if address == "none" { String::new() } else { address }, self.language);
         }
+        let read = super::trial::heed(home, &request.address, screen).await?;
         let progress = screen.progress("asking the hub");
         let joined = client(home).hub().use_hub(&request).await;
         progress.finish_and_clear();
@@ -50,6 +52,7 @@ impl Use {
         screen.show(&joined, || {
             let hub = &joined.hub;
             data!("{} is your {}", hub.name, if hub.role == HubRole::Standby { "standby" } else { "hub" });
+            hub.caveats.difference(&read).for_each(|one| screen.say(&caveat_text(*one, Language::English)));
             screen.say("it sees your IP address, your searches and who writes to you, and what you publish shows that you are its member");
             screen.say("you see which employers it has confirmed, and not what it has barred: `knack hub directory`");
             screen.detail("it sees when you connect; it cannot act as you, or read sealed messages except with employers that it hosts; it can delay or drop them, and ignore a withdrawal");
@@ -181,6 +184,7 @@ pub(crate) fn print(hub: &HubRow) {
     if hub.closes.is_some() {
         return;
     }
+    hub.caveats.iter().for_each(|one| data!("caveat     {}", caveat_text(*one, Language::English)));
     hub.clock_notice().iter().for_each(|notice| data!("clock      {notice}"));
     if let Some(notice) = hub.other_computer_notice() {
         data!("computers  {notice}");

@@ -6,6 +6,7 @@ use knackmesh_protocol::{
     hub::{
         directory::Kind,
         moderation::{InvitationRecord, Measure},
+        rules::Safeguard,
     },
     share::ShareKey,
 };
@@ -140,6 +141,11 @@ impl Status {
             detail!(screen, "{:<12} {}", "peer id", status.peer_id);
             settings.url.iter().chain(&status.addresses).for_each(|address| line("address", address));
             line("mailboxes", &format!("{} of {}", status.mailboxes, status.mailboxes_max));
+            status
+                .trial_notice()
+                .iter()
+                .for_each(|notice| line("trial", &format!("{notice}; see `knack hub trial`")));
+            super::trial::declined(&status).for_each(|text| line("declined", &text));
             line("findable", &status.series.to_string());
             if let Some(desk) = &desk {
                 line("employers", &format!("{} confirmed", desk.confirmed(Kind::Employer)));
@@ -306,11 +312,14 @@ impl TestMail {
         let client = client(home);
         client.hub().test_mail(&self.address).await?;
         let runs = client.admin().node_status().await?.is_some();
+        let awaits_code = runs && client.hub().status().await?.trial_lacks.contains(&Safeguard::Mail);
         screen.show(&json!({ "sent_to": self.address }), || {
             data!("sent to {}", self.address);
             screen.say("check that it arrives, and not as spam");
             if !runs {
                 screen.say("the hub does not run, so this command sent it; test again once the hub runs");
+            } else if awaits_code {
+                screen.say("next: enter its code with `knack hub trial --code CODE`");
             }
         });
         Ok(ExitCode::SUCCESS)

@@ -2,7 +2,7 @@
 
 use std::process::ExitCode;
 
-use super::operator::print_invitation;
+use super::{operator::print_invitation, trial};
 use crate::{
     Outcome, Screen,
     api::{
@@ -22,6 +22,9 @@ use crate::{
 /// service or `knack up` then serves the hub, and gets its certificate from Let's Encrypt unless you choose otherwise;
 /// this accepts their terms (https://letsencrypt.org/repository/). Run it again to change an option: the others, the
 /// keys and the mailboxes stay.
+///
+/// In a terminal it asks for the backup's place and the mail relay. Until both work or are declined, a new hub is a
+/// trial for ten accounts: see `knack hub trial`.
 #[derive(Debug, clap::Args)]
 #[allow(rustdoc::bare_urls)]
 #[command(after_help = "\
@@ -71,6 +74,9 @@ pub struct Args {
     backup_to: Option<std::path::PathBuf>,
 
     #[command(flatten)]
+    declined: trial::Declined,
+
+    #[command(flatten)]
     https: HttpsOptions,
 
     /// The node's TCP and UDP port [default: 4001, or the port of an existing home]
@@ -85,7 +91,11 @@ pub struct Args {
 impl Args {
     pub async fn run(self, home: &Home, screen: &Screen) -> Outcome {
         let (client, starts_service) = (client(home), self.service);
-        let report = client.hub().set_up(&self.options()?).await?;
+        let mut options = self.options()?;
+        if screen.can_ask() {
+            trial::ask_for_safeguards(client.hub(), home, &mut options).await?;
+        }
+        let report = client.hub().set_up(&options).await?;
         let service_command =
             if starts_service { None } else { Some(client.hub().set_up_command(&["--service"])?) };
         screen.show(&report, || {
@@ -107,6 +117,9 @@ impl Args {
             screen.advise(error);
         }
         if !screen.json {
+            if let Err(error) = conclude_trial(client.hub(), home, screen).await {
+                screen.advise(&error);
+            }
             screen.say(&way_to_console(client.hub(), home, &report, starts_service && started.is_ok())?);
         }
         Ok(if started.is_ok() { ExitCode::SUCCESS } else { ExitCode::FAILURE })
@@ -124,6 +137,7 @@ impl Args {
             mail: self.mail.settings()?,
             workspaces: self.workspaces,
             backup_folder: self.backup_to,
+            without: self.declined.without.into_iter().collect(),
             listen: self.https.listen,
             certificate: self.https.certificate(),
             port: self.port,
@@ -139,6 +153,19 @@ async fn start(hub: Hubs<'_>, report: &SetUpReport, screen: &Screen) -> Result<(
         screen.say(&format!("warning: {}: {}; try: {}", fault.check, fault.found, fault.hint));
     }
     screen.say("the hub runs, and starts with the server");
+    Ok(())
+}
+
+/// Asks for the code of a test e-mail if the hub runs, and says what its trial still lacks.
+async fn conclude_trial(hub: Hubs<'_>, home: &Home, screen: &Screen) -> Result<(), Error> {
+    if screen.can_ask()
+        && hub.status().await?.running
+        && let Err(error) = trial::ask_for_code(hub, home, screen).await
+    {
+        screen.advise(&error);
+    }
+    let status = hub.status().await?;
+    status.trial_notice().iter().chain(&trial::steps(hub, &status)?).for_each(|line| screen.say(line));
     Ok(())
 }
 

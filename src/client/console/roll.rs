@@ -266,6 +266,7 @@ impl Roll {
 
     /// Reads a list with the answers that are remembered for its layout, and compares it with the roll.
     pub async fn preview(&self, file: Arc<[u8]>, mut options: RollOptions) -> Result<RollPlan, Error> {
+        self.hub.hub().check_takes_member_list().await?;
         if options.licence.as_ref().is_some_and(|id| !licence::is_exact(id)) {
             return Err(Error::new(Exit::Usage, "that is no licence", "name one, such as RN"));
         }

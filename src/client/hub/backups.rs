@@ -24,6 +24,7 @@ use crate::{
             BeginBackup, BeginDailyBackup, ConfigureReplica, GetEndingsState, GetReplica, IsBackupDone,
             ReplicaStatus,
         },
+        hub::operation::ProveBackup,
     },
     backup::BackupKey,
     clock::now,
@@ -172,6 +173,7 @@ impl Hubs<'_> {
     async fn back_up(&self, occasion: Occasion) -> Result<(), Error> {
         self.await_backup(self.client.call(&BeginDailyBackup { occasion }).await?).await?;
         info!("the hub is backed up");
+        self.client.call_if_known(&ProveBackup {}).await?;
         self.note_backup().await
     }
 
@@ -184,6 +186,8 @@ impl Hubs<'_> {
         let Some((status, target)) = self.replica().await?.zip(Target::of(self.client.home()?)) else {
             return Ok(());
         };
+        // The hub may have stopped just after a backup.
+        self.client.call_if_known(&ProveBackup {}).await?;
         // One that is dated in the future says nothing about its age.
         let is_recent = |made: &Timestamp| *made <= now() && now().since_ms(*made) < HUB_BACKUP_EVERY_MS;
         // If the storage is down the backup fails too, and the checks report that.

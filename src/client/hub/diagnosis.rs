@@ -229,6 +229,7 @@ impl Hubs<'_> {
             allow_no_peers(checks, &settings);
         }
         checks.extend([quotas(&status), disk(home, &status)]);
+        checks.extend(super::trial::check(&status));
         checks.extend(clock_jump(&status));
         checks.extend(index_hubs(&status));
         checks.extend(self.diagnose_backups(&settings, *is_duty).await?);

@@ -53,7 +53,7 @@ impl Hubs<'_> {
     /// hub that is used already it only changes the e-mail address, or opens a lost mailbox again.
     ///
     /// # Errors
-    /// [`Code::HUB_ADDRESS`], [`Code::HUB_UNREACHABLE`], [`Code::HUB_CODE`], [`Code::HUB_LIMIT`], [`Code::HUB_FULL`] and their like.
+    /// [`Code::HUB_ADDRESS`], [`Code::HUB_UNREACHABLE`], [`Code::HUB_CODE`], [`Code::HUB_LIMIT`], [`Code::HUB_TRIAL`] and their like.
     /// Then nothing has changed; what fails later is in [`HubChange::problems`].
     pub async fn use_hub(&self, request: &UseHub) -> Result<HubJoined, Error> {
         if HubSettings::path(self.client.home()?).exists() {
@@ -325,6 +325,7 @@ impl Hubs<'_> {
             contact: plain(&info.contact),
             members_only: info.members_only,
             offers_mail: info.mail,
+            caveats: info.caveats.clone(),
             mail_confirmed: unconfirmed.is_empty() && !mailbox.mail.is_empty(),
             mail: if unconfirmed.is_empty() { plain(&mailbox.mail) } else { unconfirmed },
             mail_ended: None,

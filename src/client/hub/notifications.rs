@@ -33,7 +33,8 @@ const SETTINGS_RETRY: Duration = Duration::from_secs(30);
 
 #[knackmesh_macros::boxed]
 impl Hubs<'_> {
-    /// Sends a test e-mail with the hub's mail settings. A hub that runs sends it itself.
+    /// Sends a test e-mail with the hub's mail settings. A hub that runs sends it itself, with the code for
+    /// [`Hubs::confirm_test_mail`] if its trial waits for that.
     ///
     /// # Errors
     /// When mail is not set up, or the relay refuses.
@@ -64,7 +65,7 @@ impl Hubs<'_> {
         let test = TestMail { from: mailer.name().to_owned(), to: to.map(str::to_owned) };
         let node = self.client.admin().node()?;
         match node.call(&test).await {
-            Err(error) if error.code == Code::NODE_STOPPED => Ok(mailer.test(to).await?),
+            Err(error) if error.code == Code::NODE_STOPPED => Ok(mailer.test(to, None).await?),
             tested => tested,
         }
     }

@@ -10,6 +10,7 @@ use knackmesh_protocol::{limits::HUB_TEXT_BYTES_MAX, text::shown};
 
 use super::{
     Hubs,
+    trial::add_declined,
     unit::{check_mail_command, service_user, write_service},
 };
 pub use crate::api::hub::site::{CertificateSource, InvitationLink, SetUp, SetUpReport};
@@ -41,6 +42,8 @@ const PASSPHRASE_WORDS: usize = 7;
 impl Hubs<'_> {
     /// Makes this home a hub with a web site, creating the home if need be. It contacts only a destination for backups, to
     /// test it: the certificate is ordered when `knack up` runs.
+    ///
+    /// A new hub is a trial until its backup and its e-mail work or are declined: see [`Hubs::confirm_test_mail`].
     ///
     /// A second call changes only the options that it names, and keeps keys, mailboxes and invitations.
     ///
@@ -122,6 +125,7 @@ impl Hubs<'_> {
             invitation,
             backup_passphrase,
             console,
+            trial_lacks: status.trial_lacks,
             needs_restart: status.running,
             warnings,
         }))
@@ -211,7 +215,7 @@ impl Origin {
         }
     }
 
-    /// Whether the hub is a trial for this machine alone.
+    /// Whether the hub is for this machine alone.
     fn is_local(&self) -> bool {
         self.domain == "localhost"
     }
@@ -270,6 +274,7 @@ fn plan(
         let passphrase = hub.backup.take().map_or_else(new, |earlier| earlier.passphrase);
         hub.backup = Some(BackupSettings::at(destination, passphrase));
     }
+    add_declined(&mut hub, &options.without)?;
 
     let kept = hub.https.as_ref().map(|https| (https, hub.url == Some(origin.url())));
     let (certificate, https) = plan_https(origin, options.certificate.as_ref(), options.listen, kept)?;

@@ -77,19 +77,22 @@ impl Hubs<'_> {
     /// The shell command that sets this hub up again with further options.
     #[doc(hidden)]
     pub fn set_up_command(&self, options: &[&str]) -> Result<String, Error> {
+        let url = HubSettings::load(self.client.home()?)?.and_then(|hub| hub.url);
+        let domain = url.as_deref().map_or("DOMAIN", |url| url.trim_start_matches("https://"));
+        self.command(&[["set-up", domain].as_slice(), options].concat())
+    }
+
+    /// The shell command `knack hub` for this home.
+    #[doc(hidden)]
+    pub fn command(&self, arguments: &[&str]) -> Result<String, Error> {
         let home = self.client.home()?;
-        let url = HubSettings::load(home)?.and_then(|hub| hub.url);
         let (program, dir) = (program(), home.dir().display().to_string());
         let mut words = vec![program.as_str()];
         if !Home::find(None).is_ok_and(|usual| usual.dir() == home.dir()) {
             words.extend(["--home", dir.as_str()]);
         }
-        words.extend([
-            "hub",
-            "set-up",
-            url.as_deref().map_or("DOMAIN", |url| url.trim_start_matches("https://")),
-        ]);
-        words.extend(options);
+        words.push("hub");
+        words.extend(arguments);
         Ok(shell_line(&words))
     }
 }

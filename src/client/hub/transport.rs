@@ -329,9 +329,12 @@ impl Hubs<'_> {
                 }
                 let (members_only, mail) = (info.members_only, info.mail);
                 let own = self.membership_at(node).await?;
-                let differs =
-                    own.is_some_and(|own| (own.members_only, own.offers_mail) != (members_only, mail));
-                self.note_of_hub(node, differs.then_some(Change::Offers { members_only, mail })).await;
+                let differs = own.is_some_and(|own| {
+                    (own.members_only, own.offers_mail, &own.caveats) != (members_only, mail, &info.caveats)
+                });
+                let change =
+                    differs.then(|| Change::Offers { members_only, mail, caveats: info.caveats.clone() });
+                self.note_of_hub(node, change).await;
                 if !is_browser()
                     && let Err(error) = self.note_offer_of_mail(node, mail).await
                 {

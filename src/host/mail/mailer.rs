@@ -111,11 +111,17 @@ impl Mailer {
     }
 
     /// Sends a test e-mail. Without a recipient, it only probes.
-    pub async fn test(self, to: Option<&str>) -> Result<(), MailError> {
+    pub async fn test(self, to: Option<&str>, trial_code: Option<&str>) -> Result<(), MailError> {
         let Some(to) = to else { return self.probe().await };
-        let (subject, text) =
-            (format!("Test message from {}", self.name), "This hub can send e-mail notifications.\n");
-        self.urgent().attempt(&Mail::plain(to, subject, text.to_owned())).await
+        let proof = trial_code.map(|code| {
+            format!(
+                "\nThe hub is a trial until you confirm that this e-mail has arrived. The code is\n\n{code}\n\n\
+                 Enter it in the console's Overview, or run this on the server:\n\nknack hub trial --code {code}\n"
+            )
+        });
+        let subject = format!("Test message from {}", self.name);
+        let text = format!("This hub can send e-mail notifications.\n{}", proof.unwrap_or_default());
+        self.urgent().attempt(&Mail::plain(to, subject, text)).await
     }
 
     /// One attempt, for a caller whose own records say when the next is due.

@@ -14,6 +14,8 @@ pub struct Form {
     pub language: Language,
     pub sent: Sent,
     faults: Vec<Fault>,
+    /// A field whose value is taken only when it is sent again, and why.
+    caution: Option<(String, Markup)>,
     /// A colleague's version of a field, by its name.
     pub(super) beside: Vec<(String, String)>,
 }
@@ -33,7 +35,7 @@ impl Form {
 
     /// The form as it was sent.
     pub fn of(language: Language, sent: Sent) -> Form {
-        Form { language, sent, faults: Vec::new(), beside: Vec::new() }
+        Form { language, sent, faults: Vec::new(), caution: None, beside: Vec::new() }
     }
 
     /// Marks a field with a sentence in the reader's language. An empty `field` stands for the whole form.
@@ -47,6 +49,15 @@ impl Form {
         self.faults.push(Fault { field: field.to_owned(), sentence, detail });
     }
 
+    /// Holds the form back with a note at a field. It is heeded once the same value is sent again.
+    pub(crate) fn caution(&mut self, field: &str, note: Markup) {
+        self.caution = Some((field.to_owned(), note));
+    }
+
+    pub(crate) fn is_heeded(&self, field: &str) -> bool {
+        self.sent.get("heeded") == self.sent.get(field)
+    }
+
     /// The value of a field that must be filled in. An empty one is marked.
     pub(crate) fn required(&mut self, field: &str) -> String {
         let value = self.sent.get(field).to_owned();
@@ -56,14 +67,15 @@ impl Form {
         value
     }
 
+    /// Whether the form is held back, by a fault or a caution.
     pub fn has_faults(&self) -> bool {
-        !self.faults.is_empty()
+        !self.faults.is_empty() || self.caution.is_some()
     }
 
     /// The faults, linked to their fields, for the top of the form.
     pub(crate) fn summary(&self) -> Markup {
         html! {
-            @if self.has_faults() {
+            @if !self.faults.is_empty() {
                 div.trouble role="alert" tabindex="-1" autofocus {
                     h2 { (self.language.with("form-faults", [("n", self.faults.len().into())])) }
                     @for fault in &self.faults {
@@ -85,6 +97,10 @@ impl Form {
                 span.wrong id={ (field) "-fault" } {
                     @for fault in self.faults.iter().filter(|fault| fault.field == field) { (fault.sentence) " " }
                 }
+            }
+            @if let Some((_, note)) = self.caution.as_ref().filter(|(name, _)| name == field) {
+                div role="alert" tabindex="-1" autofocus { (note) }
+                input type="hidden" name="heeded" value=(self.sent.get(field));
             }
             @for (_, text) in self.beside.iter().filter(|(name, _)| name == field) {
                 div.note { strong { (self.language.say("colleague-version")) } p.theirs { (text) } }

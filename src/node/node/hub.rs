@@ -29,6 +29,7 @@ pub(super) mod server;
 mod statistics;
 mod syndication;
 mod trends;
+mod trial;
 mod validity;
 pub(super) mod withdrawals;
 pub(super) mod workspaces;

@@ -18,7 +18,10 @@ pub fn start_hub(hub: &mut Knack) {
 
 /// Starts a hub with further arguments of `up`.
 pub fn start_hub_with(hub: &mut Knack, args: &[&str]) {
-    let before = fs::read_to_string(hub.file("address")).unwrap_or_else(|_| reserved_address());
+    let before = fs::read_to_string(hub.file("address")).unwrap_or_else(|_| {
+        hub.json(&["node", "config", "set", "hub.without", "['backup', 'mail']"]);
+        reserved_address()
+    });
     let listen = before.split("/p2p/").next().expect("an address");
     hub.up_with(&[&["--hub", "--listen", listen], args].concat());
     let address = hub.listen().iter().find(|line| line.contains("/p2p/")).expect("the hub listens");

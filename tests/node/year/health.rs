@@ -80,7 +80,7 @@ fn an_hour_without_storage_is_one_line_and_one_e_mail_also_across_a_restart() {
     monitor(2);
     assert_health(&guild.hub, true);
     assert!(metric(&guild.hub, "backup_timestamp_seconds") >= world::START.unix_ms() / 1000);
-    assert_eq!(metric(&guild.hub, "mails_sent_total"), 1);
+    assert_eq!(metric(&guild.hub, "mails_sent_total"), 2, "the test e-mail, and the operator's code");
     log.has_only(&[]);
 
     fs::rename(&folder, &away).expect("moved");

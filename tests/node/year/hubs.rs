@@ -9,12 +9,12 @@ pub fn domain(number: u16) -> String {
 /// A running hub without a console, e-mail or workspaces.
 pub fn plain(number: u16, name: &str) -> Knack {
     let mut hub = Knack::new("hub");
-    set_up(&hub, number, name, &[]);
+    set_up(&hub, number, name, &["--without", "backup,mail"]);
     hub.up_with(&[]);
     hub
 }
 
-fn set_up(hub: &Knack, number: u16, name: &str, options: &[&str]) -> serde_json::Value {
+pub fn set_up(hub: &Knack, number: u16, name: &str, options: &[&str]) -> serde_json::Value {
     hub.json(&["node", "config", "set", "network.upnp", "false"]);
     hub.json(&["node", "config", "set", "fetch.allow_loopback", "true"]);
     let (domain, port) = (domain(number), 4001 + number);
@@ -32,6 +32,24 @@ impl Association {
 
     /// A running hub with its own mail relay, and its operator's console.
     pub fn numbered(number: u16, name: &str) -> (Association, Browser) {
+        let (guild, mut console) = Association::on_trial(number, name);
+        guild.prove_mail();
+        let is_over =
+            || (guild.hub.json(&["hub", "trial"])["trial_lacks"] == serde_json::json!([])).then_some(());
+        crate::harness::until("the hub has read a backup back", is_over);
+        console.go(&guild.work("/console"));
+        (guild, console)
+    }
+
+    /// The operator sends a test e-mail, enters its code, and deletes it.
+    pub fn prove_mail(&self) {
+        self.hub.json(&["hub", "test-mail", OFFICE]);
+        self.hub.json(&["hub", "trial", "--code", self.mail.read(OFFICE, "Test message").code()]);
+        self.mail.delete("Test message");
+    }
+
+    /// The same hub before its operator has tested its e-mail.
+    pub fn on_trial(number: u16, name: &str) -> (Association, Browser) {
         let (mut hub, mail) = (Knack::new("hub"), Relay::start());
         let backups = hub.file("backups");
         fs::create_dir(&backups).expect("made");

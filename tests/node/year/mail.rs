@@ -117,6 +117,10 @@ impl Relay {
         self.connections.load(Ordering::SeqCst)
     }
 
+    pub fn delete(&self, subject: &str) {
+        self.sent.lock().expect("no panic").retain(|mail| !mail.subject.contains(subject));
+    }
+
     pub fn sent(&self) -> Vec<Mail> {
         self.sent.lock().expect("no panic").clone()
     }

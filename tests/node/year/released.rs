@@ -76,6 +76,15 @@ fn assert_whole(guild: &Association) {
 
 #[test]
 #[virtual_time]
+fn it_is_no_trial_although_it_has_no_backup() {
+    let guild = start(unpacked("homes.tar.gz", "association"));
+    super::trial::assert_admits_eleven_more(&guild.hub);
+    guild.apply(&list(1..3), &["--membership"]);
+    guild.mail.read(&address(1), "Sample Association");
+}
+
+#[test]
+#[virtual_time]
 fn its_colleagues_and_members_come_back_with_what_they_had() {
     let _app = phone::install_app();
     let guild = start(unpacked("homes.tar.gz", "association"));

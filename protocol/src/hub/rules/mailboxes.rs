@@ -322,6 +322,7 @@ impl Hub {
                     require(self.recalled(storage, kind, view.as_bytes())? != Some(0), Denial::NotMember)?;
                 }
                 require(!self.is_full(storage)?, Denial::Full)?;
+                self.check_trial(storage, &view)?;
                 let awaits = admission::awaited(storage, now, code)?;
                 let mut is_visitor = lapse.as_ref().is_some_and(|lapse| lapse.is_visitor)
                     && !self.admit_member(storage, now, code, &view)?;

@@ -63,6 +63,8 @@ pub(super) mod kind {
     pub const ESCROW: &str = "ended escrow";
     /// The hub has signed its directory, which the log then carries whole.
     pub const DIRECTORY: &str = "signed directory";
+    /// The hub's trial has ended.
+    pub const TRIAL: &str = "ended trial";
     /// What the hub's node remembers for its workspaces.
     pub const HOSTED: &str = "workspace fact";
 }

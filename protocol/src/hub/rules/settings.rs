@@ -1,5 +1,8 @@
 //! The settings that a hub's rules depend on.
 
+use std::collections::BTreeSet;
+
+use super::Safeguard;
 use crate::{
     hub::{HubAddress, moderation::Approval},
     limits::{HUB_BYTES_DEFAULT, HUB_FINDS_DEFAULT, HUB_MAILBOXES_DEFAULT, HUB_PUTS_DEFAULT},
@@ -21,6 +24,10 @@ pub struct Settings {
     pub members_only: bool,
     /// Whether e-mail can be sent.
     pub mail: bool,
+    /// What the operator has chosen to run the hub without.
+    pub declined: BTreeSet<Safeguard>,
+    /// What the hub's trial waits for; empty if it is none.
+    pub trial_lacks: BTreeSet<Safeguard>,
     /// The quota of mailboxes.
     pub mailboxes_max: usize,
     /// The quota of bytes: messages, leases, folders, vaults and remembered ids.
@@ -52,6 +59,8 @@ impl Settings {
             invited_only: false,
             members_only: false,
             mail: false,
+            declined: BTreeSet::new(),
+            trial_lacks: BTreeSet::new(),
             mailboxes_max: HUB_MAILBOXES_DEFAULT,
             bytes_max: HUB_BYTES_DEFAULT,
             finds_per_day: HUB_FINDS_DEFAULT,

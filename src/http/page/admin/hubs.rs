@@ -1,5 +1,8 @@
 //! A member's hubs: in Settings, on Home, and in the first step.
 
+use std::collections::BTreeSet;
+
+use knackmesh_protocol::hub::request::Caveat;
 use maud::{Markup, html};
 
 use super::{
@@ -15,7 +18,7 @@ use crate::{
         Code, Error,
         hub::{
             employer::JoinedHub,
-            membership::{HubList, HubRole, HubRow},
+            membership::{HubList, HubRole, HubRow, caveat_text},
         },
     },
     client::{hub::UseHub, invitation::InvitationKind},
@@ -59,6 +62,31 @@ pub(in crate::page) fn explanation(language: Language) -> Markup {
     }
 }
 
+/// Why a member cannot fully rely on a hub, if there is a reason.
+pub(in crate::page) fn caveats(language: Language, caveats: &BTreeSet<Caveat>) -> Markup {
+    html! {
+        @if !caveats.is_empty() { div.note.care { @for one in caveats { p { (caveat_text(*one, language)) } } } }
+    }
+}
+
+/// Holds a form back until the caveats of the hub that a field invites to were shown. Returns whether it may go on.
+pub(in crate::page) async fn heed(site: &Site, form: &mut Form, field: &str) -> bool {
+    // The phone app has shown those of its one hub.
+    if is_browser() || form.is_heeded(field) {
+        return true;
+    }
+    match site.client().hub().caveats(form.sent.get(field)).await {
+        Ok(found) if found.is_empty() => return true,
+        Ok(found) => {
+            let note =
+                html! { (caveats(form.language, &found)) p { (form.language.say("hubs-caveats-again")) } };
+            form.caution(field, note);
+        }
+        Err(error) => form.error(field, &error),
+    }
+    false
+}
+
 fn entry(form: &Form, hub: &HubRow) -> Markup {
     let language = form.language;
     let (kind, role) = match hub.role {
@@ -74,6 +102,7 @@ fn entry(form: &Form, hub: &HubRow) -> Markup {
                 p { (language.with("hubs-left-why", [("day", dates::day(language, at).into())])) }
             } @else {
                 (state(language, hub))
+                (caveats(language, &hub.caveats))
                 @if !hub.contact.is_empty() { p { (language.with("hubs-operator", [("contact", hub.contact.as_str().into())])) } }
                 @let address = Address { node: &hub.node, mail: &hub.mail, is_confirmed: hub.mail_confirmed, ended: hub.mail_ended.as_deref(), waiting: hub.unconfirmed_mail(), can_change: true };
                 @if !hub.offers_mail && hub.mail.is_empty() { p.soft { (language.say("hubs-mail-none")) } } @else if !hub.lost { (mail(form, &address, "hubs-mail-hint")) }
@@ -212,6 +241,9 @@ pub(in crate::page) async fn direct_notice(site: &Site, language: Language, here
 
 /// Accepts a pasted invitation. What fails is marked at the field.
 pub(in crate::page) async fn accept(site: &Site, form: &mut Form, field: &str, text: &str) {
+    if !heed(site, form, field).await {
+        return;
+    }
     match site.client().hub().accept_invitation(text).await {
         Ok(None) => {}
         Ok(Some(error)) | Err(error) => form.error(field, &error),

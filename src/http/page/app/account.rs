@@ -19,6 +19,7 @@ use crate::{
     api::{Code, Error, hub::site::JOIN_PATH, staff_map::CONSENT_PATH},
     client::{self, Client, hub::UseHub},
     page::{
+        admin::hubs,
         preferences::{Preferences, Recovery},
         profile::notifying,
     },
@@ -264,7 +265,7 @@ impl App {
     pub(super) async fn restore(&mut self, mut form: Form) -> Answer {
         let Some(file) = form.sent.files.pop() else {
             form.fault("file", form.language.say("choose-file"));
-            return Ok(screens::restore(&form, self.arrival()));
+            return Ok(self.restore_screen(&form));
         };
         self.empty_home().await?;
         let client = Client::init(self.home.dir())?;
@@ -272,7 +273,7 @@ impl App {
         client.release().await;
         if let Err(error) = staged.and_then(|archive| client.admin().adopt(archive)) {
             form.error(if error.code == Code::WRONG_PASSPHRASE { "phrase" } else { "file" }, &error);
-            return Ok(screens::restore(&form, self.arrival()));
+            return Ok(self.restore_screen(&form));
         }
         self.keep_new_home()?;
         if let Some(refusal) = self.create(form).await? {
@@ -280,6 +281,11 @@ impl App {
         }
         Box::pin(self.finish_move()).await?;
         Ok(go("/notify"))
+    }
+
+    pub(super) fn restore_screen(&self, form: &Form) -> Response<Body> {
+        let caveats = self.gate.info().map(|info| info.caveats).unwrap_or_default();
+        screens::restore(form, self.arrival(), &hubs::caveats(form.language, &caveats))
     }
 
     pub(super) fn sign_in_screen(&self, form: &Form) -> Response<Body> {
@@ -299,6 +305,7 @@ impl App {
             offers_mail,
             self.may_register().then_some(origin),
             &purpose,
+            &info.map(|info| hubs::caveats(form.language, &info.caveats)).unwrap_or_default(),
         )
     }
 

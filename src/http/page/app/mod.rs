@@ -220,9 +220,7 @@ impl App {
                 self.create(visit.form().await?).await?.unwrap_or_else(|| go("/"))
             }
             (true, "/restore", Stage::New) => self.restore(visit.form().await?).await?,
-            (false, "/restore", Stage::New) => {
-                screens::restore(&self.invitation_form(language), self.arrival())
-            }
+            (false, "/restore", Stage::New) => self.restore_screen(&self.invitation_form(language)),
             (false, "/sign-in", Stage::New) => {
                 if self.may_register() {
                     self.prepare().await?;

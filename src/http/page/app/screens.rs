@@ -99,11 +99,12 @@ pub(in crate::page) fn newcomer(site: &Site, language: Language) -> Markup {
     }
 }
 
-pub(super) fn restore(form: &Form, arrival: Arrival) -> Response<Body> {
+pub(super) fn restore(form: &Form, arrival: Arrival, caveats: &Markup) -> Response<Body> {
     let (language, title) = (form.language, form.language.say("restore"));
     let body = html! {
         div.head { h1 { (title) } p { (language.say("restore-how")) } }
         (form.summary())
+        (caveats)
         form.panel.flow method="post" action="/restore" enctype="multipart/form-data" {
             (file_field(form, "file", "restore-file", "", false))
             (form.field("phrase", "backup-phrase").kind("password").required())
@@ -204,6 +205,7 @@ pub(super) fn sign_in(
     offers_mail: bool,
     registers_at: Option<&str>,
     purpose: &str,
+    caveats: &Markup,
 ) -> Response<Body> {
     let (language, may_register) = (form.language, registers_at.is_some());
     let title = language.say(if may_register { "app-sign-in-or-register" } else { "app-sign-in" });
@@ -222,6 +224,7 @@ pub(super) fn sign_in(
             @if may_register { p { b { (purpose) } } p { (language.say(if offers_mail { "app-register-how" } else { "app-register-without-mail" })) } }
         }
         (form.summary())
+        @if may_register { (caveats) }
         @if offers_mail { (address_form(form, may_register)) }
         @if let Some(origin) = registers_at {
             form.flow.narrow #anonymous method="post" action="/sign-in/new" {

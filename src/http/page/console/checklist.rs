@@ -23,6 +23,8 @@ pub(super) struct Facts<'a> {
     pub checks: &'a [CheckRow],
     pub has_members: bool,
     pub has_had_jobs: bool,
+    /// False while the trial waits for a test e-mail.
+    pub is_mail_tested: bool,
 }
 
 /// Each step with its name, and its screen. One without a screen needs the server's command line.
@@ -94,6 +96,7 @@ async fn is_done(
 ) -> Result<Option<bool>, Error> {
     let state = |name: &str| facts.check(name).map(|row| row.state);
     Ok(Some(match (step, page.site.seat()) {
+        (Step::Mail, _) if !facts.is_mail_tested => false,
         // A command that sends e-mail is judged only by its failures.
         (Step::Mail, _) => settings.mail.as_ref().is_some_and(|mail| match state("mail") {
             Some(State::Good | State::Weak) => true,

@@ -16,6 +16,7 @@ mod partners;
 mod roll;
 mod site;
 mod statistics;
+mod trial;
 
 use maud::{Markup, html};
 
@@ -49,6 +50,7 @@ macro_rules! page {
 screens! { v:
     get "/console" Owner => page!(v, overview::show),
     post "/console/test-mail" Owner [Fetches] => page!(v, overview::test_mail),
+    post "/console/trial" Owner => page!(v, trial::confirm),
     post "/console/skip" Owner => page!(v, checklist::skip),
     get "/console/statistics" Owner => page!(v, statistics::show),
     get "/console/statistics/csv" Owner => page!(v, statistics::download),

@@ -1,9 +1,12 @@
 //! What waits for the operator, the hub's health, and the checklist.
 
-use knackmesh_protocol::{hub::directory::Kind, time::Timestamp};
+use knackmesh_protocol::{
+    hub::{directory::Kind, rules::Safeguard},
+    time::Timestamp,
+};
 use maud::{Markup, html};
 
-use super::{Form, Outcome, Page, Translate, cases, checklist, jobs, licences, organisations};
+use super::{Form, Outcome, Page, Translate, cases, checklist, jobs, licences, organisations, trial};
 use crate::{
     api::{CheckRow, State},
     page::{frame, issuer::recipients, parts::tag},
@@ -46,22 +49,25 @@ pub(super) async fn show(page: Page, form: Form) -> Outcome {
         Some(health) => (health.checks.clone(), health.recovered.filter(|_| health.is_healthy())),
         None => (page.hub.admin().doctor().await?.checks, None),
     };
+    let status = page.hub.hub().status().await?;
+    // Until then the trial has this button.
+    let is_tested = !status.trial_lacks.contains(&Safeguard::Mail);
     let test_mail = html! {
-        @if page.console().settings()?.mail.is_some() {
-            form.test-mail method="post" action="/console/test-mail" {
-                button.slim { (page.say("console-test-mail")) }
-                @if form.sent.get("mailed") == "yes" { p role="status" { (page.say("console-test-mail-sent")) } }
-            }
-        }
+        @if is_tested && page.console().settings()?.mail.is_some() { (trial::test_mail_button(&page, &form)) }
     };
-    let facts =
-        checklist::Facts { desk: &desk, checks: &checks, has_members: month.members > 0, has_had_jobs };
+    let facts = checklist::Facts {
+        desk: &desk,
+        checks: &checks,
+        has_members: month.members > 0,
+        has_had_jobs,
+        is_mail_tested: is_tested,
+    };
     let checklist = checklist::section(&page, &facts, &test_mail).await?;
     let health = health(&page, checks, recovered, checklist.is_none().then_some(test_mail));
     let figures = [
         ("members", month.members.into()),
         ("visitors", month.visitors.into()),
-        ("findable", page.hub.hub().status().await?.series.into()),
+        ("findable", status.series.into()),
         ("employers", desk.confirmed(Kind::Employer).into()),
         ("schools", desk.confirmed(Kind::School).into()),
         ("jobs", postings.iter().filter(|one| one.is_on_board).count().into()),
@@ -80,6 +86,7 @@ pub(super) async fn show(page: Page, form: Form) -> Outcome {
         (super::roll::notices(&page, &form).await?)
         div.cols {
             div.pile {
+                (trial::section(&page, &status, &form)?)
                 @for (name, place, rows) in queues.iter().filter(|(.., rows)| !rows.is_empty()) {
                     section.box {
                         h2 { a href=(place) { (page.say(name)) } " " span.pill { (rows.len()) } }
@@ -104,6 +111,8 @@ fn health(
     checks.retain(|one| {
         one.state == State::Wrong || (HEALTH.contains(&one.check.as_str()) && one.state != State::Skipped)
     });
+    // The trial has a section of its own, which is never behind.
+    checks.retain(|one| one.check != "hub-trial");
     checks.sort_by_key(|one| one.state == State::Good);
     html! {
         section.box #health {

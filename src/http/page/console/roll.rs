@@ -50,6 +50,7 @@ pub(super) async fn section(page: &Page, form: &Form) -> Result<Markup, Error> {
         (summary.totals.iter().all(|(used, _)| used != id), id != MEMBERSHIP, label.clone())
     });
     subjects.insert(0, (String::new(), page.say("licence-choose")));
+    let is_trial = !page.hub.hub().status().await?.trial_lacks.is_empty();
     let years = [1_u8, 2, 3, 5]
         .map(|years| (years.to_string(), language.with("roll-at-most", [("n", years.into())])));
     let graces = [summary.grace_days]
@@ -79,6 +80,7 @@ pub(super) async fn section(page: &Page, form: &Form) -> Result<Markup, Error> {
         section.box #upload {
             h2 { (page.say("console-import")) }
             form.pad.flow method="post" action={ (PLACE) "/list" } enctype="multipart/form-data" {
+                @if is_trial { p.note.care { (page.say("error-hub-trial-list")) " " a href="/console#trial" { (page.say("console-trial-show")) } } }
                 p { (page.say("console-import-how")) }
                 (form.field("licence", "licence-which").options(subjects).required())
                 (form.field("list", "console-import-file").kind("file").hint("console-import-hint").required())

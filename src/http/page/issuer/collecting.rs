@@ -19,7 +19,7 @@ use crate::{
         issuer::{Collection, CollectionState},
         wallet::source::Fetching,
     },
-    page::{preferences::Preferences, profile::notifying},
+    page::{admin::hubs, preferences::Preferences, profile::notifying},
 };
 
 const PLACE: &str = "/profile";
@@ -52,6 +52,15 @@ pub(crate) async fn confirm(site: &Site, language: Language, text: &str) -> Outc
 /// Whether a text holds a link for a wallet and no collection code, which joins the school's network too.
 pub(crate) fn is_for_wallets(text: &str) -> bool {
     matches!(InvitationKind::of(text), InvitationKind::Wallet { .. })
+}
+
+/// The link of a member list also makes her a member of its hub.
+pub(super) async fn submit(site: &Site, mut form: Form) -> Outcome {
+    let text = form.sent.get("code").to_owned();
+    if InvitationKind::of(&text) == InvitationKind::Collection && !hubs::heed(site, &mut form, "code").await {
+        return show(site, form).await;
+    }
+    collect(site, form.language, &text).await
 }
 
 /// Collects with the code in a text. A refusal returns the form with that text.

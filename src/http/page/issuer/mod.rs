@@ -21,7 +21,7 @@ use super::{columns, dates, form, labels, parts, sent, site, words};
 screens! { v:
     post "/badges/refresh" Local => collecting::refresh(&v.site, v.language).await,
     get "/collect" Local => collecting::show(&v.site, form::Form::new(v.language)).await,
-    post "/collect" Local => collecting::collect(&v.site, v.language, v.sent.get("code")).await,
+    post "/collect" Local => collecting::submit(&v.site, form::Form::of(v.language, v.sent)).await,
     post "/collected" Local => collecting::note_seen(&v.site, &v.sent),
     get "/collect/{code}" Local => collecting::result(&v.site, v.language, v.segment(1)).await,
     post "/collect/{code}" Local => collecting::forget(&v.site, v.segment(1)).await,

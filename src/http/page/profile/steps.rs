@@ -73,6 +73,7 @@ pub(super) async fn connect(site: &Site, mut form: Form) -> Outcome {
     }
     let failure = match InvitationKind::of(&text) {
         InvitationKind::Wallet { .. } => return collecting::collect(site, form.language, &text).await,
+        InvitationKind::Collection if !hubs::heed(site, &mut form, "invitation").await => None,
         InvitationKind::Collection => match site.client().wallet().collect(&text).await {
             Ok(collection) if collection.state == CollectionState::NeedsCode => {
                 return go(&format!("/collect/{}", collection.id));

@@ -2,7 +2,10 @@
 
 use std::time::{Duration, Instant};
 
-use knackmesh_protocol::{hub::cases::Ground, key::PublicKey};
+use knackmesh_protocol::{
+    hub::{cases::Ground, rules::Safeguard},
+    key::PublicKey,
+};
 
 use crate::{
     api::{Code, Error},
@@ -22,7 +25,11 @@ const PAUSE: Duration = Duration::from_millis(100);
 
 pub(super) async fn set_up(hub: &Actor) -> Result<(), Error> {
     let (name, contact) = (NAME.to_owned(), "office@guild.example".to_owned());
-    hub.client.hub().serve(&update!(HubSettings { name, contact, ..HubSettings::default() })).await?;
+    let without = Safeguard::ALL.into();
+    hub.client
+        .hub()
+        .serve(&update!(HubSettings { name, contact, without, ..HubSettings::default() }))
+        .await?;
     let appearance = Appearance {
         headline: "Work in care, in and around Bremen".to_owned(),
         imprint: "Sample Guild is an invented association.".to_owned(),

@@ -1,16 +1,24 @@
 //! The hubs that a home uses, and what goes wrong with any hub.
 
+use std::collections::BTreeSet;
+
 use knackmesh_protocol::{
-    hub::{HubAddress, request::Denial},
+    hub::{
+        HubAddress,
+        request::{Caveat, Denial},
+    },
     id::NodeId,
-    limits::STANDBY_SILENCE_MS,
+    limits::{HUB_TRIAL_ACCOUNTS_MAX, STANDBY_SILENCE_MS},
     time::Timestamp,
 };
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use super::observed::{Clocks, Observed};
-use crate::api::{ClockRow, Code, Error, Exit, method::methods, rfc3339, schemas};
+use crate::{
+    api::{ClockRow, Code, Error, Exit, method::methods, rfc3339, schemas},
+    language::{Language, Translate},
+};
 
 impl Code {
     /// The invitation works only for the e-mail address that it was sent to.
@@ -31,6 +39,12 @@ impl Code {
     pub const HUB_BUSY: Code = Code::new("hub_busy");
     /// The hub or the mailbox is full.
     pub const HUB_FULL: Code = Code::new("hub_full");
+    /// The hub is a trial, and admits no further account.
+    pub const HUB_TRIAL: Code = Code::new("hub_trial");
+    /// The hub is a trial, and takes no member list.
+    pub const HUB_TRIAL_LIST: Code = Code::new("hub_trial_list");
+    /// That is not the code of the hub's test e-mail.
+    pub const HUB_TRIAL_CODE: Code = Code::new("hub_trial_code");
     /// A message is too large for the hub.
     pub const HUB_TOO_LARGE: Code = Code::new("hub_too_large");
     /// The hub does not offer this, or the node is no hub.
@@ -56,6 +70,11 @@ impl From<Denial> for Error {
         let (exit, hint, code) = match denial {
             Denial::Stale | Denial::Busy => (Exit::Network, "try again in a few minutes", Code::HUB_BUSY),
             Denial::Full => (Exit::Network, "try again later, or tell its operator", Code::HUB_FULL),
+            Denial::Trial => (
+                Exit::Refused,
+                "ask its operator to finish the set-up, and then use the same invitation",
+                Code::HUB_TRIAL,
+            ),
             Denial::TooLarge => (Exit::Refused, "send less", Code::HUB_TOO_LARGE),
             Denial::Code => {
                 (Exit::Refused, "copy the whole code or link, or ask for a new one", Code::HUB_CODE)
@@ -77,6 +96,16 @@ impl From<Denial> for Error {
     }
 }
 
+/// A hub's caveat, as every front end words it.
+pub fn caveat_text(caveat: Caveat, language: Language) -> String {
+    let name = match caveat {
+        Caveat::Trial => "hub-caveat-trial",
+        Caveat::NoBackup => "hub-caveat-no-backup",
+        Caveat::NoMail => "hub-caveat-no-mail",
+    };
+    language.with(name, [("most", HUB_TRIAL_ACCOUNTS_MAX.into())])
+}
+
 /// A hub that the home uses, or has left lately.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Membership {
@@ -85,6 +114,8 @@ pub struct Membership {
     pub contact: String,
     pub members_only: bool,
     pub offers_mail: bool,
+    #[serde(default, skip_serializing_if = "BTreeSet::is_empty")]
+    pub caveats: BTreeSet<Caveat>,
     /// Empty for none.
     pub mail: String,
     pub mail_confirmed: bool,
@@ -193,6 +224,7 @@ pub enum Change {
     Offers {
         members_only: bool,
         mail: bool,
+        caveats: BTreeSet<Caveat>,
     },
     Mail {
         address: String,
@@ -253,6 +285,10 @@ pub struct HubRow {
     pub members_only: bool,
     /// Whether it can send e-mail notifications.
     pub offers_mail: bool,
+    /// Why its members cannot fully rely on it: `trial`, `no_backup` or `no_mail`.
+    #[serde(default, skip_serializing_if = "BTreeSet::is_empty")]
+    #[schemars(with = "BTreeSet<String>")]
+    pub caveats: BTreeSet<Caveat>,
     /// The address for notifications; empty for none.
     pub mail: String,
     /// Whether that address is confirmed.
@@ -337,6 +373,7 @@ impl HubList {
             contact: one.contact.clone(),
             members_only: one.members_only,
             offers_mail: one.offers_mail,
+            caveats: one.caveats.clone(),
             mail: one.mail.clone(),
             mail_confirmed: one.mail_confirmed,
             mail_ended: one.mail_ended.clone(),

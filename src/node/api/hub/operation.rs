@@ -1,13 +1,18 @@
 //! Running a hub: its status, invitations, and what its HTTPS server and its mail loop ask of the node.
 
-use std::{collections::BTreeMap, net::IpAddr};
+use std::{
+    collections::{BTreeMap, BTreeSet},
+    net::IpAddr,
+};
 
 use knackmesh_protocol::{
     hub::{
-        rules::{ClockJump, MailEvent},
+        request::Caveat,
+        rules::{ClockJump, MailEvent, Safeguard},
         storage::StorageError,
     },
     key::PublicKey,
+    limits::HUB_TRIAL_ACCOUNTS_MAX,
     time::Timestamp,
 };
 use serde::{Deserialize, Serialize};
@@ -64,6 +69,12 @@ pub struct HubStatus {
     pub mail_outage: Option<String>,
     /// Why the disk takes no more messages.
     pub disk_error: Option<String>,
+    /// What its trial waits for; empty if it is none.
+    #[serde(default)]
+    pub trial_lacks: BTreeSet<Safeguard>,
+    /// What people read before they join.
+    #[serde(default)]
+    pub caveats: BTreeSet<Caveat>,
     /// A step of the clock that the hub does not trust yet. Meanwhile nothing expires because of it.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub clock_jump: Option<ClockJump>,
@@ -90,6 +101,21 @@ impl HubStatus {
             )
         });
         self.clock_jump.iter().map(HubStatus::clock_notice).chain(moved).chain(self.index_notices()).collect()
+    }
+
+    /// What the operator is told while the hub is a trial.
+    #[doc(hidden)]
+    pub fn trial_notice(&self) -> Option<String> {
+        let awaited = Vec::from_iter(self.trial_lacks.iter().map(|one| match one {
+            Safeguard::Backup => "a backup has been read back",
+            Safeguard::Mail => "a test e-mail has arrived",
+        }));
+        (!awaited.is_empty()).then(|| {
+            format!(
+                "the hub is a trial until {}: it admits {HUB_TRIAL_ACCOUNTS_MAX} accounts, and takes no member list",
+                awaited.join(" and ")
+            )
+        })
     }
 
     /// Those of them about its own index and about other index hubs.
@@ -206,6 +232,10 @@ methods! {
     /// Sends a test e-mail from the node's own process, in the name `from`. Without a recipient, it only logs in.
     TestMail "hub.test_mail" { from: String, to: Option<String> } -> () where Computer
         => |node, p, sender| node.test_mail(p, sender);
+    /// Counts the replica's backup for the trial, if there is one.
+    ProveBackup "hub.prove_backup" {} -> () where Computer => |node, _| node.prove_backup();
+    /// Counts the test e-mail that had this code.
+    ProveMail "hub.prove_mail" { code: String } -> () where Computer => |node, p| node.prove_mail(&p.code);
     CheckHideToken "hub.check_hide_token" { token: String } -> HideState where Computer => |node, p| node.check_hide_token(&p.token);
     HasMailRecovery "hub.has_mail_recovery" { token: String } -> bool where Computer, Internal
         => |node, p| node.has_mail_recovery(&p.token);

@@ -1,7 +1,8 @@
 //! A hub's web site: how it is set up, where its certificate comes from, and what it says of the hub.
 
-use std::{fs, net::SocketAddr, path::PathBuf};
+use std::{collections::BTreeSet, fs, net::SocketAddr, path::PathBuf};
 
+use knackmesh_protocol::hub::rules::Safeguard;
 use serde::{Deserialize, Serialize};
 
 use super::operation::Invitation;
@@ -162,6 +163,8 @@ pub struct SetUp {
     pub mail: Option<MailSettings>,
     /// Where the replica goes: an existing folder, or `s3://BUCKET/PREFIX` with the `AWS_*` variables. By default there is none.
     pub backup_folder: Option<PathBuf>,
+    /// What the hub is to run without. A new hub is a trial until each safeguard works or is declined.
+    pub without: BTreeSet<Safeguard>,
     /// A second host name, at which the hub hosts workspaces; by default it hosts none.
     pub workspaces: Option<String>,
     /// Where the certificate comes from; by default Let's Encrypt.
@@ -207,6 +210,8 @@ pub struct SetUpReport {
     /// The operator's invitation to the console, if this set-up made it.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub console: Option<String>,
+    /// What the hub's trial waits for; empty if it is none.
+    pub trial_lacks: BTreeSet<Safeguard>,
     /// Whether the node runs, and so has to be restarted.
     pub needs_restart: bool,
     /// What the operator should know.

@@ -234,10 +234,12 @@ impl Node {
             let unset = || Error::new(Exit::Usage, "e-mail is not set up", "see `knack hub set-up --help`");
             Ok(Mailer::new(outbox, hub.mail.clone().ok_or_else(unset)?, hub.domain()).named(params.from))
         });
-        let to = params.to;
+        // Only an e-mail that the running hub has sent proves anything.
+        let running = self.hub_server.as_ref().filter(|_| self.network.is_some());
+        let (to, code) = (params.to, running.and_then(|server| server.awaited_code()));
         tokio::spawn(async move {
             let tested = match mailer {
-                Ok(mailer) => mailer.test(to.as_deref()).await.map_err(Error::from),
+                Ok(mailer) => mailer.test(to.as_deref(), code.as_deref()).await.map_err(Error::from),
                 Err(error) => Err(error),
             };
             // A client that hung up does not want the answer.

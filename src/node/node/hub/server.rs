@@ -15,7 +15,7 @@ use knackmesh_protocol::{
     hub::{
         HubAddress,
         request::{Denial, Request, Response},
-        rules::{ClockJump, Effect, Hub, Next, Outcome, Settings, clock_jump},
+        rules::{ClockJump, Effect, Hub, Next, Outcome, Safeguard, Settings, clock_jump},
         series::Tombstones,
         storage::StorageError,
         withdrawals,
@@ -135,7 +135,9 @@ impl Server {
             unsaved: 0,
         };
         server.hub.settings_mut().document_key = document_key(own);
-        server.configure(settings);
+        // Until the store says otherwise.
+        server.hub.settings_mut().trial_lacks = Safeguard::ALL.into();
+        server.configure(&own.store, settings);
         server.measure_disk(own);
         if let Err(error) = server.read_register(own) {
             warn!(%error, "the register of workspaces was not read");
@@ -145,7 +147,7 @@ impl Server {
         server
     }
 
-    fn configure(&mut self, settings: HubSettings) {
+    fn configure(&mut self, store: &Store, settings: HubSettings) {
         let mail = settings.mail.as_ref().map(|mail| mail.validate());
         if let Some(Err(error)) = &mail {
             warn!(%error, "the hub offers no e-mail notifications");
@@ -159,8 +161,12 @@ impl Server {
         (rules.approval, rules.listed_senders_only) =
             (settings.moderation.approve, settings.moderation.senders == Senders::Listed);
         rules.mail = matches!(mail, Some(Ok(())));
+        rules.declined = settings.declined();
         (rules.mailboxes_max, rules.bytes_max) = (settings.quotas.mailboxes, settings.quotas.bytes);
         (self.settings, self.due_at, self.addresses_at) = (settings, Instant::now(), Instant::now());
+        if let Err(error) = self.settle_trial(store, None) {
+            warn!(%error, "the state of the hub's trial was not saved");
+        }
     }
 
     /// Tells the rules which organisations act only through their workspaces.
@@ -292,6 +298,8 @@ impl Server {
             mails_waiting: self.mails.outbox.waiting() as u64,
             mail_outage: mail.outage,
             disk_error: self.disk_error.clone(),
+            trial_lacks: rules.trial_lacks.clone(),
+            caveats: self.hub.caveats(),
             clock_jump: clock_jump(&store.mailboxes(), now())?,
             has_moved: self.has_moved,
             index: None,
@@ -321,7 +329,7 @@ impl Node {
     pub(super) fn apply_hub_settings(&mut self, settings: HubSettings) {
         let members_only = settings.audience == Audience::Members;
         match &mut self.hub_server {
-            Some(server) => server.configure(settings),
+            Some(server) => server.configure(&self.own.store, settings),
             None => {
                 self.hub_server.insert(Server::new(&self.own, settings)).unlisted.extend(self.notices.keys())
             }

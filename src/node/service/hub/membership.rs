@@ -74,8 +74,8 @@ impl OpenHome {
             Change::Described { addresses, name, contact } => {
                 (one.hub.addresses, one.name, one.contact) = (addresses, name, contact);
             }
-            Change::Offers { members_only, mail } => {
-                (one.members_only, one.offers_mail) = (members_only, mail)
+            Change::Offers { members_only, mail, caveats } => {
+                (one.members_only, one.offers_mail, one.caveats) = (members_only, mail, caveats)
             }
             Change::Mail { address, confirmed: false } if one.mail_confirmed && !address.is_empty() => {
                 one.mail_next = Some(address);

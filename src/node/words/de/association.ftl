@@ -91,3 +91,7 @@ badge-title = Sein Titel ist nicht das, was Sie bestätigen sollen.
 badge-statutory = Hier wird eine staatliche Zulassung genannt. Prüfen Sie sie bei der zuständigen Stelle.
 licence-method-badge = Der digitale Nachweis eines anderen Ausstellers wurde angesehen. Ob es sich um die darin genannte Person handelt, wurde nicht geprüft.
 licence-method-person = Sie wurde mit einem Ausweis der Person verglichen.
+
+hub-caveat-trial = Dieser Hub ist im Probebetrieb für höchstens { $most } Konten. Ob seine Sicherung oder sein E-Mail-Versand funktioniert, ist noch nicht geprüft. Ihre Daten könnten verloren gehen, oder E-Mails kommen nicht an.
+hub-caveat-no-backup = Dieser Hub legt keine Sicherungen an. Fällt sein Server aus, sind Ihre Daten dort verloren.
+hub-caveat-no-mail = Dieser Hub sendet keine E-Mails. Er kann Sie nicht über Anfragen benachrichtigen, und Sie können sich nicht per E-Mail anmelden.

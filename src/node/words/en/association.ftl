@@ -91,3 +91,7 @@ badge-title = Its title is not what the sender asks you to confirm.
 badge-statutory = This names a statutory licence. Check it with the licensing body.
 licence-method-badge = Another issuer’s digital certificate of it was looked at. That the holder is the person named in it was not checked.
 licence-method-person = It was compared with an identity document of the holder.
+
+hub-caveat-trial = This hub is a trial for at most { $most } accounts. Its backups or its e-mail are not yet known to work, so your data could be lost, or e-mails may not arrive.
+hub-caveat-no-backup = This hub keeps no backups. If its server fails, your data there is lost.
+hub-caveat-no-mail = This hub sends no e-mail. It cannot notify you of requests, and you cannot sign in by e-mail.
