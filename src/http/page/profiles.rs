@@ -4,6 +4,7 @@ use knackmesh_protocol::limits::PROFILES_ACTIVE_MAX;
 use maud::{Markup, html};
 
 use super::{
+    admin::hubs,
     dates,
     door::Door,
     form::Form,
@@ -223,7 +224,7 @@ async fn hub_field(site: &Site, form: &Form) -> Result<Markup, Error> {
     Ok(html! {
         @if crate::system::is_browser() && !form.is_faulty("hub") {
         } @else if has_hub {
-            details open[form.is_faulty("hub")] {
+            details open[form.is_faulty("hub") || !form.sent.get("hub").is_empty()] {
                 summary { (form.language.say("profiles-other-hub")) }
                 (form.field("hub", "profiles-hub"))
             }
@@ -266,6 +267,9 @@ async fn follow(site: &Site, created: Result<CreatedProfile, Error>, form: &mut 
 }
 
 async fn create(site: &Site, mut form: Form) -> Outcome {
+    if !hubs::heed(site, &mut form, "hub").await {
+        return show(site, &form).await;
+    }
     let created = site.client().profiles().create(read(&form.sent)).await;
     match follow(site, created, &mut form).await {
         Some(entered) => entered,
@@ -297,6 +301,9 @@ async fn ask_to_renew(site: &Site, form: &Form) -> Outcome {
 }
 
 async fn renew(site: &Site, mut form: Form) -> Outcome {
+    if !hubs::heed(site, &mut form, "hub").await {
+        return ask_to_renew(site, &form).await;
+    }
     let created = site.client().profiles().renew(read(&form.sent)).await;
     match follow(site, created, &mut form).await {
         Some(entered) => entered,

@@ -72,7 +72,7 @@ pub(in crate::page) fn caveats(language: Language, caveats: &BTreeSet<Caveat>) -
 /// Holds a form back until the caveats of the hub that a field invites to were shown. Returns whether it may go on.
 pub(in crate::page) async fn heed(site: &Site, form: &mut Form, field: &str) -> bool {
     // The phone app has shown those of its one hub.
-    if is_browser() || form.is_heeded(field) {
+    if is_browser() || form.sent.get(field).is_empty() || form.is_heeded(field) {
         return true;
     }
     match site.client().hub().caveats(form.sent.get(field)).await {
