@@ -46,7 +46,7 @@ def measure(program: Path, folder: Path) -> None:
     report = hub.json(
         *("hub", "set-up", f"localhost:{PORT}", "--contact", "office@guild.example", "--name", "Sample Guild"),
         *("--workspaces", "work.localhost", "--listen", f"127.0.0.1:{PORT}", "--port", PORT + 1),
-        *("--cert", folder / "cert.pem", "--key", folder / "key.pem"),
+        *("--cert", folder / "cert.pem", "--key", folder / "key.pem", "--without", "backup,mail"),
     )
     with hub.up() as node:
         console = Browser(f"https://work.localhost:{PORT}", folder / "ca.pem")

@@ -52,6 +52,7 @@ pub fn fill(home: &Home, members: usize) -> NodeId {
     home.init().expect("a home");
     let mut settings = HubSettings::default();
     settings.quotas.mailboxes = members;
+    settings.without = knackmesh::client::hub::Safeguard::ALL.into();
     settings.save(home).expect("saved");
     let (store, node_key) = (Store::open(home).expect("a store"), home.keys().expect("keys").node);
     let (node, vocabulary) = (NodeId::of(&node_key.public()), Vocabulary::sample());

@@ -1,6 +1,6 @@
 // A hub on loopback, behind its operator's reverse proxy.
 import { once } from "node:events";
-import { existsSync, readFileSync, writeFileSync } from "node:fs";
+import { existsSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { createServer, request } from "node:http";
 import { join } from "node:path";
 import { pipeline } from "node:stream";
@@ -70,17 +70,21 @@ export class Hub extends Home {
     }
   }
 
-  /** Sets the hub up, and starts its proxy and its node. */
+  /** Sets the hub up without backups, starts its proxy and its node, and tests its e-mail. */
   async serve() {
     this.origin = `http://${this.#host}:${await listen(this.#proxy)}`;
     this.#port = await freePort();
     const settings = [
-      `url = "${this.origin}"\nmembers = "invited"\ncontact = "office@guild.example"`,
+      `url = "${this.origin}"\nmembers = "invited"\ncontact = "office@guild.example"\nwithout = ["backup"]`,
       `[https]\nlisten = "127.0.0.1:${this.#port}"\nbehind_proxy = true`,
       `[mail]\nfrom = "hub@guild.example"\ncommand = ["tee", "-a", ${JSON.stringify(this.mails)}]\n`,
     ];
     writeFileSync(join(this.folder, "hub.toml"), settings.join("\n"));
-    return this.up();
+    await this.up();
+    this.run("hub", "test-mail", "office@guild.example");
+    this.run("hub", "trial", "--code", /^\d{8}\b/m.exec(readFileSync(this.mails, "utf8"))?.[0] ?? "");
+    rmSync(this.mails);
+    return this;
   }
 
   /**

@@ -58,9 +58,15 @@ test("a pasted link makes a member, who is found while her computer is off", asy
   await visit(page, "/start");
   await page.getByRole("textbox", { name: "Invitation" }).fill(`${guild.origin}/join#wrong`);
   await page.getByRole("button", { name: "Connect", exact: true }).click();
+  await page.getByText("This hub keeps no backups").waitFor();
+  await page.getByRole("button", { name: "Connect", exact: true }).click();
   assert.match(await page.locator("#invitation-fault").innerText(), /used up or expired/);
   await look(page, "start");
   await page.getByRole("textbox", { name: "Invitation" }).fill(guild.invite());
+  await page.getByRole("button", { name: "Connect", exact: true }).click();
+  await page.getByText("You have not joined yet").waitFor();
+  await look(page, "caveat");
+  assert.equal(guild.run("hub", "status").mailboxes, 0);
   await page.getByRole("button", { name: "Connect", exact: true }).click();
   await page.getByRole("heading", { name: "Upload your CV" }).waitFor();
 

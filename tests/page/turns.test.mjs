@@ -54,6 +54,8 @@ before(async () => {
       await go(page, "/settings");
       await page.locator("#join").getByLabel("Invitation").fill(guild.invite());
       await page.locator("#join").getByRole("button", { name: "Connect" }).click();
+      await page.getByText("This hub keeps no backups").waitFor();
+      await page.locator("#join").getByRole("button", { name: "Connect" }).click();
       await page.getByRole("link", { name: /^Leave / }).waitFor();
     });
   }

@@ -81,10 +81,23 @@ export class Setting {
     return ["--cert", join(this.folder, "cert.pem"), "--key", join(this.folder, "key.pem")];
   }
 
-  /** @param {...string} more */
+  /**
+   * A hub whose operator ends its trial at the first start. It declines backups unless `more` names their place.
+   * @param {...string} more
+   */
   async hub(...more) {
     const [home, port] = [this.home(), await freePort()];
     const options = ["--contact", "office@guild.example", ...(more.includes("--name") ? [] : ["--name", "Sample Guild"]), "--workspaces", "work.localhost", "--port", `${await freePort()}`];
+    if (!more.includes("--backup-to")) options.push("--without", "backup");
+    const start = home.up.bind(home);
+    home.up = async (...others) => {
+      home.up = start;
+      await start(...others);
+      await home.ask("hub", "test-mail", "office@guild.example");
+      await home.ask("hub", "trial", "--code", found(await this.mail("office@guild.example"), /--code (\d{8})/));
+      await eventually(() => home.run("hub", "trial").trial_lacks.length === 0);
+      return home;
+    };
     const report = home.run("hub", "set-up", `localhost:${port}`, ...options, ...this.certificate, "--smtp", this.smtp, "--mail-from", "hub@guild.example", ...more);
     return Object.assign(home, { report, origin: `https://localhost:${port}`, work: `https://work.localhost:${port}` });
   }

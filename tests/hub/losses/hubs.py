@@ -34,7 +34,7 @@ class Hub:
         self.home.init(self.ca).run(
             *("hub", "set-up", f"localhost:{self.port}", "--listen", f"127.0.0.1:{self.port}", "--port", str(self.node_port)),
             *("--cert", str(folder / "cert.pem"), "--key", str(folder / "key.pem"), "--contact", "office@guild.example"),
-            *("--name", "Sample Guild", *options),
+            *("--name", "Sample Guild", "--without", "mail", *options),
         )
         # Otherwise the hub chooses a passphrase, and stretches it.
         with (self.home.path / "hub.toml").open("a") as settings:
@@ -43,7 +43,7 @@ class Hub:
         self.passphrase.write_text(PASSPHRASE)
         self.link: str = self.home.json("hub", "invite", "--uses", "5000")["link"]
         self.start()
-        until("the first backup", lambda: self.replica()["backed_up"])
+        until("the first backup ends the trial", lambda: not self.ask("trial")["trial_lacks"])
 
     def edit(self, name: str, old: str, new: str) -> None:
         file = self.home.path / name

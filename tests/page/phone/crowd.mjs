@@ -34,7 +34,7 @@ const counter = createServer((/** @type {import("node:net").Socket} */ socket) =
 });
 const origin = `https://localhost:${await listen(counter)}`;
 const https = `[https]\nlisten = "127.0.0.1:${port}"\ncert = "${cert}"\nkey = "${key}"\n`;
-writeFileSync(join(guild.folder, "hub.toml"), `url = "${origin}"\nmembers = "invited"\n${https}`);
+writeFileSync(join(guild.folder, "hub.toml"), `url = "${origin}"\nmembers = "invited"\nwithout = ["backup", "mail"]\n${https}`);
 
 const args = ["--no-sandbox", "--ignore-certificate-errors"];
 const browser = await chromium.launch({ executablePath: process.env.CHROMIUM ?? "/usr/bin/chromium", args });

@@ -45,7 +45,9 @@ impl Party {
 
     pub async fn hub_with(bootstrap: Option<String>, has_replica: bool) -> Party {
         let mut hub = Party::new();
-        hub.client().hub().serve(&HubSettings::default()).await.expect("a hub");
+        let mut settings = HubSettings::default();
+        settings.without = knackmesh::client::hub::Safeguard::ALL.into();
+        hub.client().hub().serve(&settings).await.expect("a hub");
         if has_replica {
             let [file, folder] = ["home/hub.toml", "replica"].map(|name| hub.dir.path().join(name));
             fs::create_dir(&folder).expect("a folder");
