@@ -10,7 +10,7 @@ use crate::{
     api::Error,
     client::{
         console::CaseKind,
-        workspace::{Account, Notified, Waiting},
+        workspace::{Account, Notified, Team, Waiting},
     },
     clock::now,
     mail::Mail,
@@ -23,10 +23,10 @@ const SETTINGS_INTERVAL: Duration = Duration::from_secs(600);
 
 /// Looks for what waits, for as long as it is polled.
 pub(super) async fn run(server: &Server, workspace: &Workspace) {
-    let (mut own, mut hubs) = Default::default();
+    let (mut own, mut hubs, mut unsaved) = Default::default();
     loop {
         tokio::time::sleep(INTERVAL).await;
-        match Box::pin(notify(server, workspace)).await {
+        match Box::pin(notify(server, workspace, &mut unsaved)).await {
             Ok(true) => tokio::select! {
                 () = workspace.client().await_change(&mut own) => {}
                 () = server.client.await_change(&mut hubs), if workspace.is_association => {}
@@ -78,14 +78,20 @@ async fn waiting(server: &Server, workspace: &Workspace) -> Result<BTreeSet<Wait
 }
 
 /// Each item causes one e-mail, until it is read or decided. Says whether none is left to send.
-async fn notify(server: &Server, workspace: &Workspace) -> Result<bool, Error> {
+///
+/// `unsaved` is the record of that while the disk refuses it.
+async fn notify(
+    server: &Server,
+    workspace: &Workspace,
+    unsaved: &mut Option<Notified>,
+) -> Result<bool, Error> {
     if server.mail().await?.is_none() {
         return Ok(true);
     }
     let (team, items) = (workspace.team().await?, waiting(server, workspace).await?);
-    let (old, new): (BTreeSet<Waiting>, _) =
-        items.iter().partition(|item| team.notified.items.contains(item));
-    let mut notified = Notified { at: team.notified.at, items: old };
+    let before = unsaved.as_ref().unwrap_or(&team.notified);
+    let (old, new): (BTreeSet<Waiting>, _) = items.iter().partition(|item| before.items.contains(item));
+    let mut notified = Notified { at: before.at, items: old };
     let is_urgent = new.iter().any(|item| matches!(item, Waiting::Key(_)));
     if is_urgent
         || (!new.is_empty() && notified.at.is_none_or(|at| now().since_ms(at) >= EMPLOYER_MAIL_EVERY_MS))
@@ -106,18 +112,16 @@ async fn notify(server: &Server, workspace: &Workspace) -> Result<bool, Error> {
         }
     }
     let is_done = new.is_subset(&notified.items);
-    if notified == team.notified {
-        return Ok(is_done);
-    }
-    workspace
-        .client()
-        .workspace()
-        .change(|team| {
+    if notified != team.notified {
+        *unsaved = Some(notified.clone());
+        let save = |team: &mut Team| {
             team.notified.clone_from(&notified);
             Ok(())
-        })
-        .await
-        .map(|()| is_done)
+        };
+        workspace.client().workspace().change(save).await?;
+    }
+    *unsaved = None;
+    Ok(is_done)
 }
 
 /// The subject and the text, if anything concerns the account.

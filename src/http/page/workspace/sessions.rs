@@ -84,12 +84,15 @@ impl SessionStore for Store {
         self.put(record).await
     }
 
-    /// A request that was under way does not bring back a session that has ended.
+    /// It only extends a session, which goes on if the disk refuses that. A request that was under way does not bring back
+    /// one that has ended.
     async fn save(&self, record: &Record) -> session_store::Result<()> {
-        match self.load(&record.id).await? {
-            Some(_) => self.put(record).await,
-            None => Ok(()),
+        if self.load(&record.id).await?.is_some_and(|stored| stored.data != record.data)
+            && let Err(error) = self.put(record).await
+        {
+            tracing::debug!(%error, "a session was not extended");
         }
+        Ok(())
     }
 
     async fn load(&self, id: &Id) -> session_store::Result<Option<Record>> {
@@ -125,7 +128,16 @@ pub(super) async fn begin(session: &Session, progress: &Progress) -> Result<(), 
     session.cycle_id().await.map_err(failed)?;
     let since = now().minus_ms(if progress.is_stale { SESSION_RECENT_MS } else { 0 });
     let (who, is_emergency) = (progress.who.clone(), progress.is_emergency);
-    session.insert(KEY, SignedIn { who, since, seen: Timestamp::EPOCH, is_emergency }).await.map_err(failed)
+    session
+        .insert(KEY, SignedIn { who, since, seen: Timestamp::EPOCH, is_emergency })
+        .await
+        .map_err(failed)?;
+    // The layer would answer a refusal with an empty page.
+    let saved = session.save().await;
+    if saved.is_err() {
+        session.clear().await;
+    }
+    saved.map_err(failed)
 }
 
 /// The screens of the account that a browser is signed in to, and whether its sign-in is recent.
