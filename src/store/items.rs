@@ -2,7 +2,7 @@
 //! All of it can be fetched again.
 //!
 //! So a folder that cannot be read is moved aside, and a new one is filled by the network. Where the disk takes nothing, it is read
-//! from a copy in memory, and what comes is kept as long as the process lives.
+//! from a copy in memory, which takes the folder's place once there is room.
 
 #[cfg(test)]
 mod tests;
@@ -57,6 +57,8 @@ const INDEX_SOURCES: &str = "index-sources";
 
 /// What must be free before a disk that refused something is tried again: several of sled's segments.
 const ROOM_BYTES: usize = 4 * 1024 * 1024;
+/// The name of the folder in memory.
+const COPY: &str = "network";
 
 /// What other nodes publish, an item a view.
 pub struct Items {
@@ -109,7 +111,7 @@ pub(super) struct Trees {
     pub notices: sled::Tree,
     series: sled::Tree,
     series_heads: sled::Tree,
-    /// Where it is, when that is not in the home.
+    /// The temporary folder whose [`COPY`] it is, when it is not in the home.
     elsewhere: Option<TempDir>,
 }
 
@@ -148,17 +150,23 @@ impl Trees {
     fn in_memory(dir: &Path) -> Result<Self, StoreError> {
         let made = || system::memory_dir().map_err(|e| StoreError::of_file(dir, &e));
         let copied = made()?;
-        let copy = copied.path().join("network");
+        let copy = copied.path().join(COPY);
         let written = trees::copy(dir, &copy, &[".generating"]).map_err(|e| StoreError::of_file(dir, &e));
         let (elsewhere, opened) = match written.and_then(|()| Self::of(&copy)) {
             Ok(opened) => (copied, opened),
             Err(_) => {
                 let empty = made()?;
-                let opened = Self::open(empty.path())?;
+                let opened = Self::open(&empty.path().join(COPY))?;
                 (empty, opened)
             }
         };
         Ok(Trees { elsewhere: Some(elsewhere), ..opened })
+    }
+
+    /// Unlocks the folder by becoming an empty one in memory. Returns where it was, if not in the home's `dir`.
+    fn close(&mut self, dir: &Path) -> Result<Option<TempDir>, StoreError> {
+        let empty = system::memory_dir().map_err(|e| StoreError::of_file(dir, &e))?;
+        Ok(std::mem::replace(self, Trees::open(empty.path())?).elsewhere)
     }
 
     pub fn flush(&self) -> Result<(), StoreError> {
@@ -269,14 +277,8 @@ impl Items {
             return Ok(());
         }
         let dir = self.home.network();
-        let refused = |e: io::Error| StoreError::of_file(&dir, &e);
-        let mut room = tempfile::tempfile_in(self.home.dir()).map_err(refused)?;
-        room.write_all(&vec![0; ROOM_BYTES]).and_then(|()| room.sync_all()).map_err(refused)?;
-        drop(room);
-        // The folder is locked until the one that is open is gone.
-        let empty = system::memory_dir().map_err(refused)?;
-        let meanwhile = Trees { elsewhere: None, ..Trees::open(empty.path())? };
-        drop(std::mem::replace(trees, meanwhile));
+        require_room(&self.home, 0)?;
+        drop(trees.close(&dir)?);
         *trees = match Trees::of(&dir) {
             Ok(trees) => trees,
             Err(_) => {
@@ -284,6 +286,36 @@ impl Items {
                 Trees::in_memory(&dir)?
             }
         };
+        Ok(())
+    }
+
+    /// Whether the disk would take a further copy of all this.
+    #[doc(hidden)]
+    pub fn has_room(&self) -> bool {
+        require_room(&self.home, self.size_bytes()).is_ok()
+    }
+
+    /// Ends [`Mended::InMemory`]: the copy in memory replaces the folder. After an error the copy stays in use.
+    #[doc(hidden)]
+    #[cfg(not(target_os = "wasi"))]
+    pub fn return_to_disk(&mut self) -> Result<(), StoreError> {
+        let Some(trees) = self.trees.as_mut().filter(|trees| trees.elsewhere.is_some()) else {
+            return Ok(());
+        };
+        let dir = self.home.network();
+        trees.flush()?;
+        let Some(memory) = trees.close(&dir)? else { return Ok(()) };
+        let copy = memory.path().join(COPY);
+        let write =
+            |new: &Path| trees::copy(&copy, new, &[".generating"]).map_err(|e| StoreError::of_file(new, &e));
+        let moved = trees::private(&dir).and_then(|()| super::sled_items::replace(&dir, write));
+        match moved.and_then(|()| Trees::of(&dir)) {
+            Ok(on_disk) => (*trees, self.mended) = (on_disk, None),
+            Err(error) => {
+                *trees = Trees { elsewhere: Some(memory), ..Trees::of(&copy)? };
+                return Err(error);
+            }
+        }
         Ok(())
     }
 
@@ -490,6 +522,16 @@ impl Items {
     pub fn set_nodes(&self, nodes: &[KnownNode]) -> Result<(), StoreError> {
         self.with(|trees| set_nodes(trees, nodes))
     }
+}
+
+/// Fails unless the home's disk takes `bytes` and [`ROOM_BYTES`]. It asks first, so that its trial does not fill the disk.
+fn require_room(home: &Home, bytes: u64) -> Result<(), StoreError> {
+    if system::disk_space(home.dir()).is_some_and(|(free, _)| free < bytes + ROOM_BYTES as u64) {
+        return Err(StoreError::NoSpace(home.network()));
+    }
+    let refused = |e: io::Error| StoreError::of_file(&home.network(), &e);
+    let mut room = tempfile::tempfile_in(home.dir()).map_err(refused)?;
+    room.write_all(&vec![0; ROOM_BYTES]).and_then(|()| room.sync_all()).map_err(refused)
 }
 
 pub(super) fn set_nodes(trees: &Trees, nodes: &[KnownNode]) -> Result<(), StoreError> {

@@ -41,8 +41,16 @@ pub(super) fn is_in(db: &sled::Db) -> bool {
 
 /// Migrates the folder `dir`, which must be closed. After an error it is as it was, or [`resume`] completes it.
 pub(super) fn migrate(dir: &Path) -> Result<(), StoreError> {
+    replace(dir, |new| write_new(dir, new))
+}
+
+/// Replaces the folder `dir`, which must be closed, by one that `write` makes.
+pub(super) fn replace(
+    dir: &Path,
+    write: impl FnOnce(&Path) -> Result<(), StoreError>,
+) -> Result<(), StoreError> {
     let (new, old) = siblings(dir);
-    write_new(dir, &new).inspect_err(|_| drop(trees::remove_folder(&new)))?;
+    write(&new).inspect_err(|_| drop(trees::remove_folder(&new)))?;
     fs::rename(dir, old).map_err(|e| StoreError::of_file(dir, &e))?;
     resume(dir)
 }

@@ -81,7 +81,9 @@ pub(super) fn copy(from: &Path, to: &Path, left_out: &[&str]) -> io::Result<()> 
         if entry.file_type()?.is_dir() {
             copy(&entry.path(), &target, &[])?;
         } else {
-            io::copy(&mut fs::File::open(entry.path())?, &mut fs::File::create(target)?)?;
+            let mut file = fs::File::create(target)?;
+            io::copy(&mut fs::File::open(entry.path())?, &mut file)?;
+            file.sync_data()?;
         }
     }
     Ok(())

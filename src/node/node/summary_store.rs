@@ -11,7 +11,7 @@ mod tests;
 use std::{
     cmp::Reverse,
     collections::{BTreeMap, VecDeque},
-    path::Path,
+    path::{Path, PathBuf},
     sync::Arc,
 };
 
@@ -47,6 +47,8 @@ pub struct Shelf {
     pub items: Items,
     /// `None` on a shelf that is only opened for its store.
     index: Option<SummaryIndex>,
+    /// The folder of the index, while that is in memory.
+    displaced_index: Option<PathBuf>,
     vocabulary: Arc<Vocabulary>,
     recent: BTreeMap<PublicKey, Signed<Summary>>,
     /// Changes since the last commit, in their order.
@@ -75,6 +77,7 @@ impl Shelf {
         shelf.index = Some(match shelf.open_index(index) {
             Err(ShelfError::Index(error @ IndexError::Storage { .. })) => {
                 warn!(%error, "the index is kept in memory");
+                shelf.displaced_index = Some(index.to_owned());
                 fill(SummaryIndex::in_memory(shelf.vocabulary.clone())?, &shelf.items)?
             }
             index => index?,
@@ -93,7 +96,16 @@ impl Shelf {
             remove(index)?;
         }
         let (recent, unkept) = (BTreeMap::new(), VecDeque::new());
-        Ok(Shelf { items, index: None, vocabulary, recent, unkept, refused: None, has_withdrawn: false })
+        Ok(Shelf {
+            items,
+            index: None,
+            displaced_index: None,
+            vocabulary,
+            recent,
+            unkept,
+            refused: None,
+            has_withdrawn: false,
+        })
     }
 
     fn open_index(&self, dir: &Path) -> Result<SummaryIndex, ShelfError> {
@@ -192,9 +204,13 @@ impl Shelf {
         self.refused.as_deref()
     }
 
-    /// Whether something waits for a commit.
+    /// Whether something waits for a commit, or for room on the disk.
     pub fn is_uncommitted(&self) -> bool {
-        !self.unkept.is_empty()
+        !self.unkept.is_empty() || self.refused.is_some() || self.is_in_memory()
+    }
+
+    fn is_in_memory(&self) -> bool {
+        self.displaced_index.is_some() || self.items.mended == Some(Mended::InMemory)
     }
 
     /// Commits what the index was given, and keeps what was applied. After a refusal both are given it again.
@@ -203,6 +219,25 @@ impl Shelf {
             Ok(()) => self.refused = None,
             Err(error) => self.refuse(error),
         }
+        #[cfg(not(target_os = "wasi"))]
+        if self.refused.is_none()
+            && self.is_in_memory()
+            && self.items.has_room()
+            && let Err(error) = self.return_to_disk()
+        {
+            tracing::debug!(%error, "summaries from other nodes stay in memory");
+        }
+    }
+
+    /// The index on the disk has missed removals, so it is made anew.
+    #[cfg(not(target_os = "wasi"))]
+    fn return_to_disk(&mut self) -> Result<(), ShelfError> {
+        self.items.return_to_disk()?;
+        if let Some(dir) = &self.displaced_index {
+            remove(dir)?;
+            (self.index, self.displaced_index) = (Some(self.open_index(dir)?), None);
+        }
+        Ok(())
     }
 
     fn try_commit(&mut self) -> Result<(), ShelfError> {
