@@ -63,6 +63,9 @@ pub const UPGRADE_BACKUP: &str = "upgrade-backup";
 /// The folder of a hub's segments that wait for its replica.
 #[doc(hidden)]
 pub const JOURNAL: &str = "journal";
+/// The file that holds room for a hub whose disk is full.
+#[doc(hidden)]
+pub const RESERVE: &str = "reserve";
 /// The key of the licence documents that members send to a hub.
 #[doc(hidden)]
 pub const LICENCE_DOCUMENTS_KEY: &str = "licence-documents.key";

@@ -93,7 +93,11 @@ pub(super) struct Database {
     tap: Option<Tap>,
     /// The next commit ends something.
     is_expedited: AtomicBool,
-    /// A backup has delayed a checkpoint that erases something.
+    /// The next commit may use a hub's reserve, as an ending does.
+    is_essential: AtomicBool,
+    /// The rows that were changed before the open transaction.
+    changed_before: AtomicU64,
+    /// A backup has delayed a checkpoint that erases something, or the log has room of the reserve.
     owes_checkpoint: AtomicBool,
     /// Changed rows that wake no duty.
     pub muted: AtomicU64,
@@ -225,6 +229,7 @@ impl Database {
             if version != 0 {
                 self.clear_all_slack()?;
             }
+            let _room = self.tap().and_then(Tap::borrow_room);
             let migrate = |connection: &mut Connection| {
                 let transaction = connection.transaction()?;
                 transaction.execute_batch(&lacking.concat())?;
@@ -282,6 +287,8 @@ impl Database {
             file: None,
             tap: None,
             is_expedited: AtomicBool::new(false),
+            is_essential: AtomicBool::new(false),
+            changed_before: AtomicU64::new(0),
             owes_checkpoint: AtomicBool::new(false),
             muted: AtomicU64::new(0),
             temporary: AtomicU64::new(0),
@@ -309,6 +316,16 @@ impl Database {
         self.is_expedited.store(true, Ordering::Relaxed);
     }
 
+    /// Lets the next commit use a hub's reserve.
+    pub fn draw_on_reserve(&self) {
+        self.is_essential.store(true, Ordering::Relaxed);
+    }
+
+    /// The rows that were changed since the file was opened.
+    pub fn changed(&self, connection: &Connection) -> u64 {
+        connection.total_changes() - self.temporary.load(Ordering::Relaxed)
+    }
+
     /// Reads something.
     pub fn read<T>(&self, read: impl FnOnce(&Connection) -> rusqlite::Result<T>) -> Result<T, StoreError> {
         read(&self.connection()).map_err(|e| self.refusal(&e))
@@ -323,6 +340,7 @@ impl Database {
         let changed = || {
             if connection.is_autocommit() {
                 connection.execute_batch("begin immediate")?;
+                self.changed_before.store(self.changed(&connection), Ordering::Relaxed);
             }
             connection.execute_batch("savepoint change")?;
             match change(&connection) {
@@ -343,10 +361,7 @@ impl Database {
         if connection.is_autocommit() {
             return Ok(());
         }
-        connection.execute_batch("commit").map_err(|e| {
-            let _ = connection.execute_batch("rollback");
-            self.refusal(&e)
-        })?;
+        self.commit_with_reserve(&connection).inspect_err(|_| drop(connection.execute_batch("rollback")))?;
         let is_long = || fs::metadata(beside(&self.path, "-wal")).is_ok_and(|log| log.len() > LOG_BYTES_MAX);
         if self.tap().is_none()
             && self.writable_file().is_some()
@@ -356,6 +371,20 @@ impl Database {
             tracing::debug!(%error, "the next commit tries the checkpoint again");
         }
         Ok(())
+    }
+
+    /// A change that could not reach the replica is refused, even if the log has room for it.
+    fn commit_with_reserve(&self, connection: &Connection) -> Result<(), StoreError> {
+        let is_essential =
+            self.is_essential.swap(false, Ordering::Relaxed) || self.is_expedited.load(Ordering::Relaxed);
+        let tap =
+            self.tap().filter(|_| self.changed(connection) != self.changed_before.load(Ordering::Relaxed));
+        if tap.is_some_and(Tap::is_starved) {
+            return Err(StoreError::NoSpace(self.path.clone()));
+        }
+        let loan = tap.filter(|_| is_essential).and_then(Tap::borrow_room);
+        self.owes_checkpoint.fetch_or(loan.is_some(), Ordering::Relaxed);
+        connection.execute_batch("commit").map_err(|e| self.refusal(&e))
     }
 
     /// Brings all that was kept from the log into the file itself, so that the file alone can be moved.

@@ -344,6 +344,12 @@ impl Store {
         self.database.expedite();
     }
 
+    /// Marks the next commit as one that a hub makes even on a full disk, as it does an expedited one.
+    #[doc(hidden)]
+    pub fn draw_on_reserve(&self) {
+        self.database.draw_on_reserve();
+    }
+
     /// Undoes what was changed since the last flush.
     pub fn undo(&mut self) {
         self.database.undo();
@@ -375,10 +381,7 @@ impl Store {
     /// How many rows were changed since the store was opened.
     #[doc(hidden)]
     pub fn changes(&self) -> u64 {
-        let temporary = &self.database.temporary;
-        self.database
-            .read(|c| Ok(c.total_changes() - temporary.load(std::sync::atomic::Ordering::Relaxed)))
-            .unwrap_or_default()
+        self.database.read(|c| Ok(self.database.changed(c))).unwrap_or_default()
     }
 
     /// The same without the muted changes. Duties wake when it grows.

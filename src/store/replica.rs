@@ -13,6 +13,7 @@ mod endings;
 mod entries;
 mod recovery;
 mod repair;
+mod reserve;
 mod shipping;
 mod sources;
 mod spool;
@@ -38,13 +39,13 @@ use tokio::sync::{Notify, watch};
 pub(crate) use self::sources::{Checkpoint, Tap};
 pub use self::{
     base::{DailyBackup, Occasion, check, daily_backups, find_gap, newest},
-    damage::damaged_homes,
+    damage::{damaged_homes, expire_damaged_copy},
     endings::read_endings,
     recovery::{Recovery, is_base, plaintext},
     repair::Repaired,
     shipping::Receipts,
 };
-use self::{sources::Source, spool::Spool};
+use self::{reserve::Reserve, sources::Source, spool::Spool};
 use crate::home::Home;
 
 /// Where a journal goes, and how it is encrypted.
@@ -79,6 +80,8 @@ pub struct Progress {
     /// When the journal's base was made.
     pub based: Option<Timestamp>,
     pub waiting_bytes: u64,
+    /// The last cut failed because the hub's own disk is full.
+    pub lacks_room: bool,
     /// Transactions whose answers wait for the replica, and how many of them it has.
     endings: u64,
     endings_shipped: u64,
@@ -91,6 +94,7 @@ pub struct Replica {
     connection: Mutex<Option<Connection>>,
     spool: Mutex<Option<Spool>>,
     sources: Mutex<BTreeMap<PathBuf, Source>>,
+    reserve: Arc<Reserve>,
     progress: watch::Sender<Progress>,
     has_committed: AtomicBool,
     committed: Notify,
@@ -111,6 +115,7 @@ impl Replica {
         all.retain(|_, one| one.strong_count() > 0);
         all.get(root.dir()).and_then(Weak::upgrade).unwrap_or_else(|| {
             let replica = Arc::new(Replica {
+                reserve: Reserve::of(&root),
                 root,
                 basing: Mutex::default(),
                 connection: Mutex::default(),

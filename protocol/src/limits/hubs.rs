@@ -205,6 +205,8 @@ limits! {
     HUB_OUTGOING_MAX: usize = 128;
     /// Free space below which a hub acts as full; on a small disk, a twentieth of it.
     HUB_DISK_RESERVE_BYTES: u64 = 268_435_456;
+    /// Room that a hub holds in a file for endings, sign-ins and its journal; on a small disk, a twentieth of it.
+    HUB_DISK_HELD_BYTES: u64 = 33_554_432;
     /// How long a series of leases lasts at most.
     SERIES_MAX_MS: u64 = 7_776_000_000;
     /// How long it lasts unless the holder says otherwise.

@@ -43,10 +43,7 @@ impl Args {
                 if one.is_old_copy {
                     screen.say("the journal lacked its last changes, so it returns as from a backup: owners must repeat what they did since");
                 }
-                screen.say(&format!(
-                    "delete {}* when you no longer need the damaged data",
-                    one.damaged.display()
-                ));
+                screen.say(&format!("the damaged store stays as {} for 14 days", one.damaged.display()));
             }
         }
         if self.restart && knack.hub().replica().await?.is_some() {

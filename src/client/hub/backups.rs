@@ -224,6 +224,15 @@ impl Hubs<'_> {
             None => row("hub-backup", State::Weak, "the hub does not back itself up", HINT),
         }];
         checks.extend(settings.backup.as_ref().map(|_| replica_check(&status)));
+        checks.extend(status.lacks_room.then(|| {
+            let found = "replication has stopped, since the hub's reserve on its full disk does not suffice";
+            row(
+                "hub-reserve",
+                State::Wrong,
+                found,
+                "free some space now: revocations and sign-ins may fail until then",
+            )
+        }));
         checks.extend(log.file.map(|file| match log.failure {
             failure if file.starts_with("s3:") => bucket_log_check(&file, failure),
             Some((since, cause)) => {

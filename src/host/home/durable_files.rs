@@ -5,14 +5,16 @@ use std::{
     path::{Path, PathBuf},
 };
 
-use super::{Home, JOURNAL, UPGRADE_BACKUP, erasure::WRITTEN, hosted::WORKSPACES, profiles::PROFILE_FILE};
+use super::{
+    Home, JOURNAL, RESERVE, UPGRADE_BACKUP, erasure::WRITTEN, hosted::WORKSPACES, profiles::PROFILE_FILE,
+};
 
 /// Whether an entry of a home is rebuilt, temporary, another home, or about one machine or process.
 fn is_transient(name: &str) -> bool {
     let names =
         ["moving", "index", "cache", "simulations", "health.json", "https.json", "wallet-server.json"];
     names.contains(&name)
-        || [JOURNAL, UPGRADE_BACKUP, WORKSPACES].contains(&name)
+        || [JOURNAL, RESERVE, UPGRADE_BACKUP, WORKSPACES].contains(&name)
         || ["own.db-", "store", "archive.", "network", "page."].iter().any(|start| name.starts_with(start))
         || [".lock", ".sock", ".service"].iter().any(|end| name.ends_with(end))
 }

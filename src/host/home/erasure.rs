@@ -39,6 +39,7 @@ pub(super) const WRITTEN: &[&str] = &[
     "config.toml.kept",
     "hub.toml",
     super::JOURNAL,
+    super::RESERVE,
     super::LICENCE_DOCUMENTS_KEY,
     "wallets.toml",
     "workspace.toml",
@@ -67,7 +68,7 @@ fn is_written(name: &str) -> bool {
     let is_temporary = name.strip_prefix(".tmp").is_some_and(|random| random.len() == 6);
     WRITTEN.iter().chain(&[PROFILE_FILE, "home.lock"]).any(|own| *own == name || is_partial(own))
         || is_temporary
-        || ["keys.before-", "restoring-"].iter().any(|start| name.starts_with(start))
+        || ["keys.before-", "own.db-", "restoring-"].iter().any(|start| name.starts_with(start))
 }
 
 #[doc(hidden)]

@@ -44,6 +44,35 @@ pub fn disk_space(path: &Path) -> Option<(u64, u64)> {
     Some((disk.available_space(), disk.total_space()))
 }
 
+/// Makes a file occupy `bytes` of its disk, or as many as are free, and returns how many it has.
+pub fn set_aside(path: &Path, bytes: u64) -> io::Result<u64> {
+    const STEP_MIN: u64 = 4096;
+    let file = super::private_file().truncate(false).open(path)?;
+    let (mut held, mut step) = (file.allocated_size()?, bytes);
+    while held < bytes && step >= STEP_MIN {
+        step = step.min(bytes - held).next_multiple_of(STEP_MIN);
+        match allocate(&file, held, step) {
+            Ok(()) => held += step,
+            Err(e) if matches!(e.kind(), io::ErrorKind::StorageFull | io::ErrorKind::QuotaExceeded) => {
+                step /= 2
+            }
+            Err(e) => return Err(e),
+        }
+    }
+    file.allocated_size()
+}
+
+/// The file stays empty, so that a copy of its folder costs nothing.
+#[cfg(target_os = "linux")]
+fn allocate(file: &File, offset: u64, length: u64) -> io::Result<()> {
+    Ok(rustix::fs::fallocate(file, rustix::fs::FallocateFlags::KEEP_SIZE, offset, length)?)
+}
+
+#[cfg(not(target_os = "linux"))]
+fn allocate(file: &File, offset: u64, length: u64) -> io::Result<()> {
+    FileExt::allocate(file, offset + length)
+}
+
 pub async fn resolve(domain: &str) -> io::Result<Vec<IpAddr>> {
     if domain == "localhost" || domain.ends_with(".localhost") {
         return Ok(vec![IpAddr::from([127, 0, 0, 1])]);

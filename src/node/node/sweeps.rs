@@ -69,6 +69,7 @@ impl Node {
         #[cfg(not(target_os = "wasi"))]
         if let Some(time) = time {
             crate::store::expire_upgrade_backup(&self.own.home, time);
+            crate::store::replica::expire_damaged_copy(&self.own.home, time);
         }
         self.count_postings();
         self.tell_news();

@@ -25,12 +25,18 @@ pub struct Mailboxes {
     /// `None` deletes a row.
     changes: BTreeMap<Vec<u8>, Option<Vec<u8>>>,
     is_expedited: bool,
+    is_essential: bool,
 }
 
 impl Store {
     /// Begins a transaction on the table of the hub that this home runs.
     pub fn mailboxes(&self) -> Mailboxes {
-        Mailboxes { database: self.database.clone(), changes: BTreeMap::new(), is_expedited: false }
+        Mailboxes {
+            database: self.database.clone(),
+            changes: BTreeMap::new(),
+            is_expedited: false,
+            is_essential: false,
+        }
     }
 
     /// Grows with each transaction that may change the hub's job board.
@@ -50,6 +56,12 @@ impl Mailboxes {
     /// Whether anything was put or deleted.
     pub fn is_changed(&self) -> bool {
         !self.changes.is_empty()
+    }
+
+    /// Lets the commit use the hub's reserve, as one that deletes something does.
+    #[doc(hidden)]
+    pub fn draw_on_reserve(&mut self) {
+        self.is_essential = true;
     }
 
     /// Makes the changes durable.
@@ -76,6 +88,9 @@ impl Mailboxes {
         });
         if self.is_expedited {
             self.database.expedite();
+        }
+        if self.is_essential || self.changes.values().any(Option::is_none) {
+            self.database.draw_on_reserve();
         }
         written.and_then(|()| self.database.commit()).inspect_err(|_| self.database.undo())
     }

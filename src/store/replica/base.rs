@@ -161,7 +161,10 @@ impl Replica {
             target.segments(&storage)?.into_iter().filter(is_superseded).map(|number| target.segment(number)),
         );
         if before.is_some() {
-            self.with_spool(|spool| spool.set_based(Some(made)))?;
+            self.with_spool(|spool| {
+                let _room = self.reserve.lend();
+                spool.set_based(Some(made))
+            })?;
             let _ = self.replicate(false);
         }
         Ok((storage, old))

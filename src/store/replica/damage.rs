@@ -8,7 +8,13 @@ use std::{
     sync::Arc,
 };
 
-use knackmesh_protocol::wire;
+use knackmesh_host::clock::now;
+use knackmesh_protocol::{
+    hub::rules::TrustedTime,
+    limits::{HUB_BACKUP_EVERY_MS, HUB_BACKUPS_KEPT},
+    time::Timestamp,
+    wire,
+};
 use rusqlite::{Connection, ErrorCode};
 use serde::{Deserialize, Serialize};
 use tracing::warn;
@@ -25,6 +31,11 @@ use crate::{
 };
 
 pub(super) const MARK: &str = "-damaged";
+/// The database that a repair has replaced, and the file that says when it is deleted.
+const ASIDE: &str = "-before-repair";
+const ASIDE_EXPIRES: &str = "-before-repair-expires";
+/// As long as a daily backup is kept.
+const ASIDE_KEPT_MS: u64 = HUB_BACKUPS_KEPT as u64 * HUB_BACKUP_EVERY_MS;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub(super) enum Damage {
@@ -90,12 +101,7 @@ impl Tap {
         }
         self.check_log(frames)?;
         // The file alone is malformed after a kill during a checkpoint, and the log may replace a damaged page.
-        let is_whole_with_log = || match self.is_whole_with_log() {
-            // A full disk interrupts checkpoints, and must not prevent the backup that saves the hub.
-            Err(error) if error.kind() == io::ErrorKind::StorageFull && known.is_none() => Ok(true),
-            checked => checked,
-        };
-        let is_sound = has_header && (is_whole(path)? || frames > 0 && is_whole_with_log()?);
+        let is_sound = has_header && (is_whole(path)? || frames > 0 && self.is_whole_with_log()?);
         self.require_unchanged(stamp)?;
         match (is_sound, known) {
             (false, _) => Err(Damage::Pages(stamp).record(path)),
@@ -120,7 +126,12 @@ impl Tap {
 
     /// Checks a copy, since only the connection that has locked a database can read it with its log.
     fn is_whole_with_log(&self) -> io::Result<bool> {
-        let dir = beside(&self.path, "-check");
+        let bytes = fs::metadata(&self.path)?.len() + fs::metadata(beside(&self.path, "-wal"))?.len();
+        // A full disk interrupts checkpoints, and must not prevent the backup that saves the hub.
+        let is_tight = system::disk_space(&self.path).is_some_and(|(free, _)| free / 2 < bytes);
+        let memory = is_tight.then(system::memory_dir).transpose()?;
+        let dir =
+            memory.as_ref().map_or_else(|| beside(&self.path, "-check"), |dir| dir.path().join("check"));
         let copy = dir.join("copy.db");
         let check = || {
             system::create_private_dir(&dir)?;
@@ -159,10 +170,15 @@ pub(super) fn find_in_closed(hub: &Home) -> io::Result<Vec<Home>> {
 
 /// Replaces a database by `good`. Returns where the damaged one is kept.
 pub(super) fn replace(database: &Path, good: &Path) -> io::Result<PathBuf> {
-    let (aside, log) = (beside(database, "-before-repair"), beside(database, "-wal"));
+    let (aside, log) = (beside(database, ASIDE), beside(database, "-wal"));
     system::sync(good)?;
     // Each step leaves a database with its mark, so that a repair that was killed can be repeated.
     Damage::Log.record(database);
+    let expires = now().plus_ms(ASIDE_KEPT_MS).to_rfc3339_seconds();
+    fs::write(beside(database, ASIDE_EXPIRES), expires)?;
+    system::sync(&beside(database, ASIDE_EXPIRES))?;
+    // An earlier repair's log would otherwise get the later date.
+    remove_if_there(&beside(&aside, "-wal"))?;
     fs::copy(database, &aside)?;
     if log.exists() {
         fs::rename(log, beside(&aside, "-wal"))?;
@@ -170,6 +186,22 @@ pub(super) fn replace(database: &Path, good: &Path) -> io::Result<PathBuf> {
     fs::rename(good, database)?;
     system::sync(database.parent().unwrap_or(database))?;
     fs::remove_file(beside(database, MARK)).map(|()| aside)
+}
+
+/// Deletes the database that a repair has replaced once it has expired, since it holds data that may have been erased since.
+pub fn expire_damaged_copy(home: &Home, time: TrustedTime) {
+    let (aside, date) = (beside(&home.own(), ASIDE), beside(&home.own(), ASIDE_EXPIRES));
+    let Ok(expires) = fs::read_to_string(&date) else { return };
+    if expires.parse::<Timestamp>().ok().is_none_or(|at| time.has_reached(at))
+        && let Err(error) =
+            [&beside(&aside, "-wal"), &aside, &date].into_iter().try_for_each(|file| remove_if_there(file))
+    {
+        warn!(%error, file = %aside.display(), "a damaged store that has expired was not deleted");
+    }
+}
+
+fn remove_if_there(file: &Path) -> io::Result<()> {
+    fs::remove_file(file).or_else(|e| if e.kind() == io::ErrorKind::NotFound { Ok(()) } else { Err(e) })
 }
 
 /// Whether the file, without its log, is a well-formed database. It takes no lock.

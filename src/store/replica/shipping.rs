@@ -126,6 +126,8 @@ impl Replica {
         self.progress.send_modify(|progress| progress.busy_since = Some(began));
         let done = is_active.and_then(|_| {
             let cut = self.with_spool(|spool| spool.cut(self, false));
+            let lacks_room = cut.as_ref().is_err_and(|error| error.kind() == io::ErrorKind::StorageFull);
+            self.progress.send_modify(|progress| progress.lacks_room = lacks_room);
             self.ship(&mut connection).and(cut).map(drop)
         });
         self.progress.send_modify(|progress| {

@@ -18,7 +18,9 @@ use super::{
     Replica, at,
     damage::{self, Damage},
     entries::{BLOCK, Entry, Writer},
-    lock, wal,
+    lock,
+    reserve::Loan,
+    wal,
 };
 use crate::{home::Home, system};
 
@@ -128,6 +130,15 @@ impl Tap {
         self.replica.urgent.notify_one();
     }
 
+    /// The hub's reserve, if its disk is full.
+    pub fn borrow_room(&self) -> Option<Loan> {
+        self.replica.reserve.lend()
+    }
+
+    pub fn is_starved(&self) -> bool {
+        self.replica.is_starved()
+    }
+
     /// Journals the log and runs a checkpoint that restarts it. `None` if that has to wait.
     pub fn checkpoint<E>(
         &self,
@@ -143,6 +154,7 @@ impl Tap {
         if is_frozen {
             return None;
         }
+        let _room = self.borrow_room();
         let (mut spool, name) = (replica.loaded(&mut spool).ok(), name_in(&replica.root, &self.path));
         let is_journaled = spool.as_mut().is_some_and(|spool| {
             let stamp = self.stamp();

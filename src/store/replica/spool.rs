@@ -94,7 +94,7 @@ impl Spool {
 
     /// Discards what waits, and goes on after `position`. A base has to supply the files as they are now.
     pub fn begin(&mut self, replica: &Replica, position: Position) -> io::Result<()> {
-        let versions = replica.versions()?;
+        let (versions, _room) = (replica.versions()?, replica.reserve.lend());
         self.set_based(None)?;
         (self.shipped, self.waiting, self.frames) = Default::default();
         segments(&self.dir)?.into_keys().try_for_each(|old| fs::remove_file(self.path(old)))?;
@@ -168,7 +168,7 @@ impl Spool {
         let mut id = [0; 8];
         system::random::fill(&mut id).map_err(invalid)?;
         let position = Position { number: previous.number + 1, id: u64::from_be_bytes(id) | 1 };
-        let partial = self.dir.join(PARTIAL);
+        let (partial, _room) = (self.dir.join(PARTIAL), replica.reserve.lend());
         let write = || {
             let mut file = system::private_file().truncate(true).open(&partial)?;
             self.target.key.seal(&mut file, &mut |to| {

@@ -25,6 +25,7 @@ fn whatever_is_checked_has_words_in_every_language() {
         "time",
         "network",
         "hub-replica",
+        "hub-reserve",
         "hub-stores",
         "workspaces",
         "alerts",

@@ -3,8 +3,13 @@
 use std::{env, fs, io, path::Path, process::Command};
 
 use knackmesh::{
+    home::Home,
     network::{self, Event, Network, NetworkConfig},
     node::now,
+};
+use knackmesh_node::{
+    store::{Store, replica::Replica},
+    system::{disk_space, set_aside},
 };
 use knackmesh_protocol::{
     extension,
@@ -13,6 +18,7 @@ use knackmesh_protocol::{
         sealed::{Body, Sealed},
         series::Tombstones,
         signing::Plan,
+        storage::Storage,
     },
     id::NodeId,
     inquiry::{Inquiry, Nonce, Undertaking},
@@ -336,10 +342,52 @@ fn a_full_hub_is_backed_up_to_another_disk_and_uses_the_room_of_fetched_messages
     };
     leave_free(8_000_000);
     assert_eq!(caller.drain().len(), usize::from(refused - 1));
-    // A backup empties the write-ahead log. Then less than the hub's reserve, a twentieth of the disk, is left.
+    // Less is left than the twentieth of the disk that the hub keeps free, and perhaps than its next checkpoint needs.
     hub.json(&["backup", &copy.file("later"), "--passphrase-file", &phrase]);
     leave_free(900_000);
     until("the hub takes messages again", || (put(refused) == Response::Done).then_some(()));
+}
+
+/// The store of a hub on a small disk, with 1.1 MB in its write-ahead log. Then the disk is filled, except for 500 kB.
+fn store_with_long_log(disk: &str, has_reserve: bool) -> (Home, Store) {
+    finish(Command::new("mount").args(["-t", "tmpfs", "-o", "size=24m", "tmpfs", disk])).ok();
+    let home = Home::find(Some(Path::new(disk).join("home"))).expect("a home");
+    home.init().expect("set up");
+    fs::write(home.dir().join("hub.toml"), "").expect("written");
+    let store = Store::open(&home).expect("a store");
+    store.flush_erased().expect("an empty log");
+    if has_reserve {
+        Replica::of(&home).hold_reserve();
+    }
+    let mut table = store.mailboxes();
+    table.put(b"sample", &vec![1; 1_100_000]).expect("put");
+    table.commit().expect("committed");
+    let (free, _) = disk_space(home.dir()).expect("a disk");
+    set_aside(&Path::new(disk).join("filler"), free - 500_000).expect("filled");
+    (home, store)
+}
+
+#[test]
+fn a_checkpoint_that_needs_more_room_than_is_free_empties_the_log() {
+    let Ok(disk) = env::var(DISK) else { return machine::rerun_with_own_mounts(DISK) };
+    let (home, store) = store_with_long_log(&disk, true);
+    store.flush_erased().expect("the reserve has room for the checkpoint");
+    assert_eq!(fs::metadata(home.dir().join("own.db-wal")).expect("a log").len(), 0);
+    let (free, _) = Replica::of(&home).hold_reserve().expect("a disk");
+    assert!((400_000..600_000).contains(&free), "the reserve is whole again: {free}");
+}
+
+#[test]
+fn a_store_whose_checkpoint_the_full_disk_has_interrupted_is_still_checked() {
+    let Ok(disk) = env::var(DISK) else { return machine::rerun_with_own_mounts(DISK) };
+    let (home, store) = store_with_long_log(&disk, false);
+    store.flush_erased().expect_err("the file cannot grow");
+    Replica::of(&home).check_all_stores().expect("it is whole with its log");
+    let mut file = fs::File::options().write(true).open(home.own()).expect("opened");
+    io::Seek::seek(&mut file, io::SeekFrom::Start(20 * 4096)).expect("a page");
+    io::Write::write_all(&mut file, &[0; 4096]).expect("written");
+    let error = Replica::of(&home).check_all_stores().expect_err("a page is damaged");
+    assert!(error.to_string().ends_with("own.db is damaged"), "{error}");
 }
 
 #[test]

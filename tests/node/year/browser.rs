@@ -73,7 +73,7 @@ pub struct Browser {
     cookies: BTreeMap<String, String>,
     app: Option<Phone>,
     sync_at: Timestamp,
-    expects_refusal: bool,
+    expected_status: Option<u16>,
     picture: &'static [u8],
 }
 
@@ -88,7 +88,7 @@ impl Browser {
             cookies: BTreeMap::new(),
             app: None,
             sync_at: now(),
-            expects_refusal: false,
+            expected_status: None,
             picture: &[],
         };
         browser.go(link);
@@ -265,7 +265,11 @@ impl Browser {
 
     /// The next form must come back with a fault.
     pub fn expect_refusal(&mut self) -> &mut Self {
-        self.expects_refusal = true;
+        self.expect_status(422)
+    }
+
+    pub fn expect_status(&mut self, status: u16) -> &mut Self {
+        self.expected_status = Some(status);
         self
     }
 
@@ -384,7 +388,7 @@ impl Browser {
         (self.url, self.page) = (url, parse(response.body()));
         let status = response.status();
         let is_expected =
-            if std::mem::take(&mut self.expects_refusal) { status == 422 } else { status.is_success() };
+            self.expected_status.take().map_or(status.is_success(), |expected| status == expected);
         assert!(is_expected, "{status} at {}: {}", self.url, self.text());
         let has_news = self.app.is_some() && self.page.iter().any(|one| one.get("data-news").is_some());
         if has_news && self.sync_at <= now() {

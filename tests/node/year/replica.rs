@@ -1,5 +1,7 @@
 //! The hub's replica: restores with workspaces and phones, a lost tail, erasure, an outage and a second copy.
 
+mod full_disk;
+
 use std::{collections::BTreeSet, path::Path};
 
 use knackmesh::{Client, client::issuer::Certificate};
@@ -344,12 +346,21 @@ fn a_damaged_workspace_is_emailed_and_repaired_alone() {
 
     guild.stop();
     guild.hub.json(&["hub", "replica", "--repair"]);
+    let aside = database.with_extension("db-before-repair");
     guild.hub.up(&[]);
     world::sleep(5 * MINUTE);
     assert_eq!(check(&guild.hub, "hub-stores")["state"], "good");
     guild.revoke(&award);
     Browser::open(&award.link).sees("Revoked");
+    world::advance(13);
+    assert!(aside.exists());
+    world::advance(2);
+    assert!(!aside.exists(), "no erasure reaches it, so it lasts no longer than a backup");
 
+    for _ in 0..2 {
+        guild.award(1);
+        world::sleep(MINUTE);
+    }
     fs::remove_file(files(&journal(&guild.hub), ".seg").pop_first().expect("a segment")).expect("removed");
     let row = check(&guild.hub, "hub-replica");
     assert!(row["state"] == "wrong" && text(&row["found"]).contains("would not restore"), "{row}");

@@ -28,6 +28,7 @@ const DISK: &str = "disk";
 const STORAGE: &str = "backup storage";
 const SECOND_COPY: &str = "second copy";
 const DAMAGE: &str = "hub-stores";
+const RESERVE: &str = "hub-reserve";
 const MAIL: &str = "mail";
 /// What fails because the disk is full.
 const NEEDS_DISK: [&str; 3] = [STORAGE, "workspaces", "index"];
@@ -105,7 +106,9 @@ impl Incidents {
                 (one.is_failing, one.since) = (fails(cause), now);
             }
             let (delay_ms, list) = match (one.is_failing, cause.as_str()) {
-                (true, DISK | STORAGE | SECOND_COPY | DAMAGE) => (BEGINS_SOON_AFTER_MS, &mut changes.begun),
+                (true, DISK | STORAGE | SECOND_COPY | DAMAGE | RESERVE) => {
+                    (BEGINS_SOON_AFTER_MS, &mut changes.begun)
+                }
                 (true, _) => (BEGINS_AFTER_MS, &mut changes.begun),
                 (false, _) => (ENDS_AFTER_MS, &mut changes.ended),
             };
@@ -213,6 +216,8 @@ mod tests {
         assert_eq!(mails(&[("https", 2), ("", 5), ("https", 2), ("", 40), ("https", 2)]), [0, 49]);
         assert_eq!(mails(&[("https", 5), ("https hub-log", 5)]), [0, 5]);
         assert_eq!(mails(&[("hub-disk", 5), ("disk hub-replica workspaces", 5), ("hub-backup", 10)]), [0]);
+        assert_eq!(mails(&[("disk", 5), ("disk hub-replica hub-reserve", 5)]), [0, 5]);
+        assert_eq!(mails(&[("disk hub-reserve", 5)]), [0]);
         assert_eq!(mails(&[("disk workspaces", 5), ("workspaces", 60)]), [0, 35]);
         assert_eq!(mails(&[("hub-replica", 2), ("", 5), ("hub-replica", 90)]), [0, 37]);
         assert_eq!(mails(&[("hub-replica", 2), ("", 1), ("hub-replica", 90)]), [0], "a restart");

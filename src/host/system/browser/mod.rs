@@ -85,6 +85,10 @@ pub fn disk_space(_path: &Path) -> Option<(u64, u64)> {
     None
 }
 
+pub fn set_aside(_path: &Path, _bytes: u64) -> io::Result<u64> {
+    unsupported()
+}
+
 pub fn raise_descriptor_limit(_wanted: &[u64]) -> Option<u64> {
     None
 }

@@ -32,6 +32,9 @@ pub struct ReplicaStatus {
     pub is_overtaken: bool,
     /// The last backup was not written, or the journal cannot go on without a new one.
     pub needs_backup: bool,
+    /// The hub's own disk has no room for the journal.
+    #[serde(default)]
+    pub lacks_room: bool,
 }
 
 /// How the log of endings stands.

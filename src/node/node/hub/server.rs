@@ -44,7 +44,7 @@ use crate::{
     network,
     node::{Node, NodeError, methods::Sender},
     service::OpenHome,
-    store::{Mailboxes, Store},
+    store::{Mailboxes, Store, replica::Replica},
     system,
 };
 
@@ -194,7 +194,7 @@ impl Server {
             let reserve = HUB_DISK_RESERVE_BYTES.min(total / 20);
             free < reserve && (free < reserve / 4 || free + own.store.reusable_bytes() < reserve)
         };
-        let is_low = system::disk_space(own.home.dir()).is_some_and(is_low);
+        let is_low = !system::is_browser() && Replica::of(&own.home).hold_reserve().is_some_and(is_low);
         // An idle hub would report the error until its next write.
         if std::mem::replace(&mut self.hub.settings_mut().is_disk_low, is_low) && !is_low {
             self.disk_error = None;
@@ -263,9 +263,13 @@ impl Server {
         let needs_no_disk = |outcome: &Outcome| {
             matches!(outcome.next, Next::Respond(Response::Messages { .. } | Response::Withdrawn(_)))
         };
-        let decision = self.decide(store, |hub, table| match is_hosted {
-            true => hub.handle_hosted(table, now(), from, bytes),
-            false => hub.handle(table, now(), from, bytes),
+        let decision = self.decide(store, |hub, table| {
+            // On a full disk the rules themselves deny what needs lasting room.
+            table.draw_on_reserve();
+            match is_hosted {
+                true => hub.handle_hosted(table, now(), from, bytes),
+                false => hub.handle(table, now(), from, bytes),
+            }
         });
         let outcome = match decision {
             Ok(Decision { value, saved }) => (saved.is_ok() || needs_no_disk(&value)).then_some(value),

@@ -231,8 +231,12 @@ impl OpenHome {
         let Some(settings) = HubSettings::load(&self.home)?.and_then(|hub| hub.backup) else {
             return Ok(None);
         };
-        let progress = Replica::of(&self.home).progress();
+        let replica = Replica::of(&self.home);
+        let (progress, is_starved) = (replica.progress(), replica.is_starved());
+        // A change that is larger than the reserve reaches the replica in a backup, which needs no room.
+        let is_too_large = progress.lacks_room && !is_starved;
         Ok(Some(ReplicaStatus {
+            lacks_room: progress.lacks_room || is_starved,
             destination: settings.destination().to_string(),
             backed_up: progress.based,
             replicated: progress.replicated,
@@ -242,7 +246,10 @@ impl OpenHome {
             backup_failure: progress.backup_failure,
             has_second_copy: progress.has_second_copy,
             is_overtaken: progress.is_overtaken,
-            needs_backup: progress.based.is_none() || progress.is_broken || progress.is_backup_owed,
+            needs_backup: progress.based.is_none()
+                || progress.is_broken
+                || progress.is_backup_owed
+                || is_too_large,
         }))
     }
 

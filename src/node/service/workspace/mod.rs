@@ -86,6 +86,8 @@ impl OpenHome {
         if changes_access(&before, &team) {
             self.store.expedite();
         }
+        // A sign-in changes it, and so does an e-mail about what waits.
+        self.store.draw_on_reserve();
         team.revision += 1;
         self.store.put(TEAM, &team)?;
         Ok(true)
@@ -96,6 +98,7 @@ impl OpenHome {
         if activity.action == "tokens" {
             self.store.expedite();
         }
+        self.store.draw_on_reserve();
         let oldest = self.trusted_time()?.get().minus_ms(WORKSPACE_ACTIVITY_TTL_MS);
         self.store.remove_between(ACTIVITY, "", &activity_row(oldest))?;
         self.store.put(
@@ -133,6 +136,7 @@ impl OpenHome {
         if row.is_none() {
             self.store.expedite();
         }
+        self.store.draw_on_reserve();
         let name = SESSIONS.at(digest);
         Ok(row.map_or_else(|| self.store.remove(&name), |row| self.store.put(&name, row))?)
     }
