@@ -400,6 +400,7 @@ impl Database {
     pub fn clear_all_slack(&self) -> Result<(), StoreError> {
         self.checkpoint()?;
         let _connection = self.connection();
+        self.tap().map_or(Ok(()), Tap::discard_sums).map_err(|e| StoreError::of_file(&self.path, &e))?;
         let cleared = self.writable_file().map_or(Ok(()), |file| slack::clear_in(file, 0..));
         cleared.map_err(|e| StoreError::of_file(&self.path, &e))
     }

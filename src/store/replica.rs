@@ -17,6 +17,7 @@ mod reserve;
 mod shipping;
 mod sources;
 mod spool;
+mod sums;
 #[cfg(test)]
 mod tests;
 pub(super) mod wal;

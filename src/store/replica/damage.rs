@@ -101,7 +101,9 @@ impl Tap {
         }
         self.check_log(frames)?;
         // The file alone is malformed after a kill during a checkpoint, and the log may replace a damaged page.
-        let is_sound = has_header && (is_whole(path)? || frames > 0 && self.is_whole_with_log()?);
+        let is_sound = has_header
+            && (is_whole(path)? || frames > 0 && self.is_whole_with_log()?)
+            && self.matches_sums(stamp)?;
         self.require_unchanged(stamp)?;
         match (is_sound, known) {
             (false, _) => Err(Damage::Pages(stamp).record(path)),
@@ -200,7 +202,7 @@ pub fn expire_damaged_copy(home: &Home, time: TrustedTime) {
     }
 }
 
-fn remove_if_there(file: &Path) -> io::Result<()> {
+pub(super) fn remove_if_there(file: &Path) -> io::Result<()> {
     fs::remove_file(file).or_else(|e| if e.kind() == io::ErrorKind::NotFound { Ok(()) } else { Err(e) })
 }
 

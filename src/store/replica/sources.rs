@@ -170,7 +170,7 @@ impl Tap {
         {
             debug!(%error, "a checkpoint copies a log that failed its check");
         }
-        let done = run();
+        let done = self.keeping_sums(run);
         self.set_frames(if done.is_ok() { Some(0) } else { wal::committed_frames(&self.path).ok() });
         if let Some(spool) = spool {
             spool.restamp(name, if is_journaled { self.stamp() } else { Stamp::default() });
@@ -192,8 +192,12 @@ impl Tap {
 
     /// Whether it begins as a database does. One that was emptied would pass SQLite's check.
     pub(super) fn has_header(&self) -> io::Result<bool> {
-        let head = read_block(&self.path, &self.source(|source| source.file.clone()), 0)?;
-        Ok(head.starts_with(b"SQLite format 3\0"))
+        Ok(self.read(0, 16)? == b"SQLite format 3\0")
+    }
+
+    /// Reads from the file without its log.
+    pub(super) fn read(&self, offset: u64, length: usize) -> io::Result<Vec<u8>> {
+        read_part(&self.path, &self.source(|source| source.file.clone()), offset, length)
     }
 
     /// Copies the file without its log.
@@ -343,11 +347,15 @@ impl Replica {
 }
 
 fn read_block(path: &Path, shared: &Mutex<Option<File>>, offset: u64) -> io::Result<Vec<u8>> {
-    let (mut slot, mut block) = (lock(shared), Vec::with_capacity(BLOCK));
+    read_part(path, shared, offset, BLOCK)
+}
+
+fn read_part(path: &Path, shared: &Mutex<Option<File>>, offset: u64, length: usize) -> io::Result<Vec<u8>> {
+    let (mut slot, mut block) = (lock(shared), Vec::with_capacity(length));
     let file = slot.take().map_or_else(|| File::open(path), Ok).map_err(at(path))?;
     let file = slot.insert(file);
     file.seek(SeekFrom::Start(offset))
-        .and_then(|_| file.take(BLOCK as u64).read_to_end(&mut block))
+        .and_then(|_| file.take(length as u64).read_to_end(&mut block))
         .map_err(at(path))?;
     Ok(block)
 }

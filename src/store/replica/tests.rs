@@ -473,6 +473,40 @@ fn a_changed_frame_is_reported_until_the_store_is_repaired() {
 }
 
 #[test]
+fn changed_letters_in_a_stored_value_are_reported_and_never_restored() {
+    for home in 0..2 {
+        let folder = TempDir::new().unwrap();
+        let hub = Hub::new(folder.path());
+        // A later checkpoint adds this page to the sums of the first backup.
+        sql(
+            &hub.stores[home],
+            "replace into sample values (0, cast(zeroblob(9000) || 'sample of a CV' as blob))",
+        );
+        hub.stores[home].flush_erased().unwrap();
+        hub.replica.replicate(true).unwrap();
+        let (expected, database) = (hub.contents(), homes(hub.dir())[home].own());
+        alter(&database, true, |bytes| {
+            let at = bytes.windows(14).position(|text| text == b"sample of a CV").unwrap();
+            bytes[at] = b'S';
+        });
+        let error = hub.back_up(Occasion::Restart).unwrap_err();
+        assert_eq!(error.to_string(), format!("{} is damaged", database.display()));
+        assert_eq!(restore(folder.path()).unwrap().contents(), expected);
+    }
+}
+
+#[test]
+fn sums_that_a_power_cut_has_torn_are_no_damage() {
+    let folder = TempDir::new().unwrap();
+    let hub = Hub::new(folder.path());
+    hub.stores[1].flush_erased().unwrap();
+    alter(&beside(&homes(hub.dir())[1].own(), "-sums"), true, |sums| sums[40] ^= 1);
+    hub.write(1, 0, 10);
+    hub.stores[1].flush_erased().unwrap();
+    hub.back_up(Occasion::Due).unwrap();
+}
+
+#[test]
 fn a_page_that_the_log_replaces_is_no_damage() {
     let folder = TempDir::new().unwrap();
     let hub = Hub::new(folder.path());
