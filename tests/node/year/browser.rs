@@ -398,12 +398,23 @@ impl Browser {
         self
     }
 
+    /// The status and the body of a request that accepts only HTML.
+    pub fn get_as_html(&self, link: &str) -> (u16, String) {
+        let request =
+            Request::get(link).header(header::COOKIE, self.cookie_line()).header(header::ACCEPT, "text/html");
+        let response = world::request(request.body(Vec::new()).expect("a request"));
+        (response.status().as_u16(), String::from_utf8_lossy(response.body()).into_owned())
+    }
+
+    fn cookie_line(&self) -> String {
+        Vec::from_iter(self.cookies.iter().map(|(name, value)| format!("{name}={value}"))).join("; ")
+    }
+
     fn send(&mut self, url: &Url, body: Option<(&str, String)>) -> Response<Vec<u8>> {
         let from = if self.app.is_some() { Position::BeforePath } else { Position::BeforeScheme };
-        let cookies =
-            Vec::from_iter(self.cookies.iter().map(|(name, value)| format!("{name}={value}"))).join("; ");
-        let request =
-            Request::builder().uri(&url[from..Position::AfterQuery]).header(header::COOKIE, cookies);
+        let request = Request::builder()
+            .uri(&url[from..Position::AfterQuery])
+            .header(header::COOKIE, self.cookie_line());
         let request = request
             .header(header::ORIGIN, url.origin().ascii_serialization())
             .header(header::ACCEPT_LANGUAGE, "en-GB");

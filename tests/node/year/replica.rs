@@ -1,5 +1,6 @@
 //! The hub's replica: restores with workspaces and phones, a lost tail, erasure, an outage and a second copy.
 
+mod damage;
 mod full_disk;
 
 use std::{collections::BTreeSet, path::Path};
@@ -313,22 +314,10 @@ fn a_backup_that_cannot_read_a_workspace_fails_and_deletes_no_earlier_one() {
 #[virtual_time]
 fn a_damaged_workspace_is_emailed_and_repaired_alone() {
     let (mut guild, mut console) = Association::found();
-    guild.open_workspace(&mut console, COLLEGE, TEACHER, true);
+    let school = guild.open_workspace(&mut console, COLLEGE, TEACHER, true);
     let (award, database) = (guild.award(0), guild.home_of(COLLEGE).join("own.db"));
     guild.stop();
-    let root = "select rootpage from sqlite_schema where name = 'pickups'";
-    let page: u32 = rusqlite::Connection::open(&database)
-        .and_then(|c| c.query_row(root, [], |row| row.get(0)))
-        .expect("a table");
-    let modified = fs::metadata(&database).and_then(|file| file.modified()).expect("a time");
-    let mut bytes = fs::read(&database).expect("read");
-    bytes[(page as usize - 1) * 4096..][..4096].fill(0);
-    fs::write(&database, bytes).expect("written");
-    fs::File::options()
-        .write(true)
-        .open(&database)
-        .and_then(|file| file.set_modified(modified))
-        .expect("as a disk leaves it");
+    damage::zero_root_page(&database, "pickups");
     // This one is rebuilt.
     fs::write(guild.hub.home().join("network/items.db"), "no database".repeat(1000)).expect("written");
     let before = guild.mail.sent().len();
@@ -337,6 +326,8 @@ fn a_damaged_workspace_is_emailed_and_repaired_alone() {
 
     assert_eq!(check(&guild.hub, "hub-stores")["state"], "wrong");
     assert_eq!(check(&guild.hub, "store")["state"], "good");
+    let (status, answer) = school.get_as_html(&format!("{WORK}/api/v1/pickups"));
+    assert!(status == 503 && answer.contains("own.db is damaged"), "{status}: {answer}");
     let told = Vec::from_iter(guild.mail.sent().into_iter().skip(before).filter(|mail| mail.to == OFFICE));
     let says = |part: &str| told.iter().any(|mail| mail.text.contains(part));
     assert!(
