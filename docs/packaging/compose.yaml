@@ -22,8 +22,12 @@ services:
       - "443:443"
       - "4001:4001"
       - "4001:4001/udp"
+    environment:
+      KNACK_KEY_DIR: /keys
     volumes:
       - data:/data
+      # The server key, which opens the secrets in `data`. Never copy the two together.
+      - keys:/keys
       # For `--backup-to /backup`: a folder on another disk that belongs to user 65532.
       # - /mnt/backup:/backup
     sysctls:
@@ -36,3 +40,4 @@ services:
 
 volumes:
   data:
+  keys:
