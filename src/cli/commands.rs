@@ -110,6 +110,8 @@ commands! {
                 "status" = "hub-status" (hub::operator::Status, async home),
                 "statistics" = "hub-statistics" (hub::statistics::Args, async home),
                 "replica" = "hub-replica" (hub::replica::Args, async home),
+                "recovery-secret" (hub::recovery::Secret, sync home),
+                "unlock" (hub::recovery::Unlock, sync home),
                 "console" = "hub-console" (hub::site::Console, async home),
                 "organisation" = "hub-organisation" (hub::moderation::Organisation, async home),
                 "replace-key" = "hub-replace-key" (hub::keys::Args, async home),

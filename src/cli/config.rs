@@ -75,6 +75,9 @@ impl Args {
                 Some(file.path)
             }
         };
+        if changed == Some(HubSettings::path(home)) && HubSettings::path(home).exists() {
+            home.seal_hub_settings()?;
+        }
         let shown = Shown {
             config: home.config()?,
             budget: home.budget_settings()?,

@@ -21,6 +21,7 @@ mod outside;
 pub(super) mod pacing;
 mod phone;
 mod postings;
+mod recovery;
 mod relocation;
 pub(crate) mod requests;
 mod search;

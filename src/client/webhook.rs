@@ -20,7 +20,7 @@ use crate::{
     backoff::Backoff,
     clock::now,
     fetch::{FetchConfig, FetchError, Fetcher},
-    home::{Config, Home, HomeError, write_new},
+    home::{Config, Home, HomeError},
     socket::Handle,
 };
 
@@ -36,13 +36,13 @@ const LOG_DEBOUNCE: Duration = Duration::from_secs(1);
 /// When it cannot be read or written.
 pub fn secret(home: &Home) -> Result<String, HomeError> {
     let file: PathBuf = home.dir().join("webhook.key");
-    match std::fs::read_to_string(&file) {
+    match home.read_secret_text(&file) {
         Ok(text) => Ok(text.trim().to_owned()),
         Err(e) if e.kind() == std::io::ErrorKind::NotFound => {
             let mut key = [0; 32];
             crate::system::random::fill(&mut key).map_err(HomeError::Random)?;
             let text = format!("{PREFIX}{}", BASE64_STANDARD.encode(key));
-            write_new(&file, text.as_bytes())?;
+            home.write_secret(&file, text.as_bytes())?;
             Ok(text)
         }
         Err(e) => Err(HomeError::Io(file, e)),

@@ -67,21 +67,23 @@ pub fn seal_with(
     encrypt(write, sealed, &passphrase, work_factor(&passphrase))
 }
 
-/// The same with a new passphrase of 256 random bits, which is returned.
-#[doc(hidden)]
-pub fn seal_with_random_passphrase(
-    write: impl FnOnce(&mut dyn Write) -> io::Result<()>,
-    sealed: &mut File,
-) -> Result<String, BackupError> {
-    let mut secret = [0; 32];
-    crate::system::random::fill(&mut secret).map_err(|e| io::Error::other(e.to_string()))?;
-    let passphrase = knackmesh_protocol::wire::hex(&secret);
-    encrypt(write, sealed, &passphrase, UNSTRETCHED)?;
-    Ok(passphrase)
+/// A small secret, encrypted with a passphrase.
+pub(crate) fn wrap(secret: &[u8], passphrase: &str) -> Result<Vec<u8>, BackupError> {
+    let (passphrase, mut wrapped) = (normalised(passphrase), Vec::new());
+    encrypt(|to| to.write_all(secret), &mut wrapped, &passphrase, work_factor(&passphrase))?;
+    Ok(wrapped)
+}
+
+/// 128 random bits as twelve words.
+pub(crate) fn new_recovery_secret() -> Result<String, getrandom::Error> {
+    let mut entropy = [0; 16];
+    crate::system::random::fill(&mut entropy)?;
+    Ok(Mnemonic::from_entropy(&entropy).map(|words| words.to_string()).unwrap_or_default())
 }
 
 fn work_factor(passphrase: &str) -> u8 {
-    if passphrase == TEST_PASSPHRASE { UNSTRETCHED } else { BACKUP_WORK_FACTOR }
+    let is_recovery_secret = Mnemonic::parse_normalized(passphrase).is_ok();
+    if is_recovery_secret || passphrase == TEST_PASSPHRASE { UNSTRETCHED } else { BACKUP_WORK_FACTOR }
 }
 
 fn encrypt(
@@ -255,7 +257,10 @@ mod tests {
     }
 
     #[test]
-    fn only_the_exact_test_passphrase_is_not_stretched() {
+    fn only_a_recovery_secret_and_the_exact_test_passphrase_are_not_stretched() {
+        let secret = new_recovery_secret().unwrap();
+        assert_eq!((secret.split(' ').count(), work_factor(&secret)), (12, 1));
+        assert_eq!(work_factor(secret.split_once(' ').unwrap().1), 18);
         assert_eq!(work_factor(TEST_PASSPHRASE), 1);
         for other in
             ["insecure passphrase", "insecure passphrase for tests 2", "Insecure passphrase for tests"]

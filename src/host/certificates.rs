@@ -1,7 +1,7 @@
 //! TLS certificates of a public server: PEM files, and the account and certificate that ACME keeps in the home.
 
 use std::{
-    fs::{self, File},
+    fs::File,
     io::{self, Read},
     path::{Path, PathBuf},
     sync::Arc,
@@ -16,7 +16,7 @@ use rustls::{
     sign::CertifiedKey,
 };
 
-use crate::home::{ACME_ACCOUNT, ACME_CERTIFICATE, Home, private_dir, write_new};
+use crate::home::{ACME_ACCOUNT, ACME_CERTIFICATE, Home, private_dir};
 
 /// Larger than any chain or bundle of authorities.
 const PEM_BYTES_MAX: u64 = 4 * 1024 * 1024;
@@ -169,7 +169,7 @@ impl AcmeFiles {
     }
 
     fn read(&self, name: &str) -> io::Result<Option<Vec<u8>>> {
-        match fs::read(self.home.dir().join(name)) {
+        match self.home.read_secret(&self.home.dir().join(name)) {
             Err(e) if e.kind() == io::ErrorKind::NotFound => Ok(None),
             read => read.map(Some),
         }
@@ -178,6 +178,6 @@ impl AcmeFiles {
     fn write(&self, name: &str, bytes: &[u8]) -> io::Result<()> {
         let file = self.home.dir().join(name);
         let folder = file.parent().unwrap_or(self.home.dir());
-        private_dir(folder).and_then(|()| write_new(&file, bytes)).map_err(io::Error::other)
+        private_dir(folder).and_then(|()| self.home.write_secret(&file, bytes)).map_err(io::Error::other)
     }
 }

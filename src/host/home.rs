@@ -11,6 +11,8 @@
 //! journal/      a hub's commits on their way to its replica
 //! control.sock  the running node's socket, open to the owner only; on Windows the name and secret of its pipe
 //! ```
+//!
+//! A hub seals its keys and other secrets with a server key, which is outside the folder.
 
 mod config;
 mod durable_files;
@@ -19,6 +21,10 @@ mod generations;
 mod hosted;
 mod passes;
 mod profiles;
+mod recovery;
+mod sealed_settings;
+mod secrets;
+mod server_key;
 mod snapshot;
 
 use std::{
@@ -38,6 +44,12 @@ pub use self::config::{
 use self::config::{ConfigFile, first_settings};
 pub use self::passes::{Signers, change_passes};
 pub use self::profiles::{MAIN_PROFILE, PROFILES, ProfileFile};
+#[doc(hidden)]
+pub use self::{
+    recovery::RecoverySecret,
+    secrets::is_secret,
+    server_key::{KEY_CREDENTIAL, KEY_DIR_VARIABLE},
+};
 pub use crate::fetch::LedgerSettings;
 use crate::system;
 
@@ -70,7 +82,8 @@ pub const RESERVE: &str = "reserve";
 #[doc(hidden)]
 pub const LICENCE_DOCUMENTS_KEY: &str = "licence-documents.key";
 /// What a backup holds besides the keys, where a home has it.
-const OPTIONAL_FILES: [&str; 10] = [
+const OPTIONAL_FILES: [&str; 11] = [
+    recovery::RECOVERY,
     generations::REPLACEMENTS,
     passes::PASSES,
     CONFIG,
@@ -170,7 +183,10 @@ impl HomeError {
             HomeError::Io(_, e) if e.kind() == io::ErrorKind::StorageFull => {
                 "free some space and try again".into()
             }
-            HomeError::Io(path, _) => format!("check that you own {} and may write there", path.display()),
+            HomeError::Io(path, e) => server_key::KeyError::of(e).map_or_else(
+                || format!("check that you own {} and may write there", path.display()),
+                server_key::KeyError::hint,
+            ),
             HomeError::Random(_) => "check that the system supports getrandom".into(),
         }
     }
@@ -270,7 +286,7 @@ impl Home {
                 let mut seed = [0; 32];
                 crate::system::random::fill(&mut seed).map_err(HomeError::Random)?;
                 let digits = knackmesh_protocol::wire::hex(&seed);
-                write_new(&path, digits.as_bytes())?;
+                self.write_secret(&path, digits.as_bytes())?;
                 made = true;
             }
         }
@@ -345,7 +361,7 @@ impl Home {
         let mut files = BTreeMap::new();
         for name in names.into_iter().chain(OPTIONAL_FILES.map(str::to_owned)) {
             let path = self.dir.join(&name);
-            match fs::read(&path) {
+            match self.read_secret(&path) {
                 Ok(bytes) => drop(files.insert(name, bytes)),
                 Err(e) if e.kind() == io::ErrorKind::NotFound => {}
                 Err(e) => return Err(HomeError::Io(path, e)),
@@ -366,8 +382,8 @@ impl Home {
         let keys = self.dir.join("keys");
         let names = KEYS.map(|name| format!("keys/{name}"));
         let is_other = |name: &String| {
-            let there = fs::read(self.dir.join(name)).ok();
-            there.is_some() && there.as_ref() != files.get(name)
+            let file = self.dir.join(name);
+            file.exists() && self.read_secret(&file).ok().as_ref() != files.get(name)
         };
         if names.iter().any(is_other) {
             let aside =
@@ -378,8 +394,13 @@ impl Home {
         private_dir(&keys)?;
         for name in names.iter().map(String::as_str).chain(OPTIONAL_FILES) {
             if let Some(bytes) = files.get(name) {
-                private_dir(self.dir.join(name).parent().unwrap_or(&self.dir))?;
-                write_new(&self.dir.join(name), bytes)?;
+                let file = self.dir.join(name);
+                private_dir(file.parent().unwrap_or(&self.dir))?;
+                if is_secret(Path::new(name)) {
+                    self.write_secret(&file, bytes)?;
+                } else {
+                    write_new(&file, bytes)?;
+                }
             }
         }
         Ok(())
@@ -405,7 +426,7 @@ impl Home {
         for dir in [&self.dir, &keys] {
             private_dir(dir)?;
         }
-        write_new(&keys.join("node"), knackmesh_protocol::wire::hex(&key.seed()).as_bytes())?;
+        self.write_secret(&keys.join("node"), knackmesh_protocol::wire::hex(&key.seed()).as_bytes())?;
         self.init().map(drop)
     }
 
@@ -423,7 +444,7 @@ impl Home {
         }
         let key = |name: &str| {
             let path = self.dir.join("keys").join(name);
-            let digits = match fs::read_to_string(&path) {
+            let digits = match self.read_secret_text(&path) {
                 Ok(digits) => digits,
                 Err(e) if e.kind() == io::ErrorKind::NotFound => {
                     return Err(match self.is_gone(&path) {
@@ -431,6 +452,7 @@ impl Home {
                         false => HomeError::Missing(self.dir.clone()),
                     });
                 }
+                Err(e) if e.kind() == io::ErrorKind::InvalidData => return Err(HomeError::KeyChanged(path)),
                 Err(e) => return Err(HomeError::Io(path, e)),
             };
             let id: knackmesh_protocol::id::Id = digits.trim().parse().map_err(|_| HomeError::Key(path))?;

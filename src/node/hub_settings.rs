@@ -2,7 +2,7 @@
 
 use std::{
     collections::{BTreeMap, BTreeSet},
-    fs, io,
+    io,
     net::{Ipv6Addr, SocketAddr},
     path::{Path, PathBuf},
 };
@@ -17,7 +17,7 @@ use serde::{Deserialize, Serialize, de::Error as _};
 
 use crate::{
     backup::{self, PASSPHRASE_CHARACTERS_MIN},
-    home::{Home, HomeError, write_new},
+    home::{Home, HomeError},
     mail::MailSettings,
     network::node_at,
     settings::{SettingError, SettingsFile},
@@ -174,7 +174,7 @@ pub struct BackupSettings {
     /// The absolute path of a folder on another disk, for the replica. It is empty if that is in a bucket.
     #[serde(default, skip_serializing_if = "is_unset")]
     pub folder: PathBuf,
-    /// What the backups are encrypted with.
+    /// What the backups are encrypted with: the hub's recovery secret.
     pub passphrase: String,
     #[serde(default, skip_serializing_if = "Option::is_none")]
     s3: Option<Bucket>,
@@ -312,7 +312,7 @@ impl HubSettings {
     /// When the file is damaged or cannot be read.
     pub fn load(home: &Home) -> Result<Option<Self>, HomeError> {
         let path = Self::path(home);
-        match fs::read_to_string(&path) {
+        match home.read_hub_settings() {
             Ok(text) => Self::parse(&text).map(Some).map_err(|e| HomeError::Config(path, e)),
             Err(e) if e.kind() == io::ErrorKind::NotFound => Ok(None),
             Err(e) => Err(HomeError::Io(path, e)),
@@ -326,7 +326,7 @@ impl HubSettings {
     pub fn save(&self, home: &Home) -> Result<(), SettingError> {
         self.check().map_err(SettingError::Refused)?;
         let text = toml::to_string(self).map_err(|e| SettingError::Refused(e.to_string()))?;
-        Ok(write_new(&Self::path(home), text.as_bytes())?)
+        Ok(home.write_hub_settings(&text)?)
     }
 
     /// The file, for changing one key.

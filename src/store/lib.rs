@@ -49,6 +49,7 @@ pub mod roll;
 #[cfg(test)]
 mod samples;
 mod saved_jobs;
+mod sealing;
 mod settings;
 pub mod shares;
 mod shortlist;

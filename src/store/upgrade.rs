@@ -5,7 +5,7 @@
 //! Afterwards the earlier release refuses the home, and the rest migrate when they are opened.
 
 use std::{
-    fs::{self, File},
+    fs,
     io::{self, Write},
     path::Path,
 };
@@ -98,10 +98,11 @@ fn back_up(hub: &Home, store: &Store) -> Result<(), StoreError> {
     Ok(())
 }
 
-/// Writes a backup in the format that the hub has, with its passphrase and its expiry.
+/// Writes a backup in the format that the hub has, encrypted with its recovery secret, and its expiry.
 fn write_backup(hub: &Home, store: &Store, folder: &Path) -> Result<(), StoreError> {
     let (made, scratch) = (now(), folder.join("parts"));
     trees::private(folder).and_then(|()| trees::private(&scratch))?;
+    let secret = hub.recovery().map_err(refused)?.secret;
     let (mut files, mut parts) = (hub.files().map_err(refused)?, Vec::new());
     for (number, home) in nested_homes(hub)?.iter().enumerate() {
         let name = home.dir().file_name().unwrap_or_default().to_string_lossy().into_owned();
@@ -119,24 +120,19 @@ fn write_backup(hub: &Home, store: &Store, folder: &Path) -> Result<(), StoreErr
     let create = |name: &str| system::private_file().open(folder.join(name));
     let mut sealed = create(SEALED).map_err(at(folder))?;
     // Only a snapshot holds workspaces, and only the releases that have workspaces read a snapshot.
-    let passphrase = if parts.is_empty() {
+    let written = if parts.is_empty() {
         let plain = scratch.join("hub");
         store.database.copy(&plain)?;
         add_files(&Database::unmigrated(&plain)?, &files, made, false)?;
-        backup::seal_with_random_passphrase(
-            |to| io::copy(&mut File::open(&plain)?, to).map(drop),
-            &mut sealed,
-        )
+        backup::seal(&plain, &mut sealed, secret)
     } else {
-        backup::seal_with_random_passphrase(|to| store.write_snapshot(files, made, &parts, to), &mut sealed)
+        backup::seal_with(|to| store.write_snapshot(files, made, &parts, to), &mut sealed, &secret)
     };
-    let passphrase = passphrase.map_err(|e| refused(format!("{}: {e}", folder.display())))?;
+    written.map_err(|e| refused(format!("{}: {e}", folder.display())))?;
     sealed.sync_all().and_then(|()| trees::remove_folder(&scratch)).map_err(at(folder))?;
-    for (name, line) in [("passphrase", passphrase), (EXPIRES, made.plus_ms(KEPT_MS).to_rfc3339_seconds())] {
-        let mut file = create(name).map_err(at(folder))?;
-        writeln!(file, "{line}").and_then(|()| file.sync_all()).map_err(at(folder))?;
-    }
-    Ok(())
+    let (mut file, expires) =
+        (create(EXPIRES).map_err(at(folder))?, made.plus_ms(KEPT_MS).to_rfc3339_seconds());
+    writeln!(file, "{expires}").and_then(|()| file.sync_all()).map_err(at(folder))
 }
 
 fn archive(home: &Home, to: &Path, made: Timestamp) -> Result<(), StoreError> {

@@ -9,7 +9,7 @@ import subprocess
 import unittest
 from pathlib import Path
 
-from harness import KNACK, PATIENCE_S, Case, Home, free_port
+from harness import KNACK, PATIENCE_S, Case, Home, free_port, until
 
 CONTACT = "office@guild.example"
 SUDO = '#!/bin/sh\nexec "$@"\n'
@@ -21,10 +21,13 @@ runs() { [ -n "$main" ] && grep -qs . "/proc/$main/cmdline"; }
 stop() { runs && kill "$main"; while runs; do sleep 0.1; done; }
 case $1 in
     show) if runs; then echo "$main"; else echo 0; fi ;;
-    daemon-reload) sed -n 's/^ExecStart=/exec /p' knackmesh-hub.service > loaded ;;
+    daemon-reload)
+        sed -n 's/^ExecStart=/exec /p' knackmesh-hub.service > loaded
+        mkdir -p credentials
+        cp "$(sed -n 's|^LoadCredential=server-key:/etc/systemd/system/||p' knackmesh-hub.service)" credentials/server-key ;;
     enable) touch enabled ;;
     stop) stop ;;
-    restart) stop; sh loaded > journal 2>&1 < /dev/null & echo $! > pid ;;
+    restart) stop; CREDENTIALS_DIRECTORY=$SYSTEM/credentials sh loaded > journal 2>&1 < /dev/null & echo $! > pid ;;
     *) exit 1 ;;
 esac
 """
@@ -95,6 +98,16 @@ class Service(Case):
             self.assertIn(line, variables.read_text())
         self.shell(f"HTTPS_PROXY= {self.line('')}")
         self.assertNotIn("HTTPS_PROXY", (self.hub.path / variables.name).read_text())
+
+    def test_the_service_starts_with_its_credential_alone(self) -> None:
+        self.shell(self.line("--service"))
+        [key] = self.hub.path.parent.glob(".knack-server-key-*")
+        self.assertEqual((self.system / key.name).stat().st_mode & 0o777, 0o600)
+        self.shell("systemctl stop")
+        key.unlink()
+        self.assertIn("server key was not found", self.hub.run("hub", "status", code=1).stderr)
+        self.shell("systemctl restart")
+        until("the hub is ready", lambda: "ready" in (self.system / "journal").read_text())
 
     def test_a_failed_start_is_reported_and_costs_no_secret(self) -> None:
         with socket.create_server(("127.0.0.1", self.port)):

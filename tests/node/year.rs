@@ -47,6 +47,7 @@ mod replica;
 mod revocation;
 mod roll;
 mod schools;
+mod secrets;
 mod sending;
 mod set_up;
 mod staff;

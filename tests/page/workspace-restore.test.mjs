@@ -38,7 +38,7 @@ before(async () => {
   mkdirSync(join(backup, ".."));
   guild = await setting.hub("--backup-to", join(backup, ".."));
   const settings = join(guild.folder, "hub.toml");
-  writeFileSync(settings, readFileSync(settings, "utf8").replace(guild.report.backup_passphrase, PHRASE));
+  writeFileSync(settings, readFileSync(settings, "utf8").replace(/^passphrase = .*/m, `passphrase = "${PHRASE}"`));
   await guild.up();
   nurses = [await setting.nurse(guild), await setting.nurse(guild)];
   marta = await founded(setting, guild, "Sample Hospital", "Marta");

@@ -10,7 +10,7 @@ use crate::{
         hub::site::{CertificateSource, LETS_ENCRYPT, SetUp, SetUpReport},
     },
     client,
-    client::hub::{Hubs, systemd::environment_file},
+    client::hub::{Hubs, systemd::private_files},
     home::Home,
     https::{HttpsOptions, MailOptions},
     hub_settings::{Audience, HubSettings},
@@ -103,12 +103,10 @@ impl Args {
             if let Some(invitation) = &report.invitation {
                 print_invitation(invitation, true, screen);
             }
-            if let Some(passphrase) = &report.backup_passphrase {
-                screen.say(&format!(
-                    "write the backups' passphrase down, since nothing else opens them: {passphrase}"
-                ));
+            if let Some(secret) = report.recovery_secret.as_ref().or(report.backup_passphrase.as_ref()) {
+                super::recovery::hand_over(&client.hub(), secret, screen);
             }
-            next_steps(&report, service_command.as_deref()).iter().for_each(|line| screen.say(line));
+            next_steps(home, &report, service_command.as_deref()).iter().for_each(|line| screen.say(line));
         });
         report.warnings.iter().for_each(|warning| screen.say(&format!("warning: {warning}")));
         let started = if starts_service { start(client.hub(), &report, screen).await } else { Ok(()) };
@@ -188,7 +186,7 @@ fn way_to_console(hub: Hubs<'_>, home: &Home, report: &SetUpReport, runs: bool) 
 }
 
 /// `service_command` is `None` if this set-up starts the service.
-fn next_steps(report: &SetUpReport, service_command: Option<&str>) -> Vec<String> {
+fn next_steps(home: &Home, report: &SetUpReport, service_command: Option<&str>) -> Vec<String> {
     let SetUpReport { url, listen, port, .. } = report;
     let mut lines = vec![match &report.certificate {
         CertificateSource::Acme { directory, .. } if directory == LETS_ENCRYPT => {
@@ -219,7 +217,7 @@ fn next_steps(report: &SetUpReport, service_command: Option<&str>) -> Vec<String
                 format!("  {command}"),
                 "that does the same as:".to_owned(),
             ]);
-            lines.extend(environment_file(&report.service_file).map(|file| install("600", &file)));
+            lines.extend(private_files(home, &report.service_file).iter().map(|file| install("600", file)));
             lines.extend([
                 install("644", &report.service_file),
                 "  sudo systemctl daemon-reload && sudo systemctl enable --now knackmesh-hub".to_owned(),

@@ -118,7 +118,7 @@ impl Hubs<'_> {
             }
         }
         let is_damaged = stores.state == State::Wrong;
-        checks.push(stores);
+        checks.extend([stores, super::recovery::secrets_check(home)]);
         // The damage may be why the other checks ended early.
         if is_damaged { Ok(()) } else { diagnosed }
     }

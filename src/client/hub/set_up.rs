@@ -35,9 +35,6 @@ const FIRST_INVITATION_USES: u32 = 500;
 /// How long the first invitation is valid.
 const FIRST_INVITATION_TIME: Duration = Duration::from_secs(30 * 86_400);
 
-/// Of the backups' passphrase, with 11 bits each.
-const PASSPHRASE_WORDS: usize = 7;
-
 #[knackmesh_macros::boxed]
 impl Hubs<'_> {
     /// Makes this home a hub with a web site, creating the home if need be. It contacts only a destination for backups, to
@@ -53,7 +50,7 @@ impl Hubs<'_> {
         let home = self.client.home()?;
         let origin = Origin::parse(&options.domain)?;
         let earlier = HubSettings::load(home)?;
-        let (hub, certificate, listen) = plan(options, &origin, earlier.as_ref())?;
+        let (mut hub, certificate, listen) = plan(options, &origin, earlier.as_ref())?;
         let earlier_port = if home.settings().exists() { fixed_port(&home.config()?.listen) } else { None };
         let port = options.port.or(earlier_port).unwrap_or(NODE_PORT);
         if port == 0 || port == listen.port() {
@@ -69,6 +66,8 @@ impl Hubs<'_> {
         home.init()?;
         let owner = service_user(home)?;
         self.check_ready(earlier.as_ref(), &hub).await?;
+        let recovery = home.recovery()?;
+        hub.backup.iter_mut().for_each(|backup| backup.passphrase.clone_from(&recovery.secret));
         self.serve(&hub).await?;
         let earlier_domain = earlier.as_ref().and_then(HubSettings::domain);
         configure_node(home, &origin, earlier_domain, port, earlier_port != Some(port))?;
@@ -108,6 +107,10 @@ impl Hubs<'_> {
         if let Some(earlier) = earlier.filter(|_| status.mailboxes > 0) {
             warnings.extend(effects_on_members(&earlier, &hub));
         }
+        if !home.is_sealed() {
+            let check = super::recovery::secrets_check(home);
+            warnings.push(format!("{}; {}", check.found, check.hint));
+        }
         if owner == 0 {
             warnings.push(
                 "the home belongs to root, so the service runs as root; a user of its own is safer"
@@ -124,6 +127,7 @@ impl Hubs<'_> {
             service_file: service_file.display().to_string(),
             invitation,
             backup_passphrase,
+            recovery_secret: (!recovery.is_confirmed).then_some(recovery.secret),
             console,
             trial_lacks: status.trial_lacks,
             needs_restart: status.running,
@@ -269,10 +273,8 @@ fn plan(
                 "create an access key for the bucket, and unset AWS_SESSION_TOKEN",
             ));
         }
-        let words = crate::backup::words(&knackmesh_protocol::key::SecretKey::from_seed(crate::random()?));
-        let new = || words.split(' ').take(PASSPHRASE_WORDS).collect::<Vec<_>>().join(" ");
-        let passphrase = hub.backup.take().map_or_else(new, |earlier| earlier.passphrase);
-        hub.backup = Some(BackupSettings::at(destination, passphrase));
+        // The passphrase is the recovery secret, which the home has once it exists.
+        hub.backup = Some(BackupSettings::at(destination, String::new()));
     }
     add_declined(&mut hub, &options.without)?;
 

@@ -9,7 +9,7 @@ use std::{
 
 use tokio::time::{sleep, timeout};
 
-pub use super::unit::environment_file;
+pub use super::unit::{environment_file, private_files};
 use super::{
     Hubs, SetUpReport,
     unit::{INSTALLED_IN, check_mail_command},
@@ -55,9 +55,9 @@ impl Hubs<'_> {
         self.client.release().await;
         // This process has just written the file.
         let is_root = system::owner(Path::new(&set_up.service_file)).is_ok_and(|user| user == 0);
-        let environment = environment_file(&set_up.service_file);
+        let private = private_files(self.client.home()?, &set_up.service_file);
         let mut steps = Vec::from_iter(
-            environment.as_deref().map(|file| vec!["install", "-m", "600", file, INSTALLED_IN]),
+            private.iter().map(|file| vec!["install", "-m", "600", file.as_str(), INSTALLED_IN]),
         );
         steps.extend([
             vec!["install", "-m", "644", set_up.service_file.as_str(), INSTALLED_IN],

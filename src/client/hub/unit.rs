@@ -7,7 +7,7 @@ use std::{
 
 use crate::{
     api::{Error, Exit},
-    home::{Home, HomeError, write_new},
+    home::{Home, HomeError, KEY_CREDENTIAL, KEY_DIR_VARIABLE, write_new},
     mail::MailSettings,
     system,
 };
@@ -18,7 +18,8 @@ const TEMPLATE: &str = include_str!("knackmesh-hub.service.in");
 pub(super) const INSTALLED_IN: &str = "/etc/systemd/system/";
 
 /// What a service takes from the shell that sets it up. Only mail programs need the last.
-const VARIABLES: [&str; 5] = ["HTTPS_PROXY", "NO_PROXY", "SSL_CERT_FILE", "SSL_CERT_DIR", "PATH"];
+const VARIABLES: [&str; 6] =
+    [KEY_DIR_VARIABLE, "HTTPS_PROXY", "NO_PROXY", "SSL_CERT_FILE", "SSL_CERT_DIR", "PATH"];
 
 pub(super) fn service_user(home: &Home) -> Result<u32, Error> {
     system::owner(home.dir()).map_err(|e| {
@@ -40,6 +41,11 @@ pub(crate) fn write_service(
     if write_environment(&file.with_extension("env"), runs_programs)? {
         settings.push(format!("EnvironmentFile={INSTALLED_IN}knackmesh-{kind}.env"));
     }
+    if let Some(name) = home.server_key_file().as_deref().and_then(Path::file_name) {
+        // Root's own copy: a path that the hub can change would let it read any file. Without that copy, the hub reads its user's.
+        settings.push(format!("LoadCredential={KEY_CREDENTIAL}:{INSTALLED_IN}{}", Path::new(name).display()));
+        settings.push(format!("SetCredential={KEY_CREDENTIAL}:none"));
+    }
     // Node.js and its like compile code as they run.
     if !runs_programs {
         settings.push("MemoryDenyWriteExecute=yes".to_owned());
@@ -60,6 +66,12 @@ pub(crate) fn write_service(
 pub fn environment_file(service_file: &str) -> Option<String> {
     let file = Path::new(service_file).with_extension("env");
     file.exists().then(|| file.display().to_string())
+}
+
+/// What is installed with a hub's unit for root alone: its environment and its server key.
+pub fn private_files(home: &Home, service_file: &str) -> Vec<String> {
+    let key = home.server_key_file().map(|file| file.display().to_string());
+    environment_file(service_file).into_iter().chain(key).collect()
 }
 
 /// Refuses a mail command that would fail in the service.

@@ -12,7 +12,7 @@ use age::{DecryptError, Decryptor, EncryptError, Identity, Recipient, secrecy::E
 use age_core::format::{FileKey, Stanza};
 use serde::{Deserialize, Serialize};
 
-use super::{BackupError, encrypt, encrypt_to, normalised, open_from, work_factor};
+use super::{BackupError, encrypt_to, open_from, wrap};
 
 /// The stanza of an age header whose body is the wrapped key. Other programs ignore it.
 const TAG: &str = "knack-key";
@@ -34,9 +34,7 @@ impl fmt::Debug for BackupKey {
 impl BackupKey {
     pub fn generate(passphrase: &str) -> Result<Self, BackupError> {
         let identity = x25519::Identity::generate().to_string().expose_secret().to_owned();
-        let (passphrase, mut wrapped) = (normalised(passphrase), Vec::new());
-        encrypt(|to| to.write_all(identity.as_bytes()), &mut wrapped, &passphrase, work_factor(&passphrase))?;
-        Ok(BackupKey { identity, wrapped })
+        Ok(BackupKey { wrapped: wrap(identity.as_bytes(), passphrase)?, identity })
     }
 
     /// Encrypts what `write` writes. The result opens with this key, or with the passphrase alone.

@@ -14,7 +14,7 @@ fn is_transient(name: &str) -> bool {
     let names =
         ["moving", "index", "cache", "simulations", "health.json", "https.json", "wallet-server.json"];
     names.contains(&name)
-        || [JOURNAL, RESERVE, UPGRADE_BACKUP, WORKSPACES].contains(&name)
+        || [JOURNAL, RESERVE, UPGRADE_BACKUP, WORKSPACES, super::recovery::WRAPPED_KEY].contains(&name)
         || ["own.db-", "store", "archive.", "network", "page."].iter().any(|start| name.starts_with(start))
         || [".lock", ".sock", ".service"].iter().any(|end| name.ends_with(end))
 }

@@ -38,6 +38,7 @@ pub(super) const WRITTEN: &[&str] = &[
     "config.toml",
     "config.toml.kept",
     "hub.toml",
+    super::recovery::WRAPPED_KEY,
     super::JOURNAL,
     super::RESERVE,
     super::LICENCE_DOCUMENTS_KEY,
@@ -97,6 +98,7 @@ impl Home {
     pub fn delete(&self) -> Result<Vec<PathBuf>, HomeError> {
         self.mark_erased()?;
         let (marker, mut left) = (self.dir.join(ERASED), Vec::new());
+        self.remove_server_key(&marker, None)?;
         if !marker.is_symlink() {
             entries(&marker)?.iter().try_for_each(|key| remove(key, &mut left))?;
         }

@@ -2,11 +2,11 @@
 //!
 //! They are lines of one file, so a replacement is a single atomic write, also in a hub's journal.
 
-use std::{fs, io, path::PathBuf};
+use std::{io, path::PathBuf};
 
 use knackmesh_protocol::{id::Id, key::SecretKey, wire::hex};
 
-use super::{Home, HomeError, Keys, write_new};
+use super::{Home, HomeError, Keys};
 use crate::system;
 
 /// Each line has the two seeds and a checksum. The last is in use.
@@ -64,7 +64,7 @@ impl Home {
     pub fn replace_keys(&self, next: &Keys) -> Result<(), HomeError> {
         let (current, former) = self.key_generations()?;
         let text: String = former.iter().chain([&current, next]).skip(1).map(line_of).collect();
-        write_new(&self.replacements_file(), text.as_bytes())
+        self.write_secret(&self.replacements_file(), text.as_bytes())
     }
 
     /// The keys that wait for a hub's approval. No backup holds them.
@@ -82,7 +82,7 @@ impl Home {
         }
         let mut seed = [0; 32];
         system::random::fill(&mut seed).map_err(HomeError::Random)?;
-        write_new(&self.dir.join(self.proposal()?), hex(&seed).as_bytes())
+        self.write_secret(&self.dir.join(self.proposal()?), hex(&seed).as_bytes())
     }
 
     fn proposal(&self) -> Result<String, HomeError> {
@@ -90,7 +90,7 @@ impl Home {
     }
 
     fn read_key_file(&self, name: &str) -> Result<Option<String>, HomeError> {
-        match fs::read_to_string(self.dir.join(name)) {
+        match self.read_secret_text(&self.dir.join(name)) {
             Ok(text) => Ok(Some(text)),
             Err(e) if e.kind() == io::ErrorKind::NotFound => Ok(None),
             Err(e) => Err(HomeError::Io(self.dir.join(name), e)),

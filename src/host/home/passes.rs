@@ -1,6 +1,6 @@
 //! The secrets behind a home's [passes](knackmesh_protocol::hub::pass). All profiles use the main one's.
 
-use std::{collections::BTreeMap, fs};
+use std::collections::BTreeMap;
 
 use knackmesh_protocol::{hub::pass::Passes, key::SecretKey, wire};
 
@@ -30,7 +30,7 @@ fn read(bytes: Option<&Vec<u8>>) -> Passes {
 #[doc(hidden)]
 impl Home {
     pub fn passes(&self) -> Passes {
-        read(fs::read(self.main().dir.join(PASSES)).ok().as_ref())
+        read(self.read_secret(&self.main().dir.join(PASSES)).ok().as_ref())
     }
 
     /// Those of every profile.

@@ -92,6 +92,16 @@ pub fn is_same_disk(one: &std::path::Path, other: &std::path::Path) -> bool {
     device(one).is_some_and(|one| Some(one) == device(other))
 }
 
+/// Whether `dir` is deleted with this container, while `volume` is not.
+pub fn ends_before(dir: &std::path::Path, volume: &std::path::Path) -> bool {
+    let root = std::path::Path::new("/");
+    let is_container = [".dockerenv", "run/.containerenv"].iter().any(|marker| root.join(marker).exists())
+        || env::var_os("KUBERNETES_SERVICE_HOST").is_some();
+    is_container
+        && !is_same_disk(volume, root)
+        && dir.ancestors().find(|above| above.exists()).is_some_and(|above| is_same_disk(above, root))
+}
+
 /// The mode and the group of a file, on a system that has those.
 pub fn permissions(file: &std::path::Path) -> Option<(u32, u32)> {
     #[cfg(unix)]

@@ -22,7 +22,10 @@ use super::{
     reserve::Loan,
     wal,
 };
-use crate::{home::Home, system};
+use crate::{
+    home::{Home, is_secret},
+    system,
+};
 
 const DATABASE: &str = "own.db";
 /// The length of a write-ahead log at which it is checkpointed: SQLite's default.
@@ -293,6 +296,10 @@ impl Replica {
     ) -> io::Result<()> {
         let path = self.root.dir().join(&version.name);
         to.entry(&Entry::File(version.name.clone()))?;
+        if let Some(plain) = self.secret(&version.name)? {
+            (0..).step_by(BLOCK).zip(plain.chunks(BLOCK)).try_for_each(|(at, block)| to.bytes(at, block))?;
+            return to.length(plain.len() as u64);
+        }
         if !is_database(&path) {
             return copy_whole(&path, &Mutex::default(), to);
         }
@@ -311,12 +318,20 @@ impl Replica {
     pub(super) fn check_version(self: &Arc<Self>, version: &Version, known: Option<u32>) -> io::Result<()> {
         let path = self.root.dir().join(&version.name);
         if !is_database(&path) {
+            self.secret(&version.name)?;
             return read_block(&path, &Mutex::default(), 0).map(drop);
         }
         if known.is_none() || Damage::of(&path) == Some(Damage::Log) {
             return self.tap(&path).check(version.frames);
         }
         Ok(())
+    }
+
+    /// A secret file without its seal. The replica has its own encryption, and a restore has no server key.
+    fn secret(&self, name: &str) -> io::Result<Option<Vec<u8>>> {
+        let path = self.root.dir().join(name);
+        let is_sealed = is_secret(Path::new(name)) && !is_database(&path);
+        is_sealed.then(|| self.root.read_secret(&path).map_err(at(&path))).transpose()
     }
 
     /// Writes a file whole while commits and cuts go on.

@@ -54,14 +54,14 @@ pub(super) struct Spool {
     _lock: File,
 }
 
-fn read<T: DeserializeOwned>(file: &Path) -> io::Result<T> {
-    fs::read(file).and_then(|bytes| wire::decode_kept(&bytes).map_err(invalid)).map_err(at(file))
+fn read<T: DeserializeOwned>(hub: &Home, file: &Path) -> io::Result<T> {
+    hub.read_secret(file).and_then(|bytes| wire::decode_kept(&bytes).map_err(invalid)).map_err(at(file))
 }
 
 impl Target {
     /// What a hub's journal is configured with.
     pub fn of(hub: &Home) -> Option<Target> {
-        read(&hub.dir().join(JOURNAL).join(TARGET)).ok()
+        read(hub, &hub.dir().join(JOURNAL).join(TARGET)).ok()
     }
 }
 
@@ -76,19 +76,19 @@ impl Spool {
         }
         let Some(target) = target else { return Ok(()) };
         system::create_private_dir(&dir).map_err(at(&dir))?;
-        write_new(&dir.join(TARGET), &wire::encode(target)).map_err(io::Error::other)
+        root.write_secret(&dir.join(TARGET), &wire::encode(target)).map_err(io::Error::other)
     }
 
     pub fn open(root: &Home) -> io::Result<Spool> {
         let dir = root.dir().join(JOURNAL);
-        let (target, lock) = (read(&dir.join(TARGET))?, system::lock_file(&dir, &dir.join("lock"))?);
+        let (target, lock) = (read(root, &dir.join(TARGET))?, system::lock_file(&dir, &dir.join("lock"))?);
         if !system::lock(&lock)? {
             return Err(at(&dir)(io::Error::other("another process has it open")));
         }
         let mut waiting = VecDeque::from_iter(segments(&dir)?);
         let last = waiting.iter().rposition(|(_, bytes)| *bytes == 0);
         let shipped = last.and_then(|last| waiting.drain(..=last).next_back()).map(|(position, _)| position);
-        let state = read(&dir.join(STATE)).unwrap_or_default();
+        let state = read(root, &dir.join(STATE)).unwrap_or_default();
         Ok(Spool { dir, target, state, frames: BTreeMap::new(), shipped, waiting, _lock: lock })
     }
 

@@ -26,6 +26,7 @@ fn whatever_is_checked_has_words_in_every_language() {
         "network",
         "hub-replica",
         "hub-reserve",
+        "hub-secrets",
         "hub-stores",
         "workspaces",
         "alerts",

@@ -27,7 +27,7 @@ const BEN: &str = "did:key:z6MkfFbyTrTkS4Tst7jP6TTmEP6AJDmHNkyNxD4JdnAbzwmG";
 const FAY: &str = "fay@example.org";
 
 /// A folder of an archive, as a home.
-fn unpacked(archive: &str, name: &str) -> Knack {
+pub fn unpacked(archive: &str, name: &str) -> Knack {
     world::sleep(Duration::from_millis(WRITTEN.since_ms(now())));
     let home = Knack::new(name);
     fs::remove_dir_all(home.home()).and_then(|()| fs::create_dir(home.home())).expect("an empty folder");

@@ -204,7 +204,10 @@ pub struct SetUpReport {
     pub service_file: String,
     /// The first invitation; `None` when the hub was set up before.
     pub invitation: Option<InvitationLink>,
-    /// The passphrase of the daily backups, if this set-up made it.
+    /// The hub's recovery secret, until its operator has confirmed it.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub recovery_secret: Option<String>,
+    /// The same secret, if this set-up began the backups.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub backup_passphrase: Option<String>,
     /// The operator's invitation to the console, if this set-up made it.

@@ -39,7 +39,7 @@ use crate::{
         method::{encode, not_understood},
     },
     clock::now,
-    home::{HomeError, write_new},
+    home::HomeError,
     hub_settings::{Audience, HubSettings, Members, Senders},
     network,
     node::{Node, NodeError, methods::Sender},
@@ -522,11 +522,11 @@ impl Node {
 /// The key of licence documents, in a file that no backup holds. If that cannot be written, they last as long as the process.
 fn document_key(own: &OpenHome) -> [u8; 32] {
     let file = own.home.dir().join(crate::home::LICENCE_DOCUMENTS_KEY);
-    std::fs::read(&file).ok().and_then(|bytes| bytes.try_into().ok()).unwrap_or_else(|| {
+    own.home.read_secret(&file).ok().and_then(|bytes| bytes.try_into().ok()).unwrap_or_else(|| {
         let mut key = [0; 32];
         if let Err(error) = crate::system::random::fill(&mut key)
             .map_err(HomeError::Random)
-            .and_then(|()| write_new(&file, &key))
+            .and_then(|()| own.home.write_secret(&file, &key))
         {
             warn!(%error, "the key of licence documents was not saved");
         }

@@ -182,7 +182,7 @@ impl OpenHome {
         self.store.log.place(own.number, 0, &[Placed { entry: first, opening: None }])?;
         self.store.log.set_own(&own)?;
         private_dir(&self.home.log())?;
-        write_new(&self.home.log().join(KEY), wire::hex(&secret.seed()).as_bytes())?;
+        self.home.write_secret(&self.home.log().join(KEY), wire::hex(&secret.seed()).as_bytes())?;
         write_new(&self.home.log().join(HEAD), self.last_state(&own)?.to_string().as_bytes())?;
         Ok(LogReply::Started { key: own.key, recovery_words: backup::words(&recovery) })
     }
@@ -217,7 +217,7 @@ impl OpenHome {
                 .collect();
             let end = (own.size + placed.len() as u64 + 1).next_multiple_of(LOG_PADDING as u64);
             let missing = end - own.size - placed.len() as u64;
-            placed.extend(padding(&signer_seed(&self.home.log())?, own.size, missing));
+            placed.extend(padding(&signer_seed(&self.home)?, own.size, missing));
             // Entries look random, so their own order says nothing of when each was issued, and which of them are padding.
             placed.sort_unstable_by_key(|placed| placed.entry);
             placed.iter().for_each(|placed| frontier.push(tree::leaf(&placed.entry)));
@@ -352,7 +352,7 @@ impl OpenHome {
     }
 
     fn log_signer(&self, own: &OwnLog) -> Logged<Signer> {
-        let secret = SecretKey::from_seed(signer_seed(&self.home.log())?);
+        let secret = SecretKey::from_seed(signer_seed(&self.home)?);
         let signer = Signer::log(&log_name(own), secret).map_err(damaged)?;
         if signer.key().to_string() != own.key {
             return Err(damaged("its key does not match"));
@@ -409,9 +409,9 @@ fn policy_of(own: &OwnLog) -> Logged<Policy> {
     own.policy.parse().map_err(damaged)
 }
 
-fn signer_seed(folder: &std::path::Path) -> Logged<[u8; 32]> {
-    let path = folder.join(KEY);
-    let digits = fs::read_to_string(&path).map_err(|e| HomeError::Io(path, e))?;
+fn signer_seed(home: &crate::home::Home) -> Logged<[u8; 32]> {
+    let path = home.log().join(KEY);
+    let digits = home.read_secret_text(&path).map_err(|e| HomeError::Io(path, e))?;
     Ok(digits.trim().parse::<Id>().map_err(damaged)?.0)
 }
 

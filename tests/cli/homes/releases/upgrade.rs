@@ -9,7 +9,7 @@ use knackmesh::home::Home;
 
 use super::{FIRST_WITH_WORKSPACES, LATEST, RELEASES, hosted::assert_barred};
 use crate::{
-    harness::{Knack, finish, machine::preload},
+    harness::{Knack, finish, machine::preload, text},
     homes::{json, trouble::on_a_small_disk},
 };
 
@@ -29,11 +29,15 @@ fn folder(hub: &Knack) -> PathBuf {
     hub.home().join("upgrade-backup")
 }
 
+fn recovery_secret(hub: &Knack) -> String {
+    text(&hub.json(&["hub", "recovery-secret"])["recovery_secret"])
+}
+
 /// The formats of the SQLite files in a hub's backup. Each begins at a multiple of the page size.
 fn backed_up_formats(hub: &Knack) -> Vec<u8> {
-    let passphrase = fs::read_to_string(folder(hub).join("passphrase")).expect("a passphrase");
     let mut plain = File::create(hub.file("plain")).expect("a file");
-    knackmesh::backup::open(&folder(hub).join("hub.age"), &mut plain, passphrase).expect("it opens");
+    knackmesh::backup::open(&folder(hub).join("hub.age"), &mut plain, recovery_secret(hub))
+        .expect("it opens");
     let plain = fs::read(hub.file("plain")).expect("read");
     plain.chunks(4096).filter(|page| page.starts_with(b"SQLite format 3\0")).map(|page| page[63]).collect()
 }
@@ -63,9 +67,8 @@ fn a_hub_first_backs_itself_up_in_the_format_that_it_had() {
         assert_eq!(backed_up_formats(&hub), before);
 
         let copy = release.fresh("copy");
-        let mut restore =
-            copy.command(&["node", "restore", "hub.age", "--passphrase-file", "passphrase", "--without-log"]);
-        finish(restore.current_dir(folder(&hub))).ok();
+        let mut restore = copy.command(&["node", "restore", "hub.age", "--without-log"]);
+        finish(restore.env("KNACK_PASSPHRASE", recovery_secret(&hub)).current_dir(folder(&hub))).ok();
         assert_eq!((copy.did(), formats(&copy)), (hub.did(), formats(&hub)));
         assert_eq!(copy.json(&["hub", "status"])["mailboxes"], mailboxes);
     }
@@ -113,6 +116,11 @@ fn a_hub_and_its_backup_are_whole_wherever_the_upgrade_was_killed() {
     let killer = preload(&tools, KILLER);
     for sync in 1.. {
         let hub = FIRST_WITH_WORKSPACES.home("association");
+        // Stretching the release's passphrase would take seconds in each round.
+        let settings = fs::read_to_string(hub.home().join("hub.toml")).expect("settings");
+        let settings =
+            settings.replace("square guide office paper frown canvas wagon", "insecure passphrase for tests");
+        fs::write(hub.home().join("hub.toml"), settings).expect("written");
         let clock = &hub.environment.iter().find(|(name, _)| *name == "LD_PRELOAD").expect("a clock").1;
         let mut first = hub.command(&["hub", "organisation"]);
         first.env("LD_PRELOAD", format!("{clock} {killer}")).env("KILL_AT", sync.to_string());

@@ -49,7 +49,7 @@ impl OpenHome {
             wrong.push("the entries do not match those that were appended".to_owned());
         }
         // A publication begins after the first entry, or where the one before it was filled up.
-        let seed = signer_seed(&self.home.log())?;
+        let seed = signer_seed(&self.home)?;
         for from in (0..own.size).step_by(LOG_PADDING) {
             for placed in padding(&seed, from.max(1), LOG_PADDING as u64) {
                 if !unrecorded.remove(&placed.entry) {

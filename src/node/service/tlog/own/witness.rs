@@ -1,7 +1,5 @@
 //! A home that cosigns the logs of others, and keeps copies of them.
 
-use std::fs;
-
 use knackmesh_protocol::{
     id::Id,
     key::SecretKey,
@@ -20,7 +18,7 @@ use knackmesh_protocol::{
 use super::{Logged, OpenHome, damaged, now, random, usage};
 use crate::{
     api::{Error, Exit, LogReply},
-    home::{HomeError, private_dir, write_new},
+    home::{HomeError, private_dir},
     service::tlog::split_view::Source,
     store::Cosigned,
 };
@@ -64,7 +62,7 @@ impl OpenHome {
     /// forgotten what it signed, and needs another key.
     fn cosigner(&self, name: Option<&str>) -> Logged<Signer> {
         let path = self.home.log().join(COSIGNER);
-        match fs::read_to_string(&path) {
+        match self.home.read_secret_text(&path) {
             Ok(kept) => {
                 let (digits, kept) = kept.trim().split_once(' ').ok_or_else(|| damaged("its witness key"))?;
                 if name.is_some_and(|name| name != kept) {
@@ -80,7 +78,7 @@ impl OpenHome {
                 let signer = Signer::cosigner(name.unwrap_or(&own), secret.clone()).map_err(|e| usage(&e))?;
                 private_dir(&self.home.log())?;
                 let kept = format!("{} {}\n", wire::hex(&secret.seed()), signer.key().name());
-                write_new(&path, kept.as_bytes())?;
+                self.home.write_secret(&path, kept.as_bytes())?;
                 Ok(signer)
             }
             Err(e) => Err(HomeError::Io(path, e).into()),
