@@ -19,7 +19,7 @@ const LINES_MAX: usize = 700;
 
 /// What the protocol may depend on, and the features it may ask for. A crate with a clock, a socket or a random
 /// generator of its own among its features comes without its default features.
-const PROTOCOL_DEPENDENCIES: [(&str, &[&str]); 40] = [
+const PROTOCOL_DEPENDENCIES: [(&str, &[&str]); 41] = [
     ("aes-gcm", &["aes", "alloc"]),
     ("base64", &["alloc"]),
     ("bech32", &["alloc"]),
@@ -27,6 +27,7 @@ const PROTOCOL_DEPENDENCIES: [(&str, &[&str]); 40] = [
     ("bp256", &["alloc", "arithmetic", "ecdsa"]),
     ("bp384", &["alloc", "arithmetic", "ecdsa"]),
     ("cbor4ii", &["serde1", "use_std"]),
+    ("chacha20poly1305", &["alloc"]),
     ("curve25519-dalek", &["alloc", "precomputed-tables"]),
     ("ecdsa", &["algorithm", "der"]),
     ("ed25519-dalek", &[]),
@@ -61,12 +62,13 @@ const PROTOCOL_DEPENDENCIES: [(&str, &[&str]); 40] = [
     ("x25519-dalek", &["static_secrets"]),
     ("x509-cert", &[]),
 ];
-const WITHOUT_DEFAULTS: [&str; 22] = [
+const WITHOUT_DEFAULTS: [&str; 23] = [
     "aes-gcm",
     "base64",
     "bech32",
     "bp256",
     "bp384",
+    "chacha20poly1305",
     "curve25519-dalek",
     "ecdsa",
     "flate2",

@@ -55,6 +55,11 @@ impl File {
         File { inquiry: letter.inquiry(), acceptance: acceptance.id(), from: letter.from(), name, size }
     }
 
+    /// Whether it only names a file that its sender cannot send again after a restore. It has one part, without bytes.
+    pub fn is_lost(&self) -> bool {
+        self.size == 0
+    }
+
     /// The part at `offset`, if file and part are legal.
     pub fn part(&self, offset: usize, bytes: Vec<u8>) -> Option<Part> {
         Some(Part { file: self.clone(), offset, bytes }).filter(Part::is_legal)
@@ -67,7 +72,7 @@ impl Part {
         let File { name, size, .. } = &self.file;
         (1..=HEADER_VALUE_BYTES_MAX).contains(&name.len())
             && *size <= ATTACHMENT_BYTES_MAX
-            && self.offset < *size
+            && self.offset < (*size).max(1)
             && self.offset.is_multiple_of(ATTACHMENT_PART_BYTES)
             && self.bytes.len() == ATTACHMENT_PART_BYTES.min(size - self.offset)
     }
@@ -104,12 +109,14 @@ pub struct Resend {
     pub restored: Timestamp,
     /// The holder's letters that it has.
     pub held: Vec<Id>,
+    /// Whether it has the whole file that followed the acceptance.
+    pub has_file: bool,
 }
 
 impl Resend {
-    /// Asks for all letters of an inquiry but those `held`.
+    /// Asks for all letters of an inquiry but those `held`, and for its file.
     pub fn new(inquiry: Id, restored: Timestamp, held: Vec<Id>) -> Resend {
-        Resend { inquiry, restored, held }
+        Resend { inquiry, restored, held, has_file: false }
     }
 }
 

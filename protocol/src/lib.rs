@@ -21,6 +21,8 @@ use knackmesh_text::stems;
 #[doc(inline)]
 pub use knackmesh_text::{extraction, keywords, linking, place, titles, vocabulary};
 
+#[doc(hidden)]
+pub mod at_rest;
 mod encryption;
 pub mod limits;
 pub mod signed;

@@ -4,6 +4,7 @@
 //! config.toml   listen addresses, bootstrap nodes, how it stands in the network, what may be fetched, as what it issues
 //! keys/         root, view and node: 64 hexadecimal digits each, readable by the owner only; `public` names their DIDs
 //! own.db        what its owner did, which must not be lost
+//! cvs/          the CVs that it has received, encrypted with `keys/storage`; `cvs.tally` counts the files
 //! log/          keys of a log and of a cosigner, and the last state that the log signed, which no backup has
 //! network/      what other nodes publish   index/   made of it   cache/   what was fetched: all of it comes back by itself
 //! profiles/     further profiles, each a home with the same root key, and with the settings and cache of this one
@@ -34,7 +35,7 @@ use std::{
     path::{Path, PathBuf},
 };
 
-use knackmesh_protocol::key::SecretKey;
+use knackmesh_protocol::{at_rest::StorageKey, key::SecretKey};
 
 pub(crate) use self::config::drop_unasked_upnp;
 pub use self::config::{
@@ -81,9 +82,19 @@ pub const RESERVE: &str = "reserve";
 /// The key of the licence documents that members send to a hub.
 #[doc(hidden)]
 pub const LICENCE_DOCUMENTS_KEY: &str = "licence-documents.key";
+/// The key of what the store holds about other people.
+#[doc(hidden)]
+pub const STORAGE_KEY: &str = "keys/storage";
+/// The folder of received CVs.
+#[doc(hidden)]
+pub const CVS: &str = "cvs";
+/// The file whose length counts the files that were ever in that folder.
+#[doc(hidden)]
+pub const CV_TALLY: &str = "cvs.tally";
 /// What a backup holds besides the keys, where a home has it.
-const OPTIONAL_FILES: [&str; 11] = [
+const OPTIONAL_FILES: [&str; 12] = [
     recovery::RECOVERY,
+    STORAGE_KEY,
     generations::REPLACEMENTS,
     passes::PASSES,
     CONFIG,
@@ -436,6 +447,30 @@ impl Home {
     /// When the home is not set up or a key is damaged.
     pub fn keys(&self) -> Result<Keys, HomeError> {
         Ok(self.key_generations()?.0)
+    }
+
+    /// `None` until the store is sealed.
+    #[doc(hidden)]
+    pub fn storage_key(&self) -> Result<Option<StorageKey>, HomeError> {
+        let path = self.dir.join(STORAGE_KEY);
+        let digits = match self.read_secret_text(&path) {
+            Err(e) if e.kind() == io::ErrorKind::NotFound => return Ok(None),
+            Err(e) if e.kind() == io::ErrorKind::InvalidData => return Err(HomeError::Key(path)),
+            digits => digits.map_err(|e| HomeError::Io(path.clone(), e))?,
+        };
+        let id: knackmesh_protocol::id::Id = digits.trim().parse().map_err(|_| HomeError::Key(path))?;
+        Ok(Some(StorageKey::from_seed(id.0)))
+    }
+
+    /// The caller holds the store's lock.
+    #[doc(hidden)]
+    pub fn make_storage_key(&self) -> Result<StorageKey, HomeError> {
+        let (keys, mut seed) = (self.dir.join("keys"), [0; 32]);
+        system::random::fill(&mut seed).map_err(HomeError::Random)?;
+        private_dir(&keys)?;
+        self.write_secret(&self.dir.join(STORAGE_KEY), knackmesh_protocol::wire::hex(&seed).as_bytes())?;
+        system::sync(&keys).map_err(|e| HomeError::Io(keys, e))?;
+        Ok(StorageKey::from_seed(seed))
     }
 
     fn first_keys(&self) -> Result<Keys, HomeError> {

@@ -1,4 +1,4 @@
-//! A whole home in one file, to be kept elsewhere: `own.db` with a table of the home's other files.
+//! A whole home in one file, to be kept elsewhere: `own.db` with its CVs in their rows, and a table of the home's other files.
 //!
 //! What an old copy does not know of must not come back or be given out twice. So a restored home has nothing published, takes its
 //! single-use keys for given and its copies for used, and signs above whatever the home signed before. What it issued goes on in new
@@ -19,11 +19,12 @@ use knackmesh_protocol::{
     id::{Id, NodeId},
     key::SecretKey,
     time::Timestamp,
+    wire,
 };
 use rusqlite::params;
 use serde::{Deserialize, Serialize};
 
-use super::{FORM, Store, StoreError, database::Database, records};
+use super::{FORM, Store, StoreError, database::Database, home::STORAGE_KEY, records};
 
 /// The numbers from which the keys of further profiles derive.
 #[derive(Clone, Copy, Debug, Default, Serialize, Deserialize)]
@@ -58,7 +59,14 @@ impl Store {
     ) -> Result<(), StoreError> {
         self.flush()?;
         self.database.copy(to)?;
-        pack(to, files, now, false)
+        let (archive, mut files) = (Database::unmigrated(to)?, files.clone());
+        // Its file may have been lost since the store was opened.
+        let key = self.database.key.as_ref().map(|key| wire::hex(&key.seed()).into_bytes());
+        files.extend(key.map(|digits| (STORAGE_KEY.to_owned(), digits)));
+        if let Some(home) = self.database.cvs.as_ref().and_then(|cvs| cvs.dir().parent()) {
+            archive.take_cvs_in(home)?;
+        }
+        add_files(&archive, &files, now, false)
     }
 
     /// When the last backup was made.
@@ -78,18 +86,20 @@ impl Store {
     }
 }
 
-/// Makes the copy of an `own.db` at `path` into an archive with `files`. One that `is_move` is the only copy in use, and is not out of
-/// date when it is unpacked.
+/// Makes the copy of an `own.db` at `path` into an archive with `files` and the CVs beside it. One that `is_move` is the only copy in
+/// use, and is not out of date when it is unpacked.
 pub fn pack(
     path: &Path,
     files: &BTreeMap<String, Vec<u8>>,
     now: Timestamp,
     is_move: bool,
 ) -> Result<(), StoreError> {
-    add_files(&Database::open(path, &FORM)?, files, now, is_move)
+    let archive = Database::open(path, &FORM)?;
+    path.parent().map_or(Ok(()), |home| archive.take_cvs_in(home))?;
+    add_files(&archive, files, now, is_move)
 }
 
-/// [`pack`] for an open copy of any format.
+/// [`pack`] for an open copy of any format, without CVs.
 pub(super) fn add_files(
     archive: &Database,
     files: &BTreeMap<String, Vec<u8>>,
@@ -133,12 +143,13 @@ pub fn unpack_with(
     find_log: FindLog<'_>,
 ) -> Result<(BTreeMap<String, Vec<u8>>, bool), StoreError> {
     super::snapshot::to_archive(path)?;
-    let archive = Database::open(path, &FORM)?;
+    let mut archive = Database::open(path, &FORM)?;
     let files: BTreeMap<String, Vec<u8>> = archive.read(|c| {
         c.prepare("select name, bytes from files")?
             .query_map([], |row| Ok((row.get(0)?, row.get(1)?)))?
             .collect()
     })?;
+    archive.unlock_archive(&files)?;
     archive.write(|c| c.execute_batch("drop table files"))?;
     let store = Store::over(archive);
     let mut is_replayed = false;

@@ -1,4 +1,6 @@
 //! The file that follows an acceptance: kept by its sender until it is delivered, and by its receiver until erasure.
+//!
+//! Its receiver keeps the parts as files ([`crate::cv_files`]).
 
 use knackmesh_protocol::{
     follow_up::{File, Part},
@@ -8,7 +10,10 @@ use knackmesh_protocol::{
 };
 use rusqlite::params;
 
-use super::{Inquiries, Progress, StoreError, decode, events::EventKind, integer, natural};
+use super::{
+    Inquiries, LostCv, Progress, StoreError, cv_files::StoredPart, decode, events::EventKind, integer,
+    natural,
+};
 
 /// `number` is the inquiry's; `held` counts the bytes in `attachment_parts`.
 pub(super) const TABLES: &str = "
@@ -29,7 +34,7 @@ impl Inquiries {
     /// An inquiry's file, and how many of its bytes are held.
     #[doc(hidden)]
     pub fn attachment(&self, number: u64) -> Result<Option<(File, usize)>, StoreError> {
-        let sql = "select file, held from attachments where number = ?1";
+        let sql = "select unseal(file), held from attachments where number = ?1";
         let found: Option<(Vec<u8>, u32)> = self.0.row(sql, [integer(number)], |row| row.try_into())?;
         found.map(|(file, held)| Ok((decode(&file, "attachments")?, held as usize))).transpose()
     }
@@ -37,17 +42,17 @@ impl Inquiries {
     /// What was read from an inquiry's file.
     #[doc(hidden)]
     pub fn reading<T: serde::de::DeserializeOwned>(&self, number: u64) -> Result<Option<T>, StoreError> {
-        let sql = "select reading from attachments where number = ?1 and reading is not null";
+        let sql = "select unseal(reading) from attachments where number = ?1 and reading is not null";
         self.0.record("attachments", sql, [integer(number)])
     }
 
     #[doc(hidden)]
     pub fn put_reading(&self, number: u64, reading: &impl serde::Serialize) -> Result<(), StoreError> {
-        let sql = "update attachments set reading = ?2 where number = ?1";
+        let sql = "update attachments set reading = seal(?2) where number = ?1";
         self.0.execute(sql, params![integer(number), wire::encode(reading)])
     }
 
-    /// The bytes of the part at `offset`.
+    /// The bytes of the part at `offset`, of a file that is to be sent.
     #[doc(hidden)]
     pub fn attachment_part(&self, number: u64, offset: usize) -> Result<Option<Vec<u8>>, StoreError> {
         let sql = "select bytes from attachment_parts where number = ?1 and start = ?2";
@@ -56,18 +61,29 @@ impl Inquiries {
 
     /// The bytes that are held.
     #[doc(hidden)]
-    pub fn attachment_bytes(&self, number: u64) -> Result<Vec<u8>, StoreError> {
-        let sql = "select bytes from attachment_parts where number = ?1 order by start";
-        let parts: Vec<Vec<u8>> = self.0.column(sql, [integer(number)])?;
-        Ok(parts.concat())
+    pub fn attachment_bytes(&self, number: u64) -> Result<Result<Vec<u8>, LostCv>, StoreError> {
+        let sql = "select bytes, serial, head from attachment_parts where number = ?1 order by start";
+        let stored = self
+            .0
+            .rows(sql, [integer(number)], |row| Ok(StoredPart(row.get(0)?, row.get(1)?, row.get(2)?)))?;
+        let mut bytes = Vec::new();
+        for part in stored {
+            match self.0.load_part(part)? {
+                Ok(part) => bytes.extend(part),
+                lost => return Ok(lost),
+            }
+        }
+        Ok(Ok(bytes))
     }
 
     /// Keeps a file that is to be sent.
     #[doc(hidden)]
     pub fn attach(&self, number: u64, file: &File, bytes: &[u8]) -> Result<(), StoreError> {
         self.delete_attachment(number)?;
-        let mut parts = bytes.chunks(ATTACHMENT_PART_BYTES).enumerate();
-        parts.try_for_each(|(at, part)| self.append(number, file, at * ATTACHMENT_PART_BYTES, part))
+        for (at, part) in bytes.chunks(ATTACHMENT_PART_BYTES).enumerate() {
+            self.append(number, at * ATTACHMENT_PART_BYTES, StoredPart(part.to_vec(), None, None))?;
+        }
+        self.put_attachment(number, file, bytes.len())
     }
 
     /// Takes in a part from a candidate whose acceptance is held. False when it is refused; one that came before is not.
@@ -97,25 +113,31 @@ impl Inquiries {
             self.delete_attachment(number)?;
         }
         if has_room {
-            self.append(number, file, held, &part.bytes)?;
+            if !file.is_lost() {
+                self.append(number, held, self.0.store_part(&part.bytes)?)?;
+            }
+            self.put_attachment(number, file, held + part.bytes.len())?;
         }
         if has_room && held + part.bytes.len() == file.size {
             thread.has_news = true;
             self.put(number, &thread)?;
-            self.record_event(EventKind::CvReceived, number)?;
+            if !file.is_lost() {
+                self.record_event(EventKind::CvReceived, number)?;
+            }
         }
         Ok(has_room)
     }
 
-    fn append(&self, number: u64, file: &File, offset: usize, bytes: &[u8]) -> Result<(), StoreError> {
-        let (number, start, held) =
-            (integer(number), integer(offset as u64), integer((offset + bytes.len()) as u64));
-        self.0.write(|c| {
-            let sql = "insert into attachment_parts (number, start, bytes) values (?1, ?2, ?3)";
-            c.prepare_cached(sql)?.execute(params![number, start, bytes])?;
-            let sql = "insert or replace into attachments (number, held, file) values (?1, ?2, ?3)";
-            c.prepare_cached(sql)?.execute(params![number, held, wire::encode(file)]).map(drop)
-        })
+    fn append(&self, number: u64, offset: usize, part: StoredPart) -> Result<(), StoreError> {
+        let StoredPart(bytes, serial, head) = part;
+        let sql =
+            "insert into attachment_parts (number, start, bytes, serial, head) values (?1, ?2, ?3, ?4, ?5)";
+        self.0.execute(sql, params![integer(number), integer(offset as u64), bytes, serial, head])
+    }
+
+    fn put_attachment(&self, number: u64, file: &File, held: usize) -> Result<(), StoreError> {
+        let sql = "insert or replace into attachments (number, held, file) values (?1, ?2, seal(?3))";
+        self.0.execute(sql, params![integer(number), integer(held as u64), wire::encode(file)])
     }
 
     /// Deletes the content of a file that has left the outbox. Its name and size stay.

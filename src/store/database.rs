@@ -14,12 +14,15 @@ use std::{
     time::Duration,
 };
 
+use knackmesh_protocol::at_rest::StorageKey;
 use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, percent_encode};
 use rusqlite::{Connection, ErrorCode, OpenFlags, config::DbConfig, ffi};
 use tempfile::{NamedTempFile, TempDir};
 
 use super::{
     StoreError,
+    cv_files::CvFolder,
+    encryption,
     replica::{Checkpoint, Tap, wal},
     slack,
 };
@@ -86,6 +89,10 @@ pub(super) struct Database {
     path: PathBuf,
     /// Nothing can be written to it.
     pub read_only: bool,
+    /// Of a store that is sealed.
+    pub key: Option<StorageKey>,
+    /// Of such a store on a computer.
+    pub cvs: Option<CvFolder>,
     /// It stays open, since closing any descriptor of a file ends the process's locks on it. A browser has none.
     file: Option<fs::File>,
     _copy: Option<TempDir>,
@@ -279,10 +286,14 @@ impl Database {
         connection.set_prepared_statement_cache_capacity(128);
         // Otherwise SQLite compiles a statement again whenever its `limit` or a bound of its range is set. A failure costs only time.
         let _ = connection.set_db_config(DbConfig::SQLITE_DBCONFIG_ENABLE_QPSG, true);
+        // After a failure, each statement that needs them fails.
+        let _ = encryption::define_functions(&connection, None);
         Database {
             connection: Mutex::new(connection),
             path: path.to_owned(),
             read_only,
+            key: None,
+            cvs: None,
             _copy: None,
             file: None,
             tap: None,
@@ -294,6 +305,30 @@ impl Database {
             temporary: AtomicU64::new(0),
             board_changes: AtomicU64::new(0),
             clock_ahead_ms: AtomicU64::new(0),
+        }
+    }
+
+    pub fn use_key(&mut self, key: Option<StorageKey>) -> Result<(), StoreError> {
+        self.read(|c| encryption::define_functions(c, key.as_ref()))?;
+        self.key = key;
+        Ok(())
+    }
+
+    /// Deletes the files of the CVs that are gone.
+    pub fn sweep_cvs(&self) -> Result<(), StoreError> {
+        let Some(cvs) = self.cvs.as_ref().filter(|_| !self.read_only) else { return Ok(()) };
+        cvs.suspect_orphans();
+        cvs.sweep(&self.connection()).map_err(|e| StoreError::of_file(cvs.dir(), &e))
+    }
+
+    /// The same where a transaction ends, if there may be any. After a failure, the next one tries again.
+    fn sweep_after(&self, connection: &Connection, is_rolled_back: bool) {
+        let Some(cvs) = self.cvs.as_ref().filter(|_| !self.read_only) else { return };
+        if is_rolled_back {
+            cvs.suspect_orphans();
+        }
+        if let Err(error) = cvs.sweep(connection) {
+            tracing::warn!(%error, folder = %cvs.dir().display(), "the file of a deleted CV is still there");
         }
     }
 
@@ -357,6 +392,13 @@ impl Database {
 
     /// Keeps what was changed since the last commit. What cannot be kept is undone.
     pub fn commit(&self) -> Result<(), StoreError> {
+        let Some(cvs) = &self.cvs else { return self.commit_rows() };
+        let done = cvs.publish().inspect_err(|_| self.undo()).and_then(|()| self.commit_rows());
+        self.sweep_after(&self.connection(), done.is_err());
+        done
+    }
+
+    fn commit_rows(&self) -> Result<(), StoreError> {
         let connection = self.connection();
         if connection.is_autocommit() {
             return Ok(());
@@ -453,11 +495,11 @@ impl Database {
     /// Undoes what was changed since the last commit.
     pub fn undo(&self) {
         let connection = self.connection();
-        if !connection.is_autocommit()
-            && let Err(error) = connection.execute_batch("rollback")
-        {
+        let is_open = !connection.is_autocommit();
+        if is_open && let Err(error) = connection.execute_batch("rollback") {
             tracing::warn!(%error, "a change was not rolled back");
         }
+        self.sweep_after(&connection, is_open);
     }
 
     /// Bytes on disk.

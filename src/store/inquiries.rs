@@ -237,7 +237,7 @@ impl Inquiries {
         let (id, seeker) = (thread.inquiry.id(), thread.inquiry.body().seeker());
         let (at, value) = (integer(thread.at.unix_ms()), wire::encode(thread));
         let sql = "insert into inquiries (id, sent, seeker, party, waits, news, at, value)
-            values (?1, ?2, ?3, ?4, not ?2, not ?2, ?5, ?6)";
+            values (?1, ?2, ?3, ?4, not ?2, not ?2, ?5, seal(?6))";
         let number = self.0.write(|c| {
             let row = params![&id.0[..], thread.sent, &seeker.as_bytes()[..], party, at, value];
             c.prepare_cached(sql)?.execute(row).map(|_| natural(c.last_insert_rowid()))
@@ -262,7 +262,7 @@ impl Inquiries {
     /// # Errors
     /// When an entry is damaged.
     pub fn all(&self, sent: bool) -> Result<Vec<(u64, Thread)>, StoreError> {
-        let sql = "select number, value from inquiries where sent = ?1 order by number";
+        let sql = "select number, unseal(value) from inquiries where sent = ?1 order by number";
         self.0.numbered("inquiries", sql, [sent])
     }
 
@@ -277,7 +277,7 @@ impl Inquiries {
     /// # Errors
     /// When the entry is damaged.
     pub fn get(&self, number: u64) -> Result<Option<Thread>, StoreError> {
-        let sql = "select value from inquiries where number = ?1";
+        let sql = "select unseal(value) from inquiries where number = ?1";
         self.one(sql, &integer(number)).map(|found: Option<(i64, Thread)>| found.map(|(_, thread)| thread))
     }
 
@@ -286,7 +286,7 @@ impl Inquiries {
     /// # Errors
     /// When the entry is damaged.
     pub fn of_inquiry(&self, id: Id) -> Result<Option<(u64, Thread)>, StoreError> {
-        let sql = "select value, number from inquiries where id = ?1";
+        let sql = "select unseal(value), number from inquiries where id = ?1";
         Ok(self.one(sql, &&id.0[..])?.map(|(number, thread)| (natural(number), thread)))
     }
 
@@ -303,7 +303,7 @@ impl Inquiries {
     pub fn put(&self, number: u64, thread: &Thread) -> Result<(), StoreError> {
         self.note_milestone(number, thread)?;
         let waits = !thread.sent && thread.state == Progress::Delivered;
-        let sql = "update inquiries set value = ?2, waits = ?3, news = ?4 where number = ?1";
+        let sql = "update inquiries set value = seal(?2), waits = ?3, news = ?4 where number = ?1";
         self.0.execute(sql, params![integer(number), wire::encode(thread), waits, thread.has_news])?;
         self.retime_shortlisted(number)?;
         self.index_name(number, thread)
@@ -414,7 +414,7 @@ impl Inquiries {
     /// # Errors
     /// When the disk refuses.
     pub fn present(&self, number: u64, disclosure: &Disclosure, at: Timestamp) -> Result<(), StoreError> {
-        let sql = "insert or replace into presented (number, at, value) values (?1, ?2, ?3)";
+        let sql = "insert or replace into presented (number, at, value) values (?1, ?2, seal(?3))";
         let row = params![integer(number), integer(at.unix_ms()), wire::encode(disclosure)];
         self.0.execute(sql, row)
     }
@@ -424,7 +424,7 @@ impl Inquiries {
     /// # Errors
     /// When the entry is damaged.
     pub fn presented(&self, number: u64) -> Result<Option<(Disclosure, Timestamp)>, StoreError> {
-        let sql = "select value, at from presented where number = ?1";
+        let sql = "select unseal(value), at from presented where number = ?1";
         let found: Option<(Vec<u8>, i64)> = self.0.row(sql, [integer(number)], |row| row.try_into())?;
         let read = |(value, at): (Vec<u8>, i64)| {
             Ok((decode(&value, "presented")?, Timestamp::from_unix_ms(natural(at))))
@@ -495,7 +495,7 @@ impl Inquiries {
     /// # Errors
     /// When the disk refuses.
     pub fn post(&self, parcel: &Parcel) -> Result<(), StoreError> {
-        let sql = "insert into parcels (receiver, value, inquiry) values (?1, ?2, ?3)";
+        let sql = "insert into parcels (receiver, value, inquiry) values (?1, seal(?2), ?3)";
         let row = params![parcel.to.as_bytes(), wire::encode(parcel), &parcel.inquiry.0[..]];
         self.0.execute(sql, row)
     }
@@ -503,7 +503,7 @@ impl Inquiries {
     /// Changes a parcel, which keeps its place in the order.
     #[doc(hidden)]
     pub fn replace_parcel(&self, number: u64, parcel: &Parcel) -> Result<(), StoreError> {
-        let sql = "update parcels set value = ?2 where number = ?1";
+        let sql = "update parcels set value = seal(?2) where number = ?1";
         self.0.execute(sql, params![integer(number), wire::encode(parcel)])
     }
 
@@ -522,7 +522,7 @@ impl Inquiries {
     /// # Errors
     /// When the entry is damaged.
     pub fn parcel(&self, number: u64) -> Result<Option<Parcel>, StoreError> {
-        let sql = "select value from parcels where number = ?1";
+        let sql = "select unseal(value) from parcels where number = ?1";
         self.0.record("parcels", sql, [integer(number)])
     }
 

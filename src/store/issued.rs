@@ -242,7 +242,7 @@ impl Issued {
             return Err(StoreError::IssuedFull);
         }
         let (id, value) = (Id::of(record.id.as_bytes()), wire::encode(record));
-        let sql = "insert or replace into issued (number, id, value) values (?1, ?2, ?3)";
+        let sql = "insert or replace into issued (number, id, value) values (?1, ?2, seal(?3))";
         self.database.execute(sql, params![number, id.0, value])?;
         record.place.zip(page).map_or(Ok(()), |(place, page)| self.give(place, page))
     }
@@ -275,7 +275,7 @@ impl Issued {
     /// # Errors
     /// When the entry is damaged.
     pub fn get(&self, id: &str) -> Result<Option<IssuedRecord>, StoreError> {
-        let (sql, id) = ("select value from issued where id = ?1", Id::of(id.as_bytes()));
+        let (sql, id) = ("select unseal(value) from issued where id = ?1", Id::of(id.as_bytes()));
         self.database.record("issued", sql, [id.0])
     }
 
@@ -284,7 +284,7 @@ impl Issued {
     /// # Errors
     /// When an entry is damaged.
     pub fn records(&self, from: u64, max: usize) -> Result<Vec<(u64, IssuedRecord)>, StoreError> {
-        let sql = "select number, value from issued where number >= ?1 order by number limit ?2";
+        let sql = "select number, unseal(value) from issued where number >= ?1 order by number limit ?2";
         self.database.numbered("issued", sql, [integer(from), integer(max as u64)])
     }
 
@@ -324,7 +324,7 @@ impl Issued {
     /// # Errors
     /// When the entry is damaged.
     pub fn mark(&self, purpose: &Purpose, place: Place) -> Result<Option<Mark>, StoreError> {
-        let sql = "select value from status_marks where purpose = ?1 and page = ?2 and place = ?3";
+        let sql = "select unseal(value) from status_marks where purpose = ?1 and page = ?2 and place = ?3";
         self.database.record("status_marks", sql, params![purpose.name(), place.page, integer(place.index)])
     }
 
@@ -337,7 +337,8 @@ impl Issued {
             self.database.expedite();
         }
         let (name, index) = (purpose.name(), integer(place.index));
-        let set = "insert or replace into status_marks (purpose, page, place, value) values (?1, ?2, ?3, ?4)";
+        let set =
+            "insert or replace into status_marks (purpose, page, place, value) values (?1, ?2, ?3, seal(?4))";
         let clear = "delete from status_marks where purpose = ?1 and page = ?2 and place = ?3";
         match mark {
             Some(mark) => self.database.execute(set, params![name, place.page, index, wire::encode(mark)]),

@@ -17,8 +17,8 @@ pub(super) const TABLES: &str = "
 impl Store {
     /// The value of a name, or all values below it, in the order of their names.
     pub fn query_values(&self, name: &str) -> Result<Vec<(String, Vec<u8>)>, StoreError> {
-        let sql =
-            "select name, value from last_query where name > ?1 || '/' and name < ?1 || '/~' order by name";
+        let sql = "select name, unseal(value) from last_query
+            where name > ?1 || '/' and name < ?1 || '/~' order by name";
         let mut values: Vec<(String, Vec<u8>)> = Vec::new();
         for (part, Envelope(bytes)) in self.database.keyed::<String, Envelope>("last_query", sql, [name])? {
             let (name, _) = part.rsplit_once('/').ok_or(StoreError::Entry("last_query"))?;
@@ -32,7 +32,8 @@ impl Store {
 
     /// Whether any value has these bytes. None is decoded.
     pub fn query_mentions(&self, bytes: &[u8]) -> Result<bool, StoreError> {
-        self.database.scalar("select exists (select 1 from last_query where instr(value, ?1))", [bytes])
+        self.database
+            .scalar("select exists (select 1 from last_query where instr(unseal(value), ?1))", [bytes])
     }
 
     /// Replaces the value of a name, or all values below it.
@@ -40,7 +41,7 @@ impl Store {
         self.database.write(|c| {
             c.prepare_cached("delete from last_query where name > ?1 || '/' and name < ?1 || '/~'")?
                 .execute([name])?;
-            let mut insert = c.prepare_cached("insert into last_query values (?1 || '/00000', ?2)")?;
+            let mut insert = c.prepare_cached("insert into last_query values (?1 || '/00000', seal(?2))")?;
             for (name, value) in values {
                 insert.execute(params![name, wire::encode(&Envelope(value))])?;
             }

@@ -3,7 +3,7 @@
 //! `own.db`, of SQLite, has what its owner did: credentials, profile, trust, publications, disclosures, and everything issued. It is lost
 //! with its file, so a command is one transaction that is on disk before the command is confirmed ([`Store::flush`]). `network/`, of
 //! both, has what other nodes publish ([`Items`]); a damaged one is made anew. What is kept was checked before, so reading decodes
-//! without verifying again.
+//! without verifying again. What `own.db` holds about other people is encrypted, and so are the CVs in `cvs/` beside it.
 //!
 //! This crate is internal and promises nothing. The stable API is what `knackmesh` re-exports.
 
@@ -19,14 +19,18 @@ mod attachments;
 mod clock;
 mod consents;
 mod credentials;
+mod cv_files;
 mod database;
 mod disclosures;
+mod encryption;
 mod erasure;
 pub mod events;
 mod flusher;
 pub mod hiring_totals;
 pub mod hub;
 mod inquiries;
+#[cfg(not(target_os = "wasi"))]
+pub mod inspection;
 mod issued;
 mod item_table;
 mod items;
@@ -93,6 +97,7 @@ use serde::{Deserialize, Serialize, de::DeserializeOwned};
 
 pub use self::archive::{FindLog, ProfileNumbers, unpack_with};
 pub use self::attachments::attachment_item;
+pub use self::cv_files::{LostCv, cv_bytes};
 use self::database::{Database, Form};
 pub use self::erasure::Erasure;
 pub use self::item_table::ItemReader;
@@ -172,6 +177,8 @@ const FORM: Form = Form {
         ],
         &[
             // Format 11.
+            encryption::TABLES,
+            cv_files::TABLES,
         ],
     ],
     convert: saved_jobs::conversion::convert,
@@ -291,18 +298,22 @@ impl Store {
     /// # Errors
     /// When another process has it open, the disk refuses, or it is of another version.
     pub fn open(home: &Home) -> Result<Self, StoreError> {
+        Self::migrated(home)?.unlock(home).map(Self::over)
+    }
+
+    fn migrated(home: &Home) -> Result<Database, StoreError> {
         #[cfg(not(target_os = "wasi"))]
         if let Some(elsewhere) = migration::bring(home)? {
-            return Ok(Self::over(Database::elsewhere(elsewhere, "own.db", &home.own(), &FORM)?));
+            return Database::elsewhere(elsewhere, "own.db", &home.own(), &FORM);
         }
         #[cfg(not(target_os = "wasi"))]
         match upgrade::prepare(home) {
             Err(StoreError::ReadOnly(_) | StoreError::NoSpace(_)) => {
-                return Ok(Self::over(Database::unwritable(&home.own(), &FORM)?));
+                return Database::unwritable(&home.own(), &FORM);
             }
             prepared => prepared?,
         }
-        Ok(Self::over(Database::open(&home.own(), &FORM)?))
+        Database::open(&home.own(), &FORM)
     }
 
     fn over(database: Database) -> Self {
@@ -336,7 +347,7 @@ impl Store {
             self.expedite();
         }
         self.flush()?;
-        self.database.checkpoint()
+        self.database.checkpoint().and(self.database.sweep_cvs())
     }
 
     /// Marks the next commit as one that must not be lost with a hub's disk: its answer waits briefly for the replica.
@@ -376,7 +387,10 @@ impl Store {
 
     /// Bytes on disk.
     pub fn size_bytes(&self) -> u64 {
-        self.database.size_bytes()
+        // A table that cannot be read has its own report.
+        let sql = "select coalesce(sum(held), 0) from attachments where number in
+            (select number from attachment_parts where length(bytes) = 0)";
+        self.database.size_bytes() + self.database.scalar(sql, []).map_or(0, natural)
     }
 
     /// How many rows were changed since the store was opened.

@@ -283,14 +283,15 @@ mod tests {
         let dir = tempfile::tempdir().unwrap();
         let home = Home::find(Some(dir.path().to_owned())).unwrap();
         let store = Store::open(&home).unwrap();
-        store.set("kept", &7_u32).unwrap();
-        store.flush().unwrap();
         drop(store);
         let file = Connection::open(home.own()).unwrap();
         let later = super::super::FORM.later.concat().concat();
         let tables = later.split("create table ").skip(1).filter_map(|made| made.split_whitespace().next());
         let drops: String = tables.map(|table| format!("drop table if exists {table};")).collect();
-        file.execute_batch(&format!("{drops} pragma user_version = 2;")).unwrap();
+        file.execute_batch(&format!(
+            "{drops} replace into settings values ('kept', x'07'); pragma user_version = 2;"
+        ))
+        .unwrap();
         drop(file);
         for _ in 0..2 {
             let store = Store::open(&home).unwrap();

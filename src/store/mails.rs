@@ -64,7 +64,7 @@ impl Store {
 
 impl Mails<'_> {
     pub fn get(&self, pickup: u64) -> Result<Option<MailRecord>, StoreError> {
-        let sql = "select value from mails where pickup = ?1";
+        let sql = "select unseal(value) from mails where pickup = ?1";
         self.0.record("mails", sql, [integer(pickup)])
     }
 
@@ -72,7 +72,7 @@ impl Mails<'_> {
     pub fn put(&self, pickup: u64, record: &MailRecord) -> Result<(), StoreError> {
         let due = (record.stage == MailStage::Queued).then(|| integer(record.at.unix_ms()));
         let row = params![integer(pickup), due, wire::encode(record)];
-        self.0.execute("insert or replace into mails values (?1, ?2, ?3)", row)
+        self.0.execute("insert or replace into mails values (?1, ?2, seal(?3))", row)
     }
 
     pub fn remove(&self, pickup: u64) -> Result<(), StoreError> {

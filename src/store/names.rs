@@ -20,7 +20,7 @@ impl Inquiries {
         self.0.write(|c| {
             match thread.stated_name() {
                 Some(name) => c
-                    .prepare_cached("insert or replace into inquiry_names values (?1, ?2, ?3)")?
+                    .prepare_cached("insert or replace into inquiry_names values (?1, ?2, seal(?3))")?
                     .execute(params![integer(number), thread.other().did().as_str(), name]),
                 None => c
                     .prepare_cached("delete from inquiry_names where number = ?1")?
@@ -48,7 +48,7 @@ impl Inquiries {
     #[doc(hidden)]
     pub fn stated_names(&self) -> Result<BTreeMap<String, String>, StoreError> {
         let sql = "select party, name, 0 as number from organisation_names
-            union all select party, name, number from inquiry_names order by number";
+            union all select party, unseal(name), number from inquiry_names order by number";
         self.0.rows(sql, [], |row| <(String, String)>::try_from(row)).map(BTreeMap::from_iter)
     }
 

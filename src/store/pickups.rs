@@ -173,7 +173,8 @@ impl Pickups<'_> {
         let search = format!("{}\n{}\n{}", record.name, record.email, record.achievement).to_lowercase();
         let number = self.0.write(|c| {
             c.prepare_cached(
-                "insert or replace into pickups values (?1, ?2, ?3, ?4, ?5, ?6, ?7, ?8, ?9, ?10)",
+                "insert or replace into pickups
+                values (?1, ?2, ?3, seal(?4), ?5, ?6, ?7, seal(?8), seal(?9), seal(?10))",
             )?
             .execute(params![
                 number,
@@ -219,20 +220,20 @@ impl Pickups<'_> {
 
     /// The pickups that this DID has collected.
     pub fn of_holder(&self, holder: &Did) -> Result<Vec<PickupRecord>, StoreError> {
-        let mut all = self.select("instr(value, ?1)", [wire::encode(holder)])?;
+        let mut all = self.select("instr(unseal(value), ?1)", [wire::encode(holder)])?;
         all.retain(|record| record.collected.as_ref().is_some_and(|one| one.holder == *holder));
         Ok(all)
     }
 
     /// The pickups for this address, which is in lower case.
     pub fn of_address(&self, email: &str) -> Result<Vec<PickupRecord>, StoreError> {
-        self.select("email = nullif(?1, '')", [email])
+        self.select("email = nullif(seal(?1), '')", [email])
     }
 
     /// A person's pickups of a batch, newest first. Where either lacks an address, the name decides.
     pub fn of_person(&self, name: &str, email: &str, batch: &str) -> Result<Vec<PickupRecord>, StoreError> {
-        let same = "number in (select number from pickups where email = nullif(?2, '')
-            union select number from pickups where name = ?1 and (?2 = '' or +email = ''))
+        let same = "number in (select number from pickups where email = nullif(seal(?2), '')
+            union select number from pickups where name = seal(?1) and (?2 = '' or +email = ''))
             and +batch = ?3 order by number desc";
         self.select(same, [name.to_lowercase().as_str(), email, batch])
     }
@@ -245,7 +246,7 @@ impl Pickups<'_> {
         most: u64,
     ) -> Result<(Vec<PickupRecord>, u64), StoreError> {
         const MATCHES: &str = "(?1 is null or batch = ?1) and (?2 is null or achievement = ?2)
-            and (?3 is null or instr(search, ?3)) and (?4 is null or stage = ?4)
+            and (?3 is null or instr(unseal(search), ?3)) and (?4 is null or stage = ?4)
             and (?5 is null or (expires <= ?6) = ?5) and (not ?7 or email = '')";
         let PickupQuery { batch, achievement, without_email, .. } = query;
         let (text, stage) = (query.text.map(str::to_lowercase), query.stage.map(|stage| stage as i64));
@@ -322,13 +323,13 @@ impl Pickups<'_> {
 
     /// Records of credentials that were issued without a pickup, with numbers below `before`, newest first.
     pub fn issued_directly(&self, before: u64, most: u64) -> Result<Vec<(u64, IssuedRecord)>, StoreError> {
-        let sql = "select number, value from issued where number < ?1
+        let sql = "select number, unseal(value) from issued where number < ?1
             and not exists (select 1 from pickups where credential = issued.id) order by number desc limit ?2";
         self.0.numbered("issued", sql, [integer(before), integer(most)])
     }
 
     fn select(&self, condition: &str, bound: impl Params) -> Result<Vec<PickupRecord>, StoreError> {
-        let sql = format!("select number, stage, value from pickups where {condition}");
+        let sql = format!("select number, stage, unseal(value) from pickups where {condition}");
         let rows: Vec<(i64, i64, Vec<u8>)> = self.0.rows(&sql, bound, |row| row.try_into())?;
         let read = |(number, stage, value): (i64, i64, Vec<u8>)| {
             let stages = [Stage::Waiting, Stage::Restored, Stage::Collected, Stage::Revoked];

@@ -83,7 +83,7 @@ impl Roll<'_> {
         let RollRecord { id, subject, member, pickup, .. } = record;
         let (id, pickup) = ((*id > 0).then(|| integer(*id)), pickup.map(integer));
         self.0.execute(
-            "insert or replace into roll values (?1, ?2, ?3, ?4, ?5, ?6, ?7)",
+            "insert or replace into roll values (?1, ?2, seal(?3), ?4, ?5, ?6, seal(?7))",
             params![id, subject, member.email, pickup, ms(member.lapses), due.map(ms), wire::encode(record)],
         )
     }
@@ -97,7 +97,7 @@ impl Roll<'_> {
     }
 
     pub fn of_address(&self, email: &str) -> Result<Vec<RollRecord>, StoreError> {
-        self.select("email = ?1", [email])
+        self.select("email = seal(?1)", [email])
     }
 
     pub fn page(&self, subject: &str, after: u64, most: usize) -> Result<Vec<RollRecord>, StoreError> {
@@ -159,8 +159,11 @@ impl Roll<'_> {
     }
 
     fn select(&self, condition: &str, bound: impl Params) -> Result<Vec<RollRecord>, StoreError> {
-        let rows =
-            self.0.numbered("roll", &format!("select id, value from roll where {condition}"), bound)?;
+        let rows = self.0.numbered(
+            "roll",
+            &format!("select id, unseal(value) from roll where {condition}"),
+            bound,
+        )?;
         Ok(rows.into_iter().map(|(id, record)| RollRecord { id, ..record }).collect())
     }
 }

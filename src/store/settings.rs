@@ -58,7 +58,7 @@ impl Store {
         to: &str,
         most: usize,
     ) -> Result<Vec<(String, T)>, StoreError> {
-        let sql = "select substr(name, length(?1) + 1), value from settings
+        let sql = "select substr(name, length(?1) + 1), unseal(value) from settings
             where name >= ?1 || ?2 and name < ?1 || ?3 order by name desc limit ?4";
         self.database.keyed("settings", sql, params![prefix.name(), from, to, integer(most as u64)])
     }
@@ -111,13 +111,13 @@ impl Database {
     }
 
     pub fn value(&self, name: &str) -> Result<Option<Vec<u8>>, StoreError> {
-        self.cell("select value from settings where name = ?1", [name])
+        self.cell("select unseal(value) from settings where name = ?1", [name])
     }
 
     pub fn put(&self, name: &str, value: &[u8]) -> Result<(), StoreError> {
         // Writing the same value again is no change, and so wakes no duty.
-        let sql = "insert into settings (name, value) values (?1, ?2)
-            on conflict (name) do update set value = ?2 where value is not ?2";
+        let sql = "insert into settings (name, value) values (?1, seal(?2))
+            on conflict (name) do update set value = excluded.value where value is not excluded.value";
         self.execute(sql, params![name, value])
     }
 

@@ -76,7 +76,7 @@ impl Store {
 
 impl Shares<'_> {
     pub fn put(&self, record: &ShareRecord) -> Result<(), StoreError> {
-        let sql = "insert or replace into shares values (?1, ?2, ?3, ?4, ?5, ?6, ?7)";
+        let sql = "insert or replace into shares values (?1, ?2, ?3, ?4, ?5, ?6, seal(?7))";
         let hub = record.hub.as_ref().map(NodeId::to_string).unwrap_or_default();
         let (id, until, value) = (record.id().0, integer(record.until.unix_ms()), wire::encode(record));
         let row =
@@ -139,7 +139,7 @@ impl Shares<'_> {
     }
 
     fn select(&self, condition: &str, bound: impl Params) -> Result<Vec<ShareRecord>, StoreError> {
-        let sql = format!("select is_due, value from shares where {condition}");
+        let sql = format!("select is_due, unseal(value) from shares where {condition}");
         let rows: Vec<(bool, Vec<u8>)> = self.0.rows(&sql, bound, |row| row.try_into())?;
         rows.into_iter()
             .map(|(is_due, value)| Ok(ShareRecord { is_due, ..decode(&value, "shares")? }))

@@ -43,8 +43,8 @@ impl Shortlist {
     /// # Errors
     /// When the disk refuses, or the list is full.
     pub fn put(&self, listed: &Listed) -> Result<(), StoreError> {
-        let sql = "insert into shortlist (holder, until, value) values (?1, ?2, ?3)
-            on conflict (holder) do update set until = ?2, value = ?3";
+        let sql = "insert into shortlist (holder, until, value) values (?1, ?2, seal(?3))
+            on conflict (holder) do update set until = ?2, value = excluded.value";
         let row = params![listed.holder, integer(listed.until.unix_ms()), wire::encode(listed)];
         let count = "select count(*) from shortlist where holder != ?1";
         let others: i64 = self.0.scalar(count, [&listed.holder])?;
@@ -83,7 +83,7 @@ impl Shortlist {
     /// # Errors
     /// When an entry is damaged.
     pub fn all(&self, now: Timestamp) -> Result<Vec<(u64, Listed)>, StoreError> {
-        let sql = "select number, value from shortlist where until > ?1 order by number";
+        let sql = "select number, unseal(value) from shortlist where until > ?1 order by number";
         self.0.numbered("shortlist", sql, [integer(now.unix_ms())])
     }
 
@@ -117,7 +117,7 @@ impl Shortlist {
 impl Inquiries {
     /// Gives the entry that follows a conversation the present end of its retention period.
     pub(super) fn retime_shortlisted(&self, number: u64) -> Result<(), StoreError> {
-        let sql = "select value from shortlist where inquiry = ?1";
+        let sql = "select unseal(value) from shortlist where inquiry = ?1";
         if let Some(listed) = self.0.record::<Listed>("shortlist", sql, [integer(number)])?
             && let Some(thread) = self.get(number)?
             && let Some(until) = self.retention_end(number, &thread)?.filter(|end| *end != listed.until)

@@ -111,7 +111,7 @@ impl Teams {
     /// # Errors
     /// When an entry is damaged.
     pub fn parts(&self, contract: Id) -> Result<Vec<Part>, StoreError> {
-        let sql = "select value from team_parts where contract = ?1 order by rank, id";
+        let sql = "select unseal(value) from team_parts where contract = ?1 order by rank, id";
         self.0.records("team_parts", sql, [&contract.0[..]])
     }
 
@@ -129,7 +129,7 @@ impl Teams {
     /// # Errors
     /// When the entry is damaged.
     pub fn part(&self, contract: Id, id: Id) -> Result<Option<Part>, StoreError> {
-        let sql = "select value from team_parts where contract = ?1 and id = ?2";
+        let sql = "select unseal(value) from team_parts where contract = ?1 and id = ?2";
         self.0.record("team_parts", sql, [&contract.0[..], &id.0[..]])
     }
 
@@ -140,7 +140,8 @@ impl Teams {
     pub fn add(&self, contract: Id, part: &Part) -> Result<bool, StoreError> {
         let value = wire::encode(part);
         let is_new = self.0.write(|c| {
-            let sql = "select count(*), coalesce(sum(length(value)), 0) from team_parts where contract = ?1";
+            let sql = "select count(*), coalesce(sum(length(value) - length(seal(x''))), 0)
+                from team_parts where contract = ?1";
             let row = |row: &rusqlite::Row<'_>| Ok((row.get::<_, i64>(0)?, row.get::<_, i64>(1)?));
             let (count, bytes) = c.prepare_cached(sql)?.query_row([&contract.0[..]], row)?;
             let has_room = natural(count) < TEAM_PARTS_MAX as u64
@@ -148,7 +149,8 @@ impl Teams {
             if !has_room {
                 return Ok(false);
             }
-            let sql = "insert or ignore into team_parts (contract, id, rank, value) values (?1, ?2, ?3, ?4)";
+            let sql =
+                "insert or ignore into team_parts (contract, id, rank, value) values (?1, ?2, ?3, seal(?4))";
             let row = params![&contract.0[..], &part.id().0[..], part.rank(), value];
             Ok(c.prepare_cached(sql)?.execute(row)? > 0)
         })?;

@@ -75,7 +75,8 @@ impl WeeklyCounts<'_> {
             let weeks = [self.week_name(0), self.week_name(end.min(999_999))];
             c.execute("delete from settings where name >= ?1 and name < ?2", weeks)?;
             let tags = params![self.posting_name(0), self.posting_name(u64::MAX), &end.to_be_bytes()[..]];
-            c.execute("delete from settings where name >= ?1 and name <= ?2 and value < ?3", tags).map(drop)
+            c.execute("delete from settings where name >= ?1 and name <= ?2 and unseal(value) < ?3", tags)
+                .map(drop)
         })
     }
 

@@ -51,7 +51,8 @@ pub(super) fn prepare(home: &Home) -> Result<(), StoreError> {
     }
     store.database.migrate(&FORM)?;
     for other in nested_homes(&main)? {
-        if let Err(error) = outdated(&other).and_then(|old| old.map_or(Ok(()), |old| old.migrate(&FORM))) {
+        let upgrade = |old: Database| old.migrate(&FORM).and_then(|()| old.unlock(&other)).map(drop);
+        if let Err(error) = outdated(&other).and_then(|old| old.map_or(Ok(()), upgrade)) {
             debug!(%error, home = %other.dir().display(), "it migrates when it is opened");
         }
     }
@@ -138,7 +139,11 @@ fn write_backup(hub: &Home, store: &Store, folder: &Path) -> Result<(), StoreErr
 fn archive(home: &Home, to: &Path, made: Timestamp) -> Result<(), StoreError> {
     let files = home.files().map_err(|_| StoreError::Damaged(home.dir().to_owned()))?;
     Database::unmigrated(&home.own())?.copy(to)?;
-    add_files(&Database::unmigrated(to)?, &files, made, false)
+    let copy = Database::unmigrated(to)?;
+    if copy.version()? == FORM.version() {
+        copy.take_cvs_in(home.dir())?;
+    }
+    add_files(&copy, &files, made, false)
 }
 
 fn is_hub(home: &Home) -> bool {

@@ -246,7 +246,7 @@ fn a_log_that_ends_has_a_successor_and_who_is_erased_leaves_every_other_proof_go
     let erased = Credential::parse(&fs::read_to_string(&first).expect("there")).expect("a credential");
     assert_eq!(school.json(&["log", "erase", &first])["erased"], true);
     assert_eq!(school.json(&["issued"]).as_array().map(Vec::len), Some(1));
-    let kept = fs::read(school.home().join("own.db")).expect("a file");
+    let kept = crate::harness::records::decrypted(school.home().join("own.db")).expect("a file");
     assert!(!kept.windows(32).any(|bytes| bytes == erased.id().0), "nothing leads to the person");
     let checked = school.json(&["log", "check"]);
     assert_eq!((&checked["wrong"], &checked["unrecorded"]), (&json!([]), &json!(1)));
@@ -271,7 +271,8 @@ fn who_is_erased_before_a_publication_or_while_the_node_runs_is_in_no_file() {
     let diploma = school.issue(&holder, "rust", 1);
     let id = Credential::parse(&fs::read_to_string(&diploma).expect("there")).expect("a credential").id();
     let is_kept = |trace: &[u8]| {
-        let files = ["own.db", "own.db-wal"].map(|name| fs::read(school.home().join(name)).expect("a file"));
+        let files = ["own.db", "own.db-wal"]
+            .map(|name| crate::harness::records::decrypted(school.home().join(name)).expect("a file"));
         files.concat().windows(trace.len()).any(|bytes| bytes == trace)
     };
     let traces = [id.0.to_vec(), holder.did().into_bytes(), diploma.clone().into_bytes()];

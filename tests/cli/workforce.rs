@@ -228,8 +228,8 @@ fn a_consent_follows_what_the_employee_learns() {
     ada.json(&["profile", "--claim", "kubernetes=4"]);
     ada.up(council.listen());
     let has = |skill: &[u8]| {
-        let files =
-            ["own.db", "own.db-wal"].map(|name| fs::read(council.home().join(name)).unwrap_or_default());
+        let files = ["own.db", "own.db-wal"]
+            .map(|name| crate::harness::records::decrypted(council.home().join(name)).unwrap_or_default());
         files.concat().windows(skill.len()).any(|bytes| bytes == skill)
     };
     until("the surveyor has the new skill", || has(b":kubernetes").then_some(()));

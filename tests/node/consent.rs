@@ -56,7 +56,7 @@ pub fn holding(dir: &Path, trace: &[u8]) -> Vec<String> {
         match entry.file_type() {
             Ok(kind) if kind.is_dir() => found.extend(holding(&path, trace)),
             Ok(kind) if kind.is_file() => {
-                let bytes = fs::read(&path).unwrap_or_default();
+                let bytes = crate::harness::records::decrypted(&path).unwrap_or_default();
                 if contains(&bytes, trace) {
                     found.push(path.display().to_string());
                 }

@@ -40,8 +40,8 @@ fn candidates(employer: &Knack, stage: &str) -> Vec<Value> {
 }
 
 pub fn store_holds(home: &Knack, word: &str) -> bool {
-    let files =
-        ["own.db", "own.db-wal"].map(|name| std::fs::read(home.home().join(name)).unwrap_or_default());
+    let files = ["own.db", "own.db-wal"]
+        .map(|name| crate::harness::records::decrypted(home.home().join(name)).unwrap_or_default());
     files.iter().any(|bytes| bytes.windows(word.len()).any(|window| window == word.as_bytes()))
 }
 

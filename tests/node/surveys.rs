@@ -42,7 +42,7 @@ fn bytes_below(folder: &Path, found: &mut Vec<u8>) {
         if path.is_dir() {
             bytes_below(&path, found);
         } else if path.is_file() {
-            found.extend(fs::read(&path).unwrap_or_default());
+            found.extend(crate::harness::records::decrypted(&path).unwrap_or_default());
         }
     }
 }
@@ -155,6 +155,7 @@ fn who_leaves_while_the_surveyor_is_away_is_forgotten_when_it_returns() {
     surveyor.up(anchor.listen());
     until("the end of it comes", || (survey(&surveyor)["people"] == 0).then_some(()));
     surveyor.stop();
-    let kept = fs::read(surveyor.home().join("own.db")).expect("what the surveyor keeps");
+    let kept =
+        crate::harness::records::decrypted(surveyor.home().join("own.db")).expect("what the surveyor keeps");
     assert!(has(&kept, organisation.as_bytes()) && !has(&kept, b"urn:knackmesh:skill:nomad"));
 }

@@ -396,6 +396,8 @@ pub(super) fn adopt_if(
         if system::is_browser() { plain.persist(home.own()) } else { plain.persist_noclobber(home.own()) };
     moved.map_err(|e| refused(e.error, "restore into an empty home"))?;
     home.init()?;
+    // This encrypts what a backup of an earlier format holds, and moves the CVs out.
+    Store::open(home)?;
     Ok(is_replayed)
 }
 

@@ -101,7 +101,7 @@ impl Hiring<'_> {
 
     async fn cv_of(&self, inquiry: u64) -> Result<Option<Attachment>, Error> {
         match self.client.inquiry().cv(inquiry).await {
-            Err(error) if error.code == Code::CV_NOT_FOUND => Ok(None),
+            Err(error) if [Code::CV_NOT_FOUND, Code::CV_DAMAGED].contains(&error.code) => Ok(None),
             cv => cv.map(Some),
         }
     }

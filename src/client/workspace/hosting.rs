@@ -119,7 +119,7 @@ impl Hosting<'_> {
 
     /// What counts against a workspace's quota.
     pub fn bytes_of(home: &Home) -> u64 {
-        fs::metadata(home.own()).map_or(0, |file| file.len())
+        fs::metadata(home.own()).map_or(0, |file| file.len()) + crate::store::cv_bytes(home)
     }
 
     pub async fn is_invited(&self, code: &str) -> Result<bool, Error> {

@@ -41,11 +41,12 @@ fn collect(dir: &Path, is_wanted: fn(&str) -> bool, files: &mut Files) -> io::Re
 
 #[doc(hidden)]
 impl Home {
-    /// The files that are lost with this home's disk, without its profiles and workspaces.
+    /// The files that are lost with this home's disk, without its profiles and workspaces. The tally stands for the CVs.
     pub fn durable_files(&self) -> io::Result<Files> {
         let mut files = Vec::new();
         let is_durable = |name: &str| {
-            ["keys", PROFILE_FILE].contains(&name) || WRITTEN.contains(&name) && !is_transient(name)
+            ["keys", PROFILE_FILE].contains(&name)
+                || WRITTEN.contains(&name) && !is_transient(name) && name != super::CVS
         };
         collect(&self.dir, is_durable, &mut files)?;
         Ok(files)

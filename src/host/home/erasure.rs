@@ -19,6 +19,8 @@ pub(super) const WRITTEN: &[&str] = &[
     "own.db-wal",
     "own.db-shm",
     "own.db-journal",
+    super::CVS,
+    super::CV_TALLY,
     "store",
     "store.lock",
     "moving",

@@ -75,8 +75,8 @@ impl Mailboxes {
         if self.changes.keys().any(|key| Hub::affects_board(key)) {
             self.database.board_changes.fetch_add(1, Ordering::Relaxed);
         }
-        let put =
-            "insert into hub_rows (key, value) values (?1, ?2) on conflict (key) do update set value = ?2";
+        let put = "insert into hub_rows (key, value) values (?1, seal(?2))
+            on conflict (key) do update set value = excluded.value";
         let written = self.database.write(|c| {
             for (key, value) in &self.changes {
                 match value {
@@ -96,7 +96,8 @@ impl Mailboxes {
     }
 
     fn stored(&self, from: &[u8], to: &[u8], limit: usize) -> Result<Vec<Row>, StoreError> {
-        let sql = "select key, value from hub_rows where key >= ?1 and key < ?2 order by key limit ?3";
+        let sql =
+            "select key, unseal(value) from hub_rows where key >= ?1 and key < ?2 order by key limit ?3";
         let bounds = params![from, to, integer(limit as u64)];
         self.database.rows(sql, bounds, |row| row.try_into())
     }
@@ -107,7 +108,7 @@ impl Storage for Mailboxes {
         if let Some(changed) = self.changes.get(key) {
             return Ok(changed.clone());
         }
-        let sql = "select value from hub_rows where key = ?1";
+        let sql = "select unseal(value) from hub_rows where key = ?1";
         Ok(self.database.cell(sql, [key])?)
     }
 

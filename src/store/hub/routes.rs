@@ -119,7 +119,7 @@ impl Inquiries {
     /// The queued messages of one conversation, oldest first.
     #[doc(hidden)]
     pub fn parcels_of(&self, inquiry: Id) -> Result<Vec<(u64, Parcel)>, StoreError> {
-        let sql = "select number, value from parcels where inquiry = ?1 order by number";
+        let sql = "select number, unseal(value) from parcels where inquiry = ?1 order by number";
         self.0.numbered("parcels", sql, [&inquiry.0[..]])
     }
 

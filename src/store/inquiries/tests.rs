@@ -103,13 +103,16 @@ fn a_file_enters_only_an_accepted_conversation_in_order_and_leaves_with_it() {
     let second_file = File::after(&letter, "more.pdf".into(), 1).part(0, vec![3]).unwrap();
     let parts = [&forged, &last, &first, &first, &second_file, &last];
     assert_eq!(parts.map(|part| inquiries.take_part(part).unwrap()), [false, false, true, true, false, true]);
-    assert_eq!(inquiries.attachment_bytes(number).unwrap(), [first.bytes.clone(), last.bytes].concat());
+    assert_eq!(
+        inquiries.attachment_bytes(number).unwrap().unwrap(),
+        [first.bytes.clone(), last.bytes].concat()
+    );
     assert_eq!(inquiries.stated_names().unwrap()[view.did().as_str()], "Maren");
 
     inquiries.erase(number, inquiries.get(number).unwrap().unwrap(), NOW).unwrap();
     assert!(!inquiries.take_part(&first).unwrap() && inquiries.attachment(number).unwrap().is_none());
     assert!(
-        inquiries.attachment_bytes(number).unwrap().is_empty()
+        inquiries.attachment_bytes(number).unwrap().unwrap().is_empty()
             && inquiries.stated_names().unwrap().is_empty()
     );
 }

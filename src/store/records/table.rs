@@ -307,6 +307,9 @@ records! {
         "organisation_names", WithHome, Internal, Keep;
         "website_checks", WithHome, Internal, Keep;
 
+        // Encryption.
+        "sealing", WithHome, Internal, Keep;
+
         // Conversations.
         "inquiries", By("erase_holder"), Both(Section::Conversations, CANDIDATE), Reconcile("ask_to_resend");
         "inquiry_names", With(Conversation), Both(Section::Conversations, CANDIDATE), Keep;

@@ -17,9 +17,12 @@ use super::{
     Replica, Target, at,
     entries::{Entry, Position, Reader, Writer},
     lock,
-    sources::{Stamp, files, homes},
+    sources::{Stamp, files, homes, is_database, is_tally},
 };
-use crate::home::{Home, LICENCE_DOCUMENTS_KEY};
+use crate::{
+    encryption,
+    home::{CV_TALLY, Home, LICENCE_DOCUMENTS_KEY},
+};
 
 /// Why a daily backup is written.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -178,7 +181,8 @@ impl Replica {
                 all.push(home.clone());
             }
         }
-        self.check_stores(&all)
+        self.check_stores(&all)?;
+        all.iter().try_for_each(encryption::check_key).map_err(io::Error::other)
     }
 
     /// Begins a new journal where the present one cannot go on. Its numbers follow that of the `last` backup.
@@ -233,7 +237,14 @@ impl Replica {
             for (path, _) in
                 files(&self.root)?.iter().filter(|(path, _)| !path.ends_with(LICENCE_DOCUMENTS_KEY))
             {
-                self.copy_frozen(path, &mut to)?;
+                if !is_tally(path) {
+                    self.copy_frozen(path, &mut to)?;
+                }
+                // After their database, so that no row lacks its file.
+                let tally = path.with_file_name(CV_TALLY);
+                if is_database(path) && tally.exists() {
+                    self.copy_frozen(&tally, &mut to)?;
+                }
             }
             consistent = self.with_spool(|spool| spool.cut(self, true)).ok();
             to.entry(&Entry::End(consistent))

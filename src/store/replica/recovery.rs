@@ -22,8 +22,8 @@ use super::{
     sources::{files, homes},
 };
 use crate::{
-    Store,
-    home::{Home, PROFILES},
+    Store, cv_files,
+    home::{CVS, Home, PROFILES},
     pack, parts_folder, system,
 };
 
@@ -157,6 +157,10 @@ impl Recovery {
             })?;
         }
         for one in homes(&self.staged)? {
+            let cvs = one.dir().join(CVS);
+            cv_files::serials_in(&cvs)?
+                .iter()
+                .try_for_each(|file| system::sync(&cvs.join(file.to_string())))?;
             // A workspace that was being closed may lack its keys; the hub deletes it.
             if one.host().is_none() || one.keys().is_ok() {
                 one.init().map_err(io::Error::other)?;

@@ -67,7 +67,9 @@ impl Replica {
             let is_old_copy = !journaled.contains(&store) || Damage::of(&store) == Some(Damage::Log);
             // The journal goes on without a workspace, but ends with any other store.
             let made = recovery.until.filter(|_| home.host().is_none()).unwrap_or(recovery.made);
+            crate::encryption::lend_key(home, &copy)?;
             resume(&copy, is_old_copy.then_some(made), &storage, series)?;
+            crate::cv_files::take_into_store(&copy).map_err(io::Error::other)?;
             let damaged = damage::replace(&store, &good).map_err(at(&store))?;
             Ok(Repaired { store, damaged, is_old_copy })
         };

@@ -23,7 +23,8 @@ use super::{
     wal,
 };
 use crate::{
-    home::{Home, is_secret},
+    cv_files,
+    home::{CV_TALLY, CVS, Home, is_secret},
     system,
 };
 
@@ -48,6 +49,11 @@ impl Stamp {
     pub fn of(file: &fs::Metadata) -> Self {
         let modified = file.modified().ok().and_then(|at| at.duration_since(UNIX_EPOCH).ok());
         Stamp(file.len(), modified.map_or(0, |since| since.as_nanos() as u64))
+    }
+
+    /// Of a tally: how many files of CVs it counts. They are journaled like frames, and the journal's count outlasts a restart.
+    pub(super) fn count(self) -> u32 {
+        u32::try_from(self.0).unwrap_or(u32::MAX)
     }
 }
 
@@ -251,7 +257,7 @@ impl Drop for Tap {
 pub(super) struct Version {
     pub name: String,
     pub stamp: Stamp,
-    /// The committed frames of a database's log.
+    /// The committed frames of a database's log, or the count of a tally.
     pub frames: u32,
 }
 
@@ -275,6 +281,7 @@ impl Replica {
             let version = |(path, file): (PathBuf, fs::Metadata)| {
                 let frames = match before.get(&path) {
                     None if is_database(&path) => damage::recover(&path).map_err(at(&path))?.frames,
+                    None if is_tally(&path) => Stamp::of(&file).count(),
                     frames => frames.copied().unwrap_or(0),
                 };
                 Ok(Version { name: name_in(&self.root, &path), stamp: Stamp::of(&file), frames })
@@ -300,6 +307,9 @@ impl Replica {
             (0..).step_by(BLOCK).zip(plain.chunks(BLOCK)).try_for_each(|(at, block)| to.bytes(at, block))?;
             return to.length(plain.len() as u64);
         }
+        if is_tally(&path) {
+            return self.copy_cvs(&path.with_file_name(CVS), known, version.stamp.count(), to);
+        }
         if !is_database(&path) {
             return copy_whole(&path, &Mutex::default(), to);
         }
@@ -310,6 +320,27 @@ impl Replica {
         wal::copy(&path, known.unwrap_or(0)..version.frames, to)
             .map_err(|error| tap.check_log(version.frames).err().unwrap_or(error))?;
         tap.require_unchanged(version.stamp)
+    }
+
+    /// Writes a tally of `count`, and the files in `dir` after the first `known`. A restored store sweeps those that were erased.
+    fn copy_cvs(&self, dir: &Path, known: Option<u32>, count: u32, to: &mut Writer<'_>) -> io::Result<()> {
+        let count = u64::from(count);
+        to.length(count)?;
+        let serials = match known.filter(|known| *known > 0) {
+            Some(known) => Vec::from_iter(u64::from(known) + 1..=count),
+            None => cv_files::serials_in(dir).map_err(at(dir))?,
+        };
+        // A higher one may be half written.
+        for serial in serials.into_iter().filter(|serial| *serial <= count) {
+            let path = dir.join(serial.to_string());
+            let Some(bytes) = cv_files::read(&path).map_err(at(&path))? else { continue };
+            to.entry(&Entry::File(name_in(&self.root, &path)))?;
+            for (index, block) in bytes.chunks(BLOCK).enumerate() {
+                to.bytes((index * BLOCK) as u64, block)?;
+            }
+            to.length(bytes.len() as u64)?;
+        }
+        Ok(())
     }
 
     /// Fails for a file that must not be journaled after the first `known` frames. The caller holds the spool's lock.
@@ -419,7 +450,11 @@ pub(super) fn files(root: &Home) -> io::Result<Vec<(PathBuf, fs::Metadata)>> {
     Ok(files)
 }
 
-fn is_database(path: &Path) -> bool {
+pub(super) fn is_tally(path: &Path) -> bool {
+    path.ends_with(CV_TALLY)
+}
+
+pub(super) fn is_database(path: &Path) -> bool {
     path.ends_with(DATABASE)
 }
 

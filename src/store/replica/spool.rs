@@ -117,6 +117,9 @@ impl Spool {
 
     /// How many of a file's frames the journal has; `None` if it needs the whole file.
     fn known(&self, name: &str, stamp: Stamp, frames: u32) -> Option<u32> {
+        if super::sources::is_tally(Path::new(name)) {
+            return self.state.stamps.get(name).map(|had| had.count()).filter(|had| *had <= frames);
+        }
         let known = self.frames.get(name).copied().unwrap_or(0);
         (self.state.stamps.get(name) == Some(&stamp) && known <= frames).then_some(known)
     }
@@ -262,6 +265,11 @@ fn is_removed(name: &str, present: &BTreeMap<String, Stamp>) -> bool {
     let is_whole = |id| {
         ["own.db", "keys/root"].iter().all(|file| present.contains_key(&format!("workspaces/{id}/{file}")))
     };
+    // Without that key, the replica's copy of a store could not be read.
+    let store = name.strip_suffix(crate::home::STORAGE_KEY).map(|home| format!("{home}own.db"));
+    if store.is_some_and(|store| present.contains_key(&store)) {
+        return false;
+    }
     !present.contains_key(name) && workspace.is_none_or(|(id, _)| is_whole(id))
 }
 

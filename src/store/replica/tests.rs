@@ -554,3 +554,54 @@ fn damaged_entries_never_panic_and_truncated_ones_never_end() {
         assert!(read(&bad).unwrap_or_default().len() <= entries::BLOCK && read(&good[..at]).is_err());
     }
 }
+
+#[test]
+fn each_cv_is_journaled_once_and_restored_unless_it_was_erased() {
+    use crate::cv_files::tests::{cv_of, erase, receive, serials};
+
+    let folder = TempDir::new().unwrap();
+    let hub = Hub::new(folder.path());
+    let cv = |person: u8| vec![person; 100_000];
+    let apply = |hub: &Hub, person: u8| {
+        let number = receive(&hub.stores[1], person, &cv(person));
+        hub.stores[1].flush().unwrap();
+        number
+    };
+    let shipped = |hub: &Hub| -> u64 {
+        hub.replica.replicate(true).unwrap();
+        let segments = fs::read_dir(folder.path().join("hub-01-journal")).unwrap();
+        segments.map(|segment| segment.unwrap().metadata().unwrap().len()).sum()
+    };
+    let (erased, in_base) = (apply(&hub, 1), apply(&hub, 2));
+    hub.back_up(Occasion::Due).unwrap();
+    let listed = hub.replica.versions().unwrap().len();
+    let in_journal = apply(&hub, 3);
+    let before = shipped(&hub);
+    assert_eq!(hub.replica.versions().unwrap().len(), listed, "a pass looks at no file of a CV");
+
+    erase(&hub.stores[1], erased);
+    hub.stores[1].flush_erased().unwrap();
+    let before_kill = apply(&hub, 4);
+    let hub = Hub::open(hub.kill());
+    let added = shipped(&hub) - before;
+    assert!((100_000..200_000).contains(&added), "{added}");
+
+    let restored = restore(folder.path()).unwrap();
+    let found = [in_base, in_journal, before_kill].map(|number| cv_of(&restored.stores[1], number).unwrap());
+    assert!(found == [2, 3, 4].map(cv));
+    assert_eq!(serials(&homes(restored.dir())[1]), [2, 3, 4]);
+}
+
+#[test]
+fn the_loss_of_a_storage_key_is_not_replicated() {
+    use crate::cv_files::tests::{cv_of, receive};
+
+    let folder = TempDir::new().unwrap();
+    let hub = Hub::new(folder.path());
+    let number = receive(&hub.stores[1], 1, b"sample");
+    hub.stores[1].flush().unwrap();
+    fs::remove_file(homes(hub.dir())[1].dir().join(crate::home::STORAGE_KEY)).unwrap();
+    hub.replica.replicate(true).unwrap();
+    assert!(hub.back_up(Occasion::Due).unwrap_err().to_string().contains("storage is missing"));
+    assert_eq!(cv_of(&restore(folder.path()).unwrap().stores[1], number).unwrap(), b"sample");
+}

@@ -134,8 +134,7 @@ pub(crate) fn person(view: &str) -> String {
 impl SavedJobs<'_> {
     /// Those of one person, or of all.
     pub fn applications(&self, job: u64, view: Option<&str>) -> Result<Applications, StoreError> {
-        let sql =
-            "select person, value from job_applications where job = ?1 and person between ?2 and ?2 || '~'";
+        let sql = "select person, unseal(value) from job_applications where job = ?1 and person between ?2 and ?2 || '~'";
         let rows = self.0.keyed(
             "job_applications",
             sql,
@@ -150,7 +149,7 @@ impl SavedJobs<'_> {
 
     /// A person's applications by job, the newest job first.
     pub fn applications_of(&self, view: &str) -> Result<Vec<(u64, Application)>, StoreError> {
-        let sql = "select job, value from job_applications where person = ?1 order by job desc";
+        let sql = "select job, unseal(value) from job_applications where person = ?1 order by job desc";
         self.0.numbered("job_applications", sql, [person(view)])
     }
 
@@ -184,7 +183,8 @@ impl SavedJobs<'_> {
         if !one.is_asked && one.is_good_fit.is_none() && one.note.is_empty() {
             return self.delete_application(job, &person(view));
         }
-        let sql = "insert into job_applications values (?1, ?2, ?3) on conflict do update set value = ?3";
+        let sql = "insert into job_applications values (?1, ?2, seal(?3))
+            on conflict do update set value = excluded.value";
         self.0.execute(sql, params![integer(job), person(view), wire::encode(&one)])
     }
 

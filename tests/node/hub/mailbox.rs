@@ -115,7 +115,7 @@ fn files(folder: &Path) -> Vec<std::path::PathBuf> {
 
 fn holds(home: &Knack, text: &str) -> bool {
     let contains = |bytes: Vec<u8>| bytes.windows(text.len()).any(|window| window == text.as_bytes());
-    files(home.home()).iter().any(|path| fs::read(path).is_ok_and(contains))
+    files(home.home()).iter().any(|path| crate::harness::records::decrypted(path).is_ok_and(contains))
 }
 
 fn whole_conversation(kills: &'static [u64]) {

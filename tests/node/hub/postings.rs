@@ -178,8 +178,8 @@ async fn a_hub_keeps_the_adverts_of_a_stranger_and_of_an_employer_who_joined() {
     let cached = stranger.post("Koch", "Wir suchen einen Koch.").await;
     stranger.start(ANY_PORT, Some(&address)).await;
     let is_cached = async || {
-        let files =
-            ["own.db", "own.db-wal"].map(|name| std::fs::read(hub.dir.path().join("home").join(name)));
+        let files = ["own.db", "own.db-wal"]
+            .map(|name| crate::harness::records::decrypted(hub.dir.path().join("home").join(name)));
         files.iter().flatten().any(|bytes| bytes.windows(10).any(|window| window == b"Wir suchen"))
     };
     until("the hub has fetched the advert", is_cached).await;

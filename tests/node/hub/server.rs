@@ -175,9 +175,8 @@ fn holds(folder: &Path, needle: &[u8]) -> bool {
     fs::read_dir(folder).into_iter().flatten().flatten().map(|entry| entry.path()).any(|path| {
         match path.is_dir() {
             true => holds(&path, needle),
-            false => {
-                fs::read(&path).is_ok_and(|bytes| bytes.windows(needle.len()).any(|window| window == needle))
-            }
+            false => crate::harness::records::decrypted(&path)
+                .is_ok_and(|bytes| bytes.windows(needle.len()).any(|window| window == needle)),
         }
     })
 }

@@ -47,7 +47,7 @@ use tempfile::TempDir;
 use tokio::time::Instant;
 
 use self::party::Party;
-use crate::harness::world;
+use crate::harness::{records::decrypted, world};
 
 const ROWS: [&str; 35] = [
     "job posting",
@@ -333,7 +333,7 @@ async fn everything_arrives(column: Column) -> Result<(), Error> {
     if column == Column::OrganisationWithoutHub {
         let files = ["own.db", "own.db-wal"].map(|name| story.hubs[0].dir.path().join("home").join(name));
         let has_it = |bytes: Vec<u8>| bytes.windows(ADVERT.len()).any(|window| window == ADVERT.as_bytes());
-        until!("the hub's copy", files.iter().any(|file| fs::read(file).is_ok_and(has_it)).then_some(()));
+        until!("the hub's copy", files.iter().any(|file| decrypted(file).is_ok_and(has_it)).then_some(()));
         until!(
             "the hub's postings",
             (story.hubs[0].client().jobs().postings(0, 9).await?.len() == 2).then_some(())
@@ -543,7 +543,7 @@ async fn everything_arrives(column: Column) -> Result<(), Error> {
     assert_eq!(story.seen, BTreeSet::from(ROWS));
     for hub in &mut story.hubs {
         hub.stop().await;
-        let stored = fs::read(hub.dir.path().join("home/own.db")).expect("the hub's store");
+        let stored = decrypted(hub.dir.path().join("home/own.db")).expect("the hub's store");
         for secret in
             ["Sample CV.", "Sample Person", "Sample project", "Rust basics", "Tuesday?", "Sample Street"]
         {

@@ -1,5 +1,5 @@
 //! A member puts a marker into every field, and is erased. Every file and page of her hub, its workspaces and a partner hub
-//! is then searched for them.
+//! is then searched for them, and so is all that their storage keys decrypt.
 
 use std::{
     collections::BTreeSet,
@@ -275,7 +275,22 @@ impl Scene {
             missing.is_empty() && planted.contains(&(KEYWORD.to_owned(), CLINIC.to_owned())),
             "{missing:?}: {planted:?}"
         );
+        scene.assert_that_no_file_shows_her_without_a_key();
         scene
+    }
+
+    /// Only what she has published, and the titles of her certificates, may be plain.
+    fn assert_that_no_file_shows_her_without_a_key(&self) {
+        let own_address = address(HER);
+        let private =
+            [NAME, CONTACT, LETTER, CV, CV_FILE, NOTE, REASON, TEAMMATE, LISTED, own_address.as_str()];
+        let markers = [&private[..], &STUDENT[..], &GRADUATE[..], &SEALED[..]].concat();
+        let mut shown = Vec::new();
+        for file in files_below(self.guild.hub.home()) {
+            let found = found_in(&fs::read(&file).unwrap_or_default(), &markers);
+            shown.extend(found.map(|marker| format!("{marker} is in {}", file.display())));
+        }
+        assert!(shown.is_empty(), "{shown:#?}");
     }
 
     /// Her project succeeds, and she publishes the award.
@@ -304,7 +319,9 @@ impl Scene {
             for file in files_below(hub.home()) {
                 let mut homes = file.ancestors();
                 let workspace = homes.find(|dir| dir.parent().is_some_and(|up| up.ends_with("workspaces")));
-                for marker in found_in(&fs::read(&file).unwrap_or_default(), markers) {
+                for marker in
+                    found_in(&crate::harness::records::decrypted(&file).unwrap_or_default(), markers)
+                {
                     traces.insert((marker, workspace.map_or(file.display().to_string(), organisation_at)));
                 }
             }
@@ -486,10 +503,12 @@ fn the_operators_erasure_finds_a_project_application_of_an_earlier_release() {
         files_below(&scene.guild.hub.home().join("workspaces")).iter().filter(|file| file.ends_with("own.db"))
     {
         // Those releases noted no parties, and an unknown field is ignored.
-        let sql = "update settings set value = unhex(replace(hex(value), hex('parties'), hex('unknown')))
-            where name glob 'sponsorship/*' and instr(value, cast('parties' as blob))";
-        changed +=
-            rusqlite::Connection::open(file).and_then(|store| store.execute(sql, [])).expect("written");
+        let sql =
+            "update settings set value = unhex(replace(hex(unseal(value)), hex('parties'), hex('unknown')))
+            where name glob 'sponsorship/*' and instr(unseal(value), cast('parties' as blob))";
+        changed += crate::harness::records::database(file.parent().expect("a home"))
+            .execute(sql, [])
+            .expect("written");
     }
     assert_eq!(changed, 1);
     scene.guild.resume();

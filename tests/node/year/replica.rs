@@ -370,6 +370,12 @@ fn erased_data_leaves_the_replica_within_15_days() {
     let found = || {
         let all = knackmesh_node::store::replica::plaintext(Path::new(&destination(&guild.hub)), PHRASE)
             .expect("a replica");
+        let hub = knackmesh::home::Home::find(Some(guild.hub.home().to_owned())).expect("a home");
+        let mut values = Vec::new();
+        for home in hub.workspaces().expect("listed").iter().chain([&hub]) {
+            values.extend(home.storage_key().expect("readable").expect("a key").open_all(&all));
+        }
+        let all = [all, values.concat()].concat();
         let all = String::from_utf8_lossy(&all);
         [APPLICANT.to_owned(), address(4), address(MEMBERS)].map(|trace| all.contains(&trace))
     };

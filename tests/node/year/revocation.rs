@@ -193,9 +193,9 @@ fn a_shortlist_entry_without_its_credentials_is_judged_by_the_profile_of_now() {
     employer.stop();
     let other: PublicKey = employer.view().parse().expect("a pseudonym");
     // As format 10 stored them. The second profile is one that the node does not hold.
-    let store = rusqlite::Connection::open(employer.home().join("own.db")).expect("a store");
+    let store = crate::harness::records::database(employer.home());
     for number in [1, 2] {
-        let sql = "select value from shortlist where number = ?1";
+        let sql = "select unseal(value) from shortlist where number = ?1";
         let stored: Vec<u8> = store.query_row(sql, [number], |row| row.get(0)).expect("an entry");
         let Ok(Cbor::Map(mut fields)) = cbor4ii::serde::from_slice(&stored) else { panic!("no map") };
         let is = |name: &Cbor, text: &str| matches!(name, Cbor::Text(name) if name == text);

@@ -81,7 +81,7 @@ fn newcomer(guild: &Association, link: &str, member: usize) -> Browser {
 fn bytes_below(path: &std::path::Path) -> Vec<u8> {
     match fs::read_dir(path) {
         Ok(entries) => entries.flatten().flat_map(|entry| bytes_below(&entry.path())).collect(),
-        Err(_) => fs::read(path).unwrap_or_default(),
+        Err(_) => crate::harness::records::decrypted(path).unwrap_or_default(),
     }
 }
 

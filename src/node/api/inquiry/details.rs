@@ -34,6 +34,8 @@ impl Code {
     pub const REPLY_INVALID: Code = Code::new("reply_invalid");
     /// No complete CV is held for this inquiry.
     pub const CV_NOT_FOUND: Code = Code::new("cv_not_found");
+    /// The file of a received CV is damaged or missing.
+    pub const CV_DAMAGED: Code = Code::new("cv_damaged");
 }
 
 /// How a consent record begins the entries for a name and a CV. Stored records are recognised by these texts.

@@ -178,9 +178,18 @@ impl OpenHome {
         acceptance: &Signed<Letter>,
         cv: &Attachment,
     ) -> Result<(), Error> {
-        let file = cv.after(acceptance);
-        self.store.inquiries.attach(number, &file, &cv.bytes)?;
-        let request = self.part_request(number, &file, 0)?;
+        self.queue_file(number, thread, &cv.after(acceptance), &cv.bytes)
+    }
+
+    pub(super) fn queue_file(
+        &mut self,
+        number: u64,
+        thread: &Thread,
+        file: &File,
+        bytes: &[u8],
+    ) -> Result<(), Error> {
+        self.store.inquiries.attach(number, file, bytes)?;
+        let request = self.part_request(number, file, 0)?;
         self.queue(thread, request)
     }
 
@@ -331,9 +340,10 @@ impl OpenHome {
     }
 
     fn part_request(&self, number: u64, file: &File, offset: usize) -> Result<Vec<u8>, StoreError> {
-        let part =
-            self.store.inquiries.attachment_part(number, offset)?.and_then(|bytes| file.part(offset, bytes));
-        let part = part
+        let bytes = self.store.inquiries.attachment_part(number, offset)?;
+        let part = bytes
+            .or(file.is_lost().then(Vec::new))
+            .and_then(|bytes| file.part(offset, bytes))
             .filter(|_| file.from == self.identity.view.public())
             .ok_or(StoreError::Entry("attachments"))?;
         Ok(extension::request(&Signed::sign(part, &self.identity.view)))
@@ -341,8 +351,9 @@ impl OpenHome {
 
     /// How many requests a parcel stands for: one, or for a file the parts from the parcel's own on.
     pub(crate) fn requests_in(parcel: &Parcel) -> usize {
-        part_in(parcel)
-            .map_or(1, |part| (part.body().file.size - part.body().offset).div_ceil(ATTACHMENT_PART_BYTES))
+        part_in(parcel).map_or(1, |part| {
+            (part.body().file.size - part.body().offset).div_ceil(ATTACHMENT_PART_BYTES).max(1)
+        })
     }
 
     /// One of those requests.
@@ -378,9 +389,19 @@ impl OpenHome {
         let thread = self.thread(number)?;
         match self.store.inquiries.attachment(number)? {
             Some((file, held))
-                if thread.sent && held == file.size && self.is_retained(number, &thread)? =>
+                if thread.sent
+                    && held == file.size
+                    && !file.is_lost()
+                    && self.is_retained(number, &thread)? =>
             {
-                Ok(Attachment::new(safe_name(&file.name), self.store.inquiries.attachment_bytes(number)?))
+                let bytes = self.store.inquiries.attachment_bytes(number)?.map_err(|lost| {
+                    tracing::warn!(file = %lost.0.display(), "the file of a CV is damaged or missing");
+                    let serial = lost.0.file_name().unwrap_or_default().to_string_lossy();
+                    let message = format!("the CV of inquiry {number} is lost: cvs/{serial} is damaged or missing");
+                    let hint = "ask the applicant for it, or restore a backup into another folder and copy that file back";
+                    Error::new(Exit::Failed, message, hint).with_code(Code::CV_DAMAGED)
+                })?;
+                Ok(Attachment::new(safe_name(&file.name), bytes))
             }
             _ => {
                 let message = format!("inquiry {number} has no CV: none has arrived, or it was deleted");

@@ -150,7 +150,11 @@ impl OpenHome {
 
     pub(super) fn standing(&self, number: u64, thread: &Thread) -> Result<Standing, Error> {
         let is_retained = self.is_retained(number, thread)?;
-        let cv = self.store.inquiries.attachment(number)?.filter(|_| thread.sent && is_retained);
+        let cv = self
+            .store
+            .inquiries
+            .attachment(number)?
+            .filter(|(file, _)| thread.sent && is_retained && !file.is_lost());
         Ok(Standing {
             number,
             sent: thread.sent,

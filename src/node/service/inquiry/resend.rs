@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use knackmesh_protocol::{
     extension,
-    follow_up::Resend,
+    follow_up::{File, Resend},
     id::Id,
     inquiry::Disclosure,
     key::PublicKey,
@@ -30,7 +30,7 @@ impl OpenHome {
         {
             return Ok(());
         }
-        for (_, thread) in self.store.inquiries.all(true)? {
+        for (number, thread) in self.store.inquiries.all(true)? {
             let inquiry = thread.inquiry.id();
             let route = self.store.inquiries.searcher_route(inquiry)?;
             let Some(route) = route.filter(|route| route.newest.is_hub && now() < route.open_until) else {
@@ -38,8 +38,10 @@ impl OpenHome {
             };
             if thread.at < restored {
                 let theirs = thread.letters.iter().filter(|letter| letter.body().from() == thread.other());
-                let request =
-                    extension::request(&Resend::new(inquiry, restored, theirs.map(Signed::id).collect()));
+                let mut asked = Resend::new(inquiry, restored, theirs.map(Signed::id).collect());
+                asked.has_file =
+                    self.store.inquiries.attachment(number)?.is_some_and(|(file, held)| held == file.size);
+                let request = extension::request(&asked);
                 self.post(&Parcel { to: route.newest.node, request, inquiry, until: route.open_until })?;
             }
         }
@@ -65,9 +67,14 @@ impl OpenHome {
         {
             return Ok(());
         }
+        // A hub drops the same parts as a repeat, so a lost CV needs a new acceptance.
+        let was_delivered =
+            journal.arrived.get(&attachment_item(asked.inquiry)).is_some_and(|at| *at < asked.restored);
+        let lost_cv = self.store.inquiries.attachment(number)?.filter(|_| was_delivered && !asked.has_file);
+        let lacks_cv = |id: Id| lost_cv.as_ref().is_some_and(|(file, _)| file.acceptance == id);
         let is_lost = |letter: &Signed<Letter>| {
             letter.body().from() != from
-                && !asked.held.contains(&letter.id())
+                && (!asked.held.contains(&letter.id()) || lacks_cv(letter.id()))
                 && journal.arrived.get(&letter.id()).is_some_and(|at| *at < asked.restored)
                 && (thread.state == Progress::Accepted
                     || matches!(letter.body().tidings(), Tidings::Declined { .. } | Tidings::Ended))
@@ -75,7 +82,7 @@ impl OpenHome {
         let lost: Vec<usize> = (0..thread.letters.len()).filter(|at| is_lost(&thread.letters[*at])).collect();
         for at in &lost {
             let old = thread.letters[*at].clone();
-            thread.letters[*at] = self.send_again(number, &thread, old.body())?;
+            thread.letters[*at] = self.send_again(number, &mut thread, &old)?;
             self.store.inquiries.record(number, |journal| {
                 journal.arrived.remove(&old.id());
                 journal.at_hub.remove(&old.id());
@@ -86,7 +93,13 @@ impl OpenHome {
     }
 
     /// Signs a letter under a new number, since a hub drops the same bytes as a repeat, and queues it.
-    fn send_again(&mut self, number: u64, thread: &Thread, old: &Letter) -> Result<Signed<Letter>, Error> {
+    fn send_again(
+        &mut self,
+        number: u64,
+        thread: &mut Thread,
+        old: &Signed<Letter>,
+    ) -> Result<Signed<Letter>, Error> {
+        let (old_id, old) = (old.id(), old.body());
         let next = crate::system::random::u32().map_err(crate::home::HomeError::Random)?.max(1);
         let letter = Letter::write(&thread.inquiry, old.from(), next, old.written(), old.tidings().clone())
             .map_err(|e| Error::new(Exit::Failed, e.to_string(), "write the message again"))?;
@@ -96,11 +109,17 @@ impl OpenHome {
         let disclosure = if is_acceptance { self.disclose_again(thread, &journal.presented)? } else { None };
         self.queue(thread, Request::Letter { letter: Box::new(letter.clone()), disclosure }.encode())?;
 
-        if is_acceptance
-            && journal.arrived.contains_key(&attachment_item(old.inquiry()))
-            && let Some(cv) = self.kept_reply()?.cv.filter(|cv| journal.cv == Some(Id::of(&cv.bytes)))
-        {
+        if !(is_acceptance && journal.arrived.contains_key(&attachment_item(old.inquiry()))) {
+            return Ok(letter);
+        }
+        if let Some(cv) = self.kept_reply()?.cv.filter(|cv| journal.cv == Some(Id::of(&cv.bytes))) {
             self.queue_cv(number, thread, &letter, &cv)?;
+        } else if let Some((sent, _)) = self.store.inquiries.attachment(number)?
+            && sent.acceptance == old_id
+        {
+            // She has replaced it, or it was too large to keep. Both sides then see that it is missing.
+            self.queue_file(number, thread, &File::after(&letter, sent.name, 0), &[])?;
+            thread.has_news = true;
         }
         Ok(letter)
     }

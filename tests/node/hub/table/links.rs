@@ -116,7 +116,7 @@ pub(super) async fn links_arrive(column: Column) -> Result<(), Error> {
     assert_eq!(story.seen, BTreeSet::from(ROWS));
     for hub in &mut story.hubs {
         hub.stop().await;
-        let stored = fs::read(hub.dir.path().join("home/own.db")).expect("the hub's store");
+        let stored = decrypted(hub.dir.path().join("home/own.db")).expect("the hub's store");
         assert!(!stored.windows(13).any(|window| window == b"Sample Person"));
     }
     Ok(())

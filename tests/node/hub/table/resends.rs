@@ -4,6 +4,12 @@ use super::*;
 
 const ROWS: [&str; 3] = ["lost acceptance with CV", "lost message", "lost acceptance whose CV was replaced"];
 
+/// Whether its owner sees that the CV of a conversation is lost.
+async fn has_lost_cv(client: &Client, number: u64) -> Result<bool, Error> {
+    let tracked = serde_json::to_string(&client.inquiry().track(vec![number]).await?).expect("JSON");
+    Ok(tracked.contains("no longer has it"))
+}
+
 async fn lost_replies_arrive(column: Column) -> Result<(), Error> {
     let mut story = Box::pin(Story::new(column)).await;
     // Of the same name and size. The person keeps the last one for her next reply.
@@ -69,6 +75,12 @@ async fn lost_replies_arrive(column: Column) -> Result<(), Error> {
     let inquiries = story.parties[ORGANISATION].client();
     assert_eq!(inquiries.inquiry().show(sent[0], true).await?.row.state, InquiryState::Accepted);
     assert!(inquiries.inquiry().cv(sent[0]).await.is_err(), "a CV that she did not send here");
+    let person = story.parties[PERSON].client();
+    for ((role, _), (number, is_lost)) in cvs.into_iter().zip([(sent[0], true), (sent[1], false)]) {
+        let received = about(&person, false, role).await?.expect("received");
+        assert_eq!(has_lost_cv(&inquiries, number).await?, is_lost, "the employer is told");
+        assert_eq!(has_lost_cv(&person, received).await?, is_lost, "and so is she");
+    }
 
     assert_eq!(story.seen, BTreeSet::from(ROWS));
     for hub in &mut story.hubs {

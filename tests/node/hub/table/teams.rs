@@ -181,7 +181,7 @@ async fn results_arrive(column: Column) -> Result<(), Error> {
     }
     for hub in &mut story.hubs {
         hub.stop().await;
-        let stored = fs::read(hub.dir.path().join("home/own.db")).expect("the hub's store");
+        let stored = decrypted(hub.dir.path().join("home/own.db")).expect("the hub's store");
         for secret in ["Sample project", RESULT] {
             assert!(
                 !stored.windows(secret.len()).any(|window| window == secret.as_bytes()),

@@ -112,6 +112,8 @@ letter-ended = Gespräch beendet
 letter-cv-download = Lebenslauf herunterladen
 letter-cv-arriving = Wird noch übertragen
 letter-cv-failed = Der Lebenslauf ist nicht angekommen
+letter-cv-lost = Der Arbeitgeber hat Ihren Lebenslauf durch eine technische Störung verloren, und dieses Gerät hat die Datei nicht mehr. Sie können ihn per E-Mail senden.
+letter-cv-lost-employer = Er ging beim Wiederherstellen einer Sicherung verloren und konnte nicht erneut gesendet werden. Bitten Sie die Person darum.
 letter-cv-failed-why = Vielleicht nutzt der Arbeitgeber eine ältere Version von Knack. Sie können ihn per E-Mail senden.
 
 ask-title = { $people ->
@@ -238,6 +240,7 @@ our-verify-renew = Prüfen Sie sie hier. Ersetzen Sie die Datei einmal im Jahr.
 error-organisation-invalid = Geben Sie Namen und Kontakt mit jeweils höchstens 200 Zeichen an.
 error-website-invalid = Geben Sie eine Webadresse wie example.org an.
 error-reply-invalid = Ihre Antwort oder die Datei ist zu lang.
+error-cv-damaged = Die Datei dieses Lebenslaufs ist beschädigt oder fehlt. Bitten Sie die Person darum, oder lassen Sie die Datei aus einer Sicherung wiederherstellen.
 error-cv-not-found = Es gibt keinen Lebenslauf: Er ist nicht angekommen oder wurde gelöscht.
 inbox-search = Suchen
 inbox-find = Finden

@@ -112,6 +112,8 @@ letter-ended = Ended the conversation
 letter-cv-download = Download CV
 letter-cv-arriving = Still arriving
 letter-cv-failed = The CV did not arrive
+letter-cv-lost = The employer lost your CV in a technical fault, and this device no longer has that file. You can send it by e-mail instead.
+letter-cv-lost-employer = It was lost when a backup was restored, and could not be sent again. Ask the applicant for it.
 letter-cv-failed-why = The employer may use an older version of Knack. You can send it by e-mail instead.
 
 ask-title = { $people ->
@@ -238,6 +240,7 @@ our-verify-renew = Check it here. Replace the file once a year.
 error-organisation-invalid = Enter a name and a contact of at most 200 characters each.
 error-website-invalid = Enter a web address such as example.org.
 error-reply-invalid = Your reply or its file is too long.
+error-cv-damaged = The file of this CV is damaged or missing. Ask the applicant for it, or have it restored from a backup.
 error-cv-not-found = There is no CV: none has arrived, or it was deleted.
 inbox-search = Search
 inbox-find = Find

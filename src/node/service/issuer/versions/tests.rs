@@ -85,7 +85,8 @@ fn erasing_a_recipient_deletes_the_reasons_and_the_e_mail_and_keeps_the_status()
         assert_eq!(place.is_some(), is_collected);
 
         own.erase_pickup(1).unwrap();
-        let file = String::from_utf8_lossy(&std::fs::read(own.home.own()).unwrap()).into_owned();
+        let file = String::from_utf8_lossy(&crate::store::inspection::decrypted(&own.home.own()).unwrap())
+            .into_owned();
         for text in ["a sample complaint", "person@example.org", "Sample Person"] {
             assert!(!file.contains(text), "`{text}` is still stored");
         }

@@ -203,7 +203,7 @@ fn nothing_that_identifies_a_poster_is_stored() {
     market.post(0, [2], "urn:example:erika", "DE");
     assert_eq!(market.report(None, None).samples.anyone.postings, 1);
     market.home.store.flush_erased().unwrap();
-    let file = std::fs::read(market.folder.path().join("own.db")).unwrap();
+    let file = crate::store::inspection::decrypted(&market.folder.path().join("own.db")).unwrap();
     let has = |bytes: &[u8]| file.windows(bytes.len()).any(|window| window == bytes);
     assert!(has(market.skill("SQL").as_str().as_bytes()));
     let (root, view) = (key(0, 1).public(), notice.view());
