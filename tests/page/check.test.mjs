@@ -292,8 +292,15 @@ test("a hub that issues proves its own domain, and an altered certificate fails"
   await look(phone, "valid");
   assert.equal((await student.ask("verify", check.url)).unrevoked, "PASS");
 
+  const signed = await (await phone.request.get(`${check.url}/file`, { ignoreHTTPSErrors: true })).text();
+  assert.ok(signed.includes("Sample Student"));
   await guild.down();
-  const alter = "update shares set value = cast(replace(value, 'Sample Student', 'Another Person') as blob)";
+  // The row is encrypted, so it is replaced by a plain one: a CBOR map of texts and numbers.
+  const text = signed.replaceAll("Sample Student", "Another Person");
+  const fields = Object.entries({ control: "0".repeat(20), site: guild.origin, text, created: Date.now(), until: Date.now() + 1e9 });
+  const item = (/** @type {string | number} */ value) =>
+    typeof value === "number" ? `1b${value.toString(16).padStart(16, "0")}` : `7a${Buffer.byteLength(value).toString(16).padStart(8, "0")}${Buffer.from(value).toString("hex")}`;
+  const alter = `update shares set value = x'a${fields.length}${fields.flat().map(item).join("")}'`;
   const script = "import sqlite3, sys; store = sqlite3.connect(sys.argv[1]); store.execute(sys.argv[2]); store.commit(); store.close()";
   execFileSync("/usr/bin/python3", ["-c", script, join(guild.folder, "own.db"), alter]);
   await guild.up();
