@@ -32,6 +32,8 @@ use crate::{
 
 /// How often a running node checks whether a retention period has ended.
 pub(crate) const SWEEP_INTERVAL: Duration = Duration::from_secs(5);
+/// How often at most a home without due erasures reads the record of its clock.
+const WATCH_EVERY_MS: u64 = 1000;
 
 /// What erasures have left to do.
 #[derive(Default)]
@@ -48,6 +50,8 @@ pub(crate) struct Erasures {
     pub lookups: BTreeMap<PublicKey, Lookup>,
     /// The count of the store's changes when no sweep was due, and when the next one is.
     checked: Option<(u64, Option<Timestamp>)>,
+    /// When the record of the clock was last read.
+    watched: Timestamp,
 }
 
 impl Erasures {
@@ -179,6 +183,11 @@ impl OpenHome {
 
     /// Erases what is past its retention period. If the disk refuses, the next call tries again.
     pub(crate) fn enforce_retention(&mut self) {
+        // Calls come in bursts, and the trusted time is never ahead of the clock.
+        if crate::clock::age_ms(self.erasures.watched) < WATCH_EVERY_MS && self.is_nothing_due(now()) {
+            return;
+        }
+        self.erasures.watched = now();
         if !self.store.is_read_only()
             && let Err(error) = self.store.watch_clock(&self.home).and_then(|time| self.sweep(time))
         {
@@ -187,19 +196,22 @@ impl OpenHome {
         }
     }
 
+    /// Whether the last check still holds at that time.
+    fn is_nothing_due(&self, at: Timestamp) -> bool {
+        let holds = |(changes, next): (u64, Option<Timestamp>)| {
+            changes == self.store.changes() && next.is_none_or(|next| at < next)
+        };
+        self.erasures.checked.is_some_and(holds)
+    }
+
     fn sweep(&mut self, time: TrustedTime) -> Result<(), StoreError> {
         let at = time.get();
-        let is_later = |next: Option<Timestamp>| next.is_none_or(|next| at < next);
-        if self
-            .erasures
-            .checked
-            .is_some_and(|(changes, next)| changes == self.store.changes() && is_later(next))
-        {
+        if self.is_nothing_due(at) {
             return Ok(());
         }
         self.convert_earlier_query()?;
         let next = self.store.next_sweep()?;
-        if is_later(next) {
+        if next.is_none_or(|next| at < next) {
             self.erasures.checked = Some((self.store.changes(), next));
             return Ok(());
         }
