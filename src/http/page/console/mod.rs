@@ -51,6 +51,7 @@ screens! { v:
     get "/console" Owner => page!(v, overview::show),
     post "/console/test-mail" Owner [Fetches] => page!(v, overview::test_mail),
     post "/console/trial" Owner => page!(v, trial::confirm),
+    post "/console/clock" Owner => page!(v, overview::confirm_clock),
     post "/console/skip" Owner => page!(v, checklist::skip),
     get "/console/statistics" Owner => page!(v, statistics::show),
     get "/console/statistics/csv" Owner => page!(v, statistics::download),

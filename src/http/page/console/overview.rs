@@ -14,6 +14,8 @@ use crate::{
 
 /// Rows of each kind that the overview shows.
 const SHOWN: usize = 5;
+/// How long the question about the clock can be answered.
+const CLOCK_QUESTION_MS: u64 = 3_600_000;
 /// The checks of `knack doctor` that an operator looks at. Others appear when they fail.
 const HEALTH: [&str; 12] = [
     "mail",
@@ -80,6 +82,7 @@ pub(super) async fn show(page: Page, form: Form) -> Outcome {
             p.soft { (page.language.with("console-figures", figures)) }
             a.button href="/console/invitations" { (page.say("console-invite")) }
         }
+        @if status.clock_doubt().is_some() { (clock_question(&page)) }
         (crate::page::issuer::erasures::waiting(&page.site, page.language).await?)
         (recipients::stopped_codes(&page.site, page.language).await?)
         @if postings.is_empty() { (super::feeds::actions(&page).await?) } @else { (super::feeds::failures(&page).await?) }
@@ -100,6 +103,29 @@ pub(super) async fn show(page: Page, form: Form) -> Outcome {
         }
     };
     page.screen(title, "/console", &form, body).await
+}
+
+/// The form carries the time that it shows, so that an old page confirms no later jump.
+fn clock_question(page: &Page) -> Markup {
+    let shown = crate::clock::shown();
+    html! {
+        section.box #clock {
+            h2 { (page.say("doctor-hub-clock")) }
+            form.pad method="post" action="/console/clock" {
+                p { (page.language.with("console-clock", [("day", page.language.day(shown).into())])) }
+                input type="hidden" name="shown" value=(shown.unix_ms());
+                button { (page.say("console-clock-confirm")) }
+            }
+        }
+    }
+}
+
+pub(super) async fn confirm_clock(page: Page, form: Form) -> Outcome {
+    let is_current = |ms: u64| ms.abs_diff(crate::clock::shown().unix_ms()) < CLOCK_QUESTION_MS;
+    if form.sent.get("shown").parse().is_ok_and(is_current) {
+        page.hub.admin().confirm_clock().await?;
+    }
+    show(page, form).await
 }
 
 fn health(
