@@ -106,6 +106,10 @@ const DUTIES: &[Duty] = &[
     duty!("saved jobs" [Node, Workspace] seconds(2), [Store, Peers, Summaries] => |pass, state| pass.client.hiring().search_pass(pass, state)),
 ];
 
+/// While a hub's clock is ahead of its trusted time, only these run there and in its workspaces. The others would sign,
+/// send, drop or mark things by a date that may be wrong.
+const UNDER_ANY_CLOCK: [&str; 3] = ["hub health", "hub backups", "hub mail"];
+
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -120,6 +124,7 @@ mod tests {
             assert!(!duty.places.is_empty(), "`{}` runs nowhere", duty.name);
             assert!(DUTIES[..n].iter().all(|other| other.name != duty.name), "`{}` twice", duty.name);
         }
+        assert!(UNDER_ANY_CLOCK.iter().all(|name| names(Node).contains(name)));
     }
 
     #[test]

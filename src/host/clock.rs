@@ -1,21 +1,52 @@
 //! The system's clock, or a simulation's.
 
-use std::time::{Duration, SystemTime, UNIX_EPOCH};
+use std::{
+    sync::{Mutex, MutexGuard, PoisonError},
+    time::{Duration, SystemTime, UNIX_EPOCH},
+};
 
-use knackmesh_protocol::{terms::Availability, time::Timestamp};
+use knackmesh_protocol::{hub::rules::ClockRecord, terms::Availability, time::Timestamp};
 
-use crate::simulation;
+use crate::simulation::{self, Simulation};
 
 /// How often a simulation polls while its test only lets time pass.
 const SIMULATED_POLL: Duration = Duration::from_secs(24 * 3600);
 
-/// The time, from the system's clock; before 1970 it is 1970.
+/// The time. It is what the clock [shows](shown), unless a hub's record says that the clock was set back: what was dated by
+/// that clock would be deleted early.
 pub fn now() -> Timestamp {
-    if let Some(simulation) = simulation::current() {
+    let simulation = simulation::current();
+    let shown = shown_in(simulation.as_ref());
+    followed(simulation.as_ref()).map_or(shown, |record| record.at(shown).later())
+}
+
+/// What the system's clock shows; before 1970 it is 1970.
+pub fn shown() -> Timestamp {
+    shown_in(simulation::current().as_ref())
+}
+
+/// Makes [`now`] go on from a hub's record. It holds for the whole process, since the clock is the machine's.
+pub fn follow(record: ClockRecord) {
+    let simulation = simulation::current();
+    *followed(simulation.as_ref()) = Some(record.at(shown_in(simulation.as_ref())));
+}
+
+/// The age of something that this machine has dated. A date in the future comes from a wrong clock, and is not recent either.
+pub fn age_ms(at: Timestamp) -> u64 {
+    now().unix_ms().abs_diff(at.unix_ms())
+}
+
+fn shown_in(simulation: Option<&Simulation>) -> Timestamp {
+    if let Some(simulation) = simulation {
         return simulation.now();
     }
     let since = SystemTime::now().duration_since(UNIX_EPOCH).unwrap_or_default();
     Timestamp::from_unix_ms(u64::try_from(since.as_millis()).unwrap_or(u64::MAX))
+}
+
+fn followed(simulation: Option<&Simulation>) -> MutexGuard<'_, Option<ClockRecord>> {
+    static RECORD: Mutex<Option<ClockRecord>> = Mutex::new(None);
+    simulation.map_or(&RECORD, Simulation::followed_clock).lock().unwrap_or_else(PoisonError::into_inner)
 }
 
 /// The day, in UTC.

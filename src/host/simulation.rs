@@ -12,7 +12,7 @@ use std::{
     sync::{Arc, Mutex, MutexGuard, PoisonError},
 };
 
-use knackmesh_protocol::time::Timestamp;
+use knackmesh_protocol::{hub::rules::ClockRecord, time::Timestamp};
 use tokio::{runtime::Handle, sync::watch, time::Instant};
 
 thread_local! {
@@ -36,6 +36,8 @@ struct Shared {
     parts: Mutex<BTreeMap<TypeId, Box<dyn Any + Send>>>,
     outside_changes: watch::Sender<()>,
     clock_error_ms: std::sync::atomic::AtomicI64,
+    /// Of the computer, and of the phones.
+    followed_clocks: [Mutex<Option<ClockRecord>>; 2],
 }
 
 /// Takes the thread out of the simulation when it is dropped.
@@ -76,17 +78,24 @@ impl Simulation {
     }
 
     pub fn now(&self) -> Timestamp {
+        if self.is_browser {
+            return self.true_time();
+        }
         let error_ms = self.shared.clock_error_ms.load(std::sync::atomic::Ordering::Relaxed);
         Timestamp::from_unix_ms(self.true_time().unix_ms().saturating_add_signed(error_ms))
     }
 
-    /// Makes the wall clock of all nodes that much too late or too early. Timers stay.
+    /// Makes the wall clock of all nodes that much too late or too early. Timers and phones stay.
     pub fn set_clock_error(&self, ahead_ms: i64) {
         self.shared.clock_error_ms.store(ahead_ms, std::sync::atomic::Ordering::Relaxed);
         self.note_outside_change();
     }
 
-    fn true_time(&self) -> Timestamp {
+    pub(crate) fn followed_clock(&self) -> &Mutex<Option<ClockRecord>> {
+        &self.shared.followed_clocks[usize::from(self.is_browser)]
+    }
+
+    pub fn true_time(&self) -> Timestamp {
         self.origin.0.plus_ms((instant(&self.runtime) - self.origin.1).as_millis() as u64)
     }
 

@@ -2,15 +2,19 @@
 //!
 //! A hub has it in its table, and shares a copy in a file with its workspaces. Any other home has its own.
 
-use std::{fs, path::PathBuf, sync::atomic::Ordering};
+use std::sync::atomic::Ordering;
 
-use knackmesh_host::{clock::now, system::is_browser};
+use knackmesh_host::{
+    clock::{follow, now, shown},
+    system::is_browser,
+};
 use knackmesh_protocol::{
     hub::rules::{ClockRecord, TrustedTime, clock_record},
-    limits::{HOME_CLOCK_JUMP_MS, HUB_CLOCK_JUMP_MS},
+    limits::HOME_CLOCK_JUMP_MS,
+    peer::ClockDifference,
     wire,
 };
-use tracing::warn;
+use tracing::{debug, warn};
 
 use crate::{
     Store, StoreError,
@@ -21,12 +25,10 @@ use crate::{
 impl Store {
     #[doc(hidden)]
     pub fn trusted_time(&self, home: &Home) -> Result<TrustedTime, StoreError> {
-        let record = match self.hub_clock(home)? {
-            Some(record) => record.at(now(), HUB_CLOCK_JUMP_MS),
+        Ok(self.trust(match self.hub_clock(home)? {
+            Some(record) => record.at(shown()),
             None => own_clock(self.get(records::CLOCK)?),
-        };
-        self.database.clock_ahead_ms.store(record.trusted().ahead_ms(), Ordering::Relaxed);
-        Ok(record.trusted())
+        }))
     }
 
     /// Whether a hub decides on this home's time.
@@ -37,20 +39,26 @@ impl Store {
 
     /// Commits a step of the clock, so that the trusted time goes on from it. A hub does that for itself and its workspaces.
     #[doc(hidden)]
-    pub fn watch_clock(&self, home: &Home) -> Result<TrustedTime, StoreError> {
-        if let Some(before) = self.get(records::CLOCK)?
-            && !before.agrees_with(own_clock(Some(before)))
-            && !self.has_hub_clock(home)?
-        {
-            if before.jump().is_none() && own_clock(Some(before)).jump().is_some() {
+    pub fn watch_clock(&mut self, home: &Home) -> Result<TrustedTime, StoreError> {
+        if let Some(record) = self.hub_clock(home)? {
+            return Ok(self.trust(record.at(shown())));
+        }
+        let before = self.get(records::CLOCK)?;
+        let record = own_clock(before);
+        if let Some(before) = before.filter(|before| record.supersedes(*before)) {
+            let is_far = |one: ClockRecord| one.jump().is_some_and(|jump| jump.ahead_ms > HOME_CLOCK_JUMP_MS);
+            if is_far(record) && !is_far(before) {
                 warn!(
                     "the clock has jumped, so nothing is deleted by it; if it is right, run `knack node confirm-clock`"
                 );
             }
-            self.record_clock()?;
-            self.flush()?;
+            // The earlier record gives the same time or an earlier one.
+            if let Err(error) = self.set_muted(records::CLOCK, &record).and_then(|()| self.flush()) {
+                debug!(%error, "the time was not recorded");
+                self.undo();
+            }
         }
-        self.trusted_time(home)
+        Ok(self.trust(record))
     }
 
     /// Notes the time in the home's own record. A phone has none: no neighbour or command could end its doubt.
@@ -62,33 +70,48 @@ impl Store {
         self.set_muted(records::CLOCK, &own_clock(self.get(records::CLOCK)?))
     }
 
+    /// Lets others confirm or dispute a step in the home's own record. They must have named their time after it.
+    #[doc(hidden)]
+    pub fn compare_clock(&self, others: ClockDifference) -> Result<(), StoreError> {
+        let Some(before) = self.get(records::CLOCK)? else { return Ok(()) };
+        let record = own_clock(Some(before)).compared(others);
+        if record.agrees_with(before) { Ok(()) } else { self.put(records::CLOCK, &record) }
+    }
+
     /// Ends the doubt of the home's own record.
     #[doc(hidden)]
     pub fn confirm_clock(&self) -> Result<(), StoreError> {
-        self.put(records::CLOCK, &ClockRecord::trusting(now()))
+        self.put(records::CLOCK, &ClockRecord::trusting(shown()))
     }
 
-    /// Gives a hub's workspaces its record. If that fails, the earlier one makes them distrust the clock.
+    /// Gives a hub's record to this process and to its workspaces. If that fails, the earlier one makes them distrust the clock.
     #[doc(hidden)]
     pub fn share_clock(&self, home: &Home) -> Result<(), StoreError> {
-        let Some(record) = self.own_hub_clock(home)?.filter(|one| shared_clock(home) != Some(*one)) else {
+        let Some(record) = self.hub_clock(home)? else { return Ok(()) };
+        follow(record);
+        if home.shared_clock() == Some(record) {
             return Ok(());
-        };
+        }
         private_dir(&home.cache())
-            .and_then(|()| write_new(&shared_file(home), &wire::encode(&record)))
+            .and_then(|()| write_new(&home.clock_file(), &wire::encode(&record)))
             .map_err(|error| match error {
                 HomeError::Io(path, error) => StoreError::of_file(&path, &error),
                 other => StoreError::Refused(other.to_string()),
             })
     }
 
-    fn hub_clock(&self, home: &Home) -> Result<Option<ClockRecord>, StoreError> {
-        home.host().map_or_else(|| self.own_hub_clock(home), |hub| Ok(shared_clock(&hub)))
+    fn trust(&self, record: ClockRecord) -> TrustedTime {
+        let time = record.trusted(now());
+        self.database.clock_ahead_ms.store(time.ahead_ms(), Ordering::Relaxed);
+        time
     }
 
-    fn own_hub_clock(&self, home: &Home) -> Result<Option<ClockRecord>, StoreError> {
+    fn hub_clock(&self, home: &Home) -> Result<Option<ClockRecord>, StoreError> {
         if is_browser() {
             return Ok(None);
+        }
+        if home.host().is_some() {
+            return Ok(home.shared_clock());
         }
         let record =
             clock_record(&self.mailboxes()).map_err(|error| StoreError::Refused(error.to_string()))?;
@@ -99,18 +122,9 @@ impl Store {
 /// The trusted time of a home whose store is not open yet.
 #[cfg(not(target_os = "wasi"))]
 pub(crate) fn time_before_opening(home: &Home) -> TrustedTime {
-    shared_clock(home).map_or(ClockRecord::trusting(now()), |one| one.at(now(), HUB_CLOCK_JUMP_MS)).trusted()
+    home.shared_clock().map_or(ClockRecord::trusting(shown()), |one| one.at(shown())).trusted(now())
 }
 
 fn own_clock(before: Option<ClockRecord>) -> ClockRecord {
-    before.map_or(ClockRecord::trusting(now()), |one| one.at(now(), HOME_CLOCK_JUMP_MS))
-}
-
-/// A hub writes it anew when it is missing or damaged, before its workspaces start.
-fn shared_clock(hub: &Home) -> Option<ClockRecord> {
-    wire::decode_kept(&fs::read(shared_file(hub)).ok()?).ok()
-}
-
-fn shared_file(hub: &Home) -> PathBuf {
-    hub.cache().join("clock")
+    before.map_or(ClockRecord::trusting(shown()), |one| one.patiently_at(shown()))
 }

@@ -389,6 +389,7 @@ fn an_undelivered_acceptance_is_not_held_against_the_firm_and_fails_in_the_end()
     candidate.json(&["accept", "1"]);
     for (offset, state) in [("+8d", "queued"), ("+31d", "failed")] {
         candidate.environment = shifted_clock(offset);
+        candidate.json(&["node", "confirm-clock"]);
         let report = candidate.json(&["inbox", "1"]);
         assert_eq!(report["promises"]["broken"], 0);
         assert_eq!(report["letters"][0]["delivery"]["state"], state);

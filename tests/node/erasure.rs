@@ -133,12 +133,15 @@ fn an_acceptance_without_a_credential_is_erased_from_the_shortlist_too() {
 
 #[test]
 fn the_end_of_retention_erases_without_a_node_and_is_reported_once_one_runs() {
-    let [before, after] = ["+29d", "+31d"].map(shifted_clock);
+    let [before, after, a_week_on] = ["+29d", "+31d", "+38d"].map(shifted_clock);
     let mut hiring = Hiring::new("anyone", &[]);
     hiring.firm.kill();
     hiring.firm.environment = before;
     assert_eq!(hiring.firm.json(&["message", "1", TEXTS[3]])["letters"][0]["contact"], CONTACT);
+    // Nobody confirms the date, so the clock must first go on from it.
     hiring.firm.environment = after;
+    assert_eq!(hiring.firm.json(&["inquiries", "1"])["letters"][0]["contact"], CONTACT);
+    hiring.firm.environment = a_week_on;
     hiring.firm.status();
     hiring.assert_erased();
     hiring.firm.up(&[]);
@@ -146,13 +149,15 @@ fn the_end_of_retention_erases_without_a_node_and_is_reported_once_one_runs() {
 }
 
 #[test]
-fn a_clock_that_is_a_year_ahead_erases_nothing_until_the_owner_confirms_it() {
+fn a_clock_that_is_ahead_erases_nothing_until_the_owner_confirms_it() {
     let mut hiring = Hiring::new("anyone", &[]);
     hiring.firm.kill();
-    hiring.firm.environment = shifted_clock("+365d");
-    hiring.firm.status();
-    hiring.firm.environment.clear();
-    assert_eq!(hiring.firm.json(&["inquiries", "1"])["letters"][0]["contact"], CONTACT);
+    for (offset, warns) in [("+45d", false), ("+365d", true)] {
+        hiring.firm.environment = shifted_clock(offset);
+        assert_eq!(hiring.firm.run(&["status"]).ok().stderr.contains("confirm-clock"), warns, "{offset}");
+        hiring.firm.environment.clear();
+        assert_eq!(hiring.firm.json(&["inquiries", "1"])["letters"][0]["contact"], CONTACT);
+    }
     hiring.firm.environment = shifted_clock("+365d");
     hiring.firm.json(&["node", "confirm-clock"]);
     hiring.firm.status();
@@ -189,7 +194,9 @@ fn retention_runs_from_the_arrival_of_an_answer_not_from_its_writing() {
     sees(&firm, &["inquiries", "1"], "/letters/0/contact", CONTACT);
     firm.stop();
     firm.environment = before;
+    firm.json(&["node", "confirm-clock"]);
     assert_eq!(firm.json(&["inquiries", "1"])["letters"][0]["contact"], CONTACT);
     firm.environment = after;
+    firm.json(&["node", "confirm-clock"]);
     assert_eq!(firm.json(&["inquiries", "1"])["letters"], json!([]));
 }

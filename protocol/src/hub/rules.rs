@@ -393,7 +393,7 @@ impl Hub {
 
     /// Deletes at most `limit` expired things, and says whether more have expired.
     pub fn expire(&self, storage: &mut dyn Storage, now: Timestamp, limit: usize) -> Result<bool> {
-        let now = now.minus_ms(clock::ahead_ms(storage, now)?);
+        let now = clock::trusted(storage, now)?;
         for key in storage.due(Work::Expiry, now, limit)? {
             if Table::Head.has(&key) {
                 messages::delete(storage, &key)?;
@@ -422,8 +422,7 @@ impl Hub {
             (Work::Leases, Announcing::Paused) => Ok(None),
             (Work::Leases, Announcing::Repeating { .. }) => Ok(Some(Timestamp::EPOCH)),
             (Work::Mails, _) if !self.settings.mail => Ok(None),
-            (Work::Mails, _) => clock::first_due(storage, work),
-            (Work::Expiry, _) => {
+            (Work::Expiry | Work::Mails, _) => {
                 let ahead_ms = clock::recorded_ahead_ms(storage)?;
                 Ok(storage.first_due(work)?.map(|at| at.plus_ms(ahead_ms)))
             }

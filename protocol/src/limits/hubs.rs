@@ -35,10 +35,12 @@ limits! {
     MAILBOX_ERASURE_TTL_MS: u64 = 31_536_000_000;
     /// How long after a message arrived a hub releases the member's report that it was fetched.
     MAILBOX_REPORT_DELAY_MS: u64 = 2_505_600_000;
-    /// A larger step of a hub's clock, or a longer outage, is distrusted.
+    /// A larger step of a home's clock, or a longer outage, is distrusted.
     HUB_CLOCK_JUMP_MS: u64 = 129_600_000;
-    /// The same for a home that is no hub, which is often off for months.
+    /// The largest step that a home which is no hub trusts without a confirmation.
     HOME_CLOCK_JUMP_MS: u64 = 25_920_000_000;
+    /// How long its clock must first go on from that step.
+    HOME_CLOCK_WAIT_MS: u64 = 604_800_000;
     /// How long a clock that was set back by more is expected to return.
     HUB_CLOCK_DOUBT_MS: u64 = 2_592_000_000;
     /// How far a member's clock may be ahead of its hub's for the member to sign by the hub's time.

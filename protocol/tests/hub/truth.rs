@@ -3,7 +3,7 @@
 use knackmesh_protocol::{
     hub::{
         request::{Action, Denial, Response},
-        rules::{ClockJump, Next, Work, clock_jump, forget_consents},
+        rules::{ClockJump, ClockRecord, Next, Work, clock_jump, forget_consents},
     },
     id::Id,
     key::SecretKey,
@@ -145,6 +145,38 @@ fn a_clock_that_was_behind_is_trusted_when_it_returns_but_not_beyond_or_much_lat
     assert_eq!(run(10, YEAR_MS), None);
     assert_eq!(run(0, 3 * YEAR_MS), Some(2 * YEAR_MS));
     assert_eq!(run(HUB_CLOCK_DOUBT_MS / DAY_MS, YEAR_MS), Some(YEAR_MS));
+}
+
+#[test]
+fn a_home_trusts_a_moderate_jump_after_a_week_unless_it_is_disputed() {
+    let day = |number: u64| start().plus_ms(number * DAY_MS);
+    let trusted_day = |record: ClockRecord, days: &[u64]| {
+        let record = days.iter().fold(record, |record, number| record.patiently_at(day(*number)));
+        record.trusted(record.later()).get().since_ms(start()) / DAY_MS
+    };
+    let fresh = ClockRecord::trusting(start());
+    assert_eq!(trusted_day(fresh, &[45]), 0);
+    assert_eq!(trusted_day(fresh, &[45, 1]), 1);
+    assert_eq!(trusted_day(fresh, &[45, 46, 47, 48, 49, 50, 51]), 6);
+    assert_eq!(trusted_day(fresh, &[45, 46, 47, 48, 49, 50, 51, 52]), 52);
+    assert_eq!(trusted_day(fresh, &[2, 4, 6, 8, 10]), 8, "a home that is used every other day");
+    assert_eq!(trusted_day(fresh, &[14, 59]), 14, "a second jump has its own week");
+    assert_eq!(trusted_day(fresh, &[365, 366, 380]), 1);
+    let compared = |ahead_ms| fresh.patiently_at(day(45)).compared(ClockDifference { ahead_ms, nodes: 1 });
+    assert_eq!(trusted_day(compared(0), &[45]), 45);
+    assert_eq!(trusted_day(compared(45 * DAY_MS as i64), &[46, 60]), 1);
+}
+
+#[test]
+fn an_email_that_is_due_by_a_wrong_clock_alone_is_not_sent() {
+    let (mut bench, _) = settled(&key(1));
+    while let Some(mail) = bench.hub.due_mails(&bench.storage, bench.now, 1).unwrap().pop() {
+        bench.hub.mail_sent(&mut bench.storage, bench.now, &mail).unwrap();
+    }
+    let due = bench.hub.next_at(&bench.storage, Work::Mails).unwrap().unwrap();
+    bench.now = due.minus_ms(1);
+    assert!(watch(&mut bench, None).is_some());
+    assert!(bench.hub.due_mails(&bench.storage, due, 9).unwrap().is_empty());
 }
 
 #[test]

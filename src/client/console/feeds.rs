@@ -220,7 +220,7 @@ impl Console<'_> {
             return Ok(());
         }
         // A lease of the future would outrank those of the corrected clock.
-        if self.client.call(&crate::api::admin::GetTrustedTime {}).await?.ahead_ms() > 0 {
+        if !self.client.call(&crate::api::admin::GetTrustedTime {}).await?.is_settled() {
             return Ok(());
         }
         // A time that is too far ahead was set by a wrong clock.

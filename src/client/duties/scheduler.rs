@@ -8,7 +8,7 @@ use tokio::{sync::watch, time::Instant};
 use tracing::{debug, trace};
 
 use super::{
-    DUTIES, Place, Retry, Visit,
+    DUTIES, Place, Retry, UNDER_ANY_CLOCK, Visit,
     waking::{Events, Wake, listen, until_due},
 };
 use crate::{Client, api::Error, backoff::Backoff, clock::now, system::is_browser};
@@ -83,6 +83,12 @@ impl Duty {
             (Place::Phone(lightest), Place::Phone(visit)) => visit <= lightest,
             (own, place) => own == place,
         })
+    }
+
+    fn waits_for_clock(&self, client: &Client) -> bool {
+        !is_browser()
+            && !UNDER_ANY_CLOCK.contains(&self.name)
+            && client.home().is_ok_and(|home| home.hub_clock_ahead_ms() > 0)
     }
 
     pub const fn is_built(places: &[Place]) -> bool {
@@ -179,7 +185,9 @@ impl Scheduler {
         let (_silent, events) = watch::channel(Events::default());
         let mut pass =
             Pass { client, place, events, interval: Duration::ZERO, due: None, problems: Vec::new() };
-        for (_, task) in self.tasks.iter_mut().filter(|(duty, _)| duty.runs_at(place)) {
+        for (_, task) in
+            self.tasks.iter_mut().filter(|(duty, _)| duty.runs_at(place) && !duty.waits_for_clock(client))
+        {
             task.pass(&mut pass).await?;
         }
         Ok(pass.problems)
@@ -216,6 +224,12 @@ impl Client {
 async fn repeat(duty: &Duty, mut task: Box<dyn Task>, mut pass: Pass<'_>) {
     let mut retry = Retry::default();
     loop {
+        while duty.waits_for_clock(pass.client) {
+            tokio::select! {
+                Ok(()) = pass.events.changed() => {}
+                () = crate::clock::poll(RETRY_MAX) => {}
+            }
+        }
         trace!(duty = duty.name, "a pass begins");
         let seen = *pass.events.borrow_and_update();
         let failure = task.pass(&mut pass).await.err();

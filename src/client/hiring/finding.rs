@@ -203,7 +203,7 @@ impl Hiring<'_> {
             }
         }
         let mut unchecked = BTreeSet::new();
-        if !elsewhere.is_empty() && now().since_ms(*at) >= PAGE_RESULT_UNCHECKED_MS {
+        if !elsewhere.is_empty() && crate::clock::age_ms(*at) >= PAGE_RESULT_UNCHECKED_MS {
             let order = findings.order.clone();
             let hubs = self.client.hub().search(Subject::Query(order.clone())).await?;
             let (found, is_partial) = self.client.call(&ListLeads { order, hubs }).await?;

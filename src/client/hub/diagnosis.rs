@@ -230,7 +230,7 @@ impl Hubs<'_> {
         }
         checks.extend([quotas(&status), disk(home, &status)]);
         checks.extend(super::trial::check(&status));
-        checks.extend(clock_jump(&status));
+        checks.extend(clock_doubt(&status, &settings));
         checks.extend(index_hubs(&status));
         checks.extend(self.diagnose_backups(&settings, *is_duty).await?);
         checks.extend(settings.https.is_some().then(phone_app));
@@ -411,9 +411,13 @@ fn quotas(status: &HubStatus) -> CheckRow {
     }
 }
 
-fn clock_jump(status: &HubStatus) -> Option<CheckRow> {
-    let hint = "if the clock is wrong, set it and have it kept right (NTP); if it is right, run `knack node confirm-clock`";
-    Some(row("hub-clock", State::Wrong, HubStatus::clock_notice(&status.clock_jump?), hint))
+fn clock_doubt(status: &HubStatus, settings: &HubSettings) -> Option<CheckRow> {
+    let found = status.clock_doubt()?;
+    let mut hint =
+        "if the clock is wrong, set it and have it kept right (NTP); if it is right, run `knack node confirm-clock`"
+            .to_owned();
+    hint.extend(settings.workspaces_url().map(|origin| format!(", or confirm it at {origin}/console")));
+    Some(row("hub-clock", State::Wrong, found, hint))
 }
 
 fn disk(home: &Home, status: &HubStatus) -> CheckRow {

@@ -15,12 +15,14 @@ use crate::{
     admin::diagnosis::{good, row},
     api::{
         CheckRow, Code, Error, State,
+        admin::GetTrustedTime,
         hub::{
             membership::{Change, HubRow, Membership},
             observed::{Clocks, GetCheckInToken, IsForeignToken},
         },
     },
     clock::now,
+    system::is_browser,
 };
 
 /// How long a command waits for these checks.
@@ -48,7 +50,9 @@ impl Hubs<'_> {
         // The hub read its clock at some instant of the request.
         let clocks = Clocks { own: info.challenge.at.min(now()).max(asked), hub: info.challenge.at };
         let change_ms = |known: Clocks| known.difference().ahead_ms.abs_diff(clocks.difference().ahead_ms);
-        if one.observed.clocks.is_none_or(|known| change_ms(known) >= CLOCK_CHANGE_MS) {
+        if one.observed.clocks.is_none_or(|known| change_ms(known) >= CLOCK_CHANGE_MS)
+            || (!is_browser() && !self.client.call(&GetTrustedTime {}).await?.is_settled())
+        {
             self.change_membership(&one.hub.node, Change::Clocks(clocks)).await?;
         }
         Box::pin(self.follow_site(&one.hub, &info)).await?;

@@ -174,8 +174,9 @@ impl Jobs<'_> {
 
     /// Renews postings, and compares them with what the hubs have. Only a running node renews.
     pub(crate) async fn postings_pass(self, pass: &mut Pass<'_>) -> Result<(), Error> {
-        // By a clock that is ahead, open postings would end, and new leases would outrank those of the right one.
-        if self.client.call(&crate::api::admin::GetTrustedTime {}).await?.ahead_ms() > 0 {
+        // By a clock that is far ahead, open postings would end, and new leases would outrank those of the right one.
+        let ahead_ms = self.client.call(&crate::api::admin::GetTrustedTime {}).await?.ahead_ms();
+        if ahead_ms > knackmesh_protocol::limits::HOME_CLOCK_JUMP_MS {
             return Ok(());
         }
         if !pass.repeats() {

@@ -169,7 +169,7 @@ pub struct Freshness {
 
 impl Freshness {
     fn admits(self, entry: &Entry) -> bool {
-        self.max_age_ms > 0 && now().since_ms(entry.fetched) <= self.max_age_ms
+        self.max_age_ms > 0 && crate::clock::age_ms(entry.fetched) <= self.max_age_ms
     }
 }
 

@@ -1,5 +1,7 @@
 //! The homes that a hub hosts as workspaces, each in `workspaces/ID/`.
 
+use knackmesh_protocol::{hub::rules::ClockRecord, wire};
+
 use super::{Home, HomeError, erasure::entries};
 
 pub(super) const WORKSPACES: &str = "workspaces";
@@ -15,6 +17,23 @@ impl Home {
     /// The cache in which this hub shares the status lists that it serves with its workspaces.
     pub fn served_lists(&self) -> std::path::PathBuf {
         self.cache().join("served")
+    }
+
+    /// The file in which this hub shares the record of its clock.
+    pub fn clock_file(&self) -> std::path::PathBuf {
+        self.cache().join("clock")
+    }
+
+    /// What that file has, for a hub or a workspace. A hub writes a missing or damaged one before its workspaces start.
+    pub fn shared_clock(&self) -> Option<ClockRecord> {
+        let hub = self.host().or_else(|| self.dir.join("hub.toml").exists().then(|| self.clone()))?;
+        wire::decode_kept(&std::fs::read(hub.clock_file()).ok()?).ok()
+    }
+
+    /// How far the clock is ahead of the time that the hub trusts; 0 without a hub.
+    pub fn hub_clock_ahead_ms(&self) -> u64 {
+        let jump = self.shared_clock().and_then(|record| record.at(crate::clock::shown()).jump());
+        jump.map_or(0, |jump| jump.ahead_ms)
     }
 
     /// The homes of this hub's workspaces.

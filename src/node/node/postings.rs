@@ -50,6 +50,7 @@ impl Node {
 
     /// Announces roles and offers for as long as `lease_ms`, each in the place of what has its title.
     pub(super) fn announce(&mut self, contents: Vec<Announced>, lease_ms: u64) -> Answer {
+        self.own.require_trusted_clock()?;
         let at = now();
         let mut own = self.open_notices(at)?;
         let (mut signed, hub) = (Vec::new(), self.own.posting_hub()?);
@@ -68,6 +69,7 @@ impl Node {
         &mut self,
         Post { contents, mut options }: Post,
     ) -> Result<(Vec<Listing>, bool), Error> {
+        self.own.require_trusted_clock()?;
         let at = now();
         options.text = advert::plain(&options.text);
         let left_ms = options.closes.map_or(u64::MAX, |day| end_of(day).since_ms(at));
@@ -184,7 +186,7 @@ impl Node {
                 own.notices[place].notice = notice;
                 continue;
             }
-            let moved_ms = has_moved.then(|| posting.replacement_ms(at));
+            let moved_ms = has_moved.then(|| posting.replacement_ms(at)).filter(|ms| *ms > 0);
             let Some(lease_ms) = posting.renewal_ms(at).or(moved_ms) else { continue };
             signed.push(self.sign_notice(&mut own, Some(place), content, lease_ms, at)?);
         }

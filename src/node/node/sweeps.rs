@@ -95,9 +95,9 @@ impl Node {
         }
         if has_changed {
             self.peer.forget_clocks();
-        } else if self.peer.clock_difference().is_some_and(|clock| !clock.is_wrong()) {
-            let confirmed = self.own.store.confirm_clock().map_err(Error::from);
-            self.own.commit(confirmed)?;
+        } else if let Some(neighbours) = self.peer.clock_difference() {
+            let compared = self.own.store.compare_clock(neighbours).map_err(Error::from);
+            self.own.commit(compared)?;
         }
         Ok(time)
     }

@@ -164,7 +164,7 @@ fn write_hub_metrics(text: &mut String, hub: &HubStatus) {
         (
             "hub_clock_jump",
             "Whether the hub distrusts a jump of its clock",
-            u64::from(hub.clock_jump.is_some()),
+            u64::from(hub.clock_doubt().is_some()),
         ),
     ] {
         write_figure(text, name, "gauge", help, &[("", value)]);

@@ -13,13 +13,13 @@ impl OpenHome {
         self.store.trusted_time(&self.home)
     }
 
-    /// For a change that judges dates, and so cannot be made by either time while they differ.
+    /// For a change at a hub that judges or signs dates, and so cannot be made by either time while they differ.
     pub(crate) fn require_trusted_clock(&self) -> Result<(), Error> {
-        if self.trusted_time()?.ahead_ms() == 0 {
+        if self.trusted_time()?.is_settled() || !self.store.has_hub_clock(&self.home)? {
             return Ok(());
         }
         let message = "the hub's clock has jumped, or the hub was off for long";
-        let hint = "correct the server's clock, or run `knack node confirm-clock` there if it is right";
+        let hint = "its operator must correct the server's clock, or confirm it in the console";
         Err(Error::new(Exit::Refused, message, hint))
     }
 

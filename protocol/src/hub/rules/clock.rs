@@ -1,15 +1,15 @@
 //! A wrong clock must not make a home delete what it holds.
 //!
-//! A home records its time. After a jump, or an outage that looks like one, whatever cannot be undone follows the
-//! [`TrustedTime`], which goes on from before the jump. That ends when the clock returns, or when neighbours or the operator
-//! confirm it. It never ends by itself.
+//! A home records its time. After a step of the clock it cannot tell which reading is right. So whatever cannot be undone follows
+//! the earlier one, the [`TrustedTime`], and a hub dates what it writes by the later one ([`ClockRecord::later`]). That ends
+//! when the clock returns, or when neighbours or the operator confirm it.
 
-use serde::{Deserialize, Serialize, de::DeserializeOwned};
+use serde::{Deserialize, Serialize};
 
-use super::{Hub, Result, Work, hosting, tables::Table};
+use super::{Hub, Result, hosting, tables::Table};
 use crate::{
     hub::storage::Storage,
-    limits::{HUB_CLOCK_DOUBT_MS, HUB_CLOCK_JUMP_MS},
+    limits::{HOME_CLOCK_JUMP_MS, HOME_CLOCK_WAIT_MS, HUB_CLOCK_DOUBT_MS, HUB_CLOCK_JUMP_MS},
     peer::ClockDifference,
     time::Timestamp,
 };
@@ -71,6 +71,9 @@ pub struct ClockRecord {
     jump: Option<ClockJump>,
     #[serde(default)]
     set_back: Option<SetBack>,
+    /// Whether somebody else's clock has contradicted the jump.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    is_disputed: bool,
 }
 
 /// A step back. A step ahead of the same size only corrects it.
@@ -83,25 +86,48 @@ struct SetBack {
 impl ClockRecord {
     /// Of a clock that is known to be right, or of which nothing is known.
     pub fn trusting(now: Timestamp) -> Self {
-        ClockRecord { at: now, jump: None, set_back: None }
+        ClockRecord { at: now, jump: None, set_back: None, is_disputed: false }
     }
 
-    /// The record once the clock shows `now`. A step of up to `step_max_ms` is ordinary.
+    /// The record once the clock shows `now`.
     #[must_use]
-    pub fn at(self, now: Timestamp, step_max_ms: u64) -> Self {
-        let large = |ms: u64| if ms > step_max_ms { ms } else { 0 };
+    pub fn at(self, now: Timestamp) -> Self {
+        let large = |ms: u64| if ms > HUB_CLOCK_JUMP_MS { ms } else { 0 };
         let (forward_ms, back_ms) = (large(now.since_ms(self.at)), self.at.since_ms(now));
-        let ahead_ms = self.jump.map_or(0, |jump| jump.ahead_ms);
         let set_back = self.set_back.filter(|back| self.at.since_ms(back.to) < HUB_CLOCK_DOUBT_MS);
         let behind_ms = set_back.map_or(0, |back| back.by_ms);
-        let (gained_ms, lost_ms) = (ahead_ms.saturating_add(forward_ms), behind_ms.saturating_add(back_ms));
+        let (gained_ms, lost_ms) =
+            (self.ahead_ms().saturating_add(forward_ms), behind_ms.saturating_add(back_ms));
         let (ahead_ms, by_ms) = (gained_ms.saturating_sub(lost_ms), lost_ms.saturating_sub(gained_ms));
         let jumped_to = self.jump.filter(|_| forward_ms == 0).map_or(now, |jump| jump.to.min(now));
         let back_to = set_back.map_or(now, |back| back.to.min(now));
         ClockRecord {
             at: now,
-            jump: (ahead_ms > step_max_ms).then_some(ClockJump { ahead_ms, to: jumped_to }),
-            set_back: (by_ms > step_max_ms).then_some(SetBack { by_ms, to: back_to }),
+            jump: (ahead_ms > HUB_CLOCK_JUMP_MS).then_some(ClockJump { ahead_ms, to: jumped_to }),
+            set_back: (by_ms > HUB_CLOCK_JUMP_MS).then_some(SetBack { by_ms, to: back_to }),
+            is_disputed: self.is_disputed && ahead_ms > HUB_CLOCK_JUMP_MS,
+        }
+    }
+
+    /// The same for a home that is often off: a moderate jump that nobody disputes is trusted once the clock has gone on from it.
+    #[must_use]
+    pub fn patiently_at(self, now: Timestamp) -> Self {
+        let waiting = self.jump.filter(|jump| jump.ahead_ms <= HOME_CLOCK_JUMP_MS && !self.is_disputed);
+        let Some(ClockJump { to, .. }) = waiting else { return self.at(now) };
+        if now.since_ms(to) >= HOME_CLOCK_WAIT_MS {
+            return ClockRecord { jump: None, ..self }.at(now);
+        }
+        // Further steps must not prolong the wait, or a home that is used every other day would never delete.
+        let record = self.at(now);
+        ClockRecord { jump: record.jump.map(|jump| ClockJump { to: to.min(now), ..jump }), ..record }
+    }
+
+    /// The record once others have named their time.
+    #[must_use]
+    pub fn compared(self, others: ClockDifference) -> Self {
+        match others.is_wrong() {
+            true => ClockRecord { is_disputed: self.jump.is_some(), ..self },
+            false => ClockRecord::trusting(self.at),
         }
     }
 
@@ -112,17 +138,32 @@ impl ClockRecord {
 
     /// Whether both have seen the same steps.
     pub fn agrees_with(self, other: ClockRecord) -> bool {
-        (self.jump, self.set_back) == (other.jump, other.set_back)
+        (self.jump, self.set_back, self.is_disputed) == (other.jump, other.set_back, other.is_disputed)
     }
 
-    /// The trusted time at the moment of the record.
-    pub fn trusted(self) -> TrustedTime {
-        let ahead_ms = self.jump.map_or(0, |jump| jump.ahead_ms);
-        TrustedTime { at: self.at.minus_ms(ahead_ms), ahead_ms, is_set_back: self.set_back.is_some() }
+    /// Whether it is to be written in place of `before`.
+    pub fn supersedes(self, before: ClockRecord) -> bool {
+        !self.agrees_with(before) || self.at.unix_ms().abs_diff(before.at.unix_ms()) >= RECORD_EVERY_MS
     }
 
-    fn behind_ms(self) -> u64 {
+    /// The moment of the record. After a step back, it goes on from before the step.
+    pub fn later(self) -> Timestamp {
+        self.at.plus_ms(self.behind_ms())
+    }
+
+    /// The trusted time at the moment of the record, which the home dates as `now`.
+    pub fn trusted(self, now: Timestamp) -> TrustedTime {
+        let ahead_ms = self.ahead_ms();
+        TrustedTime { at: now.minus_ms(ahead_ms), ahead_ms, is_set_back: self.set_back.is_some() }
+    }
+
+    /// How far the clock was set back.
+    pub fn behind_ms(self) -> u64 {
         self.set_back.map_or(0, |back| back.by_ms)
+    }
+
+    fn ahead_ms(self) -> u64 {
+        self.jump.map_or(0, |jump| jump.ahead_ms)
     }
 }
 
@@ -138,7 +179,7 @@ pub fn clock_record(storage: &dyn Storage) -> Result<Option<ClockRecord>> {
 
 /// The jump that a hub distrusts at `now`. `None` also for the storage of a node that never was a hub.
 pub fn clock_jump(storage: &dyn Storage, now: Timestamp) -> Result<Option<ClockJump>> {
-    Ok(clock_record(storage)?.and_then(|record| record.at(now, HUB_CLOCK_JUMP_MS).jump))
+    Ok(clock_record(storage)?.and_then(|record| record.at(now).jump))
 }
 
 /// How far `now` is ahead of the trusted time.
@@ -146,35 +187,14 @@ pub(super) fn ahead_ms(storage: &dyn Storage, now: Timestamp) -> Result<u64> {
     Ok(clock_jump(storage, now)?.map_or(0, |jump| jump.ahead_ms))
 }
 
-/// The rows that are due, without those that a jump has skipped.
-pub(super) fn due_rows<T: DeserializeOwned>(
-    storage: &dyn Storage,
-    work: Work,
-    now: Timestamp,
-    limit: usize,
-) -> Result<Vec<(Vec<u8>, T)>> {
-    let Some(jump) = clock_jump(storage, now)? else { return storage.due_rows(work, now, limit) };
-    let trusted = now.minus_ms(jump.ahead_ms);
-    let mut keys = storage.due(work, trusted, limit)?;
-    keys.extend(storage.due_between(work, jump.to.max(trusted.plus_ms(1)), now, limit - keys.len())?);
-    storage.with_rows(keys)
-}
-
-/// When [`due_rows`] first returns a row. A row that a jump has skipped is due by the trusted time.
-pub(super) fn first_due(storage: &dyn Storage, work: Work) -> Result<Option<Timestamp>> {
-    let first = storage.first_due(work)?;
-    let Some(jump) = recorded_jump(storage)? else { return Ok(first) };
-    let skipped = first.filter(|at| *at < jump.to).map(|at| at.plus_ms(jump.ahead_ms));
-    Ok(skipped.into_iter().chain(storage.first_due_from(work, jump.to)?).min())
+/// The trusted time when the clock shows `now`.
+pub(super) fn trusted(storage: &dyn Storage, now: Timestamp) -> Result<Timestamp> {
+    Ok(now.minus_ms(ahead_ms(storage, now)?))
 }
 
 /// How far a recorded jump is ahead, whether or not it has ended since.
 pub(super) fn recorded_ahead_ms(storage: &dyn Storage) -> Result<u64> {
-    Ok(recorded_jump(storage)?.map_or(0, |jump| jump.ahead_ms))
-}
-
-fn recorded_jump(storage: &dyn Storage) -> Result<Option<ClockJump>> {
-    Ok(clock_record(storage)?.and_then(ClockRecord::jump))
+    Ok(clock_record(storage)?.map_or(0, ClockRecord::ahead_ms))
 }
 
 impl Hub {
@@ -188,7 +208,7 @@ impl Hub {
         neighbours: Option<ClockDifference>,
     ) -> Result<Option<ClockJump>> {
         let before = clock_record(storage)?;
-        let record = before.map_or(ClockRecord::trusting(now), |one| one.at(now, HUB_CLOCK_JUMP_MS));
+        let record = before.map_or(ClockRecord::trusting(now), |one| one.at(now));
         let is_confirmed = before.is_some_and(|one| one.agrees_with(record))
             && neighbours.is_some_and(|clock| !clock.is_wrong());
         let record = if is_confirmed { ClockRecord::trusting(now) } else { record };
@@ -203,14 +223,13 @@ impl Hub {
 
     fn record_clock(&mut self, storage: &mut dyn Storage, record: ClockRecord) -> Result<()> {
         let Some(before) = clock_record(storage)? else { return storage.write(&key(), &record, None) };
-        if !before.agrees_with(record) || before.at.unix_ms().abs_diff(record.at.unix_ms()) >= RECORD_EVERY_MS
-        {
+        if record.supersedes(before) {
             storage.write(&key(), &record, None)?;
         }
         // Leases were scheduled by the other clock.
-        if before.trusted().ahead_ms > record.trusted().ahead_ms || before.behind_ms() > record.behind_ms() {
+        if before.ahead_ms() > record.ahead_ms() || before.behind_ms() > record.behind_ms() {
             self.resume();
-            hosting::repeat_all(storage, record.at)?;
+            hosting::repeat_all(storage, record.later())?;
         }
         Ok(())
     }

@@ -59,7 +59,9 @@ impl Hub {
     ) -> Result<Response> {
         let key = self.mark("check-in", &[member.as_bytes()]);
         let last = storage.read::<CheckIn>(&key)?;
-        if last.is_none_or(|last| last.token != token || now.since_ms(last.at) >= CHECK_IN_EVERY_MS) {
+        if last.is_none_or(|last| {
+            last.token != token || now.unix_ms().abs_diff(last.at.unix_ms()) >= CHECK_IN_EVERY_MS
+        }) {
             storage.write(&key, &CheckIn { token, at: now }, Some(now.plus_ms(MAILBOX_IDLE_MS)))?;
         }
         let other = last.filter(|last| last.token != token);

@@ -189,7 +189,7 @@ impl Hub {
                 self.withdrawn(storage, now, &deposit.view, withdrawn)?;
             } else if deposit.expires.plus_ms(ahead_ms) <= now {
                 end(storage, &deposit.view)?;
-                mail::series_expired(storage, now, &deposit.view, deposit.expires)?;
+                mail::series_expired(storage, now.minus_ms(ahead_ms), &deposit.view, deposit.expires)?;
             } else if deposit.expires <= now {
                 storage.reschedule(&key, deposit.expires.plus_ms(ahead_ms))?;
             } else {

@@ -288,6 +288,7 @@ impl Hub {
         if let Some(row) = storage.read::<Notification>(&key)?.filter(|row| row.kind == MailKind::Waiting) {
             return storage.rewrite(&key, &Notification { is_fetched: false, ..row }).map(|()| false);
         }
+        let now = super::clock::trusted(storage, now)?;
         let pause_end = storage.read::<Timestamp>(&self.pause_mark(&key))?;
         // The clock may have been set back.
         let due = pause_end.map_or(now, |end| end.clamp(now, now.plus_ms(pause_ms(account.is_subscriber))));
@@ -295,7 +296,7 @@ impl Hub {
         storage.write(&key, &row, Some(due)).map(|()| true)
     }
 
-    /// The e-mails to send now. Each stays due until it is reported as sent or postponed.
+    /// The e-mails to send now. Each stays due until it is reported as sent or postponed. All are dated by the trusted time.
     pub fn due_mails(&self, storage: &dyn Storage, now: Timestamp, limit: usize) -> Result<Vec<Mail>> {
         if !self.settings.mail {
             return Ok(Vec::new());
@@ -311,7 +312,8 @@ impl Hub {
                 .ok_or_else(|| damaged("an e-mail has no address"))?;
             Ok(Mail { token, address, language, kind, is_for_employer, is_about_restore, event, view, row })
         };
-        super::clock::due_rows::<Notification>(storage, Work::Mails, now, limit)?
+        storage
+            .due_rows::<Notification>(Work::Mails, super::clock::trusted(storage, now)?, limit)?
             .into_iter()
             .map(mail)
             .collect()
@@ -322,6 +324,7 @@ impl Hub {
         let Some(key) = mail.key(storage)? else { return Ok(()) };
         mail.note_refusal(storage, false)?;
         if mail.kind == MailKind::Waiting && news_keys(&mail.view).contains(&key) {
+            let now = super::clock::trusted(storage, now)?;
             let end = now.plus_ms(pause_ms(mail.is_for_employer));
             storage.write(&self.pause_mark(&key), &end, Some(end))?;
             if storage.read::<Notification>(&key)?.is_some_and(|row| !row.is_fetched) {
@@ -335,6 +338,7 @@ impl Hub {
 
     /// Makes an e-mail due later, after a failure to send it.
     pub fn postpone_mail(&self, storage: &mut dyn Storage, mail: &Mail, until: Timestamp) -> Result<()> {
+        let until = until.minus_ms(super::clock::recorded_ahead_ms(storage)?);
         mail.key(storage)?.map_or(Ok(()), |key| storage.reschedule(&key, until))
     }
 
@@ -350,7 +354,8 @@ impl Hub {
             false if mail.token.is_empty() => return self.drop_mail(storage, mail),
             false => MAIL_REFUSED_RETRY_MS,
         };
-        storage.write(&key, &Notification { refusals: Some(refusals), ..row }, Some(now.plus_ms(wait_ms)))
+        let due = super::clock::trusted(storage, now)?.plus_ms(wait_ms);
+        storage.write(&key, &Notification { refusals: Some(refusals), ..row }, Some(due))
     }
 
     /// Gives an e-mail up. Neither it nor its reminder is sent.
@@ -457,7 +462,7 @@ impl Hub {
         code: &str,
     ) -> Result<(), Failure> {
         let mut pending = account.pending.take().ok_or(Denial::Code)?;
-        let is_current = now.since_ms(pending.asked) <= MAIL_CODE_TTL_MS;
+        let is_current = now.unix_ms().abs_diff(pending.asked.unix_ms()) <= MAIL_CODE_TTL_MS;
         if !is_current || code.trim() != self.code(&account.view, &pending) {
             pending.tries += 1;
             account.pending = (is_current && pending.tries < MAIL_CODE_TRIES).then_some(pending);

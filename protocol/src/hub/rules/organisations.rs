@@ -337,6 +337,8 @@ impl Hub {
 
     /// Signs the directory and the manifest if they have changed, or are due.
     pub(super) fn publish(&self, storage: &mut dyn Storage, now: Timestamp) -> Result<()> {
+        // A directory of the future would outrank those of the corrected clock.
+        let now = super::clock::trusted(storage, now)?;
         self.publish_manifest(storage, now)?;
         let (hub, mut records) = (self.node.public(), self.organisations(storage)?);
         records.sort_by_key(|record| Reverse(record.since));

@@ -287,20 +287,9 @@ impl dyn Storage + '_ {
 
     /// The keys of the rows that are due, earliest first.
     pub(super) fn due(&self, work: Work, now: Timestamp, limit: usize) -> Result<Vec<Vec<u8>>> {
-        self.due_between(work, Timestamp::EPOCH, now, limit)
-    }
-
-    /// The same for those that became due at `first` or later.
-    pub(super) fn due_between(
-        &self,
-        work: Work,
-        first: Timestamp,
-        now: Timestamp,
-        limit: usize,
-    ) -> Result<Vec<Vec<u8>>> {
         let prefix = timers(work);
         let bound = |at: u64| [prefix.as_slice(), at.to_be_bytes().as_slice()].concat();
-        let rows = self.range(&bound(first.unix_ms()), &bound(now.unix_ms() + 1), limit)?;
+        let rows = self.range(&bound(0), &bound(now.unix_ms() + 1), limit)?;
         rows.iter().map(|(timer, _)| Ok(split(&timer[prefix.len()..])?.1.to_vec())).collect()
     }
 
@@ -311,27 +300,16 @@ impl dyn Storage + '_ {
         now: Timestamp,
         limit: usize,
     ) -> Result<Vec<(Vec<u8>, T)>> {
-        self.with_rows(self.due(work, now, limit)?)
-    }
-
-    /// The rows of keys that timers name.
-    pub(super) fn with_rows<T: DeserializeOwned>(&self, keys: Vec<Vec<u8>>) -> Result<Vec<(Vec<u8>, T)>> {
         let with_row = |key: Vec<u8>| {
             let row = self.read(&key)?.ok_or_else(|| damaged("a timer has no row"))?;
             Ok((key, row))
         };
-        keys.into_iter().map(with_row).collect()
+        self.due(work, now, limit)?.into_iter().map(with_row).collect()
     }
 
     pub(super) fn first_due(&self, work: Work) -> Result<Option<Timestamp>> {
-        self.first_due_from(work, Timestamp::EPOCH)
-    }
-
-    /// The earliest due time that is `first` or later.
-    pub(super) fn first_due_from(&self, work: Work, first: Timestamp) -> Result<Option<Timestamp>> {
         let prefix = timers(work);
-        let from = [prefix.as_slice(), first.unix_ms().to_be_bytes().as_slice()].concat();
-        let Some((timer, _)) = self.range(&from, &end_of(&prefix), 1)?.pop() else { return Ok(None) };
+        let Some((timer, _)) = self.range(&prefix, &end_of(&prefix), 1)?.pop() else { return Ok(None) };
         Ok(Some(Timestamp::from_unix_ms(split(&timer[prefix.len()..])?.0)))
     }
 

@@ -94,7 +94,8 @@ async fn notify(
     let mut notified = Notified { at: before.at, items: old };
     let is_urgent = new.iter().any(|item| matches!(item, Waiting::Key(_)));
     if is_urgent
-        || (!new.is_empty() && notified.at.is_none_or(|at| now().since_ms(at) >= EMPLOYER_MAIL_EVERY_MS))
+        || (!new.is_empty()
+            && notified.at.is_none_or(|at| crate::clock::age_ms(at) >= EMPLOYER_MAIL_EVERY_MS))
     {
         let Some(sender) = workspace.client().mail_sender().await? else { return Ok(true) };
         let mut outcomes = Vec::new();

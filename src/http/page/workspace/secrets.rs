@@ -93,5 +93,8 @@ pub(super) fn new_authenticator() -> Result<String, Error> {
 /// The time step for which a typed code is right.
 pub(super) fn step_of(secret: &str, typed: &str) -> Option<u64> {
     let totp = Builder::new().with_secret(Secret::try_from_base32(secret).ok()?).build().ok()?;
-    totp.check(&typed.replace(' ', ""), now().unix_ms() / 1000)
+    // They differ after the clock was set back, and either may be right.
+    [now(), crate::clock::shown()]
+        .into_iter()
+        .find_map(|at| totp.check(&typed.replace(' ', ""), at.unix_ms() / 1000))
 }

@@ -143,7 +143,7 @@ pub(super) async fn begin(session: &Session, progress: &Progress) -> Result<(), 
 /// The screens of the account that a browser is signed in to, and whether its sign-in is recent.
 pub(super) async fn resume(server: &Arc<Server>, session: &Session) -> Result<Option<(Site, bool)>, Error> {
     let Some(signed_in) = session.get::<SignedIn>(KEY).await.map_err(failed)? else { return Ok(None) };
-    let (who, age_ms) = (&signed_in.who, now().since_ms(signed_in.since));
+    let (who, age_ms) = (&signed_in.who, crate::clock::age_ms(signed_in.since));
     let Some(workspace) = server.workspace(&who.workspace) else { return Ok(None) };
     let team = workspace.team().await?;
     let ttl_ms = if signed_in.is_emergency { SESSION_RECENT_MS } else { SESSION_TTL_MS };
@@ -152,7 +152,7 @@ pub(super) async fn resume(server: &Arc<Server>, session: &Session) -> Result<Op
     else {
         return session.flush().await.map(|()| None).map_err(failed);
     };
-    if now().since_ms(signed_in.seen) > TOUCH_EVERY_MS {
+    if crate::clock::age_ms(signed_in.seen) > TOUCH_EVERY_MS {
         session.insert(KEY, SignedIn { seen: now(), ..signed_in }).await.map_err(failed)?;
         let touch = workspace.client().workspace();
         if let Err(error) =

@@ -78,6 +78,9 @@ pub struct HubStatus {
     /// A step of the clock that the hub does not trust yet. Meanwhile nothing expires because of it.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub clock_jump: Option<ClockJump>,
+    /// How far the clock was set back. Meanwhile the hub's time goes on from before that.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub clock_behind_ms: Option<u64>,
     /// Whether it has none of the ports of its last run, and no web site that could tell members the new ones.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub has_moved: bool,
@@ -100,7 +103,7 @@ impl HubStatus {
                 self.addresses.join(" ")
             )
         });
-        self.clock_jump.iter().map(HubStatus::clock_notice).chain(moved).chain(self.index_notices()).collect()
+        self.clock_doubt().into_iter().chain(moved).chain(self.index_notices()).collect()
     }
 
     /// What the operator is told while the hub is a trial.
@@ -125,12 +128,25 @@ impl HubStatus {
         own.chain(self.index_hubs.iter().filter_map(|row| row.notice(&self.peer_id))).collect()
     }
 
+    /// What the operator is told of a step of the clock in either direction.
+    #[doc(hidden)]
+    pub fn clock_doubt(&self) -> Option<String> {
+        let behind = self.clock_behind_ms.map(|ms| {
+            format!(
+                "the clock was set back by {} days; the hub goes on with its earlier time until a neighbour or \
+                 `knack node confirm-clock` confirms the new one",
+                ms.saturating_add(43_200_000) / 86_400_000
+            )
+        });
+        self.clock_jump.as_ref().map(HubStatus::clock_notice).or(behind)
+    }
+
     /// What the operator is told of a jump of the clock.
     #[doc(hidden)]
     pub fn clock_notice(jump: &ClockJump) -> String {
         format!(
-            "the clock jumped {} days ahead, to {}, or the hub was off for that long; nothing is deleted by the new time \
-             until a neighbour or `knack node confirm-clock` confirms it",
+            "the clock jumped {} days ahead, to {}, or the hub was off for that long; nothing is deleted by the new time, \
+             and workspaces exchange no messages, until a neighbour or `knack node confirm-clock` confirms it",
             jump.ahead_ms.saturating_add(43_200_000) / 86_400_000,
             jump.to.to_rfc3339_seconds()
         )

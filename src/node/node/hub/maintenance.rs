@@ -16,7 +16,7 @@ use tracing::{debug, info};
 
 use crate::{
     api::{Error, Exit, hub::operation::HubStatus},
-    clock::now,
+    clock::{now, shown},
     network::{self, Audience},
     node::Node,
     store::records,
@@ -115,9 +115,13 @@ impl Node {
     /// Records the time, and tells the operator when the clock has jumped.
     fn watch_hub_clock(&mut self) -> Result<(), StorageError> {
         let Some(server) = &mut self.hub_server else { return Ok(()) };
-        let neighbours = self.peer.clock_difference();
+        // Neighbours were compared with the time, which is ahead of a clock that was set back.
+        let (shown, mut neighbours) = (shown(), self.peer.clock_difference());
+        if let Some(clock) = &mut neighbours {
+            clock.ahead_ms = clock.ahead_ms.saturating_sub_unsigned(now().since_ms(shown));
+        }
         let decision =
-            server.decide(&self.own.store, |hub, table| hub.watch_clock(table, now(), neighbours))?;
+            server.decide(&self.own.store, |hub, table| hub.watch_clock(table, shown, neighbours))?;
         let ahead_ms = |jump: Option<ClockJump>| jump.map(|jump| jump.ahead_ms);
         let before = std::mem::replace(&mut server.clock_jump, decision.value);
         match decision.value {
@@ -144,7 +148,7 @@ impl Node {
         }
         if self.own.store.has_hub_clock(&self.own.home)? {
             let (server, store) = self.operated_hub()?;
-            server.transact(store, |hub, table| hub.confirm_clock(table, now()))?;
+            server.transact(store, |hub, table| hub.confirm_clock(table, shown()))?;
             self.own.store.share_clock(&self.own.home)?;
         }
         self.own.store.confirm_clock()?;

@@ -305,6 +305,9 @@ impl Server {
             trial_lacks: rules.trial_lacks.clone(),
             caveats: self.hub.caveats(),
             clock_jump: clock_jump(&store.mailboxes(), now())?,
+            clock_behind_ms: knackmesh_protocol::hub::rules::clock_record(&store.mailboxes())?
+                .map(|record| record.at(crate::clock::shown()).behind_ms())
+                .filter(|ms| *ms > 0),
             has_moved: self.has_moved,
             index: None,
             index_hubs: Vec::new(),

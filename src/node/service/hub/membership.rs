@@ -65,6 +65,9 @@ impl OpenHome {
     pub(crate) fn change_membership(&mut self, hub: &NodeId, change: Change) -> Result<(), Error> {
         let mut all = self.memberships()?;
         let Some(at) = all.iter().position(|one| one.hub.node == *hub) else { return Ok(()) };
+        if let Change::Clocks(clocks) = &change {
+            self.store.compare_clock(clocks.difference())?;
+        }
         // This wakes the exchange of messages.
         self.has_posted |= matches!(change, Change::Leave | Change::Forget);
         let muted = matches!(change, Change::Contact).then(|| self.store.revision());

@@ -157,7 +157,7 @@ impl OpenHome {
     /// Over the limit nothing is sent: the earlier e-mails have the same code.
     pub(super) fn queue_address_code(&self, record: &PickupRecord) -> Result<(), Error> {
         let (mut check, at) = (self.address_check(record.number)?, now());
-        check.asked.retain(|asked| at.since_ms(*asked) < DAY_MS);
+        check.asked.retain(|asked| crate::clock::age_ms(*asked) < DAY_MS);
         let is_repeat = check.asked.last().is_some_and(|asked| at.since_ms(*asked) < ADDRESS_CODE_PAUSE_MS);
         if is_repeat || check.asked.len() as u64 >= u64::from(MAIL_CODES_PER_DAY) {
             return Ok(());

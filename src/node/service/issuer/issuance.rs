@@ -91,6 +91,7 @@ pub(super) fn credential_title(name: &str) -> Option<&str> {
 
 impl OpenHome {
     pub(crate) fn issue(&mut self, order: &IssueOrder) -> Answer {
+        self.require_trusted_clock()?;
         let issued = self.issue_one(order, false)?;
         self.store.flush()?;
         Ok(Reply::Issued(issued.text))
@@ -120,6 +121,7 @@ impl OpenHome {
     }
 
     fn issue_each(&mut self, orders: &[IssueOrder], dry: bool) -> Result<Vec<Result<Issued, Error>>, Error> {
+        self.require_trusted_clock()?;
         if orders.len() > ISSUE_AT_ONCE_MAX {
             let message = format!("more than {ISSUE_AT_ONCE_MAX} credentials at once");
             return Err(Error::new(Exit::Usage, message, "ask for them in several commands"));

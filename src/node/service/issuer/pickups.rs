@@ -64,6 +64,7 @@ impl OpenHome {
     }
 
     pub(crate) fn create_pickups(&mut self, params: CreatePickups) -> Result<Vec<Prepared>, Error> {
+        self.require_trusted_clock()?;
         check_count(&params.certificates)?;
         let create = |certificate| {
             let (verdict, mut record, _) = self.judge_pickup(certificate, params.award_revoked)?;

@@ -303,7 +303,8 @@ impl OpenHome {
         };
         let credentials = issued.given(number)?;
         let outdated = issued.outdated()?.contains(&number);
-        let (name, at) = (name_of(purpose, number, page), now());
+        // A list of the future would outrank those of the corrected clock.
+        let (name, at) = (name_of(purpose, number, page), now().minus_ms(self.home.hub_clock_ahead_ms()));
         let url = format!("{}/{name}", page.base);
         let text = if outdated {
             String::new()

@@ -127,9 +127,11 @@ impl OpenHome {
 
     /// Also deletes the expired sessions whose digests begin alike, so that none stays for long.
     pub(crate) fn put_browser_session(&self, digest: &str, row: Option<&SessionRow>) -> Result<(), Error> {
-        let first = digest.get(..1).unwrap_or_default();
+        let (first, time) = (digest.get(..1).unwrap_or_default(), self.trusted_time()?);
+        // Only a clock that was ahead gives a later end.
+        let latest = now().plus_ms(2 * knackmesh_protocol::limits::SESSION_IDLE_MS);
         for (name, old) in self.store.settings_between(SESSIONS, first, &format!("{first}~"), usize::MAX)? {
-            if old.until <= now() {
+            if time.has_reached(old.until) || old.until > latest {
                 self.store.remove(&SESSIONS.at(name))?;
             }
         }

@@ -7,7 +7,7 @@ use crate::{
     hub::{
         moderation::VaultRecord,
         rules::{
-            Hub, MailEvent, Result, escrows,
+            Hub, MailEvent, Result, clock, escrows,
             mail::{self, Recipient},
             mailboxes::Account,
             marks::DAY_MS,
@@ -125,7 +125,8 @@ impl Hub {
                 self.allowance(now, "account changes", &[&slot.0], ACCOUNT_CHANGE_MAILS_PER_DAY.into());
             if storage.spend(&[allowance])? {
                 let event = MailEvent::AccountChanged { change, reference: self.reference_of(owner) };
-                mail::queue_to(storage, now, owner, &wire::hex(&slot.0[..8]), event, to)?;
+                let due = clock::trusted(storage, now)?;
+                mail::queue_to(storage, due, owner, &wire::hex(&slot.0[..8]), event, to)?;
             }
         }
         Ok(())
