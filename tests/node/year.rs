@@ -2,6 +2,7 @@
 //!
 //! Anybody may begin something: post a job, upload a list, ask for a partner or a key. But each reply and each renewal follows
 //! from an e-mail, whose link opens in an empty browser. The command line serves only to set up, invite, restore and count.
+//! On four seeded days the server's clock is wrong, and the year then goes on with a restored hub.
 //! All people and organisations are samples.
 
 mod addresses;
@@ -25,6 +26,7 @@ mod health;
 mod hiring;
 mod hubs;
 mod integrations;
+mod jumps;
 mod keys;
 mod licensing;
 mod lifetimes;
@@ -101,6 +103,7 @@ struct Association {
     /// The key of the operator's authenticator app.
     authenticator: String,
     daily_search: RefCell<Option<renewal::DailySearch>>,
+    jumps: jumps::Jumps,
 }
 
 impl Association {
@@ -173,11 +176,15 @@ impl Association {
     fn advance_to(&self, day: u32) {
         while world::day_of(now()) < day {
             world::advance(1);
-            self.search_for_nurses();
-            for member in FAITHFUL {
-                if let Some(reminder) = self.mail.unread(&address(member), "expires soon") {
-                    self.sign_in(reminder.link("/app/"), member).proceed().sees("You can be found until");
-                }
+            self.begin_the_day();
+        }
+    }
+
+    fn begin_the_day(&self) {
+        self.search_for_nurses();
+        for member in FAITHFUL {
+            if let Some(reminder) = self.mail.unread(&address(member), "expires soon") {
+                self.sign_in(reminder.link("/app/"), member).proceed().sees("You can be found until");
             }
         }
     }
@@ -222,6 +229,8 @@ impl Association {
 fn an_associations_first_year() {
     let _app = phone::install_app();
     let (mut guild, mut console) = Association::found();
+    let replica = guild.hub.file("backups");
+    guild.plan_jumps();
     guild.confirm_the_members(&mut console);
     let mut desk = guild.open_workspace(&mut console, "Sample Hospital", RECRUITER, false);
     let mut school = guild.open_workspace(&mut console, "Sample College", TEACHER, true);
@@ -235,7 +244,7 @@ fn an_associations_first_year() {
     }
 
     guild.begin_daily_search();
-    guild.advance_to(3);
+    guild.live_until(3);
     // One e-mail for the first applicant, and one for all of the next quarter of an hour.
     for applicant in [MEMBERS, MEMBERS - 1] {
         guild.opens_replies().sees(&name(applicant));
@@ -243,24 +252,23 @@ fn an_associations_first_year() {
     assert_eq!(guild.findable(), 20);
     let check_links = guild.certify_the_class(&mut school);
 
-    guild.advance_to(10);
+    guild.live_until(10);
     guild.hire(WARD_NURSE, 0, &guild, &NURSES_EVIDENCE);
 
     guild.upload_the_second_list(&mut console);
     guild.fill_the_job();
 
-    guild.advance_to(100);
+    guild.live_until(100);
     assert_eq!(guild.findable(), 2, "only those who renewed");
     // The session has ended.
     desk.follow("Jobs").sees("Sign in");
     guild.read_the_decisions_late();
 
     // The electrician has just renewed, so only the journal knows of that.
-    guild.advance_to(166);
-    let replica = guild.hub.file("backups");
-    let _backup_disk = guild.lose_the_disk();
+    guild.live_until(166);
+    guild.restore_from_the_replica();
 
-    guild.advance_to(170);
+    guild.live_until(170);
     let mut union = guild.gain_a_partner();
     union.hire(&WARD_NURSE.replace("Ward", "Night"), 0, &guild, &NURSES_EVIDENCE);
     guild.replace_the_schools_key(&union, &check_links);
@@ -273,7 +281,7 @@ fn an_associations_first_year() {
     guild.erase_the_last_applicant();
     guild.upload_late();
 
-    guild.advance_to(400);
+    guild.live_until(400);
     assert_eq!(guild.findable(), 3);
     guild.hire(
         "Electrician\nLocation: Leeds, United Kingdom\n\nRequirements:\n- install electric switches\n",
@@ -301,6 +309,7 @@ fn an_associations_first_year() {
     assert_eq!(guild.days_of(RECRUITER, "waits for you"), [0, 0, 10, 12, 55, 55, 400]);
     assert_eq!(guild.days_of(OFFICE, "partner"), [170, 171, 401], "its request, and each outage");
     assert_eq!(guild.mail.sent().len(), 284, "no e-mail is sent twice");
+    assert!(guild.jumps.are_over());
 
     guild.hub.stop();
     crate::harness::records::assert_declared(guild.hub.home());

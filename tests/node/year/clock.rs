@@ -1,23 +1,18 @@
 //! A used hub with a wrong clock, and one that was really off for months.
 
-use knackmesh_protocol::id::Id;
+use knackmesh::client::issuer::Certificate;
 use serde_json::{Value, json};
 
-use super::{health::healthz, *};
+use super::{health::healthz, jumps::Jump, *};
 
-const ALERT: &str = "needs attention";
-const COMMAND: &str = "knack node confirm-clock";
 const APPLICANT: usize = 3;
-const DAY_MS: i64 = 86_400_000;
-/// By then each daily duty has run once.
-const DUTIES: Duration = Duration::from_secs(70 * 60);
 const MINUTE: Duration = Duration::from_secs(60);
+const CONFIRM: &str = "This date is right";
 
-/// Two applications, a job of the operator that closes tomorrow, and three confirmed members.
-fn used_hub() -> Association {
+/// An application, a job of the operator that closes tomorrow, and three confirmed members. Also returns the link of Apply.
+fn used_hub() -> (Association, String) {
     let (guild, mut console) = Association::found();
     let job = hiring::post(&mut guild.open_workspace(&mut console, "Sample Hospital", RECRUITER, false));
-    hiring::apply(&mut guild.join(APPLICANT), &job, APPLICANT);
     let rows = [(6, 40), (7, 200), (8, 200)]
         .map(|(one, day)| format!("{one},{},{},{}\n", name(one), address(one), hiring::date(day)));
     guild.apply(&format!("Member ID,Name,Email,Membership expires\n{}", rows.concat()), &["--membership"]);
@@ -27,15 +22,12 @@ fn used_hub() -> Association {
         ["--employer", "Sample Clinic", "--apply", "https://clinic.example/jobs", "--until", &closes];
     guild.hub.json(&[&["hub", "post", &advert], options.as_slice()].concat());
     world::sleep(MINUTE);
-    guild
+    (guild, job)
 }
 
 impl Association {
     fn start_with_clock(&mut self, ahead_days: i64) {
-        self.hub.stop();
-        world::simulation().set_clock_error(ahead_days * DAY_MS);
-        self.hub.up(&[]);
-        world::sleep(DUTIES);
+        self.set_clock(Jump { ahead_days, is_at_start: true });
     }
 
     fn distrusts_its_clock(&self) -> bool {
@@ -66,47 +58,40 @@ impl Association {
 
 #[test]
 #[virtual_time]
-fn no_jump_of_the_clock_loses_anything() {
+fn what_arrives_while_the_clock_is_behind_is_kept_and_a_clock_that_is_ahead_signs_nothing() {
     let _app = phone::install_app();
-    let mut guild = used_hub();
+    let (mut guild, job) = used_hub();
+    guild.start_with_clock(-3650);
+    hiring::apply(&mut guild.join(APPLICANT), &job, APPLICANT);
+    world::sleep(MINUTE);
+
+    guild.start_with_clock(3650);
+    let certificate = Certificate::new(name(0), address(0), "Sample Course");
+    let refused = world::block_on(guild.office().issuer().create_pickup(certificate)).expect_err("refused");
+    assert!(refused.message.contains("clock has jumped"), "{refused}");
+
+    guild.start_with_clock(0);
     let whole = json!({ "applications": 2, "suspended": 0, "jobs": [true, true], "findable": 1 });
-    assert_eq!(guild.holdings(), whole);
-    let seeded = |seed: u8| {
-        let [high, low, ..] = Id::of(&[seed]).0;
-        2 + i64::from(u16::from_be_bytes([high, low])) % 3649
-    };
-    for days in [2, -2, 45, 3650, -3650, seeded(1), -seeded(2), seeded(3), -seeded(4)] {
-        let before = guild.mail.sent().len();
-        guild.start_with_clock(days);
-        assert_eq!(guild.distrusts_its_clock(), days > 0, "{days} days");
-        if days > 0 {
-            assert_eq!(healthz().0, 503, "{days} days");
-            let is_told =
-                guild.mail.sent().into_iter().skip(before).any(|mail| {
-                    mail.to == OFFICE && mail.subject.contains(ALERT) && mail.text.contains(COMMAND)
-                });
-            assert!(is_told, "{days} days");
-        }
-        guild.start_with_clock(0);
-        assert!(!guild.distrusts_its_clock(), "after {days} days");
-        assert_eq!(guild.holdings(), whole, "after {days} days");
-        assert_eq!(healthz().0, 200, "after {days} days: {}", guild.hub.run(&["doctor"]).stdout);
-    }
+    assert_eq!((guild.holdings(), healthz().0), (whole, 200));
 }
 
 #[test]
 #[virtual_time]
 fn a_hub_that_was_off_for_months_deletes_only_after_its_operator_has_confirmed_the_clock() {
     let _app = phone::install_app();
-    let mut guild = used_hub();
+    let (mut guild, _) = used_hub();
     guild.hub.stop();
     world::advance(280);
     guild.hub.up(&[]);
-    world::advance(32);
+    world::advance(8);
     assert!(guild.distrusts_its_clock());
-    assert_eq!((guild.suspended(), healthz().0), (0, 503));
+    assert_eq!((guild.applications(), guild.suspended(), healthz().0), (1, 0, 503));
 
-    guild.hub.json(&["node", "confirm-clock"]);
+    let mut console = guild.console_at(guild.mail.read(OFFICE, "needs attention").link("/console"));
+    console.sees("today is 19 October 2027");
+    world::sleep(61 * MINUTE);
+    console.press(CONFIRM).sees(CONFIRM);
+    assert!(!console.press(CONFIRM).text().contains(CONFIRM));
     world::sleep(5 * MINUTE);
     healthz();
     world::sleep(5 * MINUTE);
@@ -118,15 +103,14 @@ fn a_hub_that_was_off_for_months_deletes_only_after_its_operator_has_confirmed_t
 #[virtual_time]
 fn the_roll_heals_after_a_wrong_clock_was_confirmed() {
     let _app = phone::install_app();
-    let mut guild = used_hub();
-    guild.hub.stop();
-    world::simulation().set_clock_error(365 * DAY_MS);
-    guild.resume();
+    let (mut guild, _) = used_hub();
+    guild.start_with_clock(365);
+    guild.restart();
     world::sleep(MINUTE);
     assert_eq!(guild.suspended(), 3);
     guild.start_with_clock(0);
     assert_eq!(guild.suspended(), 3, "this clock may be the wrong one");
-    guild.restart();
-    world::sleep(MINUTE);
+    guild.console().press(CONFIRM);
+    world::sleep(2 * MINUTE);
     assert_eq!(guild.suspended(), 0);
 }

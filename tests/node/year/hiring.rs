@@ -69,14 +69,14 @@ impl Association {
     }
 
     /// Days 12 to 70.
-    pub fn fill_the_job(&self) {
-        self.advance_to(12);
+    pub fn fill_the_job(&mut self) {
+        self.live_until(12);
         assert_eq!(self.held().len(), 15);
         let mut phone = self.sign_in("https://localhost:8443/app/seen-by", WITHDRAWS);
         phone.press("to delete my data").follow("Messages").sees("Withdrawn");
         drop(phone);
 
-        self.advance_to(50);
+        self.live_until(50);
         let mut agency = self.open_workspace(&mut self.console(), "Sample Agency", "otto@example.org", false);
         for (title, skill) in
             [("Line Cook", "use cooking techniques"), ("Welder", "operate welding equipment")]
@@ -94,7 +94,7 @@ impl Association {
             }
         }
 
-        self.advance_to(55);
+        self.live_until(55);
         for member in IGNORING {
             assert_eq!(self.days_of(&address(member), "has contacted you"), [50, 53], "member {member}");
         }
@@ -114,11 +114,11 @@ impl Association {
             .press("Yes, keep it")
             .sees("I agree that you keep my application");
 
-        self.advance_to(60);
+        self.live_until(60);
         self.opens_replies().follow(&name(HIRED)).sees("Interview confirmed");
         self.opens_replies().follow(&name(STAYS)).sees("I agree that you keep my application");
 
-        self.advance_to(70);
+        self.live_until(70);
         let mut desk =
             self.sign_in_at_work(self.mail.read(RECRUITER, "closes soon").link("/ending"), RECRUITER);
         desk.sees(TITLE).follow("Jobs").follow(TITLE).follow("Position filled").tick(&name(HIRED)).proceed();
@@ -128,8 +128,8 @@ impl Association {
     }
 
     /// Day 131. The others who were turned down open the e-mail of day 70 only now.
-    pub fn read_the_decisions_late(&self) {
-        self.advance_to(131);
+    pub fn read_the_decisions_late(&mut self) {
+        self.live_until(131);
         for member in APPLICANTS.filter(|one| ![HIRED, STAYS, WITHDRAWS].contains(one)) {
             let mail = self.mail.read(&address(member), "new message");
             assert_eq!(mail.day, 70);
@@ -138,13 +138,13 @@ impl Association {
     }
 
     /// Days 249 to 251. The employer's 180 days began on day 70.
-    pub fn erase_the_applicants(&self) {
-        self.advance_to(249);
+    pub fn erase_the_applicants(&mut self) {
+        self.live_until(249);
         assert_eq!(self.held(), Vec::from_iter(WITHDRAWS + 1..=VISITOR));
         // The first warning was about the ward nurse.
         let [_, warning] = [(); 2].map(|()| self.mail.read(RECRUITER, "deleted soon"));
         self.sign_in_at_work(warning.link("/inbox"), RECRUITER).sees("13 applications are deleted soon");
-        self.advance_to(251);
+        self.live_until(251);
         assert_eq!(self.held(), [STAYS]);
         self.messages().follow("Jobs").follow(TITLE).sees("Hired: one person whose data has been deleted");
         assert_eq!(self.days_of(&address(HIRED), "new message"), [55, 70], "an erasure is no message");
@@ -154,10 +154,10 @@ impl Association {
     }
 
     /// Days 380 and 381.
-    pub fn erase_the_last_applicant(&self) {
-        self.advance_to(380);
+    pub fn erase_the_last_applicant(&mut self) {
+        self.live_until(380);
         assert_eq!(self.held(), [STAYS]);
-        self.advance_to(381);
+        self.live_until(381);
         assert_eq!(self.held(), [0; 0]);
     }
 }

@@ -26,8 +26,8 @@ pub fn set_up(hub: &Knack, number: u16, name: &str, options: &[&str]) -> serde_j
 
 impl Association {
     pub fn of(number: u16, name: &str, hub: Knack, mail: Relay) -> Association {
-        let (authenticator, daily_search) = Default::default();
-        Association { number, name: name.to_owned(), hub, mail, authenticator, daily_search }
+        let (authenticator, daily_search, jumps) = Default::default();
+        Association { number, name: name.to_owned(), hub, mail, authenticator, daily_search, jumps }
     }
 
     /// A running hub with its own mail relay, and its operator's console.
@@ -149,6 +149,6 @@ impl Association {
     pub fn authenticator_code(&self) -> String {
         let secret = totp_rs::Secret::try_from_base32(&self.authenticator).expect("a secret");
         let authenticator = totp_rs::Builder::new().with_secret(secret).build().expect("an authenticator");
-        authenticator.generate(now().unix_ms() / 1000).to_string()
+        authenticator.generate(world::simulation().true_time().unix_ms() / 1000).to_string()
     }
 }

@@ -87,7 +87,8 @@ impl Relay {
                 let raw = Vec::from_iter(data.map(|line| line.strip_prefix('.').unwrap_or(&line).to_owned()))
                     .join("\r\n");
                 let message = MessageParser::default().parse(&raw).expect("an e-mail");
-                let (day, subject) = (world::day_of(simulation.now()), message.subject().unwrap_or_default());
+                let (day, subject) =
+                    (world::day_of(simulation.true_time()), message.subject().unwrap_or_default());
                 println!("day {day}: to {to}: {subject}");
                 self.sent.lock().expect("no panic").push(Mail {
                     day,
@@ -123,6 +124,11 @@ impl Relay {
 
     pub fn sent(&self) -> Vec<Mail> {
         self.sent.lock().expect("no panic").clone()
+    }
+
+    /// Removes and returns the chosen e-mails among those after the first `count`.
+    pub fn take_after(&self, count: usize, is_chosen: impl Fn(&Mail) -> bool) -> Vec<Mail> {
+        self.sent.lock().expect("no panic").extract_if(count.., |mail| is_chosen(mail)).collect()
     }
 
     /// The oldest unread e-mail to an address whose subject has `words`.

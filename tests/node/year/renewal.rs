@@ -52,11 +52,11 @@ impl Association {
     }
 
     /// Days 367 to 372.
-    pub fn welcome_back(&self) {
-        self.advance_to(367);
+    pub fn welcome_back(&mut self) {
+        self.live_until(367);
         let reminder = self.mail.read(&address(RETURNS), "cannot find you");
         self.sign_in(reminder.link("/app/"), RETURNS).sees("Not visible").proceed().sees(VISIBLE);
-        self.advance_to(372);
+        self.live_until(372);
         let warning = self.mail.read(&address(ABSENT[2]), WARNING);
         self.sign_in(warning.link("/app/"), ABSENT[2]).sees("Nobody can find you");
     }

@@ -94,8 +94,8 @@ impl Association {
     }
 
     /// Day 11. No member opens the app.
-    pub fn upload_the_second_list(&self, console: &mut Browser) {
-        self.advance_to(11);
+    pub fn upload_the_second_list(&mut self, console: &mut Browser) {
+        self.live_until(11);
         assert_eq!(self.verified(MEMBER), 11);
         preview(console, &later_list(333)).sees("8 renewed, 1 changed, 1 ended, 1 not in this list");
         console
@@ -110,18 +110,18 @@ impl Association {
     }
 
     /// Day 340: in time, after a warning.
-    pub fn renew_the_nurses(&self) {
-        self.advance_to(340);
+    pub fn renew_the_nurses(&mut self) {
+        self.live_until(340);
         let nurses = super::list((0..MEMBERS).step_by(TRADES.len()));
         self.heed_the_warning("Registered Nurse licence (RN)", &nurses, "4 renewed");
     }
 
     /// Days 392 to 395. The grace period ends with day 393, and the electrician last came on day 332.
-    pub fn upload_late(&self) {
-        self.advance_to(392);
+    pub fn upload_late(&mut self) {
+        self.live_until(392);
         assert_eq!(self.days_of(OFFICE, WARNING), [335, 364]);
         assert_eq!([MEMBER, "RN"].map(|query| self.verified(query)), [1, 2]);
-        self.advance_to(395);
+        self.live_until(395);
         assert_eq!(self.verified(MEMBER), 0);
         self.heed_the_warning(MEMBERSHIP, &later_list(730), "9 renewed 1 left out as expired");
         assert_eq!(self.verified(MEMBER), 1);
