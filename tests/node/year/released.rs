@@ -10,7 +10,7 @@ use axum::http::Request;
 use knackmesh_node::clock::now;
 use knackmesh_protocol::time::Timestamp;
 
-use super::{Association, RECRUITER, TEACHER, browser::Browser, mail::Relay, phone};
+use super::{Association, RECRUITER, TEACHER, address, browser::Browser, list, mail::Relay, phone};
 use crate::harness::{Knack, finish, text, until, world};
 
 const RELEASE: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/cli/former/0.6.0");
