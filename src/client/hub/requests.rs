@@ -158,6 +158,20 @@ impl Hubs<'_> {
         Ok(matches!(self.find_slot(request, None).await?.1, Polled::Absent))
     }
 
+    /// The same, and also if the hub has an answer to it that is not `is_final`.
+    pub(crate) async fn renew_request<E: Extension>(
+        &self,
+        request: &NodeRequest,
+        is_final: impl Fn(&E::Response) -> bool,
+    ) -> Result<(), Error> {
+        let (slot, polled) = self.find_slot(request, None).await?;
+        let Polled::Answered(bytes) = polled else { return Ok(()) };
+        if is_final(&read_extension::<E>(&bytes)?) {
+            return Ok(());
+        }
+        self.fill(&slot, request, true).await
+    }
+
     /// The answer to a request that was left, unless that is a refusal. With `waits`, a receiver that is online has time for it.
     pub(crate) async fn await_answer<E: Extension>(
         &self,

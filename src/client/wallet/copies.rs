@@ -26,6 +26,10 @@ const RETRY: Backoff = Backoff::seconds(5, 3600);
 /// Credentials that are asked for in one pass.
 const AT_ONCE: usize = 16;
 
+fn is_final(copies: &Copies) -> bool {
+    *copies != Copies::Unavailable
+}
+
 #[knackmesh_macros::boxed]
 impl Wallet<'_> {
     /// Asks the issuers for the copies that are missing. [`Client::upkeep`](crate::Client::upkeep) does this by itself.
@@ -59,6 +63,7 @@ impl Wallet<'_> {
     }
 
     /// Leaves the request for a certificate's copies at the hub, behind its claim, so that both are answered in one visit.
+    /// It was answered in vain behind an earlier claim that lacked the proof of her address.
     pub(crate) async fn order_copies(
         &self,
         source: &Source,
@@ -66,7 +71,8 @@ impl Wallet<'_> {
         topic: Id,
     ) -> Result<(), Error> {
         if !self.client.privacy().is_discreet().await? {
-            self.client.hub().leave_request(&self.request(source, None, original, topic)?).await?;
+            let request = self.request(source, None, original, topic)?;
+            self.client.hub().renew_request::<GetCopies>(&request, is_final).await?;
         }
         Ok(())
     }
@@ -161,8 +167,7 @@ impl Wallet<'_> {
         let hubs = self.client.hub();
         request.dial = if direct.is_some() { Dial::First } else { Dial::Never };
         let through_hub = async {
-            let answer =
-                hubs.ask_node::<GetCopies>(&request, |copies| *copies != Copies::Unavailable, async {}).await;
+            let answer = hubs.ask_node::<GetCopies>(&request, is_final, async {}).await;
             // The refusal of an earlier release would stay in the slot after its upgrade.
             if answer.as_ref().is_err_and(|error| error.code == Code::PEER_OUTDATED) {
                 hubs.retract(&request).await.ok();

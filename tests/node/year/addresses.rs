@@ -151,6 +151,12 @@ fn she_proves_her_address_to_a_school_that_is_never_online_with_her() {
     school_looks_in();
     dana.json(&["inquiry", "inbox"]);
     assert!(dana.json(&["credential", "list"]).to_string().contains("Safe Wiring"));
+    dana.json(&["profile", "--claim", "electrician"]);
+    let preview = dana.json(&["preview"]);
+    assert_eq!(
+        preview["proof_offers"][0]["has_copies"], true,
+        "its proofs came in the same visit: {preview}"
+    );
 }
 
 #[test]
