@@ -11,6 +11,8 @@ import { browser, enter, scan } from "../visit.mjs";
 import { ADDRESS_CODE, CVS, eventually, filesBelow, found, Phone, schoolAnswers } from "./phone.mjs";
 
 const [NAME, CV] = ["Maren <i>Sample</i>", join(CVS, "icu-nurse.pdf")];
+/** What she confirms at her hub. Employers and her school have another address. */
+const ACCOUNT = "nights@example.org";
 /** In that CV, and in no profile. */
 const CV_WORDS = ["Northgate", "ventilated patients", "hill walking"];
 const GERMAN_CV = `Lebenslauf (Beispiel)
@@ -130,6 +132,11 @@ test("she answers with her name and CV within 6 MB, and applies for a job", asyn
     await phone.page.locator(".job-advert").first().waitFor();
     await phone.look("job");
     await phone.follow(/^Apply$/);
+    await phone.follow("Confirm an e-mail address");
+    await phone.fill("Your e-mail address", ACCOUNT);
+    await phone.proceed(/Enter the code/);
+    await phone.fill("Code from the e-mail", await eventually(() => guild.codes(ACCOUNT)().match(/^\d{8}(?=\r?$)/m)?.[0]));
+    await phone.idle();
     await phone.fill("E-mail or phone", "maren@example.org");
     await phone.page.getByLabel("CV", { exact: true }).setInputFiles(join(CVS, "ward-nurse.docx"));
     await phone.look("apply");

@@ -53,12 +53,17 @@ async function atWork(name, path, work) {
   await context.close();
 }
 
+/** @type {Record<string, string>} */
+const mailedLinks = {};
+
 /**
- * Opens the link of a member's next e-mail in an empty browser.
+ * Opens the link of a member's first e-mail in an empty browser.
+ * The next e-mail waits for ten minutes, so `tests/node/year/projects.rs` follows the later ones, in virtual time.
  * @param {string} name
  */
 async function returns(name) {
-  const phone = await Phone.open(chromium, found(await setting.mail(address(name)), /(https:\S+\/app\/\S+)/));
+  mailedLinks[name] ??= found(await setting.mail(address(name)), /(https:\S+\/app\/\S+)/);
+  const phone = await Phone.open(chromium, mailedLinks[name]);
   await phone.signIn(address(name), setting.codes(address(name)));
   return phone;
 }
@@ -160,6 +165,7 @@ test("two holders join from phones, a third is refused, and another employer fin
 
   for (const name of HOLDERS) {
     const phone = await returns(name);
+    await phone.awaits("/inbox", /Open project/);
     await phone.follow("Open project");
     await phone.sees(/Live a week <i>early<\/i>/);
     await phone.look("project-result");
@@ -168,6 +174,7 @@ test("two holders join from phones, a third is refused, and another employer fin
   }
   for (const name of HOLDERS) {
     const phone = await returns(name);
+    await phone.awaits("/inbox", /You earned a certificate/);
     await phone.look("project-award");
     await phone.proceed(/Employers can find you by its skills/);
     assert.deepEqual(phone.errors, []);
