@@ -134,6 +134,7 @@ test("she answers with her name and CV within 6 MB, and applies for a job", asyn
     await phone.follow(/^Apply$/);
     await phone.follow("Confirm an e-mail address");
     await phone.fill("Your e-mail address", ACCOUNT);
+    await phone.page.getByRole("radio", { name: /Only with my sign-in link/ }).check();
     await phone.proceed(/Enter the code/);
     await phone.fill("Code from the e-mail", await eventually(() => guild.codes(ACCOUNT)().match(/^\d{8}(?=\r?$)/m)?.[0]));
     await phone.idle();
