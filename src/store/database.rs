@@ -392,7 +392,7 @@ impl Database {
 
     /// Keeps what was changed since the last commit. What cannot be kept is undone.
     pub fn commit(&self) -> Result<(), StoreError> {
-        let Some(cvs) = &self.cvs else { return self.commit_rows() };
+        let Some(cvs) = self.cvs.as_ref().filter(|_| !self.read_only) else { return self.commit_rows() };
         let done = cvs.publish().inspect_err(|_| self.undo()).and_then(|()| self.commit_rows());
         self.sweep_after(&self.connection(), done.is_err());
         done

@@ -2,7 +2,7 @@
 
 use std::{
     fs::{self, File},
-    path::PathBuf,
+    path::{Path, PathBuf},
 };
 
 use knackmesh::home::Home;
@@ -14,6 +14,22 @@ use crate::{
 };
 
 const FORMAT: u8 = 11;
+/// Kills the process in place of its nth sync. Those of the backup's scratch files count as one.
+const KILLER: &str = r#"
+    #include <signal.h>
+    #include <stdio.h>
+    #include <stdlib.h>
+    #include <string.h>
+    #include <unistd.h>
+    int fsync(int fd) {
+        static int count, scratch;
+        char link[64], path[4096] = "";
+        snprintf(link, sizeof link, "/proc/self/fd/%d", fd);
+        if (readlink(link, path, sizeof path - 1) > 0 && strstr(path, "/parts") && scratch++) return 0;
+        if (++count == atoi(getenv("KILL_AT"))) raise(SIGKILL);
+        return 0;
+    }
+"#;
 
 /// The formats of a home, its further profiles and its workspaces.
 fn formats(home: &Knack) -> Vec<u8> {
@@ -96,22 +112,6 @@ fn the_backup_is_deleted_after_fourteen_days() {
 
 #[test]
 fn a_hub_and_its_backup_are_whole_wherever_the_upgrade_was_killed() {
-    // Kills the process in place of its nth sync. Those of the backup's scratch files count as one.
-    const KILLER: &str = r#"
-        #include <signal.h>
-        #include <stdio.h>
-        #include <stdlib.h>
-        #include <string.h>
-        #include <unistd.h>
-        int fsync(int fd) {
-            static int count, scratch;
-            char link[64], path[4096] = "";
-            snprintf(link, sizeof link, "/proc/self/fd/%d", fd);
-            if (readlink(link, path, sizeof path - 1) > 0 && strstr(path, "/parts") && scratch++) return 0;
-            if (++count == atoi(getenv("KILL_AT"))) raise(SIGKILL);
-            return 0;
-        }
-    "#;
     let tools = Knack::new("tools");
     let killer = preload(&tools, KILLER);
     for sync in 1.. {
@@ -134,6 +134,42 @@ fn a_hub_and_its_backup_are_whole_wherever_the_upgrade_was_killed() {
                 json(&workspace.expect("an entry").path(), &["trust", "list"]);
             }
             assert_eq!((formats(&hub), backed_up_formats(&hub)), (vec![FORMAT; 5], vec![9; 5]));
+            break;
+        }
+    }
+}
+
+#[test]
+fn an_upgrade_leaves_no_applicant_in_plain_text_wherever_it_was_killed() {
+    const CV: &str = "Ten years of practice.";
+    let shown = |home: &Path, name: &str| {
+        let mut files = Vec::from_iter(["own.db", "own.db-wal"].map(|file| home.join(file)));
+        files.extend(
+            fs::read_dir(home.join("cvs")).into_iter().flatten().map(|file| file.expect("a file").path()),
+        );
+        let bytes = Vec::from_iter(files.iter().filter_map(|file| fs::read(file).ok())).concat();
+        [CV, name].map(|marker| String::from_utf8_lossy(&bytes).contains(marker))
+    };
+    let hub = LATEST.home("association");
+    let workspace = hub.home().join("workspaces/b6ea92569a");
+    assert_eq!(shown(&workspace, "Eva Sample"), [true; 2]);
+    hub.json(&["hub", "status"]);
+    assert_eq!(shown(&workspace, "Eva Sample"), [false; 2], "although it was not opened");
+
+    let tools = Knack::new("tools");
+    let killer = preload(&tools, KILLER);
+    for sync in 1.. {
+        let firm = LATEST.home("firm");
+        let clock = &firm.environment.iter().find(|(name, _)| *name == "LD_PRELOAD").expect("a clock").1;
+        let mut first = firm.command(&["trust", "list"]);
+        first.env("LD_PRELOAD", format!("{clock} {killer}")).env("KILL_AT", sync.to_string());
+        let has_finished = finish(&mut first).code.is_some();
+        firm.json(&["inquiry", "cv", "1", "--out", &firm.file("saved")]);
+        assert!(fs::read_to_string(firm.file("saved")).expect("saved").contains(CV), "killed at sync {sync}");
+        assert_eq!(shown(firm.home(), "Ada Sample"), [false; 2], "killed at sync {sync}");
+        assert_eq!(fs::read_dir(firm.home().join("cvs")).expect("listed").count(), 1);
+        if has_finished {
+            assert!(sync > 10, "it was killed only {sync} times");
             break;
         }
     }

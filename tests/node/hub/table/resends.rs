@@ -10,6 +10,13 @@ async fn has_lost_cv(client: &Client, number: u64) -> Result<bool, Error> {
     Ok(tracked.contains("no longer has it"))
 }
 
+async fn restore(home: &std::path::Path, backup: &std::path::Path) -> Result<(), Error> {
+    fs::remove_dir_all(home).expect("removed");
+    let empty = Client::lazy(&knackmesh::home::Home::find(Some(home.to_owned())).expect("a path"), |_| {});
+    let how = knackmesh_client::admin::HubRestore::new(None, false, true);
+    empty.admin().restore_as(backup, PHRASE, how).await.map(drop)
+}
+
 async fn lost_replies_arrive(column: Column) -> Result<(), Error> {
     let mut story = Box::pin(Story::new(column)).await;
     // Of the same name and size. The person keeps the last one for her next reply.
@@ -53,13 +60,7 @@ async fn lost_replies_arrive(column: Column) -> Result<(), Error> {
     story.end(PERSON, person).await;
 
     let home = story.parties[ORGANISATION].dir.path().join("home");
-    fs::remove_dir_all(&home).expect("removed");
-    let empty = Client::lazy(&knackmesh::home::Home::find(Some(home)).expect("a path"), |_| {});
-    empty
-        .admin()
-        .restore_as(&backup, PHRASE, knackmesh_client::admin::HubRestore::new(None, false, true))
-        .await?;
-    drop(empty);
+    restore(&home, &backup).await?;
     let organisation = story.begin(ORGANISATION).await;
     assert!(organisation.inquiry().cv(sent[1]).await.is_err());
     story.end(ORGANISATION, organisation).await;
@@ -80,6 +81,25 @@ async fn lost_replies_arrive(column: Column) -> Result<(), Error> {
         let received = about(&person, false, role).await?.expect("received");
         assert_eq!(has_lost_cv(&inquiries, number).await?, is_lost, "the employer is told");
         assert_eq!(has_lost_cv(&person, received).await?, is_lost, "and so is she");
+    }
+    drop((person, inquiries));
+
+    if column == Column::BothMembers {
+        // A backup from between an acceptance and its CV.
+        let person = story.begin(PERSON).await;
+        story.end(PERSON, person).await;
+        let lose = "delete from attachment_parts; delete from attachments";
+        crate::harness::records::database(&home).execute_batch(lose).expect("deleted");
+        story.parties[ORGANISATION].client().admin().backup(&backup, PHRASE).await?;
+        restore(&home, &backup).await?;
+        for party in [ORGANISATION, PERSON] {
+            let client = story.begin(party).await;
+            story.end(party, client).await;
+        }
+        let organisation = story.begin(ORGANISATION).await;
+        assert_eq!(until!("her CV", Some(organisation.inquiry().cv(sent[1]).await?)).bytes, cvs[1].1);
+        until!("the notice", has_lost_cv(&organisation, sent[0]).await?.then_some(()));
+        story.end(ORGANISATION, organisation).await;
     }
 
     assert_eq!(story.seen, BTreeSet::from(ROWS));
