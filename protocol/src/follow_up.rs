@@ -46,18 +46,28 @@ pub struct File {
     pub name: String,
     /// Its length in bytes.
     pub size: usize,
+    /// It cannot be sent again after a restore, so only its name comes: in one part without bytes.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub is_lost: bool,
 }
 
 impl File {
     /// The file that follows an acceptance.
     pub fn after(acceptance: &Signed<Letter>, name: String, size: usize) -> File {
         let letter = acceptance.body();
-        File { inquiry: letter.inquiry(), acceptance: acceptance.id(), from: letter.from(), name, size }
+        File {
+            inquiry: letter.inquiry(),
+            acceptance: acceptance.id(),
+            from: letter.from(),
+            name,
+            size,
+            is_lost: false,
+        }
     }
 
-    /// Whether it only names a file that its sender cannot send again after a restore. It has one part, without bytes.
-    pub fn is_lost(&self) -> bool {
-        self.size == 0
+    /// The notice that stands for it once no copy is left.
+    pub fn lost(self) -> File {
+        File { size: 0, is_lost: true, ..self }
     }
 
     /// The part at `offset`, if file and part are legal.
@@ -69,10 +79,11 @@ impl File {
 impl Part {
     /// Whether the file is within its bounds, and this is one of its parts.
     pub fn is_legal(&self) -> bool {
-        let File { name, size, .. } = &self.file;
+        let File { name, size, is_lost, .. } = &self.file;
+        let is_within = if *is_lost { (self.offset, *size) == (0, 0) } else { self.offset < *size };
         (1..=HEADER_VALUE_BYTES_MAX).contains(&name.len())
             && *size <= ATTACHMENT_BYTES_MAX
-            && self.offset < (*size).max(1)
+            && is_within
             && self.offset.is_multiple_of(ATTACHMENT_PART_BYTES)
             && self.bytes.len() == ATTACHMENT_PART_BYTES.min(size - self.offset)
     }

@@ -36,7 +36,8 @@ fn a_part_is_whole_and_inside_its_file() {
     let is_legal = |size, offset, length| file(size).part(offset, vec![0; length]).is_some();
     let part = ATTACHMENT_PART_BYTES;
     assert!(is_legal(5, 0, 5) && is_legal(part + 1, 0, part) && is_legal(part + 1, part, 1));
-    assert!(is_legal(0, 0, 0) && file(0).is_lost() && !file(1).is_lost());
+    let is_notice = |offset, length| file(5).lost().part(offset, vec![0; length]).is_some();
+    assert!(!is_legal(0, 0, 0) && is_notice(0, 0) && !is_notice(0, 5) && !is_notice(part, 0));
     assert!(
         !is_legal(0, 0, 1)
             && !is_legal(0, part, 0)

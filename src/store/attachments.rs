@@ -113,7 +113,7 @@ impl Inquiries {
             self.delete_attachment(number)?;
         }
         if has_room {
-            if !file.is_lost() {
+            if !file.is_lost {
                 self.append(number, held, self.0.store_part(&part.bytes)?)?;
             }
             self.put_attachment(number, file, held + part.bytes.len())?;
@@ -121,7 +121,7 @@ impl Inquiries {
         if has_room && held + part.bytes.len() == file.size {
             thread.has_news = true;
             self.put(number, &thread)?;
-            if !file.is_lost() {
+            if !file.is_lost {
                 self.record_event(EventKind::CvReceived, number)?;
             }
         }
@@ -147,6 +147,12 @@ impl Inquiries {
             c.execute("delete from attachment_parts where number = ?1", [integer(number)])?;
             c.execute("update attachments set held = 0 where number = ?1", [integer(number)]).map(drop)
         })
+    }
+
+    /// Leaves only the name of a received file of which no whole copy exists.
+    pub(super) fn give_up_attachment(&self, number: u64) -> Result<(), StoreError> {
+        let Some((file, _)) = self.attachment(number)? else { return Ok(()) };
+        self.attach(number, &file.lost(), &[])
     }
 
     pub(super) fn delete_attachment(&self, number: u64) -> Result<(), StoreError> {

@@ -21,9 +21,9 @@ use knackmesh_protocol::at_rest::{HEAD_BYTES, StorageKey};
 use rusqlite::{Connection, hooks::Action, params};
 use tracing::warn;
 
-use super::{StoreError, database::Database, integer, natural};
+use super::{Store, StoreError, database::Database, integer, natural};
 use crate::{
-    home::{CV_TALLY, CVS, Home},
+    home::{CV_TALLY, CVS, Home, write_new},
     system,
 };
 
@@ -173,7 +173,10 @@ impl Database {
             sealed = read(&path).map_err(|e| StoreError::of_file(&path, &e))?.unwrap_or_default();
         }
         let key = self.key.as_ref().filter(|_| sealed.starts_with(&head));
-        Ok(key.and_then(|key| key.open(&sealed)).ok_or(LostCv(path)))
+        Ok(key
+            .and_then(|key| key.open(&sealed))
+            .ok_or(LostCv(path))
+            .inspect_err(|_| self.note_lost_cv(serial)))
     }
 
     /// Makes files of the received parts that rows hold, and commits.
@@ -219,6 +222,71 @@ impl Database {
             self.commit()?;
         }
         Ok(())
+    }
+}
+
+/// A file that a row refers to.
+#[derive(Clone, PartialEq, Eq)]
+pub(super) struct CvFile {
+    pub serial: u64,
+    head: Vec<u8>,
+    conversation: u64,
+}
+
+impl CvFile {
+    /// Those of a store. One of an earlier format has none.
+    pub fn all(connection: &Connection) -> rusqlite::Result<Vec<CvFile>> {
+        if connection.pragma_query_value(None, "user_version", |row| row.get::<_, u32>(0))?
+            != crate::FORM.version()
+        {
+            return Ok(Vec::new());
+        }
+        let sql = "select serial, head, number from attachment_parts where serial is not null and length(bytes) = 0";
+        let mut statement = connection.prepare(sql)?;
+        let rows = statement.query_map([], |row| {
+            Ok(CvFile { serial: natural(row.get(0)?), head: row.get(1)?, conversation: natural(row.get(2)?) })
+        })?;
+        rows.collect()
+    }
+
+    /// Its sealed bytes below `home`, if they are authentic.
+    pub fn authentic(&self, home: &Path, key: &StorageKey) -> io::Result<Option<Vec<u8>>> {
+        let sealed = read(&home.join(CVS).join(self.serial.to_string()))?;
+        Ok(sealed.filter(|sealed| sealed.starts_with(&self.head) && key.open(sealed).is_some()))
+    }
+}
+
+/// What a repair has done about a store's CVs.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct RepairedCvs {
+    /// How many files were taken from the replica.
+    pub restored: usize,
+    /// The conversations whose CV it lacked. They show it as lost.
+    pub lost: BTreeSet<u64>,
+}
+
+impl Store {
+    /// Replaces each damaged or missing file by that of a `copy` of the home. A CV without one is given up, since it
+    /// would fail every later backup.
+    pub(super) fn repair_cvs(&self, home: &Home, copy: Option<&Path>) -> io::Result<RepairedCvs> {
+        let (mut repaired, dir) = (RepairedCvs::default(), home.dir().join(CVS));
+        let Some(key) = &self.database.key else { return Ok(repaired) };
+        system::create_private_dir(&dir)?;
+        for file in self.database.read(CvFile::all).map_err(io::Error::other)? {
+            if file.authentic(home.dir(), key)?.is_some() {
+                continue;
+            }
+            if let Some(good) = copy.map(|copy| file.authentic(copy, key)).transpose()?.flatten() {
+                write_new(&dir.join(file.serial.to_string()), &good).map_err(io::Error::other)?;
+                repaired.restored += 1;
+            } else {
+                repaired.lost.insert(file.conversation);
+            }
+        }
+        system::sync(&dir)?;
+        let given_up = repaired.lost.iter().try_for_each(|number| self.inquiries.give_up_attachment(*number));
+        given_up.and_then(|()| self.flush()).map_err(io::Error::other)?;
+        Ok(repaired)
     }
 }
 

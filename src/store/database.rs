@@ -516,6 +516,13 @@ impl Database {
         self.connection().execute("vacuum into ?1", [name]).map(drop).map_err(|e| refusal(to, &e))
     }
 
+    /// Tells a hub that the file of a CV is damaged or missing.
+    pub fn note_lost_cv(&self, serial: u64) {
+        if let Some(tap) = self.tap() {
+            tap.note_lost_cv(serial);
+        }
+    }
+
     fn refusal(&self, e: &rusqlite::Error) -> StoreError {
         let refused = refusal(&self.path, e);
         if let (StoreError::Damaged(_), Some(tap)) = (&refused, self.tap()) {

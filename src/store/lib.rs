@@ -97,7 +97,7 @@ use serde::{Deserialize, Serialize, de::DeserializeOwned};
 
 pub use self::archive::{FindLog, ProfileNumbers, unpack_with};
 pub use self::attachments::attachment_item;
-pub use self::cv_files::{LostCv, cv_bytes};
+pub use self::cv_files::{LostCv, RepairedCvs, cv_bytes};
 use self::database::{Database, Form};
 pub use self::erasure::Erasure;
 pub use self::item_table::ItemReader;

@@ -39,11 +39,23 @@ impl Args {
                 screen.say("no store is damaged");
             }
             for one in repaired {
+                if let Some(cvs) = &one.cvs {
+                    screen.say(&format!("files restored in {}: {}", one.damaged.display(), cvs.restored));
+                    for number in &cvs.lost {
+                        screen.say(&format!(
+                            "the CV of inquiry {number} has no good copy, and now shows as lost"
+                        ));
+                    }
+                    continue;
+                }
                 screen.say(&format!("restored {}", one.store.display()));
                 if one.is_old_copy {
                     screen.say("the journal lacked its last changes, so it returns as from a backup: owners must repeat what they did since");
                 }
                 screen.say(&format!("the damaged store stays as {} for 14 days", one.damaged.display()));
+            }
+            if !self.restart && knack.hub().replica().await?.is_none() {
+                return Ok(ExitCode::SUCCESS);
             }
         }
         if self.restart && knack.hub().replica().await?.is_some() {

@@ -156,7 +156,9 @@ impl Hubs<'_> {
     #[doc(hidden)]
     pub async fn repair_stores(&self) -> Result<Vec<Repaired>, Error> {
         let (home, series) = (self.client.home()?.clone(), random_number()?);
-        if Target::of(&home).is_none() {
+        let has_replica = Target::of(&home).is_some();
+        // Without a replica, damaged CVs can still be given up.
+        if !has_replica && !crate::store::replica::damaged_homes(&home).is_ok_and(|all| !all.is_empty()) {
             return Err(Error::new(
                 Exit::Usage,
                 "this home has no replica",
@@ -164,7 +166,12 @@ impl Hubs<'_> {
             ));
         }
         self.client.release().await;
-        let hint = "stop the hub first, and check that its replica is mounted or reachable";
+        let hint = match has_replica {
+            true => "stop the hub first, and check that its replica is mounted or reachable",
+            false => {
+                "without a replica only CVs are repaired, in a stopped hub; for a store, restore a backup: `knack node restore FILE`"
+            }
+        };
         blocking(move || Replica::of(&home).repair(series))
             .await
             .map_err(|error| Error::new(Exit::Failed, error.message, hint))

@@ -165,7 +165,7 @@ impl Hubs<'_> {
                 "stop the hub, run `knack --home {} hub replica --repair`, and start it; that restores only what is damaged",
                 home.dir().display()
             ),
-            false => "stop the hub, keep its home, and restore a backup into another: `knack --home DIR node restore FILE`".to_owned(),
+            false => "stop the hub, keep its home, and restore a backup into another: `knack --home DIR node restore FILE`; if only CVs are damaged, copy their files back from there, or give them up with `knack hub replica --repair`".to_owned(),
         };
         Ok(row(CHECK, State::Wrong, format!("damaged: {}", names.join(", ")), hint))
     }

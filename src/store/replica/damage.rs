@@ -25,6 +25,7 @@ use super::{
     wal,
 };
 use crate::{
+    cv_files::CvFile,
     database::{beside, immutable},
     home::Home,
     system,
@@ -43,6 +44,8 @@ pub(super) enum Damage {
     Pages(Stamp),
     /// A committed frame failed its checksum. No later check can see what became of it, so only a repair ends this.
     Log,
+    /// The database is whole, and the file of a CV with this serial is damaged or missing. There may be more.
+    Cv(u64),
 }
 
 impl Damage {
@@ -58,7 +61,11 @@ impl Damage {
         {
             warn!(%error, file = %database.display(), "a damaged store was not marked");
         }
-        invalid(format!("{} is damaged", database.display()))
+        let file = match self {
+            Damage::Cv(serial) => database.with_file_name(crate::home::CVS).join(serial.to_string()),
+            Damage::Pages(_) | Damage::Log => database.to_owned(),
+        };
+        invalid(format!("{} is damaged", file.display()))
     }
 }
 
@@ -72,7 +79,9 @@ pub fn damaged_homes(hub: &Home) -> io::Result<Vec<Home>> {
 impl Replica {
     /// Checks the stores of `homes` while the hub goes on. All are checked, and the first failure is returned.
     pub fn check_stores(self: &Arc<Self>, homes: &[Home]) -> io::Result<()> {
-        let check = |home: &Home| self.frozen(&home.own(), Tap::check);
+        let check = |home: &Home| {
+            self.frozen(&home.own(), |tap, frames| tap.check(frames).and_then(|()| tap.check_cvs(home)))
+        };
         Vec::from_iter(homes.iter().map(check)).into_iter().collect()
     }
 
@@ -102,14 +111,57 @@ impl Tap {
         self.check_log(frames)?;
         // The file alone is malformed after a kill during a checkpoint, and the log may replace a damaged page.
         let is_sound = has_header
-            && (is_whole(path)? || frames > 0 && self.is_whole_with_log()?)
+            && (is_whole(path)? || frames > 0 && verdict(self.with_log(integrity)?).map_err(at(path))?)
             && self.matches_sums(stamp)?;
         self.require_unchanged(stamp)?;
         match (is_sound, known) {
             (false, _) => Err(Damage::Pages(stamp).record(path)),
+            (true, None | Some(Damage::Cv(_))) => Ok(()),
             (true, Some(_)) => fs::remove_file(beside(path, MARK)).map_err(at(path)),
-            (true, None) => Ok(()),
         }
+    }
+
+    /// A reader has met such a file. The hub's next check confirms that, or withdraws it.
+    pub fn note_lost_cv(&self, serial: u64) {
+        if self.is_of_hub() && Damage::of(&self.path).is_none() {
+            Damage::Cv(serial).record(&self.path);
+        }
+    }
+
+    /// Authenticates the file of each CV of a whole database. No checkpoint of this process may run meanwhile.
+    fn check_cvs(&self, home: &Home) -> io::Result<()> {
+        let (path, turn) = (&self.path, self.checking());
+        let (_turn, known) = (lock(&turn), Damage::of(path));
+        let mut files = self.cv_files()?;
+        // A lasting finding must not cost the reading of all the others.
+        files.sort_by_key(|file| known != Some(Damage::Cv(file.serial)));
+        if !files.is_empty() {
+            let key = home.storage_key().map_err(io::Error::other)?;
+            // Under another key every file would look damaged.
+            crate::encryption::check_key(home).map_err(io::Error::other)?;
+            let key = key.ok_or_else(|| at(home.dir())(invalid("its storage key is missing")))?;
+            for file in files {
+                // It may have been erased meanwhile.
+                if file.authentic(home.dir(), &key)?.is_none() && self.cv_files()?.contains(&file) {
+                    return Err(Damage::Cv(file.serial).record(path));
+                }
+            }
+        }
+        match known {
+            Some(Damage::Cv(_)) => remove_if_there(&beside(path, MARK)).map_err(at(path)),
+            _ => Ok(()),
+        }
+    }
+
+    /// As of the last commit. A large store that never had a CV is not copied for this.
+    fn cv_files(&self) -> io::Result<Vec<CvFile>> {
+        let alone = immutable(&self.path).and_then(|connection| CvFile::all(&connection));
+        let has_log = fs::metadata(beside(&self.path, "-wal")).is_ok_and(|log| log.len() > 0);
+        let has_tally = self.path.with_file_name(crate::home::CV_TALLY).exists();
+        if has_log && (has_tally || !alone.as_ref().is_ok_and(Vec::is_empty)) {
+            return self.with_log(CvFile::all)?.map_err(io::Error::other);
+        }
+        alone.map_err(io::Error::other)
     }
 
     /// SQLite verifies checksums only when it recovers a log, not when it reads or checkpoints one.
@@ -126,8 +178,8 @@ impl Tap {
         Ok(())
     }
 
-    /// Checks a copy, since only the connection that has locked a database can read it with its log.
-    fn is_whole_with_log(&self) -> io::Result<bool> {
+    /// Reads a copy, since only the connection that has locked a database can read it with its log.
+    fn with_log<T>(&self, read: fn(&Connection) -> rusqlite::Result<T>) -> io::Result<rusqlite::Result<T>> {
         let bytes = fs::metadata(&self.path)?.len() + fs::metadata(beside(&self.path, "-wal"))?.len();
         // A full disk interrupts checkpoints, and must not prevent the backup that saves the hub.
         let is_tight = system::disk_space(&self.path).is_some_and(|(free, _)| free / 2 < bytes);
@@ -135,17 +187,17 @@ impl Tap {
         let dir =
             memory.as_ref().map_or_else(|| beside(&self.path, "-check"), |dir| dir.path().join("check"));
         let copy = dir.join("copy.db");
-        let check = || {
+        let check = || -> io::Result<rusqlite::Result<T>> {
             system::create_private_dir(&dir)?;
             self.copy_file(&mut system::private_file().truncate(true).open(&copy)?)?;
             fs::copy(beside(&self.path, "-wal"), beside(&copy, "-wal"))?;
-            verdict(Connection::open(&copy).and_then(|connection| {
+            Ok(Connection::open(&copy).and_then(|connection| {
                 connection.execute_batch("pragma locking_mode = exclusive; pragma synchronous = off")?;
-                integrity(&connection)
+                read(&connection)
             }))
         };
         let (checked, removed) = (check(), fs::remove_dir_all(&dir));
-        checked.and_then(|is_whole| removed.map(|()| is_whole)).map_err(at(&self.path))
+        checked.and_then(|found| removed.map(|()| found)).map_err(at(&self.path))
     }
 }
 

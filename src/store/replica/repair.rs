@@ -10,12 +10,16 @@ use knackmesh_host::{clock::now, storage::Storage};
 use knackmesh_protocol::{hub::endings::EndingLog, time::Timestamp};
 
 use super::{
-    Recovery, Replica, at,
+    Recovery, Replica, Target, at,
     base::newest,
     damage::{self, Damage},
     damaged_homes, invalid, lock, read_endings,
 };
-use crate::{Store, home::Home, pack, unpack_with};
+use crate::{
+    RepairedCvs, Store,
+    home::{CVS, Home, JOURNAL},
+    pack, unpack_with,
+};
 
 /// A store that was replaced.
 #[derive(Clone, Debug)]
@@ -25,12 +29,13 @@ pub struct Repaired {
     pub damaged: PathBuf,
     /// The journal lacked its last changes, so it was restored as an old copy.
     pub is_old_copy: bool,
+    /// Set if only files of CVs were damaged. The database is then as it was.
+    pub cvs: Option<RepairedCvs>,
 }
 
 impl Replica {
     /// The hub must be stopped. `series` is random.
     pub fn repair(self: &Arc<Self>, series: u64) -> io::Result<Vec<Repaired>> {
-        let target = self.with_spool(|spool| Ok(spool.target.clone()))?;
         if self.has_open_store() {
             return Err(io::Error::other("the hub is running"));
         }
@@ -39,6 +44,15 @@ impl Replica {
         if damaged.is_empty() {
             return checked.map(|()| Vec::new());
         }
+        let has_only_cvs = |home: &Home| matches!(Damage::of(&home.own()), Some(Damage::Cv(_)));
+        let has_base = match Target::of(&self.root) {
+            Some(target) => newest(&target.destination.clone().patient().open()?, &target.prefix)?.is_some(),
+            None => self.root.dir().join(JOURNAL).exists(),
+        };
+        if !has_base && damaged.iter().all(has_only_cvs) {
+            return damaged.iter().map(|home| self.repair_cvs(home, None)).collect();
+        }
+        let target = self.with_spool(|spool| Ok(spool.target.clone()))?;
         // The cut fails if it would need the hub's own damaged store.
         let _ = self.with_spool(|spool| spool.cut(self, false));
         self.ship(&mut lock(&self.connection))?;
@@ -60,6 +74,9 @@ impl Replica {
             let store = home.own();
             let name: &Path = store.strip_prefix(self.root.dir()).map_err(invalid)?;
             let good = recovery.staged.dir().join(name);
+            if has_only_cvs(home) {
+                return self.repair_cvs(home, good.parent());
+            }
             if !good.exists() || also_damaged.iter().any(|one| one == name) {
                 return Err(at(name)(invalid("the newest backup and its journal have no good copy")));
             }
@@ -71,9 +88,15 @@ impl Replica {
             resume(&copy, is_old_copy.then_some(made), &storage, series)?;
             crate::cv_files::take_into_store(&copy).map_err(io::Error::other)?;
             let damaged = damage::replace(&store, &good).map_err(at(&store))?;
-            Ok(Repaired { store, damaged, is_old_copy })
+            Ok(Repaired { store, damaged, is_old_copy, cvs: None })
         };
         damaged.iter().map(repair).collect()
+    }
+
+    fn repair_cvs(self: &Arc<Self>, home: &Home, copy: Option<&Path>) -> io::Result<Repaired> {
+        let cvs = Store::open(home).map_err(io::Error::other)?.repair_cvs(home, copy)?;
+        self.check_stores(std::slice::from_ref(home))?;
+        Ok(Repaired { store: home.own(), damaged: home.dir().join(CVS), is_old_copy: false, cvs: Some(cvs) })
     }
 }
 

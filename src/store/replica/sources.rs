@@ -330,10 +330,17 @@ impl Replica {
             Some(known) => Vec::from_iter(u64::from(known) + 1..=count),
             None => cv_files::serials_in(dir).map_err(at(dir))?,
         };
+        let home = Home::find(dir.parent().map(Path::to_owned)).map_err(io::Error::other)?;
+        // A lost key has its own check, and must not hold up the journal.
+        let key = if known.is_some() { None } else { home.storage_key().unwrap_or(None) };
         // A higher one may be half written.
         for serial in serials.into_iter().filter(|serial| *serial <= count) {
             let path = dir.join(serial.to_string());
             let Some(bytes) = cv_files::read(&path).map_err(at(&path))? else { continue };
+            if key.as_ref().is_some_and(|key| key.open(&bytes).is_none()) {
+                // It must not replace a good copy. The next check reports it.
+                continue;
+            }
             to.entry(&Entry::File(name_in(&self.root, &path)))?;
             for (index, block) in bytes.chunks(BLOCK).enumerate() {
                 to.bytes((index * BLOCK) as u64, block)?;

@@ -593,6 +593,37 @@ fn each_cv_is_journaled_once_and_restored_unless_it_was_erased() {
 }
 
 #[test]
+fn a_bad_file_of_a_cv_fails_the_backup_until_it_is_repaired_or_given_up() {
+    use crate::cv_files::tests::{cv_of, receive};
+
+    let folder = TempDir::new().unwrap();
+    let hub = Hub::new(folder.path());
+    let file = |dir: &Path, serial: u8| homes(dir)[1].dir().join(format!("cvs/{serial}"));
+    let numbers = [1, 2, 3].map(|person| receive(&hub.stores[1], person, &[person; 100]));
+    hub.stores[1].flush().unwrap();
+    hub.back_up(Occasion::Due).unwrap();
+    // The replica never gets this one.
+    let lost = receive(&hub.stores[1], 4, b"lost");
+    hub.stores[1].flush().unwrap();
+    fs::remove_file(file(hub.dir(), 4)).and_then(|()| fs::remove_file(file(hub.dir(), 2))).unwrap();
+    alter(&file(hub.dir(), 1), true, |bytes| bytes[60] ^= 1);
+    let refusal = hub.back_up(Occasion::Due).unwrap_err().to_string();
+    assert_eq!(refusal, format!("{} is damaged", file(hub.dir(), 1).display()));
+    assert_eq!(damaged_homes(&hub.replica.root).unwrap(), homes(hub.dir())[1..]);
+
+    let dir = hub.kill();
+    let repaired = Replica::of(&homes(dir.path())[0]).repair(1).unwrap();
+    assert_eq!(repaired[0].cvs, Some(crate::RepairedCvs { restored: 2, lost: [lost].into() }));
+    let hub = Hub::open(dir);
+    assert_eq!(
+        numbers.map(|number| cv_of(&hub.stores[1], number).unwrap()),
+        [1, 2, 3].map(|byte| vec![byte; 100])
+    );
+    assert!(hub.stores[1].inquiries.attachment(lost).unwrap().unwrap().0.is_lost);
+    hub.back_up(Occasion::Due).unwrap();
+}
+
+#[test]
 fn the_loss_of_a_storage_key_is_not_replicated() {
     use crate::cv_files::tests::{cv_of, receive};
 

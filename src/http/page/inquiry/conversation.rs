@@ -229,7 +229,7 @@ impl Conversation<'_> {
     fn cv(&self) -> Option<Markup> {
         let (language, row, cv) = (self.form.language, &self.report.row, self.tracking.details.cv.as_ref()?);
         Some(html! {
-            p { (cv.name) @if cv.size > 0 { " " span.soft.nowrap { "(" (cv.size.div_ceil(1024)) " KB)" } } }
+            p { (cv.name) @if !cv.delivery.is_lost() { " " span.soft.nowrap { "(" (cv.size.div_ceil(1024)) " KB)" } } }
             @match (&cv.delivery, row.sent) {
                 (Delivery::Delivered { .. }, true) => {
                     a.button.slim href={ "/inbox/" (row.number) "/cv" } { (language.say("letter-cv-download")) }
@@ -242,11 +242,11 @@ impl Conversation<'_> {
                 (failed, _) if failed.is_unconfirmed() => {}
                 (Delivery::Failed { reason }, is_employer) => {
                     p { (tag("bad", &language.say("letter-cv-failed"))) }
-                    @match (cv.size, is_employer) {
-                        (0, true) => { p { (language.say("letter-cv-lost-employer")) } }
-                        (0, false) => { p { (language.say("letter-cv-lost")) } }
-                        (_, true) => {}
-                        (_, false) => { p { (language.say("letter-cv-failed-why")) } }
+                    @match (cv.delivery.is_lost(), is_employer) {
+                        (true, true) => { p { (language.say("letter-cv-lost-employer")) } }
+                        (true, false) => { p { (language.say("letter-cv-lost")) } }
+                        (false, true) => {}
+                        (false, false) => { p { (language.say("letter-cv-failed-why")) } }
                     }
                     (frame::technical(language, Some(reason)))
                 }

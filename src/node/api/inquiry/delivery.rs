@@ -42,6 +42,14 @@ impl Delivery {
     pub(crate) const UNCONFIRMED: &str =
         "a hub took it, but no receipt came within 30 days; it may have arrived";
 
+    /// The reason of a CV that had arrived.
+    pub(crate) const LOST: &str = "it was lost in a fault at the employer, and no copy was found";
+
+    #[doc(hidden)]
+    pub fn is_lost(&self) -> bool {
+        matches!(self, Delivery::Failed { reason } if reason == Delivery::LOST)
+    }
+
     /// Whether a hub took it, and nothing shows what became of it.
     #[doc(hidden)]
     pub fn is_unconfirmed(&self) -> bool {

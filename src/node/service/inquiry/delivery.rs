@@ -34,9 +34,6 @@ pub(crate) struct Outgoing {
 
 pub(crate) const TIMED_OUT: &str = "their node could not be reached in time";
 
-const LOST_IN_RESTORE: &str =
-    "the employer was restored from a backup without it, and the applicant's device no longer has it";
-
 const EXPIRED: &str = "it expired at the hub, and nothing shows that it was fetched";
 
 /// Until when a member's hub keeps what an employer has `left` there. A request waits for as long as she can answer it.
@@ -140,7 +137,7 @@ impl OpenHome {
             name: safe_name(&file.name),
             size: file.size,
             delivery: match thread.sent {
-                _ if file.is_lost() => Delivery::Failed { reason: LOST_IN_RESTORE.to_owned() },
+                _ if file.is_lost => Delivery::Failed { reason: Delivery::LOST.to_owned() },
                 false => state(attachment_item(file.inquiry)),
                 true if held == file.size => Delivery::Delivered { at: None },
                 true if thread.state == Progress::Accepted => Delivery::Queued,

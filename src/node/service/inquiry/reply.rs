@@ -342,7 +342,7 @@ impl OpenHome {
     fn part_request(&self, number: u64, file: &File, offset: usize) -> Result<Vec<u8>, StoreError> {
         let bytes = self.store.inquiries.attachment_part(number, offset)?;
         let part = bytes
-            .or(file.is_lost().then(Vec::new))
+            .or(file.is_lost.then(Vec::new))
             .and_then(|bytes| file.part(offset, bytes))
             .filter(|_| file.from == self.identity.view.public())
             .ok_or(StoreError::Entry("attachments"))?;
@@ -391,14 +391,14 @@ impl OpenHome {
             Some((file, held))
                 if thread.sent
                     && held == file.size
-                    && !file.is_lost()
+                    && !file.is_lost
                     && self.is_retained(number, &thread)? =>
             {
                 let bytes = self.store.inquiries.attachment_bytes(number)?.map_err(|lost| {
                     tracing::warn!(file = %lost.0.display(), "the file of a CV is damaged or missing");
                     let serial = lost.0.file_name().unwrap_or_default().to_string_lossy();
                     let message = format!("the CV of inquiry {number} is lost: cvs/{serial} is damaged or missing");
-                    let hint = "ask the applicant for it, or restore a backup into another folder and copy that file back";
+                    let hint = "a hub restores it with `knack hub replica --repair`; elsewhere, restore a backup into another folder and copy that file back";
                     Error::new(Exit::Failed, message, hint).with_code(Code::CV_DAMAGED)
                 })?;
                 Ok(Attachment::new(safe_name(&file.name), bytes))

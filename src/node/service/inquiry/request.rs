@@ -154,7 +154,7 @@ impl OpenHome {
             .store
             .inquiries
             .attachment(number)?
-            .filter(|(file, _)| thread.sent && is_retained && !file.is_lost());
+            .filter(|(file, _)| thread.sent && is_retained && !file.is_lost);
         Ok(Standing {
             number,
             sent: thread.sent,

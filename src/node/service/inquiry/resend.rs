@@ -118,7 +118,7 @@ impl OpenHome {
             && sent.acceptance == old_id
         {
             // She has replaced it, or it was too large to keep. Both sides then see that it is missing.
-            self.queue_file(number, thread, &File::after(&letter, sent.name, 0), &[])?;
+            self.queue_file(number, thread, &File::after(&letter, sent.name, sent.size).lost(), &[])?;
             thread.has_news = true;
         }
         Ok(letter)

@@ -7,7 +7,7 @@ const ROWS: [&str; 3] = ["lost acceptance with CV", "lost message", "lost accept
 /// Whether its owner sees that the CV of a conversation is lost.
 async fn has_lost_cv(client: &Client, number: u64) -> Result<bool, Error> {
     let tracked = serde_json::to_string(&client.inquiry().track(vec![number]).await?).expect("JSON");
-    Ok(tracked.contains("no longer has it"))
+    Ok(tracked.contains("no copy was found"))
 }
 
 async fn restore(home: &std::path::Path, backup: &std::path::Path) -> Result<(), Error> {
