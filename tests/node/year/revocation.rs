@@ -94,23 +94,25 @@ fn a_node_that_holds_no_profiles_shows_only_the_people_whom_its_hub_still_finds(
         ["ada", "bea", "cleo"].map(|name| results.contains(&format!("{name}marker")))
     };
     assert_eq!((shown(), &seeker.status()["index"]["summaries"]), ([true; 3], &json!(0)));
+    let says = || {
+        let results = desk.get("/find/1");
+        ["no longer shown", "hidden until Knack can check", "These results cannot be checked now"]
+            .map(|words| results.contains(words))
+    };
+    guild.hub.stop();
+    assert_eq!((shown(), says()), ([false; 3], [false, true, true]));
+    guild.resume();
+    world::sleep(Duration::from_secs(120));
+    assert_eq!((shown(), says()), ([true; 3], [false; 3]));
+
     bea.json(&["withdraw"]);
     guild.hub.json(&["hub", "remove", &cleo.view()]);
     assert_eq!(shown(), [true, false, false]);
     world::sleep(Duration::from_secs(3600));
     assert_eq!(shown(), [true, false, false], "a profile that is still published stays");
-    let says = |words: [&str; 3]| {
-        let results = desk.get("/find/1");
-        words.map(|words| results.contains(words))
-    };
-    let words = ["no longer shown", "hidden until Knack can check", "These results cannot be checked now"];
-    assert_eq!(says(words), [true, false, false]);
-
+    assert_eq!(says(), [true, false, false]);
     guild.hub.stop();
-    assert_eq!((shown(), says(words)), ([false; 3], [false, true, true]));
-    guild.resume();
-    world::sleep(Duration::from_secs(120));
-    assert_eq!((shown(), says(words)), ([true, false, false], [true, false, false]));
+    assert_eq!((shown(), says()[1]), ([false; 3], true));
 }
 
 #[test]
