@@ -1,38 +1,20 @@
-//! Sealing a hub: the sign-in keys in its store, and the secret files of its home.
+//! When a hub's secret files are sealed.
 
-use knackmesh_protocol::{
-    hub::{
-        HubAddress,
-        rules::{Hub, Settings},
-    },
-    id::NodeId,
-};
-
-use super::{Store, StoreError};
+use super::Store;
 use crate::{home::Home, system};
 
 impl Store {
     /// Seals what is plain, if `home` is a hub. A store that cannot be written may be of an earlier release, and stays as it is.
+    ///
+    /// A hub that cannot be sealed goes on, and the check `hub-secrets` reports it.
     #[doc(hidden)]
-    pub fn seal(&self, home: &Home) -> Result<(), StoreError> {
-        if system::is_browser() || self.is_read_only() || !home.dir().join("hub.toml").exists() {
-            return Ok(());
+    pub fn seal(&self, home: &Home) {
+        if !system::is_browser()
+            && !self.is_read_only()
+            && home.dir().join("hub.toml").exists()
+            && let Err(error) = home.seal()
+        {
+            tracing::warn!(%error, hint = error.hint(), "the hub's secrets were not sealed");
         }
-        let refused =
-            |error: crate::home::HomeError| StoreError::Refused(format!("{error}; {}", error.hint()));
-        // The store comes first, so sealed keys show that it is done.
-        if !home.is_sealed() {
-            let key = home.keys().map_err(refused)?.node;
-            let settings = Settings::new(HubAddress::of(NodeId::of(&key.public())));
-            let mut table = self.mailboxes();
-            Hub::new(key, settings).seal_escrows(&mut table).map_err(|_| StoreError::Entry("hub_rows"))?;
-            let is_changed = table.is_changed();
-            table.commit()?;
-            self.database.checkpoint()?;
-            if is_changed {
-                self.database.clear_all_slack()?;
-            }
-        }
-        home.seal().map_err(refused)
     }
 }

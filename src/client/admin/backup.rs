@@ -183,9 +183,7 @@ impl Admin<'_> {
             vacate(home)?;
             let Reach { made, log_until, journal_until } = fill(home)?;
             let store = Store::open(home)?;
-            if let Err(error) = store.seal(home) {
-                tracing::warn!(%error, "the hub's secrets were not sealed");
-            }
+            store.seal(home);
             Ok(update!(RestoreReport {
                 made: made.or(store.restored()?.map(|restored| restored.made)),
                 credentials: store.credential_count()?,

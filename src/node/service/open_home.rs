@@ -143,20 +143,13 @@ impl OpenHome {
         if !is_browser() && open.replacement()?.generation > open.former.len() {
             return Err(HomeError::KeyGone(home.replacements_file()).into());
         }
-        open.seal();
+        open.store.seal(home);
         open.share_clock();
         open.open_log()?;
         if let Err(error) = open.migrate_directories() {
             tracing::warn!(%error, "the issuers of the hubs' directories were not updated");
         }
         Ok(open)
-    }
-
-    /// Seals what is plain in a hub. One that cannot be sealed goes on, and the check `hub-secrets` reports it.
-    pub fn seal(&self) {
-        if let Err(error) = self.store.seal(&self.home) {
-            tracing::warn!(%error, "the hub's secrets were not sealed");
-        }
     }
 
     /// What the network publishes, as far as it is kept, and what the peer remembers of the owner: no item of anybody else.

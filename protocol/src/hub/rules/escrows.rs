@@ -1,8 +1,9 @@
-//! Sign-in keys that the hub keeps for their owners: encrypted for a passkey, or with the hub's secret for an e-mail address.
+//! Sign-in keys that the hub keeps for their owners: encrypted for a passkey, or plain for an e-mail address.
+//!
+//! Plain means that the hub can read the key. Its store encrypts these rows like all others.
 
 mod accounts;
 mod address;
-mod sealing;
 
 use serde::{Deserialize, Serialize};
 
@@ -43,25 +44,7 @@ struct Row {
 #[serde(rename_all = "snake_case")]
 enum Secret {
     Wrapped(Part),
-    /// For a code by e-mail.
-    Sealed {
-        key: Id,
-        address: String,
-    },
-    /// The same as formats up to 10 stored it.
-    Plain {
-        key: SignInKey,
-        address: String,
-    },
-}
-
-impl Secret {
-    fn address(self) -> Option<String> {
-        match self {
-            Secret::Sealed { address, .. } | Secret::Plain { address, .. } => Some(address),
-            Secret::Wrapped(_) => None,
-        }
-    }
+    Plain { key: SignInKey, address: String },
 }
 
 #[derive(Serialize, Deserialize)]
@@ -94,9 +77,12 @@ pub(super) fn delete(storage: &mut dyn Storage, vault: Id) -> Result<bool> {
     storage.remove(&row_key(vault))
 }
 
-/// The address of recovery by e-mail.
-pub(super) fn address_of(storage: &dyn Storage, vault: Id) -> Result<Option<String>> {
-    Ok(storage.read::<Row>(&row_key(vault))?.and_then(|row| row.secret.address()))
+/// The key and the address of recovery by e-mail.
+pub(super) fn plain(storage: &dyn Storage, vault: Id) -> Result<Option<(SignInKey, String)>> {
+    Ok(match storage.read::<Row>(&row_key(vault))?.map(|row| row.secret) {
+        Some(Secret::Plain { key, address }) => Some((key, address)),
+        _ => None,
+    })
 }
 
 /// The handle of the passkey that opens a vault.
@@ -107,7 +93,6 @@ pub(super) fn passkey(storage: &dyn Storage, vault: Id) -> Result<Option<Id>> {
 
 /// Keeps a vault's new key for the same address or passkey. Any other `escrow` ends recovery.
 pub(super) fn transfer(
-    hub: &Hub,
     storage: &mut dyn Storage,
     from: Id,
     to: Id,
@@ -115,11 +100,11 @@ pub(super) fn transfer(
 ) -> Result<()> {
     let Some(mut row) = storage.read::<Row>(&row_key(from))? else { return Ok(()) };
     delete(storage, from)?;
-    row.secret = match (row.secret.address(), escrow) {
-        (Some(address), Some(EscrowedKey::Mail(new))) => hub.sealed_escrow(new, address),
-        (None, Some(EscrowedKey::Passkey(wrapped))) => Secret::Wrapped(wrapped),
+    match (&mut row.secret, escrow) {
+        (Secret::Plain { key, .. }, Some(EscrowedKey::Mail(new))) => *key = new,
+        (Secret::Wrapped(old), Some(EscrowedKey::Passkey(wrapped))) => *old = wrapped,
         _ => return Ok(()),
-    };
+    }
     storage.write(&row_key(to), &row, None)?;
     storage.write(&handle_key(row.handle, to), &to, None)
 }
@@ -133,7 +118,8 @@ pub(super) fn forget_plain(storage: &mut dyn Storage) -> Result<()> {
 }
 
 pub(super) fn delete_if_plain(storage: &mut dyn Storage, vault: Id) -> Result<bool> {
-    Ok(address_of(storage, vault)?.is_some() && delete(storage, vault)?)
+    let row = storage.read::<Row>(&row_key(vault))?;
+    Ok(row.is_some_and(|row| matches!(row.secret, Secret::Plain { .. })) && delete(storage, vault)?)
 }
 
 impl Hub {
@@ -159,7 +145,7 @@ impl Hub {
                 require(key.token() == vault, Denial::Illegal)?;
                 let recipient = Account::load(storage, signer)?.and_then(|account| account.recipient);
                 let address = recipient.ok_or(Denial::Code)?.address;
-                Some((self.handle_of(&address), self.sealed_escrow(key, address)))
+                Some((self.handle_of(&address), Secret::Plain { key, address }))
             }
         };
         let (vault, old) = (vault.id(), storage.read::<Row>(&row_key(vault.id()))?);
@@ -279,7 +265,10 @@ impl Hub {
         for mark in self.code_marks(handle, from) {
             storage.write(&mark, &sent, Some(until))?;
         }
-        let known = rows_of(storage, handle)?.pop().and_then(|row| row.secret.address());
+        let known = rows_of(storage, handle)?.pop().and_then(|row| match row.secret {
+            Secret::Plain { address, .. } => Some(address),
+            Secret::Wrapped(_) => None,
+        });
         let code = self.sign_in_code(handle, &sent);
         let may_wait = fallback.is_some();
         let errand =
@@ -314,7 +303,10 @@ impl Hub {
         require(is_right, Denial::Code)?;
         storage.write(&used, &true, Some(until))?;
         storage.reset(&self.unused_codes(now, handle, from))?;
-        let kept = |row: Row| self.key_in(&row.secret).map(|key| KeptKey { key, since: row.since });
+        let kept = |row: Row| match row.secret {
+            Secret::Plain { key, .. } => Some(KeptKey { key, since: row.since }),
+            Secret::Wrapped(_) => None,
+        };
         let mut keys: Vec<KeptKey> = rows_of(storage, handle)?.into_iter().filter_map(kept).collect();
         keys.sort_by_key(|one| one.since);
         Ok(keys)

@@ -116,7 +116,7 @@ fn check(storage: &mut dyn Storage, now: Timestamp, timer: Timer) -> Result<()> 
 
 fn recovery_address(storage: &dyn Storage, view: &PublicKey) -> Result<Option<String>> {
     let Some((vault, _)) = vaults::end_of(storage, view)? else { return Ok(None) };
-    escrows::address_of(storage, vault)
+    Ok(escrows::plain(storage, vault)?.map(|(_, address)| address))
 }
 
 impl Hub {

@@ -38,7 +38,7 @@ impl Node {
 
     pub(in crate::node) async fn reload_hub(&mut self) -> Result<(), Error> {
         let settings = HubSettings::load(&self.own.home)?.ok_or_else(no_hub)?;
-        self.own.seal();
+        self.own.store.seal(&self.own.home);
         if self.network.is_some() && self.peer.is_members_only() != (settings.audience == Audience::Members) {
             let message = "the settings are saved, but a running node cannot change its audience";
             return Err(Error::new(Exit::Refused, message, "restart the node"));

@@ -1,6 +1,6 @@
 //! Which address or passkey opens a vault, and changing that address in one step.
 
-use super::{Row, Secret, address_of, row_key};
+use super::{Row, Secret, plain, row_key};
 use crate::{
     hub::{
         rules::{Failure, Hub, Result, tables::Table},
@@ -16,7 +16,7 @@ impl Hub {
     pub(super) fn kept_for(&self, storage: &dyn Storage, vault: Id) -> Result<Kept> {
         Ok(match storage.read::<Row>(&row_key(vault))?.map(|row| row.secret) {
             Some(Secret::Wrapped(_)) => Kept::Passkey,
-            Some(secret) if self.settings.mail => secret.address().map_or(Kept::Nothing, Kept::Mail),
+            Some(Secret::Plain { address, .. }) if self.settings.mail => Kept::Mail(address),
             _ => Kept::Nothing,
         })
     }
@@ -31,12 +31,11 @@ impl Hub {
     ) -> Result<(), Failure> {
         let (handle, mut moved) = (self.handle_of(new), None);
         if let Some(vault) = storage.read::<Id>(&Table::VaultOwner.key(&[owner.as_bytes()]))?
-            && address_of(storage, vault)?.is_some_and(|old| self.handle_of(&old) != handle)
-            && let Some(key) = self.escrowed_key(storage, vault)?
+            && let Some((key, _)) = plain(storage, vault)?.filter(|(_, old)| self.handle_of(old) != handle)
         {
             // A denial rolls nothing back, so it comes before the e-mail to the old address.
             super::require_room(storage, handle)?;
-            moved = Some((vault, self.sealed_escrow(key, new.to_owned())));
+            moved = Some((vault, Secret::Plain { key, address: new.to_owned() }));
         }
         self.address_changes(storage, now, owner, new)?;
         if let Some((vault, secret)) = moved {

@@ -54,7 +54,7 @@ fn recipients(storage: &dyn Storage, owner: &PublicKey) -> Result<Vec<Recipient>
     let Some(vault) = storage.read::<Id>(&owner_key(owner))? else { return Ok(Vec::new()) };
     let mut all = Vec::from_iter(Account::load(storage, owner)?.and_then(|account| account.recipient));
     all.extend(
-        escrows::address_of(storage, vault)?.map(|address| Recipient { address, language: String::new() }),
+        escrows::plain(storage, vault)?.map(|(_, address)| Recipient { address, language: String::new() }),
     );
     all.dedup_by(|second, first| second.address.eq_ignore_ascii_case(&first.address));
     Ok(all)
@@ -101,9 +101,9 @@ impl Hub {
         change: impl FnOnce(&mut dyn Storage) -> T,
     ) -> Result<T> {
         let (mut to, passkey) = (recipients(storage, &vault.owner)?, escrows::passkey(storage, vault.id)?);
-        let had_mail = escrows::address_of(storage, vault.id)?.is_some();
+        let had_mail = escrows::plain(storage, vault.id)?.is_some();
         let result = change(storage);
-        let has_ended_mail = had_mail && escrows::address_of(storage, vault.id)?.is_none();
+        let has_ended_mail = had_mail && escrows::plain(storage, vault.id)?.is_none();
         if !has_ended_mail && passkey == escrows::passkey(storage, vault.id)? {
             to.clear();
         }
@@ -143,7 +143,7 @@ impl Hub {
             bytes: (total(&vault.saved) + total(&vault.staged)) as u64,
             until: vault.until,
             has_moved: vault.moved,
-            recovery_address: escrows::address_of(storage, id)?,
+            recovery_address: escrows::plain(storage, id)?.map(|(_, address)| address),
             has_passkey: escrows::passkey(storage, id)?.is_some(),
         }))
     }

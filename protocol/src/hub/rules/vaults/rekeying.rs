@@ -51,11 +51,12 @@ impl Hub {
         self.revoke_key_of(storage, now, &vault.owner)?;
         self.note_lasting(storage, kind::VAULT, &vault.id.0, DELETED)?;
         self.note_lasting(storage, kind::VAULT, &token.id().0, number_of(head.id()))?;
-        if let (Some(old), Some(EscrowedKey::Mail(new))) = (self.escrowed_key(storage, vault.id)?, &escrow) {
+        if let (Some((old, _)), Some(EscrowedKey::Mail(new))) = (escrows::plain(storage, vault.id)?, &escrow)
+        {
             self.log_successor(storage, old, *new)?;
         }
         vault.extend(now);
-        Ok(vault.rename(self, storage, token.id(), escrow)?)
+        Ok(vault.rename(storage, token.id(), escrow)?)
     }
 
     pub(super) fn is_revoked(&self, storage: &dyn Storage, vault: Id) -> Result<bool> {
@@ -88,14 +89,14 @@ impl Hub {
         vault: &mut Vault,
     ) -> Result<()> {
         let is_logged = |kind: &str, id: Id| replay.contains_key(&self.mark(kind, &[&id.0]));
-        let first = self.escrowed_key(storage, vault.id)?;
+        let first = escrows::plain(storage, vault.id)?.map(|(key, _)| key);
         let keys: Vec<SignInKey> =
             std::iter::successors(first, |key| self.successor(replay, *key)).take(replay.len()).collect();
         if let [old, .., new] = keys[..]
             && vault.reseal(storage, old, new)?
         {
             let has_ended = keys.iter().any(|key| is_logged(kind::ESCROW, key.token().id()));
-            vault.rename(self, storage, new.token().id(), (!has_ended).then_some(EscrowedKey::Mail(new)))?;
+            vault.rename(storage, new.token().id(), (!has_ended).then_some(EscrowedKey::Mail(new)))?;
         }
         if is_logged(kind::REVOKED_KEY, vault.id) {
             mail::queue(storage, Timestamp::EPOCH, &vault.owner, "vault lost", MailEvent::VaultLost)?;
@@ -134,14 +135,8 @@ impl Hub {
 
 impl Vault {
     /// Stores a vault without staged parts under another id.
-    fn rename(
-        &mut self,
-        hub: &Hub,
-        storage: &mut dyn Storage,
-        id: Id,
-        escrow: Option<EscrowedKey>,
-    ) -> Result<()> {
-        escrows::transfer(hub, storage, self.id, id, escrow)?;
+    fn rename(&mut self, storage: &mut dyn Storage, id: Id, escrow: Option<EscrowedKey>) -> Result<()> {
+        escrows::transfer(storage, self.id, id, escrow)?;
         storage.remove(&vault_key(self.id))?;
         let rows: Vec<_> = self.saved.iter().map(|(part, _)| (*part, self.part_key(*part))).collect();
         self.id = id;
