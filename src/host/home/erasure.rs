@@ -131,7 +131,7 @@ pub(super) fn entries(dir: &Path) -> Result<Vec<PathBuf>, HomeError> {
     paths.map_err(|e| HomeError::Io(dir.to_owned(), e))
 }
 
-fn remove(path: &Path, left: &mut Vec<PathBuf>) -> Result<(), HomeError> {
+pub(super) fn remove(path: &Path, left: &mut Vec<PathBuf>) -> Result<(), HomeError> {
     left.extend(fs::canonicalize(path).ok().filter(|_| path.is_symlink()));
     match if path.is_dir() { fs::remove_dir_all(path) } else { fs::remove_file(path) } {
         Err(e) if e.kind() != io::ErrorKind::NotFound => Err(HomeError::Io(path.to_owned(), e)),

@@ -9,7 +9,7 @@ use std::{
 
 use super::{
     Home, HomeError, JOURNAL, LICENCE_DOCUMENTS_KEY, LOG_KEY, PUBLIC,
-    erasure::entries,
+    erasure::{entries, remove},
     server_key::{KeyError, KeyId, ServerKey, parse_seed},
     write_new,
 };
@@ -79,14 +79,32 @@ impl Home {
         if !self.is_sealed() {
             key.store(&self.dir)?;
         }
+        // One that fails must not leave the others plain.
+        let results = Vec::from_iter(self.all_homes()?.iter().map(|home| home.seal_files(&key)));
+        results.into_iter().chain([self.seal_hub_settings()]).collect()
+    }
+
+    /// Deletes what a killed backup, restore or repair has left in this hub, since that has plain keys.
+    pub fn remove_leftovers(&self) -> Result<(), HomeError> {
+        for home in self.all_homes()?.iter().filter(|home| home.dir.is_dir()) {
+            for path in entries(&home.dir)? {
+                let name = path.file_name().unwrap_or_default().to_string_lossy();
+                if ["archive.partial", "restoring-"].iter().any(|start| name.starts_with(start)) {
+                    remove(&path, &mut Vec::new())?;
+                }
+            }
+        }
+        Ok(())
+    }
+
+    /// This hub, its workspaces, and their profiles.
+    fn all_homes(&self) -> Result<Vec<Home>, HomeError> {
         let mut homes = Vec::new();
         for main in [vec![self.clone()], self.workspaces()?].concat() {
             homes.extend(main.profile_folders()?);
             homes.push(main);
         }
-        // One that fails must not leave the others plain.
-        let results = Vec::from_iter(homes.iter().map(|home| home.seal_files(&key)));
-        results.into_iter().chain([self.seal_hub_settings()]).collect()
+        Ok(homes)
     }
 
     fn seal_files(&self, key: &ServerKey) -> Result<(), HomeError> {

@@ -366,6 +366,13 @@ impl Node {
         mut events: mpsc::Receiver<network::Event>,
         mut stopped: watch::Receiver<bool>,
     ) -> Result<(), NodeError> {
+        if !is_browser()
+            && self.network.is_some()
+            && self.own.home.server_key_file().is_some()
+            && let Err(error) = self.own.home.remove_leftovers()
+        {
+            tracing::warn!(%error, "a file with plain keys was not deleted");
+        }
         let _replication = self.own.replicate(self.network.is_some());
         self.own.recall_kept().await;
         if !is_browser() && self.shelf.has_index() {

@@ -81,7 +81,7 @@ fn a_copy_of_the_home_opens_nothing_and_the_recovery_secret_restores_sign_in_by_
     let mut secrets = signing_keys(&guild.hub);
     secrets.extend([sign_in_key, PHRASE, "sample-password", "AGE-SECRET-KEY"].map(str::to_owned));
     assert_eq!(showing(guild.hub.home(), &secrets), Vec::<PathBuf>::new());
-    assert!(!showing(guild.hub.home(), &[address(0)]).is_empty(), "the search reads the store");
+    assert!(!showing(guild.hub.home(), &[guild.hub.did()]).is_empty(), "the search finds what is public");
 
     // On another machine, and beside the original.
     let thief = Knack::new("thief");
@@ -108,7 +108,10 @@ fn a_copy_of_the_home_opens_nothing_and_the_recovery_secret_restores_sign_in_by_
     assert!(guess.stderr.contains("not this hub's recovery secret"), "{guess:?}");
 
     guild.hub.json(&["node", "config", "set", "hub.mail.smtp", &guild.mail.url]);
+    let of_killed_repair = guild.hub.home().join("restoring-sample");
+    fs::write(&of_killed_repair, &secrets[0]).expect("written");
     guild.hub.up_with(&[]);
+    crate::harness::until("the leftover is deleted", || (!of_killed_repair.exists()).then_some(()));
     fs::remove_dir_all(guild.hub.home().with_file_name("copy")).expect("removed");
     let _lost = guild.lose_the_disk();
     assert_eq!(showing(guild.hub.home(), &secrets), Vec::<PathBuf>::new());
