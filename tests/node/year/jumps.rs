@@ -36,7 +36,7 @@ impl Jumps {
 impl Association {
     /// One jump in each quarter: ahead and back, each at a start and while the hub runs. The order of magnitude is uniform.
     pub fn plan_jumps(&mut self) {
-        let seed = std::env::var("KNACK_YEAR_SEED").unwrap_or_else(|_| "1".to_owned());
+        let seed = std::env::var("KNACK_YEAR_SEED").unwrap_or_else(|_| "300".to_owned());
         let draw = |what: &str| {
             let [high, low, ..] = Id::of(format!("{seed} {what}").as_bytes()).0;
             u32::from(u16::from_be_bytes([high, low]))

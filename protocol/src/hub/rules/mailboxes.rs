@@ -290,7 +290,8 @@ impl Hub {
     ) -> Result<Option<Account>> {
         let Some(mut account) = Account::load(storage, view)? else { return Ok(None) };
         let today = now.unix_ms() / DAY_MS;
-        if account.day < today {
+        // A much later day comes from a clock that was ahead.
+        if !(today..=today + 1).contains(&account.day) {
             account.day = today;
             account.save(storage)?;
         }
