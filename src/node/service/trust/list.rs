@@ -38,6 +38,8 @@ pub(crate) struct Recognised {
     /// The same and the home itself, for what others show to it.
     pub(crate) for_candidates: TrustList,
     until: Option<Timestamp>,
+    /// When they were derived.
+    since: Timestamp,
     /// The home's own DIDs.
     own: Vec<Did>,
 }
@@ -51,7 +53,7 @@ impl Recognised {
             // A full list has to do without.
             let _ = for_candidates.add(did.clone(), TrustEntry::default());
         }
-        Recognised { list, for_candidates, until: from.next_end(at), from, own }
+        Recognised { list, for_candidates, until: from.next_end(at), since: at, from, own }
     }
 
     pub(crate) fn is_own(&self, issuer: &Did) -> bool {
@@ -66,9 +68,10 @@ impl Recognised {
         self.from.own().iter()
     }
 
-    /// Leaves out what has ended.
+    /// Leaves out what has ended, and brings back what had only ended by a clock that was ahead.
     pub(crate) fn refresh(&mut self) {
-        if self.until.is_some_and(|until| until <= now()) {
+        let at = now();
+        if at < self.since || self.until.is_some_and(|until| until <= at) {
             *self = Recognised::new(
                 std::mem::take(&mut self.from),
                 self.list.anchors().to_vec(),
