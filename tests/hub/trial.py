@@ -11,6 +11,7 @@ from harness import PATIENCE_S, Case, Home, free_port, until
 from mail import Script, found
 
 CONTACT = "office@guild.example"
+RECOVERY_SECRET = "type it from your copy"
 
 
 class Terminal:
@@ -57,11 +58,13 @@ class Trial(Case):
         first.answer("where do backups go?", str(backups))
         first.answer("which relay", f"smtp://127.0.0.1:{relay.port}")
         first.answer(f"the sender's address [{CONTACT}]", "")
+        first.answer(RECOVERY_SECRET, "")
         first.sees("a trial until a backup has been read back and a test e-mail has arrived")
         self.assertEqual(first.ends("hub trial --code CODE"), 0)
 
         self.hub.up()
         second = Terminal(self, self.set_up)
+        second.answer(RECOVERY_SECRET, "")
         second.answer("its code", "12345678")
         second.answer("that is not the code", found(r"\d{8}", script.mail_to(CONTACT)))
         self.assertEqual(second.ends("for a console"), 0)
@@ -71,6 +74,7 @@ class Trial(Case):
         set_up = Terminal(self, self.set_up)
         set_up.answer("where do backups go?", "none")
         set_up.answer("which relay", "")
+        set_up.answer(RECOVERY_SECRET, "")
         self.assertEqual(set_up.ends("hub trial --without mail"), 0)
 
         address = next(line for line in self.hub.up().output().splitlines() if line.startswith("/ip4/"))

@@ -147,10 +147,10 @@ fn program() -> String {
 }
 
 fn shell_line(words: &[&str]) -> String {
-    let quoted = |word: &&str| match word.chars().all(|c| c.is_ascii_alphanumeric() || "-_./:@=+".contains(c))
-    {
-        true => (*word).to_owned(),
-        false => format!("'{}'", word.replace('\'', r"'\''")),
-    };
+    let quoted =
+        |word: &&str| match word.chars().all(|c| c.is_ascii_alphanumeric() || "-_./:@=+,".contains(c)) {
+            true => (*word).to_owned(),
+            false => format!("'{}'", word.replace('\'', r"'\''")),
+        };
     Vec::from_iter(words.iter().map(quoted)).join(" ")
 }
