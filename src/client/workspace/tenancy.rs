@@ -163,13 +163,8 @@ impl Host {
         client.call(&crate::api::key_replacement::AdoptKeys {}).await?;
         // The hub's domain may have changed.
         let info = client.hub().info(&HubAddress::of(self.node.clone())).await?;
-        if !client
-            .hub()
-            .admissions()
-            .await?
-            .iter()
-            .any(|known| known.hub == info.address && known.name == info.name)
-        {
+        let known = client.hub().admissions().await?.into_iter().find(|known| known.hub.node == self.node);
+        if known.as_ref().is_none_or(|known| known.hub != info.address || known.name != info.name) {
             let admission = Admission {
                 hub: info.address,
                 name: info.name,
@@ -178,7 +173,13 @@ impl Host {
                 mail: Default::default(),
                 offers_mail: info.mail,
             };
-            client.call(&AddJoinedHub { admission }).await?;
+            match client.call(&AddJoinedHub { admission }).await {
+                // A full disk must not keep a workspace, or the console, from starting.
+                Err(error) if known.is_some() => {
+                    tracing::info!(%error, id, "a workspace keeps its hub's earlier address")
+                }
+                added => added?,
+            }
         }
         Ok(())
     }

@@ -51,10 +51,15 @@ impl Node {
         call: impl FnOnce(&Hub, &mut Mailboxes) -> Result<T, StorageError>,
     ) -> Result<T, Error> {
         let (server, store) = self.operated_hub()?;
-        Ok(server.transact(store, |hub, table| {
-            hub.tend_directory(table, now())?;
-            call(hub, table)
-        })?)
+        let tended = server.transact(store, |hub, table| {
+            table.draw_on_reserve();
+            hub.tend_directory(table, now())
+        });
+        // The console must open on a disk that takes nothing.
+        if let Err(error) = tended {
+            tracing::debug!(%error, "the directory is signed later");
+        }
+        Ok(server.transact(store, |hub, table| call(hub, table))?)
     }
 
     pub(in crate::node) async fn rule(&mut self, ruling: &Ruling) -> Result<RuledReport, Error> {

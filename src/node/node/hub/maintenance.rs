@@ -120,8 +120,11 @@ impl Node {
         if let Some(clock) = &mut neighbours {
             clock.ahead_ms = clock.ahead_ms.saturating_sub_unsigned(now().since_ms(shown));
         }
-        let decision =
-            server.decide(&self.own.store, |hub, table| hub.watch_clock(table, shown, neighbours))?;
+        let decision = server.decide(&self.own.store, |hub, table| {
+            // Otherwise a disk that stays full would look like a jump of the clock.
+            table.draw_on_reserve();
+            hub.watch_clock(table, shown, neighbours)
+        })?;
         let ahead_ms = |jump: Option<ClockJump>| jump.map(|jump| jump.ahead_ms);
         let before = std::mem::replace(&mut server.clock_jump, decision.value);
         match decision.value {
