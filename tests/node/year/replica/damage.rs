@@ -89,7 +89,9 @@ fn fifty_damaged_pages_in_all_stores_are_reported_or_harmless_and_never_restored
             let reported = Vec::from_iter(damaged_homes(&hub).expect("folders").iter().map(Home::own));
             assert_eq!(reported, std::slice::from_ref(store), "seed {seed}");
             assert_eq!(replica.repair(1).expect("repaired").len(), 1, "seed {seed}");
-            assert_eq!(Some(rows(store)), expected, "seed {seed}");
+            // A repair adds rows to the hub's table.
+            let (found, expected) = (rows(store), expected.expect("counts"));
+            assert!(found[0] >= expected[0] && found[1..] == expected[1..], "seed {seed}: {found:?}");
         } else {
             let search = |hub: &mut Knack| {
                 hub.up(&[]);
@@ -137,6 +139,13 @@ fn a_restore_refuses_a_damaged_store_and_names_it() {
     guild.stop();
     let (hub, other) = (Home::find(Some(guild.hub.home().into())).expect("a home"), Knack::new("other"));
     let [file, phrase] = ["damaged.age", "phrase"].map(|name| other.file(name));
+    // The backup begins with the hub's files, and this one overflows its buffers.
+    let mut ballast = vec![0; 1 << 20];
+    blake3::Hasher::new().finalize_xof().fill(&mut ballast);
+    let received = hub.dir().join("received");
+    fs::create_dir_all(&received)
+        .and_then(|()| fs::write(received.join("sample"), ballast))
+        .expect("written");
     let mut sink = Sink(fs::File::create(&file).expect("a file"), Some(database.clone()));
     Replica::of(&hub)
         .write_backup(&[], &Target::of(&hub).expect("a replica").key, &mut sink)

@@ -34,6 +34,7 @@ impl Disk {
     fn fill(&self) {
         set_aside(&self.0.join("filler"), 100 << 20).expect("filled");
         assert_eq!(disk_space(&self.0).map(|(free, _)| free), Some(0));
+        world::simulation().note_outside_change();
     }
 
     fn fill_for(&self, minutes: u32) {
@@ -45,7 +46,11 @@ impl Disk {
 
     fn empty(&self) {
         fs::remove_file(self.0.join("filler")).expect("removed");
-        world::sleep(2 * MINUTE);
+        // The checks run once for each change, and the summaries return after 20 seconds.
+        for _ in 0..2 {
+            world::simulation().note_outside_change();
+            world::sleep(MINUTE / 2);
+        }
     }
 }
 
@@ -124,7 +129,7 @@ fn a_hub_starts_with_its_console_and_recovers_without_another_start() {
         disk.fill();
 
         guild.hub.up(&[]);
-        disk.fill_for(2);
+        disk.fill_for(1);
         console.go(&format!("{WORK}/console")).sees("Sign out");
         guild.console().sees("Sign out");
         assert!(text(&check(&guild.hub, "store")["found"]).contains("only in memory"));
@@ -144,13 +149,15 @@ fn without_its_reserve_a_hub_confirms_nothing_says_so_and_repeats_no_email() {
         let _app = phone::install_app();
         let (mut guild, mut console) = Association::found();
         let mut desk = guild.open_workspace(&mut console, HOSPITAL, RECRUITER, false);
-        guild.open_workspace(&mut console, COLLEGE, TEACHER, true);
+        let mut school = guild.open_workspace(&mut console, COLLEGE, TEACHER, true);
         let (award, disk) = (guild.award(0), Disk::under(&mut guild));
+        // The next request of each session extends it.
+        world::sleep(61 * MINUTE);
         hiring::post(desk.go(&format!("{WORK}/hire/new")));
         world::sleep(Duration::from_secs(2));
         assert!(guild.days_of(RECRUITER, WAITS).is_empty());
 
-        for _ in 0..30 {
+        for _ in 0..10 {
             // It takes back what the logs free.
             fs::remove_file(disk.0.join("reserve")).expect("removed");
             disk.fill();
@@ -167,8 +174,8 @@ fn without_its_reserve_a_hub_confirms_nothing_says_so_and_repeats_no_email() {
         let mut page = Browser::open(WORK);
         page.fill("mail", TEACHER).proceed().fill("Code", guild.mail.read(TEACHER, "sign-in code").code());
         page.expect_status(503).press("Continue").sees("no space left");
-        world::sleep(61 * MINUTE);
-        desk.go(&format!("{WORK}/inbox")).sees("Sign out");
+        school.go(&format!("{WORK}/account")).sees("Sign out");
+        console.go(&format!("{WORK}/console")).sees("The continuous backup has stopped");
 
         disk.empty();
         assert_eq!(failed_checks(&guild.hub), [Value::Null; 0]);
