@@ -93,7 +93,7 @@ impl Phone {
             let mut app = App::new(worker.clone(), storage.path()).expect("the app starts");
             while let Some((request, sender)) = coroutine::block_on(requests.recv()) {
                 let response = runtime.block_on(Box::pin(async {
-                    tokio::time::advance(worker.world.now().until(now())).await;
+                    tokio::time::advance(worker.world.true_time().until(now())).await;
                     app.serve(request).await
                 }));
                 worker.await_world();
@@ -131,7 +131,7 @@ impl Worker {
 
     /// Lets the world's clock catch up with the time that the phone has waited.
     fn await_world(&self) {
-        let (behind, _context) = (now().until(self.world.now()), self.world.runtime().enter());
+        let (behind, _context) = (now().until(self.world.true_time()), self.world.runtime().enter());
         if !behind.is_zero() {
             coroutine::block_on(tokio::time::sleep(behind));
         }
