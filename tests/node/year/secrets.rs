@@ -88,7 +88,7 @@ fn a_copy_of_the_home_opens_nothing_and_the_recovery_secret_restores_sign_in_by_
     for dir in [thief.home().to_owned(), guild.hub.home().with_file_name("copy")] {
         copy(guild.hub.home(), &dir);
         let (before, workspace) = (files(&dir), home(&dir).workspaces().expect("listed").remove(0));
-        let issue = format!("issue --to {} --skill welding", thief_did());
+        let issue = format!("issue --to {} --skill welding --level 3", thief_did());
         for (dir, line) in [
             (dir.as_path(), "up"),
             (dir.as_path(), "init"),
