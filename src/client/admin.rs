@@ -22,7 +22,7 @@ use crate::{
     api::{
         CheckRow, Code, ConditionReport, DoctorReport, Error, Exit, IndexReport, Reply, Request, State,
         StatusReport,
-        admin::{Stop, outcome::InitReport},
+        admin::{GetTrustedTime, Stop, outcome::InitReport},
         publication::state::PublicationState,
     },
     clock::now,
@@ -110,6 +110,10 @@ impl Admin<'_> {
                 !["addresses", "listening", "gossip", "reachability"].contains(&row.check.as_str())
             });
             Box::pin(self.client.hub().diagnose_membership(&mut checks)).await?;
+        }
+        // A store that does not answer has its own row.
+        if let Ok(time) = self.client.call(&GetTrustedTime {}).await {
+            diagnosis::note_clock_jump(&mut checks, time);
         }
         let healthy = checks.iter().all(|check| check.state != State::Wrong);
         Ok(DoctorReport { healthy, checks })

@@ -140,7 +140,8 @@ fn the_end_of_retention_erases_without_a_node_and_is_reported_once_one_runs() {
     assert_eq!(hiring.firm.json(&["message", "1", TEXTS[3]])["letters"][0]["contact"], CONTACT);
     // Nobody confirms the date, so the clock must first go on from it.
     hiring.firm.environment = after;
-    assert_eq!(hiring.firm.json(&["inquiries", "1"])["letters"][0]["contact"], CONTACT);
+    assert_eq!(hiring.firm.json(&["inquiries", "1"])["letters"], json!([]), "nothing overdue is shown");
+    assert!(!holding(hiring.firm.home(), CONTACT.as_bytes()).is_empty());
     hiring.firm.environment = a_week_on;
     hiring.firm.status();
     hiring.assert_erased();
@@ -154,7 +155,7 @@ fn a_clock_that_is_ahead_erases_nothing_until_the_owner_confirms_it() {
     hiring.firm.kill();
     for (offset, warns) in [("+45d", false), ("+365d", true)] {
         hiring.firm.environment = shifted_clock(offset);
-        assert_eq!(hiring.firm.run(&["status"]).ok().stderr.contains("confirm-clock"), warns, "{offset}");
+        assert_eq!(hiring.firm.run(&["doctor"]).stdout.contains("confirm-clock"), warns, "{offset}");
         hiring.firm.environment.clear();
         assert_eq!(hiring.firm.json(&["inquiries", "1"])["letters"][0]["contact"], CONTACT);
     }

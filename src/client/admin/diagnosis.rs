@@ -6,7 +6,11 @@ use std::{
     time::{Duration, SystemTime},
 };
 
-use knackmesh_protocol::{limits::CLOCK_SKEW_MAX_MS, text::counted};
+use knackmesh_protocol::{
+    hub::rules::TrustedTime,
+    limits::{CLOCK_SKEW_MAX_MS, HOME_CLOCK_JUMP_MS},
+    text::counted,
+};
 
 use crate::{
     api::{CheckRow, ClockRow, ConditionReport, NetworkReport, Refusal, State},
@@ -51,6 +55,17 @@ pub(crate) fn of_trust(overrides: &[crate::api::party::caveats::Override]) -> Op
         .iter()
         .map(|one| format!("{}: {}", one.issuer, one.text(crate::language::Language::English)));
     Some(row("trust list", State::Weak, Vec::from_iter(found).join(" "), hint))
+}
+
+/// Reports a jump of the clock that the home will not come to trust by itself.
+pub(crate) fn note_clock_jump(checks: &mut [CheckRow], time: TrustedTime) {
+    let is_far = time.ahead_ms() > HOME_CLOCK_JUMP_MS;
+    if let Some(clock) =
+        checks.iter_mut().find(|one| is_far && one.check == "clock" && one.state == State::Good)
+    {
+        let hint = "if the clock is wrong, set it; if it is right, run `knack node confirm-clock`";
+        *clock = row("clock", State::Weak, "the clock has jumped ahead, so nothing is deleted by it", hint);
+    }
 }
 
 pub(crate) fn row(check: &str, state: State, found: impl Into<String>, hint: impl Into<String>) -> CheckRow {
@@ -119,7 +134,7 @@ pub(crate) fn free_bytes(dir: &Path) -> Option<u64> {
     system::disk_space(dir).map(|(free, _)| free)
 }
 
-/// A clock that is behind what was written is wrong; one that is ahead cannot be told from here.
+/// A clock that is behind what was written is wrong.
 fn clock(home: &Home) -> CheckRow {
     let files = [home.dir().join("keys").join("root"), home.dir().join("config.toml"), home.own()];
     let times = files.iter().filter_map(|path| fs::metadata(path).ok()?.modified().ok());
