@@ -55,6 +55,8 @@ class Trial(Case):
         backups.mkdir()
 
         first = Terminal(self, self.set_up)
+        first.answer("where do backups go?", str(backups / "mistyped"))
+        first.sees("the folder does not exist")
         first.answer("where do backups go?", str(backups))
         first.answer("which relay", f"smtp://127.0.0.1:{relay.port}")
         first.answer(f"the sender's address [{CONTACT}]", "")

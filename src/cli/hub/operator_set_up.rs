@@ -93,7 +93,7 @@ impl Args {
         let (client, starts_service) = (client(home), self.service);
         let mut options = self.options()?;
         if screen.can_ask() {
-            trial::ask_for_safeguards(client.hub(), home, &mut options).await?;
+            trial::ask_for_safeguards(client.hub(), home, screen, &mut options).await?;
         }
         let report = client.hub().set_up(&options).await?;
         let service_command =

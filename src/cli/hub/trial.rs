@@ -92,7 +92,12 @@ pub(super) fn steps(hub: Hubs<'_>, status: &HubStatus) -> Result<Vec<String>, Er
 }
 
 /// Asks for each safeguard that a new hub, or one on trial, has not set up and that the options do not name.
-pub(super) async fn ask_for_safeguards(hub: Hubs<'_>, home: &Home, options: &mut SetUp) -> Result<(), Error> {
+pub(super) async fn ask_for_safeguards(
+    hub: Hubs<'_>,
+    home: &Home,
+    screen: &Screen,
+    options: &mut SetUp,
+) -> Result<(), Error> {
     let (settings, mut open) = match HubSettings::load(home)? {
         Some(settings) if home.settings().exists() => (settings, hub.status().await?.trial_lacks),
         settings => (settings.unwrap_or_default(), Safeguard::ALL.into()),
@@ -106,9 +111,24 @@ pub(super) async fn ask_for_safeguards(hub: Hubs<'_>, home: &Home, options: &mut
         answer.filter(|answer| !answer.is_empty())
     };
     if open.contains(&Safeguard::Backup) && options.backup_folder.is_none() {
-        match ask("where do backups go? name a folder on another disk, or s3://BUCKET/PREFIX") {
-            Some(answer) if answer == NONE => options.without.extend([Safeguard::Backup]),
-            place => options.backup_folder = place.map(Into::into),
+        while let Some(answer) =
+            ask("where do backups go? name a folder on another disk, or s3://BUCKET/PREFIX")
+        {
+            if answer == NONE {
+                options.without.extend([Safeguard::Backup]);
+                break;
+            }
+            // No shell has read the answer.
+            let in_own_folder =
+                answer.strip_prefix("~/").and_then(|rest| Some(std::env::home_dir()?.join(rest)));
+            let place = in_own_folder.unwrap_or_else(|| answer.into());
+            match hub.check_backup_place(&place).await {
+                Ok(()) => {
+                    options.backup_folder = Some(place);
+                    break;
+                }
+                Err(error) => screen.say(&format!("{}; {}", error.message, error.hint)),
+            }
         }
     }
     if open.contains(&Safeguard::Mail) && options.mail.is_none() {

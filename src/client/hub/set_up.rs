@@ -2,7 +2,7 @@
 
 use std::{
     net::{IpAddr, Ipv4Addr, Ipv6Addr, SocketAddr},
-    path::{self, PathBuf},
+    path::{self, Path, PathBuf},
     time::Duration,
 };
 
@@ -37,6 +37,19 @@ const FIRST_INVITATION_TIME: Duration = Duration::from_secs(30 * 86_400);
 
 #[knackmesh_macros::boxed]
 impl Hubs<'_> {
+    /// Refuses a place for backups that the hub could not use, or would lose with its home.
+    #[doc(hidden)]
+    pub async fn check_backup_place(&self, name: &Path) -> Result<(), Error> {
+        let destination = destination_of(name)?;
+        let real = |path: &Path| system::real_path(path).unwrap_or_else(|_| path.to_owned());
+        let home = real(self.client.home()?.dir());
+        if destination.folder().is_some_and(|folder| real(folder).starts_with(&home)) {
+            let message = format!("{destination} is inside the hub's home, and would be lost with it");
+            return Err(usage(message, "name a folder on another disk, or a bucket"));
+        }
+        probe(destination).await
+    }
+
     /// Makes this home a hub with a web site, creating the home if need be. It contacts only a destination for backups, to
     /// test it: the certificate is ordered when `knack up` runs.
     ///
@@ -59,8 +72,8 @@ impl Hubs<'_> {
             return Err(usage(message, "name another with --port"));
         }
 
-        if let Some(backup) = hub.backup.as_ref().filter(|_| options.backup_folder.is_some()) {
-            probe(backup.destination()).await?;
+        if let Some(name) = &options.backup_folder {
+            self.check_backup_place(name).await?;
         }
 
         home.init()?;
@@ -265,16 +278,8 @@ fn plan(
         hub.mail = Some(mail.with_full_paths().map_err(|e| usage(e.to_string(), hint))?);
     }
     if let Some(name) = &options.backup_folder {
-        let destination = Destination::named(name)
-            .map_err(|e| usage(e.to_string(), "correct --backup-to or the AWS_* variables"))?;
-        if matches!(&destination, Destination::Bucket(bucket) if bucket.is_temporary()) {
-            return Err(usage(
-                "a hub cannot renew temporary credentials",
-                "create an access key for the bucket, and unset AWS_SESSION_TOKEN",
-            ));
-        }
         // The passphrase is the recovery secret, which the home has once it exists.
-        hub.backup = Some(BackupSettings::at(destination, String::new()));
+        hub.backup = Some(BackupSettings::at(destination_of(name)?, String::new()));
     }
     add_declined(&mut hub, &options.without)?;
 
@@ -294,6 +299,18 @@ fn plan(
     let listen = https.listen;
     (hub.url, hub.https) = (Some(origin.url()), Some(https));
     Ok((hub, certificate, listen))
+}
+
+fn destination_of(name: &Path) -> Result<Destination, Error> {
+    let destination = Destination::named(name)
+        .map_err(|e| usage(e.to_string(), "correct --backup-to or the AWS_* variables"))?;
+    if matches!(&destination, Destination::Bucket(bucket) if bucket.is_temporary()) {
+        return Err(usage(
+            "a hub cannot renew temporary credentials",
+            "create an access key for the bucket, and unset AWS_SESSION_TOKEN",
+        ));
+    }
+    Ok(destination)
 }
 
 /// Refuses a destination that the hub could not use.

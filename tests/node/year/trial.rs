@@ -133,6 +133,14 @@ fn only_a_backup_that_was_written_ends_the_trial_and_a_restore_does_not_bring_it
     guild.hub.json(&["node", "config", "set", "hub.backup", &table]);
     world::sleep(Duration::from_secs(60));
     assert_eq!(lacks(&guild.hub), json!(["backup"]), "the folder does not exist");
+    let inside = guild.hub.home().join("cache");
+    let refused =
+        guild.hub.run(&["hub", "set-up", "localhost:8443", "--backup-to", &inside.to_string_lossy()]);
+    assert!(
+        refused.code == Some(2) && refused.stderr.contains("inside the hub's home"),
+        "{}",
+        refused.stderr
+    );
     fs::create_dir(&backups).expect("made");
     guild.hub.json(&["hub", "set-up", "localhost:8443", "--backup-to", &backups]);
     world::sleep(Duration::from_secs(60));
