@@ -218,8 +218,9 @@ impl App {
         let code = code_in(&text);
         let is_new = self.device.stage == Stage::New;
         match Box::pin(self.join(code)).await {
-            Err(error) if [Code::HUB_CODE, Code::HUB_ADDRESS].contains(&error.code) => {
+            Err(error) if [Code::HUB_CODE, Code::HUB_ADDRESS, Code::HUB_TRIAL].contains(&error.code) => {
                 match code.starts_with(VISITOR_CODE_PREFIX) {
+                    _ if error.code == Code::HUB_TRIAL => form.error("invitation", &error),
                     true => {
                         form.sent.remove("invitation");
                         form.fault("invitation", form.language.say("app-visitor-refused"));
