@@ -66,6 +66,7 @@ test("a pasted link makes a member, who is found while her computer is off", asy
   await page.getByRole("button", { name: "Connect", exact: true }).click();
   await page.getByText("You have not joined yet").waitFor();
   await look(page, "caveat");
+  assert.equal(await page.getByRole("link", { name: "Continue" }).count(), 0);
   assert.equal(guild.run("hub", "status").mailboxes, 0);
   await page.getByRole("button", { name: "Connect", exact: true }).click();
   await page.getByRole("heading", { name: "Upload your CV" }).waitFor();

@@ -78,8 +78,7 @@ pub(in crate::page) async fn heed(site: &Site, form: &mut Form, field: &str) -> 
     match site.client().hub().caveats(form.sent.get(field)).await {
         Ok(found) if found.is_empty() => return true,
         Ok(found) => {
-            let note =
-                html! { (caveats(form.language, &found)) p { (form.language.say("hubs-caveats-again")) } };
+            let note = html! { div.flow { (caveats(form.language, &found)) p { (form.language.say("hubs-caveats-again")) } } };
             form.caution(field, note);
         }
         Err(error) => form.error(field, &error),

@@ -44,7 +44,8 @@ fn go(address: &str) -> Outcome {
 }
 
 pub(super) async fn invitation(site: &Site, form: &Form) -> Outcome {
-    let (language, is_connected) = (form.language, site.status().await?.peers > 0);
+    // A hub that has only been asked is connected too, but she has not joined it.
+    let (language, is_connected) = (form.language, !form.has_faults() && site.status().await?.peers > 0);
     let title = language.say("start-invitation-title");
     let body = html! {
         (head(language, 1, &title, &language.say("start-invitation-what")))
