@@ -184,7 +184,7 @@ test("an e-mailed code opens her profile, a wrong one does not, and she answers 
 
     await phone.go("/key");
     const key = (await phone.page.locator("#sign-in-link").innerText()).split("#")[1];
-    assert.ok(filesBelow(guild.folder).some((bytes) => bytes.includes(key)));
+    assert.ok(!filesBelow(guild.folder).some((bytes) => bytes.includes(key)), "the hub stores it encrypted");
     await phone.go("/others-see");
     await phone.unfold("Hide it from my employer");
     await phone.page.getByRole("switch").click();
