@@ -31,11 +31,15 @@ pub fn post(desk: &mut Browser) -> String {
         .fill("Closing date", &date(70))
         .proceed();
     let link = Browser::open("https://localhost:8443/jobs").follow(TITLE).target("Apply");
-    let mut phone = Browser::open(&link);
-    phone.skip_sign_in();
-    phone.fill("Your name", &name(VISITOR)).fill("E-mail or phone", &address(VISITOR));
-    phone.attach("CV", "cv.txt", "Sample CV").proceed().sees("Your application is sent");
+    apply_as_visitor(&link, VISITOR);
     link
+}
+
+pub fn apply_as_visitor(link: &str, visitor: usize) {
+    let mut phone = Browser::open(link);
+    phone.skip_sign_in();
+    phone.fill("Your name", &name(visitor)).fill("E-mail or phone", &address(visitor));
+    phone.attach("CV", "cv.txt", "Sample CV").proceed().sees("Your application is sent");
 }
 
 pub fn apply(phone: &mut Browser, link: &str, member: usize) {

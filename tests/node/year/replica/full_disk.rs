@@ -151,11 +151,12 @@ fn without_its_reserve_a_hub_confirms_nothing_says_so_and_repeats_no_email() {
         let mut desk = guild.open_workspace(&mut console, HOSPITAL, RECRUITER, false);
         let mut school = guild.open_workspace(&mut console, COLLEGE, TEACHER, true);
         let (award, disk) = (guild.award(0), Disk::under(&mut guild));
-        // The next request of each session extends it.
+        let job = hiring::post(desk.go(&format!("{WORK}/hire/new")));
+        // The next request of each session extends it. An idle workspace sends its e-mail 20 seconds after a change.
         world::sleep(61 * MINUTE);
-        hiring::post(desk.go(&format!("{WORK}/hire/new")));
+        hiring::apply_as_visitor(&job, 1);
         world::sleep(Duration::from_secs(2));
-        assert!(guild.days_of(RECRUITER, WAITS).is_empty());
+        assert_eq!(guild.days_of(RECRUITER, WAITS).len(), 1, "only of the first application");
 
         for _ in 0..10 {
             // It takes back what the logs free.
@@ -163,7 +164,7 @@ fn without_its_reserve_a_hub_confirms_nothing_says_so_and_repeats_no_email() {
             disk.fill();
             world::sleep(MINUTE / 6);
         }
-        assert_eq!(guild.days_of(RECRUITER, WAITS).len(), 1);
+        assert_eq!(guild.days_of(RECRUITER, WAITS).len(), 2);
         assert!(
             alerts(&guild).iter().any(|text| text.contains("replication has stopped")),
             "{:?}",
@@ -174,13 +175,13 @@ fn without_its_reserve_a_hub_confirms_nothing_says_so_and_repeats_no_email() {
         let mut page = Browser::open(WORK);
         page.fill("mail", TEACHER).proceed().fill("Code", guild.mail.read(TEACHER, "sign-in code").code());
         page.expect_status(503).press("Continue").sees("no space left");
-        school.go(&format!("{WORK}/account")).sees("Sign out");
+        school.go(WORK).sees("Sign out");
         console.go(&format!("{WORK}/console")).sees("The continuous backup has stopped");
 
         disk.empty();
         assert_eq!(failed_checks(&guild.hub), [Value::Null; 0]);
         guild.revoke(&award);
         Browser::open(&award.link).sees("Revoked");
-        assert_eq!(guild.days_of(RECRUITER, WAITS).len(), 1);
+        assert_eq!(guild.days_of(RECRUITER, WAITS).len(), 2);
     });
 }
