@@ -93,8 +93,9 @@ export class Setting {
     home.up = async (...others) => {
       home.up = start;
       await start(...others);
-      await home.ask("hub", "test-mail", "office@guild.example");
-      await home.ask("hub", "trial", "--code", found(await this.mail("office@guild.example"), /--code (\d{8})/));
+      // Not to the contact, who may get an alert first.
+      await home.ask("hub", "test-mail", "operator@guild.example");
+      await home.ask("hub", "trial", "--code", found(await this.mail("operator@guild.example"), /--code (\d{8})/));
       await eventually(() => home.run("hub", "trial").trial_lacks.length === 0);
       return home;
     };
