@@ -377,7 +377,8 @@ impl Hub {
         Ok(self.counted(outcome)?.unwrap_or_else(|denial| Response::Denied(denial).into()))
     }
 
-    /// The outcome of a valid withdrawal, for when the storage has failed at it. [`Hub::announcements`] deletes its leases later.
+    /// The outcome of a valid withdrawal at which the storage has failed: it is announced, but not confirmed.
+    /// [`Hub::announcements`] deletes its leases later.
     pub fn withdrawal_without_storage(&self, now: Timestamp, bytes: &[u8]) -> Option<Outcome> {
         let Ok(Request::Order(order)) = wire::decode::<Request>(bytes, MESSAGE_BYTES_MAX) else {
             return None;
@@ -385,7 +386,8 @@ impl Hub {
         self.check(now, order.body()).ok()?;
         match &order.body().action {
             Action::Withdraw(tombstones) if tombstones.view() == order.body().signer => {
-                Some(self.confirm_withdrawal(now, tombstones.clone(), false))
+                let effect = Effect::Withdraw { tombstones: tombstones.clone(), is_member: false };
+                Some(Outcome::new(Response::Denied(Denial::Busy), vec![effect]))
             }
             _ => None,
         }

@@ -127,7 +127,12 @@ fn a_full_hub_takes_nothing_new_but_erasure_requests_and_withdrawals() {
         assert_eq!(bench.drain(&member, &member), [message(1)]);
         assert_eq!(bench.drain(&searcher, &member), [message(4)]);
         let withdrawal = bench.signed(&member, Action::Withdraw(series.tombstones.clone()));
-        assert_eq!(bench.hub.withdrawal_without_storage(bench.now, &withdrawal).unwrap().effects.len(), 1);
+        let unstored = bench.hub.withdrawal_without_storage(bench.now, &withdrawal).unwrap();
+        assert_eq!(unstored.effects.len(), 1);
+        assert!(matches!(
+            unstored.next,
+            knackmesh_protocol::hub::rules::Next::Respond(Response::Denied(Denial::Busy))
+        ));
         assert!(matches!(bench.send(&party(0), &withdrawal), Response::Withdrawn(_)));
         assert_eq!(bench.announcements(), []);
         assert_eq!(bench.hub.statistics(&bench.storage).unwrap().denials["full"], 4);

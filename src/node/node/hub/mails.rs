@@ -267,13 +267,18 @@ impl Node {
         Ok(server.transact(store, |hub, table| hub.unsubscribe(table, token))?)
     }
 
-    /// A withdrawal, so it takes effect even if the disk refuses.
+    /// A withdrawal, so it takes effect even if the disk refuses. It is not confirmed then.
     pub(in crate::node) fn use_hide_token(&mut self, token: &str) -> Result<HideState, Error> {
         let (server, store) = self.operated_hub()?;
         let Some(effects) = server.decide(store, |hub, table| hub.hide(table, now(), token))?.value else {
             return Ok(HideState::Unknown);
         };
-        self.carry_out_effects(effects);
+        for effect in effects {
+            if !self.carry_out_effect(effect) {
+                let message = "the hub has hidden the profile, but could not store that";
+                return Err(Error::new(Exit::Failed, message, "try again later"));
+            }
+        }
         Ok(HideState::Hidden)
     }
 }

@@ -1,7 +1,7 @@
 //! A node as a hub: carries requests to the hub's state machine, and its decisions to the store and the network.
 //!
-//! What a request changed is on disk before its response leaves. As at the holder's own node, a withdrawal is the exception: a full
-//! disk must not keep anybody listed.
+//! What a request changed is on disk before anything follows from it. A withdrawal takes effect at once, since a full disk must
+//! not keep anybody listed, but it is confirmed only when it is stored.
 
 use std::{
     collections::{BTreeMap, BTreeSet},
@@ -260,6 +260,7 @@ impl Server {
     }
 
     fn handle(&mut self, store: &Store, from: &Contact, bytes: &[u8], is_hosted: bool) -> Outcome {
+        // `Node::answer_hub` tries a withdrawal again, and denies it if that fails too.
         let needs_no_disk = |outcome: &Outcome| {
             matches!(outcome.next, Next::Respond(Response::Messages { .. } | Response::Withdrawn(_)))
         };
@@ -376,19 +377,21 @@ impl Node {
         if let Some(errand) = errand {
             return self.run_errand(errand, requester).await;
         }
-        let mut is_refused = false;
+        let is_low = server.hub.settings().is_disk_low;
+        let mut is_stored = true;
         for effect in effects {
-            match effect {
+            is_stored &= match effect {
                 Effect::Withdraw { tombstones, is_member: false } => {
-                    if !self.take_from_stranger(from, tombstones) {
-                        is_refused = true;
-                    }
+                    self.take_from_stranger(from, tombstones)
                 }
-                effect => self.carry_out_effects(vec![effect]),
-            }
+                effect => self.carry_out_effect(effect),
+            };
         }
         match next {
-            _ if is_refused => self.respond_as_hub(requester, Response::Denied(Denial::Busy)).await,
+            Next::Respond(Response::Withdrawn(_)) if !is_stored => {
+                let denial = if is_low { Denial::Full } else { Denial::Busy };
+                self.respond_as_hub(requester, Response::Denied(denial)).await;
+            }
             Next::Respond(response) => self.send_hub_response(requester, response).await,
             Next::Forward { to, request } => self.forward_request(to, request, requester).await,
             Next::Locate(node) => self.locate_node(node, requester).await,
@@ -478,16 +481,25 @@ impl Node {
 
     pub(super) fn carry_out_effects(&mut self, effects: Vec<Effect>) {
         for effect in effects {
-            match effect {
-                Effect::Withdraw { tombstones, .. } => self.take_tombstones(&tombstones),
-                Effect::Closed(view) => {
-                    self.own.erasures.has_stale_copies = true;
-                    self.stop_announcing(&view);
-                }
-                // The commit has made periodic work due, and the signals wake the mail duty.
-                Effect::LeasesDue | Effect::RelayDue | Effect::MailDue => {}
-            }
+            self.carry_out_effect(effect);
         }
+    }
+
+    /// False for a withdrawal that the hub has yet to store.
+    pub(super) fn carry_out_effect(&mut self, effect: Effect) -> bool {
+        match effect {
+            Effect::Withdraw { tombstones, .. } => {
+                self.take_tombstones(&tombstones);
+                return self.spreading.is_stored(&tombstones.view());
+            }
+            Effect::Closed(view) => {
+                self.own.erasures.has_stale_copies = true;
+                self.stop_announcing(&view);
+            }
+            // The commit has made periodic work due, and the signals wake the mail duty.
+            Effect::LeasesDue | Effect::RelayDue | Effect::MailDue => {}
+        }
+        true
     }
 
     /// Lets a search through to the peer of a members-only hub, if its sender may search.
@@ -502,11 +514,15 @@ impl Node {
         });
     }
 
-    /// Deletes the deposited leases that a tombstone from the network covers. If the disk refuses, that happens when the next is due.
+    /// Deletes the deposited leases that a tombstone from the network covers. If the disk refuses, that is tried again.
     pub(super) fn hub_saw_withdrawal(&mut self, view: PublicKey, ceiling: u64) {
-        if let Some(server) = &mut self.hub_server {
-            let _ =
-                server.transact(&self.own.store, |hub, table| hub.withdrawn(table, now(), &view, ceiling));
+        let Some(server) = &mut self.hub_server else { return };
+        let (store, rows) = (&self.own.store, self.own.store.changes());
+        let decision = server.decide(store, |hub, table| hub.withdrawn(table, now(), &view, ceiling));
+        server.served += u64::from(store.changes() != rows);
+        // Only a member's withdrawal changes the table, so strangers add nothing here.
+        if decision.is_ok_and(|decision| decision.saved.is_err()) {
+            self.spreading.note_unstored(view, ceiling, None);
         }
     }
 
@@ -515,10 +531,10 @@ impl Node {
         let offer = Envelope::decode(&extension::request(&withdrawals::Request::Offer(vec![tombstones])));
         let response = offer.ok().and_then(|offer| self.answer_withdrawals(from, &offer)).unwrap_or_default();
         // `NotKept`: a members-only hub passes nothing on, and has nothing of that view.
-        matches!(
-            extension::read_response::<withdrawals::Request>(&response),
-            Ok(withdrawals::Response::Taken) | Err(Refusal::NotKept)
-        )
+        match extension::read_response::<withdrawals::Request>(&response) {
+            Ok(withdrawals::Response::Taken) => self.spreading.is_saved(),
+            other => matches!(other, Err(Refusal::NotKept)),
+        }
     }
 }
 

@@ -46,11 +46,21 @@ pub(in crate::node) struct Spreading {
     withdrawals: Withdrawals,
     /// Series that are not on the disk yet.
     unsaved: BTreeMap<Id, (Head, Tombstones)>,
+    /// The members' withdrawals that a hub's `own.db` lacks, and so its replica.
+    unstored: BTreeMap<PublicKey, Unstored>,
     /// Series that are to be deleted from the disk.
     ended: Vec<Id>,
     random: u64,
     save_at: Timestamp,
+    store_at: Timestamp,
     held_back: Option<HeldBack>,
+}
+
+#[derive(Default)]
+struct Unstored {
+    ceiling: u64,
+    /// The latest series that was new to the hub.
+    series: Option<(Id, Tombstones)>,
 }
 
 /// Leases that wait until the neighbours have offered their tombstones: a restored hub may have missed a withdrawal.
@@ -97,9 +107,11 @@ impl Spreading {
         Spreading {
             withdrawals,
             unsaved: BTreeMap::new(),
+            unstored: BTreeMap::new(),
             ended: Vec::new(),
             random,
             save_at: Timestamp::EPOCH,
+            store_at: Timestamp::EPOCH,
             held_back: None,
         }
     }
@@ -124,8 +136,25 @@ impl Spreading {
 
     pub fn wake_at(&self) -> Option<Timestamp> {
         let save = (!self.unsaved.is_empty()).then_some(self.save_at);
+        let store = (!self.unstored.is_empty()).then_some(self.store_at);
         let release = self.held_back.as_ref().map(|held| held.until);
-        [self.withdrawals.wake_at(), save, release].into_iter().flatten().min()
+        [self.withdrawals.wake_at(), save, store, release].into_iter().flatten().min()
+    }
+
+    /// Whether `network/` has every series.
+    pub(super) fn is_saved(&self) -> bool {
+        self.unsaved.is_empty()
+    }
+
+    /// Whether a hub's `own.db` has the withdrawals of a member.
+    pub(super) fn is_stored(&self, view: &PublicKey) -> bool {
+        !self.unstored.contains_key(view)
+    }
+
+    pub(super) fn note_unstored(&mut self, view: PublicKey, ceiling: u64, series: Option<(Id, Tombstones)>) {
+        let unstored = self.unstored.entry(view).or_default();
+        *unstored =
+            Unstored { ceiling: ceiling.max(unstored.ceiling), series: series.or(unstored.series.take()) };
     }
 
     fn parts<'a>(&'a mut self, items: &'a Items) -> (&'a mut Withdrawals, Series<'a>) {
@@ -185,15 +214,41 @@ impl Node {
         let (withdrawals, mut archive) = self.spreading.parts(&self.shelf.items);
         withdrawals.take(now(), series, &mut archive);
         let admitted = self.spreading.unsaved.iter().find(|(_, (_, new))| new == series).map(|(id, _)| *id);
-        if let Some(id) = admitted.filter(|_| self.hub_server.is_some()) {
-            self.own.store.expedite();
-            let written = self.own.store.set_muted(&WITHDRAWALS.at(id), series);
-            if let Err(error) = self.own.commit(written.map_err(Error::from)) {
-                debug!(%error, "a restore will lack a series of tombstones");
-            }
+        if self.hub_server.is_some() {
+            self.spreading.note_unstored(
+                series.view(),
+                series.ceiling(),
+                admitted.map(|id| (id, series.clone())),
+            );
+            self.store_withdrawals(&[series.view()]);
         }
         self.spreading.save(&self.shelf.items);
         self.apply_due_tombstones();
+    }
+
+    /// What the disk refuses is tried again after a pause.
+    fn store_withdrawals(&mut self, views: &[PublicKey]) {
+        for view in views {
+            if let Err(error) = self.store_withdrawal(view) {
+                debug!(%error, "a withdrawal is not stored yet");
+                self.spreading.store_at = now().plus_ms(SAVE_AGAIN_MS);
+            }
+        }
+    }
+
+    fn store_withdrawal(&mut self, view: &PublicKey) -> Result<(), Error> {
+        if let (Some(server), Some(unstored)) = (&mut self.hub_server, self.spreading.unstored.get(view)) {
+            server.transact(&self.own.store, |hub, table| {
+                hub.withdrawn(table, now(), view, unstored.ceiling)
+            })?;
+            if let Some((id, series)) = &unstored.series {
+                self.own.store.expedite();
+                let written = self.own.store.set_muted(&WITHDRAWALS.at(id), series);
+                self.own.commit(written.map_err(Error::from))?;
+            }
+        }
+        self.spreading.unstored.remove(view);
+        Ok(())
     }
 
     /// Takes up the members' series that `network/` lacks, as after a restore. Without them, a node that missed a
@@ -292,6 +347,9 @@ impl Node {
         let (withdrawals, mut archive) = self.spreading.parts(&self.shelf.items);
         withdrawals.tend(now(), &mut archive);
         self.spreading.save(&self.shelf.items);
+        if self.spreading.store_at <= now() {
+            self.store_withdrawals(&Vec::from_iter(self.spreading.unstored.keys().copied()));
+        }
         self.delete_ended_series();
         self.apply_due_tombstones();
         if let Some(held) = self.spreading.held_back.take_if(|held| held.until <= now()) {
