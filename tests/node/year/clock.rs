@@ -3,7 +3,11 @@
 use knackmesh::client::issuer::Certificate;
 use serde_json::{Value, json};
 
-use super::{health::healthz, jumps::Jump, *};
+use super::{
+    health::healthz,
+    jumps::{DUTIES, Jump},
+    *,
+};
 
 const APPLICANT: usize = 3;
 const MINUTE: Duration = Duration::from_secs(60);
@@ -73,6 +77,32 @@ fn what_arrives_while_the_clock_is_behind_is_kept_and_a_clock_that_is_ahead_sign
     guild.start_with_clock(0);
     let whole = json!({ "applications": 2, "suspended": 0, "jobs": [true, true], "findable": 1 });
     assert_eq!((guild.holdings(), healthz().0), (whole, 200));
+}
+
+#[test]
+#[virtual_time]
+fn after_a_start_with_a_wrong_clock_a_restore_has_everything() {
+    let _app = phone::install_app();
+    let (mut guild, job) = used_hub();
+    hiring::apply(&mut guild.join(APPLICANT), &job, APPLICANT);
+    let whole = json!({ "applications": 2, "suspended": 0, "jobs": [true, true], "findable": 1 });
+    for days in [2, -2, 6, 365, 3650] {
+        guild.start_with_clock(days);
+        world::sleep(DUTIES);
+        assert_eq!((guild.distrusts_its_clock(), healthz().0), (days > 0, 503), "{days} days");
+
+        guild.start_with_clock(0);
+        // Only the journal has this job.
+        let (advert, employer) = (guild.hub.file("later.txt"), format!("Sample Bakery {days} Ltd"));
+        fs::write(&advert, "Baker\nLocation: Bremen, Germany\n\nRequirements:\n- bake goods\n")
+            .expect("written");
+        let link = format!("https://bakery.example/jobs/{days}");
+        guild.hub.json(&["hub", "post", &advert, "--employer", &employer, "--apply", &link]);
+        guild.restore_from_the_replica();
+        assert_eq!(guild.holdings(), whole, "after {days} days");
+        Browser::open(&guild.url("/jobs")).sees(&employer);
+        assert_eq!(healthz().0, 200, "after {days} days: {}", guild.hub.run(&["doctor"]).stdout);
+    }
 }
 
 #[test]

@@ -8,7 +8,7 @@ use super::{health::healthz, *};
 const ALERT: &str = "needs attention";
 const DAY_MS: i64 = 86_400_000;
 /// By then each daily duty has run once.
-const DUTIES: Duration = Duration::from_secs(70 * 60);
+pub const DUTIES: Duration = Duration::from_secs(70 * 60);
 /// Each jump is on the eve of a day from 1 to this.
 const LAST_DAY: u32 = 400;
 
