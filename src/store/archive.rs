@@ -24,7 +24,7 @@ use knackmesh_protocol::{
 use rusqlite::params;
 use serde::{Deserialize, Serialize};
 
-use super::{FORM, Store, StoreError, database::Database, home::STORAGE_KEY, records};
+use super::{FORM, Store, StoreError, database::Database, home::STORAGE_KEY, natural, records};
 
 /// The numbers from which the keys of further profiles derive.
 #[derive(Clone, Copy, Debug, Default, Serialize, Deserialize)]
@@ -125,6 +125,27 @@ pub fn add_to_archive(path: &Path, name: &str, bytes: &[u8]) -> Result<(), Store
     archive.write(|c| c.execute("insert into files (name, bytes) values (?1, ?2)", params![name, bytes]))?;
     archive.commit()?;
     archive.checkpoint()
+}
+
+/// The received CVs that the archive at `path` lacks, or holds damaged: the serial of each such file, and its inquiry.
+#[doc(hidden)]
+pub fn lost_cvs(path: &Path) -> Result<Vec<(u64, u64)>, StoreError> {
+    let mut archive = Database::open(path, &FORM)?;
+    let key = archive.cell::<Vec<u8>>("select bytes from files where name = ?1", [STORAGE_KEY])?;
+    archive.unlock_archive(&BTreeMap::from_iter(key.map(|digits| (STORAGE_KEY.to_owned(), digits))))?;
+    let Some(key) = &archive.key else { return Ok(Vec::new()) };
+    archive.read(|c| {
+        let sql =
+            "select serial, number, bytes from attachment_parts where serial is not null order by serial";
+        let (mut statement, mut lost) = (c.prepare(sql)?, Vec::new());
+        let mut rows = statement.query([])?;
+        while let Some(row) = rows.next()? {
+            if key.open(&row.get::<_, Vec<u8>>(2)?).is_none() {
+                lost.push((natural(row.get(0)?), natural(row.get(1)?)));
+            }
+        }
+        Ok(lost)
+    })
 }
 
 /// Makes the archive at `path` into an `own.db` that knows that it is old, and returns the files that were in it.

@@ -95,7 +95,8 @@ pub(super) struct Database {
     pub cvs: Option<CvFolder>,
     /// It stays open, since closing any descriptor of a file ends the process's locks on it. A browser has none.
     file: Option<fs::File>,
-    _copy: Option<TempDir>,
+    /// The folder of a copy, which goes with it.
+    copy_dir: Option<TempDir>,
     /// Of a home's `own.db`. It is dropped after the connection.
     tap: Option<Tap>,
     /// The next commit ends something.
@@ -252,15 +253,13 @@ impl Database {
     /// Opens a copy in `dir`, which goes with it, of what belongs at `path`: to be read alone.
     pub fn elsewhere(dir: TempDir, name: &str, path: &Path, form: &Form) -> Result<Self, StoreError> {
         let mut open = Self::writable(&dir.path().join(name), form)?;
-        (open.path, open.read_only, open._copy) = (path.to_owned(), true, Some(dir));
+        (open.path, open.read_only, open.copy_dir) = (path.to_owned(), true, Some(dir));
         Ok(open)
     }
 
     /// On a disk that cannot be written to, a copy is read of what a killed process left in the log, or an earlier version wrote.
     pub fn unwritable(path: &Path, form: &Form) -> Result<Self, StoreError> {
-        let log = beside(path, "-wal");
-        let has_log = fs::metadata(&log).is_ok_and(|log| log.len() > 0);
-        if !has_log {
+        if !has_log(path).map_err(|e| StoreError::of_file(path, &e))? {
             let connection = immutable(path).map_err(|e| refusal(path, &e))?;
             let mut database = Self::over(connection, path, true);
             if database.version()? == form.version() {
@@ -268,10 +267,15 @@ impl Database {
                 return Ok(database);
             }
         }
+        Self::copied(path, form)
+    }
+
+    /// Reads a copy of the file and its log, and holds neither open.
+    pub fn copied(path: &Path, form: &Form) -> Result<Self, StoreError> {
         let copied = || {
             let dir = system::memory_dir()?;
-            let copy = dir.path().join(COPY);
-            let log = has_log.then(|| (log.as_path(), beside(&copy, "-wal")));
+            let (copy, log) = (dir.path().join(COPY), beside(path, "-wal"));
+            let log = has_log(path)?.then(|| (log.as_path(), beside(&copy, "-wal")));
             for (from, to) in [(path, copy.clone())].into_iter().chain(log) {
                 // `fs::copy` would make a read-only copy of what is read-only.
                 io::copy(&mut fs::File::open(from)?, &mut system::private_file().truncate(true).open(to)?)?;
@@ -294,7 +298,7 @@ impl Database {
             read_only,
             key: None,
             cvs: None,
-            _copy: None,
+            copy_dir: None,
             file: None,
             tap: None,
             is_expedited: AtomicBool::new(false),
@@ -359,6 +363,16 @@ impl Database {
     /// The rows that were changed since the file was opened.
     pub fn changed(&self, connection: &Connection) -> u64 {
         connection.total_changes() - self.temporary.load(Ordering::Relaxed)
+    }
+
+    /// The same for a caller that does not hold the connection.
+    pub fn changes(&self) -> u64 {
+        self.changed(&self.connection())
+    }
+
+    /// Whether it is read from a copy.
+    pub fn is_copy(&self) -> bool {
+        self.copy_dir.is_some()
     }
 
     /// Reads something.
@@ -562,6 +576,22 @@ pub(super) fn beside(path: &Path, suffix: &str) -> PathBuf {
     let mut name = path.as_os_str().to_owned();
     name.push(suffix);
     PathBuf::from(name)
+}
+
+/// The contents of a file, which are empty if there is none.
+pub(super) fn read_if_there(path: &Path) -> io::Result<Vec<u8>> {
+    match fs::read(path) {
+        Err(e) if e.kind() == io::ErrorKind::NotFound => Ok(Vec::new()),
+        read => read,
+    }
+}
+
+/// Whether a database has a write-ahead log that is not empty.
+pub(super) fn has_log(path: &Path) -> io::Result<bool> {
+    match fs::metadata(beside(path, "-wal")) {
+        Err(e) if e.kind() == io::ErrorKind::NotFound => Ok(false),
+        log => Ok(log?.len() > 0),
+    }
 }
 
 /// Whether a file or its disk cannot be written to.

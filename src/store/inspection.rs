@@ -5,7 +5,10 @@ use std::{fs, io, path::Path};
 use knackmesh_protocol::at_rest::StorageKey;
 use rusqlite::{Connection, ErrorCode, types::ValueRef};
 
-use crate::{database::beside, home::Home};
+use crate::{
+    database::{beside, read_if_there},
+    home::Home,
+};
 
 /// A file, followed by all that its home's key decrypts in it: rows, stale copies of rows, and CVs.
 pub fn decrypted(file: &Path) -> io::Result<Vec<u8>> {
@@ -17,7 +20,7 @@ pub fn decrypted(file: &Path) -> io::Result<Vec<u8>> {
     let mut values = key.open_all(&bytes);
     if file.ends_with("own.db") {
         // A long value is spread over pages. The file alone has the rows as of the last checkpoint.
-        let log = fs::read(beside(file, "-wal")).unwrap_or_default();
+        let log = read_if_there(&beside(file, "-wal"))?;
         read_rows(&bytes, &[], &key, &mut values)?;
         if !log.is_empty() {
             read_rows(&bytes, &log, &key, &mut values)?;

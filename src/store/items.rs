@@ -525,7 +525,7 @@ impl Items {
 }
 
 /// Fails unless the home's disk takes `bytes` and [`ROOM_BYTES`]. It asks first, so that its trial does not fill the disk.
-fn require_room(home: &Home, bytes: u64) -> Result<(), StoreError> {
+pub(super) fn require_room(home: &Home, bytes: u64) -> Result<(), StoreError> {
     if system::disk_space(home.dir()).is_some_and(|(free, _)| free < bytes + ROOM_BYTES as u64) {
         return Err(StoreError::NoSpace(home.network()));
     }

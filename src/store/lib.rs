@@ -95,7 +95,7 @@ use knackmesh_protocol::{
 };
 use serde::{Deserialize, Serialize, de::DeserializeOwned};
 
-pub use self::archive::{FindLog, ProfileNumbers, unpack_with};
+pub use self::archive::{FindLog, ProfileNumbers, lost_cvs, unpack_with};
 pub use self::attachments::attachment_item;
 pub use self::cv_files::{LostCv, RepairedCvs, cv_bytes};
 use self::database::{Database, Form};
@@ -301,6 +301,35 @@ impl Store {
         Self::migrated(home)?.unlock(home).map(Self::over)
     }
 
+    /// Whether it is read-only, although the disk would now take writes and a migration.
+    #[doc(hidden)]
+    pub fn can_reopen(&self, home: &Home) -> bool {
+        let is_writable = || match std::fs::File::options().write(true).open(home.own()) {
+            Ok(_) => true,
+            Err(e) => e.kind() == io::ErrorKind::NotFound,
+        };
+        self.is_read_only() && items::require_room(home, self.database.size_bytes()).is_ok() && is_writable()
+    }
+
+    /// Opens a read-only store anew. No [`Mailboxes`] of it may be left.
+    ///
+    /// # Errors
+    /// As [`Store::open`]. The store then stays readable.
+    #[doc(hidden)]
+    pub fn reopen(&mut self, home: &Home) -> Result<(), StoreError> {
+        let board_changes = self.board_changes();
+        let replace = |store: &mut Store, new: Store| {
+            new.database.board_changes.store(board_changes + 1, std::sync::atomic::Ordering::Relaxed);
+            *store = new;
+        };
+        // The file has to be closed first: closing it later would end the new lock.
+        if !self.database.is_copy() {
+            replace(self, Self::over(Database::copied(&home.own(), &FORM)?.unlock(home)?));
+        }
+        replace(self, Self::open(home)?);
+        Ok(())
+    }
+
     fn migrated(home: &Home) -> Result<Database, StoreError> {
         #[cfg(not(target_os = "wasi"))]
         if let Some(elsewhere) = migration::bring(home)? {
@@ -396,7 +425,7 @@ impl Store {
     /// How many rows were changed since the store was opened.
     #[doc(hidden)]
     pub fn changes(&self) -> u64 {
-        self.database.read(|c| Ok(self.database.changed(c))).unwrap_or_default()
+        self.database.changes()
     }
 
     /// The same without the muted changes. Duties wake when it grows.

@@ -5,7 +5,7 @@ use std::time::Duration;
 use futures::future::BoxFuture;
 use knackmesh_protocol::{hub::rules::TrustedTime, time::Timestamp};
 use tokio::time::{Instant, timeout_at};
-use tracing::debug;
+use tracing::{debug, warn};
 
 use super::Node;
 use crate::{
@@ -13,10 +13,14 @@ use crate::{
     clock::{self, now},
     service::inquiry::erasure::SWEEP_INTERVAL,
     socket::Handle,
+    system::is_browser,
 };
 
 /// The wall clock has jumped when it has gained or lost this much against the timers.
 const JUMP_MS: u64 = 5000;
+
+/// The pause between two attempts to leave a read-only store, since each copies it.
+const REOPEN_PAUSE: Duration = Duration::from_secs(30);
 
 /// When the next sweep is due.
 pub(super) struct Sweeps {
@@ -27,6 +31,7 @@ pub(super) struct Sweeps {
     last: (Timestamp, Instant),
     /// How far the clock was ahead of the trusted time then, and whether it was settled.
     doubt: (u64, bool),
+    reopen_at: Instant,
 }
 
 impl Sweeps {
@@ -39,6 +44,7 @@ impl Sweeps {
             due: None,
             last: (now(), Instant::now()),
             doubt: (0, true),
+            reopen_at: Instant::now(),
         }
     }
 
@@ -59,6 +65,13 @@ impl Node {
     pub(super) fn sweep(&mut self, sweeps: &mut Sweeps, handle: &Handle) {
         let (at, instant) = std::mem::replace(&mut sweeps.last, (now(), Instant::now()));
         if at.plus_ms(instant.elapsed().as_millis() as u64).unix_ms().abs_diff(now().unix_ms()) >= JUMP_MS {
+            handle.note_activity();
+        }
+        if !is_browser() && sweeps.reopen_at <= Instant::now() && self.own.store.can_reopen(&self.own.home) {
+            sweeps.reopen_at = Instant::now() + REOPEN_PAUSE;
+            if let Err(error) = self.own.reopen_store() {
+                warn!(%error, "the home stays read-only");
+            }
             handle.note_activity();
         }
         self.own.enforce_retention();

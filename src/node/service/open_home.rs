@@ -143,13 +143,25 @@ impl OpenHome {
         if !is_browser() && open.replacement()?.generation > open.former.len() {
             return Err(HomeError::KeyGone(home.replacements_file()).into());
         }
-        open.store.seal(home);
-        open.share_clock();
-        open.open_log()?;
-        if let Err(error) = open.migrate_directories() {
+        open.take_up_store()?;
+        Ok(open)
+    }
+
+    /// Opens a read-only store anew, once its disk takes writes.
+    pub fn reopen_store(&mut self) -> Result<(), StoreError> {
+        self.backups.close_log();
+        let reopened = self.store.reopen(&self.home);
+        self.take_up_store().and(reopened)
+    }
+
+    fn take_up_store(&mut self) -> Result<(), StoreError> {
+        self.store.seal(&self.home);
+        self.share_clock();
+        self.open_log()?;
+        if let Err(error) = self.migrate_directories() {
             tracing::warn!(%error, "the issuers of the hubs' directories were not updated");
         }
-        Ok(open)
+        Ok(())
     }
 
     /// What the network publishes, as far as it is kept, and what the peer remembers of the owner: no item of anybody else.

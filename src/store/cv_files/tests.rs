@@ -136,11 +136,37 @@ fn a_damaged_missing_or_exchanged_file_is_named_and_the_others_travel() {
     let (_other, restored) = new_home();
     let archive = restored.dir().join("archive");
     store.archive(&archive, &home.files().unwrap(), NOW).unwrap();
+    assert_eq!(crate::lost_cvs(&archive).unwrap(), [(1, numbers[0]), (2, numbers[1]), (3, numbers[2])]);
     restored.put(&unpack(&archive, NOW, 1).unwrap()).unwrap();
     fs::rename(archive, restored.own()).unwrap();
     let store = Store::open(&restored).unwrap();
     assert_eq!(numbers.map(|number| cv_of(&store, number).ok()), [None, None, None, Some(vec![4; 100])]);
     assert_eq!(fs::read(restored.dir().join("cvs/4")).unwrap(), fs::read(file(4)).unwrap());
+}
+
+#[test]
+fn a_store_that_a_full_disk_left_read_only_is_opened_anew_with_its_cvs() {
+    let (_dir, home) = new_home();
+    let store = Store::open(&home).unwrap();
+    let first = receive(&store, 1, b"first");
+    store.flush().unwrap();
+    assert!(!store.can_reopen(&home));
+    drop(store);
+    let mut store =
+        Store::over(Database::unwritable(&home.own(), &crate::FORM).unwrap().unlock(&home).unwrap());
+    assert!(store.can_reopen(&home));
+
+    let other = Store::open(&home).unwrap();
+    assert!(matches!(store.reopen(&home), Err(StoreError::Locked(_))));
+    assert_eq!((store.is_read_only(), cv_of(&store, first)), (true, Ok(b"first".to_vec())));
+    drop(other);
+    store.reopen(&home).unwrap();
+    let second = receive(&store, 2, b"second");
+    store.flush().unwrap();
+    assert_eq!(
+        [first, second].map(|number| cv_of(&store, number)),
+        [Ok(b"first".to_vec()), Ok(b"second".to_vec())]
+    );
 }
 
 #[test]

@@ -26,7 +26,7 @@ use super::{
 };
 use crate::{
     cv_files::CvFile,
-    database::{beside, immutable},
+    database::{beside, has_log, immutable},
     home::Home,
     system,
 };
@@ -156,9 +156,8 @@ impl Tap {
     /// As of the last commit. A large store that never had a CV is not copied for this.
     fn cv_files(&self) -> io::Result<Vec<CvFile>> {
         let alone = immutable(&self.path).and_then(|connection| CvFile::all(&connection));
-        let has_log = fs::metadata(beside(&self.path, "-wal")).is_ok_and(|log| log.len() > 0);
         let has_tally = self.path.with_file_name(crate::home::CV_TALLY).exists();
-        if has_log && (has_tally || !alone.as_ref().is_ok_and(Vec::is_empty)) {
+        if has_log(&self.path)? && (has_tally || !alone.as_ref().is_ok_and(Vec::is_empty)) {
             return self.with_log(CvFile::all)?.map_err(io::Error::other);
         }
         alone.map_err(io::Error::other)

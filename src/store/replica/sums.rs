@@ -15,10 +15,14 @@ use knackmesh_protocol::wire;
 use tracing::debug;
 
 use super::{
+    at,
     sources::{Stamp, Tap},
     wal,
 };
-use crate::{database::beside, system};
+use crate::{
+    database::{beside, read_if_there},
+    system,
+};
 
 const PAGE: u64 = 4096;
 const SUM: u64 = 8;
@@ -56,7 +60,8 @@ impl Tap {
             return Ok(true);
         }
         let found = (0..self.pages()?).map(|index| self.sum_of(index)).collect::<io::Result<Vec<_>>>()?;
-        let (name, bytes) = (sum(&wire::encode(&stamp)), fs::read(self.sums_file()).unwrap_or_default());
+        let (name, file) = (sum(&wire::encode(&stamp)), self.sums_file());
+        let bytes = read_if_there(&file).map_err(at(&file))?;
         let stored = Vec::from_iter(bytes.as_chunks().0.iter().map(|one| u64::from_le_bytes(*one)));
         if let Some((header, stored)) = stored.split_first_chunk::<2>()
             && *header == [name, total(stored)]

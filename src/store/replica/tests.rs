@@ -507,6 +507,21 @@ fn sums_that_a_power_cut_has_torn_are_no_damage() {
 }
 
 #[test]
+fn an_unreadable_log_or_file_of_sums_is_not_taken_for_an_empty_one() {
+    let folder = TempDir::new().unwrap();
+    let hub = Hub::new(folder.path());
+    let own = homes(hub.dir())[1].own();
+    let make_unreadable = |suffix: &str| {
+        fs::remove_file(beside(&own, suffix)).and_then(|()| fs::create_dir(beside(&own, suffix))).unwrap();
+    };
+    make_unreadable("-sums");
+    assert!(hub.back_up(Occasion::Due).unwrap_err().to_string().contains("own.db-sums"));
+    crate::inspection::decrypted(&own).unwrap();
+    make_unreadable("-wal");
+    crate::inspection::decrypted(&own).unwrap_err();
+}
+
+#[test]
 fn a_page_that_the_log_replaces_is_no_damage() {
     let folder = TempDir::new().unwrap();
     let hub = Hub::new(folder.path());

@@ -57,6 +57,13 @@ pub(crate) struct Backups {
     log: Option<LogWriter>,
 }
 
+impl Backups {
+    /// Lets go of the store, until [`OpenHome::open_log`].
+    pub fn close_log(&mut self) {
+        self.log = None;
+    }
+}
+
 struct LogWriter {
     hub: Hub,
     /// Only read.

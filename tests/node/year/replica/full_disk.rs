@@ -44,6 +44,15 @@ impl Disk {
         }
     }
 
+    fn use_up_reserve(&self) {
+        for _ in 0..10 {
+            // It takes back what the logs free.
+            fs::remove_file(self.0.join("reserve")).expect("removed");
+            self.fill();
+            world::sleep(MINUTE / 6);
+        }
+    }
+
     fn empty(&self) {
         fs::remove_file(self.0.join("filler")).expect("removed");
         // The checks run once for each change, and the summaries return after 20 seconds.
@@ -158,12 +167,7 @@ fn without_its_reserve_a_hub_confirms_nothing_says_so_and_repeats_no_email() {
         world::sleep(Duration::from_secs(2));
         assert_eq!(guild.days_of(RECRUITER, WAITS).len(), 1, "only of the first application");
 
-        for _ in 0..10 {
-            // It takes back what the logs free.
-            fs::remove_file(disk.0.join("reserve")).expect("removed");
-            disk.fill();
-            world::sleep(MINUTE / 6);
-        }
+        disk.use_up_reserve();
         assert_eq!(guild.days_of(RECRUITER, WAITS).len(), 2);
         assert!(
             alerts(&guild).iter().any(|text| text.contains("replication has stopped")),
@@ -183,5 +187,53 @@ fn without_its_reserve_a_hub_confirms_nothing_says_so_and_repeats_no_email() {
         guild.revoke(&award);
         Browser::open(&award.link).sees("Revoked");
         assert_eq!(guild.days_of(RECRUITER, WAITS).len(), 2);
+    });
+}
+
+#[test]
+fn without_its_reserve_a_withdrawal_takes_effect_unconfirmed_and_is_stored_later() {
+    with_own_mounts(|| {
+        let _app = phone::install_app();
+        let (mut guild, _) = Association::found();
+        let [mut leaver, _stayer] = [1, 2].map(|member| guild.join(member));
+        let disk = Disk::under(&mut guild);
+        let series = |guild: &Association| guild.hub.json(&["hub", "status"])["series"].clone();
+        leaver.go(&format!("{APP}/home"));
+        disk.use_up_reserve();
+        leaver.press("Visible").sees("has not confirmed yet");
+        drop(leaver);
+        assert_eq!((guild.findable(), series(&guild)), (1, 2.into()));
+
+        disk.empty();
+        assert_eq!(series(&guild), 1, "without her device");
+        let (hub, _) = restored(&destination(&guild.hub));
+        guild.stop();
+        let _lost = guild.start(hub);
+        assert_eq!((guild.findable(), series(&guild)), (1, 1.into()));
+    });
+}
+
+#[test]
+fn a_store_that_opened_read_only_takes_writes_again_without_another_start() {
+    with_own_mounts(|| {
+        let _app = phone::install_app();
+        let (mut guild, _) = Association::found();
+        guild.join(1);
+        guild.stop();
+        let own = guild.hub.home().join("own.db");
+        finish(Command::new("mount").args(["--bind", "-o", "ro"]).args([&own, &own])).ok();
+        guild.hub.up(&[]);
+        world::sleep(MINUTE);
+        assert!(text(&check(&guild.hub, "store")["found"]).contains("cannot be written"));
+
+        finish(Command::new("umount").arg("-l").arg(&own)).ok();
+        for _ in 0..2 {
+            world::simulation().note_outside_change();
+            world::sleep(MINUTE / 2);
+        }
+        assert_eq!(failed_checks(&guild.hub), [Value::Null; 0]);
+        guild.join(2);
+        let _lost = guild.lose_the_disk();
+        assert_eq!(guild.findable(), 2);
     });
 }
