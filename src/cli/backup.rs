@@ -6,7 +6,11 @@ use knackmesh_node::backup;
 use serde::Serialize;
 
 use super::{Outcome, Screen, client, screen::counted, secret::passphrase};
-use crate::{client::admin::Admin, home::Home, hub_settings::HubSettings};
+use crate::{
+    client::admin::{Admin, LostCvRow},
+    home::Home,
+    hub_settings::HubSettings,
+};
 
 /// Back up the home into one encrypted file
 ///
@@ -40,6 +44,8 @@ struct Report {
     bytes: Option<u64>,
     credentials: Option<usize>,
     issued: Option<u64>,
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    lost_cvs: Vec<LostCvRow>,
     recovery_words: Option<String>,
 }
 
@@ -48,8 +54,15 @@ impl Args {
         let root = home.keys()?.root;
         let did = root.did().to_string();
         let recovery_words = self.recovery_words.then(|| backup::words(&root));
-        let mut report =
-            Report { file: None, did, bytes: None, credentials: None, issued: None, recovery_words };
+        let mut report = Report {
+            file: None,
+            did,
+            bytes: None,
+            credentials: None,
+            issued: None,
+            lost_cvs: Vec::new(),
+            recovery_words,
+        };
         let (mut is_replacing, mut log) = (false, None);
         if let Some(file) = &self.file {
             is_replacing = Admin::check_backup_target(file)?;
@@ -61,11 +74,15 @@ impl Args {
             log = client(home).hub().log_file().await?;
             report.bytes = Some(written.bytes);
             (report.credentials, report.issued) = (Some(written.credentials), Some(written.issued));
+            report.lost_cvs = written.lost_cvs;
             report.file = Some(file.display().to_string());
         }
         screen.show(&report, || {
             if let (Some(file), Some(credentials), Some(issued)) = (&report.file, report.credentials, report.issued) {
                 data!("{file}: {}, {issued} issued, and the keys of {}", counted(credentials, "credential"), report.did);
+                for LostCvRow { inquiry, file, .. } in &report.lost_cvs {
+                    data!("left out: the CV of inquiry {inquiry}, since {file} is damaged or missing");
+                }
                 if HubSettings::path(home).exists() {
                     data!("it also holds the hub's settings and mailboxes");
                 }

@@ -16,7 +16,7 @@ pub(super) use self::backup::{partial_file, reserve};
 pub use self::hub_restore::{HubRestore, RestoreLoss};
 use super::{Client, Connection, PATIENCE};
 pub use crate::api::admin::outcome::{
-    AutostartReport, BackupReport, InviteReport, JoinReport, RestoreReport,
+    AutostartReport, BackupReport, InviteReport, JoinReport, LostCvRow, RestoreReport,
 };
 use crate::{
     api::{

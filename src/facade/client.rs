@@ -6,7 +6,7 @@ pub use knackmesh_node::language::Language;
 /// The home and its node: status, backups and joining a network.
 pub mod admin {
     pub use knackmesh_client::admin::{
-        Admin, AutostartReport, BackupReport, InviteReport, JoinReport, RestoreReport,
+        Admin, AutostartReport, BackupReport, InviteReport, JoinReport, LostCvRow, RestoreReport,
     };
 }
 

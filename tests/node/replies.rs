@@ -75,6 +75,21 @@ fn a_cv_of_several_megabytes_outlives_a_kill_and_arrives_whole() {
 
 #[test]
 #[virtual_time]
+fn a_backup_names_the_cv_that_it_leaves_out() {
+    let [firm, candidate] = asked("");
+    fs::write(candidate.file("cv.txt"), "A CV").expect("written");
+    candidate.json(&["inquiry", "accept", "1", "--cv", &candidate.file("cv.txt")]);
+    sees(&candidate, &["inbox", "1"], "/cv/delivery/state", "delivered");
+    let ([backup, phrase], cv) =
+        (["backup", "phrase"].map(|name| firm.file(name)), firm.home().join("cvs").join("1"));
+    fs::write(&phrase, "insecure passphrase for tests").expect("written");
+    fs::remove_file(&cv).expect("removed");
+    let said = firm.run(&["node", "backup", &backup, "--passphrase-file", &phrase]).ok().stdout;
+    assert!(said.contains(&format!("left out: the CV of inquiry 1, since {} is", cv.display())), "{said}");
+}
+
+#[test]
+#[virtual_time]
 fn the_sender_of_a_cv_that_is_refused_is_told() {
     let [mut firm, mut candidate] = asked("");
     fs::write(candidate.file("cv.txt"), "A CV").expect("written");

@@ -11,7 +11,7 @@ use knackmesh_protocol::{key::SecretKey, limits::PAGE_BODY_BYTES_MAX, time::Time
 use tempfile::{NamedTempFile, TempPath};
 
 use super::{
-    Admin, BackupReport, LOCK_POLL, RestoreReport, did,
+    Admin, BackupReport, LOCK_POLL, LostCvRow, RestoreReport, did,
     hub_restore::{HubRestore, unreachable},
 };
 use crate::{
@@ -20,12 +20,12 @@ use crate::{
     backup::{self, BackupError, PASSPHRASE_CHARACTERS_MIN},
     clock::now,
     connection::FolderLock,
-    home::{Home, HomeError, PROFILES},
+    home::{CVS, Home, HomeError, PROFILES},
     hub_settings::HubSettings,
     mismatch,
     node::random_number,
     storage::is_outage,
-    store::{FindLog, Store, StoreError, add_to_archive, parts_folder, replica, unpack_with},
+    store::{FindLog, Store, StoreError, add_to_archive, lost_cvs, parts_folder, replica, unpack_with},
     system::{self, control},
     writing::PARTIAL,
 };
@@ -56,9 +56,10 @@ impl Admin<'_> {
         {
             return Ok(report);
         }
-        let (bytes, credentials, issued) =
+        let (bytes, mut report) =
             self.archive(passphrase, move |plain, phrase| seal(plain, &file, phrase)).await?;
-        Ok(build!(BackupReport { bytes, credentials, issued }))
+        report.bytes = bytes;
+        Ok(report)
     }
 
     /// Refuses to overwrite anything but an empty file or an age file. Returns whether `file` is an earlier backup.
@@ -78,7 +79,7 @@ impl Admin<'_> {
 
     /// The same backup in memory, for a download. A hub's may be larger than the memory, or than the web UI can restore.
     #[doc(hidden)]
-    pub async fn backup_bytes(&self, passphrase: &str) -> Result<Vec<u8>, Error> {
+    pub async fn backup_bytes(&self, passphrase: &str) -> Result<(Vec<u8>, BackupReport), Error> {
         if !system::is_browser()
             && is_hub(self.client.home()?)
             && (self.condition().await?.store_bytes > PAGE_BODY_BYTES_MAX as u64
@@ -100,15 +101,17 @@ impl Admin<'_> {
             backup::seal(plain, sealed.as_file_mut(), phrase).map_err(no_room)?;
             fs::read(sealed.path()).map_err(no_room)
         };
-        Ok(self.archive(passphrase, in_memory).await?.0)
+        let (bytes, mut report) = self.archive(passphrase, in_memory).await?;
+        report.bytes = bytes.len() as u64;
+        Ok((bytes, report))
     }
 
-    /// Archives the home, has `seal` encrypt the archive, and records the time. Also returns the numbers of credentials held and issued.
+    /// Archives the home, has `seal` encrypt the archive, and records the time. The report lacks the size.
     async fn archive<T: Send + 'static>(
         &self,
         passphrase: &str,
         seal: impl FnOnce(&Path, String) -> Result<T, Error> + Send + 'static,
-    ) -> Result<(T, usize, u64), Error> {
+    ) -> Result<(T, BackupReport), Error> {
         let (homes, profiles) = (self.client.home()?.profiles()?, self.client.profiles());
         let main = profiles.switch_to(&homes[0]).await?;
         let Reply::Archived { path, credentials, issued } = main.request(Request::Archive).await? else {
@@ -117,18 +120,21 @@ impl Admin<'_> {
         // It is readable by whoever can read the home, and goes when this ends.
         let (path, phrase) = (TempPath::try_from_path(path).map_err(no_room)?, passphrase.to_owned());
         main.release().await;
-        for (name, part) in self.profile_archives().await? {
-            add_to_archive(&path, &name, &fs::read(part).map_err(no_room)?)?;
+        let mut lost_cvs = cvs_left_out(&homes[0], &path)?;
+        for (home, part) in self.profile_archives().await? {
+            lost_cvs.extend(cvs_left_out(&home, &part)?);
+            let folder = home.dir().file_name().unwrap_or_default().to_string_lossy();
+            add_to_archive(&path, &format!("{PROFILES}/{folder}"), &fs::read(part).map_err(no_room)?)?;
         }
         let sealed = self.blocking(move |_| seal(&path, phrase)).await?;
         for home in &homes {
             profiles.switch_to(home).await?.request(Request::BackedUp).await?;
         }
-        Ok((sealed, credentials, issued))
+        Ok((sealed, build!(BackupReport { bytes: 0, credentials, issued, lost_cvs })))
     }
 
-    /// The archive of each further profile, with its name in the main one's.
-    async fn profile_archives(&self) -> Result<Vec<(String, TempPath)>, Error> {
+    /// The archive of each further profile.
+    async fn profile_archives(&self) -> Result<Vec<(Home, TempPath)>, Error> {
         let mut parts = Vec::new();
         for home in self.client.home()?.profiles()?.iter().skip(1) {
             let profile = self.client.profiles().switch_to(home).await?;
@@ -136,8 +142,7 @@ impl Admin<'_> {
                 return Err(mismatch());
             };
             profile.release().await;
-            let folder = home.dir().file_name().unwrap_or_default().to_string_lossy();
-            parts.push((format!("{PROFILES}/{folder}"), TempPath::try_from_path(path).map_err(no_room)?));
+            parts.push((home.clone(), TempPath::try_from_path(path).map_err(no_room)?));
         }
         Ok(parts)
     }
@@ -244,6 +249,14 @@ impl Admin<'_> {
         }
         adopt(home, staged, &mut |_, _| None).map(drop)
     }
+}
+
+fn cvs_left_out(home: &Home, archive: &Path) -> Result<Vec<LostCvRow>, StoreError> {
+    let row = |(serial, inquiry): (u64, u64)| {
+        let file = home.dir().join(CVS).join(serial.to_string()).display().to_string();
+        build!(LostCvRow { inquiry, file })
+    };
+    Ok(lost_cvs(archive)?.into_iter().map(row).collect())
 }
 
 fn check_passphrase(passphrase: &str) -> Result<(), Error> {

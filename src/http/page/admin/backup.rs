@@ -45,8 +45,14 @@ pub(super) async fn save(site: &Site, mut form: Form) -> Outcome {
     if form.sent.get("phrase") == form.sent.get("again") {
         let saved = site.client().admin().backup_bytes(form.sent.verbatim("phrase")).await;
         match saved {
-            Ok(bytes) => {
-                return Ok(Answer::File("application/octet-stream", "knack-backup.age".to_owned(), bytes));
+            Ok((bytes, report)) => {
+                // A download shows nothing but its name.
+                let name = if report.lost_cvs.is_empty() {
+                    "knack-backup.age"
+                } else {
+                    "knack-backup-without-damaged-cvs.age"
+                };
+                return Ok(Answer::File("application/octet-stream", name.to_owned(), bytes));
             }
             Err(error) => {
                 form.error(if error.code == Code::PASSPHRASE_TOO_SHORT { "phrase" } else { "" }, &error)

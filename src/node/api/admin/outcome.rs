@@ -41,6 +41,18 @@ pub struct BackupReport {
     pub credentials: usize,
     /// Credentials issued.
     pub issued: u64,
+    /// The received CVs that it lacks, since their files are damaged or missing.
+    pub lost_cvs: Vec<LostCvRow>,
+}
+
+/// A damaged or missing file of a received CV.
+#[derive(Clone, Debug, Serialize, crate::Build)]
+#[non_exhaustive]
+pub struct LostCvRow {
+    /// The number of its inquiry, in the profile that has the file.
+    pub inquiry: u64,
+    /// Its path.
+    pub file: String,
 }
 
 /// A restored home.
