@@ -10,7 +10,10 @@ use super::{
     words::{Language, Translate},
 };
 pub(super) use crate::api::search::number::{digest_letters, person};
-use crate::{api::ChecksRow, clock::now};
+use crate::{
+    api::{CheckRow, ChecksRow, State},
+    clock::now,
+};
 
 /// Days before its end from which on a credential needs its holder.
 const SOON_MS: u64 = 30 * 24 * 60 * 60 * 1000;
@@ -23,6 +26,14 @@ pub(super) fn icon(name: &str) -> Markup {
 /// A word about a thing, with its picture.
 pub(super) fn tag(kind: &str, text: &str) -> Markup {
     html! { span class={ "tag " (kind) } { (icon(kind)) (text) } }
+}
+
+/// The message that names what a check of `knack doctor` has found wanting. With `-why`, it explains that.
+pub(super) fn fault_message(row: &CheckRow) -> String {
+    match (row.check.as_str(), row.state) {
+        ("hub-disk", State::Weak) => "doctor-hub-disk-small".to_owned(),
+        (check, _) => format!("doctor-{check}"),
+    }
 }
 
 /// A text to pass on, with a button that copies it. `button` names a message.

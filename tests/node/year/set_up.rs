@@ -40,6 +40,7 @@ fn type_in(guild: &mut Association, command: &str, (example, value): (&str, &str
 fn the_commands_for_mail_and_the_replica_work_and_only_a_working_setting_counts() {
     let hub = hubs::plain(0, "Sample Guild");
     let report = hub.json(&["hub", "set-up", "localhost:8443", "--workspaces", "work.localhost"]);
+    hub.json(&["node", "config", "set", "hub.quotas.bytes", &(1_u64 << 50).to_string()]);
     let mut guild = Association::of(0, "Sample Guild", hub, Relay::start());
     guild.restart();
     let mut console = Browser::open(&text(&report["console"]));
@@ -49,6 +50,7 @@ fn the_commands_for_mail_and_the_replica_work_and_only_a_working_setting_counts(
     let code = code_of(&console.text_of("secret").replace(' ', ""));
     console.fill("Code", &code).press("Add");
     overview(&mut console).sees(TITLE).sees("0 of 10 done").sees("Then restart the hub.");
+    assert!(!console.sees("The quota is larger than the free disk space").text().contains("almost full"));
 
     let (command, relay) = (console.text_of("command-smtp"), guild.mail.url.clone());
     guild.mail.refuse(&[("EHLO", "554 not from you")]);

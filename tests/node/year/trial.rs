@@ -102,6 +102,10 @@ fn a_member_list_is_refused_until_the_code_of_a_test_e_mail_is_entered_in_the_co
 
     console.follow("Overview").sees("Your hub is a trial").sees("No test e-mail has arrived yet");
     assert!(!console.text().contains("No backup has been read back"));
+    console.sees("1 thing waits for you");
+    let step = console.text_of("step-mail");
+    assert!(step.contains("Test the hub’s e-mail") && !step.contains("Show the command"), "{step}");
+    assert!(!console.sees("comes after the trial").text().contains("Upload your member list"));
     console.press("Send me a test e-mail");
     let mail = guild.mail.read(OFFICE, "Test message");
     assert_eq!(lacks(hub), json!(["mail"]), "the relay has taken it, which proves nothing");
@@ -111,6 +115,7 @@ fn a_member_list_is_refused_until_the_code_of_a_test_e_mail_is_entered_in_the_co
         .fill("Code from the test e-mail", mail.code())
         .press("It has arrived");
     assert!(!console.text().contains("Your hub is a trial"));
+    console.sees("Nothing waits for you").sees("Upload your member list").sees("Connect a mail server");
 
     upload(&mut console);
     console.press("Preview").proceed();

@@ -8,7 +8,7 @@ use super::{
     answering, autostart, backup,
     form::Form,
     german, hubs, joining,
-    parts::{copyable, icon},
+    parts::{copyable, fault_message, icon},
     recognising,
     site::{Answer, Outcome, Screen, Site},
     words::{Language, Translate},
@@ -199,8 +199,8 @@ fn network(language: Language, condition: &ConditionReport, checks: &[CheckRow],
                     }
                     @for check in &due {
                         li class=(kind(check.state)) {
-                            (icon(kind(check.state))) b { (language.say(&format!("doctor-{}", check.check))) }
-                            span { (language.say(&format!("doctor-{}-why", check.check))) }
+                            (icon(kind(check.state))) b { (language.say(&fault_message(check))) }
+                            span { (language.say(&format!("{}-why", fault_message(check)))) }
                         }
                     }
                 }
@@ -208,9 +208,9 @@ fn network(language: Language, condition: &ConditionReport, checks: &[CheckRow],
                     summary { (language.say("doctor")) }
                     ul.checks.wide {
                         @for check in &checks {
-                            @let ending = if is_due(check) { "" } else { "-good" };
+                            @let name = if is_due(check) { fault_message(check) } else { format!("doctor-{}-good", check.check) };
                             li class=(kind(check.state)) {
-                                (icon(kind(check.state))) b { (language.say(&format!("doctor-{}{ending}", check.check))) }
+                                (icon(kind(check.state))) b { (language.say(&name)) }
                                 @if check.state == State::Skipped { span { (language.say("doctor-skipped")) } }
                             }
                         }

@@ -25,6 +25,7 @@ pub(super) struct Facts<'a> {
     pub has_had_jobs: bool,
     /// False while the trial waits for a test e-mail.
     pub is_mail_tested: bool,
+    pub is_trial: bool,
 }
 
 /// Each step with its name, and its screen. One without a screen needs the server's command line.
@@ -63,7 +64,11 @@ pub(super) async fn section(
             h2 { (page.say("console-steps")) " " small.soft { (page.language.with("console-steps-done", counts)) } }
             ul.lines {
                 @for (step, name, screen, is_done) in steps {
-                    @let title = page.say(&format!("console-step-{name}"));
+                    @let (message, screen) = match facts.awaits_trial(&settings, step) && !is_done {
+                        true => (format!("console-step-{name}-trial"), Some("/console#trial")),
+                        false => (format!("console-step-{name}"), screen),
+                    };
+                    @let title = page.say(&message);
                     li id={ "step-" (name) } {
                         @if is_done {
                             p.grow { (tag("good", &title)) span.quiet { (page.say("console-steps-is-done")) } }
@@ -72,7 +77,7 @@ pub(super) async fn section(
                         } @else {
                             div.grow {
                                 b { @if let Some(screen) = screen { a href=(screen) { (title) } } @else { (title) } }
-                                small { (page.say(&format!("console-step-{name}-why"))) }
+                                small { (page.say(&format!("{message}-why"))) }
                                 @if screen.is_none() { (on_the_server(page, &settings, facts, step, name)?) }
                             }
                             form method="post" action="/console/skip" {
@@ -94,7 +99,7 @@ async fn is_done(
     facts: &Facts<'_>,
     step: Step,
 ) -> Result<Option<bool>, Error> {
-    let state = |name: &str| facts.check(name).map(|row| row.state);
+    let state = |name: &str| facts.state(name);
     Ok(Some(match (step, page.site.seat()) {
         (Step::Mail, _) if !facts.is_mail_tested => false,
         // A command that sends e-mail is judged only by its failures.
@@ -130,6 +135,21 @@ async fn is_done(
 impl Facts<'_> {
     fn check(&self, name: &str) -> Option<&CheckRow> {
         self.checks.iter().find(|row| row.check == name)
+    }
+
+    fn state(&self, name: &str) -> Option<State> {
+        self.check(name).map(|row| row.state)
+    }
+
+    /// Whether the way to this step leads through the trial's section.
+    fn awaits_trial(&self, settings: &HubSettings, step: Step) -> bool {
+        match step {
+            Step::Mail => {
+                !self.is_mail_tested && settings.mail.is_some() && self.state("mail") != Some(State::Wrong)
+            }
+            Step::List => self.is_trial,
+            _ => false,
+        }
     }
 }
 

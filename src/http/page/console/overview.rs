@@ -9,7 +9,11 @@ use maud::{Markup, html};
 use super::{Form, Outcome, Page, Translate, cases, checklist, jobs, licences, organisations, trial};
 use crate::{
     api::{CheckRow, State},
-    page::{frame, issuer::recipients, parts::tag},
+    page::{
+        frame,
+        issuer::recipients,
+        parts::{fault_message, tag},
+    },
 };
 
 /// Rows of each kind that the overview shows.
@@ -63,6 +67,7 @@ pub(super) async fn show(page: Page, form: Form) -> Outcome {
         has_members: month.members > 0,
         has_had_jobs,
         is_mail_tested: is_tested,
+        is_trial: !status.trial_lacks.is_empty(),
     };
     let checklist = checklist::section(&page, &facts, &test_mail).await?;
     let health = health(&page, checks, recovered, checklist.is_none().then_some(test_mail));
@@ -76,7 +81,8 @@ pub(super) async fn show(page: Page, form: Form) -> Outcome {
     ];
     let erasures = page.site.client().privacy().register_requests().await?.len();
     let queued: usize = queues.iter().map(|(.., rows)| rows.len()).sum();
-    let title = page.language.with("console-waiting", [("n", (queued + erasures).into())]);
+    let questions = usize::from(status.clock_doubt().is_some()) + trial::tasks(&page, &status)?;
+    let title = page.language.with("console-waiting", [("n", (queued + erasures + questions).into())]);
     let body = html! {
         div.row-head {
             p.soft { (page.language.with("console-figures", figures)) }
@@ -145,7 +151,7 @@ fn health(
             h2 { (page.say("console-health")) }
             ul.lines {
                 @for one in &checks {
-                    @let (name, is_good) = (format!("doctor-{}", one.check), one.state == State::Good);
+                    @let (name, is_good) = (fault_message(one), one.state == State::Good);
                     li.alarm[!is_good] {
                         div.grow {
                             b { (page.say(&if is_good { format!("{name}-good") } else { name.clone() })) }

@@ -9,6 +9,12 @@ use crate::{
     page::parts::copyable,
 };
 
+/// How many things the trial needs from the operator. The hub reads a backup back by itself.
+pub(super) fn tasks(page: &Page, status: &HubStatus) -> Result<usize, Error> {
+    let has_backup = page.console().settings()?.has(Safeguard::Backup);
+    Ok(status.trial_lacks.iter().filter(|one| **one != Safeguard::Backup || !has_backup).count())
+}
+
 /// Nothing once the trial is over.
 pub(super) fn section(page: &Page, status: &HubStatus, form: &Form) -> Result<Markup, Error> {
     if status.trial_lacks.is_empty() {
