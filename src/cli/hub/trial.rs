@@ -68,7 +68,11 @@ impl Args {
         let status = client.hub().status().await?;
         let steps = steps(client.hub(), &status)?;
         screen.show(&json!({ "trial_lacks": status.trial_lacks, "caveats": status.caveats }), || {
-            data!("{}", status.trial_notice().unwrap_or_else(|| "the hub is no trial".to_owned()));
+            if self.code.is_some() {
+                data!("the code is right: the hub's e-mail arrives");
+            }
+            let over = "the trial is over: the hub admits members up to its quota, and takes a member list";
+            data!("{}", status.trial_notice().unwrap_or_else(|| over.to_owned()));
             steps.iter().for_each(|line| screen.say(line));
             declined(&status).for_each(|text| screen.say(&format!("before they join, people read: {text}")));
         });

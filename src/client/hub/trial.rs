@@ -31,7 +31,7 @@ impl Hubs<'_> {
     /// a backup back.
     ///
     /// # Errors
-    /// [`Code::HUB_TRIAL_CODE`], or when the home is no hub.
+    /// [`Code::HUB_TRIAL_CODE`], [`Code::HUB_TRIAL_UNSENT`], or when the home is no hub.
     pub async fn confirm_test_mail(&self, code: &str) -> Result<(), Error> {
         self.client.call(&ProveMail { code: code.to_owned() }).await
     }

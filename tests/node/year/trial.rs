@@ -99,6 +99,8 @@ fn a_member_list_is_refused_until_the_code_of_a_test_e_mail_is_entered_in_the_co
     upload(&mut console);
     console.expect_refusal().press("Preview").sees("takes no member list");
     assert!(hub.run(&["hub", "trial", "--without", "mail"]).stderr.contains("mail is set up"));
+    let early = hub.run(&["hub", "trial", "--code", "12345678"]).stderr;
+    assert!(early.contains("has sent no test e-mail") && early.contains("hub test-mail"), "{early}");
 
     console.follow("Overview").sees("Your hub is a trial").sees("No test e-mail has arrived yet");
     assert!(!console.text().contains("No backup has been read back"));
@@ -106,7 +108,8 @@ fn a_member_list_is_refused_until_the_code_of_a_test_e_mail_is_entered_in_the_co
     let step = console.text_of("step-mail");
     assert!(step.contains("Test the hub’s e-mail") && !step.contains("Show the command"), "{step}");
     assert!(!console.sees("comes after the trial").text().contains("Upload your member list"));
-    console.press("Send me a test e-mail");
+    console.fill("Code from the test e-mail", "12345678").expect_refusal().press("It has arrived");
+    console.sees("No test e-mail has been sent yet").press("Send me a test e-mail");
     let mail = guild.mail.read(OFFICE, "Test message");
     assert_eq!(lacks(hub), json!(["mail"]), "the relay has taken it, which proves nothing");
     console.fill("Code from the test e-mail", "12345678").expect_refusal().press("It has arrived");
@@ -121,6 +124,8 @@ fn a_member_list_is_refused_until_the_code_of_a_test_e_mail_is_entered_in_the_co
     console.press("Preview").proceed();
     guild.mail.read(&address(1), "Sample Guild");
     hub.run(&command).ok();
+    let said = hub.run(&["hub", "trial", "--code", mail.code()]).ok().stdout;
+    assert!(said.contains("the code is right") && said.contains("the trial is over"), "{said}");
     assert_eq!(hub.json(&["hub", "trial"]), json!({ "trial_lacks": [], "caveats": [] }));
 }
 

@@ -14,6 +14,8 @@ use crate::{
     limits::HUB_TRIAL_ACCOUNTS_MAX,
 };
 
+const TEST_MAIL: &[u8] = b"test mail";
+
 /// What a hub needs before people rely on it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
@@ -76,6 +78,18 @@ impl Hub {
     #[doc(hidden)]
     pub fn test_mail_code(&self) -> String {
         format!("{:08}", self.keyed_number("test mail", &[]) % 100_000_000)
+    }
+
+    /// Records that a test e-mail with the code has been begun.
+    #[doc(hidden)]
+    pub fn note_test_mail(&self, storage: &mut dyn Storage) -> Result<()> {
+        storage.write(&Table::State.key(&[TEST_MAIL]), &true, None)
+    }
+
+    /// Whether one has been, as far as the storage remembers.
+    #[doc(hidden)]
+    pub fn has_sent_test_mail(&self, storage: &dyn Storage) -> Result<bool> {
+        Ok(storage.read::<bool>(&Table::State.key(&[TEST_MAIL]))?.is_some())
     }
 
     /// What people read before they join.

@@ -45,6 +45,8 @@ impl Code {
     pub const HUB_TRIAL_LIST: Code = Code::new("hub_trial_list");
     /// That is not the code of the hub's test e-mail.
     pub const HUB_TRIAL_CODE: Code = Code::new("hub_trial_code");
+    /// The hub has sent no test e-mail with a code.
+    pub const HUB_TRIAL_UNSENT: Code = Code::new("hub_trial_unsent");
     /// A message is too large for the hub.
     pub const HUB_TOO_LARGE: Code = Code::new("hub_too_large");
     /// The hub does not offer this, or the node is no hub.

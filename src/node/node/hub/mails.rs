@@ -226,7 +226,7 @@ impl Node {
     }
 
     /// The relay may take minutes, so the node does not wait for it.
-    pub(in crate::node) fn test_mail(&self, params: TestMail, sender: Sender) -> Result<(), NodeError> {
+    pub(in crate::node) fn test_mail(&mut self, params: TestMail, sender: Sender) -> Result<(), NodeError> {
         let (outbox, hub) =
             (Outbox::of(&HubSettings::path(&self.own.home)), HubSettings::load(&self.own.home));
         let mailer = hub.map_err(Error::from).and_then(|hub| {
@@ -235,11 +235,14 @@ impl Node {
             Ok(Mailer::new(outbox, hub.mail.clone().ok_or_else(unset)?, hub.domain()).named(params.from))
         });
         // Only an e-mail that the running hub has sent proves anything.
-        let running = self.hub_server.as_ref().filter(|_| self.network.is_some());
-        let (to, code) = (params.to, running.and_then(|server| server.awaited_code()));
+        let to = params.to;
+        let running = self.hub_server.as_mut().filter(|_| self.network.is_some() && to.is_some());
+        let prepared = mailer.and_then(|mailer| {
+            Ok((mailer, running.map_or(Ok(None), |server| server.code_to_mail(&self.own.store))?))
+        });
         tokio::spawn(async move {
-            let tested = match mailer {
-                Ok(mailer) => mailer.test(to.as_deref(), code.as_deref()).await.map_err(Error::from),
+            let tested = match prepared {
+                Ok((mailer, code)) => mailer.test(to.as_deref(), code.as_deref()).await.map_err(Error::from),
                 Err(error) => Err(error),
             };
             // A client that hung up does not want the answer.

@@ -22,9 +22,13 @@ impl Server {
         saved
     }
 
-    /// The code for a test e-mail, while the trial waits for one.
-    pub(super) fn awaited_code(&self) -> Option<String> {
-        self.hub.settings().trial_lacks.contains(&Safeguard::Mail).then(|| self.hub.test_mail_code())
+    /// The code for a test e-mail, while the trial waits for one. A full disk does not hold that e-mail up.
+    pub(super) fn code_to_mail(&mut self, store: &Store) -> Result<Option<String>, StorageError> {
+        if !self.hub.settings().trial_lacks.contains(&Safeguard::Mail) {
+            return Ok(None);
+        }
+        self.decide(store, |hub, table| hub.note_test_mail(table))?;
+        Ok(Some(self.hub.test_mail_code()))
     }
 
     fn prove(&mut self, store: &Store, safeguard: Safeguard) -> Result<(), Error> {
@@ -52,6 +56,11 @@ impl Node {
     pub(in crate::node) fn prove_mail(&mut self, code: &str) -> Result<(), Error> {
         let (server, store) = self.operated_hub()?;
         if code.trim() != server.hub.test_mail_code() {
+            if !server.hub.has_sent_test_mail(&store.mailboxes())? {
+                let hint = "while the hub runs, `knack hub test-mail ADDRESS` sends one";
+                let error = Error::new(Exit::Refused, "the hub has sent no test e-mail with a code", hint);
+                return Err(error.with_code(Code::HUB_TRIAL_UNSENT));
+            }
             let hint =
                 "enter its eight digits; `knack hub test-mail ADDRESS` sends another while the hub runs";
             let error = Error::new(Exit::Refused, "that is not the code of the test e-mail", hint);
