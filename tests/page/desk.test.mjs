@@ -263,7 +263,7 @@ test("filters and orders keep to the address, and a template and the exports hav
   await user.look("templates");
 
   await page.goto(new URL("/shortlist", page.url()).href);
-  await page.getByRole("heading", { name: /^CV \d+ \(\*\.txt\)/ }).first().waitFor();
+  await page.getByRole("heading", { name: /^CV \d+ - \*\.txt/ }).first().waitFor();
   const files = await page.locator("#exports li").count();
   await user.look("exports");
   await user.press(/^I have deleted it/);

@@ -151,7 +151,7 @@ test("a named employer asks, a nurse replies with name and CV, and her data is d
   const saving = employer.waitForEvent("download");
   await employer.getByRole("link", { name: "Download CV" }).click();
   const saved = await saving;
-  assert.equal(saved.suggestedFilename(), "Lebenslauf Müller 100%.txt");
+  assert.equal(saved.suggestedFilename(), "CV 1 - Lebenslauf Müller 100%.txt");
   assert.deepEqual(readFileSync(await saved.path()), readFileSync(CV));
   await look(employer, "answer");
   await employer.getByLabel("Notes").fill(STRANGE);

@@ -137,6 +137,14 @@ impl Browser {
         self.file_at(&self.target(words))
     }
 
+    /// The name under which a link's file is saved.
+    #[track_caller]
+    pub fn name_behind(&mut self, words: &str) -> String {
+        let response = self.send(&self.target(words).parse().expect("a link"), None);
+        let disposition = response.headers()[header::CONTENT_DISPOSITION].to_str().expect("ASCII");
+        disposition.split('"').nth(1).expect("a name").to_owned()
+    }
+
     /// What an address answers, whatever its status.
     pub fn file_at(&mut self, link: &str) -> Vec<u8> {
         self.send(&link.parse().expect("a link"), None).into_body()

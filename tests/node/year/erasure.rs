@@ -424,6 +424,8 @@ impl Scene {
 fn after_her_erasure_only_the_registers_that_the_screen_named_have_her() {
     let _app = phone::install_app();
     let mut scene = Scene::new();
+    let works = scene.employers[0].go(&scene.guild.work("/inbox"));
+    assert_eq!(works.follow(NAME).name_behind("Download CV"), format!("CV 1 - {CV_FILE}"));
     // She ignores the partner's employer.
     scene.employers[2].press("Contact").press("Send to 1 person");
     settle();
@@ -442,6 +444,7 @@ fn after_her_erasure_only_the_registers_that_the_screen_named_have_her() {
     named(phone);
     named(phone.tick("I understand").press("Erase everything").sees("Everything is erased, except"));
     scene.assert_only_what_was_named_stays(&[]);
+    scene.employers[0].go(&scene.guild.work("/inbox")).sees("Delete these files").sees("CV 1 - *.txt");
     scene.let_the_issuers_decide();
 }
 

@@ -306,11 +306,13 @@ pub(crate) fn limit(form: &mut Form, field: &str, most: usize) {
 
 /// The CV, as a download that no browser displays or runs.
 pub(super) async fn cv(site: &Site, number: u64) -> Outcome {
-    let cv = site.client().inquiry().cv(number).await?;
+    let mut cv = site.client().inquiry().cv(number).await?;
     if !is_browser() {
-        // The record outlasts an erasure, and a CV is usually named after its person.
+        // The record outlasts an erasure, and a CV is usually named after its person. So the number identifies the file.
+        let named = |name: &str| format!("CV {number} - {name}");
         let ending = cv.name.rsplit('.').next().unwrap_or_default();
-        site.client().hiring().record_copy(&number.to_string(), &format!("CV {number} (*.{ending})")).await?;
+        site.client().hiring().record_copy(&number.to_string(), &named(&format!("*.{ending}"))).await?;
+        cv.name = named(&cv.name);
     }
     Ok(Answer::File("application/octet-stream", cv.name, cv.bytes))
 }
