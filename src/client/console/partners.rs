@@ -31,7 +31,7 @@ use crate::{
     },
     duties::Pass,
     fetch::{FetchConfig, Fetcher},
-    hub::transport::{unexpected, unreachable},
+    hub::transport::{unexpected, unfetched},
     hub_settings::HubSettings,
     language::Language,
 };
@@ -140,10 +140,7 @@ impl Console<'_> {
         let config = FetchConfig::from(&self.client.home()?.config()?.fetch);
         let guarded =
             Fetcher::new(&config, None).map_err(|e| Error::new(Exit::Failed, e.to_string(), e.hint()))?;
-        guarded
-            .reply_to(&format!("{origin}{WELL_KNOWN_PATH}"), Vec::new(), None)
-            .await
-            .map_err(unreachable)?;
+        guarded.reply_to(&format!("{origin}{WELL_KNOWN_PATH}"), Vec::new(), None).await.map_err(unfetched)?;
         Ok(self.client.hub().resolve(origin.as_str()).await?.0)
     }
 

@@ -2,7 +2,7 @@
 
 use knackmesh_protocol::{hub::HubAddress, id::NodeId, limits::HUB_TEXT_BYTES_MAX};
 
-use super::{Hubs, transport::unreachable};
+use super::{Hubs, transport::unfetched};
 use crate::{
     api::{
         Code, Error, Exit,
@@ -102,7 +102,7 @@ impl Hubs<'_> {
 pub(super) async fn described_at(web: &Fetcher, origin: String) -> Result<HubAddress, Error> {
     let url = format!("{origin}{WELL_KNOWN_PATH}");
     let fetched = web.get(&url, Kind::DidConfiguration, Freshness { max_age_ms: 0 }).await;
-    let described = serde_json::from_slice::<WellKnown>(&fetched.map_err(unreachable)?.bytes).ok();
+    let described = serde_json::from_slice::<WellKnown>(&fetched.map_err(unfetched)?.bytes).ok();
     let hub = described.and_then(|described| {
         let mut hub = HubAddress::of(described.peer_id.parse::<NodeId>().ok()?);
         (hub.addresses, hub.url) = (described.addresses, Some(origin));

@@ -110,7 +110,7 @@ impl Hubs<'_> {
         let Some((origin, signer)) = origin.zip(node.key()) else { return Ok(None) };
         // Anybody can state a name or a domain, so the site has to name this node.
         let web = Fetcher::new(&FetchConfig::from(&self.client.home()?.config()?.fetch), None);
-        if location::described_at(&web.map_err(super::transport::unreachable)?, origin.clone()).await?.node
+        if location::described_at(&web.map_err(super::transport::unfetched)?, origin.clone()).await?.node
             != *node
         {
             return Ok(None);

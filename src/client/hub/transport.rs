@@ -28,7 +28,7 @@ use crate::{
         },
     },
     clock::now,
-    fetch::{FetchConfig, Fetcher},
+    fetch::{FetchConfig, FetchError, Fetcher},
     read_extension,
     system::is_browser,
 };
@@ -450,7 +450,7 @@ impl Hubs<'_> {
                 Ok(reply) => reply,
                 Err(error) => {
                     self.note_https_contact(hub, false).await;
-                    return Err(unreachable(error));
+                    return Err(unfetched(error));
                 }
             };
             match (reply.status, reply.retry_after.and_then(|value| pacing::retry_after(&value, now()))) {
@@ -507,6 +507,22 @@ pub(crate) fn unreachable(cause: impl std::fmt::Display) -> Error {
     let hint = "check this machine's connection and the hub's address, and try again later";
     Error::new(Exit::Network, format!("the hub was not reached: {cause}"), hint)
         .with_code(Code::HUB_UNREACHABLE)
+}
+
+/// A hub's site was not reached. Waiting does not help where this home's own rules or settings are the cause.
+pub(crate) fn unfetched(cause: FetchError) -> Error {
+    let mut error = unreachable(&cause);
+    match cause {
+        FetchError::Address { kind: "loopback", .. }
+        | FetchError::Url { .. }
+        | FetchError::Certificate { .. }
+        | FetchError::Authorities { .. } => error.hint = cause.hint().to_owned(),
+        FetchError::Address { .. } => {
+            error.hint = "ask its operator for an address that ends in /p2p/12D3KooW...".to_owned();
+        }
+        _ => {}
+    }
+    error
 }
 
 /// The hub's response does not fit the request.

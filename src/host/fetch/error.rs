@@ -153,7 +153,7 @@ impl FetchError {
                 "give an https URL; one of this machine needs `allow_loopback = true` under [fetch]"
             }
             FetchError::Address { kind: "loopback", .. } => {
-                "write `allow_loopback = true` under [fetch] in config.toml if this machine is meant"
+                "if this machine is meant, allow that: `knack node config set fetch.allow_loopback true`"
             }
             FetchError::Address { .. } => "fetch it by other means if you trust it, and give knack the file",
             FetchError::Redirect { .. } | FetchError::Redirects { .. } => "ask its host for the final URL",

@@ -51,6 +51,13 @@ fn of_twelve_people_ten_join_and_are_told_and_the_others_join_once_the_operator_
     assert_eq!(doctor(hub).expect("a check")["state"], "weak");
 
     let link = text(&hub.json(&["hub", "invite", "--uses", "12"])["link"]);
+    let guarded = computer();
+    guarded.json(&["node", "config", "set", "fetch.allow_loopback", "false"]);
+    for place in [link.as_str(), "https://localhost:8443"] {
+        let said = guarded.run(&["join", place]).stderr;
+        assert!(said.contains("is loopback") && said.contains("set fetch.allow_loopback true"), "{said}");
+        assert!(!said.contains("later"), "{said}");
+    }
     let people = Vec::from_iter((0..12).map(|_| computer()));
     for member in &people[..10] {
         assert!(member.run(&["join", &link]).ok().stderr.contains(TRIAL));
