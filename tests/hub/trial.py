@@ -5,6 +5,7 @@ import pty
 import select
 import subprocess
 import unittest
+from pathlib import Path
 
 from aiosmtpd.controller import Controller
 from harness import PATIENCE_S, Case, Home, free_port, until
@@ -58,6 +59,10 @@ class Trial(Case):
         first.answer("where do backups go?", str(backups / "mistyped"))
         first.sees("the folder does not exist")
         first.answer("where do backups go?", str(backups))
+        first.sees("on the hub's own disk")
+        first.answer("use it anyway?", "")
+        first.answer("where do backups go?", f"~/{os.path.relpath(backups.resolve(), Path.home().resolve())}")
+        first.answer("use it anyway?", "y")
         first.answer("which relay", f"smtp://127.0.0.1:{relay.port}")
         first.answer(f"the sender's address [{CONTACT}]", "")
         first.answer(RECOVERY_SECRET, "")
@@ -71,6 +76,7 @@ class Trial(Case):
         second.answer("that is not the code", found(r"\d{8}", script.mail_to(CONTACT)))
         self.assertEqual(second.ends("for a console"), 0)
         until("the trial ends", lambda: self.hub.json("hub", "trial") == {"trial_lacks": [], "caveats": []})
+        self.assertTrue(any(backups.glob("*.age")))
 
     def test_a_member_reads_what_was_declined_before_she_joins(self) -> None:
         set_up = Terminal(self, self.set_up)

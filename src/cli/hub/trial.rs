@@ -1,6 +1,10 @@
 //! `knack hub trial`, and the questions that a set-up and a new member are asked about a trial.
 
-use std::{collections::BTreeSet, process::ExitCode};
+use std::{
+    collections::BTreeSet,
+    path::{self, Path},
+    process::ExitCode,
+};
 
 use clap::builder::{PossibleValuesParser, TypedValueParser};
 use knackmesh_protocol::hub::{request::Caveat, rules::Safeguard};
@@ -19,7 +23,7 @@ use crate::{
     language::Language,
     mail::MailSettings,
     screen::{agrees, typed},
-    secret,
+    secret, system,
 };
 
 /// The answer that declines a safeguard.
@@ -127,6 +131,7 @@ pub(super) async fn ask_for_safeguards(
                 answer.strip_prefix("~/").and_then(|rest| Some(std::env::home_dir()?.join(rest)));
             let place = in_own_folder.unwrap_or_else(|| answer.into());
             match hub.check_backup_place(&place).await {
+                Ok(()) if is_on_own_disk(home, &place) && !insists(screen) => {}
                 Ok(()) => {
                     options.backup_folder = Some(place);
                     break;
@@ -149,6 +154,19 @@ pub(super) async fn ask_for_safeguards(
         }
     }
     Ok(())
+}
+
+/// A new hub's home does not exist yet.
+fn is_on_own_disk(home: &Home, place: &Path) -> bool {
+    let dir = path::absolute(home.dir()).unwrap_or_else(|_| home.dir().to_owned());
+    dir.ancestors().find(|above| above.exists()).is_some_and(|above| system::is_same_disk(above, place))
+}
+
+fn insists(screen: &Screen) -> bool {
+    screen.say(
+        "that folder is on the hub's own disk: if the disk fails, the hub and its backups are both lost",
+    );
+    agrees("use it anyway?")
 }
 
 /// Has the running hub send its contact a test e-mail, if the trial waits for one, and asks for the code.
