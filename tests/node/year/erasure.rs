@@ -91,7 +91,7 @@ fn save_job(desk: &mut Browser) -> &mut Browser {
     desk.fill("Job advert", ADVERT).press("Read the advert").press("Save and find matches")
 }
 
-fn files_below(dir: &Path) -> Vec<PathBuf> {
+pub(super) fn files_below(dir: &Path) -> Vec<PathBuf> {
     let paths = fs::read_dir(dir).into_iter().flatten().flatten().map(|entry| entry.path());
     let files = paths.flat_map(|path| if path.is_dir() { files_below(&path) } else { vec![path] });
     files.filter(|path| path.is_file()).collect()

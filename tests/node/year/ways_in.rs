@@ -1,6 +1,7 @@
 //! Her last way in cannot be removed until another has worked, and Settings says which ways do.
 
-use super::{entrance::invited, *};
+use super::{entrance::invited, erasure::files_below, *};
+use crate::harness::records::decrypted;
 
 const APP: &str = "https://localhost:8443/app";
 const NEW: &str = "new@example.org";
@@ -110,16 +111,76 @@ fn an_address_that_is_given_when_she_publishes_must_work_first() {
     assert!(opens_by_code(&guild, &address(1)));
 }
 
+/// Gives her account a passkey, as the page's script does.
+fn add_passkey(phone: &mut Browser) {
+    let request =
+        axum::http::Request::post("/notify").header("content-type", "application/x-www-form-urlencoded");
+    let form = format!("recovery=passkey&secret={}", "11".repeat(32));
+    phone.app().serve(request.body(form.into_bytes()).expect("a request"));
+}
+
+#[test]
+#[virtual_time]
+fn the_hub_gets_neither_her_cv_nor_her_name_and_her_key_only_for_a_code_by_e_mail() {
+    const WORKPLACE: &str = "Qzworkplace";
+    const REPLY: [&str; 4] = ["Qzname Sample", "qzcontact@example.org", "qzfile.txt", "qzcurriculum"];
+    let _app = phone::install_app();
+    let (guild, mut console) = Association::found();
+    let mut desk = guild.open_workspace(&mut console, "Sample Works", RECRUITER, false);
+    let has = |bytes: &[u8], part: &str| String::from_utf8_lossy(bytes).contains(part);
+    // The employer's own folder has what she sends to it.
+    let stored = |is_of_workspace: bool| {
+        let mut files = files_below(guild.hub.home());
+        files.retain(|file| file.starts_with(guild.hub.home().join("workspaces")) == is_of_workspace);
+        Vec::from_iter(files.iter().flat_map(|file| decrypted(file).unwrap_or_default()))
+    };
+    let with_hub = |phone: &mut Browser| [phone.app().connection().sent.concat(), stored(false)];
+    let key_of = |link: &str| link.split_once('#').expect("a key").1.to_owned();
+    let assert_lacks = |phone: &mut Browser, link: &str, parts: &[&str]| {
+        let keys = [key_of(link), key_of(link).replace('-', "")];
+        for bytes in with_hub(phone) {
+            for part in keys.iter().map(String::as_str).chain(parts.iter().copied()) {
+                assert!(!has(&bytes, part), "the hub has {part}");
+            }
+        }
+    };
+
+    let mut phone = Browser::open(&text(&guild.hub.json(&["hub", "invite"])["link"]));
+    let cv = format!("Sample CV\n\nExperience\nElectrician, {WORKPLACE} Ltd, 2015 to now\n");
+    phone.follow("Create my profile").attach("Upload your CV", "sample-cv.txt", &cv).press("Read my CV");
+    phone.tick("Do not keep my key").sign_in(&guild.mail, &address(1));
+    phone.fill("Town", "Leeds").press("Continue with these words").proceed();
+    let link = phone.save_link();
+    assert_lacks(&mut phone, &link, &[WORKPLACE]);
+
+    moves::contact(&mut desk, "Site Electrician", "install electric switches");
+    licensing::settle();
+    open(&mut phone, "/inbox").follow("Site Electrician").follow("I'm interested");
+    phone.fill("Your name", REPLY[0]).fill("E-mail or phone", REPLY[1]).attach("CV", REPLY[2], REPLY[3]);
+    phone.press("Send my reply");
+    licensing::settle();
+    assert_lacks(&mut phone, &link, &REPLY);
+    let received = stored(true);
+    assert!(REPLY.iter().all(|part| has(&received, part)), "the search reads what is encrypted");
+
+    add_passkey(&mut phone);
+    assert!(ways(&mut phone).contains("With a passkey"));
+    assert_lacks(&mut phone, &link, &[WORKPLACE]);
+
+    // The default gives the hub her key, which is in no file as it is.
+    let mut other = guild.join(2);
+    let key = key_of(&open(&mut other, "/key").link_in("sign-in-link"));
+    assert_eq!(with_hub(&mut other).map(|bytes| has(&bytes, &key)), [true, true]);
+    assert!(!files_below(guild.hub.home()).iter().any(|file| has(&fs::read(file).unwrap_or_default(), &key)));
+}
+
 #[test]
 #[virtual_time]
 fn a_passkey_ends_only_after_her_link_has_worked() {
     let _app = phone::install_app();
     let (guild, _console) = Association::found();
     let mut phone = guild.join(1);
-    let request =
-        axum::http::Request::post("/notify").header("content-type", "application/x-www-form-urlencoded");
-    let form = format!("recovery=passkey&secret={}", "11".repeat(32));
-    phone.app().serve(request.body(form.into_bytes()).expect("a request"));
+    add_passkey(&mut phone);
     open(&mut phone, "/notify").tick("Only with my sign-in link").proceed().sees("Nothing changes until");
     assert_eq!(ways(&mut phone), "With a passkey");
 

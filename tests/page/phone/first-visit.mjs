@@ -6,7 +6,7 @@ import { after, before, test } from "node:test";
 import { Home } from "../home.mjs";
 import { Hub } from "../hub.mjs";
 import { browser } from "../visit.mjs";
-import { ADDRESS_CODE, CVS, eventually, filesBelow, found, Phone, schoolAnswers } from "./phone.mjs";
+import { ADDRESS_CODE, CVS, eventually, found, Phone, schoolAnswers } from "./phone.mjs";
 
 const CV = join(CVS, "icu-nurse.pdf");
 const COOK = `Curriculum vitae (sample data)
@@ -182,9 +182,6 @@ test("an e-mailed code opens her profile, a wrong one does not, and she answers 
     await phone.look("home-waiting");
     await reply(phone, "cook", "Cleo Sample");
 
-    await phone.go("/key");
-    const key = (await phone.page.locator("#sign-in-link").innerText()).split("#")[1];
-    assert.ok(!filesBelow(guild.folder).some((bytes) => bytes.includes(key)), "the hub stores it encrypted");
     await phone.go("/others-see");
     await phone.unfold("Hide it from my employer");
     await phone.page.getByRole("switch").click();
@@ -227,7 +224,7 @@ test("a passkey opens her profile in an empty browser", async () => {
     await phone.press("Use my passkey");
     await reply(phone, "accountant", "Bea Sample");
     await arrives(number, "Bea Sample");
-    assert.ok(![...guild.requests, ...filesBelow(guild.folder)].some((bytes) => bytes.includes(key)));
+    assert.ok(!guild.requests.some((bytes) => bytes.includes(key)));
   });
 });
 

@@ -8,7 +8,7 @@ import { after, before, test } from "node:test";
 import { Home } from "../home.mjs";
 import { Hub } from "../hub.mjs";
 import { browser, enter, scan } from "../visit.mjs";
-import { ADDRESS_CODE, CVS, eventually, filesBelow, found, Phone, schoolAnswers } from "./phone.mjs";
+import { ADDRESS_CODE, CVS, eventually, found, Phone, schoolAnswers } from "./phone.mjs";
 
 const [NAME, CV] = ["Maren <i>Sample</i>", join(CVS, "icu-nurse.pdf")];
 /** What she confirms at her hub. Employers and her school have another address. */
@@ -78,9 +78,12 @@ async function visit(work, address = link, locale = undefined) {
   }
 }
 
-/** @param {string[]} secrets */
+/**
+ * Searches what the hub was sent. Its store is encrypted, so `tests/node/year/ways_in.rs` searches that.
+ * @param {string[]} secrets
+ */
 function assertHubLacks(secrets) {
-  for (const bytes of [...guild.requests, ...filesBelow(guild.folder)]) {
+  for (const bytes of guild.requests) {
     for (const secret of secrets) assert.ok(!bytes.includes(secret), `the hub has ${secret}`);
   }
 }

@@ -1,6 +1,6 @@
 // A phone's browser at a hub.
 import assert from "node:assert/strict";
-import { readdirSync, readFileSync, writeFileSync } from "node:fs";
+import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { setTimeout } from "node:timers/promises";
 import { Actions, accessible } from "../visit.mjs";
@@ -307,13 +307,4 @@ export function found(employer, words, count) {
     const { results } = await employer.ask("query", words);
     return results.length === count && results;
   });
-}
-
-/**
- * The bytes of every file below a folder.
- * @param {string} folder
- */
-export function filesBelow(folder) {
-  const entries = readdirSync(folder, { recursive: true, withFileTypes: true }).filter((entry) => entry.isFile());
-  return entries.map((entry) => readFileSync(join(entry.parentPath, entry.name)));
 }
