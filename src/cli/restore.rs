@@ -8,7 +8,7 @@ use knackmesh_protocol::text::counted;
 use super::{
     Outcome, Screen, client,
     screen::{instant, typed},
-    secret::{passphrase, words},
+    secret::{RECOVERY_SECRET, known_secret, words},
     terminal::Terminal,
 };
 use crate::{
@@ -45,7 +45,7 @@ pub struct Args {
     #[arg(value_name = "FILE", required_unless_present = "recovery_words")]
     file: Option<PathBuf>,
 
-    /// A file whose first line is the passphrase [default: $KNACK_PASSPHRASE, or a prompt]
+    /// A file whose first line is the passphrase, or a hub's recovery secret [default: $KNACK_PASSPHRASE, or a prompt]
     #[arg(long, value_name = "FILE")]
     passphrase_file: Option<PathBuf>,
 
@@ -80,7 +80,13 @@ impl Args {
         let report = match &self.file {
             Some(_) if link.is_some() => client.admin().move_from_phone(link.unwrap_or_default()).await?,
             Some(file) => {
-                let phrase = passphrase(self.passphrase_file.as_deref(), false)?;
+                // Whose backup a file is shows only once it is decrypted.
+                let name = if HubRestore::is_replica(file) {
+                    RECOVERY_SECRET
+                } else {
+                    "passphrase, or a hub's recovery secret"
+                };
+                let phrase = known_secret(self.passphrase_file.as_deref(), name)?;
                 if let Some(log) = self.log.as_ref().filter(|log| !log.is_file()) {
                     return Err(Error::new(
                         Exit::Usage,
@@ -107,7 +113,8 @@ impl Args {
                 screen.say(&format!("{} has {} and {} issued", report.home, counted(report.credentials, "credential"), report.issued));
             }
             if is_hub {
-                screen.say("it is a hub: `knack hub set-up DOMAIN` writes its service file for this machine, and `knack up` serves it");
+                let (set_up, up) = (home.command(&["hub", "set-up", "DOMAIN"]), home.command(&["up"]));
+                screen.say(&format!("it is a hub: `{set_up}` writes its service file for this machine, and `{up}` serves it"));
                 screen.say("start it only once the original is off for good; after a drill, delete this home instead");
                 let backup = HubSettings::load(home).ok().flatten().and_then(|hub| hub.backup);
                 if let Some(place) = backup.map(|backup| backup.destination())
@@ -170,10 +177,14 @@ fn operator(yes: bool, bar: ProgressBar) -> impl Fn(&RestoreLoss) -> Option<bool
 
 /// What a hub holds, as its console counts it.
 async fn hosted(client: &Client) -> Result<String, Error> {
-    let members = client.console("").statistics().await?.pop().unwrap_or_default().members;
+    let month = client.console("").statistics().await?.pop().unwrap_or_default();
+    let mut people = counted(month.members, "member");
+    if month.visitors > 0 {
+        people = format!("{people}, {}", counted(month.visitors, "visitor"));
+    }
     let workspaces = client.hosting().all().await?;
     let open = workspaces.iter().filter(|one| !one.is_closed && !one.is_association).count();
     let own =
         if workspaces.iter().any(|one| one.is_association) { ", besides the association's own" } else { "" };
-    Ok(format!("{} and {}{own}", counted(members, "member"), counted(open, "workspace")))
+    Ok(format!("{people} and {}{own}", counted(open, "workspace")))
 }

@@ -19,14 +19,25 @@ use crate::{
 /// The variable that has the passphrase, for scripts.
 pub(super) const VARIABLE: &str = "KNACK_PASSPHRASE";
 
+pub(super) const RECOVERY_SECRET: &str = "recovery secret";
+
 /// The passphrase in `file`, in the environment, or as it is typed: twice, where it is `new`.
 pub(super) fn passphrase(file: Option<&Path>, new: bool) -> Result<String, Error> {
+    secret(file, "passphrase", new)
+}
+
+/// The same for one that exists, and that the user knows by this name.
+pub(super) fn known_secret(file: Option<&Path>, name: &str) -> Result<String, Error> {
+    secret(file, name, false)
+}
+
+fn secret(file: Option<&Path>, name: &str, new: bool) -> Result<String, Error> {
     let phrase = match (file, std::env::var(VARIABLE)) {
-        (Some(file), _) => first_line(file, "passphrase")?,
+        (Some(file), _) => first_line(file, name)?,
         (None, Ok(phrase)) if !phrase.is_empty() => phrase,
         _ => {
-            let phrase = typed("passphrase: ")?;
-            if new && typed("repeat it: ")? != phrase {
+            let phrase = typed(&format!("{name}: "), name)?;
+            if new && typed("repeat it: ", name)? != phrase {
                 return Err(Error::new(Exit::Usage, "the passphrases do not match", "try again"));
             }
             phrase
@@ -66,17 +77,17 @@ fn first_line(file: &Path, secret: &str) -> Result<String, Error> {
 }
 
 /// A line from the terminal, unseen.
-pub(super) fn typed(prompt: &str) -> Result<String, Error> {
+fn typed(prompt: &str, name: &str) -> Result<String, Error> {
     system::read_secret(prompt).map_err(|_| {
         let hint = format!("give its file with --passphrase-file, or set {VARIABLE}");
-        Error::new(Exit::Usage, "there is no terminal to ask for the passphrase", hint)
+        Error::new(Exit::Usage, format!("there is no terminal to ask for the {name}"), hint)
     })
 }
 
 /// The key that the words say, which are typed unseen or come on stdin.
 pub(super) fn words(printed_by: &str) -> Result<SecretKey, Error> {
     let text = match io::stdin().is_terminal() {
-        true => typed("the 24 words: ")?,
+        true => typed("the 24 words: ", "words")?,
         false => {
             let mut text = String::new();
             let read = io::stdin().take(4096).read_to_string(&mut text);

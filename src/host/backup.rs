@@ -75,10 +75,9 @@ pub(crate) fn wrap(secret: &[u8], passphrase: &str) -> Result<Vec<u8>, BackupErr
 }
 
 /// 128 random bits as twelve words.
-pub(crate) fn new_recovery_secret() -> Result<String, getrandom::Error> {
-    let mut entropy = [0; 16];
-    crate::system::random::fill(&mut entropy)?;
-    Ok(Mnemonic::from_entropy(&entropy).map(|words| words.to_string()).unwrap_or_default())
+pub(crate) fn recovery_secret(entropy: [u8; 16]) -> Result<String, BackupError> {
+    let words = Mnemonic::from_entropy(&entropy).map_err(|e| io::Error::other(e.to_string()))?;
+    Ok(words.to_string())
 }
 
 fn work_factor(passphrase: &str) -> u8 {
@@ -258,7 +257,7 @@ mod tests {
 
     #[test]
     fn only_a_recovery_secret_and_the_exact_test_passphrase_are_not_stretched() {
-        let secret = new_recovery_secret().unwrap();
+        let secret = recovery_secret([7; 16]).unwrap();
         assert_eq!((secret.split(' ').count(), work_factor(&secret)), (12, 1));
         assert_eq!(work_factor(secret.split_once(' ').unwrap().1), 18);
         assert_eq!(work_factor(TEST_PASSPHRASE), 1);

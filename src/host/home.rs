@@ -15,6 +15,7 @@
 //!
 //! A hub seals its keys and other secrets with a server key, which is outside the folder.
 
+mod command;
 mod config;
 mod durable_files;
 mod erasure;
@@ -23,6 +24,7 @@ mod hosted;
 mod passes;
 mod profiles;
 mod recovery;
+mod scratch;
 mod sealed_settings;
 mod secrets;
 mod server_key;
@@ -47,7 +49,9 @@ pub use self::passes::{Signers, change_passes};
 pub use self::profiles::{MAIN_PROFILE, PROFILES, ProfileFile};
 #[doc(hidden)]
 pub use self::{
+    command::shell_line,
     recovery::RecoverySecret,
+    scratch::ARCHIVE,
     secrets::is_secret,
     server_key::{KEY_CREDENTIAL, KEY_DIR_VARIABLE},
 };

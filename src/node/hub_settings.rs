@@ -314,8 +314,8 @@ impl HubSettings {
         let path = Self::path(home);
         match home.read_hub_settings() {
             Ok(text) => Self::parse(&text).map(Some).map_err(|e| HomeError::Config(path, e)),
-            Err(e) if e.kind() == io::ErrorKind::NotFound => Ok(None),
-            Err(e) => Err(HomeError::Io(path, e)),
+            Err(HomeError::Io(_, e)) if e.kind() == io::ErrorKind::NotFound => Ok(None),
+            Err(error) => Err(error),
         }
     }
 

@@ -96,18 +96,20 @@ class Service(Case):
         self.assertEqual(variables.stat().st_mode & 0o777, 0o600)
         for line in f'HTTPS_PROXY="{proxy}"\n', f'SSL_CERT_FILE="{self.folder}/ca.pem"\n', f'PATH="{self.system}:':
             self.assertIn(line, variables.read_text())
-        self.shell(f"HTTPS_PROXY= {self.line('')}")
-        self.assertNotIn("HTTPS_PROXY", (self.hub.path / variables.name).read_text())
+        self.assertEqual([file for file in self.hub.path.rglob("*") if file.is_file() and b"hunter2" in file.read_bytes()], [])
+        self.shell(f"HTTPS_PROXY= {self.line('--service')}")
+        self.assertNotIn("HTTPS_PROXY", variables.read_text())
 
     def test_the_service_starts_with_its_credential_alone(self) -> None:
         self.shell(self.line("--service"))
-        [key] = self.hub.path.parent.glob(".knack-server-key-*")
+        [key] = self.hub.path.parent.glob(".knack-server-key-" + "?" * 16)
         self.assertEqual((self.system / key.name).stat().st_mode & 0o777, 0o600)
         self.shell("systemctl stop")
         key.unlink()
         self.assertIn("server key was not found", self.hub.run("hub", "status", code=1).stderr)
         self.shell("systemctl restart")
         until("the hub is ready", lambda: "ready" in (self.system / "journal").read_text())
+        self.assertFalse(key.exists(), "the hub has written the credential to the disk")
 
     def test_a_failed_start_is_reported_and_costs_no_secret(self) -> None:
         with socket.create_server(("127.0.0.1", self.port)):

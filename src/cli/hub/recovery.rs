@@ -4,10 +4,15 @@ use std::{path::PathBuf, process::ExitCode};
 
 use serde_json::json;
 
-use crate::{Outcome, Screen, client, client::hub::Hubs, home::Home, screen::typed, secret::passphrase};
+use crate::{
+    Outcome, Screen, client,
+    client::hub::Hubs,
+    home::Home,
+    screen::typed,
+    secret::{RECOVERY_SECRET, known_secret},
+};
 
 const KEEP: &str = "keep it off the server: it restores the hub, and nothing else opens its backups";
-const CONFIRM_LATER: &str = "then confirm your copy: `knack hub recovery-secret --confirm`";
 
 /// Print your hub's recovery secret, or confirm your copy of it
 ///
@@ -29,7 +34,9 @@ impl Secret {
         let knack = client(home);
         let secret = knack.hub().recovery_secret()?;
         if self.confirm {
-            knack.hub().confirm_recovery_secret(&passphrase(self.passphrase_file.as_deref(), false)?)?;
+            knack
+                .hub()
+                .confirm_recovery_secret(&known_secret(self.passphrase_file.as_deref(), RECOVERY_SECRET)?)?;
             screen.show(&json!({ "confirmed": true }), || screen.say("your copy is right"));
         } else {
             screen.show(&json!({ "recovery_secret": secret }), || {
@@ -43,8 +50,8 @@ impl Secret {
 
 /// Unlock a hub's home that was moved, with its recovery secret
 ///
-/// A hub's secrets are sealed with a server key, which is outside its home. This stores that key for the home's present
-/// place: in $KNACK_KEY_DIR if that is set, and otherwise beside the home.
+/// A hub's secrets are sealed with a server key, which is outside its home. This seals them with a new one, and
+/// stores it in $KNACK_KEY_DIR if that is set, and otherwise beside the home. The hub must be stopped.
 #[derive(Debug, clap::Args)]
 #[command(after_help = "Examples:\n  knack --home /srv/hub hub unlock")]
 pub struct Unlock {
@@ -55,10 +62,14 @@ pub struct Unlock {
 
 impl Unlock {
     pub fn run(self, home: &Home, screen: &Screen) -> Outcome {
-        let file = client(home).hub().unlock(&passphrase(self.passphrase_file.as_deref(), false)?)?;
+        let knack = client(home);
+        let file = knack.hub().unlock(&known_secret(self.passphrase_file.as_deref(), RECOVERY_SECRET)?)?;
+        let set_up = knack.hub().set_up_command(&["--service"])?;
         screen.show(&json!({ "server_key_file": file.display().to_string() }), || {
             screen.say(&format!("unlocked; the server key is in {}", file.display()));
-            screen.say("start it only once the original is off for good; `knack hub set-up DOMAIN --service` renews its service");
+            screen.say(&format!(
+                "start it only once the original is off for good; `{set_up}` renews its service"
+            ));
         });
         Ok(ExitCode::SUCCESS)
     }
@@ -76,5 +87,8 @@ pub(super) fn hand_over(hub: &Hubs<'_>, secret: &str, screen: &Screen) {
             Err(error) => screen.say(&error.message),
         }
     }
-    screen.say(CONFIRM_LATER);
+    match hub.command(&["recovery-secret", "--confirm"]) {
+        Ok(command) => screen.say(&format!("then confirm your copy: `{command}`")),
+        Err(error) => screen.advise(&error),
+    }
 }

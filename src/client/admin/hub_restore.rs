@@ -88,10 +88,15 @@ impl HubRestore {
         HubRestore { operator: Some(Operator(Arc::new(answer))), ..self }
     }
 
+    /// Whether `source` names a replica, and not one backup.
+    #[doc(hidden)]
+    pub fn is_replica(source: &Path) -> bool {
+        source.is_dir() || source.starts_with("s3:") && source.extension().is_none_or(|end| end != "age")
+    }
+
     /// Fills an unused home from a backup or a replica.
     pub(super) fn restore(&self, home: &Home, source: &Path, passphrase: &str) -> Result<Reach, Error> {
-        let is_replica = source.is_dir() || source.starts_with("s3:");
-        let is_file = source.extension().is_some_and(|end| end == "age") && !source.is_dir() || !is_replica;
+        let is_file = !Self::is_replica(source);
         let above = source.parent().filter(|above| *above != Path::new("")).unwrap_or(Path::new("."));
         let place = Destination::named(if is_file { above } else { source }).map_err(unreadable)?.patient();
         let file = if is_file { source.to_owned() } else { source.join(newest(&place)?) };
@@ -101,8 +106,15 @@ impl HubRestore {
                 None => place.open()?.read(&file.file_name().unwrap_or_default().to_string_lossy())?,
             })
         };
-        let plain = decrypt(home, open(), passphrase)
-            .map_err(|e| update!(Error { message: format!("{}: {}", file.display(), e.message), ..e }))?;
+        let plain = decrypt(home, open(), passphrase).map_err(|e| {
+            let e = if !is_file && e.code == Code::WRONG_PASSPHRASE {
+                Error::new(Exit::Failed, "wrong recovery secret", "try again; nothing else opens the replica")
+                    .with_code(Code::WRONG_PASSPHRASE)
+            } else {
+                e
+            };
+            update!(Error { message: format!("{}: {}", file.display(), e.message), ..e })
+        })?;
         self.adopt(home, plain, Some(&place), !is_file)
     }
 

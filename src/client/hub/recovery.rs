@@ -4,14 +4,17 @@ use std::path::PathBuf;
 
 use super::Hubs;
 use crate::{
-    admin::diagnosis::{good, row},
+    admin::{
+        diagnosis::{good, row},
+        reserve,
+    },
     api::{CheckRow, Code, Error, Exit, State},
     home::{Home, KEY_DIR_VARIABLE},
     hub_settings::HubSettings,
     system,
 };
 
-/// None of these opens the store, so they work while the hub runs, and when it cannot.
+/// None of these needs the store, so they work when the hub cannot start.
 #[doc(hidden)]
 impl Hubs<'_> {
     pub fn recovery_secret(&self) -> Result<String, Error> {
@@ -20,14 +23,24 @@ impl Hubs<'_> {
 
     /// Records that the operator has the recovery secret.
     pub fn confirm_recovery_secret(&self, entered: &str) -> Result<(), Error> {
-        let hint = "`knack hub recovery-secret` prints it; correct your copy, and try again";
-        self.hub_home()?.confirm_recovery(entered)?.then_some(()).ok_or_else(|| wrong_secret(hint))
+        let hint =
+            format!("`{}` prints it; correct your copy, and try again", self.command(&["recovery-secret"])?);
+        self.hub_home()?.confirm_recovery(entered)?.then_some(()).ok_or_else(|| wrong_secret(&hint))
     }
 
-    /// Gives a moved home its server key, and returns the key's file.
+    /// Seals a stopped hub with a new server key, and returns the key's file.
     pub fn unlock(&self, entered: &str) -> Result<PathBuf, Error> {
         let hint = "try again; in the home's earlier place, `knack hub recovery-secret` prints it";
-        self.hub_home()?.unlock(entered)?.ok_or_else(|| wrong_secret(hint))
+        let home = self.hub_home()?;
+        if system::control::is_listening(&home.socket()) {
+            let hint = format!(
+                "stop it with `sudo systemctl stop knackmesh-hub` or `{}`, and try again",
+                home.command(&["down"])
+            );
+            return Err(Error::new(Exit::Failed, "the hub is running", hint));
+        }
+        let _lock = reserve(home)?;
+        home.unlock(entered)?.ok_or_else(|| wrong_secret(hint))
     }
 
     fn hub_home(&self) -> Result<&Home, Error> {
@@ -49,7 +62,9 @@ pub(super) fn secrets_check(home: &Home) -> CheckRow {
     let Some(file) = home.server_key_file() else {
         if home.is_sealed() {
             let found = "the server key is gone, so the hub cannot start again";
-            return row(CHECK, State::Wrong, found, "run `knack hub unlock` with the recovery secret");
+            let hint =
+                format!("stop it, and run `{}` with the recovery secret", home.command(&["hub", "unlock"]));
+            return row(CHECK, State::Wrong, found, hint);
         }
         let hint = format!(
             "restart the hub; if that does not help, set {KEY_DIR_VARIABLE} to a lasting folder outside the home"
@@ -62,7 +77,10 @@ pub(super) fn secrets_check(home: &Home) -> CheckRow {
             CHECK,
             State::Weak,
             "nobody has confirmed the recovery secret, without which no copy of the hub opens",
-            "keep what `knack hub recovery-secret` prints off the server, and run it with --confirm",
+            format!(
+                "keep what `{}` prints off the server, and run it with --confirm",
+                home.command(&["hub", "recovery-secret"])
+            ),
         ),
         // systemd grants its credential through an access list, which shows as the group's rights.
         Ok(_) => match system::exposure(&file).filter(|_| !file.ends_with(crate::home::KEY_CREDENTIAL)) {

@@ -1,7 +1,6 @@
 //! Installing and starting a hub's systemd service, and the commands that its operator is told to type.
 
 use std::{
-    env, fs,
     path::Path,
     process::{Command, Stdio},
     time::Duration,
@@ -17,7 +16,7 @@ use super::{
 use crate::{
     Client,
     api::{CheckRow, Error, Exit, State},
-    home::Home,
+    home::{Home, shell_line},
     hub_settings::HubSettings,
     system,
 };
@@ -85,15 +84,7 @@ impl Hubs<'_> {
     /// The shell command `knack hub` for this home.
     #[doc(hidden)]
     pub fn command(&self, arguments: &[&str]) -> Result<String, Error> {
-        let home = self.client.home()?;
-        let (program, dir) = (program(), home.dir().display().to_string());
-        let mut words = vec![program.as_str()];
-        if !Home::find(None).is_ok_and(|usual| usual.dir() == home.dir()) {
-            words.extend(["--home", dir.as_str()]);
-        }
-        words.push("hub");
-        words.extend(arguments);
-        Ok(shell_line(&words))
+        Ok(self.client.home()?.command(&[["hub"].as_slice(), arguments].concat()))
     }
 }
 
@@ -136,21 +127,4 @@ fn run(words: &[&str], hint: &str) -> Result<String, Error> {
         Err(error) => error.to_string(),
     };
     Err(Error::new(Exit::Failed, format!("`{}` failed: {cause}", shell_line(words)), hint))
-}
-
-/// `knack` if that name finds this program, and otherwise its path.
-fn program() -> String {
-    let folders = env::var_os("PATH").unwrap_or_default();
-    let found = env::split_paths(&folders).find_map(|folder| fs::canonicalize(folder.join("knack")).ok());
-    let other = system::installed_program().ok().filter(|own| Some(own) != found.as_ref());
-    other.map_or_else(|| "knack".to_owned(), |own| own.display().to_string())
-}
-
-fn shell_line(words: &[&str]) -> String {
-    let quoted =
-        |word: &&str| match word.chars().all(|c| c.is_ascii_alphanumeric() || "-_./:@=+,".contains(c)) {
-            true => (*word).to_owned(),
-            false => format!("'{}'", word.replace('\'', r"'\''")),
-        };
-    Vec::from_iter(words.iter().map(quoted)).join(" ")
 }

@@ -38,7 +38,7 @@ pub(crate) fn write_service(
     let file = home.dir().join(format!("knackmesh-{kind}.service"));
     let runs_programs = mail.is_some_and(MailSettings::runs_programs);
     let mut settings = Vec::new();
-    if write_environment(&file.with_extension("env"), runs_programs)? {
+    if write_environment(home, &file.with_extension("env"), runs_programs)? {
         settings.push(format!("EnvironmentFile={INSTALLED_IN}knackmesh-{kind}.env"));
     }
     if let Some(name) = home.server_key_file().as_deref().and_then(Path::file_name) {
@@ -71,7 +71,10 @@ pub fn environment_file(service_file: &str) -> Option<String> {
 /// What is installed with a hub's unit for root alone: its environment and its server key.
 pub fn private_files(home: &Home, service_file: &str) -> Vec<String> {
     let key = home.server_key_file().map(|file| file.display().to_string());
-    environment_file(service_file).into_iter().chain(key).collect()
+    let name = Path::new(service_file).file_name().unwrap_or_default();
+    let environment =
+        home.scratch_folders().iter().find_map(|dir| environment_file(&dir.join(name).to_string_lossy()));
+    environment.into_iter().chain(key).collect()
 }
 
 /// Refuses a mail command that would fail in the service.
@@ -97,18 +100,21 @@ fn service(template: &str, user: u32, program: &Path, home: &Path) -> String {
     template.replace("@USER@", &user.to_string()).replace("@PROGRAM@ --home @HOME@", &command)
 }
 
-/// Returns whether there is any variable.
-fn write_environment(file: &Path, with_path: bool) -> Result<bool, HomeError> {
+/// Returns whether there is any variable. A hub seals `file`, so the copy to install is in its scratch folder.
+fn write_environment(home: &Home, file: &Path, with_path: bool) -> Result<bool, HomeError> {
     let failed = |e: io::Error| HomeError::Io(file.to_owned(), e);
-    let earlier = if file.exists() { fs::read_to_string(file).map_err(failed)? } else { String::new() };
+    let earlier = if file.exists() { home.read_secret_text(file).map_err(failed)? } else { String::new() };
     let mut lines = String::new();
     for name in VARIABLES.into_iter().filter(|name| with_path || *name != "PATH") {
         lines.extend(assignment(name, shell_value(name).map_err(failed)?.as_deref(), &earlier));
     }
-    if !lines.is_empty() {
-        write_new(file, lines.as_bytes())?;
-    } else if file.exists() {
-        fs::remove_file(file).map_err(failed)?;
+    let name = file.file_name().unwrap_or_default();
+    if lines.is_empty() {
+        let copies = home.scratch_folders().into_iter().map(|dir| dir.join(name));
+        copies.filter(|copy| copy.exists()).try_for_each(fs::remove_file).map_err(failed)?;
+    } else {
+        write_new(&home.scratch()?.join(name), lines.as_bytes())?;
+        home.write_secret(file, lines.as_bytes())?;
     }
     Ok(!lines.is_empty())
 }

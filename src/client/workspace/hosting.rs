@@ -113,7 +113,8 @@ impl Hosting<'_> {
             Err(_) => "is missing",
         };
         let hint = "restore a backup from before the loss into a spare home with `knack --home SPARE node restore`, \
-                    stop the hub, and copy this workspace's folder from there";
+                    stop the hub, and copy this workspace's folder from there; \
+                    if that home has another recovery secret, enter it in this hub's `knack hub unlock`";
         Err(Error::new(Exit::Failed, format!("{} {fault}", home.dir().display()), hint))
     }
 

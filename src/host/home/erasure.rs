@@ -24,7 +24,7 @@ pub(super) const WRITTEN: &[&str] = &[
     "store",
     "store.lock",
     "moving",
-    "archive.partial",
+    super::ARCHIVE,
     "archive.partial-wal",
     "log",
     "network",
@@ -100,7 +100,10 @@ impl Home {
     pub fn delete(&self) -> Result<Vec<PathBuf>, HomeError> {
         self.mark_erased()?;
         let (marker, mut left) = (self.dir.join(ERASED), Vec::new());
-        self.remove_server_key(&marker, None)?;
+        super::secrets::key_ids(&marker).into_iter().try_for_each(|id| id.remove(&self.dir))?;
+        for scratch in self.scratch_outside().iter().filter(|dir| dir.exists()) {
+            remove(scratch, &mut left)?;
+        }
         if !marker.is_symlink() {
             entries(&marker)?.iter().try_for_each(|key| remove(key, &mut left))?;
         }

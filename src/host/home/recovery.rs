@@ -4,12 +4,18 @@ use std::{fs, io, path::PathBuf};
 
 use serde::{Deserialize, Serialize};
 
-use super::{Home, HomeError, server_key::ServerKey, write_new};
-use crate::backup::{self, BackupError};
+use super::{
+    Home, HomeError, sealed_settings,
+    server_key::{ServerKey, write_durably},
+};
+use crate::{
+    backup::{self, BackupError},
+    system,
+};
 
 /// The secret, for the hub's own use.
 pub(super) const RECOVERY: &str = "keys/recovery";
-/// The server key, encrypted with the secret.
+/// The server key, encrypted with the secret. Each workspace carries a copy, so that it can be moved between copies of a hub.
 pub(super) const WRAPPED_KEY: &str = "server-key.age";
 
 #[derive(Clone, Serialize, Deserialize)]
@@ -29,18 +35,19 @@ impl Home {
             // The operator has chosen it, or an earlier release has printed it.
             (Some(secret), _) => RecoverySecret { secret, is_confirmed: true },
             (None, Some(kept)) => kept,
-            (None, None) => RecoverySecret {
-                secret: backup::new_recovery_secret().map_err(HomeError::Random)?,
-                is_confirmed: false,
-            },
+            (None, None) => {
+                let mut entropy = [0; 16];
+                system::random::fill(&mut entropy).map_err(HomeError::Random)?;
+                let secret = backup::recovery_secret(entropy);
+                let secret =
+                    secret.map_err(|e| HomeError::Io(self.dir.join(RECOVERY), io::Error::other(e)))?;
+                RecoverySecret { secret, is_confirmed: false }
+            }
         };
         let file = self.dir.join(WRAPPED_KEY);
         let is_new = kept.is_none_or(|kept| kept.secret != current.secret);
-        if is_new || !file.exists() {
-            let wrapped = self.server_key().and_then(|key| {
-                backup::wrap(key.digits().as_bytes(), &current.secret).map_err(io::Error::other)
-            });
-            write_new(&file, &wrapped.map_err(|e| HomeError::Io(file.clone(), e))?)?;
+        if self.is_sealed() && (is_new || !file.exists()) {
+            self.wrap_key(&self.server_key().map_err(|e| HomeError::Io(file, e))?, &current.secret)?;
         }
         if is_new {
             self.keep_recovery(&current)?;
@@ -61,23 +68,35 @@ impl Home {
     /// Records that the operator has the secret. Returns `false` if `entered` is another.
     pub fn confirm_recovery(&self, entered: &str) -> Result<bool, HomeError> {
         let current = self.recovery()?;
-        let is_right = self.unwrap_key(entered)?.is_some();
+        let is_right = backup::normalised(entered) == backup::normalised(&current.secret);
         if is_right {
             self.keep_recovery(&RecoverySecret { is_confirmed: true, ..current })?;
         }
         Ok(is_right)
     }
 
-    /// Stores the server key for this folder, and returns its file. `None` if `entered` is not the secret.
+    /// Seals this hub with a new server key, and returns the key's file. The secret of another copy of the hub unlocks the
+    /// workspaces that were taken from there. `None` if `entered` is neither.
+    ///
+    /// The caller keeps other processes out of the hub.
     pub fn unlock(&self, entered: &str) -> Result<Option<PathBuf>, HomeError> {
-        let Some(key) = self.unwrap_key(entered)? else { return Ok(None) };
-        let file = key.store(&self.dir)?;
-        self.keys()?;
-        self.remove_server_key(&self.dir.join("keys"), Some(&file))?;
-        Ok(Some(file))
+        if let Some(former) = self.unwrap_key(entered)? {
+            self.switch_to(&ServerKey::random()?.replacing(&former), entered)?;
+            self.keys()?;
+            self.seal()?;
+        } else if self.server_key_file().is_none() || !self.adopt_workspaces(entered)? {
+            return Ok(None);
+        }
+        Ok(self.server_key_file())
     }
 
-    fn unwrap_key(&self, secret: &str) -> Result<Option<ServerKey>, HomeError> {
+    pub(super) fn wrap_key(&self, key: &ServerKey, secret: &str) -> Result<(), HomeError> {
+        let file = self.dir.join(WRAPPED_KEY);
+        let wrapped = backup::wrap(key.digits().as_bytes(), secret);
+        write_durably(&file, &wrapped.map_err(|e| HomeError::Io(file.clone(), io::Error::other(e)))?)
+    }
+
+    pub(super) fn unwrap_key(&self, secret: &str) -> Result<Option<ServerKey>, HomeError> {
         let (file, mut digits) = (self.dir.join(WRAPPED_KEY), Vec::new());
         let wrapped = fs::read(&file).map_err(|e| HomeError::Io(file.clone(), e))?;
         match backup::open_from(&mut wrapped.as_slice(), &mut digits, secret) {
@@ -96,11 +115,12 @@ impl Home {
     /// One that the hub would refuse does not become its secret.
     fn backup_passphrase(&self) -> Result<Option<String>, HomeError> {
         let text = match self.read_hub_settings() {
-            Ok(text) => text,
-            Err(e) if e.kind() == io::ErrorKind::NotFound => return Ok(None),
-            Err(e) => return Err(HomeError::Io(self.dir.join(super::sealed_settings::FILE), e)),
+            Err(HomeError::Io(_, e)) if e.kind() == io::ErrorKind::NotFound => return Ok(None),
+            text => text?,
         };
-        let settings = text.parse::<toml::Table>().unwrap_or_default();
+        let settings = text
+            .parse::<toml::Table>()
+            .map_err(|e| HomeError::Config(self.dir.join(sealed_settings::FILE), e))?;
         let passphrase = settings.get("backup").and_then(|table| table.get("passphrase")?.as_str());
         let is_long =
             |text: &&str| backup::normalised(text).chars().count() >= backup::PASSPHRASE_CHARACTERS_MIN;

@@ -1,11 +1,15 @@
 //! The secret values of `hub.toml`. They are sealed in place, so the operator still edits the file, and may write plain ones.
 
-use std::{fs, io};
+use std::{fs, io, path::Path};
 
 use base64::prelude::{BASE64_URL_SAFE_NO_PAD, Engine};
 use toml_edit::{DocumentMut, Value};
 
-use super::{Home, HomeError, server_key::KeyId, write_new};
+use super::{
+    Home, HomeError,
+    server_key::{KeyId, write_durably},
+    write_new,
+};
 use crate::system;
 
 pub(super) const FILE: &str = "hub.toml";
@@ -19,14 +23,14 @@ const KEYS: [&str; 4] =
 #[doc(hidden)]
 impl Home {
     /// The text of `hub.toml`, with plain secrets.
-    pub fn read_hub_settings(&self) -> io::Result<String> {
-        let text = fs::read_to_string(self.dir.join(FILE))?;
+    pub fn read_hub_settings(&self) -> Result<String, HomeError> {
+        let file = self.dir.join(FILE);
+        let text = fs::read_to_string(&file).map_err(|e| HomeError::Io(file.clone(), e))?;
         if system::IS_BROWSER_BUILD || !text.contains(PREFIX) {
             return Ok(text);
         }
-        let key = self.server_key()?;
-        map_secrets(&text, &|value| match sealed_in(value) {
-            Some(sealed) => String::from_utf8(key.open(&sealed)?).map_err(io::Error::other),
+        map_secrets(&file, &text, &|value| match sealed_in(value) {
+            Some(sealed) => String::from_utf8(self.server_key()?.open(&sealed)?).map_err(io::Error::other),
             None => Ok(value.to_owned()),
         })
     }
@@ -36,12 +40,12 @@ impl Home {
         write_new(&self.dir.join(FILE), self.with_sealed_secrets(text)?.as_bytes())
     }
 
-    /// Seals the secrets that the operator has written into `hub.toml`.
+    /// Seals the secrets that the operator has written into `hub.toml`, or that a former key has sealed.
     pub fn seal_hub_settings(&self) -> Result<(), HomeError> {
         let file = self.dir.join(FILE);
         let text = fs::read_to_string(&file).map_err(|e| HomeError::Io(file.clone(), e))?;
         let sealed = self.with_sealed_secrets(&text)?;
-        if sealed == text { Ok(()) } else { write_new(&file, sealed.as_bytes()) }
+        if sealed == text { Ok(()) } else { write_durably(&file, sealed.as_bytes()) }
     }
 
     fn with_sealed_secrets(&self, text: &str) -> Result<String, HomeError> {
@@ -49,13 +53,13 @@ impl Home {
             return Ok(text.to_owned());
         }
         let seal = |value: &str| -> io::Result<String> {
-            if sealed_in(value).is_some() {
-                return Ok(value.to_owned());
-            }
-            let sealed = self.server_key()?.seal(value.as_bytes())?;
-            Ok(format!("{PREFIX}{}", BASE64_URL_SAFE_NO_PAD.encode(sealed)))
+            let bytes = sealed_in(value).unwrap_or_else(|| value.as_bytes().to_vec());
+            Ok(match self.server_key()?.reseal(&bytes)? {
+                Some(sealed) => format!("{PREFIX}{}", BASE64_URL_SAFE_NO_PAD.encode(sealed)),
+                None => value.to_owned(),
+            })
         };
-        map_secrets(text, &seal).map_err(|e| HomeError::Io(self.dir.join(FILE), e))
+        map_secrets(&self.dir.join(FILE), text, &seal)
     }
 }
 
@@ -64,9 +68,15 @@ fn sealed_in(value: &str) -> Option<Vec<u8>> {
     KeyId::of(&bytes).map(|_| bytes)
 }
 
-/// The text with each secret replaced. One that is no TOML stays as it is, and its reader reports that.
-fn map_secrets(text: &str, replace: &dyn Fn(&str) -> io::Result<String>) -> io::Result<String> {
-    let Ok(mut settings) = text.parse::<DocumentMut>() else { return Ok(text.to_owned()) };
+/// The text of `file` with each secret replaced.
+fn map_secrets(
+    file: &Path,
+    text: &str,
+    replace: &dyn Fn(&str) -> io::Result<String>,
+) -> Result<String, HomeError> {
+    let mut settings = text.parse::<DocumentMut>().map_err(|e| {
+        HomeError::Config(file.to_owned(), serde::de::Error::custom(e.to_string().trim_end()))
+    })?;
     let mut is_changed = false;
     for key in KEYS {
         let item = key
@@ -76,7 +86,8 @@ fn map_secrets(text: &str, replace: &dyn Fn(&str) -> io::Result<String>) -> io::
         let Some(old) = value.as_str() else { continue };
         let parts = if key == RELAY { around_password(old) } else { Some(["", old, ""]) };
         let Some([before, secret, after]) = parts else { continue };
-        let new = format!("{before}{}{after}", replace(secret)?);
+        let new =
+            format!("{before}{}{after}", replace(secret).map_err(|e| HomeError::Io(file.to_owned(), e))?);
         if new != old {
             let decor = value.decor().clone();
             *value = Value::from(new);
@@ -114,6 +125,12 @@ mod tests {
         assert!(!stored.contains("hunter2") && !stored.contains("insecure"), "{stored}");
         assert!(stored.contains("hub@guild.example:sealed.") && stored.contains("@mail.example:465"));
         assert_eq!(hub.read_hub_settings().unwrap(), text);
+        assert_eq!(hub.files().unwrap()[FILE], text.as_bytes(), "a backup opens without the server key");
+        for broken in [format!("{stored}["), "[".to_owned()] {
+            fs::write(hub.dir.join(FILE), broken).unwrap();
+            assert!(matches!(hub.recovery(), Err(HomeError::Config(..))));
+            assert!(matches!(hub.seal_hub_settings(), Err(HomeError::Config(..))));
+        }
         assert_eq!(around_password("smtps://hub@mail.example:465"), None);
     }
 }

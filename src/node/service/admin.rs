@@ -1,12 +1,12 @@
 //! Backups of a home.
 
 use super::{Answer, OpenHome};
-use crate::{api::Reply, clock::now, store::records};
+use crate::{api::Reply, clock::now, home::ARCHIVE, store::records};
 
 impl OpenHome {
     /// Writes all of the home into one file, which replaces what an earlier command may have left.
     pub(crate) fn archive(&self) -> Answer {
-        let path = self.home.dir().join("archive.partial");
+        let path = self.home.scratch()?.join(ARCHIVE);
         let _ = std::fs::remove_file(&path);
         let written = self.store.archive(&path, &self.home.files()?, now());
         written.inspect_err(|_| drop(std::fs::remove_file(&path)))?;

@@ -58,7 +58,11 @@ struct Journal {
 impl Recovery {
     /// Unpacks a decrypted base below the folder of `home`.
     pub fn unpack(plain: NamedTempFile, home: &Home) -> io::Result<Self> {
-        let dir = tempfile::Builder::new().prefix("restoring-").tempdir_in(home.dir())?;
+        Self::unpack_in(plain, home.dir())
+    }
+
+    pub(super) fn unpack_in(plain: NamedTempFile, folder: &Path) -> io::Result<Self> {
+        let dir = tempfile::Builder::new().prefix("restoring-").tempdir_in(folder)?;
         let (mut base, Entry::Base { made, journal }) = Reader::new(BufReader::new(plain.reopen()?))? else {
             return Err(invalid("it is one segment of a journal, not a backup"));
         };

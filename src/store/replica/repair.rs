@@ -8,6 +8,7 @@ use std::{
 
 use knackmesh_host::{clock::now, storage::Storage};
 use knackmesh_protocol::{hub::endings::EndingLog, time::Timestamp};
+use tempfile::NamedTempFile;
 
 use super::{
     Recovery, Replica, Target, at,
@@ -64,9 +65,10 @@ impl Replica {
 
         let storage = target.destination.clone().patient().open()?;
         let base = newest(&storage, &target.prefix)?.ok_or_else(|| invalid("the replica has no backup"))?;
-        let mut plain = tempfile::Builder::new().prefix("restoring-").tempfile_in(self.root.dir())?;
+        let scratch = self.root.scratch().map_err(io::Error::other)?;
+        let mut plain = NamedTempFile::with_prefix_in("restoring-", &scratch)?;
         io::copy(&mut target.key.open(storage.read(&base.name)?)?, &mut plain).map_err(at(&base.name))?;
-        let mut recovery = Recovery::unpack(plain, &self.root)?;
+        let mut recovery = Recovery::unpack_in(plain, &scratch)?;
         recovery.roll_forward(&storage)??;
         let also_damaged = recovery.damaged()?;
 
@@ -87,7 +89,10 @@ impl Replica {
             crate::encryption::lend_key(home, &copy)?;
             resume(&copy, is_old_copy.then_some(made), &storage, series)?;
             crate::cv_files::take_into_store(&copy).map_err(io::Error::other)?;
-            let damaged = damage::replace(&store, &good).map_err(at(&store))?;
+            // The scratch folder may be on another disk.
+            let near = NamedTempFile::with_prefix_in("restoring-", home.dir())?.into_temp_path();
+            fs::copy(&good, &near).map_err(at(&good))?;
+            let damaged = damage::replace(&store, &near).map_err(at(&store))?;
             Ok(Repaired { store, damaged, is_old_copy, cvs: None })
         };
         damaged.iter().map(repair).collect()

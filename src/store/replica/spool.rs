@@ -153,7 +153,8 @@ impl Spool {
             let known = self.known(&one.name, one.stamp, one.frames);
             match (known != Some(one.frames)).then(|| replica.check_version(&one, known)) {
                 // A damaged workspace neither replaces its good copy nor holds up the others. It fails the next backup.
-                Some(Err(_)) if one.name.starts_with("workspaces/") => {
+                // So does a `hub.toml` that the operator has left unparsable.
+                Some(Err(_)) if one.name.starts_with("workspaces/") || one.name == "hub.toml" => {
                     stamps.insert(one.name, Stamp::default());
                 }
                 Some(Err(error)) => return Err(error),

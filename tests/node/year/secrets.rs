@@ -58,6 +58,10 @@ fn file_with(hub: &Knack, secret: &str) -> String {
     hub.file("secret")
 }
 
+fn key_of(hub: &Knack) -> Vec<u8> {
+    fs::read(home(hub.home()).server_key_file().expect("it is sealed")).expect("read")
+}
+
 fn check(hub: &Knack) -> String {
     let report = hub.run(&["doctor", "--json"]).json();
     let rows = report["checks"].as_array().expect("rows");
@@ -88,6 +92,7 @@ fn a_copy_of_the_home_opens_nothing_and_the_recovery_secret_restores_sign_in_by_
     for dir in [thief.home().to_owned(), guild.hub.home().with_file_name("copy")] {
         copy(guild.hub.home(), &dir);
         let (before, workspace) = (files(&dir), home(&dir).workspaces().expect("listed").remove(0));
+        let hint = format!(" --home {} hub unlock`", dir.display());
         let issue = format!("issue --to {} --skill welding --level 3", thief_did());
         for (dir, line) in [
             (dir.as_path(), "up"),
@@ -97,10 +102,7 @@ fn a_copy_of_the_home_opens_nothing_and_the_recovery_secret_restores_sign_in_by_
             (workspace.dir(), issue.as_str()),
         ] {
             let refused = finish(crate::harness::knack().arg("--home").arg(dir).args(line.split(' ')));
-            assert!(
-                refused.stderr.contains(LOCKED) && refused.stderr.contains("knack hub unlock"),
-                "{refused:?}"
-            );
+            assert!(refused.stderr.contains(LOCKED) && refused.stderr.contains(&hint), "{refused:?}");
         }
         assert!(files(&dir) == before, "a refused command has changed the copy");
     }
@@ -108,7 +110,7 @@ fn a_copy_of_the_home_opens_nothing_and_the_recovery_secret_restores_sign_in_by_
     assert!(guess.stderr.contains("not this hub's recovery secret"), "{guess:?}");
 
     guild.hub.json(&["node", "config", "set", "hub.mail.smtp", &guild.mail.url]);
-    let of_killed_repair = guild.hub.home().join("restoring-sample");
+    let of_killed_repair = home(guild.hub.home()).scratch().expect("a folder").join("restoring-sample");
     fs::write(&of_killed_repair, &secrets[0]).expect("written");
     guild.hub.up_with(&[]);
     crate::harness::until("the leftover is deleted", || (!of_killed_repair.exists()).then_some(()));
@@ -138,16 +140,35 @@ fn one_secret_is_confirmed_unlocks_a_moved_home_and_opens_later_backups() {
     let mut moved = Knack::new("moved");
     copy(hub.home(), moved.home());
     assert!(moved.run(&["hub", "status"]).stderr.contains(LOCKED));
-    moved.json(&["hub", "unlock", "--passphrase-file", &file_with(&moved, &secret)]);
+    let unlocked = moved.json(&["hub", "unlock", "--passphrase-file", &file_with(&moved, &secret)]);
+    assert_eq!(Some(PathBuf::from(text(&unlocked["server_key_file"]))), home(moved.home()).server_key_file());
+    copy(moved.home(), hub.home());
+    assert!(
+        hub.run(&["hub", "status"]).stderr.contains(LOCKED),
+        "the key that stays behind opens a later copy"
+    );
     fs::create_dir(&backups).expect("made");
     let report = moved.json(&["hub", "set-up", "localhost:8443", "--backup-to", &backups]);
     assert_eq!((text(&report["backup_passphrase"]), report.get("recovery_secret")), (secret.clone(), None));
     moved.up_with(&[]);
     world::sleep(Duration::from_secs(60));
+    let refused = moved.run(&["hub", "unlock", "--passphrase-file", &file_with(&moved, &secret)]);
+    assert!(refused.stderr.contains("the hub is running"), "{refused:?}");
+    // A typing error in the settings does not stop the journal, and is not restored.
+    let settings = moved.home().join("hub.toml");
+    let good = fs::read_to_string(&settings).expect("read");
+    fs::write(&settings, format!("{good}[")).expect("written");
+    fs::write(moved.home().join("preferences.json"), "{}").expect("written");
+    world::sleep(Duration::from_secs(60));
     moved.stop();
 
     let empty = Knack::new("empty");
+    let guess =
+        empty.run(&["node", "restore", &backups, "--passphrase-file", &file_with(&empty, "a wrong guess")]);
+    assert!(guess.stderr.contains("wrong recovery secret"), "{guess:?}");
     empty.json(&["node", "restore", &backups, "--passphrase-file", &file_with(&empty, &secret)]);
+    assert!(empty.home().join("preferences.json").exists());
+    assert_ne!(key_of(&empty), key_of(&moved));
     assert_eq!(empty.did(), did);
     assert_eq!(showing(empty.home(), &[secret]), Vec::<PathBuf>::new());
 }
@@ -168,5 +189,8 @@ fn an_upgrade_leaves_no_secret_in_the_home() {
     hub.json(&["hub", "status"]);
     assert_eq!(showing(hub.home(), &secrets), Vec::<PathBuf>::new());
     assert_eq!(hub.json(&["hub", "recovery-secret"])["recovery_secret"], PASSPHRASE);
+    let earlier = unpacked("homes.tar.gz", "association");
+    earlier.json(&["hub", "status"]);
+    assert_ne!(key_of(&earlier), key_of(&hub), "a copy from before the upgrade yields the key");
     assert_eq!(files(&hub.home().join("upgrade-backup")).len(), 2, "the backup and its expiry");
 }

@@ -262,7 +262,9 @@ impl OpenHome {
         self.store.flush_erased()?;
         if self.erasures.has_erased {
             // An interrupted backup leaves a copy of the store. Usually there is none.
-            let _ = std::fs::remove_file(self.home.dir().join("archive.partial"));
+            for dir in self.home.scratch_folders() {
+                let _ = std::fs::remove_file(dir.join(crate::home::ARCHIVE));
+            }
             self.erasures.has_erased = false;
         }
         Ok(())
