@@ -1,6 +1,6 @@
 //! What a hub's operator does, in the console or by command: rulings, invitations, members, partners and the site.
 
-mod badges;
+pub(crate) mod badges;
 mod confirmations;
 pub mod feeds;
 mod licences;
@@ -8,7 +8,7 @@ mod mirror;
 pub mod partners;
 mod referrals;
 pub mod roll;
-mod site;
+pub(crate) mod site;
 pub mod statistics;
 
 use std::{net::IpAddr, time::Duration};

@@ -1,8 +1,8 @@
 //! The table of duties: all that a home does without being asked, and where each part runs.
 
 mod retries;
-mod scheduler;
-mod waking;
+pub(crate) mod scheduler;
+pub(crate) mod waking;
 
 use std::time::Duration;
 
@@ -52,7 +52,7 @@ const fn seconds(count: u64) -> Duration {
 ///
 /// A duty sleeps until it is woken, or until the time that its last pass named. The interval debounces changes, and is the first
 /// pause after a failure. A pass may take state, which the scheduler keeps for it.
-const DUTIES: &[Duty] = &[
+pub(crate) const DUTIES: &[Duty] = &[
     // The process may have been killed between a change of hubs and the signing.
     duty!("signing" [Node, Phone(Opening)] seconds(3600), [] => |pass| pass.client.hub().sign_for_present_hubs()),
     duty!("memberships" [Node, Phone(Opening)] seconds(5 * 60), [Store] => |pass| pass.client.hub().tend_hubs(pass)),
@@ -108,73 +108,4 @@ const DUTIES: &[Duty] = &[
 
 /// While a hub's clock is ahead of its trusted time, only these run there and in its workspaces. The others would sign,
 /// send, drop or mark things by a date that may be wrong.
-const UNDER_ANY_CLOCK: [&str; 3] = ["hub health", "hub backups", "hub mail"];
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    fn names(place: Place) -> Vec<&'static str> {
-        DUTIES.iter().filter(|duty| duty.runs_at(place)).map(|duty| duty.name).collect()
-    }
-
-    #[test]
-    fn each_duty_has_its_own_name_and_says_where_it_runs() {
-        for (n, duty) in DUTIES.iter().enumerate() {
-            assert!(!duty.places.is_empty(), "`{}` runs nowhere", duty.name);
-            assert!(DUTIES[..n].iter().all(|other| other.name != duty.name), "`{}` twice", duty.name);
-        }
-        assert!(UNDER_ANY_CLOCK.iter().all(|name| names(Node).contains(name)));
-    }
-
-    #[test]
-    fn a_visit_of_the_phone_includes_the_lighter_ones_and_no_duty_of_a_server() {
-        assert_eq!(
-            names(Phone(Poll)),
-            [
-                "directories",
-                "applications",
-                "collections",
-                "enrolments",
-                "confirmed badges",
-                "staff consents",
-                "requests",
-                "messages",
-                "mailbox"
-            ]
-        );
-        let (change, opening) = (names(Phone(Change)), names(Phone(Opening)));
-        assert_eq!(
-            change,
-            [
-                "directories",
-                "series",
-                "applications",
-                "collections",
-                "enrolments",
-                "confirmed badges",
-                "staff consents",
-                "requests",
-                "links",
-                "messages",
-                "mailbox"
-            ]
-        );
-        assert_eq!(
-            opening,
-            [
-                &[
-                    "signing",
-                    "memberships",
-                    "certificate status",
-                    "award status",
-                    "directories",
-                    "versions",
-                    "copies"
-                ],
-                &change[1..]
-            ]
-            .concat()
-        );
-    }
-}
+pub const UNDER_ANY_CLOCK: [&str; 3] = ["hub health", "hub backups", "hub mail"];

@@ -5,7 +5,7 @@ mod conditions;
 mod dossier;
 mod export;
 pub mod finding;
-mod upkeep;
+pub(crate) mod upkeep;
 
 pub use crate::api::search::proof::{ClaimProof, Verification};
 use crate::api::search::proof::{HasPresentations, RefreshProofs};

@@ -71,33 +71,3 @@ impl<'t> InvitationKind<'t> {
         is_id.then_some(Self::Team(word)).or(head.starts_with("did:").then_some(Self::Survey(word)))
     }
 }
-
-#[cfg(test)]
-mod tests {
-    use super::InvitationKind::{self, *};
-
-    #[test]
-    fn a_code_that_was_cut_off_keeps_its_kind() {
-        let (team, survey) = ("4d".repeat(32) + "@12D3Koo", "did:web:mill.example@did:key:z6Mk");
-        assert_eq!(InvitationKind::of(&format!("knack team join {team}")), Team(&team));
-        assert_eq!(InvitationKind::of(survey), Survey(survey));
-    }
-
-    proptest::proptest! {
-        #[test]
-        fn only_a_code_invites_to_a_hub(host in "[a-z]{1,9}\\.example", code in "[0-9a-f]{4}", any in "[^#]{0,60}") {
-            for (text, kind) in [
-                (host.clone(), Network),
-                (format!("https://{host}/join#"), HubSite),
-                (format!("Item #1: see https://{host}/join."), HubSite),
-                (format!("knack join '{host}#{code}'"), HubMember),
-                (format!("Join us (https://{host}/join#employer-{code})."), HubEmployer),
-                (format!("openid-credential-offer://?credential_offer_uri={host}"), Wallet { is_request: false }),
-                (format!("openid4vp://?client_id=a&request_uri={host}"), Wallet { is_request: true }),
-            ] {
-                proptest::prop_assert_eq!(InvitationKind::of(&text), kind, "{}", text);
-            }
-            proptest::prop_assert!(!matches!(InvitationKind::of(&any), HubMember | HubEmployer));
-        }
-    }
-}

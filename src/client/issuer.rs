@@ -6,7 +6,7 @@ mod badge;
 mod batch;
 mod collection;
 pub mod did;
-mod folder;
+pub(crate) mod folder;
 mod mailing;
 pub mod minting;
 mod notices;

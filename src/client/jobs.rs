@@ -13,7 +13,7 @@ mod planning;
 pub mod postings;
 pub mod report;
 mod selection;
-mod trends;
+pub(crate) mod trends;
 
 use knackmesh_protocol::{linking::Linker, notice::Announced, role::Role, vocabulary::Vocabulary};
 

@@ -3,7 +3,7 @@
 //! The operator's ruling decides it. Each later step is one write that follows from the previous one, so any start resumes:
 //! the key file, the store's adoption of it, the owner's review, and the batches of certificates.
 
-mod approval;
+pub(crate) mod approval;
 
 use std::time::Duration;
 

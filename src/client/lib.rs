@@ -33,6 +33,8 @@ mod events;
 pub mod hiring;
 pub mod hub;
 pub mod inquiry;
+#[doc(hidden)]
+pub mod internals;
 pub mod invitation;
 pub mod issuer;
 pub mod jobs;
@@ -171,7 +173,8 @@ impl Client {
     }
 
     /// Opens the home's node for one command. `None` if a node runs, or has started while this waited for the home.
-    pub(crate) async fn open_node(&self) -> Result<Option<Node>, Error> {
+    #[doc(hidden)]
+    pub async fn open_node(&self) -> Result<Option<Node>, Error> {
         let end = tokio::time::Instant::now() + PATIENCE;
         while matches!(self.connection, Connection::Home(_)) && self.admin().node_status().await?.is_none() {
             self.release().await;
@@ -338,24 +341,4 @@ pub(crate) fn mismatch() -> Error {
     let hint = "use the same version of knack for the node and the command";
     Error::new(Exit::Failed, "the node's answer does not fit the request", hint)
         .with_code(Code::VERSION_MISMATCH)
-}
-
-#[cfg(test)]
-mod tests {
-    #![allow(clippy::unwrap_used)]
-
-    use super::*;
-
-    #[tokio::test]
-    async fn a_command_waits_for_the_home_before_it_starts_its_own_node() {
-        let dir = tempfile::tempdir().unwrap();
-        let client = Client::init(dir.path().join("home")).unwrap();
-        client.release().await;
-        let other = Node::open(client.home().unwrap()).unwrap();
-        let close = async move {
-            tokio::time::sleep(std::time::Duration::from_millis(200)).await;
-            drop(other);
-        };
-        assert!(tokio::join!(client.open_node(), close).0.unwrap().is_some());
-    }
 }

@@ -306,26 +306,3 @@ fn pending() -> Error {
     let hint = "keep your node running (`knack up`), and try again when the sponsor has been online; without a hub, both nodes must run at once";
     Error::new(Exit::Network, "the contract has not come yet", hint).with_code(Code::CONTRACT_PENDING)
 }
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    proptest::proptest! {
-        #![proptest_config(proptest::prelude::ProptestConfig {
-            rng_seed: proptest::test_runner::RngSeed::Fixed(40),
-            ..proptest::prelude::ProptestConfig::with_cases(64)
-        })]
-
-        #[test]
-        fn an_invitation_is_found_in_any_text_around_it(before in "\\PC{0,40}[ \n(<„]", after in "[ \n.)>“]\\PC{0,40}") {
-            let invitation = format!("{}@12D3KooWJWoaqZhDaoEFshF7Rh1bpY9ohihFhzcW6d69Lr2NASuq", Id([7; 32]));
-            let found = invitation_in(&format!("{before}{invitation}{after}"));
-            proptest::prop_assert_eq!(found.map(|found| found.to_string()), Some(invitation.clone()));
-            let with_hub = format!("{invitation}/12D3KooWJWoaqZhDaoEFshF7Rh1bpY9ohihFhzcW6d69Lr2NASuq");
-            let text = format!("{before}{with_hub}{after}");
-            proptest::prop_assert_eq!(invitation_as_written(&text), Some(with_hub.as_str()));
-            proptest::prop_assert_eq!(invitation_in(&(before + &after)), None);
-        }
-    }
-}

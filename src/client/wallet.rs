@@ -1,7 +1,7 @@
 //! The holder's credentials and profile.
 
-mod badges;
-mod circumstances;
+pub(crate) mod badges;
+pub(crate) mod circumstances;
 pub mod claims;
 mod copies;
 pub mod draft;

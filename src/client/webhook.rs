@@ -25,7 +25,7 @@ use crate::{
 };
 
 /// What each secret begins with.
-const PREFIX: &str = "whsec_";
+pub const PREFIX: &str = "whsec_";
 const RETRY: Backoff = Backoff::new(Duration::from_secs(1), Duration::MAX).with_percent(400);
 /// The shortest pause between two reads of an event log that has nothing new.
 const LOG_DEBOUNCE: Duration = Duration::from_secs(1);
@@ -50,7 +50,7 @@ pub fn secret(home: &Home) -> Result<String, HomeError> {
 }
 
 /// The signature of a message: of its id, the second at which it is sent, and its body.
-fn sign(secret: &str, id: &str, seconds: u64, body: &str) -> String {
+pub fn sign(secret: &str, id: &str, seconds: u64, body: &str) -> String {
     let key = BASE64_STANDARD.decode(secret.trim_start_matches(PREFIX)).unwrap_or_default();
     // A key of any length will do.
     let Ok(mut mac) = Hmac::<Sha256>::new_from_slice(&key) else { return String::new() };
@@ -197,32 +197,4 @@ pub enum WebhookError {
     /// The settings.
     #[error(transparent)]
     Fetch(#[from] FetchError),
-}
-
-#[cfg(test)]
-mod tests {
-    #![allow(clippy::unwrap_used)]
-
-    use super::*;
-
-    #[test]
-    fn signatures_are_those_of_standard_webhooks() {
-        let signed = sign(
-            "whsec_MfKQ9r8GKYqrTwjUPD8ILPZIo2LaLaSw",
-            "msg_p5jXN8AQM9LWM0D4loKWxJek",
-            1_614_265_330,
-            r#"{"test": 2432232314}"#,
-        );
-        assert_eq!(signed, "v1,g0hM9SsE+OTPJTGt/tmIKtSyZlE3uFJELVlNIOLJ1OE=");
-    }
-
-    #[test]
-    fn a_home_has_one_secret_that_others_cannot_read() {
-        let dir = tempfile::tempdir().unwrap();
-        let home = Home::find(Some(dir.path().to_owned())).unwrap();
-        let first = secret(&home).unwrap();
-        assert!(first.starts_with(PREFIX) && secret(&home).unwrap() == first);
-        let file = dir.path().join("webhook.key");
-        assert!(file.is_file() && crate::system::exposure(&file).is_none_or(|exposure| !exposure.is_certain));
-    }
 }

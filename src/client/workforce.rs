@@ -2,7 +2,7 @@
 
 pub mod analysis;
 pub mod census;
-mod chart;
+pub(crate) mod chart;
 mod consents;
 pub mod departments;
 pub mod live;

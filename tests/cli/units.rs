@@ -1,9 +1,10 @@
-//! The unit tests of `src/cli`, `src/http` and `src/lab`. They reach into those crates through their `internals`.
+//! The unit tests of `src/cli`, `src/client`, `src/http` and `src/lab`. They reach into them through their `internals`.
 
 #![allow(clippy::unwrap_used)]
 
 mod advert_markup;
 mod cli;
+mod client;
 mod lab;
 mod links;
 mod metrics;
@@ -27,7 +28,7 @@ fn texts(folder: &str, ending: &str) -> Vec<String> {
 
 #[test]
 fn no_test_is_in_a_crate_that_runs_none() {
-    for folder in ["src/cli", "src/http", "src/lab"] {
+    for folder in ["src/cli", "src/client", "src/http", "src/lab"] {
         let is_test = |line: &str| line.contains("cfg(test)") || line.ends_with("test]");
         assert!(!texts(folder, "rs").concat().lines().any(is_test), "move the tests of {folder} here");
     }

@@ -68,7 +68,7 @@ pub(crate) fn note_clock_jump(checks: &mut [CheckRow], time: TrustedTime) {
     }
 }
 
-pub(crate) fn row(check: &str, state: State, found: impl Into<String>, hint: impl Into<String>) -> CheckRow {
+pub fn row(check: &str, state: State, found: impl Into<String>, hint: impl Into<String>) -> CheckRow {
     CheckRow { check: check.to_owned(), state, found: found.into(), hint: hint.into() }
 }
 
@@ -200,7 +200,7 @@ fn listening(network: &NetworkReport) -> CheckRow {
 
 /// Whether what QUIC carries is lost on this machine, as the system counts (Linux): a lost packet of a handshake is sent again after
 /// a second. The count is of the whole machine since it started.
-fn datagrams(counters: Option<&str>) -> CheckRow {
+pub fn datagrams(counters: Option<&str>) -> CheckRow {
     let Some((received, lost)) = counters.and_then(udp) else {
         return row("datagrams", State::Skipped, "the system does not say how many it lost", "");
     };
@@ -221,7 +221,7 @@ fn datagrams(counters: Option<&str>) -> CheckRow {
 }
 
 /// Datagrams received, and those that found no room, by the two lines of `/proc/net/snmp` that begin with `Udp:`.
-fn udp(counters: &str) -> Option<(u64, u64)> {
+pub fn udp(counters: &str) -> Option<(u64, u64)> {
     let mut lines = counters.lines().filter_map(|line| line.strip_prefix("Udp:"));
     let (names, values) = (lines.next()?, lines.next()?);
     let of = |name: &str| {
@@ -325,7 +325,7 @@ fn reachability(network: &NetworkReport) -> CheckRow {
     }
 }
 
-fn time(clock: Option<ClockRow>) -> CheckRow {
+pub fn time(clock: Option<ClockRow>) -> CheckRow {
     let Some(clock) = clock else {
         return row("time", State::Skipped, "no connected node has named its time yet", "");
     };
@@ -338,36 +338,4 @@ fn time(clock: Option<ClockRow>) -> CheckRow {
     };
     let hint = "set the clock that is wrong, and have it kept right (NTP)";
     row("time", State::Wrong, format!("{clock}: {meaning}"), hint)
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn a_wrong_clock_is_told_from_one_that_others_accept() {
-        let state = |ahead_ms| time(Some(ClockRow { ahead_ms, nodes: 3 })).state;
-        assert_eq!(time(None).state, State::Skipped);
-        assert_eq!([-119_000, 0, 119_000].map(state), [State::Good; 3]);
-        assert_eq!([-121_000, 121_000, 86_400_000].map(state), [State::Wrong; 3]);
-        let row = time(Some(ClockRow { ahead_ms: 5_400_000 + 7_000, nodes: 3 }));
-        let said = "this machine's clock is 1h 30m ahead of those of 3 connected nodes: they refuse what you publish";
-        assert_eq!(row.found, said);
-    }
-
-    #[test]
-    fn lost_datagrams_are_told_from_none() {
-        let snmp = |received: u64, lost: u64| {
-            format!(
-                "Ip: Forwarding\nIp: 1\nUdp: InDatagrams NoPorts RcvbufErrors\nUdp: {received} 7 {lost}\nUdpLite: InDatagrams\nUdpLite: 0\n"
-            )
-        };
-        assert_eq!(udp(&snmp(1_952_998, 8506)), Some((1_952_998, 8506)));
-        assert_eq!(datagrams(Some(&snmp(1_952_998, 8506))).state, State::Weak);
-        assert_eq!(datagrams(Some(&snmp(1_952_998, 1952))).state, State::Good);
-        assert_eq!(datagrams(Some(&snmp(0, 0))).state, State::Good);
-        for nothing in [None, Some(""), Some("Udp: InDatagrams\nUdp: 3\n")] {
-            assert_eq!(datagrams(nothing).state, State::Skipped);
-        }
-    }
 }

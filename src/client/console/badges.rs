@@ -99,7 +99,7 @@ pub(crate) struct Examined {
 }
 
 /// Whether a title is, includes or mentions a statutory licence.
-fn names_statutory(title: &str, claim: &SkillId) -> bool {
+pub fn names_statutory(title: &str, claim: &SkillId) -> bool {
     let statutory: Vec<SkillId> =
         licence::all().iter().filter(|one| one.is_statutory).map(|one| one.id.clone()).collect();
     let mentioned = licence::find_in(title).into_iter().map(|(one, _)| &one.id);
@@ -114,7 +114,7 @@ pub(super) fn recipient_name(badge: &str) -> Option<String> {
 }
 
 /// By the terms of the European Learning Model or of Open Badges 3.
-fn name_in(subject: &Value) -> Option<String> {
+pub fn name_in(subject: &Value) -> Option<String> {
     fn text(value: &Value) -> Option<&str> {
         match value {
             Value::Array(all) => text(all.first()?),
@@ -281,41 +281,5 @@ impl Console<'_> {
                 .await?;
         }
         Ok(if badge.checks.verified || is_void(&badge.checks) { REVIEW } else { RETRY })
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn a_recipient_is_read_from_a_europass_and_an_open_badge() {
-        use serde_json::json;
-        let identity = |hashed: bool| json!({"identifier": [{"identityType": "name", "hashed": hashed, "identityHash": "Ana Sample"}]});
-        for subject in [
-            json!({"fullName": {"en": "Ana Sample"}}),
-            json!({"givenName": {"es": ["Ana"]}, "familyName": "Sample"}),
-            identity(false),
-        ] {
-            assert_eq!(name_in(&subject).as_deref(), Some("Ana Sample"));
-        }
-        assert_eq!(name_in(&identity(true)), None);
-    }
-
-    #[test]
-    fn a_title_that_is_or_mentions_a_statutory_licence_needs_a_person() {
-        let needs_person =
-            |title| licence::credential_id(title).is_some_and(|id| names_statutory(title, &id));
-        for title in [
-            "RN",
-            "Registered Nurse licence (RN)",
-            "Yoga teacher with Registered Nurse licence",
-            "Class A CDL",
-        ] {
-            assert!(needs_person(title), "{title}");
-        }
-        for title in ["Senior Project Lead", "AWS Certified Solutions Architect – Associate"] {
-            assert!(!needs_person(title), "{title}");
-        }
     }
 }

@@ -1,8 +1,8 @@
 //! Outside jobs: those of feeds, which are read daily, and those that the operator posts for an employer.
 
-mod drafts;
+pub(crate) mod drafts;
 mod import;
-mod links;
+pub(crate) mod links;
 
 use knackmesh_protocol::{
     hub::moderation::Objection,

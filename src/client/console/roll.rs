@@ -1,6 +1,6 @@
 //! The member roll: previewing a member list and applying it, for the console, the command and the HTTP API.
 
-mod comparison;
+pub(crate) mod comparison;
 
 use std::{
     collections::{BTreeMap, BTreeSet},

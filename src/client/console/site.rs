@@ -92,18 +92,3 @@ impl Console<'_> {
         self.client.hosting().rename_association(&before.name, &settings.name).await
     }
 }
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn a_colour_is_dark_and_no_warning() {
-        for fit in ["#5A2A82", "0a3d62", "#14532d", "#222222", "#6b1a4f", "#005EB8", "#006747"] {
-            assert!(check_colour(fit).is_ok(), "{fit}");
-        }
-        for unfit in ["#3498db", "#8b0000", "#6b4a00", "#555500", "purple", "#123", "#000;}a{", "#ääää"] {
-            assert!(check_colour(unfit).is_err(), "{unfit}");
-        }
-    }
-}

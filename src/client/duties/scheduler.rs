@@ -68,13 +68,14 @@ impl Pass<'_> {
     }
 }
 
-pub(super) struct Duty {
+#[derive(Clone, Copy)]
+pub struct Duty {
     pub name: &'static str,
     pub places: &'static [Place],
     pub interval: Duration,
-    pub wakes: &'static [Wake],
+    pub(super) wakes: &'static [Wake],
     /// `None` keeps a duty out of the phone app's download.
-    pub start: Option<fn() -> Box<dyn Task>>,
+    pub(super) start: Option<fn() -> Box<dyn Task>>,
 }
 
 impl Duty {

@@ -47,10 +47,10 @@ pub(super) enum Wake {
 
 /// The node's signals, and the counters that the client adds.
 #[derive(Clone, Copy, Default)]
-pub(crate) struct Events {
+pub struct Events {
     pub node: Signals,
     /// Something may have changed without the node's knowledge.
-    edits: u64,
+    pub edits: u64,
     /// A search through a workspace's hub may have another result.
     pub host: u64,
 }
@@ -72,7 +72,7 @@ impl Wake {
 }
 
 /// Sleeps after a pass that began with the events `seen`.
-pub(super) async fn until_due(
+pub async fn until_due(
     duty: &Duty,
     seen: Events,
     events: &mut watch::Receiver<Events>,
@@ -183,35 +183,5 @@ async fn watch_host(tenancy: &Tenancy, events: &watch::Sender<Events>) {
             events.send_modify(|events| events.host += 1);
         }
         sleep(HOST_INTERVAL).await;
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use futures::FutureExt;
-
-    use super::*;
-    use crate::duties::DUTIES;
-
-    fn woken_at_once(node: Signals) -> Vec<&'static str> {
-        let (_sender, mut events) = watch::channel(Events { node, ..Events::default() });
-        let is_woken = |duty: &&Duty| {
-            let duty = Duty { interval: Duration::from_secs(3600), ..**duty };
-            until_due(&duty, Events::default(), &mut events, None).now_or_never().is_some()
-        };
-        DUTIES.iter().filter(is_woken).map(|duty| duty.name).collect()
-    }
-
-    #[tokio::test]
-    async fn only_messages_mail_and_resets_are_not_debounced() {
-        let idle = Signals::default();
-        assert!(woken_at_once(Signals { stored: 1, peers: 1, summaries: 1, served: 1, ..idle }).is_empty());
-        assert_eq!(woken_at_once(Signals { codes: 1, ..idle }), ["hub mail"]);
-        assert_eq!(woken_at_once(Signals { conversations: 1, ..idle }), ["messages"]);
-        assert_eq!(
-            woken_at_once(Signals { changed: 1, ..idle }),
-            ["award status", "directories", "requests", "messages"]
-        );
-        assert!(woken_at_once(Signals { reset: 1, ..idle }).contains(&"own postings"));
     }
 }

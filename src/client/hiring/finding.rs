@@ -309,14 +309,3 @@ fn claim(row: &ClaimRow, of: &Candidate) -> CandidateClaim {
         quote: None
     })
 }
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn what_is_typed_stays_a_name_in_the_query() {
-        let find = Find { words: vec!["\" OR x\">=1".to_owned(), "a\\".to_owned()], ..Find::default() };
-        assert_eq!(find.text(&Vocabulary::standard()), "\"OR x >=1\" \"a\"");
-    }
-}

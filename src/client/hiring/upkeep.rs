@@ -32,13 +32,13 @@ const NETWORK_INTERVAL: Duration = Duration::from_secs(15 * 60);
 const QUIET_INTERVAL: Duration = Duration::from_secs(24 * 3600);
 
 #[derive(Debug, PartialEq, Eq)]
-enum Scope {
+pub enum Scope {
     Local,
     Network,
 }
 
 #[derive(Default)]
-pub(crate) struct Schedule {
+pub struct Schedule {
     /// The count of admitted summaries at the last tick.
     admitted: u64,
     /// The same at the last search, with its time.
@@ -54,7 +54,7 @@ impl Schedule {
         self.asked_network.map(|at| at + if self.is_covered { QUIET_INTERVAL } else { NETWORK_INTERVAL })
     }
 
-    fn due(&mut self, activity: &Activity, now: Instant) -> Option<Scope> {
+    pub fn due(&mut self, activity: &Activity, now: Instant) -> Option<Scope> {
         let is_quiet = std::mem::replace(&mut self.admitted, activity.admitted) == activity.admitted;
         let has_news = self.searched.is_none_or(|(admitted, at)| {
             admitted != activity.admitted && (is_quiet || now.duration_since(at) >= DEBOUNCE_MAX)
@@ -133,26 +133,5 @@ impl Hiring<'_> {
             }
             false => Ok(job),
         }
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn arrivals_are_debounced_and_the_network_is_asked_rarely() {
-        let (mut schedule, start) = (Schedule::default(), Instant::now());
-        let mut due = |second, admitted, is_connected| {
-            let activity = Activity { open_jobs: Vec::new(), admitted, is_connected, next_expiry: None };
-            schedule.due(&activity, start + Duration::from_secs(second))
-        };
-        assert_eq!(
-            [due(0, 0, false), due(2, 0, false), due(4, 0, true)],
-            [Some(Scope::Local), None, Some(Scope::Network)]
-        );
-        assert_eq!([due(6, 1, true), due(8, 1, true), due(10, 1, true)], [None, Some(Scope::Local), None]);
-        assert_eq!([due(12, 2, true), due(14, 3, true), due(38, 4, true)], [None, None, Some(Scope::Local)]);
-        assert_eq!([due(900, 4, true), due(904, 4, true)], [None, Some(Scope::Network)]);
     }
 }

@@ -3,7 +3,7 @@
 //! Every step can be repeated, so a kill at any point loses nothing: a message is acknowledged only once it is durable, and a
 //! parcel stays in the outbox until it is answered.
 
-mod schedule;
+pub(crate) mod schedule;
 
 use std::{collections::BTreeSet, time::Duration};
 

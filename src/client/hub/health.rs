@@ -1,6 +1,6 @@
 //! The duty that runs the checks of `knack doctor` on a hub, and tells its operator of each incident.
 
-mod incidents;
+pub(crate) mod incidents;
 
 use std::time::Duration;
 

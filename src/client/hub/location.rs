@@ -14,14 +14,14 @@ use crate::{
 
 /// A hub as a text names it.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct Location {
+pub struct Location {
     pub place: Place,
     /// An invitation code; empty for none.
     pub code: String,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) enum Place {
+pub enum Place {
     /// The origin of its web site.
     Site(String),
     Node(HubAddress),
@@ -112,51 +112,4 @@ pub(super) async fn described_at(web: &Fetcher, origin: String) -> Result<HubAdd
         Error::new(Exit::Network, format!("{url} describes no hub"), "check the link")
             .with_code(Code::HUB_ADDRESS)
     })
-}
-
-#[cfg(test)]
-mod tests {
-    #![allow(clippy::unwrap_used)]
-
-    use super::*;
-    use crate::invitation::InvitationKind;
-
-    #[test]
-    fn links_domains_and_addresses_are_read_with_their_codes() {
-        for (text, code) in [
-            ("https://guild.example/join#a-1", "a-1"),
-            ("Join us (https://guild.example/join#a-1). See https://other.example", "a-1"),
-            ("knack hub use 'https://guild.example/join#a-1'", "a-1"),
-            ("Guild.example#a-1", "a-1"),
-            ("https://guild.example/", ""),
-        ] {
-            let place = Place::Site("https://guild.example".to_owned());
-            assert_eq!(Location::parse(text), Some(Location { place, code: code.to_owned() }), "{text}");
-            assert_ne!(InvitationKind::of(text), InvitationKind::Network);
-        }
-        let address = "/ip4/127.0.0.1/tcp/1/p2p/12D3KooWD3eckifWpRn9wQpMG9R9hX3sD158z7EqHWmweQAJU5SA";
-        assert_eq!(Location::parse(&format!("{address} {address}#c")).unwrap().code, "c");
-        assert_eq!([address, "guild.example"].map(InvitationKind::of), [InvitationKind::Network; 2]);
-        for text in ["", "a friend", "/ip4/127.0.0.1/tcp/1", "ftp://guild.example", "https://a@guild.example"]
-        {
-            assert_eq!(Location::parse(text), None, "{text}");
-        }
-    }
-
-    #[test]
-    fn any_text_gives_a_plain_origin_or_nothing() {
-        const PARTS: [&str; 12] =
-            ["https://", "http://", "a.b", "/join", "#", " ", "/", "@", "ü", ":1", "?", "."];
-        let mut seed = 37_u64;
-        for _ in 0..5000 {
-            let mut part = || {
-                seed = seed.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1);
-                PARTS[(seed >> 33) as usize % PARTS.len()]
-            };
-            let text = [part(), part(), part(), part(), part()].concat();
-            if let Some(Location { place: Place::Site(origin), .. }) = Location::parse(&text) {
-                assert!(!origin.split_once("://").unwrap().1.contains(['/', '@', '?', '#', ' ']), "{text}");
-            }
-        }
-    }
 }

@@ -18,7 +18,7 @@ pub(crate) const DIRECT_WAIT: Duration = Duration::from_secs(4);
 
 /// When a request may go to its receiver directly, which reveals the sender's address.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Dial {
+pub enum Dial {
     Never,
     /// Only if neither side has a hub.
     WithoutHub,
@@ -80,7 +80,7 @@ impl Hubs<'_> {
     }
 }
 
-async fn route<T>(
+pub async fn route<T>(
     dial: Dial,
     through_hub: Option<impl Future<Output = Result<Option<T>, Error>>>,
     directly: impl Future<Output = Result<T, Error>>,
@@ -105,41 +105,5 @@ async fn route<T>(
     match failure {
         Some(error) => Err(error),
         None => directly.await.map(Some),
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use std::cell::RefCell;
-
-    use super::*;
-
-    /// The routes that are tried, and the one that answers. `hub` is `None` without a hub, else whether it is up.
-    async fn tried(dial: Dial, hub: Option<bool>, is_online: bool) -> String {
-        let log = RefCell::new(Vec::new());
-        let ask = async |name: &'static str, is_up: bool| {
-            log.borrow_mut().push(name);
-            is_up.then_some(name).ok_or_else(|| crate::hub::transport::unreachable(name))
-        };
-        let through_hub = hub.and(Some(async { ask("hub", hub == Some(true)).await.map(Some) }));
-        let answer = route(dial, through_hub, ask("direct", is_online)).await;
-        format!("{} -> {}", log.take().join(" "), answer.map_or("error", |name| name.unwrap_or("waiting")))
-    }
-
-    #[tokio::test]
-    async fn the_address_is_revealed_only_where_the_request_allows_it() {
-        for (dial, hub, is_online, expected) in [
-            (Dial::Never, None, true, " -> waiting"),
-            (Dial::Never, Some(false), true, "hub -> error"),
-            (Dial::WithoutHub, None, true, "direct -> direct"),
-            (Dial::WithoutHub, Some(false), true, "hub -> error"),
-            (Dial::Fallback, Some(true), true, "hub -> hub"),
-            (Dial::Fallback, Some(false), true, "hub direct -> direct"),
-            (Dial::First, Some(true), true, "direct -> direct"),
-            (Dial::First, Some(true), false, "direct hub -> hub"),
-            (Dial::First, Some(false), false, "direct hub -> error"),
-        ] {
-            assert_eq!(tried(dial, hub, is_online).await, expected, "{dial:?} {hub:?}");
-        }
     }
 }

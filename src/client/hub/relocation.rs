@@ -35,7 +35,7 @@ const RETRY: Backoff = Backoff::seconds(3, 5 * 60);
 const PATIENCE: Duration = Duration::from_secs(3);
 
 /// The known addresses, then those stated that are public or on a known host. The oldest give way, but for the first.
-pub(super) fn merged(known: &[String], stated: &[String]) -> Vec<String> {
+pub fn merged(known: &[String], stated: &[String]) -> Vec<String> {
     let host = |address: &str| address.split('/').nth(2).map(str::to_owned);
     let is_usable = |address: &&String| {
         audience(address) == Some(Audience::Internet) || known.iter().any(|one| host(one) == host(address))
@@ -56,7 +56,7 @@ pub(super) fn merged(known: &[String], stated: &[String]) -> Vec<String> {
 }
 
 /// The domain in a multiaddress.
-fn domain_in(address: &str) -> Option<&str> {
+pub fn domain_in(address: &str) -> Option<&str> {
     let mut parts = address.split('/').skip(1);
     parts.next().filter(|protocol| ["dns", "dns4", "dns6"].contains(protocol)).and(parts.next())
 }
@@ -174,27 +174,5 @@ impl Hubs<'_> {
             self.client.request(Request::Join { addresses }).await?;
         }
         Ok(())
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn a_new_port_is_learnt_and_another_private_host_is_not() {
-        let at = |host: &str, port: usize| format!("/ip4/{host}/tcp/{port}");
-        let known = [at("10.0.0.7", 4001)];
-        let stated = [at("10.0.0.7", 4002), at("10.0.0.8", 4002), at("93.184.216.34", 4002)];
-        assert_eq!(merged(&known, &stated), [known[0].clone(), stated[0].clone(), stated[2].clone()]);
-        let moved = (1..100).fold(known.to_vec(), |all, port| merged(&all, &[at("10.0.0.7", port)]));
-        assert_eq!(
-            (moved.len(), &moved[0], moved.last()),
-            (ADDRESSES_MAX, &known[0], Some(&at("10.0.0.7", 99)))
-        );
-        assert_eq!(
-            ["/dns4/guild.example/tcp/1", "/ip4/10.0.0.7/tcp/1", ""].map(domain_in),
-            [Some("guild.example"), None, None]
-        );
     }
 }

@@ -191,7 +191,7 @@ impl Hubs<'_> {
 
 /// The domain and port by which the web site is reached.
 #[derive(Debug, PartialEq, Eq)]
-pub(crate) struct Origin {
+pub struct Origin {
     pub domain: String,
     port: u16,
 }
@@ -429,43 +429,4 @@ fn effects_on_members(earlier: &HubSettings, hub: &HubSettings) -> Vec<String> {
 
 fn usage(message: impl Into<String>, hint: &str) -> Error {
     Error::new(Exit::Usage, message, hint)
-}
-
-#[cfg(test)]
-mod tests {
-    #![allow(clippy::unwrap_used)]
-
-    use proptest::{prelude::*, test_runner::RngSeed};
-
-    use super::*;
-
-    #[test]
-    fn a_domain_is_read_as_people_paste_it() {
-        assert_eq!(Origin::parse(" https://Guild.Example./ ").unwrap().url(), "https://guild.example");
-        assert_eq!(Origin::parse("guild.example:8443").unwrap().url(), "https://guild.example:8443");
-        for text in [
-            "",
-            "192.0.2.1",
-            "[::1]",
-            "http://guild.example",
-            "guild.example/hub",
-            "a..b",
-            "a:0",
-            "zünft.example",
-        ] {
-            assert!(Origin::parse(text).is_err(), "{text}");
-        }
-    }
-
-    proptest! {
-        #![proptest_config(ProptestConfig { cases: 256, rng_seed: RngSeed::Fixed(37), ..ProptestConfig::default() })]
-
-        #[test]
-        fn an_accepted_domain_is_read_back_from_its_url(text in "(https://)?[a-cA1./:@ é-]{0,8}") {
-            if let Ok(origin) = Origin::parse(&text) {
-                prop_assert!(!origin.domain.contains(['/', ':', '@', ' ']));
-                prop_assert_eq!(Origin::parse(&origin.url()).unwrap(), origin);
-            }
-        }
-    }
 }

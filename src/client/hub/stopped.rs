@@ -28,7 +28,7 @@ impl Hubs<'_> {
 }
 
 /// Whether there are TCP addresses, and each refuses a connection.
-async fn all_refuse(addresses: &[String]) -> bool {
+pub async fn all_refuse(addresses: &[String]) -> bool {
     let mut has_refused = false;
     for address in addresses {
         let parts: Vec<&str> = address.split('/').collect();
@@ -42,23 +42,4 @@ async fn all_refuse(addresses: &[String]) -> bool {
         }
     }
     has_refused
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[tokio::test]
-    async fn a_hub_is_stopped_only_if_all_its_tcp_ports_refuse() {
-        let listener = std::net::TcpListener::bind("127.0.0.1:0").unwrap();
-        // Bound, so that no other test takes the port.
-        let socket = tokio::net::TcpSocket::new_v4().unwrap();
-        socket.bind("127.0.0.1:0".parse().unwrap()).unwrap();
-        let [open, closed] = [listener.local_addr(), socket.local_addr()]
-            .map(|at| format!("/ip4/127.0.0.1/tcp/{}", at.unwrap().port()));
-        let quic = format!("{}/quic-v1", closed.replace("tcp", "udp"));
-        assert!(all_refuse(&[quic.clone(), closed.clone()]).await);
-        assert!(!all_refuse(&[closed, open]).await);
-        assert!(!all_refuse(&[quic]).await);
-    }
 }

@@ -503,7 +503,7 @@ fn checked(response: Response, node: &NodeId) -> Result<Response, Error> {
     Ok(response)
 }
 
-pub(crate) fn unreachable(cause: impl std::fmt::Display) -> Error {
+pub fn unreachable(cause: impl std::fmt::Display) -> Error {
     let hint = "check this machine's connection and the hub's address, and try again later";
     Error::new(Exit::Network, format!("the hub was not reached: {cause}"), hint)
         .with_code(Code::HUB_UNREACHABLE)

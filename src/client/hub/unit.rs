@@ -12,7 +12,7 @@ use crate::{
     system,
 };
 
-const TEMPLATE: &str = include_str!("knackmesh-hub.service.in");
+pub const TEMPLATE: &str = include_str!("knackmesh-hub.service.in");
 
 /// Where root keeps its copies of both files.
 pub(super) const INSTALLED_IN: &str = "/etc/systemd/system/";
@@ -87,7 +87,7 @@ pub(super) fn check_mail_command(mail: Option<&MailSettings>) -> Result<(), Erro
     ))
 }
 
-fn service(template: &str, user: u32, program: &Path, home: &Path) -> String {
+pub fn service(template: &str, user: u32, program: &Path, home: &Path) -> String {
     let quoted = |path: &Path| {
         let text = path.display().to_string();
         format!(
@@ -144,16 +144,4 @@ fn assignment(name: &str, value: Option<&str>, earlier: &str) -> Option<String> 
             text.replace(special, &format!("\\{special}"))
         });
     (!value.is_empty()).then(|| format!("{name}=\"{escaped}\"\n"))
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn paths_stay_one_argument_in_the_service_file() {
-        let unit = service(TEMPLATE, 1000, Path::new("/opt/my knack"), Path::new("/srv/100%/$a\"\nb"));
-        assert!(unit.contains("\nUser=1000\n"), "{unit}");
-        assert!(unit.contains(r#"ExecStart="/opt/my knack" --home "/srv/100%%/$$a\"\nb" up"#), "{unit}");
-    }
 }

@@ -25,7 +25,7 @@ use crate::{
     writing::{PARTIAL, write_copy, write_whole},
 };
 
-const JOURNAL: &str = "batch.json";
+pub const JOURNAL: &str = "batch.json";
 
 /// The list of what a batch issued.
 pub const MANIFEST: &str = "issued.csv";
@@ -38,7 +38,7 @@ const EXTENSIONS: [&str; 3] = ["json", "jwt", "sd-jwt"];
 
 /// A folder that is of a batch, or will be.
 #[derive(Debug)]
-pub(super) struct Folder {
+pub struct Folder {
     dir: PathBuf,
     journal: Journal,
     /// Whose file is whose, by name.
@@ -58,7 +58,7 @@ struct Held {
 
 /// A name for a credential's file.
 #[derive(Debug)]
-pub(super) struct Name {
+pub struct Name {
     /// The name.
     pub file: String,
     /// Whether the name that it would have had is another credential's, of an earlier run.
@@ -279,71 +279,4 @@ fn held(dir: &Path) -> Result<Vec<(String, Held)>, Error> {
         }
     }
     Ok(held)
-}
-
-#[cfg(test)]
-mod tests {
-    #![allow(clippy::unwrap_used)]
-
-    use super::*;
-
-    #[test]
-    fn an_unreadable_journal_or_list_is_not_taken_for_none() {
-        let dir = tempfile::tempdir().unwrap();
-        let award = ["b".to_owned(), "First aid".to_owned()];
-        let look = |dir: &Path, resume| Folder::look(dir, ("t", &award), Id::of(b""), resume);
-        let refusal = |dir: &Path| look(dir, true).unwrap_err().message;
-        look(dir.path(), false).unwrap().begin().unwrap();
-        // A folder in a file's place is unreadable for every account.
-        fs::create_dir(dir.path().join(MANIFEST)).unwrap();
-        assert!(refusal(dir.path()).contains("issued.csv cannot be read"));
-
-        let journal = dir.path().join(JOURNAL);
-        fs::write(&journal, [0xff]).unwrap();
-        assert!(refusal(dir.path()).contains("is not the journal of a batch"));
-        assert!(look(&journal, false).unwrap_err().message.contains("is not a folder"));
-        fs::remove_file(&journal).unwrap();
-        assert!(refusal(dir.path()).contains("no batch was started"));
-        fs::create_dir(&journal).unwrap();
-        assert!(refusal(dir.path()).contains("batch.json cannot be read"));
-    }
-
-    #[test]
-    fn a_name_is_one_credentials_and_stays_so() {
-        let dir = tempfile::tempdir().unwrap();
-        let award = ["b".to_owned(), "First aid".to_owned()];
-        fs::write(dir.path().join(JOURNAL), "{\"template\":\"t\"}").unwrap();
-        assert!(Folder::look(dir.path(), ("t", &award), Id::of(b""), false).is_err(), "no journal");
-        fs::remove_file(dir.path().join(JOURNAL)).unwrap();
-        let look = |table: &[u8]| Folder::look(dir.path(), ("t", &award), Id::of(table), false).unwrap();
-        let named = |folder: &mut Folder, id: &str, line, stem: &str| {
-            let Name { file, is_evaded } = folder.name(id, "did:web:a.example", line, stem, "json");
-            (file, is_evaded)
-        };
-        let mut first = look(b"first");
-        assert_eq!(named(&mut first, "urn:a", 2, "ada"), ("ada.json".to_owned(), false));
-        assert_eq!(named(&mut first, "urn:b", 3, "ada"), ("ada~2.json".to_owned(), false));
-        first.begin().unwrap();
-        first.finish().unwrap();
-
-        // Another table, in which others come first.
-        let mut second = look(b"second");
-        assert_eq!(named(&mut second, "urn:c", 2, "ada"), ("ada~3.json".to_owned(), true));
-        assert_eq!(named(&mut second, "urn:b", 3, "ada"), ("ada~2.json".to_owned(), false));
-        second.begin().unwrap();
-        second.finish().unwrap();
-        let manifest = fs::read_to_string(dir.path().join(MANIFEST)).unwrap();
-        let expected = "line,did,id,file\n2,did:web:a.example,urn:c,ada~3.json\n\
-                        3,did:web:a.example,urn:b,ada~2.json\n,did:web:a.example,urn:a,ada.json\n";
-        assert_eq!(manifest, expected);
-
-        fs::write(dir.path().join(MANIFEST), "line;did;id;file\n").unwrap();
-        let refused = Folder::look(dir.path(), ("t", &award), Id::of(b"second"), false).err().unwrap();
-        assert!(refused.message.contains("would be overwritten"), "{refused:?}");
-        fs::remove_file(dir.path().join(MANIFEST)).unwrap();
-        assert!(Folder::look(dir.path(), ("mended", &award), Id::of(b"second"), false).is_ok());
-        let other = ["b".to_owned(), "Welding".to_owned()];
-        let refused = Folder::look(dir.path(), ("mended", &other), Id::of(b"second"), false).err().unwrap();
-        assert!(refused.message.contains("another batch"), "{refused:?}");
-    }
 }

@@ -38,7 +38,7 @@ pub struct Selection {
 
 /// What a person names.
 #[derive(Clone, Debug, PartialEq, Eq)]
-enum Named {
+pub enum Named {
     Id(String),
     Holder(String),
 }
@@ -163,7 +163,7 @@ fn is_table(path: &Path) -> bool {
     path.extension().is_some_and(|own| tables.iter().any(|one| own.eq_ignore_ascii_case(one)))
 }
 
-fn of_text(text: &str) -> Named {
+pub fn of_text(text: &str) -> Named {
     let text = text.trim();
     let is_holder = text.starts_with("did:") || (text.contains('@') && !text.contains(':'));
     if is_holder { Named::Holder(text.to_owned()) } else { Named::Id(text.to_owned()) }
@@ -223,7 +223,7 @@ fn of_table(table: &Table, skip: impl Fn(u64)) -> Result<Vec<Named>, &'static st
 }
 
 /// Those of `rows` that are named, or all when nobody is.
-fn choose(rows: &[IssuedRow], named: &[Named], all: bool) -> Result<Vec<String>, Error> {
+pub fn choose(rows: &[IssuedRow], named: &[Named], all: bool) -> Result<Vec<String>, Error> {
     let mut ids: Vec<String> = Vec::new();
     if named.is_empty() {
         ids.extend(rows.iter().map(|row| row.id.clone()));
@@ -259,46 +259,4 @@ fn choose(rows: &[IssuedRow], named: &[Named], all: bool) -> Result<Vec<String>,
 fn is_of(row: &IssuedRow, holder: &str) -> bool {
     let has_address = row.registered.email.as_ref().is_some_and(|own| own.eq_ignore_ascii_case(holder));
     has_address || row.subject.as_deref() == Some(holder)
-}
-
-#[cfg(test)]
-mod tests {
-    #![allow(clippy::unwrap_used)]
-
-    use super::*;
-    use crate::api::Registered;
-
-    fn row(id: &str, subject: &str, email: &str) -> IssuedRow {
-        IssuedRow {
-            id: id.into(),
-            name: None,
-            subject: Some(subject.into()),
-            issuer: "did:web:school.example".into(),
-            format: "eddsa-jcs-2022".into(),
-            issued: knackmesh_protocol::time::Timestamp::EPOCH,
-            valid_until: None,
-            standing: Standing::Good,
-            registered: Registered { email: Some(email.into()), ..Registered::default() },
-            status: Vec::new(),
-        }
-    }
-
-    #[test]
-    fn what_is_named_is_found_and_never_more() {
-        let rows = [
-            row("urn:uuid:1", "did:web:a.example", "ada@x.org"),
-            row("urn:uuid:2", "did:web:b.example", "ben@x.org"),
-            row("urn:uuid:3", "did:web:b.example", "ben@x.org"),
-        ];
-        let chosen = |texts: &[&str], all| {
-            let named: Vec<Named> = texts.iter().map(|text| of_text(text)).collect();
-            choose(&rows, &named, all)
-        };
-        assert_eq!(chosen(&["ADA@x.org"], false).unwrap(), ["urn:uuid:1"]);
-        assert_eq!(chosen(&["did:web:a.example", "urn:uuid:3", "urn:uuid:1"], false).unwrap().len(), 2);
-        assert!(chosen(&["ben@x.org"], false).unwrap_err().message.contains("2 credentials"));
-        assert_eq!(chosen(&["ben@x.org"], true).unwrap(), ["urn:uuid:2", "urn:uuid:3"]);
-        assert!(chosen(&["urn:uuid:1", "urn:uuid:4"], false).is_err(), "all or nothing");
-        assert_eq!(chosen(&[], false).unwrap().len(), 3);
-    }
 }

@@ -275,7 +275,7 @@ fn document(text: &str) -> Option<Value> {
 }
 
 /// What a published text says, held against the list as it is here.
-fn judge(own: &str, published: &str, now: Timestamp) -> Health {
+pub fn judge(own: &str, published: &str, now: Timestamp) -> Health {
     let (Some(own), Some(there)) = (document(own), document(published)) else { return Health::Missing };
     let bits = |list: &Value| {
         list["credentialSubject"]["encodedList"]
@@ -297,28 +297,4 @@ fn judge(own: &str, published: &str, now: Timestamp) -> Health {
 fn fetcher(home: &Home) -> Result<Fetcher, Error> {
     let failed = |e: FetchError| Error::new(Exit::Failed, e.to_string(), "mend config.toml in the home");
     Fetcher::new(&FetchConfig::from(&home.config()?.fetch), None).map_err(failed)
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn a_published_list_is_told_from_one_that_is_behind_or_about_to_end() {
-        let now: Timestamp = "2026-12-22T12:00:00Z".parse().expect("a time");
-        let list = |bits: &str, until: &str| {
-            serde_json::json!({ "credentialSubject": { "encodedList": bits }, "validUntil": until })
-                .to_string()
-        };
-        let own = list("uAB", "2027-01-20T00:00:00Z");
-        assert!(matches!(judge(&own, &own, now), Health::Good(Some(_))));
-        assert!(matches!(judge(&own, &list("uAB", "2026-12-24T00:00:00Z"), now), Health::Ending(_)));
-        assert!(matches!(judge(&own, &list("uAB", "2026-12-01T00:00:00Z"), now), Health::Ending(_)));
-        assert_eq!(judge(&own, &list("uAA", "2027-01-20T00:00:00Z"), now), Health::Behind);
-        let token = format!("e30.{}.x", BASE64_URL_SAFE_NO_PAD.encode(&own));
-        assert!(matches!(judge(&own, &token, now), Health::Good(_)));
-        for other in ["", "<html>", "{}", "a.b.c", "[]"] {
-            assert_eq!(judge(&own, other, now), Health::Missing, "{other}");
-        }
-    }
 }

@@ -169,7 +169,7 @@ pub(crate) fn known_as(skill: SkillId, vocabulary: &Vocabulary) -> SkillId {
 }
 
 /// A need of the skill that is called so.
-pub(crate) fn need(
+pub fn need(
     name: &str,
     others: &[String],
     level: Level,

@@ -140,7 +140,7 @@ pub fn states_requirements(role: &Role) -> bool {
     role.must().iter().any(|need| need.skill().as_str() != NO_REQUIREMENT)
 }
 
-pub(super) fn has_words(job: &JobRow, words: &Words) -> bool {
+pub fn has_words(job: &JobRow, words: &Words) -> bool {
     let town = job.town.map(|town| town.name(words.german));
     [Some(job.title.as_str()), job.organisation.as_deref(), town]
         .into_iter()
@@ -158,7 +158,7 @@ impl Market {
         rows
     }
 
-    pub(super) fn newest(&self, most: usize, vocabulary: &Vocabulary) -> Vec<JobRow> {
+    pub fn newest(&self, most: usize, vocabulary: &Vocabulary) -> Vec<JobRow> {
         let mut rows = self.rows(None, vocabulary);
         rows.retain(|row| {
             let is_far = !row.is_near && row.town.is_some() && self.place.within().is_some();

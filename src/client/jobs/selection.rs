@@ -2,9 +2,6 @@
 //!
 //! A node of an earlier release cannot select. Then the board has all postings, so callers apply their own filter and order to it.
 
-#[cfg(test)]
-mod tests;
-
 use knackmesh_protocol::{growth::Holding, key::PublicKey, terms::Region, vocabulary::Vocabulary};
 
 use super::{Board, Jobs, Offered, job_list::Market};
@@ -19,7 +16,8 @@ use crate::{language::Language, system::is_browser};
 #[knackmesh_macros::boxed]
 impl Jobs<'_> {
     /// A board with at least the jobs or the courses, or the home's own among them.
-    pub(crate) async fn board_of_kind(&self, are_jobs: bool, only_own: bool) -> Result<Board, Error> {
+    #[doc(hidden)]
+    pub async fn board_of_kind(&self, are_jobs: bool, only_own: bool) -> Result<Board, Error> {
         self.board_of(Selection::Kind { are_jobs, only_own }).await
     }
 
@@ -146,12 +144,8 @@ impl Jobs<'_> {
 }
 
 impl Board {
-    pub(super) fn seeker(
-        &self,
-        region: Option<&Region>,
-        holdings: &[Holding],
-        vocabulary: &Vocabulary,
-    ) -> Seeker {
+    #[doc(hidden)]
+    pub fn seeker(&self, region: Option<&Region>, holdings: &[Holding], vocabulary: &Vocabulary) -> Seeker {
         Seeker {
             holdings: holdings.to_vec(),
             listed: self.listed.iter().cloned().collect(),

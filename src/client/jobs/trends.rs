@@ -119,7 +119,7 @@ impl Jobs<'_> {
     }
 }
 
-fn first_day(since: &str, at: Timestamp) -> Result<Availability, Error> {
+pub fn first_day(since: &str, at: Timestamp) -> Result<Availability, Error> {
     let refuse = |why: &str| {
         let hint = "give a date such as 2026-01-31, or a duration such as 12w, 6months or 1y";
         Error::new(Exit::Usage, format!("\"{}\" {why}", shown(since)), hint)
@@ -133,30 +133,5 @@ fn first_day(since: &str, at: Timestamp) -> Result<Availability, Error> {
         // `6m` is six minutes.
         ms if ms < WEEK_MS => Err(refuse("is shorter than a week, and postings are counted by the week")),
         ms => Ok(Availability::from_now(Timestamp::from_unix_ms(at.unix_ms().saturating_sub(ms)))),
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    #![allow(clippy::unwrap_used)]
-
-    use super::*;
-
-    #[test]
-    fn since_is_a_past_date_or_a_week_or_more() {
-        let at = "2026-12-26T12:00:00Z".parse().unwrap();
-        for (text, day) in [
-            ("2026-01-31", "2026-01-31"),
-            ("2w", "2026-12-12"),
-            ("6 months", "2026-06-26"),
-            ("900y", "1970-01-01"),
-        ] {
-            assert_eq!(first_day(text, at).unwrap().to_string(), day, "{text}");
-        }
-        for (text, why) in
-            [("6m", "shorter"), ("2027-01-01", "future"), ("01/02/2026", "neither"), ("", "neither")]
-        {
-            assert!(first_day(text, at).unwrap_err().message.contains(why), "{text}");
-        }
     }
 }

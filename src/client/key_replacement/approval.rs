@@ -30,7 +30,7 @@ const CHECKSUM_BYTES: usize = 4;
 
 /// What one hub must know of new keys. None of it is secret.
 #[derive(Debug, PartialEq, Eq)]
-pub(super) struct Proposal {
+pub struct Proposal {
     hub: NodeId,
     root: PublicKey,
     node: PublicKey,
@@ -52,7 +52,7 @@ impl Proposal {
         format!("{CODE_PREFIX}{}", BASE64_URL_SAFE_NO_PAD.encode(bytes))
     }
 
-    fn parse(typed: &str, hub: &NodeId) -> Option<Proposal> {
+    pub fn parse(typed: &str, hub: &NodeId) -> Option<Proposal> {
         let code: String = typed.split_whitespace().collect();
         let bytes = BASE64_URL_SAFE_NO_PAD.decode(code.strip_prefix(CODE_PREFIX)?).ok()?;
         let (root, rest) = bytes.split_first_chunk::<32>()?;
@@ -171,29 +171,5 @@ impl Hosting<'_> {
             approved.iter().any(|one| one.new == did).then_some(next)
         };
         Ok(std::iter::successors(Some(self.home_of(id)?.keys()?), next).collect())
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use knackmesh_protocol::key::SecretKey;
-
-    use super::*;
-
-    #[test]
-    fn a_code_is_read_only_whole_unchanged_and_by_its_hub() {
-        for seed in 0..4 {
-            let [root, view, node] = [1, 2, 3].map(|byte| SecretKey::from_seed([byte + 3 * seed; 32]));
-            let [hub, other] = [&view, &node].map(|key| NodeId::of(&key.public()));
-            let proposal = Proposal::of(&Keys { root, view, node }, &hub);
-            let code = proposal.code();
-            assert_eq!(Proposal::parse(&code, &other), None);
-            for (at, character) in code.char_indices() {
-                let (start, rest) = code.split_at(at);
-                assert_eq!(Proposal::parse(&format!("{start}\n{rest}"), &hub).as_ref(), Some(&proposal));
-                let changed = format!("{start}{}{}", u8::from(character == '0'), &rest[1..]);
-                assert_eq!(Proposal::parse(&changed, &hub).or(Proposal::parse(start, &hub)), None);
-            }
-        }
     }
 }

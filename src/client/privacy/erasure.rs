@@ -108,7 +108,8 @@ impl Privacy<'_> {
     }
 
     /// Erases the first of `homes`, which holds the others.
-    pub(crate) async fn erase_homes(&self, homes: &[Home], erase: &Erase) -> Result<EraseReport, Error> {
+    #[doc(hidden)]
+    pub async fn erase_homes(&self, homes: &[Home], erase: &Erase) -> Result<EraseReport, Error> {
         let mut report = EraseReport::default();
         if !homes[0].is_erased() {
             report = self.withdraw_and_close(homes, erase).await?;
@@ -386,33 +387,4 @@ async fn delete(home: Home) -> Result<Vec<String>, Error> {
     crate::system::spawn_blocking(delete)
         .await
         .map_err(|e| Error::new(Exit::Failed, e.to_string(), "report this"))?
-}
-
-#[cfg(test)]
-mod tests {
-    #![allow(clippy::unwrap_used)]
-
-    use super::*;
-    use crate::{node::Node, settings};
-
-    /// `knack up` holds a new profile's home like this while it starts that profile's node.
-    #[tokio::test]
-    async fn an_erasure_waits_for_a_home_that_is_held_by_a_node_without_a_socket() {
-        let dir = tempfile::tempdir().unwrap();
-        let client = Client::init(dir.path().join("home")).unwrap();
-        client.release().await;
-        let homes = [client.home().unwrap().clone()];
-        for key in ["network.upnp", "network.lan"] {
-            settings::set(&homes[0], key, "false").unwrap();
-        }
-        let starting = Node::open(&homes[0]).unwrap();
-        let close = async move {
-            sleep(Duration::from_millis(200)).await;
-            drop(starting);
-        };
-        let (privacy, erase) = (client.privacy(), Erase::default());
-        let report = tokio::join!(privacy.erase_homes(&homes, &erase), close).0.unwrap();
-        assert_eq!(report.unconfirmed, []);
-        assert!(report.erased && !homes[0].dir().exists());
-    }
 }

@@ -1,7 +1,7 @@
 //! The one reader of job adverts. The query, the saved job, the posting and the gap all derive from its [`Advert`].
 
 mod ambiguity;
-mod facts;
+pub(crate) mod facts;
 mod licences;
 mod lines;
 mod location;

@@ -1,7 +1,5 @@
 //! The title, issuer and expiry of a certificate on paper, from its text in English or German.
 
-#[cfg(test)]
-mod tests;
 mod title;
 
 use std::ops::Range;
@@ -68,7 +66,7 @@ const NUMERALS: &str = "one|two|three|four|five|ein|zwei|drei|vier|fünf";
 
 /// Where a text came from.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Source {
+pub enum Source {
     Picture,
     /// A PDF in landscape format, which a CV hardly is.
     Landscape,
@@ -77,7 +75,7 @@ pub(crate) enum Source {
 }
 
 #[derive(Debug)]
-pub(crate) struct Reading {
+pub struct Reading {
     pub certificate: PaperCertificate,
     /// What it certifies, without the holder's name.
     pub subject: String,
@@ -86,7 +84,7 @@ pub(crate) struct Reading {
 }
 
 /// `None` if the text is not that of a certificate.
-pub(crate) fn read(text: &str, source: Source, layout: Option<&Layout>) -> Option<Reading> {
+pub fn read(text: &str, source: Source, layout: Option<&Layout>) -> Option<Reading> {
     let text = Text::of(text)?;
     let (heading, subject) = (text.heading(), text.subject());
     let has_kind = text.lines.iter().any(|line| text.is_heading(line));

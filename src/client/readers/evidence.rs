@@ -4,22 +4,22 @@
 mod ansible;
 mod class;
 mod commits;
-mod contents;
+pub(crate) mod contents;
 pub(crate) mod dates;
-mod documents;
+pub(crate) mod documents;
 mod findings;
 mod generated;
 mod history;
 mod imports;
 mod manifests;
-mod packages;
+pub(crate) mod packages;
 mod repository;
 mod result_columns;
 mod results;
 mod rules;
 mod senses;
-mod statements;
-mod work;
+pub(crate) mod statements;
+pub(crate) mod work;
 
 use std::{collections::BTreeMap, path::Path};
 
@@ -339,35 +339,4 @@ pub fn names_did(dir: &Path, author: &str, did: &str) -> bool {
     let by = said(&["log", "-1", "--format=%aE%n%ae", "--", NAMED_IN]);
     text.is_some_and(|text| text.split_whitespace().any(|word| word == did))
         && by.is_some_and(|by| by.lines().any(|by| by.to_lowercase() == author.to_lowercase()))
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-    use crate::node::skill_named;
-
-    #[test]
-    fn refused_reports_count_towards_the_bound_on_an_uploads_text() {
-        use knackmesh_protocol::limits::{
-            EVIDENCE_UPLOAD_TEXT_BYTES_MAX, EXTRACTION_BYTES_MAX, IMPORT_BYTES_MAX,
-        };
-        let (most, vocabulary) =
-            (EVIDENCE_UPLOAD_TEXT_BYTES_MAX / EXTRACTION_BYTES_MAX, Vocabulary::sample());
-        for (bytes, why) in [(EXTRACTION_BYTES_MAX, "reads as an invoice"), (IMPORT_BYTES_MAX, "too large")] {
-            let text = format!("Invoice 2041\n{}", "x".repeat(bytes));
-            let files = vec![("sample.txt", text.as_bytes()); most + 1];
-            let notes = documents::read_uploads(&files, &Rules::default(), &vocabulary, 0, None).notes;
-            assert!(notes[..most].iter().all(|note| note.contains(why)), "{notes:?}");
-            assert_eq!(notes[most..], ["sample.txt: skipped: the files before it have over 2 MiB of text"]);
-        }
-    }
-
-    #[test]
-    fn every_skill_of_the_package_table_is_a_label_of_the_vocabulary() {
-        let vocabulary = Vocabulary::standard();
-        for name in packages::skills() {
-            let skill = skill_named(name, &vocabulary).ok();
-            assert_eq!(skill.as_ref().map(|skill| vocabulary.label(skill)), Some(name));
-        }
-    }
 }

@@ -112,7 +112,8 @@ impl NeedLine {
         Ok(Self::of(&need(name, &[], level, Tier::Claimed, vocabulary)?, None, vocabulary))
     }
 
-    pub(crate) fn need(&self, vocabulary: &Vocabulary) -> Result<Need, Refusal> {
+    #[doc(hidden)]
+    pub fn need(&self, vocabulary: &Vocabulary) -> Result<Need, Refusal> {
         need(&self.skill, &self.or, self.level, self.tier, vocabulary)
     }
 

@@ -76,7 +76,7 @@ const UNITS: [(&str, f64); 6] = [
 const NUMERALS: &str = "one two three four five six seven eight nine ten eleven twelve";
 
 /// A price, and what the reader should be told about it.
-pub(crate) struct Price {
+pub struct Price {
     pub cost: Cost,
     pub is_currency_assumed: bool,
     pub mentions_tax: bool,
@@ -84,7 +84,7 @@ pub(crate) struct Price {
 
 /// Reads `1290`, `1,290.00 EUR`, `€ 1.290,-`, `1.5k` or `free`. `usual` stands in for a missing currency and decides
 /// a sign such as `$`. `mark` is the decimal mark, if the source fixes it. The error continues a quote of the text.
-pub(crate) fn price(text: &str, usual: &Currency, mark: Option<char>) -> Result<Price, String> {
+pub fn price(text: &str, usual: &Currency, mark: Option<char>) -> Result<Price, String> {
     const NO_PRICE: &str = "is not a price";
     let text = text.trim().nfkc().collect::<String>().to_lowercase();
     let text =
@@ -127,7 +127,7 @@ pub(crate) fn price(text: &str, usual: &Currency, mark: Option<char>) -> Result<
 
 /// The highest amount of a range or a sentence: `100 - 200 EUR`, `Free; certificate for $49 USD`. `None` if it has no amount, or
 /// a word by which an amount is not the total.
-pub(crate) fn highest_price(text: &str, usual: &Currency) -> Option<Result<Price, String>> {
+pub fn highest_price(text: &str, usual: &Currency) -> Option<Result<Price, String>> {
     let lower = text.to_lowercase();
     if is_partial(&Wording::of(text))
         || lower.contains(['+', '%', '×'])
@@ -176,7 +176,7 @@ pub(crate) fn names_currency(text: &str) -> bool {
 }
 
 /// The days of a range or a sentence: the upper end of the first length of time that is no weekly effort.
-pub(crate) fn span(text: &str) -> Option<u32> {
+pub fn span(text: &str) -> Option<u32> {
     let lower = text.to_lowercase().replace('/', " per ");
     let is_number = |c: char| c.is_ascii_digit() || ".,".contains(c);
     let chars: Vec<char> = lower.chars().collect();
@@ -248,7 +248,7 @@ fn unit_hours(word: &str) -> Option<f64> {
 
 /// Days, from `10`, `1.5 days`, `two weeks`, `6 hrs`, `37:30`, or `P10D` and `PT40H` (ISO 8601). A day has eight hours, a
 /// month thirty days; a part of a day counts as one.
-pub(crate) fn days(text: &str) -> Option<u32> {
+pub fn days(text: &str) -> Option<u32> {
     let text = text.trim().to_lowercase();
     let hours = match text.strip_prefix('p') {
         Some(duration) => iso(duration)?,
@@ -294,116 +294,4 @@ fn iso(duration: &str) -> Option<f64> {
         *hours.get_or_insert(0.0) += count.replace(',', ".").parse::<f64>().ok()? * each;
     }
     hours
-}
-
-#[cfg(test)]
-mod tests {
-    #![allow(clippy::unwrap_used)]
-
-    use super::*;
-
-    fn cost(text: &str, usual: &Currency) -> Option<Cost> {
-        price(text, usual, None).ok().map(|price| price.cost)
-    }
-
-    #[test]
-    fn money_is_read_as_people_write_it() {
-        let euro: Currency = "EUR".parse().unwrap();
-        let read =
-            |text: &str| cost(text, &euro).map(|cost| (cost.amount, cost.currency.as_str().to_owned()));
-        for (text, amount, currency) in [
-            ("1290", 129_000, "EUR"),
-            ("1,290.00 EUR", 129_000, "EUR"),
-            ("€ 1.290,-", 129_000, "EUR"),
-            ("1 290,50 €", 129_050, "EUR"),
-            ("CHF 1'290.5", 129_050, "CHF"),
-            ("12.5", 1250, "EUR"),
-            ("1.290", 129_000, "EUR"),
-            ("JPY 30,000", 30_000, "JPY"),
-            ("free", 0, "EUR"),
-        ] {
-            assert_eq!(read(text), Some((amount, currency.to_owned())), "{text}");
-        }
-        for text in ["", "on request", "-5", "100 to 200", "99999999999999999999999", "1.2345 EUR"] {
-            assert_eq!(read(text), None, "{text}");
-        }
-    }
-
-    #[test]
-    fn whatever_stands_in_a_cell_is_read_or_refused() {
-        let euro: Currency = "EUR".parse().unwrap();
-        let pieces = [
-            "€", "1", "90", ".", ",", "'", " ", "\u{a0}", "-", "EUR", "zł", "P", "T", "D", "h", "week", "½",
-            "٣", "ß",
-        ];
-        // A generator with a seed of its own: the cases are the same each time.
-        let mut state = 26_u64;
-        for _ in 0..20_000 {
-            let mut text = String::new();
-            for _ in 0..state % 7 + 1 {
-                state = state.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1_442_695_040_888_963_407);
-                text.push_str(pieces[(state >> 33) as usize % pieces.len()]);
-            }
-            let has_digit = text.contains(|c: char| c.is_ascii_digit());
-            assert!(cost(&text, &euro).is_none() || has_digit, "{text}");
-            assert!(days(&text).or(span(&text)).is_none_or(|days| days > 0 && has_digit), "{text}");
-            assert!(highest_price(&text, &euro).is_none() || has_digit, "{text}");
-        }
-    }
-
-    #[test]
-    fn ranges_and_sentences_give_their_upper_end() {
-        let euro: Currency = "EUR".parse().unwrap();
-        let read = |text: &str| {
-            highest_price(text, &euro)?
-                .ok()
-                .map(|price| (price.cost.amount, price.cost.currency.as_str().to_owned()))
-        };
-        for (text, amount, currency) in [
-            ("Free; certificate for $49 USD", 4900, "USD"),
-            ("FREE-Add a Verified Certificate for $199 USD", 19_900, "USD"),
-            ("£100-200", 20_000, "GBP"),
-            ("100 to 200", 20_000, "EUR"),
-            ("Members: 90 €, others: 120 €", 12_000, "EUR"),
-        ] {
-            assert_eq!(read(text), Some((amount, currency.to_owned())), "{text}");
-        }
-        for text in
-            ["from £99", "£49 per month", "£50 deposit", "-5 EUR", "£90 or 120 €", "Level 2", "£450 + £50"]
-        {
-            assert_eq!(read(text), None, "{text}");
-        }
-        for (text, expected) in [
-            ("1 - 3 Months", Some(90)),
-            ("Approx. 20 hours to complete", Some(3)),
-            ("5-10 hours per week, for 6 weeks", Some(42)),
-            ("Beginner · Course · 1 - 4 Weeks", Some(28)),
-            ("12.5 total hours", Some(2)),
-            ("3 hours/week", None),
-            ("2 days or 3 weeks", None),
-            ("Self-paced", None),
-        ] {
-            assert_eq!(span(text), expected, "{text}");
-        }
-    }
-
-    #[test]
-    fn time_is_read_as_people_write_it() {
-        for (text, expected) in [
-            ("10", 10),
-            ("2 weeks", 14),
-            ("1 day", 1),
-            ("40 hours", 5),
-            ("3 Monate", 90),
-            ("P10D", 10),
-            ("PT22H", 3),
-            ("P1Y2M", 425),
-            ("PT90M", 1),
-        ] {
-            assert_eq!(days(text), Some(expected), "{text}");
-        }
-        for text in ["", "soon", "P", "PT", "P3", "10 moons", "99999999999999999999 years", "Px"] {
-            assert_eq!(days(text), None, "{text}");
-        }
-    }
 }

@@ -1,8 +1,5 @@
 //! Files of dated job postings, read for the weekly counts. Whatever is left out is named.
 
-#[cfg(test)]
-mod tests;
-
 use std::{
     collections::{BTreeSet, HashMap},
     fs,
@@ -44,8 +41,10 @@ const LEGAL_FORMS: &str = "ab ag bv co corp corporation ev gbr ggmbh gmbh inc in
 #[non_exhaustive]
 pub struct PostingFiles {
     /// Each with the name by which a report refers to it.
-    pub(crate) jobs: Vec<(String, DatedJob)>,
-    pub(crate) skipped: Vec<String>,
+    #[doc(hidden)]
+    pub jobs: Vec<(String, DatedJob)>,
+    #[doc(hidden)]
+    pub skipped: Vec<String>,
     /// How each table was read, by its file.
     #[doc(hidden)]
     pub tables: Vec<(String, TableReading)>,
@@ -208,7 +207,7 @@ fn employer_key(name: &str) -> String {
 }
 
 /// The day as the posting writes it, in its own time zone. `03/04/2026` and dates without a full year are refused.
-pub(crate) fn day(text: &str) -> Option<Availability> {
+pub fn day(text: &str) -> Option<Availability> {
     // Data frames write whole numbers so.
     let text = text.trim().strip_suffix(".0").unwrap_or(text.trim());
     let since_1970 = |ms: u64| Some(Availability::from_now(Timestamp::from_unix_ms(ms)));
@@ -224,7 +223,7 @@ pub(crate) fn day(text: &str) -> Option<Availability> {
 }
 
 /// The state where the address names a known one, else the country.
-fn region(Address { country, region, locality }: &Address) -> Option<Region> {
+pub fn region(Address { country, region, locality }: &Address) -> Option<Region> {
     let town = || {
         let with_state = (!region.is_empty()).then(|| place::find(&format!("{locality}, {region}")).found());
         with_state.flatten().or_else(|| place::find(locality).found()).map(|town| town.region())

@@ -69,22 +69,3 @@ pub fn html(rows: &[ListedRow]) -> String {
     };
     markup::standalone(Language::English, "Shortlist", STYLE, main)
 }
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn what_others_wrote_stays_text_in_every_file() {
-        let row: ListedRow = serde_json::from_value(serde_json::json!({
-            "number": 1, "holder": "did:web:a.example", "sought": "=1+1", "skills": [], "recognised": true, "score": 7,
-            "explanation": [], "checks": [], "contact": "<script>alert(1)</script>", "note": "@SUM(A1)",
-            "added": "2026-12-01T00:00:00Z", "kept_until": "2026-12-31T00:00:00Z", "consent": true, "consent_until": "2026-12-08T00:00:00Z"
-        }))
-        .expect("a row");
-        let table = csv(std::slice::from_ref(&row)).expect("a table");
-        assert!(table.contains(",'=1+1,") && table.contains(",'@SUM(A1),"), "{table}");
-        let page = html(&[row]);
-        assert!(page.contains("&lt;script&gt;") && !page.contains("<script>"), "{page}");
-    }
-}

@@ -44,7 +44,7 @@ impl Wallet<'_> {
 }
 
 /// The assertion behind the page that a platform lets people share.
-fn assertion_url(link: &str) -> Option<String> {
+pub fn assertion_url(link: &str) -> Option<String> {
     let id = |text: &str| {
         let id: String = text.chars().take_while(|c| c.is_ascii_hexdigit() || *c == '-').collect();
         (id.len() >= 32).then_some(id)
@@ -55,24 +55,4 @@ fn assertion_url(link: &str) -> Option<String> {
     let path =
         link.strip_prefix("https://")?.trim_start_matches("www.").strip_prefix("credly.com/badges/")?;
     Some(format!("https://api.credly.com/v1/obi/v2/badge_assertions/{}", id(path)?))
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    proptest::proptest! {
-        #[test]
-        fn a_shared_page_leads_to_its_assertion(id in "[0-9a-f-]{36,40}", rest in "([/?&#]\\PC{0,12})?") {
-            assert_eq!(
-                assertion_url(&format!("https://www.credly.com/badges/{id}{rest}")),
-                Some(format!("https://api.credly.com/v1/obi/v2/badge_assertions/{id}"))
-            );
-            assert_eq!(
-                assertion_url(&format!("https://a.example/lms/badges/badge.php?hash={id}{rest}")),
-                Some(format!("https://a.example/lms/badges/assertion.php?b={id}&obversion=2"))
-            );
-            assert_eq!(assertion_url(&format!("https://a.example/badges/{id}{rest}")), None);
-        }
-    }
 }

@@ -38,14 +38,14 @@ const WISHES: [&str; 16] = [
 ];
 
 #[derive(Debug, Default, PartialEq)]
-pub(super) struct Circumstances {
+pub struct Circumstances {
     pub town: Option<Town>,
     pub travel_km: Option<u32>,
     pub hours: Option<Hours>,
 }
 
 impl Circumstances {
-    pub(super) fn read(format: CvFormat, text: &str) -> Circumstances {
+    pub fn read(format: CvFormat, text: &str) -> Circumstances {
         let (town, prose) = match format {
             CvFormat::Text => (place::in_text(text), text.to_owned()),
             CvFormat::EuropassXml => {
@@ -91,50 +91,4 @@ fn kilometres(sentence: &str) -> Option<u32> {
         let end = text[unit..].find(|c: char| !c.is_alphabetic()).map_or(text.len(), |length| unit + length);
         place::distance_km(&text[..end]).filter(|km| (1..=Within::KM_MAX).contains(km))
     })
-}
-
-#[cfg(test)]
-mod tests {
-    use proptest::prelude::*;
-
-    use super::*;
-
-    #[test]
-    fn wishes_count_and_earlier_jobs_do_not() {
-        for (text, km, hours) in [
-            ("A nurse. Looking for a part-time post within 30 km of home.", Some(30), Some(Hours::PartTime)),
-            ("Ich suche eine Stelle in Vollzeit, bis 50km.", Some(50), Some(Hours::FullTime)),
-            ("Willing to travel 20 miles", Some(32), None),
-            ("Looking for work in a 25-mile radius", Some(40), None),
-            ("Jobs such as part-time courier, 80 km a day", None, None),
-        ] {
-            let found = Circumstances::read(CvFormat::Text, text);
-            assert_eq!((found.travel_km, found.hours), (km, hours), "{text}");
-        }
-    }
-
-    #[test]
-    fn structured_cvs_name_their_town() {
-        for (format, text) in [
-            (CvFormat::JsonResume, r#"{"basics": {"location": {"city": "Bremen"}}}"#),
-            (CvFormat::ReactiveResume, r#"{"basics": {"location": "Bremen, Germany"}}"#),
-            (CvFormat::EuropassXml, "<a><oa:CityName>Bremen</oa:CityName></a>"),
-        ] {
-            assert_eq!(Circumstances::read(format, text).town.map(|town| town.name(false)), Some("Bremen"));
-        }
-    }
-
-    proptest! {
-        #![proptest_config(ProptestConfig {
-            cases: 64,
-            rng_seed: proptest::test_runner::RngSeed::Fixed(36),
-            ..ProptestConfig::default()
-        })]
-
-        #[test]
-        fn any_distance_is_within_bounds(text in "(seek |such|km|miles|[0-9]{1,12}|\\PC| ){0,12}") {
-            let km = Circumstances::read(CvFormat::Text, &text).travel_km;
-            prop_assert!(km.is_none_or(|km| (1..=Within::KM_MAX).contains(&km)));
-        }
-    }
 }

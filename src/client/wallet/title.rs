@@ -138,15 +138,3 @@ pub fn publishable(title: &str) -> Option<String> {
         }
     }
 }
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn a_general_word_is_filed_under_its_common_meaning() {
-        let vocabulary = Vocabulary::standard();
-        let filed = Filing::of("driver", Some("en"), &vocabulary).occupation;
-        assert_eq!(filed.as_ref().map(|id| vocabulary.label(id)), Some("cargo vehicle driver"));
-    }
-}

@@ -13,7 +13,7 @@ const WIDTH: u32 = 420;
 const COLOURS: [&str; 2] = ["#1f6f8b", "#e0902f"];
 
 /// A bar for each organisation of the `legend`, which has one or two.
-pub(super) fn bars(rows: &[SkillRow], legend: &[String], level: Level) -> String {
+pub fn bars(rows: &[SkillRow], legend: &[String], level: Level) -> String {
     let rows = &rows[..rows.len().min(DRAWN)];
     let most = rows.iter().map(|row| row.first.max(row.second)).max().unwrap_or(1).max(1);
     let height = 70 + LINE * u32::try_from(rows.len()).unwrap_or(0);

@@ -25,7 +25,7 @@ use crate::{
 const PAY_LINE_CHARS_MAX: usize = 80;
 
 /// An entry with what tells it from others.
-pub(super) struct Identified {
+pub struct Identified {
     pub origin: JobOrigin,
     pub title: String,
     pub link: Option<Url>,
@@ -34,7 +34,7 @@ pub(super) struct Identified {
     entry: FeedEntry,
 }
 
-pub(super) fn identify(feed: &Feed, url: &Url, mut entries: Vec<FeedEntry>) -> Vec<Identified> {
+pub fn identify(feed: &Feed, url: &Url, mut entries: Vec<FeedEntry>) -> Vec<Identified> {
     if feed.employer.is_none() {
         split_titles(&mut entries);
     }
@@ -189,51 +189,4 @@ fn region(places: &[String]) -> Option<Region> {
         .iter()
         .find(|one| regions.len() >= places.len() && regions.iter().all(|other| one.contains(other)))
         .cloned()
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    fn drafts(items: &[(&str, &str, &str)]) -> Vec<OutsideDraft> {
-        drafts_of(items, false)
-    }
-
-    fn drafts_of(items: &[(&str, &str, &str)], remote: bool) -> Vec<OutsideDraft> {
-        let items: Vec<String> = items.iter().map(|(title, region, text)| {
-            format!("<item><title>{title}</title><region>{region}</region><description>{text}</description></item>")
-        }).collect();
-        let rss = format!("<rss><channel><title>Sample Board</title>{}</channel></rss>", items.concat());
-        let url = Url::parse("https://board.example/rss").expect("a URL");
-        let entries = crate::files::document::feed::read(rss.as_bytes()).expect("a feed");
-        let all = identify(&Feed { remote, ..Feed::new("1".to_owned(), url.to_string()) }, &url, entries)
-            .into_iter();
-        all.map(|one| one.read(&mut Linker::new(), &Vocabulary::standard())).collect()
-    }
-
-    #[test]
-    fn a_job_of_a_remote_feed_is_not_at_its_head_office() {
-        let place = |remote| {
-            let advert =
-                drafts_of(&[("Cook", "", "Location: Boston, MA\nWe are hiring.")], remote).remove(0).advert;
-            (advert.title, advert.town.map(|town| town.name(false)), advert.modes)
-        };
-        assert_eq!(place(false), ("Cook".to_owned(), Some("Boston"), vec![]));
-        assert_eq!(place(true), ("Cook".to_owned(), None, vec![WorkMode::Remote]));
-    }
-
-    #[test]
-    fn the_fields_of_a_feed_count_and_its_prose_does_not() {
-        let prose = "Headquarters: Dayton, OH\nOur graduates go on to kitchens all over the country, with an average salary of USD 55,000 a year.";
-        let jobs = drafts(&[
-            ("Sample School: Teacher", "Europe Only", prose),
-            ("Sample Inn: Cook", "Leeds", "Salary: £30,000 a year"),
-        ]);
-        let facts = |OutsideDraft { employer, advert, .. }: &OutsideDraft| {
-            (format!("{employer}/{}", advert.title), advert.town.is_some(), advert.pay_text().is_some())
-        };
-        assert_eq!(facts(&jobs[0]), ("Sample School/Teacher (Europe Only)".to_owned(), false, false));
-        assert_eq!(facts(&jobs[1]), ("Sample Inn/Cook".to_owned(), true, true));
-        assert_eq!(drafts(&[("Cook: Nights", "", ""), ("Baker", "", "")])[0].employer, "Sample Board");
-    }
 }

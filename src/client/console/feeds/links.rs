@@ -3,14 +3,14 @@
 use url::Url;
 
 /// A URL as somebody pastes it.
-pub(super) fn typed(text: &str) -> Option<Url> {
+pub fn typed(text: &str) -> Option<Url> {
     let text = text.trim();
     let url = if text.contains("://") { Url::parse(text) } else { Url::parse(&format!("https://{text}")) };
     url.ok().filter(|url| ["http", "https"].contains(&url.scheme()))
 }
 
 /// The employer's account and its public list, if this is a page of Greenhouse, Lever or Personio.
-pub(super) fn public_list(url: &Url) -> Option<(String, Url)> {
+pub fn public_list(url: &Url) -> Option<(String, Url)> {
     let host = url.host_str()?;
     let path: Vec<&str> = url.path_segments()?.filter(|part| !part.is_empty()).collect();
     let parameter =
@@ -63,31 +63,4 @@ pub(super) fn domain(url: &Url) -> String {
         .find_map(|start| host.strip_prefix(start))
         .unwrap_or(host)
         .to_owned()
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn a_careers_page_leads_to_its_public_list() {
-        let greenhouse = "https://boards-api.greenhouse.io/v1/boards/sample/jobs?content=true";
-        for (page, expected) in [
-            ("job-boards.greenhouse.io/sample/jobs/12", greenhouse),
-            ("https://boards.greenhouse.io/embed/job_board?for=sample", greenhouse),
-            ("https://boards-api.greenhouse.io/v1/boards/sample/jobs", greenhouse),
-            (
-                "https://jobs.eu.lever.co/sample/?team=Care&x=1",
-                "https://api.eu.lever.co/v0/postings/sample?mode=json&team=Care",
-            ),
-            (
-                "http://sample.jobs.personio.de/job/7?language=de",
-                "https://sample.jobs.personio.de/xml?language=de",
-            ),
-            ("https://jobs.lever.co.example/sample", ""),
-        ] {
-            let list = public_list(&typed(page).expect("a URL")).map(|(_, list)| String::from(list));
-            assert_eq!(list.unwrap_or_default(), expected);
-        }
-    }
 }

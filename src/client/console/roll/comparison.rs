@@ -126,7 +126,7 @@ fn pair(rows: &[Key], entries: &[RollEntry]) -> Vec<Option<(usize, bool)>> {
     pairs
 }
 
-fn member_of(listed: &Listed, options: &RollOptions, grace_days: u16, now: Timestamp) -> Member {
+pub fn member_of(listed: &Listed, options: &RollOptions, grace_days: u16, now: Timestamp) -> Member {
     let fixed = listed.ends.into_iter().chain(options.valid_for_ms.map(|ms| now.plus_ms(ms))).min();
     let paid = listed.paid_until.or(fixed).unwrap_or(now.plus_ms(ROLL_UNDATED_MS));
     let bounded = |at: Timestamp| fixed.map_or(at, |fixed| fixed.min(at));
@@ -151,7 +151,7 @@ fn ended(entry: &RollEntry, change: RollChange, row: Option<u64>, now: Timestamp
 }
 
 /// Everybody in the list and everybody who is confirmed, sorted by what becomes of them.
-pub(super) fn compare(
+pub fn compare(
     list: &[Listed],
     entries: &[RollEntry],
     options: &RollOptions,
@@ -246,101 +246,4 @@ fn continued(
         _ => RollChange::Unchanged,
     };
     (change, (*old != *new).then_some(entry.target))
-}
-
-#[cfg(test)]
-mod tests {
-    use super::{RollChange::*, *};
-
-    fn day(number: u64) -> Timestamp {
-        Timestamp::from_unix_ms(number * DAY_MS)
-    }
-
-    /// `NUMBER|NAME|ADDRESS`, paid until a day.
-    fn listed(text: &str, until: u64) -> Listed {
-        let cells = Vec::from_iter(text.split('|').map(str::to_owned));
-        let [number, name, email] = <[String; 3]>::try_from(cells).unwrap_or_default();
-        Listed {
-            row: 2,
-            number,
-            name,
-            email,
-            counts: true,
-            paid_until: Some(day(until)),
-            ..Listed::default()
-        }
-    }
-
-    fn entry(text: &str) -> RollEntry {
-        let member = member_of(&listed(text, 365), &RollOptions::default(), 60, day(0));
-        RollEntry { target: RollTarget::Entry(1), member, hold: None, is_collected: true }
-    }
-
-    fn changes(list: &[Listed], entries: &[RollEntry], options: &RollOptions, today: u64) -> Vec<RollChange> {
-        compare(list, entries, options, 60, day(today)).iter().map(|row| row.change).collect()
-    }
-
-    const ADA: &str = "007|Ada Sample|ada@example.org";
-
-    #[test]
-    fn two_of_number_name_and_address_identify_a_person_and_one_is_a_question() {
-        for (row, expected) in [
-            ("7|Ada Sample|ADA@example.org", &[Renewed][..]),
-            ("|Ada Sample|ada@example.org", &[Renewed]),
-            ("7|Ada Sample|", &[Renewed]),
-            ("9|Ada Sample|ada@example.org", &[Renewed]),
-            ("7|Ada Sample|new@example.org", &[Changed]),
-            ("7|Ada Other|ada@example.org", &[Changed]),
-            ("7|Ben Sample|ben@example.org", &[Unsure]),
-            ("7|Ben Sample|ada@example.org", &[Unsure]),
-            ("|Ben Sample|ada@example.org", &[Unsure]),
-            ("|Ada Sample|new@example.org", &[Unsure]),
-            ("8|Ada Sample|new@example.org", &[Missing, New]),
-            ("7|Ada Sample|none", &[BadAddress]),
-            ("7||ada@example.org", &[BadName]),
-        ] {
-            assert_eq!(
-                changes(&[listed(row, 730)], &[entry(ADA)], &RollOptions::default(), 300),
-                expected,
-                "{row}"
-            );
-        }
-        let moved = [listed("|Ada Sample|new@example.org", 730)];
-        let suspended = [Listed { counts: false, ..moved[0].clone() }];
-        assert_eq!(changes(&suspended, &[entry(ADA)], &RollOptions::default(), 300), [Unsure, Missing]);
-        let same = RollOptions { same: [2].into(), ..RollOptions::default() };
-        assert_eq!(changes(&moved, &[entry(ADA)], &same, 300), [Changed]);
-        let as_new = RollOptions { as_new: [2].into(), ..RollOptions::default() };
-        assert_eq!(changes(&moved, &[entry(ADA)], &as_new, 300), [Missing, New]);
-    }
-
-    #[test]
-    fn a_family_that_shares_number_and_address_is_told_apart() {
-        let ben = "007|Ben Sample|ada@example.org";
-        let found = changes(&[listed(ben, 730)], &[entry(ADA), entry(ben)], &RollOptions::default(), 300);
-        assert_eq!(found, [Missing, Renewed]);
-    }
-
-    #[test]
-    fn grace_continues_a_membership_and_neither_begins_one_nor_extends_a_licence() {
-        let (options, late, known) = (RollOptions::default(), [listed(ADA, 365)], [entry(ADA)]);
-        assert_eq!(changes(&late, &known, &options, 400), [Unchanged]);
-        assert_eq!(changes(&late, &[], &options, 400), [Expired]);
-        assert_eq!(changes(&late, &known, &options, 426), [Expired]);
-        assert_eq!(
-            changes(&[Listed { ends: Some(day(399)), ..listed(ADA, 730) }], &known, &options, 400),
-            [Ended]
-        );
-        assert_eq!(changes(&[Listed { counts: false, ..listed(ADA, 730) }], &known, &options, 400), [Ended]);
-    }
-
-    #[test]
-    fn a_revoked_member_is_confirmed_again_only_by_an_answer() {
-        let (list, known) = ([listed(ADA, 730)], [RollEntry { hold: Some(Hold::Revoked), ..entry(ADA) }]);
-        assert_eq!(changes(&list, &known, &RollOptions::default(), 300), [Revoked]);
-        assert_eq!(
-            changes(&list, &known, &RollOptions { as_new: [2].into(), ..RollOptions::default() }, 300),
-            [New]
-        );
-    }
 }

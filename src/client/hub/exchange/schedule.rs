@@ -28,13 +28,13 @@ const RECENT: Duration = Duration::from_millis(250);
 
 /// How much of a parcel a hub has.
 #[derive(Clone, Copy, Default)]
-pub(super) struct Progress {
+pub struct Progress {
     pub steps: usize,
     pub is_complete: bool,
 }
 
 /// The work on one channel, and then what came of it.
-pub(super) struct Visit {
+pub struct Visit {
     pub channel: Channel,
     pub fetches: bool,
     pub progress: BTreeMap<u64, Progress>,
@@ -118,7 +118,7 @@ impl State {
 }
 
 #[derive(Default)]
-pub(super) struct Schedule {
+pub struct Schedule {
     /// The hub that hosts this home.
     pub host: Option<NodeId>,
     channels: BTreeMap<(NodeId, Option<Id>), State>,
@@ -232,7 +232,7 @@ impl Schedule {
 
     /// Begins a visit to each hub that has a channel due: one with an announced message, else one with something to send, else
     /// the one fetched longest ago.
-    pub(super) fn start_due(&mut self, now: Instant) -> Vec<Visit> {
+    pub fn start_due(&mut self, now: Instant) -> Vec<Visit> {
         let order = |state: &State| {
             (!(state.is_at_host && state.is_asked), !state.has_unsent(), state.fetched, state.position)
         };
@@ -271,7 +271,7 @@ impl Schedule {
         visits
     }
 
-    pub(super) fn finish(&mut self, visit: Visit, now: Instant) {
+    pub fn finish(&mut self, visit: Visit, now: Instant) {
         let hub = visit.channel.hub.node;
         self.visited.remove(&hub);
         let down = self.down.remove(&hub);
@@ -291,49 +291,5 @@ impl Schedule {
             let last = state.backoff.filter(|_| !visit.was_active);
             state.backoff = visit.has_failed.then(|| Failure::after(last, most, now));
         }
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use knackmesh_protocol::{hub::HubAddress, key::SecretKey};
-
-    use super::*;
-
-    fn channel(is_open: bool) -> Channel {
-        let (member, inquiry) = (SecretKey::from_seed([1; 32]).public(), Id::of(b"inquiry"));
-        let hub = HubAddress::of(NodeId::of(&member));
-        Channel { hub, member, inquiry: Some(inquiry), is_open, parcels: vec![(1, inquiry)] }
-    }
-
-    /// How often a channel is fetched and its parcel sent, in two days and a minute.
-    fn counts(is_open: bool, is_hub_down: bool) -> (u32, u32) {
-        let (mut schedule, start, mut counts) = (Schedule::default(), Instant::now(), (0, 0));
-        for minute in 0..=2 * 24 * 60 + 1 {
-            let now = start + Duration::from_secs(60 * minute);
-            schedule.update(vec![channel(is_open)], now);
-            for mut visit in schedule.start_due(now) {
-                counts.0 += u32::from(visit.fetches);
-                (visit.has_failed, visit.is_hub_down) = (is_hub_down, is_hub_down);
-                if !is_hub_down
-                    && visit.progress.insert(1, Progress { steps: 1, is_complete: true }).is_none()
-                {
-                    counts.1 += 1;
-                }
-                schedule.finish(visit, now);
-            }
-        }
-        counts
-    }
-
-    #[test]
-    fn an_open_conversation_is_fetched_every_five_minutes_and_a_closed_one_daily() {
-        assert_eq!(counts(true, false), (577, 3));
-        assert_eq!(counts(false, false), (3, 3));
-    }
-
-    #[test]
-    fn a_hub_that_is_down_is_tried_every_five_minutes() {
-        assert!((570..590).contains(&counts(true, true).0));
     }
 }

@@ -34,7 +34,7 @@ const MAIL: &str = "mail";
 const NEEDS_DISK: [&str; 3] = [STORAGE, "workspaces", "index"];
 
 /// The checks that the operator is told of, each with its cause.
-pub(super) fn faults(health: &Health, now: Timestamp) -> Vec<(String, CheckRow)> {
+pub fn faults(health: &Health, now: Timestamp) -> Vec<(String, CheckRow)> {
     let expires_soon =
         health.figures.certificate_expires.is_some_and(|end| end.since_ms(now) < CERTIFICATE_LOW_MS);
     let with_cause = |row: &CheckRow| {
@@ -57,7 +57,7 @@ pub(super) fn faults(health: &Health, now: Timestamp) -> Vec<(String, CheckRow)>
 }
 
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
-pub(super) struct Incidents {
+pub struct Incidents {
     by_cause: BTreeMap<String, Incident>,
     /// When the latest one ended.
     pub recovered: Option<Timestamp>,
@@ -77,7 +77,7 @@ struct Incident {
 
 /// Causes.
 #[derive(Default)]
-pub(super) struct Changes {
+pub struct Changes {
     pub begun: Vec<String>,
     pub ended: Vec<String>,
 }
@@ -179,68 +179,6 @@ impl Ledger {
         match write() {
             Ok(()) => self.saved = Some(incidents.clone()),
             Err(error) => tracing::debug!(%error, "the incidents were not saved"),
-        }
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-    use crate::admin::diagnosis::row;
-
-    /// The minutes in which an e-mail leaves, if the named checks fail for so many minutes each.
-    fn mails(phases: &[(&str, u64)]) -> Vec<u64> {
-        let (mut incidents, mut now, mut sent) =
-            (Incidents::default(), Timestamp::from_unix_ms(0), Vec::new());
-        for (names, minutes) in phases {
-            let checks = names.split_whitespace().map(|name| row(name, State::Wrong, "", "")).collect();
-            let faults = faults(&Health { checks, ..Health::default() }, now);
-            for _ in 0..minutes * 6 {
-                incidents.observe(&faults, now);
-                if incidents.is_mail_due(now) {
-                    incidents.note_mailed(now);
-                    sent.push(now.unix_ms() / 60_000);
-                }
-                now = now.plus_ms(10_000);
-            }
-        }
-        sent
-    }
-
-    #[test]
-    fn one_cause_is_one_e_mail_and_hides_no_other() {
-        assert_eq!(
-            mails(&[("hub-replica", 5), ("hub-replica hub-log", 50), ("hub-backup", 9), ("", 60)]),
-            [0]
-        );
-        assert_eq!(mails(&[("https", 2), ("", 5), ("https", 2), ("", 40), ("https", 2)]), [0, 49]);
-        assert_eq!(mails(&[("https", 5), ("https hub-log", 5)]), [0, 5]);
-        assert_eq!(mails(&[("hub-disk", 5), ("disk hub-replica workspaces", 5), ("hub-backup", 10)]), [0]);
-        assert_eq!(mails(&[("disk", 5), ("disk hub-replica hub-reserve", 5)]), [0, 5]);
-        assert_eq!(mails(&[("disk hub-reserve", 5)]), [0]);
-        assert_eq!(mails(&[("disk workspaces", 5), ("workspaces", 60)]), [0, 35]);
-        assert_eq!(mails(&[("hub-replica", 2), ("", 5), ("hub-replica", 90)]), [0, 37]);
-        assert_eq!(mails(&[("hub-replica", 2), ("", 1), ("hub-replica", 90)]), [0], "a restart");
-        assert!(mails(&[("mail", 60), ("", 5)]).is_empty());
-    }
-
-    #[test]
-    fn a_second_copy_and_an_outage_are_two_incidents() {
-        let mut health =
-            Health { checks: vec![row("hub-replica", State::Wrong, "", "")], ..Health::default() };
-        let outage = faults(&health, Timestamp::from_unix_ms(0));
-        health.figures.has_second_copy = true;
-        assert_ne!(faults(&health, Timestamp::from_unix_ms(0))[0].0, outage[0].0);
-    }
-
-    #[test]
-    fn a_certificate_is_a_fault_before_it_expires() {
-        let now = Timestamp::from_unix_ms(0);
-        let mut health =
-            Health { checks: vec![row("certificate", State::Weak, "", "")], ..Health::default() };
-        for (days, count) in [(29, 0), (9, 1)] {
-            health.figures.certificate_expires = Some(now.plus_ms(days * 86_400_000));
-            assert_eq!(faults(&health, now).len(), count);
         }
     }
 }

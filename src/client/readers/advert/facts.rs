@@ -96,7 +96,7 @@ impl<T> Found<T> {
 }
 
 /// An advert with the facts of its text. `aside` are the lines about the employer and the benefits.
-pub(super) fn read(
+pub fn read(
     text: String,
     headline: &str,
     language: &str,
@@ -248,7 +248,7 @@ fn cut(text: &str) -> Option<usize> {
 }
 
 /// The job title in an advert's headline: without `(m/f/d)`, and without a department or town behind it.
-fn title(headline: &str, town: Option<Town>) -> String {
+pub fn title(headline: &str, town: Option<Town>) -> String {
     let title = titles::without_gender_marks(headline.trim_end_matches("- job post"));
     // An abbreviation alone says little: `CNA - Surgical Floor`.
     let is_whole =
@@ -291,87 +291,4 @@ pub(super) fn closing_date(line: &str, today: Availability) -> Option<Written> {
         [Order::DayFirst, Order::MonthFirst].iter().any(|order| written.day(Some(*order)).is_some())
     };
     starts.map(|at| date::leading(&from(at), Some(today))).find(is_day)
-}
-
-#[cfg(test)]
-mod tests {
-    #![allow(clippy::unwrap_used)]
-
-    use super::*;
-
-    fn facts(text: &str) -> Advert {
-        read(text.to_owned(), text, "en", &[], "2026-12-25".parse().unwrap())
-    }
-
-    #[test]
-    fn a_closing_date_is_read_unless_it_is_ambiguous() {
-        for (text, expected) in [
-            ("Apply by 31 January to jobs@a.example.", "2027-01-31"),
-            ("Closing date: December 28th, 2026", "2026-12-28"),
-            ("Bewerben Sie sich bis zum 15.02.2027.", "2027-02-15"),
-            ("Application deadline 2027-03-01", "2027-03-01"),
-            ("Closing date:14.03.28", "2028-03-14"),
-            ("Apply by 5:30 March 14, 12 noon", "2027-03-14"),
-            ("Apply by 02/03/2027", ""),
-            ("Location: Leeds\nApply by 02/03/2027", "2027-03-02"),
-            ("Location: Dayton, OH\nApply by 02/03/2027", "2027-02-03"),
-            ("Apply by 31 February", ""),
-            ("Start by 1 March", ""),
-        ] {
-            assert_eq!(facts(text).closes, expected.parse().ok(), "{text}");
-        }
-    }
-
-    #[test]
-    fn a_title_is_never_cut_within_brackets() {
-        for (headline, expected) in [
-            ("Designer (Full-Time, San Francisco)", "Designer"),
-            ("Engineer (Backend, Rust)", "Engineer (Backend, Rust)"),
-            ("Engineer (Backend, Rust) - Leeds", "Engineer (Backend, Rust)"),
-            ("Designer (Full-Time, San Francisco) | Sample Works", "Designer"),
-            ("Staff Nurse (Band 5) - Leeds", "Staff Nurse (Band 5)"),
-        ] {
-            assert_eq!(title(headline, None), expected);
-        }
-    }
-
-    #[test]
-    fn few_weekly_hours_are_part_time() {
-        for (text, expected) in [
-            ("We need 15~20 hours per week from you.", Some(Hours::PartTime)),
-            ("Hours: 22.5 hrs/week", Some(Hours::PartTime)),
-            ("20 to 40 hours a week", None),
-            ("You teach 12 hours a week.\nThe post has 37.5 hours per week.", None),
-            ("You spend 16 hours a week on site.", None),
-            ("Overtime is at most 10 hours a week.", None),
-            ("Full time\nYou teach 20 hours a week.", Some(Hours::FullTime)),
-        ] {
-            assert_eq!(facts(&format!("Tutor\n{text}")).hours, expected, "{text}");
-        }
-    }
-
-    #[test]
-    fn pesos_without_a_period_are_not_taken_for_annual_pay() {
-        let pay = |place: &str| facts(&format!("Cook\nLocation: {place}\nSalary: $22,000")).pay;
-        assert!(pay("Dayton, OH").is_some() && pay("Monterrey, Mexico").is_none());
-    }
-
-    #[test]
-    fn any_text_is_read_or_passed_over() {
-        let pieces = Vec::from_iter("€|1|31|.|,|’| |\n|-|EUR|k|month|apply by |may|/|(m/f)|ß|٣|$|İ|Pay:|Location:|Leeds| in |PA|99999999999999999".split('|'));
-        let mut state = 36_u64;
-        for _ in 0..3000 {
-            let mut text = String::new();
-            for _ in 0..state % 11 + 1 {
-                state = state.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1_442_695_040_888_963_407);
-                text.push_str(pieces[(state >> 33) as usize % pieces.len()]);
-            }
-            let advert = facts(&text);
-            for pay in advert.pay.into_iter().chain(pay::read_pay(&text)) {
-                assert!(0 < pay.from && pay.from <= pay.to, "{text}");
-            }
-            assert!(advert.closes.is_none() || text.contains("apply"), "{text}");
-            assert!(advert.title.len() <= 2 * text.len(), "{text}");
-        }
-    }
 }

@@ -627,29 +627,3 @@ impl<'t> Tokens<'t> {
         Some((Some(amount), high.end))
     }
 }
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn pay_is_read_as_adverts_write_it() {
-        for (text, expected) in [
-            ("- EUR 3,900 to 4,600 a month, and a pension", Some(("EUR", 390_000, 460_000, Per::Month))),
-            ("3.900 bis 4.600 € brutto im Monat", Some(("EUR", 390_000, 460_000, Per::Month))),
-            ("Stundenlohn: 18,50 Euro", Some(("EUR", 1850, 1850, Per::Hour))),
-            ("A €50 voucher a month\nSalary: £35-42k", Some(("GBP", 3_500_000, 4_200_000, Per::Year))),
-            ("Leeds, £38-44k, full time", Some(("GBP", 3_800_000, 4_400_000, Per::Year))),
-            ("$25/hr", Some(("USD", 2500, 2500, Per::Hour))),
-            ("all 30 days a year", None),
-            ("EUR 4,600 to 3,900", None),
-        ] {
-            let pay = read_pay(text);
-            assert_eq!(
-                pay.as_ref().map(|pay| (pay.currency.as_str(), pay.from, pay.to, pay.per)),
-                expected,
-                "{text}"
-            );
-        }
-    }
-}

@@ -9,7 +9,7 @@ use crate::readers::money;
 
 /// A course as far as it matters here, in its own words.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub(crate) struct Course {
+pub struct Course {
     pub title: String,
     pub provider: Option<String>,
     /// What it teaches: names or URIs.
@@ -30,7 +30,7 @@ pub(crate) struct Course {
 }
 
 /// Every course in a text: JSON-LD, or a page that has some in it. Unreadable scripts of a page are noted.
-pub(crate) fn read(text: &str, notes: &mut Vec<String>) -> Result<Vec<Course>, String> {
+pub fn read(text: &str, notes: &mut Vec<String>) -> Result<Vec<Course>, String> {
     let mut found = Vec::new();
     if text.trim_start().starts_with(['{', '[']) {
         collect(&parse(text)?, &mut found, notes);
@@ -158,62 +158,4 @@ fn named(value: &Value) -> Option<String> {
     let uri = ["@id", "url", "targetUrl"].iter().find_map(|name| text(value.get(name)?));
     let name = ["name", "targetName", "title"].iter().find_map(|name| text(value.get(name)?));
     uri.filter(|uri| uri.contains("/esco/skill/") || name.is_none()).or(name).or_else(|| text(value))
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    fn read(text: &str) -> Vec<Course> {
-        super::read(text, &mut Vec::new()).unwrap_or_default()
-    }
-
-    const COURSE: &str = r#"{"@context": "https://schema.org", "@type": "Course", "name": "SQL in a week",
-        "provider": {"@type": "Organization", "name": "City college"},
-        "teaches": ["SQL", {"@type": "DefinedTerm", "name": "data quality assessment"}],
-        "coursePrerequisites": "use spreadsheets software", "offers": {"price": 390, "priceCurrency": "EUR"},
-        "hasCourseInstance": [{"@type": "CourseInstance", "courseWorkload": "PT40H"}], "url": "https://a.example/sql"}"#;
-
-    #[test]
-    fn a_course_is_found_alone_in_a_list_and_in_a_page() {
-        let list = format!(r#"{{"@graph": [{{"@type": "Organization"}}, {COURSE}]}}"#);
-        let page =
-            format!("<html><script type=\"application/ld+json\">{COURSE}</script><p>Welcome</p></html>");
-        for text in [COURSE, &list, &page] {
-            let found = read(text);
-            assert_eq!(found.len(), 1, "{text}");
-            let course = &found[0];
-            assert_eq!(course.title, "SQL in a week");
-            assert_eq!(course.teaches, ["SQL", "data quality assessment"]);
-            assert_eq!(course.needs, ["use spreadsheets software"]);
-            assert_eq!(
-                (course.price.as_deref(), course.duration.as_deref()),
-                (Some("390 EUR"), Some("PT40H"))
-            );
-            assert_eq!(course.provider.as_deref(), Some("City college"));
-        }
-    }
-
-    #[test]
-    fn a_damaged_page_is_read_as_far_as_it_goes() {
-        let page = format!("<script type=\"application/ld+json\">{COURSE}</script>");
-        let ends = (0..page.len()).filter(|end| page.is_char_boundary(*end));
-        assert!(ends.map(|end| read(&page[..end]).len()).all(|found| found <= 1));
-        let mut state = 26_usize;
-        for _ in 0..5_000 {
-            state = state.wrapping_mul(1_103_515_245).wrapping_add(12_345) % 0x7fff_ffff;
-            let (at, with) =
-                (state % page.len(), ["{", "}", "[", "\"", ":", "null", "1e9", "é"][state / 7 % 8]);
-            let damaged = format!("{}{with}{}", &page[..at], &page[at + 1..]);
-            assert!(read(&damaged).len() <= 1, "{damaged}");
-        }
-    }
-
-    #[test]
-    fn what_has_no_course_has_none_and_depth_ends() {
-        let deep = format!("{}{COURSE}{}", "[".repeat(200), "]".repeat(200));
-        for text in ["", "{}", "[1, null]", "<script type='application/ld+json'>{", "title,days", &deep] {
-            assert!(read(text).is_empty(), "{text}");
-        }
-    }
 }

@@ -69,29 +69,3 @@ pub fn correction(ending: &str, text: &str) -> Option<&'static str> {
 pub fn judged_path<'p>(path: &'p str, correction: Option<&str>) -> Cow<'p, str> {
     correction.map_or(Cow::Borrowed(path), |own| Cow::Owned(format!("{path}.{own}")))
 }
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn the_content_corrects_a_misleading_ending() {
-        for (ending, text, expected) in [
-            ("ts", "export const a = 1;", None),
-            ("ts", "<?xml version=\"1.0\"?>\n<TS language=\"es\">", Some("")),
-            ("ts", "G@\0\u{10}", Some("")),
-            ("v", "// counter\nmodule counter;", None),
-            ("v", "Require Import List.", Some("")),
-            ("v", "module main\nfn main() {}", Some("")),
-            ("m", "#import <UIKit/UIKit.h>", Some("mm")),
-            ("m", "x = zeros(3);", None),
-            ("pl", "parent(a, b).", Some("")),
-            ("sol", "G04 Gerber*", Some("")),
-            ("h", "namespace mill {", Some("hpp")),
-            ("", "#!/usr/bin/env python3.12\n", Some("py")),
-            ("", "FROM debian", None),
-        ] {
-            assert_eq!(correction(ending, text), expected, "{text}");
-        }
-    }
-}

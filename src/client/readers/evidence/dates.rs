@@ -133,7 +133,7 @@ impl Calendar {
     }
 
     /// The date that opens a line, as in a logbook.
-    fn entry(&self, line: &str) -> Option<u32> {
+    pub fn entry(&self, line: &str) -> Option<u32> {
         self.first(line).filter(|(_, date)| date.opens_line && !date.is_month).map(|(day, _)| day)
     }
 
@@ -150,48 +150,4 @@ fn is_short(line: &str) -> bool {
 
 fn is_of_other_date(line: &str) -> bool {
     line.to_lowercase().split(|c: char| !c.is_alphabetic()).any(|word| is_in(word, OTHER_DATES))
-}
-
-#[cfg(test)]
-mod tests {
-    use proptest::{prelude::*, test_runner::RngSeed};
-
-    use super::*;
-
-    /// 2026-06-30.
-    const TODAY: u32 = 20_634;
-
-    fn dated(text: &str, file_name: &str) -> Option<String> {
-        Calendar::of(text, TODAY).document(text, file_name).map(iso)
-    }
-
-    #[test]
-    fn a_document_is_dated_by_its_head_or_its_name() {
-        for (text, name, expected) in [
-            ("Report, 2024-03-08", "2020-01-01.txt", Some("2024-03-08")),
-            ("Report\nDate: 8th of March 2024", "a", Some("2024-03-08")),
-            ("March 8, 2024", "a", Some("2024-03-08")),
-            ("Bericht vom 08.03.24", "a", Some("2024-03-08")),
-            ("08/03/2024\nPaid on 25/03/2024.", "a", Some("2024-03-08")),
-            ("Report for March 2024", "report_20240308.pdf", Some("2024-03-08")),
-            ("Report for March 2024", "a", Some("2024-03-01")),
-            ("Report", "2024-03.txt", Some("2024-03-01")),
-            ("08/03/2024", "a", None),
-            ("Version 1.2.3\nMarketing 2024", "a", None),
-            ("Date of birth: 1980-03-08\nThe lease began on 1 May 2019.", "a", None),
-            ("Plan, 2027-03-08", "a", None),
-        ] {
-            assert_eq!(dated(text, name).as_deref(), expected, "{text}");
-        }
-    }
-
-    proptest! {
-        #![proptest_config(ProptestConfig { rng_seed: RngSeed::Fixed(40), ..ProptestConfig::with_cases(64) })]
-
-        #[test]
-        fn a_written_day_is_read_back_whatever_follows(day in 0..=TODAY, rest in "\\PC{0,40}") {
-            let line = format!("{} {rest}", iso(day));
-            prop_assert_eq!(Calendar::of(&line, TODAY).entry(&line), Some(day));
-        }
-    }
 }

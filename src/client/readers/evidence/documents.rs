@@ -66,7 +66,7 @@ pub(super) fn read(
 }
 
 /// Reads documents in memory.
-pub(super) fn read_uploads(
+pub fn read_uploads(
     files: &[(&str, &[u8])],
     rules: &Rules,
     vocabulary: &Vocabulary,

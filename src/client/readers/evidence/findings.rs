@@ -79,7 +79,7 @@ impl fmt::Display for Tally {
 }
 
 #[derive(Default)]
-pub(super) struct Findings {
+pub struct Findings {
     /// The first date of a document that was left unread for want of an order.
     pub ambiguous: Option<dates::AmbiguousDate>,
     /// Of the skills that have results.

@@ -50,7 +50,7 @@ const RECURRING_IN_NOTES: usize = 3;
 
 pub(super) const PHRASE_TABLE: &str = include_str!("work.txt");
 static PHRASES: LazyLock<Phrases> = LazyLock::new(|| Phrases::read(PHRASE_TABLE));
-static ACTIVITIES: LazyLock<BTreeSet<&str>> = LazyLock::new(|| PHRASES.labels().collect());
+pub static ACTIVITIES: LazyLock<BTreeSet<&str>> = LazyLock::new(|| PHRASES.labels().collect());
 
 /// Kinds of documents that name skills without showing work: how a first line begins, and phrases anywhere.
 const NOT_WORK: [(&str, &[&str], &[&str]); 4] = [
@@ -375,86 +375,5 @@ impl Mention<'_> {
             || is_in(&key, PREPOSITIONS)
             || is_in(&key, TRAILERS)
             || is_date_word(&key)
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    fn shown(text: &str) -> BTreeSet<String> {
-        let vocabulary = Vocabulary::standard();
-        let found = Work::new(&vocabulary).of_document(text);
-        found.iter().map(|one| vocabulary.label(&one.skill).to_owned()).collect()
-    }
-
-    #[test]
-    fn every_phrase_names_a_skill() {
-        let vocabulary = Vocabulary::standard();
-        let labels: BTreeSet<&str> = vocabulary.skills().iter().map(|skill| skill.label.as_str()).collect();
-        assert_eq!(Vec::from_iter(ACTIVITIES.difference(&labels)), [&""; 0]);
-    }
-
-    #[test]
-    fn a_word_of_several_trades_shows_a_skill_only_in_its_own() {
-        let (front, web) = ("implement front-end website design", "web programming");
-        let mut wrong = Vec::new();
-        for (text, skill, expected) in [
-            (
-                "I rewrote the frontend of our Rust compiler, and fixed two bugs in the code of its backend.",
-                front,
-                false,
-            ),
-            ("I improved the backend that translates types to C.", web, false),
-            ("I implemented the Vulkan backend and fixed the shader code.", web, false),
-            ("I designed the analog frontend and measured its noise.", front, false),
-            ("I repaired the front end of the truck and aligned the wheels.", front, false),
-            (
-                "I flushed the oil of the vacuum pump and cleaned the chamber.",
-                "execute vehicle maintenance",
-                false,
-            ),
-            ("I trained the models for the fashion show.", "machine learning", false),
-            (
-                "I wrote the script for the second episode and rehearsed with actors.",
-                "computer programming",
-                false,
-            ),
-            (
-                "I rewrote the frontend of our shop in React and fixed the CSS of the checkout page.",
-                front,
-                true,
-            ),
-            ("I added login to the backend with Django and wrote the REST API.", web, true),
-            ("I changed the oil of the Ford Transit.", "execute vehicle maintenance", true),
-            ("I drew the schematic of the charger.", "circuit diagrams", true),
-        ] {
-            wrong.extend((shown(text).contains(skill) != expected).then_some(text));
-        }
-        assert_eq!(wrong, [""; 0]);
-    }
-
-    #[test]
-    fn reports_show_the_work_of_their_trade() {
-        for (text, expected) in [
-            (
-                "Job card\nCarried out a full service: changed oil, oil filter and air filter.\nDiagnosed a misfire with the scan \
-                 tool.\nFitted four new tyres and balanced the wheels.",
-                &["diagnose problems with vehicles", "execute vehicle maintenance", "replace tyres"][..],
-            ),
-            (
-                "Report\nI ran the Google Ads campaign.\nI wrote and sent two newsletters with Mailchimp.\nI analysed the website \
-                 traffic in Google Analytics.",
-                &["online ads campaign techniques", "execute email marketing", "web analytics"],
-            ),
-            (
-                "Objectives\n- solder the PCB\nWork I did\n- install a 48 port switch\n- troubleshoot the Linux computer",
-                &["ICT networking hardware", "perform ICT troubleshooting"],
-            ),
-        ] {
-            let found = shown(text);
-            assert!(expected.iter().all(|label| found.contains(*label)), "{found:?}");
-            assert!(!found.contains("wash oils") && !found.contains("solder electronics"), "{found:?}");
-        }
     }
 }

@@ -85,7 +85,7 @@ pub fn placed(name: &str, department: Option<&str>) -> String {
 type Key = (NameKind, String, Option<String>);
 
 /// Reads each distinct name once.
-pub(crate) struct Namer<'v> {
+pub struct Namer<'v> {
     settled: BTreeMap<Key, Sense>,
     rows: BTreeMap<Key, NameRow>,
     /// The name under which a title is read in a department, and whether the department decides.
@@ -195,7 +195,7 @@ impl<'v> Namer<'v> {
 }
 
 /// Whether a label is the name, apart from a qualifier: `Python (computer programming)`.
-fn is_called(label: &str, name: &str) -> bool {
+pub fn is_called(label: &str, name: &str) -> bool {
     [label, label.split(" (").next().unwrap_or(label)].iter().any(|label| name_key(label) == name_key(name))
 }
 
@@ -309,39 +309,4 @@ pub fn settlement(
         })?),
     };
     Ok(build!(SettledName { kind, name, means, department }))
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    /// The names of a dairy's export, and their model-labelled meanings. One without is the taxonomy's own.
-    const NAMES: &str = "HACCP=apply HACCP|Machine operation=monitor machine operations|Food hygiene=food hygiene rules|\
-        Quality control=inspect quality of products|First aid|Manual handling=lift heavy weights|\
-        Stock control=manage inventory|SAP|Forklift=operate forklift|Order picking=pick orders for dispatching|\
-        HGV licence|Route planning=plan transport operations|Customer service|Hydraulics|\
-        Preventive maintenance=perform machine maintenance|Welding=welding techniques|\
-        Wiring=install low voltage wiring|PLC=programmable logic controller|Budgeting|Payroll=manage payroll|\
-        Excel=Microsoft Excel|IFRS=international financial reporting standards|Negotiation=negotiate compromises|\
-        German|Salesforce|Lean=lean manufacturing|Coaching=coach employees|\
-        Health and safety=health and safety in the workplace|Leadership=lead a team|SQL|Power BI|Python|\
-        Project management";
-
-    #[test]
-    fn everyday_names_are_read_and_ambiguous_ones_are_asked() {
-        let vocabulary = Vocabulary::standard();
-        let mut namer = Namer::new(&[], &vocabulary);
-        for entry in NAMES.split('|') {
-            let (name, meaning) = entry.split_once('=').unwrap_or((entry, entry));
-            let row = namer.read(NameKind::Skill, name, 1);
-            assert!(is_called(&row.label, meaning), "{row:?}");
-        }
-        for name in ["Reporting", "Security"] {
-            assert_eq!(namer.read(NameKind::Skill, name, 1).means, Sense::Own);
-        }
-        let rows = namer.rows();
-        let open: Vec<&str> =
-            rows.iter().flat_map(|row| row.suggestions.first()).map(String::as_str).collect();
-        assert_eq!((rows.len(), open), (35, vec!["write work-related reports", "cyber security"]));
-    }
 }

@@ -1,10 +1,20 @@
-#![allow(clippy::unwrap_used)]
+//! Files of past postings. All postings are samples.
 
+use std::fs;
+
+use knackmesh_client::{
+    Client,
+    jobs::inputs::Input,
+    readers::posting_files::{PostingFiles, day, region},
+};
+use knackmesh_node::{
+    api::jobs::trends::DatedJob,
+    clock::today,
+    files::document::listing::{Address, Listing},
+};
+use knackmesh_protocol::vocabulary::Vocabulary;
 use proptest::prelude::*;
 use serde_json::{Value, json};
-
-use super::*;
-use crate::Client;
 
 fn posting(title: &str) -> Value {
     json!({

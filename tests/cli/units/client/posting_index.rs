@@ -1,9 +1,25 @@
 //! The posting index must select and order as scoring every decoded posting does.
-#![allow(clippy::unwrap_used)]
 
+use knackmesh_client::{
+    Client,
+    internals::select_postings,
+    jobs::{
+        Board, JobRow, Jobs,
+        job_list::{Market, has_words},
+    },
+    trust::Entry,
+};
+use knackmesh_node::{
+    api::{
+        jobs::selection::{SelectPostings, Selection, Words},
+        place::Place,
+    },
+    clock::now,
+    store::{Items, Published},
+};
 use knackmesh_protocol::{
-    growth::{Gain, Need},
-    key::SecretKey,
+    growth::{Gain, Holding, Need},
+    key::{PublicKey, SecretKey},
     notice::{Announced, Notice, NoticeItem},
     place::{self, Town},
     posting::Details,
@@ -11,24 +27,14 @@ use knackmesh_protocol::{
     signed::Signed,
     skill::{Level, SkillId, Tier},
     summary::{Terms, Tombstone},
-    terms::WorkMode,
-    vocabulary::licence,
+    terms::{Region, WorkMode},
+    vocabulary::{Vocabulary, licence},
 };
 use proptest::{
     prelude::RngExt,
     test_runner::{RngAlgorithm, TestRng},
 };
 use serde_json::{json, to_value};
-
-use super::*;
-use crate::{
-    Client,
-    api::{jobs::selection::Words, place::Place},
-    clock::now,
-    jobs::{JobRow, job_list::Market},
-    store::{Items, Published},
-    trust::Entry,
-};
 
 const JOBS: u32 = 120;
 const PEOPLE: usize = 12;
@@ -207,7 +213,7 @@ async fn compare_rankings(
     let (region, holdings, within) = (sample.region(), &all.holdings, all.place.within());
     let (region, skip, most) = (region.as_ref(), sample.of(&[0, 0, 9]), sample.of(&[1, 12, 30]));
     let selected = async |selection| {
-        let page = jobs.client.call(&SelectPostings { selection, skip, most }).await.unwrap().unwrap();
+        let page = select_postings(jobs, &SelectPostings { selection, skip, most }).await.unwrap().unwrap();
         (Vec::from_iter(page.listings.iter().map(|listing| listing.key)), page.total)
     };
     let page_of =
@@ -235,7 +241,7 @@ async fn compare_rankings(
         german: sample.below(3) > 0,
     };
     let mut rows = all.rows(region, vocabulary);
-    rows.retain(|row| crate::jobs::job_list::has_words(row, &words));
+    rows.retain(|row| has_words(row, &words));
     assert_eq!(selected(Selection::Listed { seeker, within, words }).await, page_of(keys(&rows)));
 
     let (newest, seeker) = (all.newest(usize::MAX, vocabulary), all.board.seeker(None, holdings, vocabulary));

@@ -1,10 +1,9 @@
 //! All certificates and people are sample data.
 
-#![allow(clippy::unwrap_used)]
-
+use jiff::civil::Date;
+use knackmesh_client::internals::{Reading, Source, read_certificate as read};
+use knackmesh_node::files::layout::{Layout, Line};
 use proptest::prelude::*;
-
-use super::*;
 
 const SAMPLES: [(&str, &str, &str, &str); 11] = [
     (
