@@ -590,6 +590,24 @@ fn no_source_file_is_over_long() {
 }
 
 #[test]
+fn no_example_is_in_a_crate_that_runs_none() {
+    let libraries = PROTOCOL.map(|package| (package.to_owned(), "src"));
+    for (package, dir) in libraries.into_iter().chain(CRATES.map(|name| (format!("src/{name}"), "."))) {
+        if !read(&format!("{package}/Cargo.toml")).contains("doctest = false") {
+            continue;
+        }
+        for source in source::load(&root().join(&package).join(dir)) {
+            let path = format!("{package}/{dir}/{}", source.file);
+            let text = read(&path);
+            let docs =
+                text.lines().filter_map(|line| line.trim().strip_prefix("//")?.strip_prefix(['/', '!']));
+            let mut openings = docs.filter_map(|line| line.trim().strip_prefix("```")).step_by(2);
+            assert!(openings.all(|language| language == "text"), "{path}: remove `doctest = false`");
+        }
+    }
+}
+
+#[test]
 fn a_dependency_that_points_the_wrong_way_is_caught() {
     let layers = layers("//! Doc.\n\npub mod home;\n\npub mod store;\npub mod index;\n\npub mod node;\n");
     let check = |file: &str, text: &str| upward_uses(&layers, &made_up(&[(file, text)]), Siblings::Unknown);
