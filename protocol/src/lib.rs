@@ -8,6 +8,8 @@
 #[macro_use(limits)]
 extern crate knackmesh_base;
 
+#[doc(hidden)]
+pub use knackmesh_base::at_rest;
 use knackmesh_base::{base58, memo, percent};
 #[doc(inline)]
 pub use knackmesh_base::{id, key, skill, terms, text, time, wire};
@@ -21,8 +23,6 @@ use knackmesh_text::stems;
 #[doc(inline)]
 pub use knackmesh_text::{extraction, keywords, linking, place, titles, vocabulary};
 
-#[doc(hidden)]
-pub mod at_rest;
 mod encryption;
 pub mod limits;
 pub mod signed;

@@ -11,6 +11,8 @@ pub mod time;
 pub mod wire;
 
 #[doc(hidden)]
+pub mod at_rest;
+#[doc(hidden)]
 pub mod percent;
 pub mod text;
 
