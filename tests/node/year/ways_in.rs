@@ -149,7 +149,7 @@ fn the_hub_gets_neither_her_cv_nor_her_name_and_her_key_only_for_a_code_by_e_mai
     let cv = format!("Sample CV\n\nExperience\nElectrician, {WORKPLACE} Ltd, 2015 to now\n");
     phone.follow("Create my profile").attach("Upload your CV", "sample-cv.txt", &cv).press("Read my CV");
     phone.tick("Do not keep my key").sign_in(&guild.mail, &address(1));
-    phone.fill("Town", "Leeds").press("Continue with these words").proceed();
+    phone.fill("Town", "Leeds").press("Save and continue").proceed();
     let link = phone.save_link();
     assert_lacks(&mut phone, &link, &[WORKPLACE]);
 
