@@ -169,9 +169,9 @@ impl Gate {
             action if action.only_reads() => Ok(()),
             // Only a member gets a vault.
             Action::Open { .. } if !has_vault => Ok(()),
-            // As on a full disk, a full vault keeps nobody listed.
+            // Neither a full vault nor a hub that can store nothing keeps anybody listed.
             Action::Withdraw(_) => match self.save() {
-                Ok(()) | Err(VaultError::TooLarge | VaultError::Denied(Denial::Full)) => {
+                Ok(()) | Err(VaultError::TooLarge | VaultError::Denied(Denial::Full | Denial::Busy)) => {
                     self.state().attempt.has_withdrawn = true;
                     Ok(())
                 }

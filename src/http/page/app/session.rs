@@ -10,7 +10,7 @@ use axum::{
     response::IntoResponse,
 };
 use knackmesh_node::vault::{Loaded, VaultError};
-use knackmesh_protocol::{id::Id, limits::PAGE_BODY_BYTES_MAX};
+use knackmesh_protocol::{hub::request::Denial, id::Id, limits::PAGE_BODY_BYTES_MAX};
 use tokio::{
     sync::{mpsc, watch},
     time::Instant,
@@ -375,6 +375,11 @@ impl App {
                 }
                 Err(VaultError::Conflict) if !attempt.has_saved || is_repeatable(visit.path()) => {
                     obstacle = self.refresh().await?
+                }
+                // The vault has not kept the withdrawal, so only she can repeat it.
+                Err(VaultError::Denied(Denial::Busy)) if attempt.has_withdrawn && visit.path() == "/hide" => {
+                    let said = visit.language.say("app-hidden-unconfirmed");
+                    return Ok((StatusCode::SERVICE_UNAVAILABLE, said).into_response());
                 }
                 Err(VaultError::TooLarge | VaultError::Denied(_))
                     if attempt.has_withdrawn && visit.path() == "/hide" =>

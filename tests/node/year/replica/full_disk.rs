@@ -196,20 +196,29 @@ fn without_its_reserve_a_withdrawal_takes_effect_unconfirmed_and_is_stored_later
         let _app = phone::install_app();
         let (mut guild, _) = Association::found();
         let [mut leaver, _stayer] = [1, 2].map(|member| guild.join(member));
+        let computer = guild.computer("dana", &[]);
+        computer.json(&["profile", "--claim", "forklift operator"]);
+        computer.json(&["publish"]);
         let disk = Disk::under(&mut guild);
         let series = |guild: &Association| guild.hub.json(&["hub", "status"])["series"].clone();
         leaver.go(&format!("{APP}/home"));
         disk.use_up_reserve();
-        leaver.press("Visible").sees("has not confirmed yet");
-        drop(leaver);
-        assert_eq!((guild.findable(), series(&guild)), (1, 2.into()));
+        leaver.expect_status(503).press("Visible").sees("was told to hide your profile, but cannot save");
+        let said = computer.run(&["withdraw"]).stderr;
+        assert!(
+            said.contains("no hub has confirmed the withdrawal") && said.contains("has no room"),
+            "{said}"
+        );
+        assert_eq!((guild.findable(), series(&guild)), (1, 3.into()));
 
         disk.empty();
-        assert_eq!(series(&guild), 1, "without her device");
+        assert_eq!(series(&guild), 1, "without their devices");
         let (hub, _) = restored(&destination(&guild.hub));
         guild.stop();
         let _lost = guild.start(hub);
         assert_eq!((guild.findable(), series(&guild)), (1, 1.into()));
+        leaver.go(&format!("{APP}/home")).sees("Nobody can find you");
+        computer.run(&["withdraw"]).ok();
     });
 }
 

@@ -54,6 +54,7 @@ app-move-here = Von der Handy-App hierher umziehen
 app-move-link = Anmeldelink
 app-move-now = Auf diesen Computer umziehen
 app-offline = Der Hub ist nicht erreichbar. Sie sehen den letzten Stand dieses Geräts und können erst mit Verbindung wieder etwas ändern.
+app-hidden-unconfirmed = Der Hub wurde angewiesen, Ihr Profil zu verbergen, kann aber gerade keine Änderungen speichern. Sehen Sie in einigen Minuten nach, und verbergen Sie Ihr Profil erneut, falls es noch sichtbar ist.
 app-hidden-unsaved = Der Hub wurde angewiesen, Ihr Profil zu verbergen, obwohl Ihr Speicher dort voll ist.
 app-mail-why = Von einer Anfrage erfahren Sie nur, wenn Sie diese App öffnen.
 app-mail = E-Mails erhalten

@@ -54,6 +54,7 @@ app-move-here = Move here from the phone app
 app-move-link = Sign-in link
 app-move-now = Move to this computer
 app-offline = The hub cannot be reached. You see what this device saved last, and cannot change anything until you are connected.
+app-hidden-unconfirmed = The hub was told to hide your profile, but cannot save changes right now. Look again in a few minutes, and hide your profile again if it is still visible.
 app-hidden-unsaved = The hub was told to hide your profile, although your storage there is full.
 app-mail-why = You learn of a request only when you open this app.
 app-mail = Get e-mails
