@@ -87,6 +87,13 @@ fn a_copy_of_the_home_opens_nothing_and_the_recovery_secret_restores_sign_in_by_
     assert_eq!(showing(guild.hub.home(), &secrets), Vec::<PathBuf>::new());
     assert!(!showing(guild.hub.home(), &[guild.hub.did()]).is_empty(), "the search finds what is public");
 
+    // An archive has plain keys. It could not be written in the home, where a folder has its name.
+    let workspace = home(guild.hub.home()).workspaces().expect("listed").remove(0);
+    fs::create_dir(workspace.dir().join("archive.partial")).expect("made");
+    let mut backup = crate::harness::knack();
+    backup.arg("--home").arg(workspace.dir()).args(["node", "backup", &guild.hub.file("workspace.age")]);
+    finish(backup.env("KNACK_PASSPHRASE", PHRASE)).ok();
+
     // On another machine, and beside the original.
     let thief = Knack::new("thief");
     for dir in [thief.home().to_owned(), guild.hub.home().with_file_name("copy")] {
