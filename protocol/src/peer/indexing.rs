@@ -97,8 +97,9 @@ pub(super) struct Indexing {
     /// The index hubs that each joined hub names.
     vouched: BTreeMap<NodeId, Vec<NodeId>>,
     neighbours_asked: usize,
-    /// When the next neighbour is asked, and when providers are looked up; from the first connection on.
+    /// When the next neighbour is asked, while there are any.
     neighbour_at: Option<Timestamp>,
+    /// When providers are looked up, from the first connection on.
     lookup_at: Option<Timestamp>,
     is_lookup_due: bool,
     pub feed: Feed,
@@ -272,6 +273,9 @@ impl Peer {
         }
         if let Some(at) = self.indexing.lookup_at.as_mut().filter(|at| **at <= now) {
             (*at, self.indexing.is_lookup_due) = (now.plus_ms(INDEX_REFRESH_MS), true);
+        }
+        if self.connected.is_empty() {
+            self.indexing.neighbour_at = None;
         }
         if let Some(at) = self.indexing.neighbour_at.as_mut().filter(|at| **at <= now) {
             *at = now.plus_ms(RECONCILE_EVERY_MS);

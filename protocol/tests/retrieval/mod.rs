@@ -339,3 +339,25 @@ fn the_messages_of_index_hubs_are_as_the_schema_says() {
     accepts("index-answer", &wire::encode(&status));
     accepts("changes-answer", &wire::encode(&knackmesh_protocol::index_hub::Changes::default()));
 }
+
+#[test]
+fn a_node_that_has_lost_its_neighbours_wakes_only_to_look_for_index_hubs() {
+    use knackmesh_protocol::{
+        id::NodeId,
+        limits::INDEX_REFRESH_MS,
+        peer::{IndexRole, Input},
+    };
+
+    let (mut node, neighbour) =
+        (Machine::new(Replica::Full, Vec::new()), NodeId::from_bytes(vec![9]).unwrap());
+    node.peer.set_index_role(NOW, Some(IndexRole::default()));
+    node.handle(NOW, Input::Connected(neighbour.clone()));
+    node.handle(NOW, Input::Disconnected(neighbour));
+    let mut wakes = 0;
+    while let Some(at) = node.peer.wake_at().filter(|at| *at < NOW.plus_ms(6 * INDEX_REFRESH_MS)) {
+        node.handle(at, Input::Wake);
+        assert!(node.peer.take_provider_lookup());
+        wakes += 1;
+    }
+    assert_eq!(wakes, 6);
+}
