@@ -71,12 +71,15 @@ pub struct Vault {
     copy: Option<Sealed>,
     /// The hub's version, as it was last seen.
     remote: Option<Remote>,
+    /// The head that was decrypted last. Each load and save asks for it several times.
+    described: RefCell<Option<Remote>>,
     /// Spares a save from encrypting a kept CV again.
     index: RefCell<BTreeMap<Id, Id>>,
     /// Those of the key, and of its files once they were read.
     passes: RefCell<Passes>,
 }
 
+#[derive(Clone)]
 struct Remote {
     head: Id,
     version: u64,
@@ -97,7 +100,8 @@ impl Vault {
     /// `copy` is what this device has seen last.
     pub fn new(key: SignInKey, copy: Option<Sealed>, post: impl Post + 'static) -> Self {
         let passes = RefCell::new(Passes::default().with(&key));
-        Vault { post: Box::new(post), info: None, key, copy, remote: None, index: RefCell::default(), passes }
+        let (described, index) = Default::default();
+        Vault { post: Box::new(post), info: None, key, copy, remote: None, described, index, passes }
     }
 
     pub fn copy(&self) -> Option<&Sealed> {
@@ -345,12 +349,16 @@ impl Vault {
     }
 
     fn version(&self) -> u64 {
-        self.copy.as_ref().and_then(|copy| self.key.open_head(&copy.head)).map_or(0, |head| head.version)
+        self.copy.as_ref().and_then(|copy| self.describe(copy).ok()).map_or(0, |head| head.version)
     }
 
     fn describe(&self, sealed: &Sealed) -> Result<Remote, VaultError> {
+        let (id, mut last) = (sealed.head.id(), self.described.borrow_mut());
+        if let Some(known) = last.as_ref().filter(|known| known.head == id) {
+            return Ok(known.clone());
+        }
         let head = self.key.open_head(&sealed.head).ok_or(VaultError::Damaged)?;
-        Ok(Remote { head: sealed.head.id(), version: head.version, parts: head.parts().collect() })
+        Ok(last.insert(Remote { head: id, version: head.version, parts: head.parts().collect() }).clone())
     }
 }
 

@@ -151,11 +151,12 @@ impl Gate {
             let vault = vault.as_mut().ok_or(VaultError::Unknown)?;
             let (keys, files) =
                 self.home.keys().ok().zip(self.home.snapshot().ok()).ok_or(VaultError::Damaged)?;
-            if *saved != Some(digest(&files)) || vault.is_behind() {
+            let current = Some(digest(&files));
+            if *saved != current || vault.is_behind() {
                 let sealed = vault.seal(&files)?;
                 attempt.unconfirmed = Some(sealed.head.id());
                 vault.save(&keys.view, sealed)?;
-                (*saved, attempt.has_saved, attempt.unconfirmed) = (Some(digest(&files)), true, None);
+                (*saved, attempt.has_saved, attempt.unconfirmed) = (current, true, None);
             }
             Ok(())
         };
