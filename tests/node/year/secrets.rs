@@ -92,7 +92,7 @@ fn a_copy_of_the_home_opens_nothing_and_the_recovery_secret_restores_sign_in_by_
     fs::create_dir(workspace.dir().join("archive.partial")).expect("made");
     let mut backup = crate::harness::knack();
     backup.arg("--home").arg(workspace.dir()).args(["node", "backup", &guild.hub.file("workspace.age")]);
-    finish(backup.env("KNACK_PASSPHRASE", PHRASE)).ok();
+    finish(backup.args(["--passphrase-file", &file_with(&guild.hub, PHRASE)])).ok();
 
     // On another machine, and beside the original.
     let thief = Knack::new("thief");
