@@ -259,7 +259,7 @@ impl StoreError {
             }
             StoreError::Refused(_) => "check the disk and the permissions of the home folder",
             StoreError::Damaged(_) | StoreError::Entry(_) => {
-                "keep the home folder as it is, and restore a backup into another: `knack --home DIR node restore FILE`"
+                "on a hub, its operator runs `knack hub replica --repair`; elsewhere, keep the home folder as it is, and restore a backup into another: `knack --home DIR node restore FILE`"
             }
             StoreError::Version(_) => "use the version of knack that made this home",
             StoreError::Full => "remove those you no longer need: `knack credential remove ID`",

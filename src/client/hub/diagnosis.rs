@@ -214,7 +214,12 @@ impl Hubs<'_> {
                 self.allow_https_alone(checks).await;
                 return Ok(());
             }
-            Ok(Some(settings)) => self.status().await.map(|status| (settings, status)),
+            Ok(Some(settings)) => {
+                if home.config().unwrap_or_default().bootstrap.is_empty() {
+                    allow_no_peers(checks, &settings);
+                }
+                self.status().await.map(|status| (settings, status))
+            }
             Err(error) => Err(Error::from(error)),
         };
         let (settings, status) = match found {
@@ -225,9 +230,6 @@ impl Hubs<'_> {
             }
         };
         let config = home.config().unwrap_or_default();
-        if config.bootstrap.is_empty() {
-            allow_no_peers(checks, &settings);
-        }
         checks.extend([quotas(&status), disk(home, &status)]);
         checks.extend(super::trial::check(&status));
         checks.extend(clock_doubt(&status, &settings));

@@ -158,3 +158,15 @@ fn a_restore_refuses_a_damaged_store_and_names_it() {
     assert!(refused.code == Some(1) && says("has a damaged store") && says(&name), "{refused:?}");
     assert!(!other.home().join("hub.toml").exists());
 }
+
+#[test]
+#[virtual_time]
+fn a_hub_with_a_damaged_table_advises_the_repair_and_does_not_blame_the_network() {
+    let (mut guild, _) = Association::found();
+    guild.stop();
+    zero_root_page(&guild.hub.home().join("own.db"), "hub_rows");
+    guild.hub.up(&[]);
+    world::sleep(MINUTE);
+    assert!(text(&check(&guild.hub, "hub")["try"]).contains("hub replica --repair"));
+    assert_eq!(check(&guild.hub, "peers")["state"], "good");
+}
