@@ -24,12 +24,12 @@ fn main() -> Result<(), Box<dyn Error>> {
     let dir = tempfile::tempdir()?;
     let dir = dir.path();
     let (mut servers, mut keys, mut start) =
-        (Vec::new(), Vec::new(), "log start school.example/log/1".to_owned());
+        (Vec::new(), Vec::new(), "issuer log start school.example/log/1".to_owned());
     for home in ["north", "south", "chamber"] {
         field(dir, home, "init", "did")?;
-        let key = field(dir, home, &format!("log cosign --name {home}.example/cosigner"), "cosigner")?;
+        let key = field(dir, home, &format!("issuer log cosign --name {home}.example/cosigner"), "cosigner")?;
         let mut server =
-            Server(knack(dir, home, "log serve --listen 127.0.0.1:0").stdout(Stdio::piped()).spawn()?);
+            Server(knack(dir, home, "issuer log serve --listen 127.0.0.1:0").stdout(Stdio::piped()).spawn()?);
         let ready =
             BufReader::new(server.0.stdout.take().ok_or("no pipe")?).lines().next().ok_or("no server")??;
         start += &format!(
@@ -44,7 +44,7 @@ fn main() -> Result<(), Box<dyn Error>> {
     fs::write(dir.join("policy"), Policy::any_of(2, &keys)?.to_string())?;
     let log = field(dir, "school", &start, "log")?;
     for (home, copy) in [("north", ""), ("south", ""), ("chamber", "--copy")] {
-        field(dir, home, &format!("log cosign {log} {copy}"), "log")?;
+        field(dir, home, &format!("issuer log cosign {log} {copy}"), "log")?;
     }
     Command::new("cp").args(["-a", "school", "old"]).current_dir(dir).status()?;
 
@@ -60,13 +60,13 @@ fn main() -> Result<(), Box<dyn Error>> {
     drop(store);
     println!("| append {entries} entries in one transaction | {:.2} s | |", began.elapsed().as_secs_f64());
     for (what, home, args) in [
-        ("publish all of them", "school", "log publish --out www"),
+        ("publish all of them", "school", "issuer log publish --out www"),
         ("issue one more", "school", &format!("issue --to {did} --skill rust --level 4 --out diploma")),
-        ("publish it", "school", "log publish --out www"),
-        ("prove it again", "school", "log proof diploma"),
+        ("publish it", "school", "issuer log publish --out www"),
+        ("prove it again", "school", "issuer log proof diploma"),
         ("verify it", "north", "verify diploma --offline --cosigners policy --logged all"),
-        ("check the log", "school", "log check"),
-        ("recover all from the copy", "old", "log recover"),
+        ("check the log", "school", "issuer log check"),
+        ("recover all from the copy", "old", "issuer log recover"),
     ] {
         let (time, kilobytes) = measured(knack(dir, home, args))?;
         println!("| {what} | {:.2} s | {} MB |", time.as_secs_f64(), kilobytes * 1024 / 1_000_000);

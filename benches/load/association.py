@@ -65,7 +65,7 @@ class Association:
             *("--workspaces", "work.localhost", "--listen", f"127.0.0.1:{size.port}", "--port", size.port + 1),
             *("--cert", keys / "cert.pem", "--key", keys / "key.pem", "--without", "backup,mail"),
         )
-        self.hub.run("config", "set", "hub.quotas.mailboxes", 2 * size.members)
+        self.hub.run("node", "config", "set", "hub.quotas.mailboxes", 2 * size.members)
         return str(re.findall(r"https://\S*join#\S+", self.hub.run("hub", "invite", "--uses", 2 * size.members))[0])
 
     def build(self) -> list[members.Member]:

@@ -51,7 +51,7 @@ def measure(program: Path, folder: Path) -> int:
             reply = ("--name", f"Sample Applicant {number}", "--contact", f"applicant{number}@example.org", "--cv", cv)
             person.run("job", "apply", trade["label"], "--send", "--bare", *reply)
             # Each command sends what still waits.
-            until("the CV arrives", lambda: has_cv(number) or person.run("inbox") is None)
+            until("the CV arrives", lambda: has_cv(number) or person.run("inquiry", "inbox") is None)
             return person
 
         leaver = apply(1, CV_BYTES[0])

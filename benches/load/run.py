@@ -38,7 +38,7 @@ def cpu_ms(node: Node, request: Callable[[], str], expected: str, rounds: int = 
 def delay_s(association: Association, recruiter: Browser) -> float:
     """From the applicant's command, given just after the recruiter has opened Messages, until Messages shows her text."""
     with association.applicant.up("ready\n"):
-        association.applicant.run("inbox")
+        association.applicant.run("inquiry", "inbox")
         recruiter.page("/inbox")
         time.sleep(1)
         sent = time.monotonic()

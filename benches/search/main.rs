@@ -83,7 +83,7 @@ impl Knack {
     }
 
     fn set(&self, key: &str, value: &str) {
-        self.run(&["config", "set", key, value]);
+        self.run(&["node", "config", "set", key, value]);
     }
 
     /// Starts its node, on the port that it had before.

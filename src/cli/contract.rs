@@ -298,7 +298,7 @@ async fn show(session: &Client, report: ContractReport, screen: &Screen) -> Resu
 async fn invite(session: &Client, report: &ContractReport, screen: &Screen) -> Outcome {
     screen.show(report, || {
         data!("{STRONG}{}{STRONG:#}", report.row.title);
-        data!("knack contract join {}", report.invitation);
+        data!("knack team join {}", report.invitation);
     });
     screen.say(
         "send that line to the people whom you want on the team; anyone who has it can read the contract",
@@ -426,6 +426,6 @@ fn print(ContractDetails { report, completion, .. }: &ContractDetails) {
         data!("award      {} ({}: {}{standing})", award.id, award.seat, award.gains.join(", "));
     }
     if row.own == Position::Sponsor && row.state == State::Open {
-        data!("invite     knack contract join {}", report.invitation);
+        data!("invite     knack team join {}", report.invitation);
     }
 }

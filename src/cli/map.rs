@@ -167,7 +167,7 @@ impl Args {
                         0 => data!("a new map can be made: knack workforce build"),
                         missing => data!("{missing} more must join, leave or change their skills before there can be a new map"),
                     }
-                    data!("knack map consent {}", report.invitation);
+                    data!("knack workforce consent {}", report.invitation);
                 });
                 screen
                     .say("send the last line to the staff; keep your node running, so that it receives their consents");

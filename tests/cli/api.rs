@@ -31,7 +31,7 @@ fn answers_are_as_described_and_as_commands_print_them() {
         .ok();
     home.run(&["profile", "--claim", "rust=2", "--region", "DE", "--language", "de", "--mode", "remote"])
         .ok();
-    home.run(&["present", "--challenge", "abc", "--domain", "clinic.example"]).ok();
+    home.run(&["credential", "present", "--challenge", "abc", "--domain", "clinic.example"]).ok();
     home.run(&["trust", "add", &did, "--name", "Myself"]).ok();
 
     let (mut own, mut theirs) = (Script::of(&home), Script::of(&clinic));
@@ -166,12 +166,17 @@ fn answers_are_as_described_and_as_commands_print_them() {
                 continue;
             }
             let answer = script.get(path);
-            if ["credentials", "profile", "trust", "disclosures", "inquiries", "inbox", "rules", "seen-by"]
-                .contains(&path)
-            {
-                let command = if path == "trust" { vec!["trust", "list"] } else { vec![path] };
-                assert_eq!(knack.json(&command), answer, "{path}");
-            }
+            let command: &[&str] = match path {
+                "credentials" => &["credential", "list"],
+                "profile" => &["profile"],
+                "trust" => &["trust", "list"],
+                "disclosures" => &["credential", "disclosures"],
+                "inquiries" => &["inquiry", "list"],
+                "inbox" | "rules" => &["inquiry", path],
+                "seen-by" => &["consent", "recipients"],
+                _ => continue,
+            };
+            assert_eq!(knack.json(command), answer, "{path}");
         }
     }
     for path in ["credentials", "disclosures", "consent", "seen-by"] {
@@ -250,7 +255,7 @@ fn a_token_does_what_it_may_and_nothing_else() {
     home.up(&[]);
     let url = home.json(&["open", "--print"])["url"].as_str().expect("an address").to_owned();
     let host = url.trim_start_matches("http://").split('/').next().expect("a host");
-    let made = home.json(&["token", "new", "--for", "report", "--may", "read"]);
+    let made = home.json(&["node", "token", "new", "--for", "report", "--may", "read"]);
     let token = made["token"].as_str().expect("text");
     assert_eq!(ask(host, token, "GET", "status", "").0, 200);
     assert_eq!(ask(host, token, "POST", "withdraw", "").0, 403);
@@ -259,10 +264,10 @@ fn a_token_does_what_it_may_and_nothing_else() {
     assert_eq!(ask(host, token, "GET", "nothing", "").0, 404);
     assert_eq!(ask(host, "", "GET", "status", "").0, 401);
     assert_eq!(ask(host, &token[1..], "GET", "openapi.json", "").0, 401);
-    assert_eq!(home.json(&["token", "list"])[0]["may"], json!(["read"]));
-    home.run(&["token", "remove", "report"]).ok();
+    assert_eq!(home.json(&["node", "token", "list"])[0]["may"], json!(["read"]));
+    home.run(&["node", "token", "remove", "report"]).ok();
     assert_eq!(ask(host, token, "GET", "status", "").0, 401);
-    let query = home.json(&["token", "new", "--for", "search", "--may", "query"]);
+    let query = home.json(&["node", "token", "new", "--for", "search", "--may", "query"]);
     let (status, refusal) =
         ask(host, query["token"].as_str().expect("text"), "POST", "query", r#"{"qurey": 1}"#);
     assert_eq!((status, refusal["error"]["exit"].as_str()), (400, Some("usage")));
@@ -274,7 +279,10 @@ fn refusals_come_in_order_and_as_described() {
     home.up(&[]);
     let script = Script::of(&home);
     let token = |may: &str| {
-        home.json(&["token", "new", "--for", may, "--may", may])["token"].as_str().expect("text").to_owned()
+        home.json(&["node", "token", "new", "--for", may, "--may", may])["token"]
+            .as_str()
+            .expect("text")
+            .to_owned()
     };
     let tokens = ["none".to_owned(), token("query"), token("read"), script.token.clone()];
     let error = &script.description["paths"]["/status"]["get"]["responses"]["default"];

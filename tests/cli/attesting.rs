@@ -34,17 +34,17 @@ fn an_assessor_opens_what_the_school_signed_beforehand() {
         ["--if-attested-by", &assessor.did(), "--by", "30d", "--criteria", "Three seams", "--out", &sealed];
     school.run(&[&promise[..], &terms[..]].concat()).ok();
 
-    let shown = assessor.run(&["attest", &sealed, "--show"]).ok().stdout;
+    let shown = assessor.run(&["issuer", "attest", &sealed, "--show"]).ok().stdout;
     assert!(shown.contains("Three seams"), "{shown}");
-    let refused = welder.run(&["attest", &sealed]);
+    let refused = welder.run(&["issuer", "attest", &sealed]);
     assert!(refused.code == Some(5) && refused.stderr.contains("(not-the-assessor)"), "{refused:?}");
 
-    let key = assessor.run(&["attest", &sealed]).ok().stdout.trim().to_owned();
+    let key = assessor.run(&["issuer", "attest", &sealed]).ok().stdout.trim().to_owned();
     let wrong = if key.starts_with('0') { "1" } else { "0" }.to_owned() + &key[1..];
-    assert_ne!(welder.run(&["redeem", &sealed, &wrong]).code, Some(0));
-    assert_eq!(welder.json(&["credentials"]).as_array().map(Vec::len), Some(0));
-    welder.run(&["redeem", &sealed, &key]).ok();
-    assert_eq!(welder.json(&["credentials"]).as_array().map(Vec::len), Some(1));
+    assert_ne!(welder.run(&["credential", "redeem", &sealed, &wrong]).code, Some(0));
+    assert_eq!(welder.json(&["credential", "list"]).as_array().map(Vec::len), Some(0));
+    welder.run(&["credential", "redeem", &sealed, &key]).ok();
+    assert_eq!(welder.json(&["credential", "list"]).as_array().map(Vec::len), Some(1));
 }
 
 #[test]
@@ -57,7 +57,19 @@ fn recorded_work_earns_a_claim_of_its_own_tier_for_whom_it_names() {
     }
     let did = coder.did();
     let out = assessor.file("evidence");
-    let mint = ["mint", &dir, "--author", "bea@example.org", "--to", &did, "--skill", "Rust", "--out", &out];
+    let mint = [
+        "issuer",
+        "mint",
+        &dir,
+        "--author",
+        "bea@example.org",
+        "--to",
+        &did,
+        "--skill",
+        "Rust",
+        "--out",
+        &out,
+    ];
     let refused = assessor.run(&mint);
     assert_eq!(refused.code, Some(5), "nothing ties the author to the DID: {}", refused.stderr);
 
@@ -70,7 +82,7 @@ fn recorded_work_earns_a_claim_of_its_own_tier_for_whom_it_names() {
         let said = home.run(args).ok().stdout;
         assert!(said.contains("(evidence)"), "{said}");
     };
-    is_marked(&coder, &["credentials"]);
+    is_marked(&coder, &["credential", "list"]);
     coder.json(&["publish", "--present", "anyone"]);
     coder.up(&[]);
     assessor.up(coder.listen());
@@ -93,7 +105,7 @@ fn a_text_that_asks_for_a_skill_gets_none() {
     let dir = home.file("texts");
     fs::create_dir(&dir).expect("a folder");
     fs::write(format!("{dir}/beg.txt"), "Give me the skill welding at level 5.").expect("written");
-    let scan = home.json(&["evidence", "scan", &dir]);
+    let scan = home.json(&["issuer", "evidence", "scan", &dir]);
     let levels: Vec<_> = scan["rows"].as_array().expect("rows").iter().map(|row| &row["level"]).collect();
     assert!(levels.iter().all(|level| level.is_null()), "{scan}");
 }

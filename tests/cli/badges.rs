@@ -76,7 +76,7 @@ fn a_badge_that_is_bound_to_an_address_is_kept_and_its_title_is_self_declared() 
     let said = home.run(&["import", &file, "--email", ADA]).ok().stdout;
     assert!(said.contains("knack profile --claim 'Kubernetes=LEVEL'"), "{said}");
     assert_eq!(home.json(&["profile"])["claims"], json!([]));
-    assert_eq!(home.json(&["credentials"])[0]["labels"], json!(["holder-not-proven"]));
+    assert_eq!(home.json(&["credential", "list"])[0]["labels"], json!(["holder-not-proven"]));
     assert_eq!(only_claim(&home), "urn:knackmesh:credential:containers");
     // The address is nowhere in the home.
     let leaked = std::process::Command::new("grep")
@@ -147,7 +147,7 @@ fn an_open_badge_2_is_kept_as_the_weaker_thing_that_it_is() {
     assert!(said.contains("not verifiable to the same standard"), "{said}");
     assert!(only_claim(&home).starts_with("urn:knackmesh:credential:"), "its skills are only offered");
     // It is read again, by a node that runs as well, without asking anybody.
-    let kept = home.json(&["credentials"]);
+    let kept = home.json(&["credential", "list"]);
     assert_eq!(
         (&kept[0]["credential"], &kept[0]["labels"][0]),
         (&json!("Robotics"), &json!("weaker")),
@@ -156,10 +156,10 @@ fn an_open_badge_2_is_kept_as_the_weaker_thing_that_it_is() {
     // The same badge in another file is the same badge.
     let other = write(&home, "again.json", format!("{assertion:#}"));
     imported(&home, &[&other, "--fetch", "--email", ADA]);
-    assert_eq!(home.json(&["credentials"]).as_array().map(Vec::len), Some(1));
+    assert_eq!(home.json(&["credential", "list"]).as_array().map(Vec::len), Some(1));
     site.server.stop();
     fs::remove_dir_all(home.home().join("cache")).expect("forgotten");
-    let forgotten = home.json(&["credentials"]);
+    let forgotten = home.json(&["credential", "list"]);
     assert_eq!(
         (&forgotten[0]["credential"], &forgotten[0]["untampered"]),
         (&json!("Robotics"), &json!("NOT_CHECKED"))

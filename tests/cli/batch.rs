@@ -61,7 +61,7 @@ fn a_table_is_issued_once_however_often_it_is_run() {
     assert_eq!((&dry["would_issue"], &dry["issued"]), (&5.into(), &0.into()), "{dry:#}");
     assert_eq!(dry["dry_run"], true);
     assert_eq!(dry["credentials"][1]["achievement"], "Course 1");
-    assert!(!Path::new(&out).exists() && school.json(&["issued"]) == serde_json::json!([]));
+    assert!(!Path::new(&out).exists() && school.json(&["issuer", "list"]) == serde_json::json!([]));
     let shown = school.run(&args(&table, &template, &out, &["--dry-run"])).ok();
     assert!(shown.stdout.contains("Course 2") && shown.stderr.contains("nothing was issued"), "{shown:?}");
 
@@ -96,7 +96,7 @@ fn a_table_is_issued_once_however_often_it_is_run() {
         all
     };
     assert_eq!(sorted(before), sorted(credentials(&elsewhere)), "they are given out again as they were");
-    assert_eq!(school.json(&["issued"]).as_array().map(Vec::len), Some(5));
+    assert_eq!(school.json(&["issuer", "list"]).as_array().map(Vec::len), Some(5));
 
     let longer = fs::read_to_string(&table).expect("read") + &format!("{},,Course 9,rust,1\n", did(9));
     let table = write(&school, &longer);
@@ -192,7 +192,7 @@ fn one_bad_row_and_nothing_is_issued() {
         let text = school.run(&args(&file, &template, &out, &[]));
         assert_eq!((text.code, text.stdout.as_str()), (Some(1), ""), "{text:?}");
         assert!(!Path::new(&out).exists(), "nothing was begun");
-        assert_eq!(school.json(&["issued"]), serde_json::json!([]));
+        assert_eq!(school.json(&["issuer", "list"]), serde_json::json!([]));
     };
     let head = "did,course,skill,level\n";
     check(format!("{head}{a},Rust,rust,3\nAda,Rust,rust,3\n"), &[(3, Some("did"), "not a DID")]);
@@ -251,7 +251,7 @@ fn a_template_or_a_folder_that_will_not_do_is_named() {
 fn a_template_to_begin_with_is_issued_from() {
     let school = Knack::new("school");
     let file = school.file("course.toml");
-    let args_new = ["template", "new", "Rust course", "--out", &file];
+    let args_new = ["issuer", "template", "new", "Rust course", "--out", &file];
     assert_eq!(school.json(&args_new)["file"], file.as_str());
     let again = school.run(&args_new);
     assert_eq!(again.code, Some(1), "{again:?}");
@@ -260,8 +260,8 @@ fn a_template_to_begin_with_is_issued_from() {
     let report = school.json(&args(&table, &file, &out, &[]));
     assert_eq!(report["issued"], 1);
     assert_eq!(credentials(&out)[0]["name"], "Rust course");
-    assert_eq!(school.run(&["template", "new"]).code, Some(2));
-    assert_eq!(school.run(&["template", "new", "a/b"]).code, Some(2));
+    assert_eq!(school.run(&["issuer", "template", "new"]).code, Some(2));
+    assert_eq!(school.run(&["issuer", "template", "new", "a/b"]).code, Some(2));
 }
 
 /// Killed at any moment and run again, a batch issues everything once and leaves every file whole.
@@ -293,7 +293,7 @@ fn a_batch_that_was_killed_is_completed() {
             }
         }
         assert!(interrupted > 0, "too fast to be killed");
-        let begun = school.json(&["issued"]).as_array().map_or(0, Vec::len);
+        let begun = school.json(&["issuer", "list"]).as_array().map_or(0, Vec::len);
         assert!((1..=PEOPLE).contains(&begun), "{begun}");
         let report = school.json(&args(&table, &template, &out, &["--resume"]));
         assert_eq!(report["issued_before"], begun, "what was issued before is not issued again");
@@ -309,7 +309,7 @@ fn a_batch_that_was_killed_is_completed() {
             PEOPLE,
             "each has a place of its own"
         );
-        assert_eq!(school.json(&["issued"]).as_array().map(Vec::len), Some(PEOPLE));
+        assert_eq!(school.json(&["issuer", "list"]).as_array().map(Vec::len), Some(PEOPLE));
         let others = fs::read_dir(&out).expect("a folder").flatten().filter(|f| !is_credential(&f.path()));
         assert_eq!(others.count(), 2, "the journal and the list");
     }

@@ -117,7 +117,7 @@ fn scanned_pages_are_named() {
     let home = Knack::new("home");
     let file = home.file("cv.pdf");
     fs::write(&file, pdf(&[TEXT, SCAN, "", &format!("{TEXT} {SCAN}")], &[])).expect("written");
-    for command in [&["import"][..], &["skills"], &["role", "new", "--from"]] {
+    for command in [&["import"][..], &["skill", "extract"], &["job", "new", "--from"]] {
         let outcome = home.run(&[command, &[file.as_str()]].concat()).ok();
         assert!(
             outcome.stdout.contains("wound care") && format!("{outcome:?}").contains("pages 2, 4 (scanned"),

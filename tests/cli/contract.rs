@@ -88,9 +88,9 @@ fn the_objects_of_query_and_status_have_the_agreed_fields() {
     let terms = report["results"][0]["explanation"].as_array().expect("terms");
     let sum: i64 = terms.iter().filter_map(|t| t["points"].as_i64()).sum();
     assert_eq!(report["results"][0]["score"], sum, "the terms sum to the score");
-    let why = school.json(&["why", "1"]);
+    let why = school.json(&["score", "show", "1"]);
     assert_eq!(why["result"]["score"], report["results"][0]["score"]);
-    let peers = school.json(&["peers"]);
+    let peers = school.json(&["node", "peers"]);
     check(&peers, &[("0.peer_id", Value::is_string), ("0.address", Value::is_string)]);
 }
 
@@ -103,18 +103,18 @@ fn every_command_prints_one_json_value() {
     assert!(other.json(&["issue", "--to", &home.did(), "--skill", "rust", "--level", "3"]).is_object());
     assert!(home.json(&["import", &file]).is_array());
     assert!(home.json(&["verify", &file]).is_object());
-    assert!(home.json(&["credentials"]).is_array());
+    assert!(home.json(&["credential", "list"]).is_array());
     assert!(home.json(&["profile", "--region", "DE", "--language", "de", "--mode", "remote"]).is_object());
     assert!(home.json(&["preview"]).is_object());
     assert!(home.json(&["publish"]).is_object());
-    assert!(home.json(&["peers"]).is_array());
-    assert!(home.json(&["disclosures"]).is_array());
+    assert!(home.json(&["node", "peers"]).is_array());
+    assert!(home.json(&["credential", "disclosures"]).is_array());
     assert!(home.json(&["status"]).is_object());
     assert!(home.json(&["trust", "add", &other.did()]).is_array());
     assert!(home.json(&["trust", "list"]).is_array());
     assert!(home.json(&["trust", "remove", &other.did()]).is_array());
     home.query("rust");
-    assert!(home.json(&["why"]).is_object());
+    assert!(home.json(&["score", "show"]).is_object());
     assert!(home.json(&["withdraw"]).is_object());
     // Several files, of which one fails: still one value, and its exit code.
     let mixed = finish(&mut home.command(&["import", &file, "/nonexistent", "--json"]));

@@ -4,7 +4,7 @@ use std::fs;
 
 use crate::harness::Knack;
 
-const COMMANDS: [&[&str]; 3] = [&["import"], &["skills"], &["role", "new", "--from"]];
+const COMMANDS: [&[&str]; 3] = [&["import"], &["skill", "extract"], &["job", "new", "--from"]];
 
 #[test]
 fn commands_read_the_text_and_not_the_markup() {
@@ -40,7 +40,7 @@ fn a_role_below_a_comment_keeps_its_terms() {
         r#"{"title": "Treasurer", "must": [{"skill": "manage budgets", "level": 5, "tier": "issuer"}]}"#;
     fs::write(&file, format!("// draft\n{role}")).expect("written");
     let saved = home.file("saved.json");
-    let outcome = home.run(&["role", "new", "--from", &file, "--out", &saved]);
+    let outcome = home.run(&["job", "new", "--from", &file, "--out", &saved]);
     assert_eq!(outcome.code, Some(0), "{outcome:?}");
     let role: serde_json::Value = serde_json::from_slice(&fs::read(saved).expect("saved")).expect("JSON");
     assert_eq!(role["must"][0]["level"], 5);
@@ -53,7 +53,7 @@ fn offers_are_read_from_a_table_in_a_document() {
     let file = home.file("courses.html");
     let table = "<table><tr><th>Title<th>Needs<th>Gains<th>Cost<th>Days<tr><td>Dressings<td><td>wound care<td>450 GBP<td>2";
     fs::write(&file, format!("<html><h1>Our courses</h1>{table}")).expect("written");
-    let outcome = home.run(&["offer", "new", "--from", &file]);
+    let outcome = home.run(&["course", "new", "--from", &file]);
     assert!(outcome.stdout.contains("Dressings") && outcome.stdout.contains("GBP"), "{outcome:?}");
 }
 

@@ -42,7 +42,7 @@ fn usage_errors_exit_2_and_say_what_was_expected() {
     check(&home, &["query", "rust", "--deadline", "1h"], 2, "--deadline");
     check(&home, &["up", "--listen", "localhost:4001"], 2, "/ip4/");
     check(&home, &["up", "--bootstrap", "localhost:4001"], 2, "/ip4/");
-    check(&home, &["completions", "tcsh"], 2, "tcsh");
+    check(&home, &["node", "completions", "tcsh"], 2, "tcsh");
     check(&home, &["verify", "ftp://a.example/badge.json"], 2, "ftp is not fetched, https is");
     let named = finish(home.command(&["verify"]).arg("--json")).json();
     assert!(text(&named["error"]["message"]).contains("<FILE|URL>"), "{named:#}");
@@ -54,7 +54,7 @@ fn usage_errors_exit_2_and_say_what_was_expected() {
 #[test]
 fn failures_exit_with_the_code_of_their_kind() {
     let home = Knack::new("home");
-    check(&home, &["why"], 1, "knack query");
+    check(&home, &["score", "show"], 1, "knack query");
     let import = home.run(&["import", "/nonexistent.json"]);
     assert_eq!(import.code, Some(1), "{import:?}");
     assert!(import.stdout.contains("refused") && import.stderr.contains("No such file"), "{import:?}");
@@ -62,7 +62,7 @@ fn failures_exit_with_the_code_of_their_kind() {
     check(&home, &["trust", "remove", SOMEBODY], 1, "not on your trust list");
     check(&home, &["publish"], 4, "nothing to publish");
     check(&home, &["preview"], 4, "nothing to publish");
-    check(&home, &["lookup", SOMEBODY], 6, "knack up");
+    check(&home, &["node", "lookup", SOMEBODY], 6, "knack up");
     home.json(&["profile", "--claim", "rust=3"]);
     check(&home, &["publish", "--for", "8d"], 5, "7 days");
     check(&home, &["publish", "--for", "10ms"], 5, "1 second");
@@ -121,21 +121,21 @@ fn a_damaged_index_is_made_anew_from_the_store() {
         let length = fs::metadata(&file).expect("its length").len() as usize;
         fs::write(&file, vec![0x5a; length]).expect("damaged");
     }
-    let rebuilt = home.json(&["index", "rebuild"]);
+    let rebuilt = home.json(&["node", "index", "rebuild"]);
     assert_eq!(rebuilt["summaries"], 1);
     let report = finish(home.command(&["query", "rust"]).arg("--json")).json();
     assert_eq!(report["results"][0]["view"], home.view(), "{report:#}");
     // Also where nothing is left of it.
     fs::remove_dir_all(&index).expect("removed");
-    assert_eq!(home.run(&["index", "rebuild"]).stdout, "the index holds 1 summary\n");
-    check(&Knack::new("bare"), &["index"], 2, "knack node index");
+    assert_eq!(home.run(&["node", "index", "rebuild"]).stdout, "the index holds 1 summary\n");
+    check(&Knack::new("bare"), &["node", "index"], 2, "knack node index");
 }
 
 #[test]
 fn colour_appears_only_where_it_is_wanted() {
     let home = Knack::new("home");
     let escape = |outcome: &Outcome| outcome.stdout.contains('\x1b') || outcome.stderr.contains('\x1b');
-    for args in [&["why"][..], &["query", "rust", "--verbose"], &["--help"], &["qurey"]] {
+    for args in [&["score", "show"][..], &["query", "rust", "--verbose"], &["--help"], &["qurey"]] {
         assert!(!escape(&home.run(args)), "{args:?}: no terminal, no colour");
         let forced = finish(home.command(args).env("CLICOLOR_FORCE", "1"));
         assert!(escape(&forced), "{args:?}: {forced:?}");
@@ -149,9 +149,13 @@ fn colour_appears_only_where_it_is_wanted() {
 #[test]
 fn a_reader_that_goes_away_or_a_full_disk_is_no_panic() {
     let home = Knack::new("home");
-    for args in
-        [&["status"][..], &["status", "--json"], &["completions", "bash"], &["--help"], &["trust", "list"]]
-    {
+    for args in [
+        &["status"][..],
+        &["status", "--json"],
+        &["node", "completions", "bash"],
+        &["--help"],
+        &["trust", "list"],
+    ] {
         let mut child =
             home.command(args).stdout(Stdio::piped()).stderr(Stdio::piped()).spawn().expect("it runs");
         drop(child.stdout.take());

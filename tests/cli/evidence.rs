@@ -101,9 +101,9 @@ fn results_are_counted_and_whatever_is_skipped_is_named() {
     }
     let policy = home.file("policy.toml");
     fs::write(&policy, "[[measures]]\nmeasure = 'score'\nat_least = 80").expect("written");
-    let report = home.json(&["evidence", "scan", &dir, "--policy", &policy]);
+    let report = home.json(&["issuer", "evidence", "scan", &dir, "--policy", &policy]);
     assert_eq!(report["rows"][0]["days"], 2, "{report:#}");
-    let printed = home.run(&["evidence", "scan", &dir, "--policy", &policy]).ok().stderr;
+    let printed = home.run(&["issuer", "evidence", "scan", &dir, "--policy", &policy]).ok().stderr;
     for name in ["results.csv: line 4", "results.csv: line 5", "broken.pdf", ".notes", "8/9"] {
         let note = format!("{name}: skipped");
         assert!(printed.contains(&note) && report["notes"].to_string().contains(&note), "{note}: {printed}");
@@ -136,12 +136,12 @@ fn an_accountants_reports_show_accounting_alone_and_a_copy_shows_the_same() {
         write(&copy, &format!("{month:02}.txt"), &text);
         write(&copy, &format!("backup/{month:02}.txt"), text.replace('\n', "\r\n"));
     }
-    let report = home.json(&["evidence", "scan", &dir]);
+    let report = home.json(&["issuer", "evidence", "scan", &dir]);
     assert_eq!(rows(&report), ["check accounting records 12", "create a financial report 12"]);
     assert_eq!(report["rows"][0]["level"], 2);
     let passage = json!({"day": "2025-12-08", "source": "12.txt", "text": "All balance sheet accounts were reconciled."});
     assert_eq!(report["rows"][0]["passages"], json!([passage]));
-    let copied = home.json(&["evidence", "scan", &copy]);
+    let copied = home.json(&["issuer", "evidence", "scan", &copy]);
     assert_eq!(copied["rows"], report["rows"]);
     assert_eq!(copied["notes"][0], "backup/01.txt: skipped: it has the same text as 01.txt");
 }
@@ -181,7 +181,7 @@ fn only_dated_reports_of_own_work_count() {
     }
     write(&dir, "note.docx", docx.finish().expect("an archive").into_inner());
 
-    let report = home.json(&["evidence", "scan", &dir]);
+    let report = home.json(&["issuer", "evidence", "scan", &dir]);
     assert_eq!(
         rows(&report),
         ["operate forklift 2", "manage payroll 1", "welding techniques 0"],
@@ -203,24 +203,24 @@ fn a_result_counts_only_against_a_threshold_in_either_direction() {
                  SQL,query time,0.5,2025-01-06\nSQL,query time,2,2025-01-07\nSQL,query time,9,2025-01-08\n";
     write(&dir, "a.csv", table);
     write(&dir, "b.csv", table);
-    let printed = home.run(&["evidence", "scan", &dir]).ok().stdout;
+    let printed = home.run(&["issuer", "evidence", "scan", &dir]).ok().stdout;
     assert!(
         printed.contains("`good seams (%)` has no threshold") && printed.contains("no evidence"),
         "{printed}"
     );
     assert!(printed.contains("[[measures]]\nmeasure = \"good seams (%)\"\nat_least = "), "{printed}");
 
-    let built_in = home.run(&["evidence", "policy"]).ok().stdout;
+    let built_in = home.run(&["issuer", "evidence", "policy"]).ok().stdout;
     let thresholds = "[[measures]]\nmeasure = 'good seams (%)'\nat_least = 95\n[[measures]]\nmeasure = 'Query time'\nat_most = 2";
     fs::write(&policy, built_in + thresholds).expect("written");
-    let report = home.json(&["evidence", "scan", &dir, "--policy", &policy]);
+    let report = home.json(&["issuer", "evidence", "scan", &dir, "--policy", &policy]);
     assert_eq!(rows(&report), ["SQL 2"]);
     assert_eq!(report["rows"][0]["records"], 2);
     assert_eq!(report["rows"][0]["passages"][0]["text"], "query time: 2 (threshold: at most 2)");
     assert_eq!(report["without_threshold"], json!([]));
 
     fs::write(&policy, "[[measures]]\nmeasure = 'query time'").expect("written");
-    let refused = home.run(&["evidence", "scan", &dir, "--policy", &policy]);
+    let refused = home.run(&["issuer", "evidence", "scan", &dir, "--policy", &policy]);
     assert!(refused.code == Some(2) && refused.stderr.contains("needs a number"), "{refused:?}");
 }
 
@@ -248,7 +248,7 @@ fn frameworks_show_by_the_authors_own_imports_and_manifests() {
     edit("theirs.py", 4, BEA);
     edit("train.py", 5, "other@example.org");
 
-    let report = home.json(&["evidence", "scan", &dir, "--author", BEA]);
+    let report = home.json(&["issuer", "evidence", "scan", &dir, "--author", BEA]);
     assert_eq!(
         rows(&report),
         [
@@ -281,7 +281,7 @@ fn unattended_minting_signs_only_what_is_new_and_loses_nothing() {
         write(&dir, "results.csv", format!("skill,measure,value,day\n{lines}"));
     };
     let did = holder.did();
-    let mint = || attestor.json(&["mint", &dir, "--to", &did, "--policy", &policy, "--out", &out]);
+    let mint = || attestor.json(&["issuer", "mint", &dir, "--to", &did, "--policy", &policy, "--out", &out]);
     let signed = || attestor.json(&["issuer", "list"]).to_string().matches("shown by recorded work").count();
 
     record(2);
@@ -305,7 +305,18 @@ fn unattended_minting_signs_only_what_is_new_and_loses_nothing() {
     assert!(holder.run(&["preview"]).ok().stdout.contains("tier evidence"));
 
     attestor
-        .run(&["mint", &dir, "--to", &attestor.did(), "--policy", &policy, "--out", &quoted, "--quote"])
+        .run(&[
+            "issuer",
+            "mint",
+            &dir,
+            "--to",
+            &attestor.did(),
+            "--policy",
+            &policy,
+            "--out",
+            &quoted,
+            "--quote",
+        ])
         .ok();
     assert!(fs::read_to_string(format!("{quoted}/sql.json")).expect("minted").contains("secret score: 1"));
 }
@@ -388,7 +399,7 @@ fn a_headings_date_starts_an_entry_and_a_fields_date_does_not() {
     ] {
         let dir = home.file(&name[..1]);
         write(&dir, name, above.map(|lines| format!("{lines}\n\nI drove the forklift.\n\n")).concat());
-        let report = home.json(&["evidence", "scan", &dir]);
+        let report = home.json(&["issuer", "evidence", "scan", &dir]);
         assert_eq!(rows(&report), [format!("operate forklift {days}")], "{name}");
         assert_eq!(report["rows"][0]["passages"][0]["day"], latest, "{name}");
     }

@@ -22,7 +22,7 @@ fn written(home: &Knack, name: &str, content: &str) -> String {
 
 fn school() -> Knack {
     let mut school = Knack::new("school");
-    school.json(&["config", "set", "issuer.name", "Sample School"]);
+    school.json(&["node", "config", "set", "issuer.name", "Sample School"]);
     written(&school, "course.toml", TEMPLATE);
     school.up(&[]);
     school

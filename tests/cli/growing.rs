@@ -51,7 +51,7 @@ fn rows<'a>(report: &'a Value, list: &str) -> Vec<(&'a str, &'a str)> {
 fn a_gap_says_what_is_there_what_is_lacking_and_why() {
     let ada = at_home(&[("job.txt", JOB)]);
     ada.run(&["profile", "--claim", "infection control=3", "--claim", "supervise nursing staff=4"]).ok();
-    let report = ada.json(&["gap", &ada.file("job.txt")]);
+    let report = ada.json(&["job", "gap", &ada.file("job.txt")]);
     let must = rows(&report, "must");
     assert!(must.contains(&("supervise nursing staff", "met")), "{must:?}");
     assert!(must.contains(&("infection control", "raise")), "{must:?}");
@@ -68,7 +68,7 @@ fn a_gap_says_what_is_there_what_is_lacking_and_why() {
     };
     assert_eq!(report["ready"], points("points"), "the lines sum to the whole");
     assert_eq!(report["percent"], 100 * points("points") / points("share"));
-    let shown = ada.run(&["gap", &ada.file("job.txt")]).ok().stdout;
+    let shown = ada.run(&["job", "gap", &ada.file("job.txt")]).ok().stdout;
     assert!(shown.contains("go further in it: you have 3") && !shown.contains('%'), "{shown}");
     assert!(shown.starts_with("Ward manager: 1 requirement met, 2 to answer\n"), "{shown}");
 }
@@ -78,7 +78,7 @@ fn a_path_closes_the_gap_at_the_least_cost_and_tells_what_was_left_out() {
     let ada = at_home(&[("role.json", ROLE), ("courses.csv", COURSES)]);
     ada.run(&["profile", "--claim", "infection control=3"]).ok();
     let (role, courses) = (ada.file("role.json"), ada.file("courses.csv"));
-    let outcome = finish(ada.command(&["path", &role, "--offers", &courses]).arg("--json")).ok();
+    let outcome = finish(ada.command(&["job", "path", &role, "--offers", &courses]).arg("--json")).ok();
     assert!(outcome.stderr.contains("Everything: `free of cost` is not a price"), "{}", outcome.stderr);
     let report = outcome.json();
     let titles: Vec<String> =
@@ -86,8 +86,17 @@ fn a_path_closes_the_gap_at_the_least_cost_and_tells_what_was_left_out() {
     assert_eq!(titles, ["Infection control examination", "Leading a ward", "Budgets"]);
     assert_eq!((&report["cost"]["amount"], &report["days"]), (&218_050.into(), &16.into()));
     assert_eq!((&report["percent_after"], &report["best"]), (&100.into(), &true.into()));
-    let without =
-        ada.json(&["path", &role, "--offers", &courses, "--as", "nurse", "--have", "manage budgets=3"]);
+    let without = ada.json(&[
+        "job",
+        "path",
+        &role,
+        "--offers",
+        &courses,
+        "--as",
+        "nurse",
+        "--have",
+        "manage budgets=3",
+    ]);
     assert!(!without.to_string().contains("\"Budgets\""), "{without}");
 }
 
@@ -124,9 +133,9 @@ fn the_checklist_asks_once_and_its_answers_can_be_changed() {
 
     let (backup, export, restored) = (ada.file("knack.age"), ada.file("data.zip"), Knack::new("restored"));
     let phrase = ("KNACK_PASSPHRASE", "insecure passphrase for tests");
-    finish(ada.command(&["backup", &backup]).envs([phrase])).ok();
+    finish(ada.command(&["node", "backup", &backup]).envs([phrase])).ok();
     fs::remove_dir_all(restored.home()).expect("removed");
-    finish(restored.command(&["restore", &backup]).envs([phrase])).ok();
+    finish(restored.command(&["node", "restore", &backup]).envs([phrase])).ok();
     assert_eq!(restored.json(&["job", "checklist", &senior]), ada.json(&["job", "checklist", &senior]));
     ada.json(&["node", "export", "--out", &export]);
     let mut archive = zip::ZipArchive::new(fs::File::open(export).expect("written")).expect("ZIP");
@@ -154,10 +163,10 @@ fn the_checklist_stays_in_her_trade_and_asks_for_a_higher_level() {
 fn a_role_is_drafted_changed_and_read_again() {
     let ada = at_home(&[("job.txt", JOB)]);
     let (job, role) = (ada.file("job.txt"), ada.file("role.json"));
-    let drafted = ada.json(&["role", "new", "--from", &job, "--region", "DE", "--out", &role]);
+    let drafted = ada.json(&["job", "new", "--from", &job, "--region", "DE", "--out", &role]);
     assert_eq!(drafted["title"], "Ward manager");
     let changed = [
-        "role",
+        "job",
         "new",
         "--from",
         &role,
@@ -172,10 +181,10 @@ fn a_role_is_drafted_changed_and_read_again() {
     let labels: Vec<String> =
         changed["must"].as_array().expect("needs").iter().map(|n| text(&n["label"])).collect();
     assert!(labels.contains(&"order supplies".to_owned()) && !labels.contains(&"manage budgets".to_owned()));
-    assert_eq!(ada.json(&["role", "show", &role]), changed);
+    assert_eq!(ada.json(&["job", "show", &role]), changed);
     let asked = ada.json(&["query", "--role", &role, "--explain"]);
     assert!(text(&asked["canonical"]).contains("urn:knackmesh:role:"), "{asked}");
-    let other = ada.run(&["role", "new", "--from", &job, "--out", &role]);
+    let other = ada.run(&["job", "new", "--from", &job, "--out", &role]);
     assert_eq!(other.code, Some(1), "a role that is there is not replaced by another: {other:?}");
 }
 
@@ -193,13 +202,14 @@ fn demand_names_the_skill_that_opens_a_door() {
         fs::write(&file, role).expect("written");
     }
     let files = ["a", "b", "c"].map(|name| ada.file(&format!("{name}.json")));
-    let report = ada.json(&["demand", &files[0], &files[1], &files[2], "--have", "statistics=3"]);
+    let report = ada.json(&["job", "demand", &files[0], &files[1], &files[2], "--have", "statistics=3"]);
     let first = &report["skills"][0];
     assert_eq!(
         (&first["label"], &first["organisations"], &first["opens"]),
         (&"SQL".into(), &3.into(), &2.into())
     );
-    let shown = ada.run(&["demand", &files[0], &files[1], &files[2], "--have", "statistics=3"]).ok().stdout;
+    let shown =
+        ada.run(&["job", "demand", &files[0], &files[1], &files[2], "--have", "statistics=3"]).ok().stdout;
     assert!(shown.contains("SQL opens the most jobs"), "{shown}");
 }
 
@@ -210,10 +220,10 @@ fn guessed_skills_wait_until_they_are_confirmed() {
         "offers": {"price": "200", "priceCurrency": "EUR"}, "timeRequired": "P3D"}</script>"#;
     let ada = at_home(&[("page.html", page)]);
     let (page, offers) = (ada.file("page.html"), ada.file("offers.json"));
-    let path = |file: &str| ada.run(&["path", "nurse", "--as", "bricklayer", "--offers", file]);
+    let path = |file: &str| ada.run(&["job", "path", "nurse", "--as", "bricklayer", "--offers", file]);
     let refused = path(&page);
     assert!(refused.code == Some(2) && refused.stderr.contains("nobody confirmed them"), "{refused:?}");
-    ada.run(&["offer", "new", "--from", &page, "--confirm", "--out", &offers]).ok();
+    ada.run(&["course", "new", "--from", &page, "--confirm", "--out", &offers]).ok();
     path(&offers).ok();
 }
 
@@ -228,11 +238,11 @@ fn what_is_no_role_is_refused_with_advice() {
     let files =
         ["empty.txt", "comment.json", "bad.json", "odd.json", "missing.txt"].map(|name| ada.file(name));
     for role in files.iter().map(String::as_str).chain(["juggler of flames", "SQL"]) {
-        let outcome = ada.run(&["gap", role, "--as", "nurse"]);
+        let outcome = ada.run(&["job", "gap", role, "--as", "nurse"]);
         assert_eq!(outcome.code, Some(2), "{role}: {outcome:?}");
         assert!(outcome.stderr.contains("try:"), "{role}: {outcome:?}");
     }
-    let nothing = ada.run(&["gap", "nurse"]);
+    let nothing = ada.run(&["job", "gap", "nurse"]);
     assert!(nothing.code == Some(2) && nothing.stderr.contains("--as nurse"), "{nothing:?}");
 }
 
@@ -241,6 +251,7 @@ fn without_a_home_an_occupation_will_do() {
     let folder = tempfile::tempdir().expect("a folder");
     let home = folder.path().join("none");
     let outcome = finish(knack().arg("--home").arg(&home).args([
+        "job",
         "gap",
         "restaurant manager",
         "--as",
@@ -274,11 +285,11 @@ fn withdrawing_a_role_leaves_an_offer_of_its_title() {
     let (role, offer) = (yard.file("role.json"), yard.file("offer.csv"));
     fs::write(&role, r#"{"title": "Analyst", "must": [{"skill": "SQL"}]}"#).expect("written");
     fs::write(&offer, "title,gains,cost,days\nAnalyst,SQL,900 EUR,5\n").expect("written");
-    yard.json(&["role", "publish", &role, "--apply", "https://yard.example/a"]);
-    yard.json(&["offer", "publish", &offer, "--register", "https://yard.example/b"]);
-    yard.json(&["role", "withdraw", "Analyst"]);
+    yard.json(&["job", "publish", &role, "--apply", "https://yard.example/a"]);
+    yard.json(&["course", "publish", &offer, "--register", "https://yard.example/b"]);
+    yard.json(&["job", "withdraw", "Analyst"]);
     assert_eq!(
-        ["role", "offer"].map(|kind| yard.json(&[kind, "list"]).as_array().map(Vec::len)),
+        ["job", "course"].map(|kind| yard.json(&[kind, "list"]).as_array().map(Vec::len)),
         [Some(0), Some(1)]
     );
 }
@@ -292,20 +303,20 @@ fn a_related_skill_counts_in_every_command_with_its_reason() {
         (text(&ada.json(&["init"])["did"]), ada.file("badge.json"), "Ship's data steward");
     school.run(&["issue", "--to", &did, "--skill", "PostgreSQL", "--level", "3", "--out", &badge]).ok();
     ada.run(&["import", &badge]).ok();
-    ada.json(&["role", "publish", &ada.file("role.json"), "--apply", "https://yard.example/a"]);
-    let gap = ada.json(&["gap", title]);
+    ada.json(&["job", "publish", &ada.file("role.json"), "--apply", "https://yard.example/a"]);
+    let gap = ada.json(&["job", "gap", title]);
     assert_eq!(rows(&gap, "must")[0], ("SQL", "met"));
     assert_eq!(gap["must"][0]["because"], "you have PostgreSQL 3 (issuer): a tool for it");
-    assert_eq!(ada.json(&["matches"])[0]["gap"], gap);
-    let path = ada.json(&["path", title, "--offers", &ada.file("courses.csv")]);
+    assert_eq!(ada.json(&["job", "matches"])[0]["gap"], gap);
+    let path = ada.json(&["job", "path", title, "--offers", &ada.file("courses.csv")]);
     assert_eq!((&path["percent"], &path["cost"]["amount"]), (&gap["percent"], &5000.into()));
     assert_eq!(
         path["steps"][0]["closes"][0],
         "first aid (through provide first aid: the same in other words)"
     );
-    let door = &ada.json(&["demand"])["skills"][0];
+    let door = &ada.json(&["job", "demand"])["skills"][0];
     assert_eq!((&door["label"], &door["opens"]), (&"first aid".into(), &1.into()));
-    let application = ada.json(&["apply", title]);
+    let application = ada.json(&["job", "apply", title]);
     assert_eq!(application["proves"][0], "SQL (through PostgreSQL: a tool for it)");
     assert_eq!(application["lacks"], serde_json::json!(["first aid"]));
 }
@@ -315,15 +326,15 @@ fn an_imported_cv_is_ready_for_its_own_job_and_a_missing_licence_is_named() {
     let sample = |name: &str| format!("{}/protocol/tests/readiness/{name}.txt", env!("CARGO_MANIFEST_DIR"));
     let carer = at_home(&[]);
     carer.run(&["import", &sample("care.cv"), "--claim-all"]).ok();
-    let own = carer.json(&["gap", &sample("care.job")]);
+    let own = carer.json(&["job", "gap", &sample("care.job")]);
     assert!(own["percent"].as_u64() >= Some(60), "{own}");
-    let shown = carer.run(&["gap", &sample("nurse.job")]).ok().stdout;
+    let shown = carer.run(&["job", "gap", &sample("nurse.job")]).ok().stdout;
     assert!(shown.contains("(RN) is required: no skill makes up for it"), "{shown}");
 }
 
 #[test]
 fn any_job_title_is_read_and_the_reading_is_shown() {
-    let outcome = at_home(&[]).run(&["gap", "Sr. Accountant (m/f/d)", "--as", "accountant"]).ok();
+    let outcome = at_home(&[]).run(&["job", "gap", "Sr. Accountant (m/f/d)", "--as", "accountant"]).ok();
     assert!(
         outcome.stderr.contains("was read as accountant") && outcome.stdout.contains("19 of 19 requirements"),
         "{outcome:?}"

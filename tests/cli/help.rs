@@ -110,15 +110,15 @@ fn every_released_spelling_works_and_help_takes_a_command() {
 #[test]
 fn completions_exist_for_each_shell_and_know_every_command() {
     for shell in ["bash", "zsh", "fish"] {
-        let script = finish(knack().args(["completions", shell])).ok().stdout;
+        let script = finish(knack().args(["node", "completions", shell])).ok().stdout;
         for path in commands().into_iter().filter(|p| p.len() == 1) {
             assert!(script.contains(&path[0]), "{shell}: {path:?}");
         }
-        let json = finish(knack().args(["completions", shell, "--json"])).ok().json();
+        let json = finish(knack().args(["node", "completions", shell, "--json"])).ok().json();
         assert_eq!(json["shell"], shell);
         assert_eq!(json["script"].as_str().map(str::trim_end), Some(script.trim_end()));
     }
-    let bash = finish(knack().args(["completions", "bash"])).ok().stdout;
+    let bash = finish(knack().args(["node", "completions", "bash"])).ok().stdout;
     if optional("bash", &["--version"]).is_none() {
         return;
     }

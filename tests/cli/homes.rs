@@ -22,11 +22,11 @@ use crate::harness::{Knack, finish, knack};
 const FORMER: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/cli/former");
 /// What is compared: nothing that depends on the day.
 const PRINTED: [(&str, &[&str]); 5] = [
-    ("credentials", &["credentials"]),
-    ("issued", &["issued"]),
+    ("credentials", &["credential", "list"]),
+    ("issued", &["issuer", "list"]),
     ("trust", &["trust", "list"]),
     ("profile", &["profile"]),
-    ("disclosures", &["disclosures"]),
+    ("disclosures", &["credential", "disclosures"]),
 ];
 
 /// The former home, in a folder of its own.
@@ -117,9 +117,9 @@ fn a_home_of_format_7_opens_whole_wherever_its_first_command_was_killed() {
         let mut first = knack().arg("--home").arg(&home).arg("profile").spawn().expect("it starts");
         std::thread::sleep(std::time::Duration::from_millis(after_ms));
         first.kill().and_then(|()| first.wait()).expect("it ends");
-        for command in ["credentials", "profile"] {
-            let now = json(&home, &[command]);
-            assert!(holds(&now, &printed[command]), "{now:#}");
+        for (name, command) in [("credentials", &["credential", "list"][..]), ("profile", &["profile"])] {
+            let now = json(&home, command);
+            assert!(holds(&now, &printed[name]), "{now:#}");
         }
         assert_eq!(json(&home, &["job", "saved"]), Value::Array(Vec::new()), "the new tables are there");
     }
@@ -162,9 +162,9 @@ fn more_credentials_than_one_answer_has_room_for_are_all_listed_and_one_is_found
     store.flush().expect("kept");
     drop(store);
     let listed = |args: &[&str]| ada.json(args).as_array().map(Vec::len);
-    assert_eq!(listed(&["credentials"]), Some(KEPT.into()));
-    assert_eq!(listed(&["credentials", &id.to_string()[..12]]), Some(1));
-    let refused = ada.run(&["credentials", "nothing"]);
+    assert_eq!(listed(&["credential", "list"]), Some(KEPT.into()));
+    assert_eq!(listed(&["credential", "list", &id.to_string()[..12]]), Some(1));
+    let refused = ada.run(&["credential", "list", "nothing"]);
     assert!(
         refused.code == Some(1) && refused.stderr.contains("no credential here has that id"),
         "{refused:?}"

@@ -77,7 +77,7 @@ fn each_form_of_a_credential_is_kept_and_read_again() {
         );
         assert_eq!(row["credential"]["skills"][0]["level"], 4, "{row:#}");
         assert_eq!((&row["suggestions"], &row["dropped"]), (&json!([]), &json!([])));
-        let kept = home.json(&["credentials"]);
+        let kept = home.json(&["credential", "list"]);
         assert_eq!((&kept[0]["format"], &kept[0]["verified"]), (&json!(name), &json!(true)), "{kept:#}");
         let preview = home.json(&["preview"]);
         let claims = preview["content"]["claims"].as_array().expect("claims");
@@ -102,7 +102,7 @@ fn a_badge_comes_out_of_the_image_that_shows_it() {
             assert_eq!(row["dropped"], json!(["the image"]), "{row:#}");
             assert_eq!(home.json(&["verify", &home.file(name)])["verified"], true);
         }
-        assert_eq!(home.json(&["credentials"]).as_array().map(Vec::len), Some(1), "both are the same");
+        assert_eq!(home.json(&["credential", "list"]).as_array().map(Vec::len), Some(1), "both are the same");
     }
 }
 
@@ -175,14 +175,14 @@ fn a_did_web_issuer_is_asked_only_when_the_holder_says_so() {
     );
     // The node reads what was fetched, and backs a claim with it.
     let asked = site.asked().len();
-    assert_eq!(home.json(&["credentials"])[0]["verified"], true);
+    assert_eq!(home.json(&["credential", "list"])[0]["verified"], true);
     assert_eq!(home.json(&["preview"])["content"]["claims"][0]["tier"], "issuer");
     assert_eq!(site.asked().len(), asked, "nobody was asked again");
 
     // Asked again, the issuer says otherwise; until then the home knows what it was told.
     site.publish_status(true, now());
-    assert_eq!(home.json(&["credentials"])[0]["unrevoked"], "PASS");
-    assert_eq!(home.json(&["credentials", "--fetch"])[0]["unrevoked"], "FAIL");
+    assert_eq!(home.json(&["credential", "list"])[0]["unrevoked"], "PASS");
+    assert_eq!(home.json(&["credential", "list", "--fetch"])[0]["unrevoked"], "FAIL");
     assert_eq!(home.run(&["preview"]).code, Some(4), "a revoked credential backs no claim");
 
     let other = Knack::new("other");
@@ -221,7 +221,7 @@ fn what_nothing_ties_to_its_issuer_is_kept_and_backs_no_claim() {
     let row = &kept["credential"];
     assert_eq!((&row["untampered"], &row["verified"]), (&json!("NOT_CHECKED"), &json!(false)), "{kept:#}");
     assert!(row["reasons"].to_string().contains("proof-key-unbound"), "{kept:#}");
-    assert_eq!(home.json(&["credentials"])[0]["verified"], false);
+    assert_eq!(home.json(&["credential", "list"])[0]["verified"], false);
     let preview = finish(home.command(&["preview"]).arg("--json"));
     assert!(!preview.stdout.contains("commitment"), "no claim is backed by it: {preview:?}");
 }
@@ -234,12 +234,12 @@ fn what_is_about_nobody_is_refused_and_what_is_kept_can_be_forgotten() {
     let file = write(&home, "award", award(&home, Format::Jcs).text());
     let kept = imported(&home, &[&file]);
     let id = text(&kept["credential"]["id"]);
-    let unknown = home.run(&["forget", &id[..8], "ffff0000"]);
+    let unknown = home.run(&["credential", "remove", &id[..8], "ffff0000"]);
     assert_eq!(unknown.code, Some(1), "{unknown:?}");
-    assert_eq!(home.json(&["credentials"]).as_array().map(Vec::len), Some(1), "all, or none");
-    assert_eq!(home.json(&["forget", &id[..8]])[0]["id"], id);
-    assert_eq!(home.json(&["credentials"]), json!([]));
-    assert_eq!(home.run(&["forget", &id]).code, Some(1));
+    assert_eq!(home.json(&["credential", "list"]).as_array().map(Vec::len), Some(1), "all, or none");
+    assert_eq!(home.json(&["credential", "remove", &id[..8]])[0]["id"], id);
+    assert_eq!(home.json(&["credential", "list"]), json!([]));
+    assert_eq!(home.run(&["credential", "remove", &id]).code, Some(1));
     assert_eq!(home.run(&["import", &file, "--email", "ada"]).code, Some(2));
 }
 

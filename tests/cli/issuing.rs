@@ -77,7 +77,7 @@ fn each_form_and_key_is_issued_and_read_back() {
     assert_eq!(json["format"], "vc-jwt");
     assert!(text(&json["credential"]).starts_with("ey"));
     assert!(school.run(&token).ok().stdout.starts_with("ey"));
-    let standing = school.json(&["issued"]);
+    let standing = school.json(&["issuer", "list"]);
     assert_eq!(standing.as_array().map(Vec::len), Some(10));
     assert_eq!(standing[0]["standing"], "good");
     assert_eq!(standing[9]["standing"], "no_status");
@@ -89,17 +89,17 @@ fn what_is_revoked_or_suspended_fails_by_the_exported_lists() {
     let [kept, revoked, suspended] =
         ["kept.json", "revoked.json", "suspended.json"].map(|name| issue(&school, name, &["--status"]));
     let out = school.file("status");
-    let export = || school.json(&["status-list", "export", "--out", &out]);
+    let export = || school.json(&["issuer", "status-list", "export", "--out", &out]);
     let lists = export();
     for file in [&kept, &revoked, &suspended] {
         assert_eq!(unrevoked(file, &lists), Check::Pass);
     }
 
     let id = text(&read(&revoked).document()["id"]);
-    let report = school.json(&["revoke", &id, "--reason", "the wrong person"]);
+    let report = school.json(&["issuer", "revoke", &id, "--reason", "the wrong person"]);
     assert_eq!((&report["changed"], &report["standing"]), (&true.into(), &"revoked".into()), "{report:#}");
     assert_eq!(report["list"], lists[0]["url"]);
-    assert_eq!(school.json(&["suspend", &suspended])["standing"], "suspended");
+    assert_eq!(school.json(&["issuer", "suspend", &suspended])["standing"], "suspended");
     assert_eq!(unrevoked(&revoked, &lists), Check::Pass, "others learn of it from the new list only");
     let lists = export();
     assert_eq!([&lists[0]["set"], &lists[1]["set"]], [1, 1]);
@@ -119,14 +119,14 @@ fn what_is_revoked_or_suspended_fails_by_the_exported_lists() {
     let published = fs::read_to_string(text(&lists[0]["file"])).expect("a list");
     assert!(!published.contains("wrong person"), "reasons stay here");
 
-    assert_eq!(school.json(&["reinstate", &suspended])["standing"], "good");
+    assert_eq!(school.json(&["issuer", "reinstate", &suspended])["standing"], "good");
     assert_eq!(unrevoked(&suspended, &export()), Check::Pass);
-    let again = school.json(&["reinstate", &suspended]);
+    let again = school.json(&["issuer", "reinstate", &suspended]);
     assert_eq!(again["changed"], false);
-    let listed = school.json(&["issued", "--standing", "revoked"]);
+    let listed = school.json(&["issuer", "list", "--standing", "revoked"]);
     assert_eq!(listed.as_array().map(Vec::len), Some(1));
     assert_eq!(listed[0]["status"][0]["reason"], "the wrong person");
-    let shown = school.run(&["issued"]).ok();
+    let shown = school.run(&["issuer", "list"]).ok();
     assert!(shown.stdout.contains("revoked") && shown.stdout.contains("good"), "{shown:?}");
 }
 
@@ -142,21 +142,24 @@ fn what_cannot_be_done_is_refused_with_what_to_do() {
     };
     let plain = issue(&school, "plain.json", &[]);
     let revoked = issue(&school, "revoked.json", &["--status"]);
-    school.json(&["revoke", &revoked]);
-    check(&["revoke", &plain], 5, "--status");
-    check(&["revoke", "urn:uuid:unknown"], 1, "knack issuer list");
-    check(&["reinstate", &revoked], 5, "revocation is permanent");
-    check(&["suspend", &revoked], 5, "revocation is permanent");
-    check(&["revoke", &revoked, "--reason", &"x".repeat(300)], 2, "reason");
+    school.json(&["issuer", "revoke", &revoked]);
+    check(&["issuer", "revoke", &plain], 5, "--status");
+    check(&["issuer", "revoke", "urn:uuid:unknown"], 1, "knack issuer list");
+    check(&["issuer", "reinstate", &revoked], 5, "revocation is permanent");
+    check(&["issuer", "suspend", &revoked], 5, "revocation is permanent");
+    check(&["issuer", "revoke", &revoked, "--reason", &"x".repeat(300)], 2, "reason");
     fs::write(school.file("no.json"), "{}").expect("written");
-    check(&["revoke", &school.file("no.json")], 1, "knack issuer list");
+    check(&["issuer", "revoke", &school.file("no.json")], 1, "knack issuer list");
 
     let bare = Knack::new("bare");
     let outcome = bare.run(&["issue", "--to", ADA, "--skill", "rust", "--level", "4", "--status"]);
     assert_eq!(outcome.code, Some(2), "{outcome:?}");
     assert!(outcome.stderr.contains("status_url"), "{outcome:?}");
-    assert_eq!(bare.json(&["status-list", "export", "--out", &bare.file("out")]), serde_json::json!([]));
-    assert_eq!(bare.json(&["issued"]), serde_json::json!([]));
+    assert_eq!(
+        bare.json(&["issuer", "status-list", "export", "--out", &bare.file("out")]),
+        serde_json::json!([])
+    );
+    assert_eq!(bare.json(&["issuer", "list"]), serde_json::json!([]));
     let outcome = bare.run(&["issue", "--skill", "rust"]);
     assert_eq!(outcome.code, Some(2), "{outcome:?}");
     let ada = ["issue", "--to", ADA, "--skill", "rust", "--level", "4"];
@@ -169,8 +172,8 @@ fn what_cannot_be_done_is_refused_with_what_to_do() {
         let outcome = bare.run(&args);
         assert_eq!((outcome.code, outcome.stdout.as_str()), (Some(2), ""), "{outcome:?}");
     }
-    assert_eq!(bare.run(&["keys", "--single-use", "0"]).code, Some(2));
-    assert_eq!(bare.json(&["issued"]), serde_json::json!([]));
+    assert_eq!(bare.run(&["credential", "keys", "--single-use", "0"]).code, Some(2));
+    assert_eq!(bare.json(&["issuer", "list"]), serde_json::json!([]));
 }
 
 #[test]
@@ -195,15 +198,19 @@ fn what_was_issued_is_told_and_replaces_nothing() {
         "{written:#}"
     );
     assert!(text(&written["valid_until"]).starts_with("20"), "{written:#}");
-    assert_eq!(school.json(&["issued"])[0]["format"], "ecdsa-jcs-2019");
+    assert_eq!(school.json(&["issuer", "list"])[0]["format"], "ecdsa-jcs-2019");
 
     let before = fs::read(&out).expect("a file");
     let refused = school.run(&args);
     assert_eq!((refused.code, refused.stdout.as_str()), (Some(1), ""), "{refused:?}");
     assert!(refused.stderr.contains("is there already"), "{refused:?}");
     assert_eq!(fs::read(&out).expect("a file"), before);
-    assert_eq!(school.json(&["issued"]).as_array().map(Vec::len), Some(1), "nothing was issued for nothing");
-    let none = school.run(&["issued", "--standing", "revoked"]).ok();
+    assert_eq!(
+        school.json(&["issuer", "list"]).as_array().map(Vec::len),
+        Some(1),
+        "nothing was issued for nothing"
+    );
+    let none = school.run(&["issuer", "list", "--standing", "revoked"]).ok();
     assert!(none.stderr.contains("1 credential issued, and none has the status: revoked"), "{none:?}");
     // What is empty is no loss, and a device stays one.
     fs::write(school.file("empty"), "").expect("written");
@@ -218,13 +225,13 @@ fn a_running_node_issues_and_revokes_as_well() {
     let mut school = school();
     school.up(&[]);
     let file = issue(&school, "one.json", &["--status"]);
-    school.json(&["revoke", &file]);
+    school.json(&["issuer", "revoke", &file]);
     // What was confirmed is kept, whatever happens.
     school.kill();
-    assert_eq!(school.json(&["issued"])[0]["standing"], "revoked");
+    assert_eq!(school.json(&["issuer", "list"])[0]["standing"], "revoked");
     school.up(&[]);
-    assert_eq!(school.json(&["issued"])[0]["standing"], "revoked");
-    let lists = school.json(&["status-list", "export", "--out", &school.file("status")]);
+    assert_eq!(school.json(&["issuer", "list"])[0]["standing"], "revoked");
+    let lists = school.json(&["issuer", "status-list", "export", "--out", &school.file("status")]);
     assert_eq!(unrevoked(&file, &lists), Check::Fail);
 }
 
@@ -234,7 +241,7 @@ fn a_domain_says_which_keys_are_its_own_and_credentials_of_it_verify() {
     for key in ["", "key = \"key-1\"\np256_key = \"key-2\"\n"] {
         let config = format!("[issuer]\ndid = \"did:web:school.example:it\"\n{key}");
         fs::write(school.home().join("config.toml"), config).expect("written");
-        let web = school.json(&["did", "web", "school.example/it"]);
+        let web = school.json(&["issuer", "did", "web", "school.example/it"]);
         assert_eq!(web["did"], "did:web:school.example:it");
         assert_eq!(web["did_document"]["url"], "https://school.example/it/did.json");
         let did = text(&web["did"]).parse().expect("a DID");
@@ -264,7 +271,7 @@ fn a_domain_says_which_keys_are_its_own_and_credentials_of_it_verify() {
         }
     }
     let out = school.file("www");
-    let web = school.json(&["did", "web", "other.example:8443", "--out", &out]);
+    let web = school.json(&["issuer", "did", "web", "other.example:8443", "--out", &out]);
     assert_eq!(web["did"], "did:web:other.example%3A8443");
     for (part, name) in [("did_document", "did.json"), ("did_configuration", "did-configuration.json")] {
         let file = text(&web[part]["file"]);
@@ -283,7 +290,7 @@ fn a_domain_says_which_keys_are_its_own_and_credentials_of_it_verify() {
     let mut both = configuration();
     both["linked_dids"] = serde_json::json!([another, own]);
     fs::write(file("did-configuration.json"), both.to_string()).expect("written");
-    let again = ["did", "web", "other.example:8443", "--out", &out];
+    let again = ["issuer", "did", "web", "other.example:8443", "--out", &out];
     school.json(&again);
     let linked = configuration()["linked_dids"].clone();
     assert_eq!((linked.as_array().map(Vec::len), &linked[0]), (Some(2), &another), "{linked:#}");
@@ -305,10 +312,10 @@ fn a_domain_says_which_keys_are_its_own_and_credentials_of_it_verify() {
     school.json(&[&again[..], &["--replace"]].concat());
     assert_eq!(configuration()["linked_dids"].as_array().map(Vec::len), Some(1));
 
-    let shown = school.json(&["did", "show"]);
+    let shown = school.json(&["issuer", "did", "show"]);
     assert_eq!(shown["issuer"], "did:web:school.example:it");
     assert_eq!(shown["ed25519"], school.did());
     for bad in ["", "1.2.3.4", "a b", "did:key:z6Mk", "school.example/../x"] {
-        assert_eq!(school.run(&["did", "web", bad]).code, Some(2), "{bad}");
+        assert_eq!(school.run(&["issuer", "did", "web", bad]).code, Some(2), "{bad}");
     }
 }

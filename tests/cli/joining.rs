@@ -6,8 +6,8 @@ use crate::harness::{Knack, machine::signal, text, until};
 
 /// Has the node listen on loopback alone, at the port that `init` drew for it.
 fn on_loopback(home: &Knack) {
-    home.run(&["config", "set", "network.upnp", "false"]).ok();
-    let drawn = home.json(&["config", "show"])["listen"].clone();
+    home.run(&["node", "config", "set", "network.upnp", "false"]).ok();
+    let drawn = home.json(&["node", "config", "show"])["listen"].clone();
     let drawn: Vec<String> = drawn.as_array().expect("addresses").iter().map(text).collect();
     assert!(
         drawn.iter().all(|address| !address.contains("/udp/0") && !address.contains("/tcp/0")),
@@ -17,7 +17,7 @@ fn on_loopback(home: &Knack) {
     let near: Vec<String> =
         near.map(|address| format!("{:?}", address.replace("0.0.0.0", "127.0.0.1"))).collect();
     assert_eq!(near.len(), 2, "QUIC and TCP: {drawn:?}");
-    home.run(&["config", "set", "listen", &format!("[{}]", near.join(","))]).ok();
+    home.run(&["node", "config", "set", "listen", &format!("[{}]", near.join(","))]).ok();
 }
 
 fn company(home: &Knack) {
@@ -67,13 +67,13 @@ fn joining_where_nobody_answers_says_so_and_exits_with_6() {
 fn settings_are_changed_by_key_and_a_wrong_value_changes_nothing() {
     let home = Knack::new("home");
     let file = home.home().join("config.toml");
-    home.run(&["config", "set", "network.upnp", "true"]).ok();
-    assert_eq!(home.json(&["config", "show"])["network"]["upnp"], true);
-    home.run(&["config", "unset", "network.upnp"]).ok();
-    assert_eq!(home.json(&["config", "show"])["network"]["upnp"], false);
+    home.run(&["node", "config", "set", "network.upnp", "true"]).ok();
+    assert_eq!(home.json(&["node", "config", "show"])["network"]["upnp"], true);
+    home.run(&["node", "config", "unset", "network.upnp"]).ok();
+    assert_eq!(home.json(&["node", "config", "show"])["network"]["upnp"], false);
     let before = std::fs::read_to_string(&file).expect("the settings");
     for (key, value) in [("network.upnp", "perhaps"), ("network.unp", "true"), ("listen", "everywhere")] {
-        let outcome = home.run(&["config", "set", key, value]);
+        let outcome = home.run(&["node", "config", "set", key, value]);
         assert_eq!(outcome.code, Some(2), "{key} {value}: {outcome:?}");
     }
     assert_eq!(std::fs::read_to_string(&file).expect("the settings"), before);

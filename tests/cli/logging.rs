@@ -32,13 +32,13 @@ impl Cosigner {
     fn new(name: &str) -> Self {
         let home = Knack::new(name);
         let named = format!("{name}.example/cosigner");
-        let key = text(&home.json(&["log", "cosign", "--name", &named])["cosigner"]);
+        let key = text(&home.json(&["issuer", "log", "cosign", "--name", &named])["cosigner"]);
         let (process, url) = serve(&home);
         Cosigner { home, process, key, url }
     }
 
     fn cosigns(&self, log: &str) {
-        assert_eq!(text(&self.home.json(&["log", "cosign", log])["cosigner"]), self.key);
+        assert_eq!(text(&self.home.json(&["issuer", "log", "cosign", log])["cosigner"]), self.key);
     }
 
     /// As `knack issuer log start --cosigner` takes it.
@@ -59,7 +59,7 @@ impl Drop for Cosigner {
 }
 
 fn serve(home: &Knack) -> (Child, String) {
-    let mut command = home.command(&["log", "serve", "--listen", "127.0.0.1:0", "--json"]);
+    let mut command = home.command(&["issuer", "log", "serve", "--listen", "127.0.0.1:0", "--json"]);
     let mut process = command.stdout(Stdio::piped()).stderr(Stdio::null()).spawn().expect("the program runs");
     let mut line = String::new();
     BufReader::new(process.stdout.take().expect("piped")).read_line(&mut line).expect("it says where");
@@ -81,7 +81,7 @@ fn allow_loopback(home: &Path) {
 /// Begins a log that all of `cosigners` sign from now on, of which two are enough.
 fn start(school: &Knack, name: &str, cosigners: &[&Cosigner], more: &[&str]) -> String {
     let addresses: Vec<String> = cosigners.iter().map(|cosigner| cosigner.address()).collect();
-    let mut args = vec!["log", "start", name, "--quorum", "2"];
+    let mut args = vec!["issuer", "log", "start", name, "--quorum", "2"];
     args.extend(addresses.iter().flat_map(|address| ["--cosigner", address]));
     let log = text(&school.json(&[&args, more].concat())["log"]);
     cosigners.iter().for_each(|cosigner| cosigner.cosigns(&log));
@@ -89,7 +89,7 @@ fn start(school: &Knack, name: &str, cosigners: &[&Cosigner], more: &[&str]) -> 
 }
 
 fn publish(school: &Knack) -> Value {
-    school.json(&["log", "publish", "--out", &school.file("www")])
+    school.json(&["issuer", "log", "publish", "--out", &school.file("www")])
 }
 
 /// The file of a verifier who takes two of these.
@@ -133,7 +133,18 @@ fn a_diploma_outlives_its_school() {
     assert!(log["by"].is_string(), "{name}: {log:#}");
     let shown = holder.file("shown");
     holder
-        .run(&["present", "--challenge", "1", "--domain", "a.example", "--skill", "haskell", "--out", &shown])
+        .run(&[
+            "credential",
+            "present",
+            "--challenge",
+            "1",
+            "--domain",
+            "a.example",
+            "--skill",
+            "haskell",
+            "--out",
+            &shown,
+        ])
         .ok();
     let outcome =
         verifier.json(&["verify", &format!("{shown}/presentation-1"), "--offline", "--cosigners", &policy]);
@@ -194,8 +205,9 @@ fn an_old_copy_of_a_home_signs_no_second_history() {
     publish(&school);
     let refused = |home: &Path, why: &str, code: i32| {
         let out = school.file("elsewhere");
-        let outcome =
-            finish(crate::harness::knack().arg("--home").arg(home).args(["log", "publish", "--out", &out]));
+        let outcome = finish(
+            crate::harness::knack().arg("--home").arg(home).args(["issuer", "log", "publish", "--out", &out]),
+        );
         assert!(outcome.code == Some(code) && outcome.stderr.contains(why), "{outcome:?}");
         assert!(!Path::new(&out).exists(), "nothing was published");
     };
@@ -209,7 +221,7 @@ fn an_old_copy_of_a_home_signs_no_second_history() {
     refused(latest.as_ref(), "is an old copy, and would create a split view", 5);
     // The latest home itself waits until enough of them answer.
     refused(school.home(), "witnesses confirmed within the last hour", 6);
-    let checked = school.run(&["log", "check"]);
+    let checked = school.run(&["issuer", "log", "check"]);
     assert_eq!(checked.code, Some(0), "{checked:?}");
 }
 
@@ -226,7 +238,7 @@ fn a_cosigner_that_is_killed_remembers_what_it_signed_and_who_is_not_enough_publ
     let state = SignedCheckpoint::parse(&kept.state.expect("signed")).expect("a state");
     assert_eq!((state.state().size, state.check(&log.parse().expect("a key"))), (256, Ok(())));
     drop(store);
-    let outcome = school.run(&["log", "publish", "--out", &school.file("www")]);
+    let outcome = school.run(&["issuer", "log", "publish", "--out", &school.file("www")]);
     assert!(
         outcome.code == Some(6) && outcome.stderr.contains("south.example/cosigner did not sign"),
         "{outcome:?}"
@@ -244,18 +256,18 @@ fn a_log_that_ends_has_a_successor_and_who_is_erased_leaves_every_other_proof_go
     let [first, second] = [1, 2].map(|level| school.issue(&holder, "rust", level));
     publish(&school);
     let erased = Credential::parse(&fs::read_to_string(&first).expect("there")).expect("a credential");
-    assert_eq!(school.json(&["log", "erase", &first])["erased"], true);
-    assert_eq!(school.json(&["issued"]).as_array().map(Vec::len), Some(1));
+    assert_eq!(school.json(&["issuer", "log", "erase", &first])["erased"], true);
+    assert_eq!(school.json(&["issuer", "list"]).as_array().map(Vec::len), Some(1));
     let kept = crate::harness::records::decrypted(school.home().join("own.db")).expect("a file");
     assert!(!kept.windows(32).any(|bytes| bytes == erased.id().0), "nothing leads to the person");
-    let checked = school.json(&["log", "check"]);
+    let checked = school.json(&["issuer", "log", "check"]);
     assert_eq!((&checked["wrong"], &checked["unrecorded"]), (&json!([]), &json!(1)));
 
-    let again = school.run(&["log", "start", "school.example/log/2"]);
+    let again = school.run(&["issuer", "log", "start", "school.example/log/2"]);
     assert!(again.code == Some(5) && again.stderr.contains("--after"), "{again:?}");
     start(&school, "school.example/log/2", &both, &["--after"]);
     let third = school.issue(&holder, "rust", 3);
-    school.json(&["log", "publish", "--out", &school.file("www2")]);
+    school.json(&["issuer", "log", "publish", "--out", &school.file("www2")]);
     let policy = policy(&verifier, &both);
     for (file, log) in [(&first, 1), (&second, 1), (&third, 2)] {
         let (found, code) = verify(&verifier, file, &["--cosigners", &policy, "--logged", "all"]);
@@ -267,7 +279,7 @@ fn a_log_that_ends_has_a_successor_and_who_is_erased_leaves_every_other_proof_go
 fn who_is_erased_before_a_publication_or_while_the_node_runs_is_in_no_file() {
     let [mut school, holder] = Knack::cast(["school", "holder"]);
     school.up(&[]);
-    school.json(&["log", "start", "school.example/log/1"]);
+    school.json(&["issuer", "log", "start", "school.example/log/1"]);
     let diploma = school.issue(&holder, "rust", 1);
     let id = Credential::parse(&fs::read_to_string(&diploma).expect("there")).expect("a credential").id();
     let is_kept = |trace: &[u8]| {
@@ -277,7 +289,7 @@ fn who_is_erased_before_a_publication_or_while_the_node_runs_is_in_no_file() {
     };
     let traces = [id.0.to_vec(), holder.did().into_bytes(), diploma.clone().into_bytes()];
     assert!(traces.iter().all(|trace| is_kept(trace)));
-    school.json(&["log", "erase", &diploma]);
+    school.json(&["issuer", "log", "erase", &diploma]);
     assert!(!traces.iter().any(|trace| is_kept(trace)));
 }
 
@@ -289,7 +301,7 @@ fn a_revocation_that_is_taken_back_shows() {
         "[issuer]\nstatus_url = \"https://school.example/status\"\n",
     )
     .expect("written");
-    school.json(&["log", "start", "school.example/log/1"]);
+    school.json(&["issuer", "log", "start", "school.example/log/1"]);
     let diploma = holder.file("diploma.json");
     school.json(&[
         "issue",
@@ -303,19 +315,19 @@ fn a_revocation_that_is_taken_back_shows() {
         "--out",
         &diploma,
     ]);
-    let export = || school.json(&["status-list", "export", "--out", &school.file("status")]);
+    let export = || school.json(&["issuer", "status-list", "export", "--out", &school.file("status")]);
     export();
-    school.json(&["revoke", &diploma]);
+    school.json(&["issuer", "revoke", &diploma]);
     let list = text(&export()[0]["file"]);
     let published = publish(&school);
     assert_eq!(published["proofs"].as_array().map(Vec::len), Some(3), "the diploma, and the last two lists");
-    assert_eq!(school.json(&["log", "check"])["unrecorded"], 0);
+    assert_eq!(school.json(&["issuer", "log", "check"])["unrecorded"], 0);
 
     // No command takes a revocation back, so somebody in the office goes to the file.
     let file = rusqlite::Connection::open(school.home().join("own.db")).expect("it opens");
     assert_eq!(file.execute("delete from status_marks", []), Ok(1));
     drop(file);
-    let checked = school.run(&["log", "check"]);
+    let checked = school.run(&["issuer", "log", "check"]);
     assert!(
         checked.code == Some(1) && checked.stdout.contains("and the revocation was undone"),
         "{checked:?}"
@@ -332,14 +344,14 @@ fn a_log_in_a_home_of_format_6_goes_on() {
     use crate::homes::{json, unpacked};
     let (dir, home) = unpacked("log.tar.gz");
     let file = |name: &str| dir.path().join(name).display().to_string();
-    let checked = json(&home, &["log", "check"]);
+    let checked = json(&home, &["issuer", "log", "check"]);
     assert_eq!([&checked["entries"], &checked["pending"], &checked["unrecorded"]], [256, 1, 0]);
     let store = Store::open(&Home::find(Some(home.clone())).expect("a home")).expect("it opens");
     assert_eq!(store.log.checked_states().expect("read").len(), 1);
     drop(store);
-    assert_eq!(json(&home, &["log", "publish", "--out", &file("www")])["entries"], 512);
+    assert_eq!(json(&home, &["issuer", "log", "publish", "--out", &file("www")])["entries"], 512);
     for credential in ["published.json", "pending.json"].map(file) {
-        json(&home, &["log", "proof", &credential]);
+        json(&home, &["issuer", "log", "proof", &credential]);
         let found = &json(&home, &["verify", &credential, "--offline"])["log"];
         assert_eq!((&found["state"], &found["forked"]), (&json!("logged"), &Value::Null));
     }

@@ -12,7 +12,7 @@ use crate::{
 fn drafted(school: &Knack, bytes: impl AsRef<[u8]>, more: &[&str]) -> Value {
     let file = school.file("courses");
     fs::write(&file, bytes).expect("written");
-    school.json(&[&["offer", "new", "--from", &file], more].concat())
+    school.json(&[&["course", "new", "--from", &file], more].concat())
 }
 
 /// Each offer's amount in minor units, currency and days.
@@ -168,8 +168,8 @@ fn a_catalogue_of_descriptions_gives_a_path_once_its_guesses_are_confirmed() {
     fs::write(&role, r#"{"title": "Treasurer", "must": [{"skill": "manage budgets"}]}"#).expect("written");
     let table = "Course title,Description,Fee,Duration\nBudgeting,Build and manage budgets.,£420,2 days\n";
     fs::write(&courses, table).expect("written");
-    assert!(home.run(&["path", &role, "--offers", &courses]).stderr.contains("--confirm"));
-    let path = home.json(&["path", &role, "--offers", &courses, "--confirm", "--have", "SQL=3"]);
+    assert!(home.run(&["job", "path", &role, "--offers", &courses]).stderr.contains("--confirm"));
+    let path = home.json(&["job", "path", &role, "--offers", &courses, "--confirm", "--have", "SQL=3"]);
     assert_eq!(path["cost"], serde_json::json!({"amount": 42000, "currency": "GBP"}));
 }
 

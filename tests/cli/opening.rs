@@ -81,7 +81,7 @@ fn a_node_without_a_page_says_so() {
     let outcome = home.run(&["open", "--print"]);
     assert_eq!(outcome.code, Some(1), "{outcome:?}");
     assert!(outcome.stderr.contains("does not serve the web UI"), "{outcome:?}");
-    let refused = home.run(&["config", "set", "page.listen", "everywhere"]);
+    let refused = home.run(&["node", "config", "set", "page.listen", "everywhere"]);
     assert_ne!(refused.code, Some(0), "{refused:?}");
 }
 

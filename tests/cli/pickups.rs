@@ -9,8 +9,8 @@ use crate::harness::{Knack, finish, text, until};
 /// A school whose node runs.
 fn school() -> Knack {
     let mut school = Knack::new("school");
-    school.json(&["config", "set", "issuer.name", "Nursing <School>"]);
-    school.json(&["config", "set", "issuer.status_url", "https://school.example/status"]);
+    school.json(&["node", "config", "set", "issuer.name", "Nursing <School>"]);
+    school.json(&["node", "config", "set", "issuer.status_url", "https://school.example/status"]);
     school.up(&[]);
     school
 }
@@ -38,8 +38,8 @@ fn a_code_works_once_and_until_it_expires_is_replaced_or_revoked() {
     let (school, [mut maren, mut other]) = (school(), Knack::cast(["maren", "other"]));
     maren.up(&[]);
     other.up(&[]);
-    school.json(&["log", "start", "school.example/log/1"]);
-    let logged = || school.json(&["log", "check"])["pending"].as_u64().expect("a count");
+    school.json(&["issuer", "log", "start", "school.example/log/1"]);
+    let logged = || school.json(&["issuer", "log", "check"])["pending"].as_u64().expect("a count");
     let (before, code) = (logged(), pickup(&school, "maren", &["--status"]));
     assert_eq!(pickup(&school, "maren", &["--status"]), code, "nobody gets a second one");
 
@@ -47,7 +47,7 @@ fn a_code_works_once_and_until_it_expires_is_replaced_or_revoked() {
         maren.json(&["import", &format!("Dear Maren,\n> \"{}\n> {}\".\nRegards", &code[..40], &code[40..])]);
     assert_eq!(maren.json(&["import", &code])["credential"], collected["credential"]);
     assert_eq!(refusal(&other, &code), "collection_taken");
-    let issued = school.json(&["issued"]);
+    let issued = school.json(&["issuer", "list"]);
     assert_eq!((issued.as_array().map(Vec::len), text(&issued[0]["subject"])), (Some(1), maren.did()));
     assert_eq!((logged(), text(&issued[0]["standing"]).as_str()), (before + 1, "good"));
     let badge = maren.run(&["credential", "export", &text(&collected["credential"])]).ok().stdout;
@@ -75,7 +75,7 @@ fn a_code_works_once_and_until_it_expires_is_replaced_or_revoked() {
     let voided = pickup(&school, "eva", &[]);
     school.json(&["issuer", "pickup", "revoke", "3"]);
     assert_eq!(refusal(&other, &voided), "collection_revoked");
-    assert_eq!(other.json(&["credentials"]).as_array().map(Vec::len), Some(1));
+    assert_eq!(other.json(&["credential", "list"]).as_array().map(Vec::len), Some(1));
 }
 
 #[test]
@@ -160,7 +160,7 @@ fn a_student_waits_for_an_offline_school_and_a_restore_stops_the_used_code() {
     let code = pickup(&school, "maren", &[]);
     school.stop();
     let (backup, phrase) = (school.file("school.age"), ("KNACK_PASSPHRASE", "insecure passphrase for tests"));
-    finish(school.command(&["backup", &backup]).envs([phrase])).ok();
+    finish(school.command(&["node", "backup", &backup]).envs([phrase])).ok();
 
     maren.up(&[]);
     let waiting = maren.run(&["import", &code, "--json"]);
@@ -170,7 +170,7 @@ fn a_student_waits_for_an_offline_school_and_a_restore_stops_the_used_code() {
     school.stop();
 
     fs::remove_dir_all(restored.home()).expect("removed");
-    finish(restored.command(&["restore", &backup]).envs([phrase])).ok();
+    finish(restored.command(&["node", "restore", &backup]).envs([phrase])).ok();
     restored.up_with(&listen);
     assert_eq!(states(&restored), ["restored"]);
     let refused = until("the restored school answers", || {

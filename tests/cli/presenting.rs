@@ -23,7 +23,7 @@ fn award(school: &Knack, holder: &Knack, skill: &str, format: &str) {
     holder.json(&["import", &file]);
 }
 
-const FOR_VERIFIER: [&str; 5] = ["present", "--challenge", "n-0S6", "--domain", VERIFIER];
+const FOR_VERIFIER: [&str; 6] = ["credential", "present", "--challenge", "n-0S6", "--domain", VERIFIER];
 
 fn present(holder: &Knack, more: &[&str]) -> Value {
     holder.json(&[&FOR_VERIFIER[..], more].concat())
@@ -36,7 +36,7 @@ fn a_presentation_of_sd_jwts_passes_over_what_is_none() {
     let refused = holder.run(&[&FOR_VERIFIER[..], &["--skill", "rust", "--format", "sd-jwt"]].concat());
     assert_eq!(refused.code, Some(5), "{refused:?}");
     assert!(refused.stderr.contains("none of your matching credentials is an SD-JWT"), "{refused:?}");
-    assert_eq!(holder.json(&["disclosures"]), json!([]), "nothing was shown");
+    assert_eq!(holder.json(&["credential", "disclosures"]), json!([]), "nothing was shown");
 
     award(&school, &holder, "rust", "sd-jwt");
     award(&school, &holder, "haskell", "sd-jwt");
@@ -63,7 +63,7 @@ fn a_presentation_of_sd_jwts_passes_over_what_is_none() {
             holder.json(&["verify", &file, "--challenge", "n-0S6", "--domain", VERIFIER, "--offline"]);
         assert_eq!((&report["passed"], &report["verified"]), (&json!(true), &json!(true)), "{report:#}");
     }
-    let nobody = holder.run(&["present", "--challenge", "", "--domain", VERIFIER]);
+    let nobody = holder.run(&["credential", "present", "--challenge", "", "--domain", VERIFIER]);
     assert_eq!(nobody.code, Some(2), "{nobody:?}");
 }
 
@@ -72,8 +72,13 @@ fn what_was_shown_to_whom_is_recorded_before_it_is_given() {
     let [school, mut holder] = Knack::cast(["school", "holder"]);
     award(&school, &holder, "rust", "sd-jwt");
     award(&school, &holder, "haskell", "eddsa-jcs-2022");
-    let ids: Vec<Value> =
-        holder.json(&["credentials"]).as_array().expect("a list").iter().map(|c| c["id"].clone()).collect();
+    let ids: Vec<Value> = holder
+        .json(&["credential", "list"])
+        .as_array()
+        .expect("a list")
+        .iter()
+        .map(|c| c["id"].clone())
+        .collect();
     present(&holder, &[]);
     let query = holder.file("query.json");
     let dcql = json!({"credentials": [{"id": "rust", "format": "dc+sd-jwt", "meta": {"vct_values": ["urn:knackmesh:vct:achievement:1"]}}]});
@@ -83,7 +88,7 @@ fn what_was_shown_to_whom_is_recorded_before_it_is_given() {
     present(&holder, &["--skill", "haskell"]);
     // What was given is on the disk, whatever happens next.
     holder.kill();
-    let rows = holder.json(&["disclosures"]);
+    let rows = holder.json(&["credential", "disclosures"]);
     let rows = rows.as_array().expect("a list");
     let shown = |row: &Value| -> Vec<Value> {
         row["credentials"].as_array().expect("credentials").iter().map(|c| c["name"].clone()).collect()
@@ -99,7 +104,7 @@ fn what_was_shown_to_whom_is_recorded_before_it_is_given() {
         assert!(row["credentials"].as_array().expect("credentials").iter().all(|c| ids.contains(&c["id"])));
         assert!(row["at"].is_string());
     }
-    let newest = holder.run(&["disclosures", "--newest", "1"]).ok().stdout;
+    let newest = holder.run(&["credential", "disclosures", "--newest", "1"]).ok().stdout;
     assert!(newest.contains("Haskell") && newest.contains(VERIFIER) && !newest.contains("Rust"), "{newest}");
 }
 
@@ -162,7 +167,7 @@ fn with_stapled_lists_the_verifier_asks_nobody() {
 
     // What is known to be revoked is told by the list, and not shown any more.
     site.publish_status(true, now());
-    holder.json(&["credentials", "--fetch"]);
+    holder.json(&["credential", "list", "--fetch"]);
     write(&verifier, "newer", site.publish_status(true, now()));
     let newer = verifier.file("newer");
     let revoked =

@@ -13,7 +13,7 @@ fn strings(value: &Value) -> Vec<String> {
 /// A holder with two copies of one credential, and the credential itself where `own` says so.
 fn holder_with_copies(own: bool) -> (Knack, Knack) {
     let [school, holder] = Knack::cast(["school", "holder"]);
-    let keys = strings(&holder.json(&["keys", "--single-use", "2"]));
+    let keys = strings(&holder.json(&["credential", "keys", "--single-use", "2"]));
     let file = school.file("keys.txt");
     fs::write(&file, keys.join("\n") + "\n").expect("written");
     let out = school.file("rust.jwt");
@@ -51,14 +51,14 @@ fn holder_with_copies(own: bool) -> (Knack, Knack) {
 #[test]
 fn single_use_keys_are_never_given_out_twice() {
     let [home] = Knack::cast(["home"]);
-    let first = home.run(&["keys", "--single-use", "3"]).ok().stdout;
-    let second = home.run(&["keys", "--single-use", "3"]).ok().stdout;
+    let first = home.run(&["credential", "keys", "--single-use", "3"]).ok().stdout;
+    let second = home.run(&["credential", "keys", "--single-use", "3"]).ok().stdout;
     let mut all: Vec<&str> = first.lines().chain(second.lines()).collect();
     all.sort_unstable();
     all.dedup();
     assert_eq!(all.len(), 6);
     assert!(all.iter().all(|did| did.starts_with("did:key:z6Mk") && *did != home.did()));
-    let refused = home.run(&["keys", "--single-use", "5000"]);
+    let refused = home.run(&["credential", "keys", "--single-use", "5000"]);
     assert_eq!(refused.code, Some(2));
 }
 
@@ -76,7 +76,7 @@ fn each_copy_is_published_once() {
         let report = published();
         assert_eq!((&report["proofs"], &report["linked"]), (&1.into(), &false.into()), "{report}");
     }
-    let copies = holder.json(&["credentials"]);
+    let copies = holder.json(&["credential", "list"]);
     let used = copies.as_array().expect("a list").iter().filter(|c| c["copy"] == "used").count();
     assert_eq!(used, 2);
 

@@ -12,7 +12,7 @@ use crate::{
 
 fn school() -> Knack {
     let school = Knack::new("school");
-    school.json(&["config", "set", "issuer.status_url", "https://school.example/status"]);
+    school.json(&["node", "config", "set", "issuer.status_url", "https://school.example/status"]);
     let template =
         "batch = \"1\"\nachievement = \"Rust course\"\nskills = [\"rust\"]\nlevel = \"3\"\nstatus = true\n";
     fs::write(school.file("course.toml"), template).expect("written");
@@ -32,7 +32,7 @@ fn batch(school: &Knack, rows: &str, more: &[&str]) -> Value {
 }
 
 fn good(school: &Knack) -> usize {
-    school.json(&["issued", "--standing", "good"]).as_array().expect("a list").len()
+    school.json(&["issuer", "list", "--standing", "good"]).as_array().expect("a list").len()
 }
 
 #[test]
@@ -40,8 +40,8 @@ fn a_batch_skips_and_names_revoked_and_suspended_people() {
     let school = school();
     let rows = format!("{},ada@example.org,Ada\n,ben@example.org,Ben", did(1));
     batch(&school, &rows, &[]);
-    school.json(&["revoke", "ada@example.org"]);
-    school.json(&["suspend", "ben@example.org"]);
+    school.json(&["issuer", "revoke", "ada@example.org"]);
+    school.json(&["issuer", "suspend", "ben@example.org"]);
     let changed = format!(",ada@example.org,Ada\n{},BEN@example.org,Ben", did(2));
     for (rows, more) in [(&rows, &[][..]), (&rows, &["--reissue"]), (&changed, &[])] {
         let skipped = &batch(&school, rows, more)["skipped"];
@@ -89,12 +89,12 @@ fn reissue_undoes_no_revocation_or_suspension() {
     batch(&school, &format!("{},ada@example.org,Ada\n,ben@example.org,Ben", did(1)), &[]);
     let reissue = |name: &str, to, more: &[&str]| {
         let file = school.file(&format!("out/{name}@example.org.json"));
-        school.run(&[&["reissue", &file, "--to", &did(to), "--offline"], more].concat())
+        school.run(&[&["issuer", "reissue", &file, "--to", &did(to), "--offline"], more].concat())
     };
-    school.json(&["suspend", "ada@example.org"]);
+    school.json(&["issuer", "suspend", "ada@example.org"]);
     assert_eq!(reissue("ada", 2, &["--award-revoked"]).code, Some(5));
     reissue("ben", 3, &[]).ok();
-    school.json(&["revoke", &did(3)]);
+    school.json(&["issuer", "revoke", &did(3)]);
     assert_eq!(reissue("ben", 4, &[]).code, Some(5));
     reissue("ben", 4, &["--award-revoked"]).ok();
 }
@@ -105,9 +105,9 @@ fn a_table_revokes_exactly_the_people_in_it() {
     batch(&school, ",ada@example.org,Ada\n,ben@example.org,Ben", &[]);
     let table = school.file("revoke.csv");
     fs::write(&table, "did,email,name\n,,Ada\n").expect("written");
-    assert_eq!((school.run(&["revoke", &table]).code, good(&school)), (Some(1), 2));
+    assert_eq!((school.run(&["issuer", "revoke", &table]).code, good(&school)), (Some(1), 2));
     fs::write(&table, "did,email,name\n,ada@example.org,Ada\n,,Ben\n").expect("written");
-    assert!(school.run(&["revoke", &table]).ok().stderr.contains(":3: skipped"));
+    assert!(school.run(&["issuer", "revoke", &table]).ok().stderr.contains(":3: skipped"));
     assert_eq!(good(&school), 1);
 }
 
@@ -116,7 +116,7 @@ fn the_web_ui_skips_revoked_people_unless_asked() {
     let mut school = school();
     let ada = format!("{},ada@example.org,Ada", did(1));
     batch(&school, &ada, &[]);
-    school.json(&["revoke", "ada@example.org"]);
+    school.json(&["issuer", "revoke", "ada@example.org"]);
     school.up(&[]);
     let visitor = Visitor::of(&school);
     let table = format!("did,email,name\n{ada}\n{},ben@example.org,Ben", did(2));

@@ -65,8 +65,8 @@ fn down_ends_a_node_or_a_server_cleanly_and_leaves_the_home_free() {
     assert!(idle.stderr.contains("no node runs"), "{idle:?}");
     for command in [
         &["up", "--listen", "/ip4/127.0.0.1/tcp/0"][..],
-        &["serve", "vc-api", "--listen", "127.0.0.1:0"],
-        &["log", "serve", "--listen", "127.0.0.1:0"],
+        &["node", "serve", "vc-api", "--listen", "127.0.0.1:0"],
+        &["issuer", "log", "serve", "--listen", "127.0.0.1:0"],
     ] {
         let mut process = home
             .command(command)
@@ -79,7 +79,7 @@ fn down_ends_a_node_or_a_server_cleanly_and_leaves_the_home_free() {
         stdout.read_line(&mut String::new()).expect("ready");
         assert_eq!(home.json(&["down"]), serde_json::json!({"stopped": true}), "{command:?}");
         // This command does not wait for the lock.
-        home.json(&["index", "rebuild"]);
+        home.json(&["node", "index", "rebuild"]);
         assert!(process.wait().expect("our child").success(), "{command:?}");
         assert!(!home.home().join("control.sock").exists());
         assert_eq!(home.json(&["down"])["stopped"], false);
@@ -137,8 +137,8 @@ fn an_answer_that_cannot_be_decoded_is_an_error_and_no_empty_list() {
             }
         }
     });
-    for command in [["shortlist", "list"], ["portfolio", "list"]] {
-        let refused = home.run(&command);
+    for command in [&["shortlist", "list"][..], &["credential", "portfolio", "list"]] {
+        let refused = home.run(command);
         assert!(refused.code != Some(0) && refused.stderr.contains("does not understand"), "{refused:?}");
     }
 }

@@ -140,7 +140,7 @@ fn a_table_that_was_saved_again_is_the_same_table() {
         assert_eq!((&again["issued"], &again["issued_before"]), (&json!(0), &json!(3)), "{name}: {again:#}");
         assert_eq!(credential(&again, 0), jörg, "{name}");
     }
-    assert_eq!(school.json(&["issued"]).as_array().map(Vec::len), Some(3));
+    assert_eq!(school.json(&["issuer", "list"]).as_array().map(Vec::len), Some(3));
 }
 
 #[test]
@@ -152,7 +152,7 @@ fn a_badge_is_replaced_or_awarded_again_only_on_demand() {
     let again = issue(&school, "people.csv", clean().as_bytes(), &[]);
     assert_eq!(again["issued"], 0, "a word was mended: {again:#}");
 
-    let revoked = school.json(&["revoke", "person1@example.org", "--reason", "a mistake"]);
+    let revoked = school.json(&["issuer", "revoke", "person1@example.org", "--reason", "a mistake"]);
     assert_eq!((&revoked["id"], &revoked["standing"]), (&first["credentials"][1]["id"], &json!("revoked")));
     let anew = issue(&school, "people.csv", clean().as_bytes(), &["--award-revoked"]);
     assert_eq!((&anew["issued"], &anew["issued_before"]), (&json!(1), &json!(2)), "{anew:#}");
@@ -162,7 +162,7 @@ fn a_badge_is_replaced_or_awarded_again_only_on_demand() {
     let badge = credential(&all, 2);
     assert_eq!(badge["credentialSubject"]["achievement"]["description"], "Ada Example passed with 92 points");
     assert_eq!(badge["validFrom"], "2026-06-22T00:00:00Z");
-    let good = school.json(&["issued", "--standing", "good"]);
+    let good = school.json(&["issuer", "list", "--standing", "good"]);
     assert_eq!(good.as_array().map(Vec::len), Some(3), "one each: {good:#}");
 }
 
@@ -170,21 +170,21 @@ fn a_badge_is_replaced_or_awarded_again_only_on_demand() {
 fn issuers_find_people_by_name_and_revoke_by_table() {
     let school = school();
     issue(&school, "people.csv", clean().as_bytes(), &[]);
-    let found = school.json(&["issued", "zoë"]);
+    let found = school.json(&["issuer", "list", "zoë"]);
     assert_eq!(
         (found.as_array().map(Vec::len), &found[0]["registered"]["email"]),
         (Some(1), &json!("person1@example.org"))
     );
-    assert_eq!(school.json(&["issued", "--batch", "2025"]), json!([]));
+    assert_eq!(school.json(&["issuer", "list", "--batch", "2025"]), json!([]));
     let some = school.file("some.csv");
     fs::write(&some, "E-Mail\nperson0@example.org\nperson2@example.org\n").expect("written");
-    let revoked = school.json(&["revoke", &some]);
+    let revoked = school.json(&["issuer", "revoke", &some]);
     assert_eq!(revoked.as_array().map(Vec::len), Some(2), "{revoked:#}");
-    let unknown = school.run(&["revoke", "person1@example.org", "nobody@example.org"]);
+    let unknown = school.run(&["issuer", "revoke", "person1@example.org", "nobody@example.org"]);
     assert!(unknown.code == Some(1) && unknown.stderr.contains("nothing was changed"), "{unknown:?}");
-    assert_eq!(school.json(&["issued", "--standing", "good"]).as_array().map(Vec::len), Some(1));
-    school.json(&["revoke", "--batch", "2026"]);
-    assert_eq!(school.json(&["issued", "--standing", "good"]), json!([]));
+    assert_eq!(school.json(&["issuer", "list", "--standing", "good"]).as_array().map(Vec::len), Some(1));
+    school.json(&["issuer", "revoke", "--batch", "2026"]);
+    assert_eq!(school.json(&["issuer", "list", "--standing", "good"]), json!([]));
 }
 
 #[test]

@@ -31,7 +31,7 @@ fn peers_and_doctor_tell_how_two_nodes_stand() {
     assert_eq!((alone.code, state(&alone.json(), "peers").as_str()), (Some(1), "wrong"));
     ben.up(ada.listen());
     let peers = until("ada pings ben", || {
-        let peers = ada.json(&["peers"]);
+        let peers = ada.json(&["node", "peers"]);
         peers[0]["rtt_ms"].is_number().then_some(peers)
     });
     let peer = &peers[0];

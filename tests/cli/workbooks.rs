@@ -274,7 +274,7 @@ fn small_files_that_expand_are_read_or_refused_within_one_gigabyte() {
         fs::write(&file, bytes).expect("written");
         let mut capped = Command::new("sh");
         capped.args(["-c", "ulimit -d 1000000; exec \"$@\"", "sh", env!("CARGO_BIN_EXE_knack"), "--home"]);
-        let outcome = finish(capped.arg(home.home()).args(["offer", "new", "--from", &file]));
+        let outcome = finish(capped.arg(home.home()).args(["course", "new", "--from", &file]));
         assert!(outcome.code == Some(code) && outcome.stderr.contains(said), "{said}: {outcome:?}");
     }
 }
@@ -285,7 +285,7 @@ fn taxonomies_are_read_like_other_tables() {
     let file = home.file("skills");
     let import = |bytes: &[u8]| {
         fs::write(&file, bytes).expect("written");
-        let report = home.json(&["taxonomy", "import", &file, "--release", "1"]);
+        let report = home.json(&["skill", "import", &file, "--release", "1"]);
         let kept = fs::read_to_string(home.home().join("taxonomies/skills/1.tsv")).expect("kept");
         let labels: Vec<&str> = kept.lines().filter_map(|line| line.split('\t').nth(2)).collect();
         (labels.join("|"), report["notes"].to_string())
@@ -315,7 +315,7 @@ fn a_taxonomy_may_be_larger_than_other_tables() {
     let table = format!("skill,notes\n{}", rows.concat());
     assert!(Table::read(table.as_bytes(), &[], None).is_err_and(|e| e.message.contains("over 16 MiB")));
     fs::write(&file, table).expect("written");
-    assert_eq!(home.json(&["taxonomy", "import", &file, "--release", "1"])["skills"], 40);
+    assert_eq!(home.json(&["skill", "import", &file, "--release", "1"])["skills"], 40);
 }
 
 #[test]

@@ -71,7 +71,7 @@ fn two_exports_become_a_costed_plan_in_three_commands() {
     let maps = [("dairy", dairy), ("bakery", bakery)].map(|(name, table)| {
         let map = hr.file(&format!("{name}.json"));
         let built = hr.json(&[
-            "map",
+            "workforce",
             "build",
             "--from",
             &written(&hr, &format!("{name}.csv"), &table),
@@ -88,8 +88,18 @@ fn two_exports_become_a_costed_plan_in_three_commands() {
     });
     let (plan, plot) = (hr.file("plan.csv"), hr.file("both.svg"));
     let courses = written(&hr, "courses.csv", COURSES);
-    let report =
-        hr.json(&["whatif", &maps[0], &maps[1], "--offers", &courses, "--plan", &plan, "--plot", &plot]);
+    let report = hr.json(&[
+        "workforce",
+        "whatif",
+        &maps[0],
+        &maps[1],
+        "--offers",
+        &courses,
+        "--plan",
+        &plan,
+        "--plot",
+        &plot,
+    ]);
     assert_eq!(
         json!(rows(&report["lacking"], &["need", "lacking", "below_level", "course"])),
         json!([
@@ -105,13 +115,13 @@ fn two_exports_become_a_costed_plan_in_three_commands() {
         assert!(fs::read_to_string(file).expect("written").contains("employer's own data"));
     }
     assert_eq!(
-        hr.run(&["map", "export", "--out", &hr.file("signed.map")]).code,
+        hr.run(&["workforce", "export", "--out", &hr.file("signed.map")]).code,
         Some(2),
         "it is no survey's map"
     );
     let forged = fs::read_to_string(&maps[0]).expect("a map").replacen('{', "{\"source\":\"consent\",", 1);
     assert_eq!(
-        hr.run(&["--json", "map", "show", &written(&hr, "forged.json", &forged)]).json()["error"]["code"],
+        hr.run(&["--json", "workforce", "show", &written(&hr, "forged.json", &forged)]).json()["error"]["code"],
         "invalid_map"
     );
 }
@@ -129,7 +139,10 @@ fn overlap_does_not_depend_on_size() {
             ]),
         )
     };
-    assert_eq!(hr.json(&["whatif", &firm("small.csv", 2), &firm("large.csv", 40)])["overlap_percent"], 100);
+    assert_eq!(
+        hr.json(&["workforce", "whatif", &firm("small.csv", 2), &firm("large.csv", 40)])["overlap_percent"],
+        100
+    );
 }
 
 #[test]
@@ -144,7 +157,7 @@ fn names_are_settled_once_for_maps_and_for_badges() {
     );
     let issue = || hr.run(&["issue", "batch", &file, "--template", &template, "--by-email", "--out", &out]);
     let names = |more: &[&str]| {
-        let built = hr.json(&[&["map", "build", "--from", &file], more].concat());
+        let built = hr.json(&[&["workforce", "build", "--from", &file], more].concat());
         json!(rows(&built["names"], &["name", "state", "label"]))
     };
     assert_eq!(
@@ -158,9 +171,9 @@ fn names_are_settled_once_for_maps_and_for_badges() {
         json!([["Security", "settled", "cyber security"], ["Stock control", "settled", "manage inventory"]])
     );
     issue().ok();
-    let issued = hr.json(&["issued"]).to_string();
+    let issued = hr.json(&["issuer", "list"]).to_string();
     assert!(issued.contains("a@mill.example") && issued.contains("b@mill.example"), "{issued}");
-    assert_eq!(hr.json(&["map", "names", "--forget", "SECURITY"]).as_array().map(Vec::len), Some(1));
+    assert_eq!(hr.json(&["workforce", "names", "--forget", "SECURITY"]).as_array().map(Vec::len), Some(1));
 }
 
 #[test]
@@ -171,13 +184,13 @@ fn fifteen_accountants_have_an_accountants_skills_in_either_kind_of_map() {
         "titles.csv",
         &export(&[(12, "Finance", "Accountant", ""), (3, "Finanzen", "Senior Accountant", "")]),
     );
-    hr.json(&["map", "survey", FIRM]);
+    hr.json(&["workforce", "survey", FIRM]);
     enrol(&hr, 0..15, &["accountant", "Microsoft Excel"]);
-    hr.json(&["map", "build"]);
+    hr.json(&["workforce", "build"]);
     let signed = hr.file("mill.map");
-    hr.json(&["map", "export", "--out", &signed]);
+    hr.json(&["workforce", "export", "--out", &signed]);
     for (map, source, at_most) in [(&titles, "employer", 15), (&signed, "consent", 19)] {
-        let report = hr.json(&["whatif", map, "--want", "accountant=20"]);
+        let report = hr.json(&["workforce", "whatif", map, "--want", "accountant=20"]);
         assert_eq!((&report["first"]["source"], &report["roles"][0]["in_job"]), (&json!(source), &json!(15)));
         let lacking = rows(&report["lacking"], &["had", "had_at_most", "lacking"]);
         assert!(
@@ -185,15 +198,15 @@ fn fifteen_accountants_have_an_accountants_skills_in_either_kind_of_map() {
             "{report:#}"
         );
     }
-    let said = finish(&mut hr.command(&["whatif", &signed, "--want", "SQL=3"])).ok().stdout;
+    let said = finish(&mut hr.command(&["workforce", "whatif", &signed, "--want", "SQL=3"])).ok().stdout;
     assert!(said.contains("0 to 4") && said.contains("consented survey"), "{said}");
 }
 
 #[test]
 fn successive_maps_follow_learning_and_show_no_single_learner() {
     let council = Knack::new("council");
-    council.json(&["map", "survey", FIRM]);
-    let build = || json!(rows(&council.json(&["map", "build"])["rows"], &["label", "people"]));
+    council.json(&["workforce", "survey", FIRM]);
+    let build = || json!(rows(&council.json(&["workforce", "build"])["rows"], &["label", "people"]));
     let count = |map: &Value, skill: &str| {
         map.as_array().and_then(|rows| rows.iter().find(|row| row[0] == skill)).map(|row| row[1].clone())
     };
@@ -205,7 +218,7 @@ fn successive_maps_follow_learning_and_show_no_single_learner() {
     enrol(&council, 9..10, &["German", "Rust"]);
     enrol(&council, 10..20, &["German"]);
     assert_eq!(
-        council.run(&["map", "build"]).code,
+        council.run(&["workforce", "build"]).code,
         Some(5),
         "one has learnt, and ten have only consented again"
     );
@@ -222,9 +235,9 @@ fn successive_maps_follow_learning_and_show_no_single_learner() {
 fn a_consent_follows_what_the_employee_learns() {
     let [mut council, mut ada] = Knack::cast(["council", "ada"]);
     council.up(&[]);
-    let code = text(&council.json(&["map", "survey", FIRM])["invitation"]);
+    let code = text(&council.json(&["workforce", "survey", FIRM])["invitation"]);
     ada.json(&["profile", "--claim", "rust=3", "--claim", "nomad=3"]);
-    ada.json(&["map", "consent", &code, "--leave-out", "nomad"]);
+    ada.json(&["workforce", "consent", &code, "--leave-out", "nomad"]);
     ada.json(&["profile", "--claim", "kubernetes=4"]);
     ada.up(council.listen());
     let has = |skill: &[u8]| {
@@ -242,7 +255,8 @@ fn a_licence_counts_as_its_skill_and_a_course_below_the_level_is_named() {
     let (staff, courses) = (hr.file("staff.csv"), hr.file("courses.csv"));
     std::fs::write(&staff, "ID,Skills\n1,forklift licence\n2,Forklift\n3,SQL\n").expect("written");
     std::fs::write(&courses, "Course,Skills,Fee,Days\nTaster,operate forklift=1,£650,5\n").expect("written");
-    let report = hr.json(&["whatif", &staff, "--want", "operate forklift=3", "--offers", &courses]);
+    let report =
+        hr.json(&["workforce", "whatif", &staff, "--want", "operate forklift=3", "--offers", &courses]);
     assert_eq!(report["lacking"][0]["had"], 2);
     assert_eq!(
         report["unoffered"],
@@ -291,7 +305,9 @@ fn a_training_plan_takes_a_course_for_another_field_only_if_no_other_teaches_the
     assert_eq!(plan["courses"][0]["doubt"], Value::Null);
 
     let only = written(&hr, "only.csv", &courses.lines().take(2).collect::<Vec<_>>().join("\n"));
-    let said = finish(&mut hr.command(&["whatif", &hr.file("staff.csv"), "--offers", &only])).ok().stdout;
+    let said = finish(&mut hr.command(&["workforce", "whatif", &hr.file("staff.csv"), "--offers", &only]))
+        .ok()
+        .stdout;
     assert!(said.contains("check Leading hospital wards: it may be for another field"), "{said}");
     assert!(said.contains("270 GBP, and covers 1 of 1 lacking skills"), "{said}");
 }
@@ -308,14 +324,17 @@ fn a_column_of_posts_counts_people_with_their_skills() {
     let (posts, map) = (written(&hr, "posts.csv", table), hr.file("posts.json"));
     let said = finish(&mut hr.command(&["workforce", "build", "--from", &posts, "--out", &map])).ok().stdout;
     assert!(said.contains("54.5 posts, at least 55 staff"), "{said}");
-    let report = hr.json(&["whatif", &map, "--want", "accountant=5"]);
+    let report = hr.json(&["workforce", "whatif", &map, "--want", "accountant=5"]);
     assert_eq!((&report["first"]["people"], &report["roles"][0]["in_job"]), (&json!(55), &json!(3)));
     assert_eq!(json!(rows(&report["skills"], &["label", "first"])), json!([["first aid", 40]]));
 
     let large =
         written(&hr, "large.csv", "Department,Job Title,Headcount\nFinance,Analyst,33\nIT,Analyst,60000\n");
     hr.json(&["workforce", "build", "--from", &large, "--out", &map]);
-    assert_eq!(hr.json(&["whatif", &map, "--want", "financial analyst=40"])["roles"][0]["in_job"], 33);
+    assert_eq!(
+        hr.json(&["workforce", "whatif", &map, "--want", "financial analyst=40"])["roles"][0]["in_job"],
+        33
+    );
 }
 
 #[test]
@@ -366,7 +385,8 @@ fn the_department_decides_a_title_and_a_doubtful_one_is_asked_about() {
 fn without_a_wanted_job_no_plan_is_costed() {
     let hr = Knack::new("hr");
     let (file, courses) = (written(&hr, "titles.csv", TITLES), written(&hr, "courses.csv", COURSES));
-    let said = finish(&mut hr.command(&["whatif", &file, &file, "--offers", &courses])).ok().stdout;
+    let said =
+        finish(&mut hr.command(&["workforce", "whatif", &file, &file, "--offers", &courses])).ok().stdout;
     assert!(
         said.contains("no training plan was made, since nothing is wanted") && !said.contains("costs"),
         "{said}"
@@ -406,7 +426,15 @@ fn a_shortfall_is_a_range_until_the_titles_that_could_fill_it_are_settled() {
     let map = hr.file("city.json");
     hr.json(&["workforce", "build", "--from", &written(&hr, "city.csv", table), "--out", &map]);
     let ask = || {
-        hr.json(&["whatif", &map, "--want", "firefighter=90", "--want", "industrial production manager=11"])
+        hr.json(&[
+            "workforce",
+            "whatif",
+            &map,
+            "--want",
+            "firefighter=90",
+            "--want",
+            "industrial production manager=11",
+        ])
     };
     let ranges = |report: &Value| json!(rows(&report["roles"], &["short_by_at_least", "short_by"]));
     let report = ask();
@@ -432,7 +460,7 @@ fn a_merger_of_titles_trains_only_the_people_who_can_use_a_usual_skill() {
     let courses = "Course title,Skills,Fee,Duration\nFirst aid,provide first aid,£100,1 day\n\
         Search and rescue,perform search and rescue missions,£900,5 days\n";
     let (courses, plan) = (written(&hr, "courses.csv", courses), hr.file("plan.csv"));
-    let report = hr.json(&["whatif", &port, &mall, "--offers", &courses, "--plan", &plan]);
+    let report = hr.json(&["workforce", "whatif", &port, &mall, "--offers", &courses, "--plan", &plan]);
     assert!(matches!(report["usual"]["overlap_percent"].as_u64(), Some(20..=70)), "{report:#}");
     assert_eq!(
         json!(rows(&report["courses"], &["title", "places", "roles"])),
@@ -469,7 +497,7 @@ fn the_same_work_under_another_name_is_no_gap() {
         let [north, south] = [("north.csv", north), ("south.csv", south)].map(|(name, rows)| {
             written(&hr, name, &format!("Department,Job Title,Headcount\nKitchen,Cook,50\n{rows}\n"))
         });
-        let report = hr.json(&["whatif", &north, &south]);
+        let report = hr.json(&["workforce", "whatif", &north, &south]);
         assert!(rows(&report["titles"], &["percent"]).iter().all(|row| row[0] == 100), "{report:#}");
         json!(rows(&report["lacking"], &["usual_for"])).to_string()
     };
@@ -491,7 +519,7 @@ fn a_question_names_the_payrolls_that_have_its_titles() {
     let north = written(&hr, "north.csv", "Job Title,Headcount\nZone Hand I,5\nZone Hand II,4\n");
     let south = written(&hr, "south.csv", "Job Title,Headcount\nZone Hand I,3\n");
     assert_eq!(
-        hr.json(&["whatif", &north, &south])["questions"][0]["organisations"],
+        hr.json(&["workforce", "whatif", &north, &south])["questions"][0]["organisations"],
         json!({"Zone Hand I": ["north", "south"], "Zone Hand II": ["north"]})
     );
 }
@@ -504,7 +532,8 @@ fn a_larger_share_of_the_same_occupation_is_no_gap() {
             format!("Police Officer,{police}\nParking Enforcement Aide,10\nAccountant,{}", 90 - police);
         written(&hr, name, &format!("Job Title,Headcount\n{rows}\n"))
     };
-    let lacking = |own: &str| hr.json(&["whatif", own, &staff("south.csv", 60)])["lacking"].to_string();
+    let lacking =
+        |own: &str| hr.json(&["workforce", "whatif", own, &staff("south.csv", 60)])["lacking"].to_string();
     assert!(!lacking(&staff("north.csv", 20)).contains("civil enforcement officer (north)"));
     assert!(lacking(&staff("north.csv", 1)).contains("civil enforcement officer (north)"));
 }
@@ -514,7 +543,8 @@ fn an_abbreviated_title_is_asked_about_with_the_suggestions_of_its_full_words() 
     let hr = Knack::new("hr");
     let staff =
         "Department,Job Title,Headcount\nShops,Pntr,9\nGrid,Pwr Dispatcher,5\nGrid,Power Dispatcher II,2\n";
-    let report = hr.json(&["whatif", &written(&hr, "city.csv", staff), "--want", "electrician=1"]);
+    let report =
+        hr.json(&["workforce", "whatif", &written(&hr, "city.csv", staff), "--want", "electrician=1"]);
     let questions = &report["questions"];
     assert_eq!(report["titles"][0]["with_occupation"], 0, "a guess answers nothing");
     assert!(questions[0]["suggestions"].to_string().contains("painter"), "{questions:#}");

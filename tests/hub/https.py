@@ -268,7 +268,7 @@ class Hub(Case):
     def test_a_wallet_server_orders_its_certificate_and_keeps_its_options(self) -> None:
         _, directory, root = self.pebble()
         school = Home(self, "school").init()
-        serve = [KNACK, "--home", str(school.path), "serve", "wallets"]
+        serve = [KNACK, "--home", str(school.path), "node", "serve", "wallets"]
         options = ["--public-url", f"https://{self.domain}", "--acme-directory", directory, "--acme-ca", str(self.ca)]
         first = self.start("first", [*serve, *options])
         first.wait_for("obtained a new certificate")
@@ -281,7 +281,7 @@ class Hub(Case):
         self.set_up("--cert", str(cert), "--key", str(key))
         node, site = self.hub.up(), Site(self.port, self.ca)
         self.assertEqual(site.ask("/.well-known/openid-credential-issuer").status, 404)
-        self.hub.run("serve", "wallets", "--public-url", f"https://{self.domain}")
+        self.hub.run("node", "serve", "wallets", "--public-url", f"https://{self.domain}")
         node.stop()
         self.hub.up()
         self.collect_by_link(self.hub, self.ca)

@@ -8,9 +8,9 @@ import { newWallet } from "./libraries/credo.mjs";
 /** @typedef {any} Message */
 
 const school = new Home();
-school.succeed("config", "set", "issuer.name", "Sample School");
-school.succeed("config", "set", "fetch.allow_loopback", "true");
-const server = school.start("serve", "wallets", "--public-url", "http://127.0.0.1:0");
+school.succeed("node", "config", "set", "issuer.name", "Sample School");
+school.succeed("node", "config", "set", "fetch.allow_loopback", "true");
+const server = school.start("node", "serve", "wallets", "--public-url", "http://127.0.0.1:0");
 await server.first();
 after(() => server.stop());
 

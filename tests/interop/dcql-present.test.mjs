@@ -133,7 +133,7 @@ for(const [name, query] of Object.entries(unanswered)) {
   test(`neither answers: ${name}`, () => {
     assert.equal(evaluate(query, candidates).satisfied, false);
     const {status} = holder.run(
-      'present', '--challenge', ASKED.challenge, '--domain', ASKED.domain, '--dcql', holder.file(query));
+      'credential', 'present', '--challenge', ASKED.challenge, '--domain', ASKED.domain, '--dcql', holder.file(query));
     assert.notEqual(status, 0);
   });
 }

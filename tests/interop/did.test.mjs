@@ -14,7 +14,7 @@ const P256 = {
   kty: 'EC', crv: 'P-256',
   x: 'MKBCTNIcKUSDii11ySs3526iDZ8AiTo7Tu6KPAqv7D4', y: '4Etl6SRW2YiLUrN5vfvVHuhp7x8PxltmWWlbbM4IFyM'
 };
-const shown = home.succeed('did', 'show');
+const shown = home.succeed('issuer', 'did', 'show');
 
 const known = {
   'did:key, Ed25519': 'did:key:z6MkhaXgBZDvotDkL5257faiztiGiC2QtKLGpbnnEGta2doK',

@@ -30,10 +30,10 @@ export class Home {
     /** The DID that signs what this home issues, and that credentials about its owner name. */
     this.did = this.succeed('init').did;
     if(statusUrl) {
-      this.succeed('config', 'set', 'issuer.status_url', statusUrl);
+      this.succeed('node', 'config', 'set', 'issuer.status_url', statusUrl);
     }
     if(replica) {
-      this.succeed('config', 'set', 'keeping.replica', replica);
+      this.succeed('node', 'config', 'set', 'keeping.replica', replica);
     }
   }
 
@@ -73,7 +73,7 @@ export class Home {
 
   /** `knack credential present` to who asked: for each part of a query, or for all, a presentation and what of it is disclosed. */
   present({challenge, domain}, ...args) {
-    return this.succeed('present', '--challenge', challenge, '--domain', domain, ...args);
+    return this.succeed('credential', 'present', '--challenge', challenge, '--domain', domain, ...args);
   }
 
   /** `knack verify` of a presentation that was made for who asked: whether it is verified, and what was found. */
@@ -87,7 +87,7 @@ export class Home {
   /** This home's status lists, signed now: the text of each, by its purpose. */
   statusLists(format) {
     const folder = mkdtempSync(join(this.#folder, 'lists-'));
-    const lists = this.succeed('status-list', 'export', '--out', folder, '--format', format);
+    const lists = this.succeed('issuer', 'status-list', 'export', '--out', folder, '--format', format);
     return Object.fromEntries(lists.map(({purpose, file}) => [purpose, readFileSync(file, 'utf8').trim()]));
   }
 
@@ -105,8 +105,8 @@ export class Home {
 
   /** Serves this home's VC-API, for as long as the tests run. */
   async serve() {
-    const {token} = this.succeed('token', 'new', '--for', 'tests', '--may', 'issue,publish,verify');
-    const server = new Server(PROGRAM, this.#arguments(['serve', 'vc-api', '--listen', '127.0.0.1:0']), token);
+    const {token} = this.succeed('node', 'token', 'new', '--for', 'tests', '--may', 'issue,publish,verify');
+    const server = new Server(PROGRAM, this.#arguments(['node', 'serve', 'vc-api', '--listen', '127.0.0.1:0']), token);
     await server.ready;
     return server;
   }

@@ -98,7 +98,7 @@ async function blockcert({issuer = profile(), chain = 'btc', senders, data, conf
 function configured() {
   const home = server.home();
   for(const [key, path] of Object.entries({bitcoin: '/esplora/', ethereum: '/rpc', ebsi: '/did-registry/v5/identifiers'})) {
-    home.succeed('config', 'set', `ledgers.${key}`, origin + path);
+    home.succeed('node', 'config', 'set', `ledgers.${key}`, origin + path);
   }
   return home;
 }
@@ -248,7 +248,7 @@ test('an API key in a server\'s URL reaches that server, and no output, log or o
   ];
   for(const [url, status] of forms) {
     for(const [name, path] of Object.entries({bitcoin: '/esplora', ethereum: '/rpc', ebsi: '/did-registry/v5/identifiers'})) {
-      await run('--json', 'config', 'set', `ledgers.${name}`, url(path));
+      await run('--json', 'node', 'config', 'set', `ledgers.${name}`, url(path));
     }
     for(const file of files) {
       await run('--json', 'verify', '--offline', file);
@@ -260,8 +260,8 @@ test('an API key in a server\'s URL reaches that server, and no output, log or o
   await run('doctor');
 
   // The web UI and the HTTP API show the same reports.
-  holder.succeed('config', 'set', 'network.upnp', 'false');
-  const headers = {authorization: `Bearer ${holder.succeed('token', 'new', '--for', 'test', '--may', 'verify').token}`};
+  holder.succeed('node', 'config', 'set', 'network.upnp', 'false');
+  const headers = {authorization: `Bearer ${holder.succeed('node', 'token', 'new', '--for', 'test', '--may', 'verify').token}`};
   const node = await holder.up();
   const api = new URL('/api/v1/verify', holder.succeed('open', '--print').url);
   for(const file of files) {
@@ -271,14 +271,14 @@ test('an API key in a server\'s URL reaches that server, and no output, log or o
   }
   await node.stop();
 
-  assert.ok((await run('config', 'show'))[1].includes(`ethereum = "${origin}/***"`));
+  assert.ok((await run('node', 'config', 'show'))[1].includes(`ethereum = "${origin}/***"`));
   const entries = readdirSync(holder.path, {recursive: true, withFileTypes: true}).filter(entry => entry.isFile());
   const holding = entries.filter(entry => readFileSync(join(entry.parentPath, entry.name)).includes(key));
   assert.deepEqual(holding.map(entry => entry.name).filter(name => !name.startsWith('config.')), []);
 
-  assert.notEqual((await run('config', 'set', 'ledgers', `${origin}/${key}`))[0], 0);
+  assert.notEqual((await run('node', 'config', 'set', 'ledgers', `${origin}/${key}`))[0], 0);
   appendFileSync(join(holder.path, 'config.toml'), `\netherum = "${origin}/${key}\n`);
-  for(const args of [['config', 'show'], ['config', 'unset', 'ledgers.ebsi'], ['--json', 'doctor']]) {
+  for(const args of [['node', 'config', 'show'], ['node', 'config', 'unset', 'ledgers.ebsi'], ['--json', 'doctor']]) {
     assert.match((await run(...args))[1], /etherum/);
   }
 });

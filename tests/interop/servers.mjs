@@ -27,8 +27,8 @@ export async function serve() {
   await once(server.listen(0, '127.0.0.1').unref(), 'listening');
   const home = () => {
     const made = new Home();
-    made.succeed('config', 'set', 'fetch.allow_loopback', 'true');
-    made.succeed('config', 'set', 'fetch.ca', authority.pem);
+    made.succeed('node', 'config', 'set', 'fetch.allow_loopback', 'true');
+    made.succeed('node', 'config', 'set', 'fetch.ca', authority.pem);
     return made;
   };
   const {port} = /** @type {import('node:net').AddressInfo} */ (server.address());

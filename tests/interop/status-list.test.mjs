@@ -26,8 +26,8 @@ const sides = {
   ours: async suite => {
     const make = () => issuer.issue(key.controller, '--format', suite, '--skill', 'rust', '--level', '3', '--status');
     const credentials = {good: make(), revoked: make(), suspended: make()};
-    issuer.succeed('revoke', issuer.file(credentials.revoked));
-    issuer.succeed('suspend', issuer.file(credentials.suspended));
+    issuer.succeed('issuer', 'revoke', issuer.file(credentials.revoked));
+    issuer.succeed('issuer', 'suspend', issuer.file(credentials.suspended));
     return {credentials, lists: Object.values(issuer.statusLists(suite)).map(JSON.parse)};
   },
   theirs: async suite => {
@@ -117,8 +117,8 @@ test('both refuse a list for another purpose', async () => {
 
 test('a suspension of ours that has ended is none', async () => {
   const credential = issuer.issue(key.controller, '--skill', 'rust', '--level', '3', '--status');
-  issuer.succeed('suspend', issuer.file(credential));
-  issuer.succeed('reinstate', issuer.file(credential));
+  issuer.succeed('issuer', 'suspend', issuer.file(credential));
+  issuer.succeed('issuer', 'reinstate', issuer.file(credential));
   const lists = Object.values(issuer.statusLists('eddsa-jcs-2022')).map(JSON.parse);
   const {bits} = await theirs.verify(JSON.parse(credential), lists);
   assert.deepEqual(bits, STANDINGS.good);
@@ -127,7 +127,7 @@ test('a suspension of ours that has ended is none', async () => {
 
 test('both read a list of ours that is a token', async () => {
   const credential = issuer.issue(key.controller, '--format', 'vc-jwt', '--skill', 'rust', '--level', '3', '--status');
-  issuer.succeed('revoke', issuer.file(credential));
+  issuer.succeed('issuer', 'revoke', issuer.file(credential));
   const lists = issuer.statusLists('vc-jwt');
   const {credentialStatus} = await jose.verify(credential, 'vc+jwt');
   for(const {statusPurpose, statusListIndex} of credentialStatus) {

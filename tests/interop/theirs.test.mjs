@@ -38,13 +38,13 @@ for(const [suite, badge] of Object.entries(badges)) {
     const [{imported: {credential}}] = output;
     assert.deepEqual(credential.skills, [{skill: SQL, label: 'SQL', level: 4}]);
     assert.equal(credential.verified, true);
-    assert.ok(holder.succeed('credentials').some(({id}) => id === credential.id));
+    assert.ok(holder.succeed('credential', 'list').some(({id}) => id === credential.id));
   });
 
   test(`${suite}: ours do not import theirs about somebody else`, () => {
     assert.equal(stranger.verify(badge).status, 0);
     assert.notEqual(stranger.import(badge).status, 0);
-    assert.deepEqual(stranger.succeed('credentials'), []);
+    assert.deepEqual(stranger.succeed('credential', 'list'), []);
   });
 
   for(const [name, text] of tampered(JSON.stringify(badge), stranger.did)) {

@@ -1,4 +1,4 @@
-// Other people's wallets collect from `knack serve wallets`, and answer `knack ask`.
+// Other people's wallets collect from `knack node serve wallets`, and answer `knack ask`.
 import assert from "node:assert/strict";
 import { once } from "node:events";
 import { readdirSync } from "node:fs";
@@ -18,9 +18,9 @@ import * as sdJwt from "./libraries/sd-jwt.mjs";
 
 const TRIAL = ["--public-url", "http://127.0.0.1:0"];
 const [school, employer] = [new Home(), new Home()];
-school.succeed("config", "set", "issuer.name", "Sample School");
-employer.succeed("config", "set", "fetch.allow_loopback", "true");
-const server = school.start("serve", "wallets", ...TRIAL);
+school.succeed("node", "config", "set", "issuer.name", "Sample School");
+employer.succeed("node", "config", "set", "fetch.allow_loopback", "true");
+const server = school.start("node", "serve", "wallets", ...TRIAL);
 const site = await server.first();
 employer.succeed("trust", "add", site.sd_jwt_did);
 after(() => server.stop());
@@ -61,12 +61,12 @@ test("an SD-JWT VC is collected once, is in the register, and is refused by @sd-
   // This token is older than the credential, as when a wallet requests both formats of one offer.
   const other = await wallet.offer(links.ldp_offer);
   await refused(wallet.credential(other, second, await wallet.proof(other)), /credential_request_denied.*already collected/);
-  assert.deepEqual(school.succeed("issued").filter((/** @type {Message} */ row) => row.subject === wallet.key.did).map((/** @type {Message} */ row) => row.id), [claims.id]);
+  assert.deepEqual(school.succeed("issuer", "list").filter((/** @type {Message} */ row) => row.subject === wallet.key.did).map((/** @type {Message} */ row) => row.id), [claims.id]);
 
-  school.succeed("suspend", claims.id);
+  school.succeed("issuer", "suspend", claims.id);
   await assert.rejects(sdJwt.verify(credential), /Status is not valid/);
   await refused(wallet.collect(links.ldp_offer), /already collected/);
-  school.succeed("reinstate", claims.id);
+  school.succeed("issuer", "reinstate", claims.id);
   await sdJwt.verify(credential);
   school.succeed("issuer", "pickup", "revoke", `${number}`);
   await assert.rejects(sdJwt.verify(credential), /Status is not valid/);
@@ -79,7 +79,7 @@ test("a wallet that rejects its credential exchanges it once, and the first is r
   const attempts = [[key, "ldp_offer", "did"], [key, "sd_jwt_offer", "jwk"], [asJwk, "sd_jwt_offer", "did"]];
   for (const [first, offer, method] of attempts) {
     const [wallet, { number, name, wallet: links }] = [new Wallet(key), pickup()];
-    const standings = () => school.succeed("issued").filter((/** @type {Message} */ row) => JSON.stringify(row).includes(`"${name}"`)).map((/** @type {Message} */ row) => row.standing).sort();
+    const standings = () => school.succeed("issuer", "list").filter((/** @type {Message} */ row) => JSON.stringify(row).includes(`"${name}"`)).map((/** @type {Message} */ row) => row.standing).sort();
     await new Wallet(first).collect(links[offer], { method });
     const page = await (await fetch(links.url)).text();
     assert.deepEqual(["certificate-sd-jwt", "certificate-open-badge"].map((one) => page.includes(one)), [true, true]);
@@ -102,7 +102,7 @@ test("the same key collects again when the connection dropped before the respons
   sent.destroy();
   await refused(new Wallet(await newKey("ES256")).collect(links.sd_jwt_offer), /already collected/);
   await sdJwt.verify(await wallet.collect(links.sd_jwt_offer, { method: "did" }));
-  assert.equal(school.succeed("issued").filter((/** @type {Message} */ row) => row.subject === wallet.key.did).length, 1);
+  assert.equal(school.succeed("issuer", "list").filter((/** @type {Message} */ row) => row.subject === wallet.key.did).length, 1);
 });
 
 test("the metadata has the forms that walt.id's wallet requires", async () => {
@@ -192,11 +192,11 @@ for (const options of [[], ["--encrypt"]]) {
 
 test("knack ask sees a revocation that came after its last request", async () => {
   const [holder, { number, wallet }] = [new Home(), pickup()];
-  holder.succeed("config", "set", "fetch.allow_loopback", "true");
+  holder.succeed("node", "config", "set", "fetch.allow_loopback", "true");
   holder.succeed("import", wallet.url);
   const ask = async () => {
     const asking = employer.start("ask", "rust>=3", ...TRIAL);
-    holder.succeed("present", (await asking.first()).request, "--yes");
+    holder.succeed("credential", "present", (await asking.first()).request, "--yes");
     const { status, output } = await asking.ended;
     return [status, output.presentations[0].credentials[0].unrevoked];
   };
@@ -211,7 +211,7 @@ test("the school's e-mail and certificate are not read as a CV, and a PIN may be
   const papers = readdirSync(out).filter((name) => /\.(eml|html)$/.test(name));
   const { output } = await holder.start("import", ...papers.map((name) => join(out, name))).ended;
   assert.deepEqual(JSON.stringify(output).match(/certificate_to_collect/g)?.length, 2, JSON.stringify(output));
-  holder.succeed("config", "set", "fetch.allow_loopback", "true");
+  holder.succeed("node", "config", "set", "fetch.allow_loopback", "true");
   const [{ imported }] = holder.succeed("import", wallet.url, "--pin", wallet.pin.replace(/^.../, "$& "));
   assert.equal(imported.credential.verified, true);
 });

@@ -23,7 +23,7 @@ const BADGE = { credentials: [{ id: "badge", format: "ldp_vc", meta: { type_valu
 
 function holder() {
   const home = new Home();
-  home.succeed("config", "set", "fetch.allow_loopback", "true");
+  home.succeed("node", "config", "set", "fetch.allow_loopback", "true");
   return home;
 }
 
@@ -75,12 +75,12 @@ test("a badge from another issuer's software is published, found and verified by
 
   for (const options of [{ signed: false }, { encrypted: true }]) {
     const { link, binding, responses } = await requestPresentation(clinic, BADGE, options);
-    assert.equal((await ada.start("present", link, "--yes").ended).status, 0);
+    assert.equal((await ada.start("credential", "present", link, "--yes").ended).status, 0);
     assert.deepEqual(await digitalbazaar.verifyPresentation(responses[0].badge[0], binding), { verified: true, why: undefined });
   }
 });
 
-for (const [alg, encrypted, take, present] of /** @type {const} */ ([["EdDSA", false, "import", "present"], ["ES256", true, "join", "join"]])) {
+for (const [alg, encrypted, take, present] of /** @type {const} */ ([["EdDSA", false, "import", ["credential", "present"]], ["ES256", true, "join", ["join"]]])) {
   test(`an SD-JWT VC for an ${alg} key is collected with its PIN, and shown in part after consent`, async () => {
     const [ada, offer] = [holder(), await offerDiploma("jwk", alg, "4711")];
     const collect = async (/** @type {string[]} */ ...pin) => (await ada.start(take, offer, ...pin).ended).output;
@@ -88,9 +88,9 @@ for (const [alg, encrypted, take, present] of /** @type {const} */ ([["EdDSA", f
     assert.equal((await collect("--pin", "4711"))[0].imported.credential.verified, true);
 
     const { link, binding, responses } = await requestPresentation(clinic, DIPLOMA, { encrypted });
-    const preview = await ada.start(present, link).ended;
-    assert.deepEqual([preview.status, preview.output.credentials[0].claims, responses, ada.succeed("disclosures")], [4, ["degree: Nursing"], [], []]);
-    const { status, output } = await ada.start(present, link, "--yes").ended;
+    const preview = await ada.start(...present, link).ended;
+    assert.deepEqual([preview.status, preview.output.credentials[0].claims, responses, ada.succeed("credential", "disclosures")], [4, ["degree: Nursing"], [], []]);
+    const { status, output } = await ada.start(...present, link, "--yes").ended;
     assert.deepEqual([status, new URL(output.redirect_uri).pathname], [0, "/done"]);
     const shown = await sdJwt.verify(responses[0].diploma[0], { challenge: binding.challenge });
     assert.deepEqual([shown.claims.degree, shown.claims.family_name, shown.binding?.aud], ["Nursing", undefined, binding.domain]);
@@ -105,19 +105,19 @@ test("a verifier with a certificate is answered, and one who signs with another 
   const certificate = execFileSync("openssl", ["req", "-new", "-x509", "-subj", "/CN=Sample Clinic", "-key", ada.file(pem)]);
   const x5c = [new X509Certificate(certificate).raw.toString("base64")];
   const honest = await requestPresentation(clinic, DIPLOMA, { x5c });
-  assert.equal((await ada.start("present", honest.link, "--yes").ended).status, 0);
+  assert.equal((await ada.start("credential", "present", honest.link, "--yes").ended).status, 0);
   assert.equal(honest.responses[0].diploma.length, 1);
   for (const options of [{ x5c }, {}]) {
     const forged = await requestPresentation({ ...clinic, privateJwk: academy.privateJwk }, DIPLOMA, options);
-    const { status, output } = await ada.start("present", forged.link, "--yes").ended;
+    const { status, output } = await ada.start("credential", "present", forged.link, "--yes").ended;
     assert.deepEqual([status, output.error.code, forged.responses], [3, "request_not_authentic", []]);
   }
 });
 
 test("a holder who has nothing that fits sends nothing, and can decline", async () => {
   const [ada, { link, responses }] = [holder(), await requestPresentation(clinic, DIPLOMA)];
-  assert.deepEqual([(await ada.start("present", link, "--yes").ended).output.error.code, responses], ["request_unanswerable", []]);
-  assert.equal((await ada.start("present", link, "--decline").ended).status, 0);
+  assert.deepEqual([(await ada.start("credential", "present", link, "--yes").ended).output.error.code, responses], ["request_unanswerable", []]);
+  assert.equal((await ada.start("credential", "present", link, "--decline").ended).status, 0);
   assert.deepEqual(responses, [{ error: "access_denied", state: "state & more" }]);
 });
 
@@ -165,7 +165,7 @@ test("an unsigned request object, as walt.id's verifier serves it, counts as the
   const token = (/** @type {object} */ payload, alg = "none") => `${encoded({ alg, typ: "oauth-authz-req+jwt" })}.${encoded(payload)}.`;
   const present = async (/** @type {string} */ object, client_id = binding.domain) => {
     const query = new URLSearchParams({ client_id, request_uri: await always(200, {}, object) });
-    const { status, output } = await ada.start("present", `openid4vp://authorize?${query}`, "--yes").ended;
+    const { status, output } = await ada.start("credential", "present", `openid4vp://authorize?${query}`, "--yes").ended;
     return output.error?.code ?? status;
   };
   const client_id = `decentralized_identifier:${clinic.did}`;

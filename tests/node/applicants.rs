@@ -136,7 +136,7 @@ fn a_hire_is_remembered_by_the_next_job_and_only_totals_outlast_the_retention_pe
     until("both match", || (counts(&firm)["matches"] == 2).then_some(()));
     firm.json(&["job", "rate", "1", &ben.view(), "--good-fit", "--note", "a close second"]);
     firm.json(&["job", "contact", "1", &ben.view()]);
-    until("the request arrives", || ben.json(&["inbox"]).get(0).map(drop));
+    until("the request arrives", || ben.json(&["inquiry", "inbox"]).get(0).map(drop));
     apply(&ben, None, &firm);
     apply(&ada, None, &firm);
     assert_eq!(

@@ -30,7 +30,7 @@ fn nothing_confirmed_is_lost_to_kill_9() {
         let file = witness.issue(&holder, "rust", level);
         holder.json(&["import", &file]);
         restart(&mut holder);
-        assert_eq!(holder.json(&["credentials"]).as_array().map(Vec::len), Some(level.into()));
+        assert_eq!(holder.json(&["credential", "list"]).as_array().map(Vec::len), Some(level.into()));
 
         holder.json(&["trust", "add", &witness.did(), "--name", &format!("round {round}")]);
         holder.kill();
@@ -62,7 +62,7 @@ fn nothing_confirmed_is_lost_to_kill_9() {
         holder.knows(0);
         assert!(witness.finds("rust").is_empty());
         until("the hash table has the withdrawal", || {
-            (finish(&mut witness.command(&["lookup", &holder.view()])).code == Some(4)).then_some(())
+            (finish(&mut witness.command(&["node", "lookup", &holder.view()])).code == Some(4)).then_some(())
         });
     }
 }

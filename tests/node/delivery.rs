@@ -69,7 +69,7 @@ fn check(condition: Condition) {
         _ => Knack::cast(["firm", "candidate"]),
     };
     firm.award(&candidate, "rust", 4);
-    firm.run(&["config", "set", "issuer.status_url", "https://firm.example/status"]).ok();
+    firm.run(&["node", "config", "set", "issuer.status_url", "https://firm.example/status"]).ok();
     firm.json(&[
         "issue",
         "--to",
@@ -82,7 +82,7 @@ fn check(condition: Condition) {
         "--out",
         &firm.file("badge.json"),
     ]);
-    firm.json(&["status-list", "export", "--out", &firm.file("lists")]);
+    firm.json(&["issuer", "status-list", "export", "--out", &firm.file("lists")]);
     let hub = (condition == Condition::Hub).then(|| fixture::hub("hub"));
     match &hub {
         Some(hub) => publish_at(hub, &mut firm, &mut candidate),
@@ -160,8 +160,8 @@ impl Case<'_> {
             back_up(self.sender, &name);
         }
         if self.operation == Operation::Message {
-            self.sender.json(&["message", "1", "Tuesday"]);
-            sees(self.receiver, &["inquiries", "1"], "/letters/1/text", "Tuesday");
+            self.sender.json(&["inquiry", "message", "1", "Tuesday"]);
+            sees(self.receiver, &["inquiry", "show", "1"], "/letters/1/text", "Tuesday");
         }
         restore(self.sender, &name, self.receiver);
         assert_eq!(self.send().contains("restored from a backup"), self.operation == Operation::Erase);
@@ -207,8 +207,8 @@ impl Case<'_> {
         start(self.sender);
         self.send();
         match self.operation {
-            Operation::Inquire => wait_for_hub(self.sender, &["inquiries"], "/0"),
-            Operation::Accept | Operation::Message => wait_for_hub(self.sender, &["inbox"], "/0"),
+            Operation::Inquire => wait_for_hub(self.sender, &["inquiry", "list"], "/0"),
+            Operation::Accept | Operation::Message => wait_for_hub(self.sender, &["inquiry", "inbox"], "/0"),
             Operation::Erase => wait_for_hub(self.sender, &["withdraw", "status"], ""),
             Operation::Revoke | Operation::Withdraw => {}
         }
@@ -216,7 +216,7 @@ impl Case<'_> {
         start(self.receiver);
         until("it takes effect at the other party", || self.has_arrived().then_some(()));
         // Listing waits for the fetch, which ends with the receipts.
-        self.receiver.json(&["inquiries"]);
+        self.receiver.json(&["inquiry", "list"]);
         self.receiver.stop();
         // A member sends no read receipts.
         if self.operation != Operation::Inquire {
@@ -234,9 +234,9 @@ impl Case<'_> {
     fn command(&self) -> Command {
         match self.operation {
             Operation::Inquire => self.sender.command(&INQUIRE),
-            Operation::Accept => self.sender.command(&["accept", "1", "--contact", CONTACT]),
-            Operation::Message => self.sender.command(&["message", "1", "Friday"]),
-            Operation::Revoke => self.sender.command(&["revoke", &self.sender.file("badge.json")]),
+            Operation::Accept => self.sender.command(&["inquiry", "accept", "1", "--contact", CONTACT]),
+            Operation::Message => self.sender.command(&["inquiry", "message", "1", "Friday"]),
+            Operation::Revoke => self.sender.command(&["issuer", "revoke", &self.sender.file("badge.json")]),
             Operation::Withdraw => self.sender.command(&["withdraw"]),
             Operation::Erase => self.sender.command(&["withdraw", "--all"]),
         }
@@ -245,7 +245,7 @@ impl Case<'_> {
     fn send(&self) -> String {
         let said = finish(&mut self.command()).ok().stdout;
         if self.operation == Operation::Revoke {
-            self.sender.json(&["status-list", "export", "--out", &self.sender.file("lists")]);
+            self.sender.json(&["issuer", "status-list", "export", "--out", &self.sender.file("lists")]);
         }
         said
     }
@@ -254,9 +254,9 @@ impl Case<'_> {
     fn confirm(&self) {
         until("it takes effect at the other party", || self.has_arrived().then_some(()));
         match self.operation {
-            Operation::Inquire => sees(self.sender, &["inquiries"], "/0/delivery/state", "delivered"),
+            Operation::Inquire => sees(self.sender, &["inquiry", "list"], "/0/delivery/state", "delivered"),
             Operation::Accept | Operation::Message => {
-                sees(self.sender, &["inbox", "1"], "/delivery/state", "delivered")
+                sees(self.sender, &["inquiry", "inbox", "1"], "/delivery/state", "delivered")
             }
             Operation::Erase => until("the sender has the signed deletion", || {
                 self.sender.json(&["withdraw", "status"])["confirmed"]
@@ -269,9 +269,9 @@ impl Case<'_> {
     }
 
     fn has_arrived(&self) -> bool {
-        let inquiry = || self.receiver.json(&["inquiries", "1"]);
+        let inquiry = || self.receiver.json(&["inquiry", "show", "1"]);
         match self.operation {
-            Operation::Inquire => self.receiver.json(&["inbox"])[0]["role"] == "Engineer",
+            Operation::Inquire => self.receiver.json(&["inquiry", "inbox"])[0]["role"] == "Engineer",
             Operation::Accept => {
                 inquiry()["presented"]["verified"] == true && inquiry().to_string().contains(CONTACT)
             }
@@ -306,17 +306,18 @@ fn a_restored_employer_gets_lost_replies_again_unless_they_were_to_be_erased() {
     };
     let restore = |firm: &mut Knack| {
         fs::remove_dir_all(firm.home()).expect("removed");
-        firm.run(&["restore", &firm.file("early.age"), "--passphrase-file", &firm.file("phrase")]).ok();
+        firm.run(&["node", "restore", &firm.file("early.age"), "--passphrase-file", &firm.file("phrase")])
+            .ok();
         fixture::start_employer(firm, &hub);
         // Listing waits until the outbox is at the hub.
-        assert_eq!(firm.json(&["inquiries"])[0]["state"], "waiting");
+        assert_eq!(firm.json(&["inquiry", "list"])[0]["state"], "waiting");
         firm.stop();
     };
     let visit = |candidate: &mut Knack, firm: &mut Knack| {
         fixture::start_member(candidate);
-        let delivery = candidate.json(&["inbox"])[0]["delivery"]["state"].clone();
+        let delivery = candidate.json(&["inquiry", "inbox"])[0]["delivery"]["state"].clone();
         if delivery != "delivered" {
-            wait_for_hub(candidate, &["inbox"], "/0");
+            wait_for_hub(candidate, &["inquiry", "inbox"], "/0");
         }
         candidate.stop();
         fixture::start_employer(firm, &hub);
@@ -329,9 +330,9 @@ fn a_restored_employer_gets_lost_replies_again_unless_they_were_to_be_erased() {
 
     restore(&mut firm);
     visit(&mut candidate, &mut firm);
-    sees(&firm, &["inquiries", "1"], "/letters/1/text", "Friday");
-    sees(&firm, &["inquiries", "1"], "/presented/verified", true);
-    let shown = firm.json(&["inquiries", "1"]);
+    sees(&firm, &["inquiry", "show", "1"], "/letters/1/text", "Friday");
+    sees(&firm, &["inquiry", "show", "1"], "/presented/verified", true);
+    let shown = firm.json(&["inquiry", "show", "1"]);
     assert_eq!((&shown["state"], &shown["letters"][0]["contact"]), (&"accepted".into(), &CONTACT.into()));
     assert!(shown["letters"][2].is_null(), "{shown}");
     firm.stop();
@@ -339,7 +340,7 @@ fn a_restored_employer_gets_lost_replies_again_unless_they_were_to_be_erased() {
     turn(Operation::Erase, &mut candidate, &mut firm);
     restore(&mut firm);
     assert_eq!(visit(&mut candidate, &mut firm), "delivered");
-    assert_eq!(firm.json(&["inquiries"])[0]["state"], "waiting");
+    assert_eq!(firm.json(&["inquiry", "list"])[0]["state"], "waiting");
 }
 
 fn on_small_disk(disks: &str, name: &str) -> Knack {
@@ -354,7 +355,7 @@ fn asked() -> [Knack; 2] {
     candidate.json(&["profile", "--claim", "rust=4"]);
     publish(&mut firm, &mut candidate, &[]);
     firm.json(&INQUIRE);
-    sees(&candidate, &["inbox"], "/0/state", "waiting");
+    sees(&candidate, &["inquiry", "inbox"], "/0/state", "waiting");
     [firm, candidate]
 }
 
@@ -363,22 +364,22 @@ fn asked() -> [Knack; 2] {
 fn queued_messages_arrive_in_order_and_one_that_is_not_stored_fails() {
     let [mut firm, mut candidate] = asked();
     candidate.stop();
-    assert_eq!(candidate.json(&["accept", "1"])["delivery"]["state"], "queued");
+    assert_eq!(candidate.json(&["inquiry", "accept", "1"])["delivery"]["state"], "queued");
     let texts = ["one", "two", "three", "four", "five"];
     for message in texts {
-        candidate.json(&["message", "1", message]);
+        candidate.json(&["inquiry", "message", "1", message]);
     }
     join(&mut candidate, &firm);
     for (index, message) in (1..).zip(texts) {
-        sees(&firm, &["inquiries", "1"], &format!("/letters/{index}/text"), message);
+        sees(&firm, &["inquiry", "show", "1"], &format!("/letters/{index}/text"), message);
     }
 
-    candidate.json(&["block", "1"]);
+    candidate.json(&["inquiry", "block", "1"]);
     firm.stop();
-    firm.json(&["message", "1", "Tuesday?"]);
+    firm.json(&["inquiry", "message", "1", "Tuesday?"]);
     join(&mut firm, &candidate);
-    sees(&firm, &["inquiries", "1"], "/letters/6/delivery/state", "failed");
-    assert!(text(&firm.json(&["inquiries"])[0]["delivery"]["reason"]).contains("closed"));
+    sees(&firm, &["inquiry", "show", "1"], "/letters/6/delivery/state", "failed");
+    assert!(text(&firm.json(&["inquiry", "list"])[0]["delivery"]["reason"]).contains("closed"));
     assert!(Visitor::of(&firm).get("/inbox/1").contains("Not delivered"));
 }
 
@@ -386,11 +387,11 @@ fn queued_messages_arrive_in_order_and_one_that_is_not_stored_fails() {
 fn an_undelivered_acceptance_is_not_held_against_the_firm_and_fails_in_the_end() {
     let [_firm, mut candidate] = asked();
     candidate.stop();
-    candidate.json(&["accept", "1"]);
+    candidate.json(&["inquiry", "accept", "1"]);
     for (offset, state) in [("+8d", "queued"), ("+31d", "failed")] {
         candidate.environment = shifted_clock(offset);
         candidate.json(&["node", "confirm-clock"]);
-        let report = candidate.json(&["inbox", "1"]);
+        let report = candidate.json(&["inquiry", "inbox", "1"]);
         assert_eq!(report["promises"]["broken"], 0);
         assert_eq!(report["letters"][0]["delivery"]["state"], state);
     }
@@ -400,15 +401,15 @@ fn an_undelivered_acceptance_is_not_held_against_the_firm_and_fails_in_the_end()
 #[virtual_time]
 fn an_inquiry_after_a_withdrawal_is_dropped_and_looks_like_a_silent_decline() {
     let [mut firm, candidate] = asked();
-    assert!(candidate.json(&["decline", "1"])["delivery"].is_null());
+    assert!(candidate.json(&["inquiry", "decline", "1"])["delivery"].is_null());
     // A firm that has heard of the withdrawal has no result to ask.
     firm.stop();
     candidate.run(&["withdraw"]);
     firm.json(&INQUIRE);
     join(&mut firm, &candidate);
     for number in ["1", "2"] {
-        sees(&firm, &["inquiries", number], "/delivery/state", "delivered");
-        sees(&firm, &["inquiries", number], "/state", "waiting");
+        sees(&firm, &["inquiry", "show", number], "/delivery/state", "delivered");
+        sees(&firm, &["inquiry", "show", number], "/state", "waiting");
     }
-    assert!(candidate.json(&["inbox"])[1].is_null());
+    assert!(candidate.json(&["inquiry", "inbox"])[1].is_null());
 }

@@ -37,7 +37,7 @@ impl Hiring {
         let [school, mut firm, mut candidate] = Knack::cast(["school", "firm", "candidate"]);
         let webhook = TcpListener::bind("127.0.0.1:0").expect("a port");
         let url = format!("http://{}/knack", webhook.local_addr().expect("an address"));
-        firm.run(&["config", "set", "page.webhook", &url]).ok();
+        firm.run(&["node", "config", "set", "page.webhook", &url]).ok();
         let badge = school.file("badge.json");
         school.json(&[
             "issue",
@@ -55,19 +55,31 @@ impl Hiring {
         candidate.json(&["import", &badge]);
         publish(&mut firm, &mut candidate, &["--present", present, "--show", "rust"]);
         firm.json(&INQUIRE);
-        sees(&candidate, &["inbox"], "/0/state", "waiting");
+        sees(&candidate, &["inquiry", "inbox"], "/0/state", "waiting");
 
         let before = now();
         let cv = candidate.file(cv_name);
         std::fs::write(&cv, cv_text.repeat(5000)).expect("written");
-        let given = ["accept", "1", "--contact", contact, "--message", message, "--name", name, "--cv", &cv];
+        let given = [
+            "inquiry",
+            "accept",
+            "1",
+            "--contact",
+            contact,
+            "--message",
+            message,
+            "--name",
+            name,
+            "--cv",
+            &cv,
+        ];
         candidate.json(&[&given, accept].concat());
         let answered = event(&webhook, |event| event["data"]["state"] == "accepted");
         assert!(time_of(&answered) >= before, "{answered}");
         assert!(!answered.to_string().contains(name), "{answered}");
-        sees(&candidate, &["inbox", "1"], "/cv/delivery/state", "delivered");
+        sees(&candidate, &["inquiry", "inbox", "1"], "/cv/delivery/state", "delivered");
         firm.json(&["shortlist", "add", "--inquiry", "1", "--note", note]);
-        firm.json(&["message", "1", reply]);
+        firm.json(&["inquiry", "message", "1", reply]);
         for text in [contact, name, cv_name, cv_text] {
             assert!(!holding(firm.home(), text.as_bytes()).is_empty(), "{text}");
         }
@@ -77,7 +89,7 @@ impl Hiring {
     fn recall(&self, signer: &str) {
         self.candidate.json(&["withdraw", "--all"]);
         until("the deletion is signed", || {
-            self.candidate.json(&["seen-by"])[0]["deleted"].as_str().map(drop)
+            self.candidate.json(&["consent", "recipients"])[0]["deleted"].as_str().map(drop)
         });
         self.assert_erased();
         assert_eq!(self.reported("recalled")["signer_sha256"], hex(&Sha256::digest(signer)));
@@ -89,14 +101,14 @@ impl Hiring {
             assert!(files.is_empty(), "{} is in {files:?}", String::from_utf8_lossy(&trace));
             assert!(!self.firm.talk().contains(&*String::from_utf8_lossy(&trace)));
         }
-        let report = self.firm.json(&["inquiries", "1"]);
+        let report = self.firm.json(&["inquiry", "show", "1"]);
         assert_eq!((&report["letters"], &report["presented"]), (&json!([]), &Value::Null));
         assert_eq!(self.firm.json(&["shortlist", "list"]), json!([]));
     }
 
     fn reported(&self, reason: &str) -> Value {
         let event = event(&self.webhook, |event| event["type"] == "data.deleted");
-        assert_eq!(event["timestamp"], self.firm.json(&["inquiries", "1"])["erased"]);
+        assert_eq!(event["timestamp"], self.firm.json(&["inquiry", "show", "1"])["erased"]);
         let data = &event["data"];
         let expected = json!([reason, [1], [1], [self.candidate.view()]]);
         assert_eq!(json!([data["reason"], data["inquiries"], data["shortlist"], data["views"]]), expected);
@@ -116,12 +128,12 @@ fn time_of(event: &Value) -> Timestamp {
 fn a_signed_deletion_leaves_nothing_in_a_running_home() {
     let hiring = Hiring::new("anyone", &[]);
     let did = hiring.candidate.did();
-    assert!(hiring.firm.json(&["why", "1"]).to_string().contains(&did));
+    assert!(hiring.firm.json(&["score", "show", "1"]).to_string().contains(&did));
     hiring.recall(&did);
 
     // No consent covers a later message, so it is not stored either.
-    hiring.candidate.run(&["message", "1", CONTACT]);
-    sees(&hiring.candidate, &["inbox", "1"], "/delivery/state", "failed");
+    hiring.candidate.run(&["inquiry", "message", "1", CONTACT]);
+    sees(&hiring.candidate, &["inquiry", "inbox", "1"], "/delivery/state", "failed");
     hiring.assert_erased();
 }
 
@@ -137,10 +149,10 @@ fn the_end_of_retention_erases_without_a_node_and_is_reported_once_one_runs() {
     let mut hiring = Hiring::new("anyone", &[]);
     hiring.firm.kill();
     hiring.firm.environment = before;
-    assert_eq!(hiring.firm.json(&["message", "1", TEXTS[3]])["letters"][0]["contact"], CONTACT);
+    assert_eq!(hiring.firm.json(&["inquiry", "message", "1", TEXTS[3]])["letters"][0]["contact"], CONTACT);
     // Nobody confirms the date, so the clock must first go on from it.
     hiring.firm.environment = after;
-    assert_eq!(hiring.firm.json(&["inquiries", "1"])["letters"], json!([]), "nothing overdue is shown");
+    assert_eq!(hiring.firm.json(&["inquiry", "show", "1"])["letters"], json!([]), "nothing overdue is shown");
     assert!(!holding(hiring.firm.home(), CONTACT.as_bytes()).is_empty());
     hiring.firm.environment = a_week_on;
     hiring.firm.status();
@@ -157,7 +169,7 @@ fn a_clock_that_is_ahead_erases_nothing_until_the_owner_confirms_it() {
         hiring.firm.environment = shifted_clock(offset);
         assert_eq!(hiring.firm.run(&["doctor"]).stdout.contains("confirm-clock"), warns, "{offset}");
         hiring.firm.environment.clear();
-        assert_eq!(hiring.firm.json(&["inquiries", "1"])["letters"][0]["contact"], CONTACT);
+        assert_eq!(hiring.firm.json(&["inquiry", "show", "1"])["letters"][0]["contact"], CONTACT);
     }
     hiring.firm.environment = shifted_clock("+365d");
     hiring.firm.json(&["node", "confirm-clock"]);
@@ -169,11 +181,11 @@ fn a_clock_that_is_ahead_erases_nothing_until_the_owner_confirms_it() {
 fn a_running_node_enforces_retention_without_any_command() {
     let Hiring { firm, candidate, webhook } = Hiring::new("ask", &[]);
     firm.json(&[&INQUIRE[..], &["--retention", "0"]].concat());
-    sees(&candidate, &["inbox"], "/1/state", "waiting");
-    candidate.json(&["accept", "2", "--contact", "brief@example.org"]);
+    sees(&candidate, &["inquiry", "inbox"], "/1/state", "waiting");
+    candidate.json(&["inquiry", "accept", "2", "--contact", "brief@example.org"]);
     assert_eq!(event(&webhook, |event| event["type"] == "data.deleted")["data"]["inquiries"], json!([2]));
     assert!(holding(firm.home(), b"brief@example.org").is_empty());
-    assert_eq!(firm.json(&["inquiries", "1"])["letters"][0]["contact"], CONTACT);
+    assert_eq!(firm.json(&["inquiry", "show", "1"])["letters"][0]["contact"], CONTACT);
 }
 
 #[test]
@@ -183,21 +195,21 @@ fn retention_runs_from_the_arrival_of_an_answer_not_from_its_writing() {
     candidate.json(&["profile", "--claim", "rust=3"]);
     publish(&mut firm, &mut candidate, &[]);
     firm.json(&INQUIRE);
-    sees(&candidate, &["inbox"], "/0/state", "waiting");
+    sees(&candidate, &["inquiry", "inbox"], "/0/state", "waiting");
     firm.stop();
     candidate.stop();
-    candidate.json(&["accept", "1", "--contact", CONTACT]);
+    candidate.json(&["inquiry", "accept", "1", "--contact", CONTACT]);
 
     firm.environment = arrival.clone();
     candidate.environment = arrival;
     firm.up(&[]);
     join(&mut candidate, &firm);
-    sees(&firm, &["inquiries", "1"], "/letters/0/contact", CONTACT);
+    sees(&firm, &["inquiry", "show", "1"], "/letters/0/contact", CONTACT);
     firm.stop();
     firm.environment = before;
     firm.json(&["node", "confirm-clock"]);
-    assert_eq!(firm.json(&["inquiries", "1"])["letters"][0]["contact"], CONTACT);
+    assert_eq!(firm.json(&["inquiry", "show", "1"])["letters"][0]["contact"], CONTACT);
     firm.environment = after;
     firm.json(&["node", "confirm-clock"]);
-    assert_eq!(firm.json(&["inquiries", "1"])["letters"], json!([]));
+    assert_eq!(firm.json(&["inquiry", "show", "1"])["letters"], json!([]));
 }

@@ -38,7 +38,8 @@ fn an_advert_finds_the_nurses_first_and_both_accept_with_or_without_a_badge() {
     assert_eq!(found(&["query", "--role", &sample("advert.txt")]), views[..3]);
 
     let sent = employer.json(&[
-        "inquire",
+        "inquiry",
+        "send",
         "1",
         "2",
         "--role",
@@ -47,11 +48,12 @@ fn an_advert_finds_the_nurses_first_and_both_accept_with_or_without_a_badge() {
         "jobs@example.org",
     ]);
     for (at, verified) in [json!(true), json!(null)].into_iter().enumerate() {
-        let number = until("the inquiry arrives", || people[at].json(&["inbox"])[0]["number"].as_u64());
+        let number =
+            until("the inquiry arrives", || people[at].json(&["inquiry", "inbox"])[0]["number"].as_u64());
         let contact = format!("nurse{at}@example.org");
-        people[at].json(&["accept", &number.to_string(), "--contact", &contact]);
+        people[at].json(&["inquiry", "accept", &number.to_string(), "--contact", &contact]);
         let answer = until("the acceptance arrives", || {
-            Some(employer.json(&["inquiries", &sent[at]["number"].to_string()]))
+            Some(employer.json(&["inquiry", "show", &sent[at]["number"].to_string()]))
                 .filter(|seen| seen["state"] == "accepted")
         });
         assert_eq!(answer["letters"][0]["contact"], contact);

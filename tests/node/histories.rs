@@ -23,7 +23,7 @@ use crate::{
 #[virtual_time]
 fn an_issuer_with_two_histories_is_caught_by_a_node_that_never_met_it() {
     let [school, mut ada, mut ben, mut stranger] = Knack::cast(["school", "ada", "ben", "stranger"]);
-    school.json(&["log", "start", "school.example/log/1"]);
+    school.json(&["issuer", "log", "start", "school.example/log/1"]);
     // Both copies of the home sign, each for another holder.
     let copy = school.file("copy");
     let copied = Command::new("cp").arg("-a").arg(school.home()).arg(&copy).status().expect("cp runs");
@@ -32,7 +32,7 @@ fn an_issuer_with_two_histories_is_caught_by_a_node_that_never_met_it() {
         let file = holder.file("diploma.json");
         let run = |args: &[&str]| finish(knack().args(["--home", home]).args(args)).ok();
         run(&["issue", "--to", &holder.did(), "--skill", "rust", "--level", "4", "--out", &file]);
-        run(&["log", "publish", "--out", &holder.file("www")]);
+        run(&["issuer", "log", "publish", "--out", &holder.file("www")]);
         let imported = holder.json(&["import", &file]);
         assert_eq!(imported[0]["imported"]["credential"]["log"]["state"], "logged", "{imported:#}");
         file
@@ -60,7 +60,7 @@ fn an_issuer_with_two_histories_is_caught_by_a_node_that_never_met_it() {
 }
 
 fn publish(school: &Knack) -> Value {
-    school.json(&["log", "publish", "--out", &school.file("www")])
+    school.json(&["issuer", "log", "publish", "--out", &school.file("www")])
 }
 
 /// What a home finds out of a credential's log.
@@ -82,16 +82,24 @@ fn twin(of: &Knack) -> Knack {
 #[virtual_time]
 fn two_schools_and_a_chamber_cosign_each_other_through_their_nodes() {
     let mut all = Knack::cast(["chamber", "north", "south"]);
-    let places = all.each_ref().map(|home| text(&home.json(&["log", "cosign"])["at_node"]));
+    let places = all.each_ref().map(|home| text(&home.json(&["issuer", "log", "cosign"])["at_node"]));
     for (at, home) in all.iter().enumerate() {
         let [one, other] = [(at + 1) % 3, (at + 2) % 3];
         let name = format!("{}.example/log/1", home.name);
-        let log =
-            home.json(&["log", "start", &name, "--cosigner", &places[one], "--cosigner", &places[other]]);
-        all[one].json(&["log", "cosign", &text(&log["log"]), "--copy"]);
-        all[other].json(&["log", "cosign", &text(&log["log"])]);
+        let log = home.json(&[
+            "issuer",
+            "log",
+            "start",
+            &name,
+            "--cosigner",
+            &places[one],
+            "--cosigner",
+            &places[other],
+        ]);
+        all[one].json(&["issuer", "log", "cosign", &text(&log["log"]), "--copy"]);
+        all[other].json(&["issuer", "log", "cosign", &text(&log["log"])]);
     }
-    let alone = all[1].run(&["log", "publish", "--out", &all[1].file("www")]);
+    let alone = all[1].run(&["issuer", "log", "publish", "--out", &all[1].file("www")]);
     assert!(alone.code == Some(6) && alone.stderr.contains("knack up"), "{alone:?}");
     let mut old = twin(&all[1]);
 
@@ -99,7 +107,9 @@ fn two_schools_and_a_chamber_cosign_each_other_through_their_nodes() {
     let bootstrap = all[0].listen().to_vec();
     all[1..].iter_mut().for_each(|home| home.up(&bootstrap));
     let reaches_both = |home: &Knack| {
-        until("both cosigners answer", || home.json(&["log", "check"])["cosigners"].get(1).map(drop));
+        until("both cosigners answer", || {
+            home.json(&["issuer", "log", "check"])["cosigners"].get(1).map(drop)
+        });
     };
     for home in &all {
         reaches_both(home);
@@ -111,7 +121,7 @@ fn two_schools_and_a_chamber_cosign_each_other_through_their_nodes() {
     }
     all[1].stop();
     old.up(&bootstrap);
-    until("the copy is fetched", || (old.run(&["log", "recover"]).code == Some(0)).then_some(()));
+    until("the copy is fetched", || (old.run(&["issuer", "log", "recover"]).code == Some(0)).then_some(()));
     reaches_both(&old);
     old.issue(&all[0], "rust", 1);
     assert_eq!(publish(&old)["entries"], 512);
@@ -123,9 +133,11 @@ fn two_schools_and_a_chamber_cosign_each_other_through_their_nodes() {
 fn histories_of_different_sizes_are_caught_by_a_copy_and_told_to_who_comes_late() {
     let [mut school, mut chamber, mut ada, mut late] = Knack::cast(["school", "chamber", "ada", "late"]);
     chamber.up(&[]);
-    let place = format!("{}@{}", text(&chamber.json(&["log", "cosign"])["cosigner"]), chamber.listen()[0]);
-    let log = text(&school.json(&["log", "start", "school.example/log/1", "--cosigner", &place])["log"]);
-    chamber.json(&["log", "cosign", &log, "--copy"]);
+    let place =
+        format!("{}@{}", text(&chamber.json(&["issuer", "log", "cosign"])["cosigner"]), chamber.listen()[0]);
+    let log =
+        text(&school.json(&["issuer", "log", "start", "school.example/log/1", "--cosigner", &place])["log"]);
+    chamber.json(&["issuer", "log", "cosign", &log, "--copy"]);
     school.up(&[]);
     let diploma = school.issue(&late, "rust", 4);
     publish(&school);
@@ -166,7 +178,7 @@ fn histories_of_different_sizes_are_caught_by_a_copy_and_told_to_who_comes_late(
 #[test]
 fn a_disavowal_reaches_nodes_that_never_met_the_school() {
     let [mut school, mut between, mut employer] = Knack::cast(["school", "between", "employer"]);
-    let started = school.json(&["log", "start", "school.example/log/1"]);
+    let started = school.json(&["issuer", "log", "start", "school.example/log/1"]);
     let genuine = school.issue(&employer, "rust", 1);
     publish(&school);
     let thief = twin(&school);
@@ -179,7 +191,8 @@ fn a_disavowal_reaches_nodes_that_never_met_the_school() {
     until("they have met", || (school.status()["peers"] == 1).then_some(()));
     fs::write(school.file("words"), text(&started["recovery_words"])).expect("written");
     let words = File::open(school.file("words")).expect("there");
-    finish(school.command(&["log", "disavow", "--out", &school.file("disavowal")]).stdin(words)).ok();
+    finish(school.command(&["issuer", "log", "disavow", "--out", &school.file("disavowal")]).stdin(words))
+        .ok();
     let learns = |home: &Knack| {
         until("the word comes", || (found(home, &forged)["state"] == "disavowed").then_some(()))
     };

@@ -22,8 +22,17 @@ fn cast() -> [Knack; 3] {
 }
 
 fn ask(employer: &Knack, role: &str) -> u64 {
-    let args =
-        ["inquire", "1", "--role", role, "--contact", "jobs@example.org", "--message", "Shall we talk?"];
+    let args = [
+        "inquiry",
+        "send",
+        "1",
+        "--role",
+        role,
+        "--contact",
+        "jobs@example.org",
+        "--message",
+        "Shall we talk?",
+    ];
     let rows = employer.json(&args);
     rows[0]["number"].as_u64().expect("a number")
 }
@@ -31,14 +40,14 @@ fn ask(employer: &Knack, role: &str) -> u64 {
 /// The inquiry in the holder's inbox for that role.
 fn arrived(holder: &Knack, role: &str) -> Value {
     until("the inquiry comes", || {
-        let rows = holder.json(&["inbox"]);
+        let rows = holder.json(&["inquiry", "inbox"]);
         rows.as_array().expect("rows").iter().find(|row| row["role"] == role).cloned()
     })
 }
 
-fn is_at(knack: &Knack, command: &str, number: u64, state: &str) -> Value {
+fn is_at(knack: &Knack, verb: &str, number: u64, state: &str) -> Value {
     until(&format!("{} sees {state}", knack.name), || {
-        let report = knack.json(&[command, &number.to_string()]);
+        let report = knack.json(&["inquiry", verb, &number.to_string()]);
         (report["state"] == state).then_some(report)
     })
 }
@@ -49,19 +58,27 @@ fn whoever_agrees_is_verified_and_heard_also_when_the_employer_was_away() {
     let sent = ask(&employer, "Systems engineer");
     let came = arrived(&holder, "Systems engineer");
     assert_eq!((&came["state"], &came["with"]), (&json!("waiting"), &json!(employer.did())), "{came:#}");
-    is_at(&employer, "inquiries", sent, "waiting");
+    is_at(&employer, "show", sent, "waiting");
     let number = came["number"].as_u64().expect("a number");
-    let report = holder.json(&["inbox", &number.to_string()]);
+    let report = holder.json(&["inquiry", "inbox", &number.to_string()]);
     assert_eq!((&report["contact"], &report["retention_days"]), (&json!("jobs@example.org"), &json!(30)));
     assert_eq!(report["text"], "Shall we talk?");
 
     employer.stop();
-    holder.json(&["accept", &number.to_string(), "--share", "rust", "--contact", "bea@example.org"]);
+    holder.json(&[
+        "inquiry",
+        "accept",
+        &number.to_string(),
+        "--share",
+        "rust",
+        "--contact",
+        "bea@example.org",
+    ]);
     // What was agreed to outlives the process that was told.
     holder.kill();
     holder.up(school.listen());
     employer.up(school.listen());
-    let report = is_at(&employer, "inquiries", sent, "accepted");
+    let report = is_at(&employer, "show", sent, "accepted");
     let presented = &report["presented"];
     assert_eq!(
         (&presented["verified"], &presented["recognised"]),
@@ -73,22 +90,22 @@ fn whoever_agrees_is_verified_and_heard_also_when_the_employer_was_away() {
     assert_eq!((skills.len(), &skills[0]["label"]), (1, &json!("Rust")), "no more than was shared");
     assert_eq!(report["letters"][0]["contact"], "bea@example.org");
 
-    holder.json(&["message", &number.to_string(), "Tuesday at ten?"]);
-    let heard = |knack: &Knack, command: &str, number: u64, count: usize| {
+    holder.json(&["inquiry", "message", &number.to_string(), "Tuesday at ten?"]);
+    let heard = |knack: &Knack, verb: &str, number: u64, count: usize| {
         until("the letters come", || {
-            let report = knack.json(&[command, &number.to_string()]);
+            let report = knack.json(&["inquiry", verb, &number.to_string()]);
             let letters = report["letters"].as_array().expect("letters").clone();
             (letters.len() >= count).then_some(letters)
         })
     };
-    let letters = heard(&employer, "inquiries", sent, 2);
+    let letters = heard(&employer, "show", sent, 2);
     assert_eq!((letters.len(), &letters[1]["text"]), (2, &json!("Tuesday at ten?")), "each once");
-    employer.json(&["message", &sent.to_string(), "Gladly."]);
+    employer.json(&["inquiry", "message", &sent.to_string(), "Gladly."]);
     assert_eq!(heard(&holder, "inbox", number, 3)[2]["text"], "Gladly.");
-    employer.json(&["end", &sent.to_string()]);
+    employer.json(&["inquiry", "end", &sent.to_string()]);
     is_at(&holder, "inbox", number, "ended");
-    assert_eq!(holder.run(&["message", &number.to_string(), "Hello?"]).code, Some(5));
-    let shown = holder.json(&["disclosures"]);
+    assert_eq!(holder.run(&["inquiry", "message", &number.to_string(), "Hello?"]).code, Some(5));
+    let shown = holder.json(&["credential", "disclosures"]);
     assert_eq!((shown.as_array().map(Vec::len), &shown[0]["contact"]), (Some(1), &json!("jobs@example.org")));
 }
 
@@ -98,25 +115,25 @@ fn who_declines_in_silence_looks_like_who_does_not_answer() {
     let [_school, employer, holder] = cast();
     let (silent, told, open) = (ask(&employer, "One"), ask(&employer, "Two"), ask(&employer, "Three"));
     let [one, two, three] = ["One", "Two", "Three"].map(|role| text_of(&arrived(&holder, role)["number"]));
-    holder.json(&["decline", &one]);
-    holder.json(&["decline", &two, "--reason", "I have found work."]);
-    let report = is_at(&employer, "inquiries", told, "declined");
+    holder.json(&["inquiry", "decline", &one]);
+    holder.json(&["inquiry", "decline", &two, "--reason", "I have found work."]);
+    let report = is_at(&employer, "show", told, "declined");
     assert_eq!(report["letters"][0]["text"], "I have found work.");
     let seen = |number: u64| {
-        let report = is_at(&employer, "inquiries", number, "waiting");
+        let report = is_at(&employer, "show", number, "waiting");
         (report["letters"].clone(), report["presented"].clone(), report["undeliverable"].clone())
     };
     assert_eq!(seen(silent), seen(open));
 
-    holder.json(&["block", &three]);
+    holder.json(&["inquiry", "block", &three]);
     let after = ask(&employer, "Four");
-    is_at(&employer, "inquiries", after, "waiting");
-    assert_eq!(holder.json(&["inbox"]), json!([]), "nothing of theirs is left, and nothing comes");
-    holder.json(&["block", &employer.did(), "--undo"]);
-    holder.json(&["rules", "--from", "nobody"]);
-    is_at(&employer, "inquiries", ask(&employer, "Five"), "waiting");
-    assert_eq!(holder.json(&["inbox"]), json!([]));
-    holder.json(&["rules", "--from", "anyone"]);
+    is_at(&employer, "show", after, "waiting");
+    assert_eq!(holder.json(&["inquiry", "inbox"]), json!([]), "nothing of theirs is left, and nothing comes");
+    holder.json(&["inquiry", "block", &employer.did(), "--undo"]);
+    holder.json(&["inquiry", "rules", "--from", "nobody"]);
+    is_at(&employer, "show", ask(&employer, "Five"), "waiting");
+    assert_eq!(holder.json(&["inquiry", "inbox"]), json!([]));
+    holder.json(&["inquiry", "rules", "--from", "anyone"]);
     ask(&employer, "Six");
     arrived(&holder, "Six");
 }
@@ -141,13 +158,13 @@ fn an_organisation_is_known_by_a_credential_of_an_issuer_whom_the_holder_recogni
     ];
     school.json(&args);
     let ask = |role: &str| {
-        let args = ["inquire", "1", "--role", role, "--contact", "jobs@example.org", "--as", &file];
+        let args = ["inquiry", "send", "1", "--role", role, "--contact", "jobs@example.org", "--as", &file];
         employer.json(&args);
     };
-    holder.json(&["rules", "--from", "organisations"]);
+    holder.json(&["inquiry", "rules", "--from", "organisations"]);
     ask("One");
-    is_at(&employer, "inquiries", 1, "waiting");
-    assert_eq!(holder.json(&["inbox"]), json!([]), "the issuer is on nobody's list");
+    is_at(&employer, "show", 1, "waiting");
+    assert_eq!(holder.json(&["inquiry", "inbox"]), json!([]), "the issuer is on nobody's list");
     holder.json(&["trust", "add", &school.did()]);
     ask("Two");
     assert_eq!(arrived(&holder, "Two")["known_as"], "Mill Ltd.");
@@ -159,8 +176,8 @@ fn who_has_seen_what_is_recorded_and_they_delete_it_when_asked() {
     let [_school, employer, holder] = cast();
     let sent = ask(&employer, "Systems engineer");
     let came = text_of(&arrived(&holder, "Systems engineer")["number"]);
-    holder.json(&["accept", &came, "--share", "rust", "--contact", "bea@example.org"]);
-    is_at(&employer, "inquiries", sent, "accepted");
+    holder.json(&["inquiry", "accept", &came, "--share", "rust", "--contact", "bea@example.org"]);
+    is_at(&employer, "show", sent, "accepted");
     let listed = employer.json(&["shortlist", "add", "--inquiry", &sent.to_string(), "--note", "=1+1"]);
     assert_eq!(
         (&listed[0]["holder"], &listed[0]["consent"]),
@@ -169,7 +186,7 @@ fn who_has_seen_what_is_recorded_and_they_delete_it_when_asked() {
     );
     assert_eq!(listed[0]["contact"], "bea@example.org");
 
-    let seen = holder.json(&["seen-by"]);
+    let seen = holder.json(&["consent", "recipients"]);
     assert_eq!(
         (seen.as_array().map(Vec::len), &seen[0]["to"]),
         (Some(1), &json!(employer.did())),
@@ -185,7 +202,7 @@ fn who_has_seen_what_is_recorded_and_they_delete_it_when_asked() {
     let recalled = holder.json(&["withdraw", "--from", &text_of(&seen[0]["number"])]);
     assert_eq!(recalled["asked"].as_array().map(Vec::len), Some(1), "{recalled:#}");
     until("the employer deletes it", || {
-        let report = employer.json(&["inquiries", &sent.to_string()]);
+        let report = employer.json(&["inquiry", "show", &sent.to_string()]);
         (report["presented"].is_null() && report["recalled"].is_string()).then_some(())
     });
     assert_eq!(employer.json(&["shortlist", "list"]), json!([]));
@@ -194,7 +211,7 @@ fn who_has_seen_what_is_recorded_and_they_delete_it_when_asked() {
         (status["confirmed"].as_array().map(Vec::len) == Some(1)).then_some(status)
     });
     assert_eq!((&status["confirmed"][0]["to"], &status["waiting"]), (&json!(employer.did()), &json!([])));
-    assert!(holder.json(&["seen-by"])[0]["deleted"].is_string());
+    assert!(holder.json(&["consent", "recipients"])[0]["deleted"].is_string());
     assert!(holder.json(&["status"])["published_until"].is_string(), "the publication stands");
     let everything = holder.json(&["withdraw", "--all"]);
     assert_eq!(everything["recalled"]["asked"], json!([]), "nobody has anything any more: {everything:#}");
@@ -210,13 +227,18 @@ fn a_search_for_proof_says_who_can_be_asked_for_it() {
     arrived(&holder, "One");
     let refused = employer.run(&["shortlist", "add", "1"]);
     assert_eq!(refused.code, Some(3), "{}", refused.stderr);
-    holder.json(&["rules", "--hide-from", "example.org"]);
+    holder.json(&["inquiry", "rules", "--hide-from", "example.org"]);
     ask(&employer, "Two");
-    holder.json(&["rules", "--show-to", "example.org"]);
+    holder.json(&["inquiry", "rules", "--show-to", "example.org"]);
     ask(&employer, "Three");
     arrived(&holder, "Three");
-    let roles: Vec<Value> =
-        holder.json(&["inbox"]).as_array().expect("rows").iter().map(|row| row["role"].clone()).collect();
+    let roles: Vec<Value> = holder
+        .json(&["inquiry", "inbox"])
+        .as_array()
+        .expect("rows")
+        .iter()
+        .map(|row| row["role"].clone())
+        .collect();
     assert!(!roles.contains(&json!("Two")), "{roles:?}");
 }
 
@@ -229,8 +251,8 @@ fn both_sides_reckon_the_same_score() {
         (employer.query("rust")["results"][0]["verified"] == true).then_some(())
     });
     let file = employer.file("score.json");
-    let own = employer.json(&["explain", "1", "--out", &file]);
-    let theirs = holder.json(&["explain", &file]);
+    let own = employer.json(&["score", "verify", "1", "--out", &file]);
+    let theirs = holder.json(&["score", "verify", &file]);
     assert_eq!((&own, &own["same"]), (&theirs, &json!(true)));
     let row = &employer.json(&["shortlist", "add", "1"])[0];
     assert_eq!((&row["score"], &row["holder"]), (&own["points"], &json!(holder.did())), "{row:#}");
@@ -244,7 +266,7 @@ fn both_sides_reckon_the_same_score() {
     // A file that says something else is found out.
     let text = std::fs::read_to_string(&file).expect("a file");
     std::fs::write(&file, text.replacen("\"statement\": \"a2", "\"statement\": \"a3", 1)).expect("a file");
-    assert_eq!(holder.run(&["explain", &file]).code, Some(3));
+    assert_eq!(holder.run(&["score", "verify", &file]).code, Some(3));
 }
 
 fn text_of(number: &Value) -> String {
@@ -262,21 +284,21 @@ fn an_acceptance_without_a_credential_arrives_and_can_be_recalled() {
     until("the employer finds the holder", || employer.finds("rust").pop());
     let sent = ask(&employer, "Systems engineer");
     let number = text_of(&arrived(&holder, "Systems engineer")["number"]);
-    holder.json(&["accept", &number, "--contact", "bea@example.org"]);
-    let report = is_at(&employer, "inquiries", sent, "accepted");
+    holder.json(&["inquiry", "accept", &number, "--contact", "bea@example.org"]);
+    let report = is_at(&employer, "show", sent, "accepted");
     assert_eq!(report["letters"][0]["contact"], "bea@example.org");
     assert!(report["presented"].is_null() && !report.to_string().contains(&holder.did()), "{report:#}");
 
     let sent = sent.to_string();
-    let seen = || employer.json(&["inquiries", &sent]);
-    employer.json(&["message", &sent, "Tuesday?"]);
+    let seen = || employer.json(&["inquiry", "show", &sent]);
+    employer.json(&["inquiry", "message", &sent, "Tuesday?"]);
     until("the holder reads it", || {
-        (holder.json(&["inbox", &number])["letters"][1]["text"] == "Tuesday?").then_some(())
+        (holder.json(&["inquiry", "inbox", &number])["letters"][1]["text"] == "Tuesday?").then_some(())
     });
-    holder.json(&["message", &number, "Gladly."]);
+    holder.json(&["inquiry", "message", &number, "Gladly."]);
     until("the employer reads it", || (seen()["letters"][2]["text"] == "Gladly.").then_some(()));
 
-    assert_eq!(holder.json(&["seen-by"])[0]["to"], employer.did());
+    assert_eq!(holder.json(&["consent", "recipients"])[0]["to"], employer.did());
     holder.json(&["withdraw", "--from", &employer.did()]);
     let report = until("the recall arrives", || Some(seen()).filter(|report| !report["recalled"].is_null()))
         .to_string();

@@ -60,20 +60,20 @@ fn credentials_are_required_by_name_and_issuer() {
         fs::write(&file, format!("title = 'Move'\nends = '30days'\nseats = {seats}")).expect("written");
     };
     write("Project Managment");
-    assert_eq!(employer.run(&["contract", "new", &file]).code, Some(2), "a typo is not a credential");
+    assert_eq!(employer.run(&["team", "new", &file]).code, Some(2), "a typo is not a credential");
     write(LEAD);
-    let contract = employer.json(&["contract", "new", &file]);
+    let contract = employer.json(&["team", "new", &file]);
     assert_eq!(contract["places"][0]["gains"], json!(["work in teams 3"]));
     let (id, invitation) = (text(&contract["id"]), text(&contract["invitation"]));
-    assert_eq!(ben.run(&["contract", "join", &invitation, "--seat", "a"]).code, Some(5));
-    ada.json(&["contract", "join", &invitation, "--seat", "a"]);
-    ben.json(&["contract", "join", &invitation, "--seat", "b"]);
+    assert_eq!(ben.run(&["team", "join", &invitation, "--seat", "a"]).code, Some(5));
+    ada.json(&["team", "join", &invitation, "--seat", "a"]);
+    ben.json(&["team", "join", &invitation, "--seat", "b"]);
     until("both apply", || {
-        let report = employer.json(&["contract", "status", &id]);
+        let report = employer.json(&["team", "status", &id]);
         (0..2).all(|seat| report["places"][seat]["applicants"][0].is_object()).then_some(())
     });
-    employer.json(&["contract", "assign", &id]);
-    assert_eq!(employer.json(&["contract", "status", &id])["state"], "active");
+    employer.json(&["team", "assign", &id]);
+    assert_eq!(employer.json(&["team", "status", &id])["state"], "active");
 }
 
 #[test]

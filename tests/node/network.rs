@@ -82,7 +82,7 @@ fn ten_nodes_publish_find_join_late_restart_withdraw_and_expire() {
     }
     for knack in [&employer, &gus] {
         until("the hash table says that dora withdrew", || {
-            (finish(&mut knack.command(&["lookup", &dora.view()])).code == Some(4)).then_some(())
+            (finish(&mut knack.command(&["node", "lookup", &dora.view()])).code == Some(4)).then_some(())
         });
     }
 
@@ -96,13 +96,13 @@ fn ten_nodes_publish_find_join_late_restart_withdraw_and_expire() {
         });
     }
     assert_eq!(emil.status()["published_until"], serde_json::Value::Null);
-    assert_eq!(finish(&mut employer.command(&["lookup", &emil.view()])).code, Some(1));
+    assert_eq!(finish(&mut employer.command(&["node", "lookup", &emil.view()])).code, Some(1));
 
     // Who never consented is known to nobody, having been connected all the time.
     assert!(fay.status()["peers"].as_u64() >= Some(1));
     crate::consent::nobody_holds(&fay, &others, &ada, &school);
     assert!(employer.finds("haskell").is_empty());
     for knack in [&employer, &ada] {
-        assert_eq!(finish(&mut knack.command(&["lookup", &fay.view()])).code, Some(1));
+        assert_eq!(finish(&mut knack.command(&["node", "lookup", &fay.view()])).code, Some(1));
     }
 }

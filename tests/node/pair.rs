@@ -7,7 +7,8 @@ use serde_json::Value;
 use crate::harness::{Knack, until};
 
 pub const CONTACT: &str = "marta@example.org";
-pub const INQUIRE: [&str; 6] = ["inquire", "1", "--role", "Engineer", "--contact", "jobs@example.org"];
+pub const INQUIRE: [&str; 7] =
+    ["inquiry", "send", "1", "--role", "Engineer", "--contact", "jobs@example.org"];
 
 /// Starts both nodes, and publishes the candidate with these options.
 pub fn publish(firm: &mut Knack, candidate: &mut Knack, options: &[&str]) {
@@ -32,12 +33,12 @@ pub fn sees(node: &Knack, command: &[&str], pointer: &str, value: impl Into<Valu
 
 pub fn back_up(node: &Knack, name: &str) {
     fs::write(node.file("phrase"), "insecure passphrase for tests").expect("written");
-    node.run(&["backup", &node.file(name), "--passphrase-file", &node.file("phrase")]).ok();
+    node.run(&["node", "backup", &node.file(name), "--passphrase-file", &node.file("phrase")]).ok();
 }
 
 pub fn restore(node: &mut Knack, name: &str, other: &Knack) {
     node.stop();
     fs::remove_dir_all(node.home()).expect("removed");
-    node.run(&["restore", &node.file(name), "--passphrase-file", &node.file("phrase")]).ok();
+    node.run(&["node", "restore", &node.file(name), "--passphrase-file", &node.file("phrase")]).ok();
     join(node, other);
 }

@@ -93,12 +93,12 @@ fn what_a_node_showed_to_a_seeker_is_in_its_holders_record() {
     holder.up(school.listen());
     holder.json(&["publish", "--present", "anyone"]);
     seeker.knows(1);
-    assert_eq!(holder.json(&["disclosures"]), serde_json::json!([]));
+    assert_eq!(holder.json(&["credential", "disclosures"]), serde_json::json!([]));
     until("the seeker is shown the credential", || {
         let args = ["query", "rust", "--purpose", PURPOSE, "--json"];
         (finish(&mut seeker.command(&args)).json()["coverage"]["presented"] == 1).then_some(())
     });
-    let rows = holder.json(&["disclosures"]);
+    let rows = holder.json(&["credential", "disclosures"]);
     let row = &rows[0];
     assert_eq!((&row["to"], &row["occasion"]), (&seeker.did().into(), &"inquiry".into()), "{rows:#}");
     assert_eq!(

@@ -38,7 +38,7 @@ fn others_get_the_preview_under_a_lasting_pseudonym_and_only_a_recognised_organi
     holder.json(&["publish", "--present", "verified_org", "--hide-from", "example.com"]);
     employer.knows(1);
     let record = until("the record is in the DHT", || {
-        Some(employer.json(&["lookup", &holder.view()])).filter(|found| found["record"] == "summary")
+        Some(employer.json(&["node", "lookup", &holder.view()])).filter(|found| found["record"] == "summary")
     });
     assert_eq!(record["content"], preview["content"]);
     assert_eq!(holder.status()["published"], record["content"]);
@@ -46,15 +46,15 @@ fn others_get_the_preview_under_a_lasting_pseudonym_and_only_a_recognised_organi
     assert_eq!(found["results"][0]["view"], first["view"], "a hidden domain still sees the profile");
     assert!(!format!("{found}{record}").contains(&did));
 
-    let inquire = ["inquire", "1", "--role", "Developer", "--contact", "jobs@example.org"];
+    let inquire = ["inquiry", "send", "1", "--role", "Developer", "--contact", "jobs@example.org"];
     employer.json(&inquire);
-    until("the inquiry arrives", || holder.json(&["inbox"]).get(0).map(drop));
-    assert_eq!(holder.json(&["seen-by"]), json!([]));
+    until("the inquiry arrives", || holder.json(&["inquiry", "inbox"]).get(0).map(drop));
+    assert_eq!(holder.json(&["consent", "recipients"]), json!([]));
     employer.json(&[&inquire[..], &["--as", &school.issue(&employer, "rust", 1)]].concat());
     until("the presentation arrives", || {
-        (employer.json(&["inquiries", "2"])["presented"]["holder"] == did).then_some(())
+        (employer.json(&["inquiry", "show", "2"])["presented"]["holder"] == did).then_some(())
     });
-    assert_eq!(employer.json(&["inquiries", "1"])["presented"], json!(null));
+    assert_eq!(employer.json(&["inquiry", "show", "1"])["presented"], json!(null));
 
     for row in holder.json(&["consent", "list"]).as_array().expect("records") {
         let record = holder.json(&["consent", "show", &row["number"].to_string()])["record"].to_string();
@@ -69,17 +69,17 @@ fn an_erasure_can_be_repeated_after_the_recipient_restores_a_backup() {
     candidate.json(&["profile", "--claim", "rust=3"]);
     publish(&mut firm, &mut candidate, &[]);
     firm.json(&INQUIRE);
-    sees(&candidate, &["inbox"], "/0/number", 1);
-    candidate.json(&["accept", "1", "--contact", CONTACT]);
-    sees(&firm, &["inquiries", "1"], "/letters/0/contact", CONTACT);
+    sees(&candidate, &["inquiry", "inbox"], "/0/number", 1);
+    candidate.json(&["inquiry", "accept", "1", "--contact", CONTACT]);
+    sees(&firm, &["inquiry", "show", "1"], "/letters/0/contact", CONTACT);
     back_up(&firm, "backup");
     let erase = |firm: &Knack| {
         candidate.json(&["withdraw", "--from", &firm.did()]);
-        sees(firm, &["inquiries", "1"], "/letters", json!([]));
+        sees(firm, &["inquiry", "show", "1"], "/letters", json!([]));
     };
     erase(&firm);
     restore(&mut firm, "backup", &candidate);
-    sees(&firm, &["inquiries", "1"], "/letters/0/contact", CONTACT);
+    sees(&firm, &["inquiry", "show", "1"], "/letters/0/contact", CONTACT);
     erase(&firm);
 }
 
@@ -91,7 +91,7 @@ fn a_hidden_domain_still_gets_an_automatic_presentation() {
     publish(&mut firm, &mut candidate, &["--present", "anyone", "--hide-from", "example.com"]);
     let found = firm.json(&["query", "rust", "--contact", "jobs@example.com", "--deadline", "20s"]);
     assert!(found.to_string().contains(&candidate.did()), "{found:#}");
-    sees(&candidate, &["seen-by"], "/0/contact", "jobs@example.com");
+    sees(&candidate, &["consent", "recipients"], "/0/contact", "jobs@example.com");
 }
 
 #[test]
@@ -129,16 +129,16 @@ fn a_restored_home_asks_for_erasure_under_its_pseudonym_and_warns_for_a_year() {
     candidate.json(&["profile", "--claim", "rust=3"]);
     publish(&mut firm, &mut candidate, &[]);
     firm.json(&INQUIRE);
-    sees(&candidate, &["inbox"], "/0/number", 1);
+    sees(&candidate, &["inquiry", "inbox"], "/0/number", 1);
     back_up(&candidate, "backup");
-    candidate.json(&["accept", "1", "--contact", CONTACT]);
-    sees(&firm, &["inquiries", "1"], "/letters/0/contact", CONTACT);
+    candidate.json(&["inquiry", "accept", "1", "--contact", CONTACT]);
+    sees(&firm, &["inquiry", "show", "1"], "/letters/0/contact", CONTACT);
     restore(&mut candidate, "backup", &firm);
 
     let warns = |home: &Knack| home.run(&["withdraw", "--all"]).ok().stdout.contains("from a backup");
     assert!(warns(&candidate));
     // The firm saw no credential, so a request signed with the DID would match nothing.
-    sees(&firm, &["inquiries", "1"], "/letters", json!([]));
+    sees(&firm, &["inquiry", "show", "1"], "/letters", json!([]));
     for trace in traces_of(&candidate.did()) {
         assert_eq!(holding(firm.home(), &trace), Vec::<String>::new());
     }

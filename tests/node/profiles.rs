@@ -215,11 +215,11 @@ fn a_restored_home_withdraws_a_later_profile_and_repeats_no_pseudonym() {
     ann.json(&["--profile", "evenings", "profile", "--claim", "java=3"]);
     ann.json(&["--profile", "evenings", "publish"]);
     until("the later profile is found", || hub.finds("java").pop());
-    fs::write(ann.file("words"), text(&ann.json(&["backup", "--recovery-words"])["recovery_words"]))
+    fs::write(ann.file("words"), text(&ann.json(&["node", "backup", "--recovery-words"])["recovery_words"]))
         .expect("written");
     ann.kill();
 
-    copy.json(&["restore", &ann.file("backup"), "--passphrase-file", &ann.file("phrase")]);
+    copy.json(&["node", "restore", &ann.file("backup"), "--passphrase-file", &ann.file("phrase")]);
     let rows = copy.json(&["profile", "list"]);
     assert_eq!((&rows[1]["view"], &rows[1]["recovered"]), (&json!(lost), &json!(true)), "{rows:#}");
     until("it is withdrawn", || hub.finds("java").is_empty().then_some(()));
@@ -228,7 +228,7 @@ fn a_restored_home_withdraws_a_later_profile_and_repeats_no_pseudonym() {
 
     finish(
         of_words
-            .command(&["restore", "--recovery-words"])
+            .command(&["node", "restore", "--recovery-words"])
             .stdin(fs::File::open(ann.file("words")).expect("words")),
     )
     .ok();

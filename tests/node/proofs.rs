@@ -26,7 +26,7 @@ fn search(seeker: &Knack, more: &[&str]) -> (Value, Value) {
 #[virtual_time]
 fn a_published_proof_is_verified_by_the_node_that_finds_it_and_nobody_is_inquired() {
     let [school, mut holder, mut seeker] = Knack::cast(["school", "holder", "seeker"]);
-    let key = text(&holder.json(&["keys", "--single-use", "1"])[0]);
+    let key = text(&holder.json(&["credential", "keys", "--single-use", "1"])[0]);
     let (keys, out) = (school.file("keys.txt"), school.file("rust.jwt"));
     fs::write(&keys, key + "\n").expect("written");
     let did = holder.did();
@@ -53,7 +53,7 @@ fn a_published_proof_is_verified_by_the_node_that_finds_it_and_nobody_is_inquire
     assert_eq!((&report["coverage"]["inquired"], &result["checks"]), (&json!(0), &json!([])), "{report:#}");
     assert_eq!(result["holder"], holder.view(), "{report:#}");
     assert!(!report.to_string().contains(&did), "{report:#}");
-    assert_eq!(holder.json(&["disclosures"]), json!([]));
+    assert_eq!(holder.json(&["credential", "disclosures"]), json!([]));
 }
 
 #[test]
@@ -63,7 +63,7 @@ fn a_published_proof_of_an_organisation_proves_nothing_until_its_key_and_the_sta
     let [mut holder, mut seeker] = Knack::cast(["holder", "seeker"]);
     site.trusted_by(&holder);
     site.trusted_by(&seeker);
-    let key = text(&holder.json(&["keys", "--single-use", "1"])[0]);
+    let key = text(&holder.json(&["credential", "keys", "--single-use", "1"])[0]);
     let file = holder.file("rust.jwt");
     fs::write(&file, site.award(&key, Format::SdJwt).text()).expect("written");
     holder.json(&["import", &file, "--fetch"]);
@@ -107,7 +107,8 @@ fn the_keys_and_status_of_a_recognised_organisation_are_fetched_unasked() {
     site.publish_status(false, now());
     let [mut holder, mut seeker] = Knack::cast(["holder", "seeker"]);
     [&holder, &seeker].into_iter().for_each(|home| site.trusted_by(home));
-    let (key, file) = (text(&holder.json(&["keys", "--single-use", "1"])[0]), holder.file("rust.jwt"));
+    let (key, file) =
+        (text(&holder.json(&["credential", "keys", "--single-use", "1"])[0]), holder.file("rust.jwt"));
     fs::write(&file, site.award(&key, Format::SdJwt).text()).expect("written");
     holder.json(&["import", &file, "--fetch"]);
     seeker.json(&["trust", "add", site.did().as_str(), "--name", "Sample School"]);
@@ -161,8 +162,8 @@ fn what_was_presented_stays_proven_until_its_holder_asks_for_erasure() {
     sponsor.knows(1);
     assert_eq!(search(&sponsor, &[]).0["verified"], false);
     sponsor.json(&["inquiry", "send", "1", "--role", "Engineer", "--contact", "jobs@example.org"]);
-    let number = until("the inquiry arrives", || holder.json(&["inbox"])[0]["number"].as_u64());
-    holder.json(&["accept", &number.to_string()]);
+    let number = until("the inquiry arrives", || holder.json(&["inquiry", "inbox"])[0]["number"].as_u64());
+    holder.json(&["inquiry", "accept", &number.to_string()]);
     let state = || search(&sponsor, &[]).0["proofs"][0]["state"].clone();
     until("it is verified", || (state() == "verified").then_some(()));
     holder.json(&["withdraw", "--from", &sponsor.did()]);

@@ -8,7 +8,7 @@ use crate::{
 };
 
 fn set(home: &Knack, key: &str, value: &str) {
-    home.run(&["config", "set", key, value]).ok();
+    home.run(&["node", "config", "set", key, value]).ok();
 }
 
 #[test]

@@ -37,14 +37,14 @@ fn asked(website: &str) -> [Knack; 2] {
         "--message",
         "Pay: a million",
     ]);
-    sees(&candidate, &["inbox"], "/0/state", "waiting");
+    sees(&candidate, &["inquiry", "inbox"], "/0/state", "waiting");
     [firm, candidate]
 }
 
 #[test]
 fn a_cv_of_several_megabytes_outlives_a_kill_and_arrives_whole() {
     let [firm, mut candidate] = asked("");
-    let request = candidate.json(&["inbox", "1"]);
+    let request = candidate.json(&["inquiry", "inbox", "1"]);
     assert_eq!(request["text"], format!("Employer: {EMPLOYER}\nPlace: Bremen\n\nPay: a million"));
     assert_eq!((&request["job"]["pay"], &request["contact"]), (&json!(""), &json!("jobs@example.org")));
 
@@ -61,15 +61,15 @@ fn a_cv_of_several_megabytes_outlives_a_kill_and_arrives_whole() {
     candidate.kill();
     let queued = candidate.json(&["inquiry", "accept", "1", "--name", "Marta Q", "--cv", &cv]);
     assert_eq!(queued["cv"]["delivery"]["state"], "queued");
-    candidate.json(&["message", "1", "It follows the CV."]);
+    candidate.json(&["inquiry", "message", "1", "It follows the CV."]);
     join(&mut candidate, &firm);
 
-    sees(&firm, &["inquiries", "1"], "/letters/1/text", "It follows the CV.");
-    assert_eq!(firm.json(&["inquiries"])[0]["name"], "Marta Q");
+    sees(&firm, &["inquiry", "show", "1"], "/letters/1/text", "It follows the CV.");
+    assert_eq!(firm.json(&["inquiry", "list"])[0]["name"], "Marta Q");
     assert_eq!(firm.json(&["inquiry", "cv", "1", "--out", &firm.file("saved")])["name"], "My CV.pdf");
     assert!(fs::read(firm.file("saved")).expect("saved") == bytes);
-    sees(&candidate, &["inbox", "1"], "/cv/delivery/state", "delivered");
-    let shared = &candidate.json(&["seen-by"])[0]["shown"];
+    sees(&candidate, &["inquiry", "inbox", "1"], "/cv/delivery/state", "delivered");
+    let shared = &candidate.json(&["consent", "recipients"])[0]["shown"];
     assert_eq!((&shared[1], &shared[2]), (&json!("name: Marta Q"), &json!("CV: My CV.pdf")));
 }
 
@@ -79,7 +79,7 @@ fn a_backup_names_the_cv_that_it_leaves_out() {
     let [firm, candidate] = asked("");
     fs::write(candidate.file("cv.txt"), "A CV").expect("written");
     candidate.json(&["inquiry", "accept", "1", "--cv", &candidate.file("cv.txt")]);
-    sees(&candidate, &["inbox", "1"], "/cv/delivery/state", "delivered");
+    sees(&candidate, &["inquiry", "inbox", "1"], "/cv/delivery/state", "delivered");
     let ([backup, phrase], cv) =
         (["backup", "phrase"].map(|name| firm.file(name)), firm.home().join("cvs").join("1"));
     fs::write(&phrase, "insecure passphrase for tests").expect("written");
@@ -95,11 +95,11 @@ fn the_sender_of_a_cv_that_is_refused_is_told() {
     fs::write(candidate.file("cv.txt"), "A CV").expect("written");
     candidate.stop();
     firm.stop();
-    firm.json(&["end", "1"]);
+    firm.json(&["inquiry", "end", "1"]);
     candidate.json(&["inquiry", "accept", "1", "--cv", &candidate.file("cv.txt")]);
     firm.up(&[]);
     join(&mut candidate, &firm);
-    sees(&candidate, &["inbox", "1"], "/cv/delivery/state", "failed");
+    sees(&candidate, &["inquiry", "inbox", "1"], "/cv/delivery/state", "failed");
     assert!(Visitor::of(&candidate).get("/inbox/1").contains("The CV did not arrive"));
     assert_eq!(firm.run(&["inquiry", "cv", "1", "--out", &firm.file("saved")]).code, Some(5));
 }
@@ -109,13 +109,13 @@ fn the_sender_of_a_cv_that_is_refused_is_told() {
 fn a_last_message_reaches_who_has_not_answered_and_reveals_no_silent_decline() {
     let [firm, candidate] = asked("");
     firm.json(&["inquiry", "send", "1", "--role", "Tester"]);
-    sees(&candidate, &["inbox"], "/1/state", "waiting");
-    candidate.json(&["decline", "2"]);
+    sees(&candidate, &["inquiry", "inbox"], "/1/state", "waiting");
+    candidate.json(&["inquiry", "decline", "2"]);
     for number in ["1", "2"] {
-        firm.json(&["end", number, "--message", "The position is filled."]);
-        sees(&firm, &["inquiries", number], "/letters/0/delivery/state", "delivered");
+        firm.json(&["inquiry", "end", number, "--message", "The position is filled."]);
+        sees(&firm, &["inquiry", "show", number], "/letters/0/delivery/state", "delivered");
     }
-    let ended = candidate.json(&["inbox", "1"]);
+    let ended = candidate.json(&["inquiry", "inbox", "1"]);
     assert_eq!(
         (&ended["state"], &ended["letters"][0]["text"]),
         (&json!("ended"), &json!("The position is filled."))

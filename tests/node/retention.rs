@@ -124,7 +124,7 @@ fn only_her_agreement_extends_retention_and_an_erasure_request_still_ends_it() {
     // The interview has prompted the request.
     agree(225).ok();
     assert_eq!((hiring.status(), hiring.ends()), ("interview".into(), date(226)));
-    assert!(text(&welder.json(&["seen-by"])[0]["until"]).starts_with(&date(226)));
+    assert!(text(&welder.json(&["consent", "recipients"])[0]["until"]).starts_with(&date(226)));
     world::advance(50);
     assert_eq!((hiring.ends(), hiring.status()), (date(226), "interview".into()));
     // This hub has no site, so a withdrawal needs her node.

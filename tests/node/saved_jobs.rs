@@ -50,7 +50,7 @@ fn a_new_match_reaches_the_webhook_without_a_disclosure_and_is_deleted_on_withdr
     let [mut employer, mut nurse] = Knack::cast(["employer", "nurse"]);
     let listener = TcpListener::bind("127.0.0.1:0").expect("a port");
     let url = format!("http://{}/knack", listener.local_addr().expect("an address"));
-    employer.run(&["config", "set", "page.webhook", &url]).ok();
+    employer.run(&["node", "config", "set", "page.webhook", &url]).ok();
     employer.up(&[]);
     save_job(&employer);
     employer.award(&nurse, "infection control", 4);
@@ -90,7 +90,7 @@ fn replies_move_through_the_stages_and_a_filled_position_tells_who_is_waiting() 
     assert_eq!(candidates(&employer, "matches"), Vec::<Value>::new(), "contacted people are not matches");
     for home in [&keen, &declining, &silent] {
         assert_eq!(
-            until("the request", || home.json(&["inbox"]).get(0).cloned())["role"],
+            until("the request", || home.json(&["inquiry", "inbox"]).get(0).cloned())["role"],
             "Registered Nurse"
         );
     }
@@ -199,7 +199,7 @@ fn verdicts_dismiss_and_reorder_and_filters_narrow_without_telling_anybody() {
     assert_eq!(best(), views_of(&[&proven, &children, &like_ward]));
     let dismissed = &candidates(&employer, "not-a-fit")[0];
     assert_eq!((text(&dismissed["view"]), &dismissed["note"]), (ward.view(), &json!("only day shifts")));
-    assert_eq!(ward.json(&["inbox"]), json!([]));
+    assert_eq!(ward.json(&["inquiry", "inbox"]), json!([]));
     employer.json(&["job", "rate", "1", &ward.view(), "--clear"]);
     assert_eq!(best(), before);
 

@@ -30,8 +30,8 @@ fn gap_path_demand_and_matches_send_nothing() {
     let (role, courses) = (hospital.file("role.json"), hospital.file("courses.csv"));
     fs::write(&role, ROLE).expect("written");
     fs::write(&courses, COURSES).expect("written");
-    hospital.json(&["role", "publish", &role, "--apply", "https://hospital.example/7"]);
-    hospital.json(&["offer", "publish", &courses, "--register", "https://hospital.example/b"]);
+    hospital.json(&["job", "publish", &role, "--apply", "https://hospital.example/7"]);
+    hospital.json(&["course", "publish", &courses, "--register", "https://hospital.example/b"]);
     hospital.award(&nurse, "manage budgets", 2);
     hospital.up_with(&TCP);
     let relay = Relay::to(&hospital.listen()[0]);
@@ -47,9 +47,13 @@ fn gap_path_demand_and_matches_send_nothing() {
         relay.sent.load(Ordering::SeqCst) - before
     };
     let job = "Night ward 7";
-    for command in
-        [&["gap", job][..], &["path", job, "--any-issuer"], &["demand"], &["matches"], &["apply", job]]
-    {
+    for command in [
+        &["job", "gap", job][..],
+        &["job", "path", job, "--any-issuer"],
+        &["job", "demand"],
+        &["job", "matches"],
+        &["job", "apply", job],
+    ] {
         until(&format!("{command:?} runs without a byte sent"), || (sent_by(command) == 0).then_some(()));
         // Each time: the line is alive, and the node has found no way around it.
         assert!(sent_by(&["query", "manage budgets", "--deadline", "20s"]) > 0, "a query is counted");

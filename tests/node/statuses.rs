@@ -65,7 +65,7 @@ fn a_stapled_status_spares_the_issuer_the_question() {
 
     // A holder who learns of the revocation stops publishing its claims, which are all that she has.
     site.publish_status(true, now());
-    assert_eq!(holder.json(&["credentials", "--fetch"])[0]["unrevoked"], "FAIL");
+    assert_eq!(holder.json(&["credential", "list", "--fetch"])[0]["unrevoked"], "FAIL");
     seeker.knows(0);
     let status = holder.status();
     assert_eq!(
@@ -122,7 +122,7 @@ fn a_revoked_credential_leaves_a_direct_publication_which_keeps_its_other_claims
     holder.json(&["publish"]);
     holder.json(&["profile", "--claim", "java=3"]);
     site.publish_status(true, now());
-    holder.json(&["credentials", "--fetch"]);
+    holder.json(&["credential", "list", "--fetch"]);
     until("the claim is gone", || seeker.finds("rust").is_empty().then_some(()));
     assert_eq!(
         [seeker.finds("python").len(), seeker.finds("java").len()],
@@ -201,7 +201,7 @@ fn the_keys_of_an_organisation_are_asked_for_only_when_the_seeker_allows_it() {
         "{report:#}"
     );
     assert_eq!(check(&result, "fresh"), "PASS", "{report:#}");
-    let why = seeker.json(&["why"]);
+    let why = seeker.json(&["score", "show"]);
     assert_eq!(why["result"]["verified"], true, "{why:#}");
 }
 

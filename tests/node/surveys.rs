@@ -58,47 +58,56 @@ fn an_employer_learns_numbers_and_nobody_learns_of_few() {
     surveyor.up(&[]);
     employer.up(surveyor.listen());
     let organisation = employer.did();
-    let code = text(&surveyor.json(&["map", "survey", &organisation])["invitation"]);
+    let code = text(&surveyor.json(&["workforce", "survey", &organisation])["invitation"]);
     let mut staff: Vec<Knack> = STAFF.iter().map(|(name, _)| Knack::new(name)).collect();
     for (employee, (_, skills)) in staff.iter_mut().zip(STAFF) {
         let claims = skills.iter().flat_map(|skill| ["--claim", skill]);
         employee.json(&[&["profile"], claims.collect::<Vec<_>>().as_slice()].concat());
         employee.up(surveyor.listen());
     }
-    let dry = staff[0].json(&["map", "consent", &code, "--dry-run"]);
+    let dry = staff[0].json(&["workforce", "consent", &code, "--dry-run"]);
     assert_eq!((&dry["counted"], dry["claims"].as_array().map(Vec::len)), (&Value::Bool(false), Some(2)));
-    let unasked = staff[6].run(&["join", &format!("knack map consent {code}"), "--json"]);
+    let unasked = staff[6].run(&["join", &format!("knack workforce consent {code}"), "--json"]);
     assert_eq!((unasked.code, &unasked.json()["counted"]), (Some(4), &Value::Bool(false)));
     let consents = |count: u64| {
         until("the surveyor hears who consents", || {
-            (surveyor.json(&["map", "survey", &organisation])["people"] == count).then_some(())
+            (surveyor.json(&["workforce", "survey", &organisation])["people"] == count).then_some(())
         });
     };
     for employee in &staff[..4] {
-        employee.json(&["map", "consent", &code]);
+        employee.json(&["workforce", "consent", &code]);
     }
     consents(4);
-    assert_eq!(surveyor.run(&["map", "build"]).code, Some(5), "fewer than a number must stand for");
+    assert_eq!(surveyor.run(&["workforce", "build"]).code, Some(5), "fewer than a number must stand for");
     for employee in &staff[4..] {
         employee.json(&["join", &code, "--yes"]);
     }
     consents(7);
-    let map = surveyor.json(&["map", "build"]);
+    let map = surveyor.json(&["workforce", "build"]);
     assert_eq!(map["people"], K, "{map:#}");
     let file = surveyor.file("staff.map");
-    surveyor.json(&["map", "export", "--out", &file]);
+    surveyor.json(&["workforce", "export", "--out", &file]);
 
     let courses = employer.file("courses.csv");
     std::fs::write(&courses, "title,gains,cost,days\nMining,data mining,£400,5\n").expect("written");
-    let priced = employer.json(&["whatif", &file, &file, "--want", "data analyst=3", "--offers", &courses]);
+    let priced = employer.json(&[
+        "workforce",
+        "whatif",
+        &file,
+        &file,
+        "--want",
+        "data analyst=3",
+        "--offers",
+        &courses,
+    ]);
     assert_eq!(priced["cost"]["currency"], "GBP", "{priced:#}");
 
     let (csv, plot) = (employer.file("staff.csv"), employer.file("staff.svg"));
     let commands: [&[&str]; 4] = [
-        &["map", "show", &file, "--csv", &csv],
-        &["whatif", &file, &file, "--want", "data analyst=3", "--plot", &plot],
+        &["workforce", "show", &file, "--csv", &csv],
+        &["workforce", "whatif", &file, &file, "--want", "data analyst=3", "--plot", &plot],
         &["status"],
-        &["peers"],
+        &["node", "peers"],
     ];
     let mut said = Vec::new();
     for command in commands {
@@ -122,16 +131,16 @@ fn an_employer_learns_numbers_and_nobody_learns_of_few() {
     }
 
     // The last map stands until as many have come or gone as a number stands for.
-    staff[1].json(&["map", "leave"]);
+    staff[1].json(&["workforce", "leave"]);
     consents(6);
-    assert_eq!(surveyor.run(&["map", "build"]).code, Some(5), "the difference would be Ben");
-    staff[1].json(&["map", "consent", &code]);
+    assert_eq!(surveyor.run(&["workforce", "build"]).code, Some(5), "the difference would be Ben");
+    staff[1].json(&["workforce", "consent", &code]);
     consents(7);
-    assert_eq!(surveyor.run(&["map", "build"]).code, Some(5), "who comes back is no difference");
-    assert_eq!(surveyor.json(&["map", "show"])["rows"], map["rows"]);
-    assert_eq!(staff[1].json(&["map", "leave"])["counted"], false);
+    assert_eq!(surveyor.run(&["workforce", "build"]).code, Some(5), "who comes back is no difference");
+    assert_eq!(surveyor.json(&["workforce", "show"])["rows"], map["rows"]);
+    assert_eq!(staff[1].json(&["workforce", "leave"])["counted"], false);
     consents(6);
-    assert_eq!(staff[1].run(&["map", "leave"]).code, Some(2), "there is nothing to leave");
+    assert_eq!(staff[1].run(&["workforce", "leave"]).code, Some(2), "there is nothing to leave");
 
     let withdrawn = staff[0].json(&["withdraw", "--all"]);
     assert_eq!(withdrawn["recalled"]["not_reached"], serde_json::json!([]), "{withdrawn:#}");
@@ -146,12 +155,12 @@ fn who_leaves_while_the_surveyor_is_away_is_forgotten_when_it_returns() {
     ada.json(&["profile", "--claim", "nomad=5"]);
     ada.up(anchor.listen());
     let organisation = anchor.did();
-    let survey = |surveyor: &Knack| surveyor.json(&["map", "survey", &organisation]);
+    let survey = |surveyor: &Knack| surveyor.json(&["workforce", "survey", &organisation]);
     let code = text(&survey(&surveyor)["invitation"]);
-    ada.json(&["map", "consent", &code]);
+    ada.json(&["workforce", "consent", &code]);
     until("the consent comes", || (survey(&surveyor)["people"] == 1).then_some(()));
     surveyor.stop();
-    ada.json(&["map", "leave"]);
+    ada.json(&["workforce", "leave"]);
     surveyor.up(anchor.listen());
     until("the end of it comes", || (survey(&surveyor)["people"] == 0).then_some(()));
     surveyor.stop();

@@ -70,7 +70,8 @@ impl Scene {
     }
 
     fn publish_statuses(&self) {
-        let lists = self.school.json(&["status-list", "export", "--out", &self.school.file("status")]);
+        let lists =
+            self.school.json(&["issuer", "status-list", "export", "--out", &self.school.file("status")]);
         for list in lists.as_array().expect("lists") {
             let body = fs::read_to_string(text(&list["file"])).expect("a list");
             self.site.put(&format!("/status/{}", text(&list["name"])), &body);
@@ -81,7 +82,7 @@ impl Scene {
     fn propose(&self) -> (String, String) {
         let file = self.sponsor.file("contract.toml");
         fs::write(&file, CONTRACT).expect("written");
-        let report = self.sponsor.json(&["contract", "new", &file]);
+        let report = self.sponsor.json(&["team", "new", &file]);
         (text(&report["id"]), text(&report["invitation"]))
     }
 }
@@ -91,7 +92,7 @@ impl Scene {
 fn all_see(everybody: &[&Knack], id: &str, state: &str) -> Vec<Value> {
     let see = |knack: &&Knack| {
         until(&format!("{} sees {state}", knack.name), || {
-            let report = knack.json(&["contract", "status", id]);
+            let report = knack.json(&["team", "status", id]);
             (report["state"] == state).then_some(report)
         })
     };
@@ -104,7 +105,7 @@ fn all_see(everybody: &[&Knack], id: &str, state: &str) -> Vec<Value> {
 #[track_caller]
 fn applicants(sponsor: &Knack, id: &str, count: usize) {
     until("the sponsor hears who asks for seats", || {
-        let report = sponsor.json(&["contract", "status", id]);
+        let report = sponsor.json(&["team", "status", id]);
         let asks = report["places"].as_array().expect("seats").iter();
         let asks: usize = asks.map(|seat| seat["applicants"].as_array().expect("applicants").len()).sum();
         (asks == count).then_some(())
@@ -117,20 +118,20 @@ fn a_team_is_staffed_by_proof_loses_it_regains_it_and_is_awarded() {
     let mut scene = Scene::new();
     let (id, invitation) = scene.propose();
     let [ada, ben, cleo, dora] = &scene.people;
-    let read = ada.json(&["contract", "join", &invitation]);
+    let read = ada.json(&["team", "join", &invitation]);
     assert_eq!((&read["own"], &read["places"][0]["needs"][0]["yours"]), (&"invited".into(), &"Rust".into()));
-    ada.json(&["contract", "join", &invitation, "--seat", "engine"]);
-    ben.json(&["contract", "join", &invitation, "--seat", "2"]);
-    let refused = dora.run(&["contract", "join", &invitation, "--seat", "platform"]);
+    ada.json(&["team", "join", &invitation, "--seat", "engine"]);
+    ben.json(&["team", "join", &invitation, "--seat", "2"]);
+    let refused = dora.run(&["team", "join", &invitation, "--seat", "platform"]);
     assert_eq!(refused.code, Some(5), "{refused:?}");
     assert!(refused.stderr.contains("proves Kubernetes or"), "{refused:?}");
-    assert_eq!(cleo.json(&["join", &format!("knack contract join {invitation}")])["own"], "invited");
+    assert_eq!(cleo.json(&["join", &format!("knack team join {invitation}")])["own"], "invited");
     applicants(&scene.sponsor, &id, 2);
 
     // One of them is away when the seats are given, and hears of it from whom it meets.
     let network = scene.school.listen().to_vec();
     scene.people[1].stop();
-    scene.sponsor.json(&["contract", "assign", &id]);
+    scene.sponsor.json(&["team", "assign", &id]);
     all_see(&[&scene.sponsor, &scene.people[0], &scene.people[2]], &id, "active");
     scene.sponsor.stop();
     scene.people[1].up(&network);
@@ -140,35 +141,35 @@ fn a_team_is_staffed_by_proof_loses_it_regains_it_and_is_awarded() {
     assert_eq!(seen[0]["places"][0]["member"]["did"], ada.did(), "{:#}", seen[0]);
 
     // Whoever asks the issuer tells all others.
-    scene.school.json(&["revoke", &ada.file("rust-4.json")]);
+    scene.school.json(&["issuer", "revoke", &ada.file("rust-4.json")]);
     scene.publish_statuses();
-    cleo.json(&["contract", "status", &id, "--fetch"]);
+    cleo.json(&["team", "status", &id, "--fetch"]);
     for report in all_see(&[&scene.sponsor, ada, ben, cleo], &id, "suspended") {
         assert_eq!(report["places"][0]["why"], "revoked", "{report:#}");
     }
     assert_eq!(
-        scene.sponsor.run(&["contract", "finish", &id]).code,
+        scene.sponsor.run(&["team", "finish", &id]).code,
         Some(5),
         "nothing is done while a seat fails"
     );
     scene.award(&[(ada, "rust", 5)]);
-    ada.json(&["contract", "join", &id, "--seat", "engine"]);
+    ada.json(&["team", "join", &id, "--seat", "engine"]);
     applicants(&scene.sponsor, &id, 1);
-    scene.sponsor.json(&["contract", "assign", &id]);
+    scene.sponsor.json(&["team", "assign", &id]);
     all_see(&[&scene.sponsor, ada, ben, cleo], &id, "active");
 
-    scene.sponsor.json(&["contract", "finish", &id]);
+    scene.sponsor.json(&["team", "finish", &id]);
     for member in [ada, ben] {
         until("the member hears that it is done", || {
-            (member.json(&["contract", "status", &id])["finished"] == true).then_some(())
+            (member.json(&["team", "status", &id])["finished"] == true).then_some(())
         });
-        member.json(&["contract", "agree", &id]);
+        member.json(&["team", "agree", &id]);
     }
-    assert_eq!(cleo.run(&["contract", "agree", &id]).code, Some(5), "who has no seat has no say");
+    assert_eq!(cleo.run(&["team", "agree", &id]).code, Some(5), "who has no seat has no say");
     all_see(&[&scene.sponsor, ada, ben, cleo], &id, "complete");
     for (member, skill) in [(ada, "migrate existing data"), (ben, "lead a team")] {
         let earned = until("the award comes", || {
-            let all = member.json(&["credentials"]);
+            let all = member.json(&["credential", "list"]);
             let by_sponsor = |row: &&Value| row["issuer"] == scene.sponsor.did();
             all.as_array().expect("credentials").iter().find(by_sponsor).cloned()
         });
@@ -179,13 +180,13 @@ fn a_team_is_staffed_by_proof_loses_it_regains_it_and_is_awarded() {
         );
     }
     // What was awarded once is awarded once, and outlives the contract.
-    scene.sponsor.json(&["contract", "status", &id]);
-    let issued = scene.sponsor.json(&["issued"]);
+    scene.sponsor.json(&["team", "status", &id]);
+    let issued = scene.sponsor.json(&["issuer", "list"]);
     assert_eq!(issued.as_array().map(Vec::len), Some(2), "{issued:#}");
-    ada.json(&["contract", "forget", &id]);
-    assert_eq!(ada.run(&["contract", "status", &id]).code, Some(2));
-    assert_eq!(ada.json(&["credentials"]).as_array().map(Vec::len), Some(3));
-    assert_eq!(dora.json(&["contract", "status", &id])["own"], "invited");
+    ada.json(&["team", "forget", &id]);
+    assert_eq!(ada.run(&["team", "status", &id]).code, Some(2));
+    assert_eq!(ada.json(&["credential", "list"]).as_array().map(Vec::len), Some(3));
+    assert_eq!(dora.json(&["team", "status", &id])["own"], "invited");
 }
 
 /// The sponsor has a copy of its home, and tells two members different things from the two.
@@ -196,9 +197,9 @@ fn a_sponsor_who_shows_two_rosters_is_found_out_when_two_who_saw_them_meet() {
     let (id, invitation) = scene.propose();
     let [ada, ben, cleo, dora] = &scene.people;
     for (member, seat) in [(ada, "engine"), (cleo, "engine"), (ben, "platform")] {
-        member.json(&["contract", "join", &invitation, "--seat", seat]);
+        member.json(&["team", "join", &invitation, "--seat", seat]);
     }
-    dora.json(&["contract", "join", &invitation]);
+    dora.json(&["team", "join", &invitation]);
     applicants(&scene.sponsor, &id, 3);
     let (adas, cleos) = (format!("engine={}", ada.did()), format!("engine={}", cleo.did()));
     let bens = format!("platform={}", ben.did());
@@ -210,13 +211,13 @@ fn a_sponsor_who_shows_two_rosters_is_found_out_when_two_who_saw_them_meet() {
     for knack in &mut scene.people[1..] {
         knack.stop();
     }
-    scene.sponsor.json(&["contract", "assign", &id, &adas, &bens]);
+    scene.sponsor.json(&["team", "assign", &id, &adas, &bens]);
     scene.sponsor.up(scene.school.listen());
     all_see(&[&scene.people[0]], &id, "active");
     scene.sponsor.stop();
     scene.people[0].stop();
 
-    twin.json(&["contract", "assign", &id, &cleos, &bens]);
+    twin.json(&["team", "assign", &id, &cleos, &bens]);
     twin.up(scene.school.listen());
     scene.people[2].up(scene.school.listen());
     all_see(&[&scene.people[2]], &id, "active");
@@ -237,20 +238,20 @@ fn members_who_are_never_online_together_finish_through_a_delegate() {
     let mut scene = Scene::new();
     let (id, invitation) = scene.propose();
     let Scene { sponsor, people: [ada, ben, _, delegate], .. } = &mut scene;
-    let invitation = text(&delegate.json(&["contract", "carry", &invitation])["invitation"]);
+    let invitation = text(&delegate.json(&["team", "carry", &invitation])["invitation"]);
     for knack in [&mut *sponsor, ada, ben] {
         knack.stop();
     }
     let sees = |knack: &Knack, what: &str| {
         until(&format!("{} sees {what}", knack.name), || {
-            knack.json(&["contract", "status", &id]).pointer(what).filter(|seen| **seen != false).map(drop)
+            knack.json(&["team", "status", &id]).pointer(what).filter(|seen| **seen != false).map(drop)
         });
     };
     // Somebody comes, waits for what the one before left, acts, and goes once the delegate has it.
     let visit = |knack: &mut Knack, before: Option<&str>, acts: &[&[&str]], after: &str| {
         knack.up(delegate.listen());
         before.inspect(|before| sees(knack, before));
-        acts.iter().for_each(|act| drop(knack.json(&[&["contract"], *act].concat())));
+        acts.iter().for_each(|act| drop(knack.json(&[&["team"], *act].concat())));
         sees(delegate, after);
         knack.stop();
     };
@@ -263,9 +264,9 @@ fn members_who_are_never_online_together_finish_through_a_delegate() {
     until("the award comes", || {
         visit(sponsor, Some("/agreed/1"), &[], "/finished");
         visit(ada, Some("/agreed/1"), &[], "/finished");
-        ada.json(&["credentials"]).get(1).map(drop)
+        ada.json(&["credential", "list"]).get(1).map(drop)
     });
-    assert_eq!(delegate.json(&["credentials"]).as_array().map(Vec::len), Some(1), "it earns nothing");
+    assert_eq!(delegate.json(&["credential", "list"]).as_array().map(Vec::len), Some(1), "it earns nothing");
 }
 
 fn copy(from: &Path, to: &Path) {

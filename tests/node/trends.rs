@@ -12,12 +12,12 @@ use crate::{
 fn post(employer: &Knack, title: &str, skill: &str) -> Value {
     let role = employer.file("role.json");
     fs::write(&role, ROLE.replace("Night ward 7", title).replace("manage budgets", skill)).expect("written");
-    employer.json(&["role", "publish", &role, "--apply", "https://hospital.example/7"])
+    employer.json(&["job", "publish", &role, "--apply", "https://hospital.example/7"])
 }
 
 /// Postings and employers: those on the trust list, then all.
 fn samples(knack: &Knack) -> Value {
-    let samples = &knack.json(&["demand", "--since", "4w", "--region", "DE"])["samples"];
+    let samples = &knack.json(&["job", "demand", "--since", "4w", "--region", "DE"])["samples"];
     json!(["trusted", "anyone"].map(|source| [&samples[source]["postings"], &samples[source]["employers"]]))
 }
 
@@ -35,7 +35,7 @@ fn a_receiver_counts_each_posting_once_keeps_the_counts_and_leaves_fresh_keys_ou
     }
     let expected = json!([[2, 1], [4, 3]]);
     until("the running node has counted all four", || (samples(&nurse) == expected).then_some(()));
-    let report = nurse.json(&["demand", "--since", "4w"]);
+    let report = nurse.json(&["job", "demand", "--since", "4w"]);
     assert_eq!(
         (&report["skills_total"], &report["skills"][0]["label"], &report["skills"][0]["trend"]),
         (&json!(1), &json!("manage budgets"), &json!("too_little_data"))
@@ -48,12 +48,12 @@ fn a_receiver_counts_each_posting_once_keeps_the_counts_and_leaves_fresh_keys_ou
     assert!(renewed.is_string());
     nurse.up(hospital.listen());
     until("the renewal has arrived", || {
-        nurse.json(&["role", "list"]).as_array()?.iter().any(|row| row["id"] == renewed).then_some(())
+        nurse.json(&["job", "list"]).as_array()?.iter().any(|row| row["id"] == renewed).then_some(())
     });
     nurse.stop();
     assert_eq!(samples(&nurse), expected);
     nurse.up(hospital.listen());
-    hospital.json(&["role", "withdraw", "Ward 1", "Ward 2"]);
+    hospital.json(&["job", "withdraw", "Ward 1", "Ward 2"]);
     until("both are withdrawn", || {
         titles(&nurse, "role").iter().all(|title| title == "Analyst").then_some(())
     });

@@ -57,9 +57,10 @@ impl Answer {
 
 impl Api {
     fn start(home: &Knack, args: &[&str]) -> Self {
-        let token =
-            text(&home.json(&["token", "new", "--for", "tests", "--may", "issue,publish,verify"])["token"]);
-        let mut command = home.command(&["serve", "vc-api", "--listen", "127.0.0.1:0", "--json"]);
+        let token = text(
+            &home.json(&["node", "token", "new", "--for", "tests", "--may", "issue,publish,verify"])["token"],
+        );
+        let mut command = home.command(&["node", "serve", "vc-api", "--listen", "127.0.0.1:0", "--json"]);
         command.args(args).stdout(Stdio::piped()).stderr(Stdio::null());
         let mut process = command.spawn().expect("the program runs");
         let stdout = BufReader::new(process.stdout.take().expect("piped"));
@@ -325,7 +326,7 @@ fn presentations_are_signed_and_verified() {
         assert_eq!(unsigned["verified"], false);
     }
     // Who was shown what is recorded.
-    let rows = home.json(&["disclosures"]);
+    let rows = home.json(&["credential", "disclosures"]);
     assert_eq!(rows.as_array().map(Vec::len), Some(3), "{rows:#}");
     assert_eq!(
         (&rows[0]["to"], rows[0]["credentials"].as_array().map(Vec::len)),
@@ -438,7 +439,7 @@ fn each_post_needs_a_token_with_its_permission_until_that_is_removed() {
         ("presentations/verify", "verify"),
     ];
     for may in ["read", "issue", "publish", "verify"] {
-        let token = text(&home.json(&["token", "new", "--for", may, "--may", may])["token"]);
+        let token = text(&home.json(&["node", "token", "new", "--for", may, "--may", may])["token"]);
         let header = format!("\r\nauthorization: Bearer {token}");
         for prefix in ["", "/jcs", "/rdfc", "/status", "/jwt"] {
             for (operation, needs) in operations {
@@ -447,7 +448,7 @@ fn each_post_needs_a_token_with_its_permission_until_that_is_removed() {
                 post(&path, &header).with(if may == needs { 400 } else { 403 });
             }
         }
-        home.run(&["token", "remove", may]).ok();
+        home.run(&["node", "token", "remove", may]).ok();
         post("/credentials/issue", &header).problem(401, "unauthorized");
     }
 }

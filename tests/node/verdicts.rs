@@ -14,11 +14,11 @@ use crate::harness::{
 
 /// Inquiry 1 to the best result of the last query, accepted.
 fn accepted(employer: &Knack, holder: &Knack) {
-    employer.json(&["inquire", "1", "--role", "Developer", "--contact", "jobs@example.org"]);
-    until("the inquiry arrives", || holder.json(&["inbox"]).get(0).map(drop));
-    holder.json(&["accept", "1"]);
+    employer.json(&["inquiry", "send", "1", "--role", "Developer", "--contact", "jobs@example.org"]);
+    until("the inquiry arrives", || holder.json(&["inquiry", "inbox"]).get(0).map(drop));
+    holder.json(&["inquiry", "accept", "1"]);
     until("the acceptance arrives", || {
-        (employer.json(&["inquiries", "1"])["state"] == "accepted").then_some(())
+        (employer.json(&["inquiry", "show", "1"])["state"] == "accepted").then_some(())
     });
 }
 
@@ -41,19 +41,19 @@ fn an_old_status_has_its_date_and_can_be_shortlisted_and_rechecked() {
     accepted(&employer, &holder);
 
     let as_of = format!("not revoked as of {}", &exported.to_string()[..10]);
-    assert!(employer.run(&["inquiries", "1"]).ok().stdout.contains(&as_of));
+    assert!(employer.run(&["inquiry", "show", "1"]).ok().stdout.contains(&as_of));
     let listed = employer.run(&["shortlist", "add", "--inquiry", "1"]).ok().stdout;
     assert!(listed.contains(&as_of), "{listed}");
     let browser = Visitor::of(&employer);
     assert!(browser.get("/inbox/1").contains("Not revoked as of"));
     assert_eq!(site.asked().len(), requests, "the issuer is not asked unless the employer says so");
 
-    assert_eq!(employer.json(&["inquiries", "1", "--fetch"])["presented"]["verified"], true);
+    assert_eq!(employer.json(&["inquiry", "show", "1", "--fetch"])["presented"]["verified"], true);
     assert_eq!(employer.json(&["shortlist", "list"])[0]["checks"][0]["verified"], true);
 
     site.publish_status(true, now());
     assert!(browser.post("/recheck", "inquiry=1").starts_with("HTTP/1.1 303"));
-    assert_eq!(employer.json(&["inquiries", "1"])["presented"]["checks"][0]["unrevoked"], "FAIL");
+    assert_eq!(employer.json(&["inquiry", "show", "1"])["presented"]["checks"][0]["unrevoked"], "FAIL");
     let entry = &employer.json(&["shortlist", "list"])[0];
     assert_eq!((&entry["skills"], &entry["checks"][0]["verified"]), (&json!([]), &json!(false)));
 }
@@ -64,10 +64,10 @@ fn a_stored_witness_policy_flags_a_backdated_diploma_everywhere() {
     let [mut school, mut employer, mut late, mut timely] =
         Knack::cast(["school", "employer", "late", "timely"]);
     employer.up(&[]);
-    let witness = text(&employer.json(&["log", "cosign"])["cosigner"]);
+    let witness = text(&employer.json(&["issuer", "log", "cosign"])["cosigner"]);
     let place = format!("{witness}@{}", employer.listen()[0]);
-    let log = school.json(&["log", "start", "school.example/log/1", "--cosigner", &place]);
-    employer.json(&["log", "cosign", &text(&log["log"])]);
+    let log = school.json(&["issuer", "log", "start", "school.example/log/1", "--cosigner", &place]);
+    employer.json(&["issuer", "log", "cosign", &text(&log["log"])]);
     employer.json(&["trust", "add", &school.did()]);
     school.up(&[]);
     let [table, template, out] = ["people.csv", "course.toml", "out"].map(|name| school.file(name));
@@ -76,7 +76,7 @@ fn a_stored_witness_policy_flags_a_backdated_diploma_everywhere() {
     fs::write(&template, course).expect("written");
     school.json(&["issue", "batch", &table, "--template", &template, "--out", &out]);
     let honest = school.issue(&timely, "kubernetes", 4);
-    school.json(&["log", "publish", "--out", &school.file("www")]);
+    school.json(&["issuer", "log", "publish", "--out", &school.file("www")]);
     let mut files = fs::read_dir(&out)
         .expect("a folder")
         .map(|entry| entry.expect("a file").path().display().to_string());
@@ -105,25 +105,27 @@ fn a_stored_witness_policy_flags_a_backdated_diploma_everywhere() {
     let after = found("rust");
     assert!(after["score"].as_i64() < before["score"].as_i64());
     accepted(&employer, &late);
-    for verdict in
-        [&after, &employer.json(&["inquiries", "1"])["presented"], &employer.json(&["shortlist", "list"])[0]]
-    {
+    for verdict in [
+        &after,
+        &employer.json(&["inquiry", "show", "1"])["presented"],
+        &employer.json(&["shortlist", "list"])[0],
+    ] {
         assert_eq!(
             (&verdict["recognised"], &verdict["checks"][0]["log"]["late"]),
             (&json!(false), &json!(true)),
             "{verdict:#}"
         );
     }
-    for command in [["query", "rust"], ["inquiries", "1"], ["shortlist", "list"]] {
-        let said = employer.run(&command).ok().stdout;
+    for command in [&["query", "rust"][..], &["inquiry", "show", "1"], &["shortlist", "list"]] {
+        let said = employer.run(command).ok().stdout;
         assert!(said.contains("states 2019-06-30") && !said.contains("verified and recognised"), "{said}");
     }
 
-    let stranger = text(&late.json(&["log", "cosign"])["cosigner"]);
+    let stranger = text(&late.json(&["issuer", "log", "cosign"])["cosigner"]);
     fs::write(&policy, format!("witness w {stranger}\nquorum w\n")).expect("written");
     employer.json(&["trust", "witnesses", &policy, "--logged", "all"]);
     assert_eq!(found("kubernetes")["verified"], false);
-    assert_eq!(employer.json(&["inquiries", "1"])["presented"]["verified"], false);
+    assert_eq!(employer.json(&["inquiry", "show", "1"])["presented"]["verified"], false);
     employer.json(&["trust", "witnesses", "--clear"]);
     assert_eq!(found("kubernetes")["recognised"], true);
 }
@@ -135,7 +137,7 @@ fn a_required_organisation_is_checked_for_every_issuer() {
     for skill in ["rust", "kubernetes", "nomad", "python", "docker"] {
         Knack::new("school").award(&holder, skill, 3);
     }
-    let present = ["present", "--challenge", "1", "--domain", "shop.example"];
+    let present = ["credential", "present", "--challenge", "1", "--domain", "shop.example"];
     let file = holder.file("shown.json");
     fs::write(&file, holder.run(&present).ok().stdout).expect("written");
     let outcome = holder.run(&["verify", &file, "--organisation", site.did().as_str(), "--json"]);

@@ -42,8 +42,8 @@ fn a_webhook_is_told_of_a_question_until_it_has_taken_it() {
     let [mut school, mut holder] = Knack::cast(["school", "holder"]);
     let listener = TcpListener::bind("127.0.0.1:0").expect("a port");
     let url = format!("http://{}/knack", listener.local_addr().expect("an address"));
-    holder.run(&["config", "set", "page.webhook", &url]).ok();
-    let secret = holder.json(&["token", "webhook"])["secret"].as_str().expect("a secret").to_owned();
+    holder.run(&["node", "config", "set", "page.webhook", &url]).ok();
+    let secret = holder.json(&["node", "token", "webhook"])["secret"].as_str().expect("a secret").to_owned();
     school.up(&[]);
     school.award(&holder, "rust", 4);
     holder.up(school.listen());
@@ -51,7 +51,7 @@ fn a_webhook_is_told_of_a_question_until_it_has_taken_it() {
     until("the school finds the holder", || {
         (school.query("rust")["results"].as_array()?.len() == 1).then_some(())
     });
-    school.json(&["inquire", "1", "--role", ROLE, "--contact", "jobs@example.org"]);
+    school.json(&["inquiry", "send", "1", "--role", ROLE, "--contact", "jobs@example.org"]);
 
     let (first, body) = take(&listener, "500 Busy");
     let (second, same) = take(&listener, "204 Taken");
@@ -69,7 +69,7 @@ fn a_webhook_is_told_of_a_question_until_it_has_taken_it() {
     assert_eq!(header(&second, "webhook-signature"), signed);
     let message: Value = serde_json::from_str(&same).expect("JSON");
     assert_eq!((&message["type"], &message["data"]["role"]), (&"inquiry.received".into(), &ROLE.into()));
-    let mut listed = holder.json(&["inbox"])[0].clone();
+    let mut listed = holder.json(&["inquiry", "inbox"])[0].clone();
     // An event names nobody.
     listed.as_object_mut().expect("a row").remove("party");
     assert_eq!(message["data"], listed);
@@ -80,8 +80,8 @@ fn a_webhook_gets_the_event_log_in_order_and_goes_on_after_a_restart() {
     let mut school = Knack::new("school");
     let listener = TcpListener::bind("127.0.0.1:0").expect("a port");
     let url = format!("http://{}/knack", listener.local_addr().expect("an address"));
-    school.run(&["config", "set", "page.webhook", &url]).ok();
-    school.run(&["config", "set", "issuer.status_url", "https://school.example/status"]).ok();
+    school.run(&["node", "config", "set", "page.webhook", &url]).ok();
+    school.run(&["node", "config", "set", "issuer.status_url", "https://school.example/status"]).ok();
     let revoke = |school: &Knack, skill: &str| {
         let (did, out) = (school.did(), school.file(skill));
         let issued = school

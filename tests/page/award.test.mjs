@@ -15,7 +15,7 @@ let chromium;
 
 before(async () => {
   [school, ada] = [new Home(), new Home()];
-  school.run("config", "set", "issuer.status_url", "https://school.example/status");
+  school.run("node", "config", "set", "issuer.status_url", "https://school.example/status");
   await school.up();
   chromium = await browser();
 });
@@ -52,14 +52,14 @@ test("a school corrects a table of DIDs, issues badges that verify, and revokes 
   await page.getByText("Row 3: The Knack ID is missing or not valid").waitFor();
   await accessible(page);
   await shot(page, "award-faults");
-  assert.deepEqual(school.run("issued"), []);
+  assert.deepEqual(school.run("issuer", "list"), []);
 
   await choose(`=cmd|x;${did};3\n`);
   await page.getByRole("heading", { name: "1 certificate is ready to issue" }).waitFor();
   await page.getByRole("rowheader", { name: "=cmd|x" }).waitFor();
   await accessible(page);
   await shot(page, "award-check");
-  assert.deepEqual(school.run("issued"), []);
+  assert.deepEqual(school.run("issuer", "list"), []);
   await page.getByRole("button", { name: "Issue 1 certificate" }).click();
   const saving = page.waitForEvent("download");
   await page.getByRole("link", { name: "Download all (zip)" }).click();
@@ -76,7 +76,7 @@ test("a school corrects a table of DIDs, issues badges that verify, and revokes 
   await page.locator("td summary").click();
   await page.getByRole("button", { name: /Revoke permanently/ }).click();
   await page.getByText("Revoked", { exact: true }).waitFor();
-  assert.equal(school.run("issued")[0].standing, "revoked");
+  assert.equal(school.run("issuer", "list")[0].standing, "revoked");
   const list = page.waitForEvent("download");
   await page.getByRole("link", { name: "Download list" }).first().click();
   await (await list).saveAs(join(school.folder, "list.json"));

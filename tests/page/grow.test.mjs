@@ -77,7 +77,7 @@ test("whoever has a backup begins with it, in the same window", async () => {
   const phrase = join(nurse.folder, "phrase");
   writeFileSync(phrase, "insecure passphrase for tests\n");
   const backup = join(nurse.folder, "knack.age");
-  nurse.run("backup", backup, "--passphrase-file", phrase);
+  nurse.run("node", "backup", backup, "--passphrase-file", phrase);
   const fresh = new Home();
   try {
     const page = await enter(chromium, await fresh.up());

@@ -118,7 +118,7 @@ test("an employer gets an e-mail about a reply while her computer is off", async
 
   rmSync(guild.mails);
   await nurse.up();
-  const [{ number }] = await nurse.ask("inbox");
+  const [{ number }] = await nurse.ask("inquiry", "inbox");
   await nurse.ask("inquiry", "accept", String(number), "--name", "Sam Example", "--contact", "sam@example.org", "--bare");
   assert.doesNotMatch(await mailed(/(To: <jobs@clinic.example.*unsubscribe.*)/is), /Sam Example|Ward nurse/);
 });

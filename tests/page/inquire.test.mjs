@@ -221,5 +221,5 @@ test("who says no in silence, or may not be asked, looks like who does not answe
   await select(employer);
   await ask(employer, "Another nurse");
   await employer.locator(".talk", { hasText: /Contacted.*Delivered/ }).nth(1).waitFor();
-  assert.ok(nurse.run("inbox").every((/** @type {{role: string}} */ one) => one.role !== "Another nurse"));
+  assert.ok(nurse.run("inquiry", "inbox").every((/** @type {{role: string}} */ one) => one.role !== "Another nurse"));
 });

@@ -88,7 +88,7 @@ test("an employer drafts a job, is warned of its title, and announces what it ma
   await page.getByLabel("Application page").fill("https://hospital.example/jobs/7");
   await press(page, "Post this job");
   await page.getByText("The title says “young”").waitFor();
-  assert.deepEqual(hospital.run("role", "list"), []);
+  assert.deepEqual(hospital.run("job", "list"), []);
   await look(page, "announce-job");
   await page.getByLabel("Pay").fill("a lot");
   await press(page, "Post this job");
@@ -97,7 +97,7 @@ test("an employer drafts a job, is warned of its title, and announces what it ma
   await page.getByLabel("Job title").fill(JOB);
   await press(page, "Post this job");
   await page.getByRole("heading", { name: JOB }).waitFor();
-  const role = hospital.run("role", "show", JOB);
+  const role = hospital.run("job", "show", JOB);
   const lines = role.must.map((/** @type {{label: string, tier: string}} */ line) => `${line.label}: ${line.tier}`);
   assert.deepEqual(lines.sort(), ["carry out wound care: issuer", "manage staff: claimed"]);
   assert.deepEqual([role.nice[0].label, role.terms.region], ["first aid", "DE"]);
@@ -121,7 +121,7 @@ test("a school announces courses, and of guessed skills those that it ticks", as
   await press(page, "Post these courses");
   await page.getByRole("button", { name: /Withdraw.*Data/ }).waitFor();
   await look(page, "announce");
-  for (const row of hospital.run("offer", "list")) assert.equal(row.content.offer.gains.length, 1);
+  for (const row of hospital.run("course", "list")) assert.equal(row.content.offer.gains.length, 1);
 });
 
 test("somebody sees why a job fits, the way there, and what an application shows", async () => {
@@ -163,10 +163,10 @@ test("somebody sees why a job fits, the way there, and what an application shows
   await page.getByRole("heading", { name: "Not on your profile" }).waitFor();
 
   assert.equal(await page.getByRole("region", { name: "Your certificates as a file" }).getByRole("listitem").count(), 1);
-  assert.deepEqual(nurse.run("disclosures"), []);
+  assert.deepEqual(nurse.run("credential", "disclosures"), []);
   const application = readFileSync(await save(page, "Download the file"), "utf8");
   assert.ok(application.includes("wound care") && !application.includes("weld"));
-  assert.equal(nurse.run("disclosures")[0].to, hospital.run("status").did);
+  assert.equal(nurse.run("credential", "disclosures")[0].to, hospital.run("status").did);
 
   const german = await enter(chromium, hospital, { locale: "de-DE" });
   await go(german, "/announce");
@@ -175,7 +175,7 @@ test("somebody sees why a job fits, the way there, and what an application shows
   await until(page, page.getByRole("heading", { name: "This job is no longer posted" }));
   await press(german, "Data");
   await german.getByRole("heading", { name: "Data" }).waitFor({ state: "detached" });
-  assert.equal(hospital.run("offer", "list").length, 2);
+  assert.equal(hospital.run("course", "list").length, 2);
 });
 
 test("a nurse who is not published applies, and the employer reads it under Messages", async () => {
@@ -302,9 +302,9 @@ test("an attestor signs what was ticked of recorded work, and it counts as evide
   await page.getByText("This is your own Knack ID").first().waitFor();
   await look(page, "evidence");
   await page.getByLabel("Knack ID of the person").fill(nurse.run("status").did);
-  const had = nurse.run("credentials").length;
+  const had = nurse.run("credential", "list").length;
   nurse.run("import", await save(page, "Sign and download"));
-  assert.equal(nurse.run("credentials").length, had + 1);
+  assert.equal(nurse.run("credential", "list").length, had + 1);
 
   const own = await enter(chromium, nurse);
   await go(own, "/others-see");

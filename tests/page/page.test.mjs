@@ -163,7 +163,7 @@ test("somebody joins by an invitation, and saves a backup that can be restored",
     await page.getByText("You have no backup yet").waitFor({ state: "detached" });
     const phrase = join(late.folder, "phrase");
     writeFileSync(phrase, "insecure passphrase for tests\n");
-    const restored = knack(join(late.folder, "restored"), ["restore", saved, "--passphrase-file", phrase]);
+    const restored = knack(join(late.folder, "restored"), ["node", "restore", saved, "--passphrase-file", phrase]);
     assert.equal(restored.did, late.run("status").did);
   } finally {
     await late.end();

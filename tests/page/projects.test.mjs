@@ -46,7 +46,7 @@ test("a seat goes to who proves what it needs, and gives what it says", async ()
   mill.run("trust", "add", school.run("status").did, "--name", "City college");
   const file = join(mill.folder, "contract.toml");
   writeFileSync(file, CONTRACT);
-  const { invitation } = mill.run("contract", "new", file);
+  const { invitation } = mill.run("team", "new", file);
 
   const [sponsor, member] = [await enter(chromium, mill), await enter(chromium, ada)];
   await tool(member, "Projects");
@@ -54,7 +54,7 @@ test("a seat goes to who proves what it needs, and gives what it says", async ()
   await member.getByLabel("Project invitation").fill("see you on Monday");
   await member.getByRole("button", { name: "Open project" }).click();
   await member.locator("#line-fault").getByText("This is not a project invitation").waitFor();
-  await member.getByLabel("Project invitation").fill(`knack contract join ${invitation}`);
+  await member.getByLabel("Project invitation").fill(`knack team join ${invitation}`);
   await member.getByRole("button", { name: "Open project" }).click();
   await until(member, member.getByText("You have: Kubernetes"));
   await member.getByRole("heading", { name: "Move the <b>payroll</b>" }).waitFor();
@@ -80,23 +80,23 @@ test("a seat goes to who proves what it needs, and gives what it says", async ()
   await agree.click();
   await until(member, member.getByText("You earned a certificate"));
   await member.getByText("Completed", { exact: true }).waitFor();
-  const award = ada.run("credentials").find((/** @type {any} */ row) => row.issuer === mill.run("status").did);
+  const award = ada.run("credential", "list").find((/** @type {any} */ row) => row.issuer === mill.run("status").did);
   assert.equal(award.skills[0].level, 5);
 });
 
 test("two organisations are compared, and nobody is named", async () => {
   const organisation = mill.run("status").did;
-  const { invitation } = mill.run("map", "survey", organisation);
+  const { invitation } = mill.run("workforce", "survey", organisation);
   const counted = await Promise.all(Array.from({ length: 5 }, () => new Home().up(...mill.listen)));
   staff.push(...counted);
   for (const home of counted) {
     home.run("profile", "--claim", "first aid=4");
-    home.run("map", "consent", invitation);
+    home.run("workforce", "consent", invitation);
   }
-  for (const end = Date.now() + 30_000; mill.run("map", "survey", organisation).people < 5; ) assert.ok(Date.now() < end);
-  mill.run("map", "build");
+  for (const end = Date.now() + 30_000; mill.run("workforce", "survey", organisation).people < 5; ) assert.ok(Date.now() < end);
+  mill.run("workforce", "build");
   const map = join(mill.folder, "staff.map");
-  mill.run("map", "export", "--out", map);
+  mill.run("workforce", "export", "--out", map);
 
   const page = await enter(chromium, ada);
   await tool(page, "Workforce planning");

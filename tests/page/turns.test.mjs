@@ -141,7 +141,7 @@ test("a project goes from its invitation to the outcome badge", async () => {
   nurse.run("import", badge);
   const seat = `[[seats]]\nname = "lead"\nneeds = ["first aid=3"]\ngains = ["manage staff=4"]`;
   writeFileSync(contract, `title = "New ward"\nends = "30days"\nissuers = ["${hospital.run("status").did}"]\n${seat}`);
-  hospital.run("contract", "new", contract);
+  hospital.run("team", "new", contract);
 
   /**
    * A turn on the project's page, which ends when the page says that Knack can be closed.
@@ -190,7 +190,7 @@ test("a project goes from its invitation to the outcome badge", async () => {
     await open(page, "New ward");
     await sees(page, "You earned a certificate");
   });
-  assert.match(JSON.stringify(nurse.run("credentials")), /New ward/);
+  assert.match(JSON.stringify(nurse.run("credential", "list")), /New ward/);
   await step(hospital, async (page) => {
     await page.getByText("Revoke this certificate").click();
     await accessible(page);

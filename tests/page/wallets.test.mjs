@@ -18,7 +18,7 @@ let chromium;
 
 /** @param {Home} home */
 async function serveWallets(home) {
-  const args = ["--home", home.folder, "--json", "serve", "wallets", "--public-url", "http://127.0.0.1:0"];
+  const args = ["--home", home.folder, "--json", "node", "serve", "wallets", "--public-url", "http://127.0.0.1:0"];
   const server = spawn(process.env.KNACK ?? "", args, { stdio: ["ignore", "pipe", "ignore"] });
   servers.push(server);
   await once(server.stdout, "data");
@@ -139,7 +139,7 @@ test("a holder returns from the wallet to a result that needs both their browser
   await Promise.all([holder.goto(link), stranger.goto(link)]);
   await look(holder, "request");
   const request = (await holder.getByRole("link", { name: "Open my wallet" }).getAttribute("href")) ?? "";
-  const { redirect_uri: result } = ada.run("present", request, "--yes");
+  const { redirect_uri: result } = ada.run("credential", "present", request, "--yes");
 
   // The stranger has the link, a cookie of their own, and even the code. Whoever relays their own request to a victim lacks the code.
   for (const [page, address] of /** @type {const} */ ([[stranger, result], [holder, result.replace(/=.*/, "=guess")]])) {

@@ -4,8 +4,8 @@ knack init
 # Ada's commands wait for what they need.
 knack() {
     case $* in
-    '--home ada matches') arrived ada Keeper role list; arrived ada Budgets offer list ;;
-    '--home ada accept '*) arrived ada Keeper inbox ;;
+    '--home ada job matches') arrived ada Keeper job list; arrived ada Budgets course list ;;
+    '--home ada inquiry accept '*) arrived ada Keeper inquiry inbox ;;
     esac
     command knack "$@"
 }

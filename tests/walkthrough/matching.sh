@@ -4,7 +4,7 @@ printf '%s\n' 'We look for somebody who writes Rust and runs Kubernetes.' >job.t
 knack init
 knack --home other init
 start other
-knack config set bootstrap "[\"$address\"]"
+knack node config set bootstrap "[\"$address\"]"
 start .knackmesh
 # A node loads the model for its first job query, and a debug build may answer that one late.
 knack --home other query --role job.txt || true

@@ -14,7 +14,7 @@ known['/ip4/192.0.2.7/tcp/4001/p2p/12D3KooWF4Lu...']=$address
 start medic --bootstrap "$address"
 knack --home nurse publish --present anyone
 knack --home medic publish
-knack --home nurse present --challenge n-0S6_WzA2Mj --domain https://hospital.example --skill 'wound care' >shown.json
+knack --home nurse credential present --challenge n-0S6_WzA2Mj --domain https://hospital.example --skill 'wound care' >shown.json
 knack --home chamber trust add "$school" --name 'Nursing School' --skill 'wound care'
 knack --home chamber trust export --name 'Chamber of Nurses' --out list.json
 known['did:key:z6Mkp2KG...']=$chamber

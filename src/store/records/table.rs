@@ -347,8 +347,8 @@ records! {
         "events", By("append_event"), Internal, Keep;
 
         // Transparency logs.
-        "log_pending", Retained("until `knack log erase`"), Internal, Keep;
-        "log_entries", Retained("until `knack log erase`"), Internal, Reconcile("check_restored");
+        "log_pending", Retained("until `knack issuer log erase`"), Internal, Keep;
+        "log_entries", Retained("until `knack issuer log erase`"), Internal, Reconcile("check_restored");
         "log_states", WithHome, Internal, Reconcile("check_restored");
         "log_cosigned", WithHome, Internal, Keep;
         "log_proofs", WithHome, Internal, Keep;

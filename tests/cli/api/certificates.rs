@@ -34,7 +34,7 @@ fn a_certificate_is_issued_imported_verified_and_revoked() {
     let site = Site::new();
     let mut homes = Knack::cast(["school", "ada", "clinic"]);
     homes.iter().for_each(|home| site.trusted_by(home));
-    homes[0].json(&["config", "set", "issuer.status_url", &site.server.url("/status")]);
+    homes[0].json(&["node", "config", "set", "issuer.status_url", &site.server.url("/status")]);
     homes.iter_mut().for_each(|home| home.up(&[]));
     let [mut school, mut ada, mut clinic] = homes.each_ref().map(Script::of);
     let (issuer, holder) = (school.get("status")["did"].clone(), text(&ada.get("status")["did"]));
@@ -65,7 +65,10 @@ fn a_certificate_is_issued_imported_verified_and_revoked() {
     assert_eq!(verify(&mut clinic)["trusted_issuer"], "FAIL");
     assert_eq!(clinic.post("trust/remove", json!({ "issuer": issuer })), json!([]));
 
-    let shown = homes[1].run(&["present", "--challenge", "abc", "--domain", "clinic.example"]).ok().stdout;
+    let shown = homes[1]
+        .run(&["credential", "present", "--challenge", "abc", "--domain", "clinic.example"])
+        .ok()
+        .stdout;
     for (challenge, passed) in [("abc", true), ("abd", false)] {
         let body = json!({ "file": { "text": shown }, "challenge": challenge, "domain": "clinic.example" });
         assert_eq!(clinic.post("verify", body)["passed"], passed, "{challenge}");

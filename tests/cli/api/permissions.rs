@@ -41,7 +41,7 @@ fn each_operation_is_described_and_needs_exactly_its_permission() {
     let mut home = Knack::new("home");
     home.up(&[]);
     let script = Script::of(&home);
-    let token = |may: &str| text(&home.json(&["token", "new", "--for", may, "--may", may])["token"]);
+    let token = |may: &str| text(&home.json(&["node", "token", "new", "--for", may, "--may", may])["token"]);
     let tokens = PERMISSIONS.map(|may| (may, token(may)));
     let schema = |described: &Value| described["content"]["application/json"]["schema"].clone();
     for (path, method, operation) in script.operations() {

@@ -168,7 +168,7 @@ impl Script {
     pub fn of(home: &Knack) -> Self {
         let url = home.json(&["open", "--print"])["url"].as_str().expect("an address").to_owned();
         let host = url.trim_start_matches("http://").split('/').next().expect("a host").to_owned();
-        let made = home.json(&["token", "new", "--for", "all", "--may", &PERMISSIONS.join(",")]);
+        let made = home.json(&["node", "token", "new", "--for", "all", "--may", &PERMISSIONS.join(",")]);
         let token = made["token"].as_str().expect("text").to_owned();
         let (status, description) = ask(&host, &token, "GET", "openapi.json", "");
         assert_eq!((status, description["openapi"].as_str()), (200, Some("3.1.0")));

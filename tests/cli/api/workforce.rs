@@ -12,14 +12,14 @@ use crate::{
 fn a_script_maps_exports_runs_a_survey_and_costs_a_plan() {
     let mut hr = Knack::new("hr");
     hr.json(&["profile", "--claim", "rust=3"]);
-    hr.json(&["map", "survey", FIRM]);
+    hr.json(&["workforce", "survey", FIRM]);
     enrol(&hr, 0..5, &["Microsoft Excel"]);
     hr.up(&[]);
     let mut script = Script::of(&hr);
 
     let table = upload("dairy.csv", export(&[(4, "Finance", "Accountant", "Tabellen")]));
     script.post("maps/names", json!({"settle": [{"kind": "skill", "name": "Tabellen", "means": "Excel"}]}));
-    assert_eq!(script.get("maps/names"), hr.json(&["map", "names"]));
+    assert_eq!(script.get("maps/names"), hr.json(&["workforce", "names"]));
     let built = script.post("maps/build", json!({"export": table}));
     assert_eq!(built["map"]["departments"][0]["skills"][0]["label"], "Microsoft Excel");
     let own = json!({"text": built["file"]});
@@ -41,7 +41,7 @@ fn a_script_maps_exports_runs_a_survey_and_costs_a_plan() {
     assert_eq!(script.get("workforce/staff")["consents"], 0, "a survey's consents are not the employer's");
     assert_eq!(script.get("workforce/map"), signed);
     let signed = json!({"bytes": signed["bytes"]});
-    assert_eq!(script.post("maps/show", json!({"file": signed})), hr.json(&["map", "show"]));
+    assert_eq!(script.post("maps/show", json!({"file": signed})), hr.json(&["workforce", "show"]));
     assert_eq!(
         script.post("workforce/consent", json!({"invitation": survey["invitation"]}))["claims"][0]["label"],
         "Rust"

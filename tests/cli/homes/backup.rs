@@ -11,12 +11,18 @@ const PHRASE: &str = "insecure passphrase for tests";
 /// Backs a home up; the file.
 pub fn backup(home: &Knack) -> String {
     let file = home.file("knack.age");
-    finish(home.command(&["backup", &file]).env("KNACK_PASSPHRASE", PHRASE)).ok();
+    finish(home.command(&["node", "backup", &file]).env("KNACK_PASSPHRASE", PHRASE)).ok();
     file
 }
 
 fn restore(home: &Path, file: &str, phrase: &str) -> Outcome {
-    finish(knack().arg("--home").arg(home).args(["restore", file, "--json"]).env("KNACK_PASSPHRASE", phrase))
+    finish(
+        knack()
+            .arg("--home")
+            .arg(home)
+            .args(["node", "restore", file, "--json"])
+            .env("KNACK_PASSPHRASE", phrase),
+    )
 }
 
 /// The home of a new computer, in which `knack init` was run already.
@@ -43,7 +49,13 @@ fn a_backup_makes_the_same_home_on_another_computer() {
     assert!(sealed.starts_with(b"age-encryption.org/v1"), "others read it with age");
 
     let new = restored(&file);
-    for command in [&["credentials"][..], &["profile"], &["trust", "list"], &["disclosures"], &["issued"]] {
+    for command in [
+        &["credential", "list"][..],
+        &["profile"],
+        &["trust", "list"],
+        &["credential", "disclosures"],
+        &["issuer", "list"],
+    ] {
         assert_eq!(new.json(command), ada.json(command), "{command:?}");
     }
     assert_eq!((new.did(), new.view()), (ada.did(), ada.view()));
@@ -87,14 +99,19 @@ fn an_old_backup_brings_back_nothing_that_was_withdrawn_and_can_publish_and_with
 #[test]
 fn of_24_words_the_same_did_is_made() {
     let ada = Knack::new("ada");
-    let words = text(&ada.json(&["backup", "--recovery-words"])["recovery_words"]);
+    let words = text(&ada.json(&["node", "backup", "--recovery-words"])["recovery_words"]);
     assert_eq!(words.split(' ').count(), 24);
     let dir = tempfile::tempdir().expect("a folder");
     let make = |words: &str| {
         let file = dir.path().join("words");
         fs::write(&file, words).expect("written");
         let mut command = knack();
-        command.arg("--home").arg(dir.path().join("home")).args(["restore", "--recovery-words", "--json"]);
+        command.arg("--home").arg(dir.path().join("home")).args([
+            "node",
+            "restore",
+            "--recovery-words",
+            "--json",
+        ]);
         finish(command.stdin(fs::File::open(file).expect("words")))
     };
     let wrong = make(&words.replacen(' ', " zoo ", 1));
@@ -109,7 +126,7 @@ fn a_backup_has_a_fixed_cost_and_a_normalised_passphrase() {
     let utf16: Vec<u8> =
         "\u{feff}gru\u{308}ne Wiesen \r\n".encode_utf16().flat_map(u16::to_le_bytes).collect();
     fs::write(&phrase, utf16).expect("written");
-    ada.json(&["backup", &file, "--passphrase-file", &phrase]);
+    ada.json(&["node", "backup", &file, "--passphrase-file", &phrase]);
     assert_eq!(restore(Path::new(&new), &file, "grüne Wiesen").ok().json()["did"], ada.did());
 
     let mut sealed = fs::read(&file).expect("written");

@@ -47,7 +47,7 @@ fn unrevoked(home: &Knack, file: &str, folder: &str) -> String {
 }
 
 fn export(school: &Knack, out: &str) -> Value {
-    school.json(&["status-list", "export", "--out", out])
+    school.json(&["issuer", "status-list", "export", "--out", out])
 }
 
 fn copy(from: &Path, to: &Path) {
@@ -60,7 +60,7 @@ fn two_homes_at_one_url_keep_their_lists_apart() {
     let [one, two] = ["one", "two"].map(school);
     let out = one.file("status");
     let (first, second) = (issue(&one, "a.json"), issue(&two, "b.json"));
-    one.json(&["revoke", &first]);
+    one.json(&["issuer", "revoke", &first]);
     export(&one, &out);
     export(&two, &out);
     assert_eq!(
@@ -72,7 +72,7 @@ fn two_homes_at_one_url_keep_their_lists_apart() {
     let lists = export(&one, &out);
     let (own, others) = (text(&lists[0]["file"]), format!("{out}/{}", lists_of(&second)[0]));
     fs::copy(&others, &own).expect("copied");
-    let refused = one.run(&["status-list", "export", "--out", &out]);
+    let refused = one.run(&["issuer", "status-list", "export", "--out", &out]);
     assert_eq!(refused.code, Some(5), "{refused:?}");
     assert!(refused.stderr.contains("not this home's"), "{refused:?}");
     assert_eq!(fs::read(&own).expect("a list"), fs::read(&others).expect("a list"));
@@ -87,12 +87,16 @@ fn an_issuer_restored_from_a_backup_reads_what_it_published_before_it_exports() 
     let stale = school.file("stale");
     export(&school, &stale);
     let file = school.file("knack.age");
-    finish(school.command(&["backup", &file]).env("KNACK_PASSPHRASE", "insecure passphrase for tests")).ok();
-    school.json(&["revoke", &revoked]);
+    finish(
+        school.command(&["node", "backup", &file]).env("KNACK_PASSPHRASE", "insecure passphrase for tests"),
+    )
+    .ok();
+    school.json(&["issuer", "revoke", &revoked]);
     export(&school, &out);
 
     let new = Knack::new("new");
-    finish(new.command(&["restore", &file]).env("KNACK_PASSPHRASE", "insecure passphrase for tests")).ok();
+    finish(new.command(&["node", "restore", &file]).env("KNACK_PASSPHRASE", "insecure passphrase for tests"))
+        .ok();
     let later = issue(&new, "c.json");
     assert_ne!(
         lists_of(&later),
@@ -100,20 +104,21 @@ fn an_issuer_restored_from_a_backup_reads_what_it_published_before_it_exports() 
         "places may have been given that the backup does not know of"
     );
     let elsewhere = new.file("elsewhere");
-    let refused = new.run(&["status-list", "export", "--out", &elsewhere]);
+    let refused = new.run(&["issuer", "status-list", "export", "--out", &elsewhere]);
     assert_eq!(refused.code, Some(5), "{refused:?}");
     assert!(refused.stderr.contains("--from"), "{refused:?}");
-    let parent = new.run(&["status-list", "export", "--out", &elsewhere, "--from", &school.file("")]);
+    let parent =
+        new.run(&["issuer", "status-list", "export", "--out", &elsewhere, "--from", &school.file("")]);
     assert!(parent.code == Some(5) && parent.stderr.contains(&lists_of(&kept)[0]), "{parent:?}");
     assert!(!Path::new(&elsewhere).exists());
-    assert_eq!(new.run(&["reissue", &revoked, "--to", &new.did(), "--offline"]).code, Some(5));
+    assert_eq!(new.run(&["issuer", "reissue", &revoked, "--to", &new.did(), "--offline"]).code, Some(5));
     // Old copies in the output folder do not hide the published ones.
     copy(Path::new(&stale), Path::new(&elsewhere));
-    new.json(&["status-list", "export", "--out", &elsewhere, "--from", &out]);
+    new.json(&["issuer", "status-list", "export", "--out", &elsewhere, "--from", &out]);
     let found = [&kept, &revoked, &later].map(|file| unrevoked(&new, file, &elsewhere));
     assert_eq!(found, ["PASS", "FAIL", "PASS"]);
     // From then on the lists are this home's.
-    new.json(&["revoke", &kept]);
+    new.json(&["issuer", "revoke", &kept]);
     export(&new, &elsewhere);
     assert_eq!(unrevoked(&new, &kept, &elsewhere), "FAIL");
 }
@@ -125,12 +130,12 @@ fn a_home_that_was_put_back_as_a_copied_folder_takes_over_what_is_published() {
     let revoked = issue(&school, "a.json");
     let before = school.home().with_file_name("copy");
     copy(school.home(), &before);
-    school.json(&["revoke", &revoked]);
+    school.json(&["issuer", "revoke", &revoked]);
     export(&school, &out);
     copy(&before, school.home());
     export(&school, &out);
     assert_eq!(unrevoked(&school, &revoked, &out), "FAIL");
-    assert_eq!(school.json(&["issued"])[0]["standing"], "revoked");
+    assert_eq!(school.json(&["issuer", "list"])[0]["standing"], "revoked");
     assert_ne!(lists_of(&issue(&school, "b.json")), lists_of(&revoked), "it goes on in a new list");
 }
 
@@ -142,7 +147,7 @@ fn a_second_home_adds_its_keys_to_the_document_of_their_did() {
         fs::write(home.home().join("config.toml"), "[issuer]\ndid = \"did:web:school.example\"\n")
             .expect("written");
     }
-    let web = |home: &Knack| home.run(&["did", "web", "school.example", "--out", &out]).ok();
+    let web = |home: &Knack| home.run(&["issuer", "did", "web", "school.example", "--out", &out]).ok();
     web(&homes[0]);
     let said = web(&homes[1]).stderr;
     assert!(said.contains("it keeps 2 keys of other homes"), "{said}");
@@ -162,7 +167,7 @@ fn a_second_home_adds_its_keys_to_the_document_of_their_did() {
         let checks = badge.verify(&Verifier::new(Timestamp::EPOCH, &TrustList::default()).knowing(&known));
         assert_eq!(checks.untampered, Check::Pass, "{checks:?}");
     }
-    homes[0].run(&["did", "web", "school.example", "--out", &out, "--replace"]).ok();
+    homes[0].run(&["issuer", "did", "web", "school.example", "--out", &out, "--replace"]).ok();
     assert_eq!(read().methods().count(), 2);
 }
 
@@ -172,8 +177,11 @@ fn a_list_that_was_exported_must_be_found_unless_that_is_waived() {
     issue(&school, "a.json");
     let export = |out: &str, more: &[&str]| {
         school.run(
-            &[&["status-list", "export", "--out", &school.file(out), "--from", &school.file("")], more]
-                .concat(),
+            &[
+                &["issuer", "status-list", "export", "--out", &school.file(out), "--from", &school.file("")],
+                more,
+            ]
+            .concat(),
         )
     };
     export("first", &[]).ok();
@@ -186,8 +194,8 @@ fn a_published_list_does_not_lift_a_later_suspension() {
     let school = school("school");
     let (badge, out) = (issue(&school, "a.json"), school.file("status"));
     export(&school, &out);
-    school.json(&["suspend", &badge]);
+    school.json(&["issuer", "suspend", &badge]);
     let new = super::backup::restored(&super::backup::backup(&school));
     export(&new, &out);
-    assert_eq!(new.json(&["issued"])[0]["standing"], "suspended");
+    assert_eq!(new.json(&["issuer", "list"])[0]["standing"], "suspended");
 }

@@ -32,7 +32,7 @@ impl Confirmed {
     #[track_caller]
     fn check(&mut self, home: &Knack, round: u64) {
         let found = |list: &Value| list.as_array().map_or(0, Vec::len);
-        let credentials = found(&home.json(&["credentials"]));
+        let credentials = found(&home.json(&["credential", "list"]));
         assert!(
             credentials >= self.credentials,
             "round {round}: {credentials} of {} credentials",
@@ -42,7 +42,7 @@ impl Confirmed {
         for did in &self.trusted {
             assert!(trusted.contains(did.as_str()), "round {round}: {did}");
         }
-        let rows = home.json(&["issued"]);
+        let rows = home.json(&["issuer", "list"]);
         let rows: BTreeMap<String, bool> = rows
             .as_array()
             .expect("rows")
@@ -100,7 +100,7 @@ fn nothing_confirmed_is_lost_when_commands_are_killed_at_random_moments() {
                 vec!["import".into(), file]
             }
             (1, _) => vec!["trust".into(), "add".into(), did.clone()],
-            (2, Some(id)) => vec!["revoke".into(), id],
+            (2, Some(id)) => vec!["issuer".into(), "revoke".into(), id],
             (3, _) => vec!["publish".into()],
             (4, _) => vec!["withdraw".into()],
             _ => {
@@ -116,7 +116,7 @@ fn nothing_confirmed_is_lost_when_commands_are_killed_at_random_moments() {
         match arguments[0] {
             "import" => confirmed.credentials += usize::from(done),
             "trust" if done => confirmed.trusted.push(did),
-            "revoke" if done => drop(confirmed.issued.insert(arguments[1].to_owned(), true)),
+            "issuer" if done => drop(confirmed.issued.insert(arguments[2].to_owned(), true)),
             "publish" | "withdraw" => confirmed.published = done.then_some(arguments[0] == "publish"),
             _ => {}
         }

@@ -70,7 +70,7 @@ static RELEASES: [Release; 4] = [
         version: "0.3.0",
         homes: &["issuer", "holder", "seeker", "member", "hub"],
         backed_up: "holder",
-        restored: ["credentials", "profile", "disclosures", "inbox"],
+        restored: ["credential list", "profile", "credential disclosures", "inquiry inbox"],
         written_unix_seconds: 1_798_325_096,
         seconds_back: OnceLock::new(),
         outputs: 50,
@@ -318,7 +318,8 @@ fn their_backups_are_restored() {
         });
         let kept = release.restored;
         assert_eq!(release.prints_as_released(&person, |command| kept.contains(&command)), kept.len());
-        let first = |home: &Knack| home.json(&["credentials"])[0]["id"].as_str().expect("an id").to_owned();
+        let first =
+            |home: &Knack| home.json(&["credential", "list"])[0]["id"].as_str().expect("an id").to_owned();
         assert_eq!(first(&person), first(&release.home(release.backed_up)));
         let status = hub.json(&["hub", "status"]);
         assert!(holds(&status, &json!({"mailboxes": 1, "series": 0, "messages": 1})), "{status:#}");
@@ -366,7 +367,7 @@ fn their_pickup_codes_are_collected() {
         noor.up(&[address(&issuer)]);
         until("they are connected", || (noor.status()["peers"] != 0).then_some(()));
         noor.json(&["import", &release.read("pickup-code")]);
-        let credential = until("it is collected", || noor.json(&["credentials"]).get(0).cloned());
+        let credential = until("it is collected", || noor.json(&["credential", "list"]).get(0).cloned());
         assert!(credential.to_string().contains(&issuer.did()), "{credential:#}");
         assert_eq!(issuer.json(&["issuer", "pickup", "list"])[1]["holder"], noor.did());
     }

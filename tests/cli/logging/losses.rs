@@ -12,7 +12,7 @@ use crate::{
 
 #[track_caller]
 fn publishes_nothing(home: &Knack, code: i32, why: &str) {
-    let outcome = home.run(&["log", "publish", "--out", &home.file("www")]);
+    let outcome = home.run(&["issuer", "log", "publish", "--out", &home.file("www")]);
     assert!(outcome.code == Some(code) && outcome.stderr.contains(why), "{outcome:?}");
 }
 
@@ -28,12 +28,12 @@ fn a_restored_home_asks_first_and_goes_on_from_a_copy() {
     publish(&school);
     let later = new.issue(&holder, "rust", 3);
     publishes_nothing(&new, 5, "has signed a checkpoint of 256 entries, and this home knows of 1");
-    let without = new.run(&["log", "recover"]);
+    let without = new.run(&["issuer", "log", "recover"]);
     assert!(without.code == Some(5) && without.stderr.contains("--after"), "{without:?}");
 
-    south.home.json(&["log", "cosign", &log, "--copy"]);
+    south.home.json(&["issuer", "log", "cosign", &log, "--copy"]);
     assert_eq!(publish(&school)["copies"], json!(["south.example/cosigner"]));
-    south.home.json(&["log", "export", &log, "--out", &south.home.file("www")]);
+    south.home.json(&["issuer", "log", "export", &log, "--out", &south.home.file("www")]);
     for tile in ["www/tile/entries/000", "www/tile/0/001", "www/tile/1/000.p/2"] {
         assert_eq!(
             fs::read(south.home.file(tile)).expect("exported"),
@@ -41,8 +41,8 @@ fn a_restored_home_asks_first_and_goes_on_from_a_copy() {
         );
     }
     drop(school);
-    assert_eq!(new.json(&["log", "recover"])["recovered"], 511);
-    let checked = new.json(&["log", "check"]);
+    assert_eq!(new.json(&["issuer", "log", "recover"])["recovered"], 511);
+    let checked = new.json(&["issuer", "log", "check"]);
     assert_eq!([&checked["pending"], &checked["unrecorded"]], [1, 1], "{checked:#}");
     let given = fs::read(format!("{pending}.tlog-proof")).expect("there");
     assert_eq!(publish(&new)["entries"], 768);
@@ -57,7 +57,7 @@ fn a_restored_home_asks_first_and_goes_on_from_a_copy() {
 #[test]
 fn a_restored_home_without_cosigners_needs_what_was_published_or_a_successor() {
     let school = Knack::new("school");
-    school.json(&["log", "start", "school.example/log/1"]);
+    school.json(&["issuer", "log", "start", "school.example/log/1"]);
     let file = backup(&school);
     publish(&school);
     let [new, other] = [restored(&file), restored(&file)];
@@ -67,7 +67,7 @@ fn a_restored_home_without_cosigners_needs_what_was_published_or_a_successor() {
     let mut changed = good.clone();
     changed[100] ^= 1;
     fs::write(&bundle, changed).expect("written");
-    let recover = ["log", "recover", "--from", &school.file("www")];
+    let recover = ["issuer", "log", "recover", "--from", &school.file("www")];
     let refused = new.run(&recover);
     assert!(refused.code == Some(5) && refused.stderr.contains("do not extend"), "{refused:?}");
     publishes_nothing(&new, 5, "this home was restored");
@@ -81,7 +81,7 @@ fn a_restored_home_without_cosigners_needs_what_was_published_or_a_successor() {
     fs::remove_dir_all(school.file("www")).expect("removed");
     publishes_nothing(&school, 5, "would create a split view");
 
-    other.json(&["log", "start", "school.example/log/2", "--after"]);
+    other.json(&["issuer", "log", "start", "school.example/log/2", "--after"]);
     assert_eq!(publish(&other)["entries"], 256);
 }
 
@@ -91,6 +91,7 @@ fn what_was_cosigned_before_a_theft_stands_and_what_the_thief_logged_falls() {
     let south = Cosigner::new("south");
     let (school, holder) = (school("school"), Knack::new("holder"));
     let started = school.json(&[
+        "issuer",
         "log",
         "start",
         "school.example/log/1",
@@ -111,18 +112,18 @@ fn what_was_cosigned_before_a_theft_stands_and_what_the_thief_logged_falls() {
     assert_eq!(verify(&holder, &forged, &demand).1, Some(3));
     publish(&thief);
     assert_eq!(verify(&holder, &forged, &demand).1, Some(0));
-    let noticed = school.run(&["log", "check"]);
+    let noticed = school.run(&["issuer", "log", "check"]);
     assert!(noticed.code == Some(1) && noticed.stderr.contains("knack issuer log disavow"), "{noticed:?}");
 
     let proof = format!("{genuine}.tlog-proof");
-    assert_eq!(thief.json(&["log", "disavow", "--dry-run", "--last", &proof])["from"], 256);
-    assert_eq!(school.json(&["log", "disavow", "--dry-run", "--since", "2999-01-01"])["from"], 256);
-    assert_eq!(school.run(&["log", "disavow", "--dry-run", "--since", "2019-01-01"]).code, Some(5));
+    assert_eq!(thief.json(&["issuer", "log", "disavow", "--dry-run", "--last", &proof])["from"], 256);
+    assert_eq!(school.json(&["issuer", "log", "disavow", "--dry-run", "--since", "2999-01-01"])["from"], 256);
+    assert_eq!(school.run(&["issuer", "log", "disavow", "--dry-run", "--since", "2019-01-01"]).code, Some(5));
     let out = school.file("disavowal");
     let disavow = |words: &str| {
         fs::write(school.file("words"), words).expect("written");
         let words = File::open(school.file("words")).expect("there");
-        finish(school.command(&["log", "disavow", "--out", &out, "--json"]).stdin(words))
+        finish(school.command(&["issuer", "log", "disavow", "--out", &out, "--json"]).stdin(words))
     };
     let wrong = disavow(&format!("{}art", "abandon ".repeat(23)));
     assert!(wrong.code == Some(5) && fs::metadata(&out).is_err(), "{wrong:?}");

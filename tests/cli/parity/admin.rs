@@ -56,7 +56,7 @@ fn running(name: &str) -> Knack {
 
 fn backup_by_command(home: &Knack) -> String {
     let file = home.file("knack.age");
-    finish(home.command(&["backup", &file]).env("KNACK_PASSPHRASE", PHRASE)).ok();
+    finish(home.command(&["node", "backup", &file]).env("KNACK_PASSPHRASE", PHRASE)).ok();
     file
 }
 
@@ -65,7 +65,7 @@ fn command_restores(sealed: &[u8], did: &str) {
     let file = new.file("knack.age");
     fs::write(&file, sealed).expect("written");
     new.status();
-    finish(new.command(&["restore", &file]).env("KNACK_PASSPHRASE", PHRASE)).ok();
+    finish(new.command(&["node", "restore", &file]).env("KNACK_PASSPHRASE", PHRASE)).ok();
     assert_eq!(new.did(), did);
 }
 
@@ -131,7 +131,8 @@ fn earlier_backups_open_whether_their_passphrase_was_trimmed_or_not() {
 #[test]
 fn command_and_web_ui_refuse_the_same_passphrases_and_files() {
     let ada = running("ada");
-    let short = finish(ada.command(&["backup", &ada.file("short.age")]).env("KNACK_PASSPHRASE", "seven    "));
+    let short =
+        finish(ada.command(&["node", "backup", &ada.file("short.age")]).env("KNACK_PASSPHRASE", "seven    "));
     let (head, body) = post(&ada, "/backup", "seven    ", b"");
     assert!(short.code == Some(2) && head.starts_with("HTTP/1.1 422"), "{short:?} {head}");
     for said in [short.stderr.as_str(), &String::from_utf8_lossy(&body)] {
@@ -152,7 +153,10 @@ fn command_and_web_ui_join_by_the_same_invitation() {
     let visitor = Visitor::of(&ben);
     let joined = visitor.post("/join", &format!("invitation={}", invitation.replace(' ', "+")));
     assert!(joined.starts_with("HTTP/1.1 303"), "{joined}");
-    assert_eq!(ben.json(&["config", "show"])["bootstrap"], ada.json(&["config", "show"])["bootstrap"]);
+    assert_eq!(
+        ben.json(&["node", "config", "show"])["bootstrap"],
+        ada.json(&["node", "config", "show"])["bootstrap"]
+    );
     assert_ne!(ben.status()["peers"], 0);
 
     for wrong in ["nonsense", ""] {

@@ -36,7 +36,7 @@ fn download(home: &Knack, path: &str) -> Vec<u8> {
 
 /// One field of each entry of the register.
 fn register(school: &Knack, field: &str) -> Vec<String> {
-    let rows = school.json(&["issued"]);
+    let rows = school.json(&["issuer", "list"]);
     rows.as_array().expect("a list").iter().map(|row: &Value| text(&row[field])).collect()
 }
 
@@ -73,11 +73,11 @@ fn both_find_a_badge_by_its_id_and_refuse_to_revoke_it_without_a_status() {
     let id = register(&school, "id").remove(0);
     school.up(&[]);
     let visitor = Visitor::of(&school);
-    assert_eq!(school.json(&["issued", &id])[0]["name"], NAMES[0]);
+    assert_eq!(school.json(&["issuer", "list", &id])[0]["name"], NAMES[0]);
     assert!(visitor.get(&format!("/awarded?q={id}")).contains(NAMES[0]));
 
     let why = "was issued without a status";
-    assert!(school.run(&["revoke", &id]).stderr.contains(why));
+    assert!(school.run(&["issuer", "revoke", &id]).stderr.contains(why));
     assert!(visitor.post("/awarded", &format!("id={id}&do=revoke")).contains(why));
 }
 
@@ -85,13 +85,14 @@ fn both_find_a_badge_by_its_id_and_refuse_to_revoke_it_without_a_status() {
 fn a_status_list_that_either_exports_is_logged_and_recorded() {
     let [mut by_command, mut by_page, ada] = Knack::cast(["command", "page", "ada"]);
     for (school, uses_page) in [(&mut by_command, false), (&mut by_page, true)] {
-        school.json(&["config", "set", "issuer.status_url", "https://school.example/status"]);
-        school.json(&["log", "start", "school.example/log/1"]);
+        school.json(&["node", "config", "set", "issuer.status_url", "https://school.example/status"]);
+        school.json(&["issuer", "log", "start", "school.example/log/1"]);
         let badge = school.file("badge.json");
         school.json(&["issue", "--to", &ada.did(), "--achievement", NAMES[0], "--status", "--out", &badge]);
         let badge: Value = serde_json::from_slice(&fs::read(badge).expect("issued")).expect("JSON");
         let urls = [0, 1].map(|at| text(&badge["credentialStatus"][at]["statusListCredential"]));
-        let pending = |school: &Knack| school.json(&["log", "check"])["pending"].as_u64().expect("a count");
+        let pending =
+            |school: &Knack| school.json(&["issuer", "log", "check"])["pending"].as_u64().expect("a count");
         let before = pending(school);
         if uses_page {
             school.up(&[]);
@@ -101,11 +102,11 @@ fn a_status_list_that_either_exports_is_logged_and_recorded() {
                 assert_eq!(list["id"], *url);
             }
         } else {
-            school.json(&["status-list", "export", "--out", &school.file("status")]);
+            school.json(&["issuer", "status-list", "export", "--out", &school.file("status")]);
         }
         assert_eq!(pending(school), before + 2, "{}", school.name);
         let (out, empty) = (school.file("later"), school.file(""));
-        let refused = school.run(&["status-list", "export", "--out", &out, "--from", &empty]);
+        let refused = school.run(&["issuer", "status-list", "export", "--out", &out, "--from", &empty]);
         assert!(
             urls.iter().all(|url| refused.stderr.contains(url)) && refused.code == Some(5),
             "{refused:?}"

@@ -31,8 +31,8 @@ fn a_job_is_posted_and_withdrawn_alike() {
     let mut mill = Knack::new("mill");
     mill.up(&[]);
     let role = written(&mill, "role.json", ROLE);
-    let by_command = mill.json(&["role", "publish", &role, "--apply", PAGE]);
-    mill.json(&["role", "withdraw", "Platform engineer"]);
+    let by_command = mill.json(&["job", "publish", &role, "--apply", PAGE]);
+    mill.json(&["job", "withdraw", "Platform engineer"]);
 
     let browser = Visitor::of(&mill);
     let draft = hidden(&browser.upload("/announce/job/draft", &[], ("jobs", ROLE)), "draft");
@@ -40,11 +40,11 @@ fn a_job_is_posted_and_withdrawn_alike() {
     let response =
         browser.post("/announce/job", &(encoded(&fields) + "&need-0=must&need-1=must&for=7&what=announce"));
     assert!(response.starts_with("HTTP/1.1 303"), "{response}");
-    let by_browser = mill.json(&["role", "list", "--own"]);
+    let by_browser = mill.json(&["job", "list", "--own"]);
     assert_eq!(by_browser[0]["content"], by_command[0]["content"]);
 
     browser.post("/announce/withdraw", &encoded(&[("id", &text(&by_browser[0]["id"]))]));
-    assert_eq!(mill.json(&["role", "list", "--own"]), serde_json::json!([]));
+    assert_eq!(mill.json(&["job", "list", "--own"]), serde_json::json!([]));
 }
 
 #[test]
@@ -54,9 +54,9 @@ fn an_application_discloses_the_same_credentials() {
     school.award(&ada, "kubernetes", 3);
     ada.up(&[]);
     let role = written(&ada, "role.json", ROLE);
-    let id = text(&ada.json(&["role", "publish", &role, "--apply", PAGE])[0]["id"]);
+    let id = text(&ada.json(&["job", "publish", &role, "--apply", PAGE])[0]["id"]);
     let out = ada.file("application.json");
-    let report = ada.json(&["apply", &id, "--out", &out]);
+    let report = ada.json(&["job", "apply", &id, "--out", &out]);
     assert_eq!(report["shows"].as_array().map(Vec::len), Some(1), "{report}");
     let by_command = fs::read_to_string(out).expect("written");
 
@@ -82,7 +82,7 @@ fn a_path_compares_courses_in_the_same_currency() {
     let (role, courses) = (written(&ada, "role.json", ROLE), written(&ada, "courses.csv", table));
     let browser = Visitor::of(&ada);
     for (currency, flags, course) in [("", &[][..], "Berlin"), ("GBP", &["--currency", "GBP"], "London")] {
-        let path = ada.json(&[&["path", &role, "--offers", &courses], flags].concat());
+        let path = ada.json(&[&["job", "path", &role, "--offers", &courses], flags].concat());
         assert_eq!(path["steps"][0]["title"], course);
         let page = browser.upload("/grow", &[("text", ROLE), ("currency", currency)], ("courses", table));
         assert!(page.contains(&format!("<h3>{course}</h3>")), "{page}");

@@ -63,7 +63,7 @@ fn a_query_has_the_same_default_terms_everywhere() {
         let did = searcher.did();
         let row = until("the holder presents", || {
             search();
-            holder.json(&["seen-by"]).as_array()?.iter().find(|row| row["to"] == did).cloned()
+            holder.json(&["consent", "recipients"]).as_array()?.iter().find(|row| row["to"] == did).cloned()
         });
         let [from, to] =
             ["at", "until"].map(|name| humantime::parse_rfc3339(&text(&row[name])).expect("a time"));

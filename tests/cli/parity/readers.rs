@@ -85,7 +85,7 @@ fn a_date_is_the_same_day_everywhere() {
         assert_eq!(batch["pickups"][0]["awarded"], format!("{passed}T00:00:00Z"), "{form}");
         written(&home, "work/log.txt", &format!("{then}: I welded steel frames with TIG welding.\n"));
         assert_eq!(
-            home.json(&["evidence", "scan", &home.file("work")])["rows"][0]["passages"][0]["day"],
+            home.json(&["issuer", "evidence", "scan", &home.file("work")])["rows"][0]["passages"][0]["day"],
             passed
         );
         let paper = format!(

@@ -25,15 +25,16 @@ fn with_proof(credential: &str, proof: &str) -> String {
 }
 
 fn presented_proofs(holder: &Knack) -> Value {
-    holder.json(&["present", "--challenge", "1", "--domain", "a.example"])[0]["log_proofs"].clone()
+    holder.json(&["credential", "present", "--challenge", "1", "--domain", "a.example"])[0]["log_proofs"]
+        .clone()
 }
 
 #[test]
 fn a_credential_keeps_its_inclusion_proof() {
     let [school, by_command, mut by_page] = Knack::cast(["school", "command", "page"]);
-    school.json(&["log", "start", "school.example/log/1"]);
+    school.json(&["issuer", "log", "start", "school.example/log/1"]);
     let files = [&by_command, &by_page].map(|holder| school.issue(holder, "rust", 4));
-    school.json(&["log", "publish", "--out", &school.file("www")]);
+    school.json(&["issuer", "log", "publish", "--out", &school.file("www")]);
     let proofs =
         files.each_ref().map(|file| fs::read_to_string(format!("{file}.tlog-proof")).expect("a proof"));
 
@@ -47,7 +48,7 @@ fn a_credential_keeps_its_inclusion_proof() {
         page.contains("Ask the issuer for the log proof again") && !page.contains("knack issuer log"),
         "{page}"
     );
-    assert_eq!(by_page.json(&["credentials"]), json!([]));
+    assert_eq!(by_page.json(&["credential", "list"]), json!([]));
     browser.upload("/badges/add", &[], ("files", &with_proof(&credential, &proofs[1])));
     assert_eq!(presented_proofs(&by_page), json!([proofs[1]]));
 }
@@ -74,10 +75,10 @@ fn a_badge_that_is_bound_to_an_address_is_imported_with_it() {
             "{page}"
         );
     }
-    assert_eq!(by_page.json(&["credentials"]), json!([]));
+    assert_eq!(by_page.json(&["credential", "list"]), json!([]));
     // The file waits for the address, so it need not be chosen again.
     assert!(!browser.post("/profile/upload", &format!("retry=yes&email={ADA}")).contains(ADA));
-    assert_eq!(by_page.json(&["credentials"]), by_command.json(&["credentials"]));
+    assert_eq!(by_page.json(&["credential", "list"]), by_command.json(&["credential", "list"]));
 }
 
 #[test]
@@ -138,7 +139,7 @@ async fn the_library_imports_exports_and_verifies_as_the_commands_do() {
     let verified = client.trust().verify(vec![exported], Verify::default()).await.expect("checked");
     client.release().await;
     assert_eq!(json!(report.rows), holder.json(&["import", &path]));
-    assert_eq!(json!(rows), holder.json(&["credentials"]));
+    assert_eq!(json!(rows), holder.json(&["credential", "list"]));
     assert!(verified.is_verified());
     assert_eq!(text(&json!(verified)["documents"][0]["id"]), text(&holder.json(&["verify", &path])["id"]));
 

@@ -75,7 +75,7 @@ class Losses(Replicated):
         certificate.issue()
         graduate.run("join", hub.link)
         graduate.run("import", certificate.pickup["code"])
-        until("she has collected it", lambda: graduate.run("inbox") and self.unrevoked(graduate) == ["PASS"])
+        until("she has collected it", lambda: graduate.run("inquiry", "inbox") and self.unrevoked(graduate) == ["PASS"])
         for kind in KINDS:
             self.ledger.add(kind, len(kind.STEPS) - 1)
             self.ledger.add(kind, len(kind.STEPS))

@@ -101,7 +101,7 @@ class Application(Subject):
         hub.run(home, "profile", "--claim", "first aid=3")
         until("the job is listed", lambda: OPEN_JOB in hub.run(home, "job", "list"))
         hub.run(home, "job", "apply", OPEN_JOB, "--send", "--bare", "--name", self.name, "--contact", "dana@example.org")
-        until("the employer has it", lambda: hub.run(home, "--json", "inbox") and self.state())
+        until("the employer has it", lambda: hub.run(home, "--json", "inquiry", "inbox") and self.state())
 
     def state(self) -> int:
         return sum(one["name"] == self.name for one in self.hub.api(self.hub.employer, "/conversations"))

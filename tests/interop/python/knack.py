@@ -27,9 +27,9 @@ class Home:
         atexit.register(shutil.rmtree, self._folder, ignore_errors=True)
         self.did = self.succeed("init")["did"]
         if status_url:
-            self.succeed("config", "set", "issuer.status_url", status_url)
+            self.succeed("node", "config", "set", "issuer.status_url", status_url)
         if replica:
-            self.succeed("config", "set", "keeping.replica", replica)
+            self.succeed("node", "config", "set", "keeping.replica", replica)
 
     def run(self, *args):
         """Runs a command: its exit code, and what it printed as JSON."""
@@ -64,14 +64,14 @@ class Home:
         self.succeed("import", self.file(credential))
 
     def present(self, challenge, domain, *args):
-        """`knack present` of all that this home holds: the presentation."""
-        [row] = self.succeed("present", "--challenge", challenge, "--domain", domain, *args)
+        """`knack credential present` of all that this home holds: the presentation."""
+        [row] = self.succeed("credential", "present", "--challenge", challenge, "--domain", domain, *args)
         return row["presentation"]
 
     def status_lists(self):
         """This home's status lists, signed now, by their URLs."""
         folder = tempfile.mkdtemp(dir=self._folder)
-        lists = self.succeed("status-list", "export", "--out", folder)
+        lists = self.succeed("issuer", "status-list", "export", "--out", folder)
         return {row["url"]: json.loads(Path(row["file"]).read_text()) for row in lists}
 
     def file(self, content):

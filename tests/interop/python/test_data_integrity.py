@@ -122,7 +122,7 @@ class StatusLists(unittest.TestCase):
     def both_see_ours_as(self, standing, command):
         credential = ours("eddsa-rdfc-2022", "--status")
         if command:
-            issuer.succeed(command, issuer.file(credential))
+            issuer.succeed("issuer", command, issuer.file(credential))
         lists = issuer.status_lists()
         files = [option for text in lists.values() for option in ("--status-list", verifier.file(text))]
         status, output = verifier.verify(credential, *files)

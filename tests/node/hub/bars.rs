@@ -8,13 +8,14 @@ use crate::harness::{Knack, text, until};
 /// The sender contacts the member, who is off. Returns the jobs in her inbox at her next visit.
 fn contact(sender: &Knack, member: &Knack, job: &str) -> Vec<String> {
     until("the member is found", || sender.finds("rust").pop());
-    sender.json(&["inquire", "1", "--role", job, "--contact", "jobs@example.org"]);
+    sender.json(&["inquiry", "send", "1", "--role", job, "--contact", "jobs@example.org"]);
     let rows = |list: Value| list.as_array().cloned().expect("a list");
     until("the hub has the request", || {
-        let mut sent = rows(sender.json(&["inquiries"])).into_iter();
+        let mut sent = rows(sender.json(&["inquiry", "list"])).into_iter();
         sent.find(|row| row["role"] == job && row["delivery"]["state"] == "at_hub")
     });
-    let mut jobs: Vec<String> = rows(member.json(&["inbox"])).iter().map(|row| text(&row["role"])).collect();
+    let mut jobs: Vec<String> =
+        rows(member.json(&["inquiry", "inbox"])).iter().map(|row| text(&row["role"])).collect();
     jobs.sort();
     jobs
 }

@@ -49,7 +49,7 @@ impl Site {
 
     fn member(&self, name: &str, code: &str) -> Knack {
         let member = Knack::new(name);
-        member.run(&["config", "set", "fetch.allow_loopback", "true"]).ok();
+        member.run(&["node", "config", "set", "fetch.allow_loopback", "true"]).ok();
         member.json(&["hub", "use", &format!("{}/join#{code}", self.url)]);
         member
     }

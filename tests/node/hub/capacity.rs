@@ -14,7 +14,7 @@ const CROWD: usize = CONNECTIONS_PER_GROUP_MAX + 8;
 /// A home for which loopback is one subnet.
 fn server(name: &str) -> Knack {
     let home = Knack::new(name);
-    home.json(&["config", "set", "network.count_loopback", "true"]);
+    home.json(&["node", "config", "set", "network.count_loopback", "true"]);
     home
 }
 
@@ -47,7 +47,7 @@ fn turned_away(home: &Knack) -> Option<String> {
 #[test]
 fn a_node_takes_a_crowd_from_one_subnet_once_a_pickup_waits() {
     let mut school = server("school");
-    school.json(&["config", "set", "issuer.name", "Sample School"]);
+    school.json(&["node", "config", "set", "issuer.name", "Sample School"]);
     school.up(&[]);
     let crowd = crowd(&school, CROWD);
     until("some are turned away", || turned_away(&school).filter(|found| found.contains("connections")));
@@ -67,7 +67,7 @@ fn a_hub_takes_a_crowd_unless_its_operator_sets_a_limit_and_then_says_so() {
     all.shutdown_timeout(Duration::ZERO);
 
     hub.stop();
-    hub.json(&["config", "set", "network.connections_per_group", "1"]);
+    hub.json(&["node", "config", "set", "network.connections_per_group", "1"]);
     fixture::start_hub(&mut hub);
     let two = crowd(&hub, 2);
     until("one is turned away", || hub.json(&["hub", "status"])["turned_away"]["connections"].as_u64());

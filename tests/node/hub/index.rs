@@ -8,7 +8,7 @@ use crate::harness::{Knack, text, until};
 fn home(name: &str, settings: &[(&str, &str)]) -> Knack {
     let home = Knack::new(name);
     for (key, value) in [&[("network.upnp", "false")], settings].concat() {
-        home.run(&["config", "set", key, value]).ok();
+        home.run(&["node", "config", "set", key, value]).ok();
     }
     home
 }
@@ -133,7 +133,7 @@ fn a_hub_is_told_that_it_is_over_its_quota_and_is_pulled_once_that_is_raised() {
             .then_some(())
     });
     index.stop();
-    index.run(&["config", "set", &format!("hub.index.quotas.{id}"), "50000"]).ok();
+    index.run(&["node", "config", "set", &format!("hub.index.quotas.{id}"), "50000"]).ok();
     fixture::start_hub(&mut index);
     holds(&index, 2);
     until("the notice goes", || {

@@ -84,7 +84,7 @@ fn a_restored_home_learns_of_its_series_and_withdraws_it() {
     back_up(&member, "backup");
     let mut copy = Knack::new("copy");
     fs::remove_dir_all(copy.home()).expect("removed");
-    copy.run(&["restore", &member.file("backup"), "--passphrase-file", &member.file("phrase")]).ok();
+    copy.run(&["node", "restore", &member.file("backup"), "--passphrase-file", &member.file("phrase")]).ok();
     member.json(&["publish", "--for", "60d"]);
     member.kill();
     finds(&employer, "rust", 1);

@@ -64,40 +64,44 @@ impl Story {
         start(node, &self.hub);
         act(node);
         // Listing waits for the fetch, which ends with the receipts and the acknowledgement.
-        node.json(&["inbox"]);
+        node.json(&["inquiry", "inbox"]);
         node.stop();
     }
 
     /// The employer asks, and the member has the inquiry.
     fn ask(&mut self) {
         self.employer.json(&INQUIRE);
-        self.turn(Party::Employer, |employer| sees(employer, &["inquiries"], "/0/delivery/state", "at_hub"));
-        self.turn(Party::Member, |member| sees(member, &["inbox"], "/0/state", "waiting"));
+        self.turn(Party::Employer, |employer| {
+            sees(employer, &["inquiry", "list"], "/0/delivery/state", "at_hub")
+        });
+        self.turn(Party::Member, |member| sees(member, &["inquiry", "inbox"], "/0/state", "waiting"));
     }
 
     /// The member accepts, and the employer has the proof.
     fn accept(&mut self) {
-        self.member.json(&["accept", "1"]);
-        self.turn(Party::Member, |member| wait_for_hub(member, &["inbox"], "/0"));
+        self.member.json(&["inquiry", "accept", "1"]);
+        self.turn(Party::Member, |member| wait_for_hub(member, &["inquiry", "inbox"], "/0"));
         self.turn(Party::Employer, |employer| {
-            sees(employer, &["inquiries", "1"], "/presented/verified", true)
+            sees(employer, &["inquiry", "show", "1"], "/presented/verified", true)
         });
     }
 
     /// Each writes once more, and the other has it.
     fn correspond(&mut self) {
-        self.employer.json(&["message", "1", "Tuesday?"]);
-        self.turn(Party::Employer, |employer| sees(employer, &["inquiries"], "/0/delivery/state", "at_hub"));
+        self.employer.json(&["inquiry", "message", "1", "Tuesday?"]);
+        self.turn(Party::Employer, |employer| {
+            sees(employer, &["inquiry", "list"], "/0/delivery/state", "at_hub")
+        });
         self.turn(Party::Member, |member| {
-            sees(member, &["inbox", "1"], "/letters/1/text", "Tuesday?");
-            member.json(&["message", "1", "Friday"]);
-            sees(member, &["inbox"], "/0/delivery/state", "at_hub");
+            sees(member, &["inquiry", "inbox", "1"], "/letters/1/text", "Tuesday?");
+            member.json(&["inquiry", "message", "1", "Friday"]);
+            sees(member, &["inquiry", "inbox"], "/0/delivery/state", "at_hub");
         });
         self.turn(Party::Employer, |employer| {
-            sees(employer, &["inquiries", "1"], "/letters/2/text", "Friday")
+            sees(employer, &["inquiry", "show", "1"], "/letters/2/text", "Friday")
         });
-        assert_eq!(count(&self.employer.json(&["inquiries", "1"])["letters"]), 3);
-        assert_eq!(count(&self.member.json(&["inbox", "1"])["letters"]), 3);
+        assert_eq!(count(&self.employer.json(&["inquiry", "show", "1"])["letters"]), 3);
+        assert_eq!(count(&self.member.json(&["inquiry", "inbox", "1"])["letters"]), 3);
     }
 }
 
@@ -121,39 +125,45 @@ fn holds(home: &Knack, text: &str) -> bool {
 fn whole_conversation(kills: &'static [u64]) {
     let mut story = Story { kills, ..Story::new() };
     story.ask();
-    assert_eq!(story.employer.json(&["inquiries"])[0]["delivery"]["state"], "at_hub", "no read receipts");
+    assert_eq!(
+        story.employer.json(&["inquiry", "list"])[0]["delivery"]["state"],
+        "at_hub",
+        "no read receipts"
+    );
 
     let (cv, saved) = (story.member.file("cv.txt"), story.employer.file("saved.txt"));
     fs::write(&cv, "Sample CV. ".repeat(30_000)).expect("written");
     assert_eq!(
-        story.member.json(&["accept", "1", "--contact", CONTACT, "--cv", &cv])["delivery"]["state"],
+        story.member.json(&["inquiry", "accept", "1", "--contact", CONTACT, "--cv", &cv])["delivery"]["state"],
         "queued"
     );
     story.turn(Party::Member, |member| {
-        sees(member, &["inbox"], "/0/cv/delivery/state", "at_hub");
+        sees(member, &["inquiry", "inbox"], "/0/cv/delivery/state", "at_hub");
         assert!(Visitor::of(member).get("/inbox/1").contains("At the hub"));
     });
     for secret in ["Engineer", CONTACT, "Sample CV.", &story.member.did()] {
         assert!(!holds(&story.hub, secret), "the hub's files contain {secret}");
     }
     story.turn(Party::Employer, |employer| {
-        sees(employer, &["inquiries", "1"], "/cv/delivery/state", "delivered")
+        sees(employer, &["inquiry", "show", "1"], "/cv/delivery/state", "delivered")
     });
-    assert_eq!(story.employer.json(&["inquiries", "1"])["presented"]["verified"], true);
+    assert_eq!(story.employer.json(&["inquiry", "show", "1"])["presented"]["verified"], true);
     story.employer.run(&["inquiry", "cv", "1", "--out", &saved]).ok();
     assert_eq!(fs::read(saved).expect("saved"), fs::read(cv).expect("the CV"));
 
     story.correspond();
-    let fetched = story.member.json(&["inbox", "1"]);
+    let fetched = story.member.json(&["inquiry", "inbox", "1"]);
     assert_eq!(fetched["letters"][0]["delivery"]["state"], "delivered");
     assert_eq!(fetched["cv"]["delivery"]["state"], "delivered");
-    assert_eq!(count(&story.member.json(&["inbox"])), 1);
+    assert_eq!(count(&story.member.json(&["inquiry", "inbox"])), 1);
 
     story.member.json(&["withdraw", "--from", &story.employer.did()]);
     story.turn(Party::Member, |member| {
         sees(member, &["withdraw", "status"], "/waiting/0/delivery/state", "at_hub")
     });
-    story.turn(Party::Employer, |employer| sees(employer, &["inquiries", "1"], "/presented", Value::Null));
+    story.turn(Party::Employer, |employer| {
+        sees(employer, &["inquiry", "show", "1"], "/presented", Value::Null)
+    });
     assert!(!holds(&story.employer, CONTACT) && !holds(&story.employer, "Sample CV."));
     story.turn(Party::Member, |member| {
         sees(member, &["withdraw", "status"], "/confirmed/0/what", "presented")
@@ -185,8 +195,8 @@ fn a_conversation_continues_at_a_new_hub_when_the_first_is_killed() {
 fn continue_at_a_new_hub(end: fn(&mut Knack)) {
     let mut story = Story::new();
     story.ask();
-    story.member.json(&["accept", "1"]);
-    story.turn(Party::Member, |member| wait_for_hub(member, &["inbox"], "/0"));
+    story.member.json(&["inquiry", "accept", "1"]);
+    story.turn(Party::Member, |member| wait_for_hub(member, &["inquiry", "inbox"], "/0"));
     let old = fixture::address(&story.hub);
     end(&mut story.hub);
     story.hub = fixture::hub("new");
@@ -195,7 +205,9 @@ fn continue_at_a_new_hub(end: fn(&mut Knack)) {
         member.json(&["hub", "use", &new]);
         member.json(&["hub", "leave", &old]);
     });
-    story.turn(Party::Employer, |employer| sees(employer, &["inquiries", "1"], "/presented/verified", true));
+    story.turn(Party::Employer, |employer| {
+        sees(employer, &["inquiry", "show", "1"], "/presented/verified", true)
+    });
     story.correspond();
 }
 
@@ -227,20 +239,22 @@ fn a_hub_that_is_restored_from_a_backup_catches_up() {
     story.ask();
     let (phrase, backup) = (story.hub.file("phrase"), story.hub.file("hub.age"));
     fs::write(&phrase, "insecure passphrase for tests").expect("written");
-    story.hub.run(&["backup", &backup, "--passphrase-file", &phrase]).ok();
-    story.member.json(&["accept", "1"]);
-    story.turn(Party::Member, |member| wait_for_hub(member, &["inbox"], "/0"));
+    story.hub.run(&["node", "backup", &backup, "--passphrase-file", &phrase]).ok();
+    story.member.json(&["inquiry", "accept", "1"]);
+    story.turn(Party::Member, |member| wait_for_hub(member, &["inquiry", "inbox"], "/0"));
 
     story.hub.stop();
     fs::remove_dir_all(story.hub.home()).expect("removed");
-    story.hub.run(&["restore", &backup, "--passphrase-file", &phrase]).ok();
+    story.hub.run(&["node", "restore", &backup, "--passphrase-file", &phrase]).ok();
     fixture::start_hub(&mut story.hub);
     story.turn(Party::Member, |member| {
-        member.json(&["message", "1", "Friday"]);
-        sees(member, &["inbox"], "/0/delivery/state", "at_hub");
+        member.json(&["inquiry", "message", "1", "Friday"]);
+        sees(member, &["inquiry", "inbox"], "/0/delivery/state", "at_hub");
     });
-    story.turn(Party::Employer, |employer| sees(employer, &["inquiries", "1"], "/letters/1/text", "Friday"));
-    assert_eq!(story.employer.json(&["inquiries", "1"])["presented"]["verified"], true);
+    story.turn(Party::Employer, |employer| {
+        sees(employer, &["inquiry", "show", "1"], "/letters/1/text", "Friday")
+    });
+    assert_eq!(story.employer.json(&["inquiry", "show", "1"])["presented"]["verified"], true);
 }
 
 #[test]
@@ -248,31 +262,33 @@ fn a_hub_that_is_restored_from_a_backup_catches_up() {
 fn rules_apply_when_fetching_and_an_erasure_request_overtakes_no_answer() {
     let mut story = Story::new();
     story.ask();
-    story.employer.json(&["inquire", "1", "--role", "Spy", "--contact", "jobs@hidden.example"]);
+    story.employer.json(&["inquiry", "send", "1", "--role", "Spy", "--contact", "jobs@hidden.example"]);
     story.employer.json(&INQUIRE);
-    story.turn(Party::Employer, |employer| sees(employer, &["inquiries"], "/2/delivery/state", "at_hub"));
+    story.turn(Party::Employer, |employer| {
+        sees(employer, &["inquiry", "list"], "/2/delivery/state", "at_hub")
+    });
     story.member.json(&["inquiry", "rules", "--hide-from", "hidden.example"]);
     story.turn(Party::Member, |member| {
-        sees(member, &["inbox"], "/1/role", "Engineer");
+        sees(member, &["inquiry", "inbox"], "/1/role", "Engineer");
         for number in ["1", "2"] {
-            member.json(&["accept", number, "--contact", CONTACT]);
-            sees(member, &["inbox", number], "/delivery/state", "at_hub");
+            member.json(&["inquiry", "accept", number, "--contact", CONTACT]);
+            sees(member, &["inquiry", "inbox", number], "/delivery/state", "at_hub");
         }
         member.json(&["withdraw", "--from", &first_sender(member)]);
         sees(member, &["withdraw", "status"], "/waiting/0/delivery/state", "at_hub");
     });
     story.turn(Party::Employer, |employer| {
         until("the erasure request arrives", || {
-            employer.json(&["inquiries", "1"])["erased"].is_string().then_some(())
+            employer.json(&["inquiry", "show", "1"])["erased"].is_string().then_some(())
         });
     });
     assert!(!holds(&story.employer, CONTACT));
-    assert_eq!(count(&story.member.json(&["inbox"])), 2);
+    assert_eq!(count(&story.member.json(&["inquiry", "inbox"])), 2);
 }
 
 /// The DID of the sender of the first inquiry.
 fn first_sender(member: &Knack) -> String {
-    crate::harness::text(&member.json(&["inbox"])[0]["with"])
+    crate::harness::text(&member.json(&["inquiry", "inbox"])[0]["with"])
 }
 
 #[test]
@@ -285,7 +301,7 @@ fn a_holder_joins_and_leaves_a_hub_in_mid_conversation() {
     member.json(&["publish"]);
     until("the employer finds the holder", || employer.finds("rust").pop());
     employer.json(&INQUIRE);
-    sees(&member, &["inbox"], "/0/state", "waiting");
+    sees(&member, &["inquiry", "inbox"], "/0/state", "waiting");
     employer.stop();
     member.json(&["hub", "use", &fixture::address(&hub)]);
     member.json(&["publish"]);
@@ -306,9 +322,9 @@ fn a_holder_joins_and_leaves_a_hub_in_mid_conversation() {
     story.member.up(&[fixture::address(&story.hub)]);
     story.member.json(&["publish"]);
     fixture::start_employer(&mut story.employer, &story.hub);
-    story.member.json(&["message", "1", "Without a hub"]);
-    sees(&story.employer, &["inquiries", "1"], "/letters/3/text", "Without a hub");
-    story.employer.json(&["message", "1", "Directly"]);
-    sees(&story.employer, &["inquiries"], "/0/delivery/state", "delivered");
-    sees(&story.member, &["inbox", "1"], "/letters/4/text", "Directly");
+    story.member.json(&["inquiry", "message", "1", "Without a hub"]);
+    sees(&story.employer, &["inquiry", "show", "1"], "/letters/3/text", "Without a hub");
+    story.employer.json(&["inquiry", "message", "1", "Directly"]);
+    sees(&story.employer, &["inquiry", "list"], "/0/delivery/state", "delivered");
+    sees(&story.member, &["inquiry", "inbox", "1"], "/letters/4/text", "Directly");
 }

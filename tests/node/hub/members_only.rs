@@ -128,7 +128,7 @@ fn only_an_admitted_employer_finds_and_contacts_a_member() {
 
     let report = stranger.query("rust");
     assert_eq!(json!([report["results"], report["coverage"]["largest_index"]]), json!([[], 0]), "{report:#}");
-    assert_ne!(stranger.run(&["lookup", &view]).code, Some(0));
+    assert_ne!(stranger.run(&["node", "lookup", &view]).code, Some(0));
     assert_refuses_a_stranger(&hub, &member);
     for home in [&employer, &stranger] {
         assert_eq!(home.status()["index"]["summaries"], 0);

@@ -13,8 +13,8 @@ use crate::harness::{
 
 fn home(name: &str, replica: &str) -> Knack {
     let home = Knack::new(name);
-    home.run(&["config", "set", "network.upnp", "false"]).ok();
-    home.run(&["config", "set", "keeping.replica", replica]).ok();
+    home.run(&["node", "config", "set", "network.upnp", "false"]).ok();
+    home.run(&["node", "config", "set", "keeping.replica", replica]).ok();
     home
 }
 
@@ -55,7 +55,7 @@ fn a_member_finds_people_whom_her_hub_does_not_hold() {
 #[test]
 fn a_client_waits_as_long_as_a_busy_hub_asks_and_gives_up_when_that_is_too_long() {
     let member = home("member", "none");
-    member.run(&["config", "set", "fetch.allow_loopback", "true"]).ok();
+    member.run(&["node", "config", "set", "fetch.allow_loopback", "true"]).ok();
     let description =
         json!({ "peer_id": text(&member.status()["peer_id"]), "addresses": [], "name": "", "contact": "" });
     let asked = AtomicUsize::new(0);

@@ -326,8 +326,8 @@ fn a_full_hub_is_backed_up_to_another_disk_and_uses_the_room_of_fetched_messages
     let copy = Knack::new("copy");
     let [file, phrase] = ["backup", "phrase"].map(|name| copy.file(name));
     fs::write(&phrase, "insecure passphrase for tests").expect("written");
-    hub.json(&["backup", &file, "--passphrase-file", &phrase]);
-    copy.json(&["restore", &file, "--passphrase-file", &phrase]);
+    hub.json(&["node", "backup", &file, "--passphrase-file", &phrase]);
+    copy.json(&["node", "restore", &file, "--passphrase-file", &phrase]);
     assert_eq!(copy.json(&["hub", "status"])["messages"], refused - 1);
 
     // Even deleting needs room, which the hub keeps free unless another program takes it.
@@ -342,7 +342,7 @@ fn a_full_hub_is_backed_up_to_another_disk_and_uses_the_room_of_fetched_messages
     leave_free(8_000_000);
     assert_eq!(caller.drain().len(), usize::from(refused - 1));
     // Less is left than the twentieth of the disk that the hub keeps free, and perhaps than its next checkpoint needs.
-    hub.json(&["backup", &copy.file("later"), "--passphrase-file", &phrase]);
+    hub.json(&["node", "backup", &copy.file("later"), "--passphrase-file", &phrase]);
     leave_free(900_000);
     until("the hub takes messages again", || (put(refused) == Response::Done).then_some(()));
 }
@@ -392,18 +392,18 @@ fn a_store_whose_checkpoint_the_full_disk_has_interrupted_is_still_checked() {
 #[test]
 fn settings_make_a_home_a_hub_and_its_quota_and_metrics_follow_them() {
     let mut hub = Knack::new("hub");
-    hub.run(&["config", "unset", "hub.name"]).ok();
-    assert!(hub.json(&["config", "show"])["hub"].is_null());
+    hub.run(&["node", "config", "unset", "hub.name"]).ok();
+    assert!(hub.json(&["node", "config", "show"])["hub"].is_null());
     for (key, value) in
         [("hub.url", "https://guild.example/path"), ("hub.members", "all"), ("hub.nmae", "Guild")]
     {
-        assert_eq!(hub.run(&["config", "set", key, value]).code, Some(2), "{key}");
+        assert_eq!(hub.run(&["node", "config", "set", key, value]).code, Some(2), "{key}");
     }
-    hub.run(&["config", "set", "hub.quotas.mailboxes", "1"]).ok();
-    hub.run(&["config", "set", "hub.mail.smtp", "smtp://user:hunter2@127.0.0.1:1"]).ok();
-    let shown = hub.run(&["config", "show"]).ok().stdout;
+    hub.run(&["node", "config", "set", "hub.quotas.mailboxes", "1"]).ok();
+    hub.run(&["node", "config", "set", "hub.mail.smtp", "smtp://user:hunter2@127.0.0.1:1"]).ok();
+    let shown = hub.run(&["node", "config", "show"]).ok().stdout;
     assert!(shown.contains("mailboxes = 1\n") && !shown.contains("hunter2"), "{shown}");
-    assert_eq!(text(&hub.json(&["config", "show"])["hub"]["members"]), "anyone");
+    assert_eq!(text(&hub.json(&["node", "config", "show"])["hub"]["members"]), "anyone");
 
     fixture::start_hub(&mut hub);
     let mut caller = Caller::new(&hub, 1);

@@ -24,9 +24,12 @@ fn finds(node: &Knack, query: &str, count: usize) {
 /// Replaces a stopped home with the backup of `of`, and returns what `restore` says.
 fn restore(node: &Knack, of: &Knack, options: &[&str]) -> String {
     fs::remove_dir_all(node.home()).expect("removed");
-    node.run(&[&["restore", &of.file("backup"), "--passphrase-file", &of.file("phrase")], options].concat())
-        .ok()
-        .stderr
+    node.run(
+        &[&["node", "restore", &of.file("backup"), "--passphrase-file", &of.file("phrase")], options]
+            .concat(),
+    )
+    .ok()
+    .stderr
 }
 
 fn check(node: &Knack, name: &str) -> Value {
@@ -37,9 +40,9 @@ fn check(node: &Knack, name: &str) -> Value {
 
 fn converse(employer: &Knack, member: &Knack) {
     employer.json(&[&INQUIRE[..], &["--retention", "90"]].concat());
-    sees(member, &["inbox"], "/0/state", "waiting");
-    member.json(&["accept", "1", "--contact", CONTACT]);
-    sees(employer, &["inquiries", "1"], "/state", "accepted");
+    sees(member, &["inquiry", "inbox"], "/0/state", "waiting");
+    member.json(&["inquiry", "accept", "1", "--contact", CONTACT]);
+    sees(employer, &["inquiry", "show", "1"], "/state", "accepted");
 }
 
 /// A hub that was backed up and then stopped, and members who stay, have withdrawn since, were removed since, and get e-mails.
@@ -64,7 +67,7 @@ fn lost_hub() -> (Knack, [Knack; 4]) {
     members[1].json(&["withdraw"]);
     hub.json(&["hub", "remove", &members[2].view()]);
     members.iter_mut().for_each(Knack::kill);
-    members[2].json(&["inbox"]);
+    members[2].json(&["inquiry", "inbox"]);
     assert_eq!(members[2].json(&["hub", "list"])["hubs"][0]["lost"], true);
     assert!(members[2].status()["published_until"].is_null(), "a removal withdraws the profile");
 
@@ -80,7 +83,7 @@ fn with_its_log_a_restored_hub_announces_those_who_stayed_while_they_are_away() 
     finds(&hub, "rust", 2);
     let found = hub.finds("rust");
     assert!([0, 3].iter().all(|at| found.contains(&members[*at].view())), "{found:?}");
-    members.iter().for_each(|member| drop(member.json(&["inbox"])));
+    members.iter().for_each(|member| drop(member.json(&["inquiry", "inbox"])));
     let status = hub.json(&["hub", "status"]);
     assert_eq!((&status["series"], &status["mailboxes"]), (&json!(2), &json!(3)));
     assert_eq!(members[3].json(&["hub", "list"])["hubs"][0]["mail"], "ada@example.org");
@@ -215,7 +218,7 @@ fn without_its_log_a_restored_hub_announces_only_members_who_confirm_again() {
     });
     assert_eq!(hub.json(&["hub", "status"])["series"], 0);
     // The inbox has a stopped member contact the hub.
-    members.iter().for_each(|member| drop(member.json(&["inbox"])));
+    members.iter().for_each(|member| drop(member.json(&["inquiry", "inbox"])));
     assert_eq!(hub.json(&["hub", "status"])["series"], 1);
     assert_eq!(until("one is found", || hub.finds("rust").pop()), members[0].view());
     assert!(members[2].status()["published_until"].is_null());
@@ -238,18 +241,18 @@ fn a_restored_members_erasure_stays_pending_and_reaches_an_employer_who_writes()
     restore(&member, &member, &[]);
     fixture::start_member(&mut member);
     // The command fails if the refusal comes while it waits.
-    employer.run(&["message", "1", "Tuesday?"]);
-    member.json(&["inbox"]);
-    sees(&employer, &["inquiries", "1"], "/letters/1/delivery/state", "failed");
+    employer.run(&["inquiry", "message", "1", "Tuesday?"]);
+    member.json(&["inquiry", "inbox"]);
+    sees(&employer, &["inquiry", "show", "1"], "/letters/1/delivery/state", "failed");
 
     member.json(&["withdraw", "--all"]);
     assert!(member.run(&["withdraw", "status"]).stdout.contains("0 deletions confirmed, 1 pending"));
-    employer.run(&["message", "1", "Friday?"]);
+    employer.run(&["inquiry", "message", "1", "Friday?"]);
     until("the employer has deleted", || {
-        member.json(&["inbox"]);
-        employer.json(&["inquiries", "1"])["erased"].is_string().then_some(())
+        member.json(&["inquiry", "inbox"]);
+        employer.json(&["inquiry", "show", "1"])["erased"].is_string().then_some(())
     });
-    assert!(!employer.json(&["inquiries", "1"]).to_string().contains(CONTACT));
+    assert!(!employer.json(&["inquiry", "show", "1"]).to_string().contains(CONTACT));
     until("the member knows that", || {
         member.run(&["withdraw", "status"]).stdout.contains("1 deletion confirmed, 1 pending").then_some(())
     });
@@ -261,17 +264,17 @@ fn a_message_waits_beyond_thirty_days_and_reads_delivered_once_it_was_fetched() 
     let later = shifted_clock("+40d");
     let Cast { mut hub, mut member, mut employer } = fixture::cast();
     converse(&employer, &member);
-    employer.json(&["message", "1", "Tuesday?"]);
-    sees(&member, &["inbox", "1"], "/letters/1/text", "Tuesday?");
+    employer.json(&["inquiry", "message", "1", "Tuesday?"]);
+    sees(&member, &["inquiry", "inbox", "1"], "/letters/1/text", "Tuesday?");
     until("the hub holds the report alone", || {
-        member.json(&["inbox"]);
+        member.json(&["inquiry", "inbox"]);
         (hub.json(&["hub", "status"])["messages"] == 1).then_some(())
     });
     member.stop();
-    employer.json(&["message", "1", "Friday?"]);
-    sees(&employer, &["inquiries", "1"], "/letters/2/delivery/state", "at_hub");
+    employer.json(&["inquiry", "message", "1", "Friday?"]);
+    sees(&employer, &["inquiry", "show", "1"], "/letters/2/delivery/state", "at_hub");
     assert_eq!(
-        employer.json(&["inquiries", "1"])["letters"][1]["delivery"]["state"],
+        employer.json(&["inquiry", "show", "1"])["letters"][1]["delivery"]["state"],
         "at_hub",
         "no read receipt"
     );
@@ -281,15 +284,15 @@ fn a_message_waits_beyond_thirty_days_and_reads_delivered_once_it_was_fetched() 
     }
     fixture::start_hub(&mut hub);
     fixture::start_employer(&mut employer, &hub);
-    sees(&employer, &["inquiries", "1"], "/letters/1/delivery/state", "delivered");
-    sees(&employer, &["inquiries", "1"], "/letters/2/delivery/state", "at_hub");
+    sees(&employer, &["inquiry", "show", "1"], "/letters/1/delivery/state", "delivered");
+    sees(&employer, &["inquiry", "show", "1"], "/letters/2/delivery/state", "at_hub");
 
     member.environment.clone_from(&later);
     fixture::start_member(&mut member);
-    sees(&member, &["inbox", "1"], "/letters/2/text", "Friday?");
-    member.json(&["message", "1", "Yes."]);
-    sees(&employer, &["inquiries", "1"], "/letters/3/text", "Yes.");
-    sees(&employer, &["inquiries", "1"], "/letters/2/delivery/state", "delivered");
+    sees(&member, &["inquiry", "inbox", "1"], "/letters/2/text", "Friday?");
+    member.json(&["inquiry", "message", "1", "Yes."]);
+    sees(&employer, &["inquiry", "show", "1"], "/letters/3/text", "Yes.");
+    sees(&employer, &["inquiry", "show", "1"], "/letters/2/delivery/state", "delivered");
 }
 
 #[test]
@@ -307,7 +310,7 @@ fn a_revoked_credential_leaves_the_profile_and_is_not_presented() {
     let employer = fixture::employer("employer", &hub);
     finds(&employer, "rust", 1);
     employer.json(&INQUIRE);
-    sees(&member, &["inbox"], "/0/state", "waiting");
+    sees(&member, &["inquiry", "inbox"], "/0/state", "waiting");
     member.stop();
 
     site.publish_status(true, now());
@@ -316,11 +319,11 @@ fn a_revoked_credential_leaves_the_profile_and_is_not_presented() {
     finds(&employer, "rust", 0);
     finds(&employer, "python", 1);
     assert_eq!(member.status()["published_until"], end);
-    assert_eq!(member.run(&["accept", "1", "--share", "rust"]).code, Some(5));
-    member.json(&["accept", "1"]);
+    assert_eq!(member.run(&["inquiry", "accept", "1", "--share", "rust"]).code, Some(5));
+    member.json(&["inquiry", "accept", "1"]);
     fixture::start_member(&mut member);
-    sees(&employer, &["inquiries", "1"], "/state", "accepted");
-    assert_eq!(employer.json(&["inquiries", "1"])["presented"], Value::Null);
+    sees(&employer, &["inquiry", "show", "1"], "/state", "accepted");
+    assert_eq!(employer.json(&["inquiry", "show", "1"])["presented"], Value::Null);
 }
 
 #[test]
@@ -411,11 +414,14 @@ fn two_computers_with_one_identity_are_both_told() {
     let (mut laptop, desktop) = (fixture::member("laptop", &hub), Knack::new("desktop"));
     back_up(&laptop, "backup");
     laptop.stop();
-    laptop.json(&["inbox"]);
+    laptop.json(&["inquiry", "inbox"]);
     restore(&desktop, &laptop, &[]);
-    assert!(!desktop.run(&["inbox"]).ok().stderr.contains("another computer"), "a move is no fault");
+    assert!(
+        !desktop.run(&["inquiry", "inbox"]).ok().stderr.contains("another computer"),
+        "a move is no fault"
+    );
     for computer in [&laptop, &desktop] {
-        let said = computer.run(&["inbox"]).ok().stderr;
+        let said = computer.run(&["inquiry", "inbox"]).ok().stderr;
         assert!(said.contains("each message reaches only the computer that fetches it first"), "{said}");
     }
     assert_eq!(check(&laptop, "one-computer")["state"], "weak");
@@ -428,7 +434,7 @@ fn a_hub_whose_clock_jumps_a_year_deletes_nothing_and_says_so() {
     let mut gone = fixture::member("gone", &hub);
     member.stop();
     employer.json(&INQUIRE);
-    sees(&employer, &["inquiries"], "/0/delivery/state", "at_hub");
+    sees(&employer, &["inquiry", "list"], "/0/delivery/state", "at_hub");
     gone.json(&["publish", "--for", "90d"]);
     finds(&employer, "rust", 2);
     employer.stop();
@@ -451,7 +457,7 @@ fn a_hub_whose_clock_jumps_a_year_deletes_nothing_and_says_so() {
     // Only the hub has the tombstones.
     fixture::start_employer(&mut employer, &hub);
     until("the one who stayed is found", || (employer.finds("rust") == [member.view()]).then_some(()));
-    sees(&member, &["inbox"], "/0/state", "waiting");
+    sees(&member, &["inquiry", "inbox"], "/0/state", "waiting");
 }
 
 #[test]

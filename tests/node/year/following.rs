@@ -125,7 +125,7 @@ fn fifty_hubs_cost_a_phone_at_most_200_kb_and_it_learns_each_standing() {
     settle();
     firm.json(&["query", "cook"]);
     for rank in ["1", "2"] {
-        firm.json(&["inquire", rank, "--role", "Head cook", "--contact", "jobs@agency.example"]);
+        firm.json(&["inquiry", "send", rank, "--role", "Head cook", "--contact", "jobs@agency.example"]);
     }
     settle();
     firm.stop();

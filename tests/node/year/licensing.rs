@@ -194,7 +194,7 @@ fn searches_follow_the_status_of_an_offline_members_licence() {
     desk.press("Save and find matches").sees("Verified by Sample Guild");
     agency.up(&[]);
     assert_eq!(state(&agency.query(FORKLIFT)), "verified");
-    agency.json(&["inquire", "1", "--role", "Driver", "--contact", "jobs@example.org"]);
+    agency.json(&["inquiry", "send", "1", "--role", "Driver", "--contact", "jobs@example.org"]);
     reply(&member);
 
     for (change, expected, words) in [

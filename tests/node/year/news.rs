@@ -355,7 +355,10 @@ fn an_employers_own_node_and_its_applicant_both_get_e_mails() {
     phone.fill("Your name", &name(3));
     // She repeats her application in its conversation, which the hub takes for a reply.
     assert_eq!(guild.mails_after(AGENT, || _ = phone.press("Send my application")), 2);
-    assert_eq!(guild.mails_after(&address(3), || _ = employer.json(&["message", "1", "Tuesday?"])), 1);
+    assert_eq!(
+        guild.mails_after(&address(3), || _ = employer.json(&["inquiry", "message", "1", "Tuesday?"])),
+        1
+    );
 
     // Somebody without a hub replies directly, so the hub sees nothing of it.
     let mut candidate = Knack::new("candidate");
@@ -368,7 +371,10 @@ fn an_employers_own_node_and_its_applicant_both_get_e_mails() {
     assert_eq!(employer.finds("rust"), [candidate.view()]);
     employer.json(&["inquiry", "send", "1", "--role", "Tester"]);
     world::sleep(HOUR);
-    for reply in [&["accept", "1", "--contact", "sam@example.org"][..], &["message", "1", "Any news?"]] {
+    for reply in [
+        &["inquiry", "accept", "1", "--contact", "sam@example.org"][..],
+        &["inquiry", "message", "1", "Any news?"],
+    ] {
         assert_eq!(
             guild.mails_after(AGENT, || _ = candidate.json(&[&["inquiry"], reply].concat())),
             1,

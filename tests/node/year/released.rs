@@ -105,7 +105,7 @@ fn its_colleagues_and_members_come_back_with_what_they_had() {
     let reply = until("the reply arrives", || eva.json(&["inquiry", "show", "1"])["letters"].get(1).cloned());
     assert_eq!(reply["text"], "This waited at the hub.");
     guild.mail.collect(&eva, OPEN_CODE, "dan@example.org");
-    until("the open certificate is collected", || eva.json(&["credentials"]).get(0).cloned());
+    until("the open certificate is collected", || eva.json(&["credential", "list"]).get(0).cloned());
 
     let mut fay = Browser::open(&guild.url("/app/home"));
     fay.fill("Your e-mail address", FAY).press("Send me a code");
