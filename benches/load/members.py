@@ -43,7 +43,7 @@ def sign(key: Ed25519PrivateKey, domain: str, statement: Record) -> Record:
 
 def exchange(site: Browser, request: object) -> Record:
     """The hub's response. One without fields, such as `done`, is a key without a value."""
-    answer = cbor2.loads(site.send("/hub/1", cbor2.dumps(request, canonical=True), "application/cbor")[1])
+    answer = cbor2.loads(site.send("/hub/2", cbor2.dumps(request, canonical=True), "application/cbor")[1])
     return {answer: None} if isinstance(answer, str) else dict(answer)
 
 

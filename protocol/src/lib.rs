@@ -26,6 +26,7 @@ pub use knackmesh_text::{extraction, keywords, linking, place, titles, vocabular
 mod encryption;
 pub mod limits;
 pub mod signed;
+pub mod version;
 
 pub mod query;
 

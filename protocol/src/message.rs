@@ -130,7 +130,7 @@ pub fn record_key(view: &PublicKey) -> Vec<u8> {
 }
 
 /// Every gossip topic begins with this.
-pub const TOPIC_PREFIX: &str = "/knack/1/";
+pub const TOPIC_PREFIX: &str = "/knack/2/";
 
 /// Every topic that a full replica subscribes to.
 pub fn topics() -> Vec<String> {

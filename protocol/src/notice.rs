@@ -27,7 +27,7 @@ use crate::{
 };
 
 /// The gossip topic of all notices and their tombstones.
-pub const TOPIC: &str = "/knack/1/notice";
+pub const TOPIC: &str = "/knack/2/notice";
 /// What an organisation signs before the key of a notice.
 const VOUCH: &[u8] = b"knackmesh/1 vouch\0";
 

@@ -57,8 +57,6 @@ pub struct Details {
     pub text: Option<Id>,
     /// The hub that stands in for `node` while that is offline or takes no connections.
     pub hub_node: Option<NodeId>,
-    /// Whether `node` takes a [complete](crate::application::Complete) application.
-    pub takes_complete: bool,
     /// Whether `node` takes [enrolments](crate::enrolment) in this course.
     pub takes_enrolments: bool,
     /// The pay as the advert words it, where the role's range cannot state it: `from £40,000 a year`.
@@ -129,7 +127,6 @@ impl Details {
                     details.endorsement =
                         URL_SAFE_NO_PAD.decode(value).ok().and_then(|bytes| bytes.try_into().ok())
                 }
-                "w" => details.takes_complete = value == "1",
                 "s" => {
                     details.pay_wording = decode(value)
                         .filter(|words| words.len() <= PAY_WORDING_BYTES_MAX)
@@ -168,7 +165,6 @@ impl Details {
             ("r", self.retention_days.map(|days| days.to_string())),
             ("a", self.text.map(|digest| digest.to_string())),
             ("b", self.hub_node.as_ref().map(ToString::to_string)),
-            ("w", self.takes_complete.then(|| "1".to_owned())),
             ("e", self.takes_enrolments.then(|| "1".to_owned())),
             ("x", self.applies_outside.then(|| "1".to_owned())),
             ("f", self.source.as_deref().map(encode)),
@@ -285,7 +281,6 @@ mod tests {
             let details = Details {
                 pay_wording: Some("from £40,000 + 5%; #1 & more".to_owned()),
                 quotations: vec![0..0, 17..32, 32_700..32_760],
-                takes_complete: true,
                 applies_outside: true,
                 source: Some(name.clone()),
                 endorsement: Some([251; 64]),

@@ -17,7 +17,7 @@ use knackmesh_protocol::{
 
 use crate::{scores::Scores, traffic::Kind};
 
-/// Bytes of a topic's name, as `/knack/1/announce/63`, and of the tags and lengths of both fields in protobuf.
+/// Bytes of a topic's name, as `/knack/2/announce/63`, and of the tags and lengths of both fields in protobuf.
 const ENVELOPE_BYTES: usize = 26;
 
 /// A gossip message. Times are in milliseconds since it was published.

@@ -40,20 +40,6 @@ use crate::{
     home::Home,
 };
 
-/// The holder's agreement to an answer that the hub can read.
-#[derive(Debug, clap::Args)]
-struct Unsealed {
-    /// Send it although your hub can read it; needed only if the sender's version cannot seal messages
-    #[arg(long)]
-    unsealed: bool,
-}
-
-impl Unsealed {
-    async fn record(&self, home: &Home, number: u64) -> Result<(), Error> {
-        client(home).inquiry().allow_unsealed_if(self.unsealed, number).await
-    }
-}
-
 /// Says why an item is still queued, if one is.
 fn note_pending(dispatch: &Dispatch, screen: &Screen) {
     if let Some(pending) = dispatch.pending {
@@ -198,7 +184,7 @@ fn print_one(
     detail!(screen, "did        {}", row.with);
     tracking.details.website_check.iter().for_each(|check| data!("website    {check}"));
     if tracking.details.unsealed {
-        data!("unsealed   the hub could read this: the sender's version cannot seal messages");
+        data!("unsealed   the hub could read this");
     }
     if let Some(host) = tracking.details.hosted_by.as_ref().filter(|_| !row.sent) {
         data!("hosted     {}", hosted(host));

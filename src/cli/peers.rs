@@ -28,6 +28,10 @@ impl Args {
             }
             data!("{rows}");
         });
+        let network = client(home).admin().condition().await?.network;
+        for (node, version) in network.into_iter().flat_map(|network| network.other_versions) {
+            screen.say(&format!("{node} {version}"));
+        }
         Ok(ExitCode::SUCCESS)
     }
 }

@@ -421,7 +421,7 @@ pub fn hub_outcome(hub: &HubSearch) -> &'static str {
         HubOutcome::Complete => "searched the network for you",
         HubOutcome::Partial => "searched for you, but did not reach all of the network",
         HubOutcome::Truncated => "returned only its best matches; narrow the query",
-        HubOutcome::Outdated => "is too old to search the network for you; ask its operator to upgrade knack",
+        HubOutcome::Outdated => "runs another version of knack; the older of the two must be upgraded",
         HubOutcome::Busy => "is busy, or your searches for today are used up; try again later",
         HubOutcome::Refused => "does not admit you; ask its operator for an invitation",
         _ => "did not answer in time",

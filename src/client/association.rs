@@ -51,7 +51,7 @@ use crate::{
 const ASK_EVERY: Duration = Duration::from_secs(60);
 /// The same for a hosted workspace, which its hub wakes.
 const ASK_HOST: Duration = Duration::from_secs(24 * 3600);
-/// The same for a hub of an earlier release.
+/// The same after a failure, at most.
 const ASK_RARELY: Duration = Duration::from_secs(15 * 60);
 /// The same while the phone app is open.
 const POLL_EVERY: Duration = Duration::from_secs(10);
@@ -183,7 +183,6 @@ impl Associations<'_> {
         for (own, result) in due.iter().zip(futures::future::join_all(due.iter().map(|own| ask(own))).await) {
             let pause = match &result {
                 Ok(()) => every,
-                Err(error) if error.code == Code::HUB_ILLEGAL => ASK_RARELY,
                 Err(_) => every.min(ASK_RARELY),
             };
             state.next.insert(own.hub.node.clone(), Instant::now() + pause);
@@ -233,11 +232,7 @@ impl Associations<'_> {
         let fetched = if may_differ && known.choice != Choice::Stopped {
             self.fetch_lists(hub, &key).await
         } else {
-            Ok(true)
-        };
-        let directories = match fetched {
-            Ok(false) => self.named_directories(hub, &key, &answer.directories, known).await,
-            _ => Vec::new(),
+            Ok(())
         };
         // Before they are stored as known, so that a kill repeats this.
         let new: Vec<&Decision> =
@@ -251,14 +246,14 @@ impl Associations<'_> {
             |id: &Id| !answer.open.contains(id) && answer.decisions.iter().all(|one| one.case != Some(*id));
         let lost: Vec<&Encoded> =
             known.reports.iter().filter(|(id, _)| is_lost(id)).map(|(_, one)| one).collect();
-        self.client.call(&TakeDirectories { hub: hub.node.clone(), answer, directories }).await?;
+        self.client.call(&TakeDirectories { hub: hub.node.clone(), answer }).await?;
         if is_reinstated && own.is_member {
             hubs.with_node(hubs.become_member(hub.clone(), String::new(), UseHub::new(""))).await?;
         }
         for report in lost {
             hubs.order(hub, &key, Action::Submit(report.decode()?)).await?;
         }
-        fetched.map(drop)
+        fetched
     }
 
     /// Tells a hub that this node is the organisation's. False if the home has stated none.
@@ -314,12 +309,7 @@ impl Associations<'_> {
     async fn submit(&self, own: &Gateway, submission: Submission) -> Result<(), Error> {
         let (hubs, key) = (self.client.hub(), own.key(self.client.home()?.keys()?));
         let order = hubs.order(&own.hub, &key, Action::Submit(submission));
-        match if own.hub.url.is_some() { order.await } else { hubs.with_node(order).await } {
-            Err(error) if error.code == Code::HUB_ILLEGAL => {
-                Err(no_association("the hub runs an earlier release, which takes no reports"))
-            }
-            result => result.map(drop),
-        }
+        if own.hub.url.is_some() { order.await } else { hubs.with_node(order).await }.map(drop)
     }
 
     /// Sends one signed item to the operator of the home's hub, and returns the association's name.
@@ -345,18 +335,10 @@ impl Associations<'_> {
             return Err(invalid("the note is too long"));
         }
         let (own, known) = self.first().await?;
-        let mut submission = Submission::SharedReport(report.clone());
-        let is_shared = passes_on
-            && (own.is_member || own.members_only)
-            && match self.submit(&own, submission.clone()).await {
-                // A hub of an earlier release passes nothing on.
-                Err(error) if error.code == Code::ASSOCIATION_NONE => false,
-                submitted => submitted.map(|()| true)?,
-            };
-        if !is_shared {
-            submission = Submission::Report(report);
-            self.submit(&own, submission.clone()).await?;
-        }
+        let is_shared = passes_on && (own.is_member || own.members_only);
+        let submission =
+            if is_shared { Submission::SharedReport(report) } else { Submission::Report(report) };
+        self.submit(&own, submission.clone()).await?;
         let kept = AssociationChange::AddReport(submission.id(), Encoded::of(&submission));
         // A hub does not tell a guest which of its reports are open.
         if own.is_member || own.members_only {
@@ -519,7 +501,7 @@ impl Associations<'_> {
         self.change(&own.hub.node, AssociationChange::RemoveCheck(id)).await
     }
 
-    /// The jobs of an owner that wait for a hub's operator. A hub of an earlier release holds none.
+    /// The jobs of an owner that wait for a hub's operator.
     pub(crate) async fn held_at(&self, hub: &HubAddress, key: &SecretKey) -> Vec<PublicKey> {
         self.decisions_at(hub, key).await.map(|answer| answer.held).unwrap_or_default()
     }

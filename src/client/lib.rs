@@ -319,14 +319,14 @@ fn read_extension<E: Extension>(bytes: &[u8]) -> Result<E::Response, Error> {
     extension::read_response::<E>(bytes).map_err(|refusal| match refusal {
         Refusal::Busy => Error::new(Exit::Network, "the other node is busy", "try again in a few minutes")
             .with_code(Code::PEER_BUSY),
-        Refusal::Malformed => Error::new(
-            Exit::Network,
-            "the other node does not understand the request",
-            "ask its owner to upgrade knack",
-        )
-        .with_code(Code::PEER_OUTDATED),
+        Refusal::Malformed => unsupported(),
         other => Error::new(Exit::Refused, format!("the other node refused: {other:?}"), "ask its owner"),
     })
+}
+
+fn unsupported() -> Error {
+    Error::new(Exit::Network, "the other node does not take this request", "ask its owner")
+        .with_code(Code::PEER_UNSUPPORTED)
 }
 
 /// Secret random bytes.

@@ -65,8 +65,8 @@ pub mod index {
 pub mod network {
     pub use knackmesh_node::network::{
         Audience, Command, Contact, Crowding, Effort, Event, GossipId, Lag, Network, NetworkConfig,
-        NetworkError, PeerInfo, Protocols, Reach, Reachability, ReplyTo, RequestFailure, Snapshot, Trial,
-        Verdict, audience, check_entry,
+        NetworkError, PeerInfo, Protocols, Reach, Reachability, ReplyTo, RequestFailure, Snapshot, Stranger,
+        Trial, Verdict, audience, check_entry,
     };
 }
 

@@ -199,11 +199,7 @@ impl Vault {
         if self.copy.is_some() && self.version() == 0 {
             return Ok(false);
         }
-        match self.ask(None, Operation::Revoked) {
-            // A hub of an earlier release does not know the operation.
-            Err(VaultError::Denied(Denial::Illegal)) => Ok(false),
-            answer => Ok(answer? == Response::Done),
-        }
+        Ok(self.ask(None, Operation::Revoked)? == Response::Done)
     }
 
     /// The date of the backup that cost the vault its last version, and whether this device has that.
@@ -212,11 +208,9 @@ impl Vault {
         let Some(known) = self.copy.as_ref().filter(|_| self.version() > 0).map(|copy| copy.head.id()) else {
             return Ok(None);
         };
-        match self.ask(None, Operation::Recover { known }) {
-            Ok(Response::Restored { made, is_latest }) => Ok(Some((made, is_latest))),
-            // A hub of an earlier release does not know the operation.
-            Ok(_) | Err(VaultError::Denied(Denial::Illegal)) => Ok(None),
-            Err(error) => Err(error),
+        match self.ask(None, Operation::Recover { known })? {
+            Response::Restored { made, is_latest } => Ok(Some((made, is_latest))),
+            _ => Ok(None),
         }
     }
 

@@ -19,7 +19,7 @@ use libp2p::{
 use prometheus_client::registry::Registry;
 
 use crate::{
-    NetworkConfig, NetworkError, Protocols, Reach,
+    NetworkConfig, NetworkError, Reach,
     address::Scope,
     agreed::Agreed,
     codec::Codec,
@@ -164,11 +164,6 @@ pub(super) fn protocol(name: &str) -> Result<StreamProtocol, NetworkError> {
         .map_err(|_| NetworkError::Protocol { name: name.to_owned() })
 }
 
-/// Every version of requests that is spoken, newest first: the first that both sides know is taken.
-pub(super) fn requests(protocols: &Protocols) -> Result<Vec<StreamProtocol>, NetworkError> {
-    std::iter::once(&protocols.rpc).chain(&protocols.rpc_older).map(|name| protocol(name)).collect()
-}
-
 fn behaviour(
     config: &NetworkConfig,
     role: &Role,
@@ -192,10 +187,9 @@ fn behaviour(
             .ok(),
         false => None,
     };
-    let names = requests(&config.protocols)?;
+    let name = protocol(&config.protocols.rpc)?;
     let speaking = |support: ProtocolSupport| {
-        let names = names.iter().map(|name| (name.clone(), support.clone()));
-        request_response::Behaviour::with_codec(codec.clone(), names, rpc.clone())
+        request_response::Behaviour::with_codec(codec.clone(), [(name.clone(), support)], rpc.clone())
     };
     let answering = role.hubs().map(|peers| Except { inner: speaking(ProtocolSupport::Inbound), peers });
     Ok(Behaviour {

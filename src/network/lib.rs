@@ -85,7 +85,7 @@ use tokio::sync::{mpsc, oneshot};
 pub use self::{
     address::{Audience, audience},
     role::{Role, node_at},
-    snapshot::{PeerInfo, Reachability, Snapshot},
+    snapshot::{PeerInfo, Reachability, Snapshot, Stranger},
     trial::{Lag, Trial},
 };
 use crate::role::RoleOrder;
@@ -201,25 +201,27 @@ pub struct Contact {
 pub struct Protocols {
     /// The distributed hash table.
     pub kad: String,
-    /// Requests and responses, in their newest version.
+    /// Requests and responses.
     pub rpc: String,
-    /// Older versions of them that are spoken as well, newest first.
-    pub rpc_older: Vec<String>,
     /// Requests about notices, which nodes need not speak.
     pub notices: String,
     /// What the node says it is when peers identify each other.
     pub identify: String,
 }
 
+impl Protocols {
+    /// The names of a version. A node speaks only the default; tests play others.
+    #[doc(hidden)]
+    pub fn of_version(version: u32) -> Self {
+        let [kad, rpc, notices, identify] =
+            ["kad", "rpc", "notice", "id"].map(|name| format!("/knack/{name}/{version}"));
+        Protocols { kad, rpc, notices, identify }
+    }
+}
+
 impl Default for Protocols {
     fn default() -> Self {
-        Protocols {
-            kad: "/knack/kad/1".to_owned(),
-            rpc: "/knack/rpc/1".to_owned(),
-            rpc_older: Vec::new(),
-            notices: "/knack/notice/1".to_owned(),
-            identify: "/knack/id/1".to_owned(),
-        }
+        Protocols::of_version(knackmesh_protocol::version::VERSION)
     }
 }
 
@@ -467,6 +469,9 @@ pub enum RequestFailure {
     /// The peer answered nothing or does not speak the protocol.
     #[error("the peer refused the request")]
     Refused,
+    /// The peer speaks another version of the protocol.
+    #[error("the peer {0}")]
+    Version(knackmesh_protocol::version::OtherVersion),
     /// The request or its response is longer than [`limits::MESSAGE_BYTES_MAX`].
     #[error("the message is too long")]
     TooLong,

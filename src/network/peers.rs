@@ -10,10 +10,10 @@ use std::{
     time::{Duration, Instant},
 };
 
-use knackmesh_protocol::{limits, peer::Group};
+use knackmesh_protocol::{limits, peer::Group, version::OtherVersion};
 use libp2p::{Multiaddr, PeerId, swarm::ConnectionId};
 
-use crate::{address, capacity::Guest};
+use crate::{address, capacity::Guest, snapshot::Stranger};
 
 // Whoever fills the room for inbound connections takes none from our own dials.
 const _: () = assert!(
@@ -54,8 +54,9 @@ pub(super) struct Said {
     pub(super) protocol: String,
     /// Whether it serves the hash table.
     pub(super) serves: bool,
-    /// Whether it takes requests only in versions that we lack. A member takes none from its hub.
-    pub(super) is_incompatible: bool,
+    pub(super) other_version: Option<OtherVersion>,
+    /// Whether it has said anything yet.
+    pub(super) is_identified: bool,
 }
 
 /// One connection, in order of age.
@@ -159,10 +160,13 @@ impl Peers {
         self.table.get(peer).map(|entry| (&entry.said, entry.rtt))
     }
 
-    /// Protocol names of peers that do not speak our requests although they are of our kind.
-    pub(super) fn strangers(&self, family: &str) -> Vec<String> {
-        let strange = |entry: &&Peer| entry.said.is_incompatible && entry.said.protocol.starts_with(family);
-        self.table.values().filter(strange).map(|entry| entry.said.protocol.clone()).collect()
+    /// The peers of other versions.
+    pub(super) fn strangers(&self) -> Vec<Stranger> {
+        let stranger = |(peer, entry): (&PeerId, &Peer)| {
+            let version = entry.said.other_version?;
+            Some(Stranger { node: address::node_of(peer)?, protocol: entry.said.protocol.clone(), version })
+        };
+        self.table.iter().filter_map(stranger).collect()
     }
 
     /// Connections, inbound and outbound, and how many of them lead through relays.

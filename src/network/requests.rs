@@ -31,12 +31,16 @@ const SEARCH_AFTER: Duration = Duration::from_millis(700);
 const DIALS_MAX: usize = limits::ADDRESSES_MAX;
 /// A request that joins an attempt at least this long after its start, and less than this before its end, gets another.
 const LATE: Duration = Duration::from_millis(2500);
+/// How long a refused request waits for its peer to say which version it speaks.
+const IDENTIFIED_WITHIN: Duration = Duration::from_secs(2);
 
 /// Requests of this node.
 #[derive(Default)]
 pub(super) struct Requests {
     sent: HashMap<OutboundRequestId, (u64, PeerId)>,
     waiting: BTreeMap<PeerId, Waiting>,
+    /// Refused ones, which may have overtaken identify.
+    refused: Vec<(u64, PeerId, Instant)>,
 }
 
 /// Requests to one peer that is not connected.
@@ -93,9 +97,9 @@ impl Requests {
         self.waiting.contains_key(peer) || self.sent.values().any(|(_, other)| other == peer)
     }
 
-    /// Whether a request waits for a connection.
+    /// Whether a request waits for a connection, or for identify.
     pub(super) fn is_dialling(&self) -> bool {
-        !self.waiting.is_empty()
+        !self.waiting.is_empty() || !self.refused.is_empty()
     }
 
     /// Requests that have no response yet.
@@ -142,9 +146,14 @@ impl Driver {
 
     /// Fails every request that has no response yet.
     pub(super) fn abandon_requests(&mut self) {
-        let Requests { sent, waiting } = std::mem::take(&mut self.requests);
+        let Requests { sent, waiting, refused } = std::mem::take(&mut self.requests);
         let waiting = waiting.into_values().flat_map(|waiting| waiting.requests).map(|request| request.token);
-        for token in sent.into_values().map(|(token, _)| token).chain(waiting) {
+        for token in sent
+            .into_values()
+            .map(|(token, _)| token)
+            .chain(waiting)
+            .chain(refused.into_iter().map(|(token, ..)| token))
+        {
             self.fail(token, RequestFailure::Unreachable);
         }
     }
@@ -268,13 +277,33 @@ impl Driver {
             RpcEvent::OutboundFailure { request_id, error, peer, .. } => {
                 tracing::debug!(%peer, %error, "request failed");
                 if let Some((token, _)) = self.requests.sent.remove(&request_id) {
-                    self.fail(token, failure(&error));
+                    match failure(&error) {
+                        RequestFailure::Refused => {
+                            self.requests.refused.push((token, peer, Instant::now()));
+                            self.explain_refusals(Instant::now());
+                        }
+                        other => self.fail(token, other),
+                    }
                 }
             }
             RpcEvent::InboundFailure { peer, error, .. } => {
                 tracing::debug!(%peer, %error, "no response sent")
             }
             RpcEvent::ResponseSent { .. } => {}
+        }
+    }
+
+    /// Fails the refused requests of peers whose version is known by now, or will not be.
+    pub(super) fn explain_refusals(&mut self, now: Instant) {
+        for (token, peer, at) in std::mem::take(&mut self.requests.refused) {
+            let said = self.peers.known(&peer).map(|(said, _)| (said.is_identified, said.other_version));
+            match said {
+                Some((false, _)) if now < at + IDENTIFIED_WITHIN => {
+                    self.requests.refused.push((token, peer, at))
+                }
+                Some((_, Some(version))) => self.fail(token, RequestFailure::Version(version)),
+                _ => self.fail(token, RequestFailure::Refused),
+            }
         }
     }
 

@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use knackmesh_protocol::id::NodeId;
+use knackmesh_protocol::{id::NodeId, version::OtherVersion};
 
 use crate::{Contact, Protocols};
 
@@ -25,8 +25,8 @@ pub struct Snapshot {
     pub bootstrap: Vec<(String, Option<bool>)>,
     /// Nodes worth remembering, at most [`limits::PEERS_REMEMBERED_MAX`](knackmesh_protocol::limits::PEERS_REMEMBERED_MAX).
     pub known: Vec<Contact>,
-    /// Protocol names of connected nodes that are of our kind and speak no version of requests that we do.
-    pub strangers: Vec<String>,
+    /// Connected nodes of other versions.
+    pub strangers: Vec<Stranger>,
     /// Connections: inbound, outbound, and of both those through relays.
     pub connections: (usize, usize, usize),
     /// Inbound connections refused because their address group, or the node, had too many.
@@ -84,4 +84,15 @@ pub struct PeerInfo {
     pub meshes: usize,
     /// Whether it serves the hash table; a client of it does not.
     pub serves: bool,
+}
+
+/// A connected node that speaks another version of the protocol.
+#[derive(Clone, Debug)]
+pub struct Stranger {
+    /// Its peer id.
+    pub node: NodeId,
+    /// The name that it told by identify.
+    pub protocol: String,
+    /// Which of the two must upgrade.
+    pub version: OtherVersion,
 }

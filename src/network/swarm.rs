@@ -6,7 +6,7 @@ use std::{
 };
 
 use futures::{StreamExt, future::BoxFuture, stream::FuturesUnordered};
-use knackmesh_protocol::{id::NodeId, limits, peer};
+use knackmesh_protocol::{id::NodeId, limits, peer, version::OtherVersion};
 use libp2p::{
     Multiaddr, PeerId, StreamProtocol, Swarm,
     core::{ConnectedPoint, transport::ListenerId},
@@ -54,8 +54,8 @@ const SETTLED: Duration = Duration::from_secs(12);
 /// Pause between two signatures of the record of the relays, when they stay the same.
 const WHEREABOUTS_EVERY: Duration = Duration::from_secs(30 * 60);
 
-/// What the name that identify tells begins with, of every version.
-const FAMILY: &str = "/knack/";
+/// What identify tells before the number of the version.
+const FAMILY: &str = "/knack/id/";
 
 /// The swarm and what is remembered about it.
 pub(super) struct Driver {
@@ -87,7 +87,7 @@ pub(super) struct Driver {
     pub(super) named: FuturesUnordered<BoxFuture<'static, (usize, std::io::Result<Vec<Multiaddr>>)>>,
     protocols: Protocols,
     kad: StreamProtocol,
-    rpc: Vec<StreamProtocol>,
+    rpc: StreamProtocol,
     pub(super) listen: Vec<Multiaddr>,
     pub(super) listening: HashMap<ListenerId, Vec<Multiaddr>>,
     next_dial: Instant,
@@ -146,7 +146,7 @@ impl Driver {
             bootstrap,
             named: FuturesUnordered::new(),
             kad: behaviour::protocol(&config.protocols.kad)?,
-            rpc: behaviour::requests(&config.protocols)?,
+            rpc: behaviour::protocol(&config.protocols.rpc)?,
             protocols: config.protocols,
             listen,
             listening: HashMap::new(),
@@ -421,10 +421,14 @@ impl Driver {
             agent: shown(&info.agent_version),
             protocol: shown(&info.protocol_version),
             serves: info.protocols.contains(&self.kad),
-            is_incompatible: info.protocols.iter().any(|name| name.as_ref().starts_with("/knack/rpc/"))
-                && !self.rpc.iter().any(|name| info.protocols.contains(name)),
+            other_version: info
+                .protocol_version
+                .strip_prefix(FAMILY)
+                .and_then(|number| OtherVersion::of(number.parse().ok()?)),
+            is_identified: true,
         };
         self.peers.says(&peer, said);
+        self.explain_refusals(Instant::now());
         // A circuit carries requests and ends soon: the peer is met where nothing is in between.
         if relayed {
             return;
@@ -448,7 +452,7 @@ impl Driver {
             }
             self.learn(peer, addresses);
         }
-        if self.rpc.iter().any(|name| info.protocols.contains(name)) && self.peers.announce(&peer) {
+        if info.protocols.contains(&self.rpc) && self.peers.announce(&peer) {
             self.emit_from(&peer, |peer| Event::Connected { peer });
         }
     }
@@ -465,6 +469,7 @@ impl Driver {
         self.review_reachability();
         self.notice_moves(now);
         self.pursue_requests(now);
+        self.explain_refusals(now);
         self.expire_unsent(now);
         self.put_due_records(now);
         let rejoin = match self.peers.count() < limits::PEERS_LOW {
@@ -564,7 +569,7 @@ impl Driver {
             reachability: self.reachability(),
             bootstrap,
             known: self.worth_remembering(),
-            strangers: self.peers.strangers(FAMILY),
+            strangers: self.peers.strangers(),
             connections: self.peers.connections(),
             crowded_out: self.swarm.behaviour().groups.refused() + self.found_full,
             mesh: meshes.len(),

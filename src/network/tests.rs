@@ -621,40 +621,19 @@ async fn nodes_met_are_joined_again_without_a_bootstrap_node() {
 }
 
 #[tokio::test]
-async fn two_releases_live_in_one_network() {
-    let speaking = |rpc: &str, rpc_older: &[&str]| Protocols {
-        rpc: rpc.to_owned(),
-        rpc_older: rpc_older.iter().map(|name| (*name).to_owned()).collect(),
-        ..Protocols::default()
-    };
-    let (v1, v2) = ("/knack/rpc/1", "/knack/rpc/2");
-    let mut both = start(NetworkConfig { protocols: speaking(v2, &[v1]), ..config() }).await;
-    let mut old = start(NetworkConfig { protocols: speaking(v1, &[]), ..joining(&both) }).await;
-    let mut new = start(NetworkConfig { protocols: speaking(v2, &[]), ..joining(&both) }).await;
-    for other in [&mut old, &mut new] {
-        other.connected(&both.id()).await;
-        for from_both in [true, false] {
-            let (asker, asked) = if from_both { (&mut both, &mut *other) } else { (&mut *other, &mut both) };
-            asker.request(asked.id(), Vec::new(), b"which?".to_vec()).await;
-            let (_, reply, bytes) = asked.asked().await;
-            assert_eq!(bytes, b"which?");
-            asked.send(Command::Respond { to: reply, bytes: b"one".to_vec() }).await;
-            assert_eq!(asker.response().await, Ok(b"one".to_vec()));
+async fn a_peer_of_another_version_is_asked_in_vain_and_the_failure_says_who_must_upgrade() {
+    use knackmesh_protocol::version::{OtherVersion, VERSION};
+    for (number, version) in [(VERSION - 1, OtherVersion::Older), (VERSION + 1, OtherVersion::Newer)] {
+        let other = start(NetworkConfig { protocols: Protocols::of_version(number), ..config() }).await;
+        let mut own = start(config()).await;
+        // The first request leaves before the peer has identified itself.
+        for _ in 0..2 {
+            own.request(other.id(), vec![other.address.clone()], b"which?".to_vec()).await;
+            assert_eq!(own.response().await, Err(RequestFailure::Version(version)));
         }
+        let snapshot = own.network.snapshot().await.unwrap();
+        assert!(snapshot.peers.is_empty());
+        let strangers = Vec::from_iter(snapshot.strangers.into_iter().map(|one| (one.node, one.version)));
+        assert_eq!(strangers, [(other.id(), version)]);
     }
-    // Those that share no version are connected, know it, and ask each other nothing.
-    old.send(Command::Dial { addresses: vec![new.address.clone()] }).await;
-    let told = timeout(PATIENCE, async {
-        while old.network.snapshot().await.unwrap().strangers.is_empty() {
-            tokio::time::sleep(Duration::from_millis(50)).await;
-        }
-    });
-    told.await.expect("the stranger is noticed");
-    let reported = old.within(Duration::from_millis(200), |event| match event {
-        Event::Connected { peer } if peer == *new.network.node_id() => Some(()),
-        _ => None,
-    });
-    assert_eq!(reported.await, None);
-    old.request(new.id(), Vec::new(), b"which?".to_vec()).await;
-    assert_eq!(old.response().await, Err(RequestFailure::Refused));
 }

@@ -227,20 +227,20 @@ class Hub(Case):
         self.assertNotIn("Your e-mail address", site.page("/privacy"))
         self.assertIn("the hub keeps your sign-in key", site.page("/privacy"))
         self.assertIn("verwahrt der Hub Ihren Anmeldeschlüssel", site.page("/privacy", "de"))
-        for path, status in [("/", 200), ("/join", 200), ("/style.css", 200), ("/settings", 404), ("/hub/1", 405)]:
+        for path, status in [("/", 200), ("/join", 200), ("/style.css", 200), ("/settings", 404), ("/hub/2", 405)]:
             response = site.ask(path)
             self.assertEqual(response.status, status, path)
             self.assertIn("default-src 'none'", response.headers["Content-Security-Policy"])
             self.assertIsNone(response.headers["Set-Cookie"])
             self.assertNotIn(b"<script", response.body)
-        self.assertIn(b"illegal", site.ask("/hub/1", b"not CBOR").body)
-        self.assertEqual(site.ask("/hub/1", b"", {"Content-Length": str(1024 * 1024 + 1)}).status, 413)
+        self.assertIn(b"illegal", site.ask("/hub/2", b"not CBOR").body)
+        self.assertEqual(site.ask("/hub/2", b"", {"Content-Length": str(1024 * 1024 + 1)}).status, 413)
 
         # A campus: 500 connections of one address are open while others are served.
         for _ in range(500):
             self.addCleanup(socket.create_connection(("127.0.0.1", self.port), PATIENCE_S).close)
         with ThreadPoolExecutor(16) as pool:
-            self.assertTrue(all(pool.map(lambda _: b"challenge" in site.ask("/hub/1", INFO).body, range(64))))
+            self.assertTrue(all(pool.map(lambda _: b"challenge" in site.ask("/hub/2", INFO).body, range(64))))
 
         before = site.certificate()
         new_cert, new_key = self.certify("renewed")
@@ -311,7 +311,7 @@ class Hub(Case):
         link = self.set_up("--behind-proxy", "--listen", f"127.0.0.1:{inner.port}")["invitation"]["link"]
         self.hub.trust(self.ca)
         self.hub.up()
-        self.assertEqual(inner.ask("/hub/1", INFO).status, 400)
+        self.assertEqual(inner.ask("/hub/2", INFO).status, 400)
         self.assertIn("may keep its own log", inner.page("/privacy"))
         Home(self, "member").init(self.ca).run("hub", "use", link)
         self.assertEqual(self.hub.json("hub", "status")["mailboxes"], 1)

@@ -6,7 +6,12 @@ from pathlib import Path
 
 from harness import Case, Home, free_port, until
 from https import openssl
-from released import recognised
+
+
+def recognised(member: Home) -> set[str]:
+    """The issuers that count for a member once she has asked her hub."""
+    member.run("hub", "directory")
+    return {row["issuer"] for row in json.loads(member.run("--json", "trust", "list").stdout) if not row["distrusted"]}
 
 
 class Hub(Home):

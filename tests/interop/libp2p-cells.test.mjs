@@ -13,7 +13,7 @@ import {
 } from './second/statements.mjs';
 import {decode, encode, framed, unframed, varint} from './second/wire.mjs';
 
-const RPC = '/knack/rpc/1';
+const RPC = '/knack/rpc/2';
 const HOUR_MS = 3_600_000;
 const CLOCK_SKEW_MAX_MS = 120_000;
 const CELL_PARTY_BURST = 16;

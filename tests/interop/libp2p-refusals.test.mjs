@@ -13,7 +13,7 @@ import {
 } from './second/statements.mjs';
 import {encode, equal, framed, unframed, varint} from './second/wire.mjs';
 
-const RPC = '/knack/rpc/1';
+const RPC = '/knack/rpc/2';
 const RUST = 'urn:knackmesh:onet:43232402:rust';
 const FIND = {find: {query: {skill: {any_of: [RUST], min: 1, max: 5}}, limit: 10}};
 const HOUR_MS = 3_600_000;
@@ -42,7 +42,7 @@ const thirds = await third.up(node.address);
 const start = options => Peer.start({messageId, ...options});
 const watcher = await start();
 await watcher.dial(node.address);
-const TOPIC = '/knack/1/announce/7';
+const TOPIC = '/knack/2/announce/7';
 await watcher.join(TOPIC, node.id);
 await until('the third node', async() => (await home.ask('status')).peers === 1);
 const memory = node.memory();
@@ -303,7 +303,7 @@ test('requests: whoever asks without end is told to come later, and others are n
 test('protocols of another name are refused', async t => {
   const peer = await start();
   await peer.dial(node.address);
-  for(const protocol of ['/knack/rpc/2', '/knack/rpc', '/ipfs/kad/1.0.0', `/${'long'.repeat(1000)}`]) {
+  for(const protocol of ['/knack/rpc/1', '/knack/rpc', '/ipfs/kad/1.0.0', `/${'long'.repeat(1000)}`]) {
     await t.test(protocol.slice(0, 32), () =>
       assert.rejects(peer.exchange(node.address, protocol, asked), {name: 'UnsupportedProtocolError'}));
   }

@@ -12,7 +12,7 @@ import {
 } from './second/statements.mjs';
 import {Refused, decode, encode, equal, framed, unframed} from './second/wire.mjs';
 
-const RPC = '/knack/rpc/1';
+const RPC = '/knack/rpc/2';
 const RUST = 'urn:knackmesh:onet:43232402:rust';
 const ASKED = {skill: {any_of: [RUST], min: 1, max: 5}};
 const HOUR_MS = 3_600_000;
@@ -70,10 +70,10 @@ after(async() => {
 test('js-libp2p dials, identifies and pings a node', async() => {
   const {protocols, ...said} = met;
   assert.deepEqual(said, {
-    id: others.id, encryption: '/noise', multiplexer: '/yamux/1.0.0', agent: `knackmesh/${other.version()}`, version: '/knack/id/1',
+    id: others.id, encryption: '/noise', multiplexer: '/yamux/1.0.0', agent: `knackmesh/${other.version()}`, version: '/knack/id/2',
     listen: [others.address.split('/p2p/')[0]]
   });
-  for(const protocol of [RPC, '/knack/kad/1', '/meshsub/1.1.0', '/ipfs/id/1.0.0', '/ipfs/ping/1.0.0']) {
+  for(const protocol of [RPC, '/knack/kad/2', '/meshsub/1.1.0', '/ipfs/id/1.0.0', '/ipfs/ping/1.0.0']) {
     assert.ok(protocols.includes(protocol), protocol);
   }
   assert.ok(!protocols.includes('/ipfs/kad/1.0.0'), 'the public hash table is another network');

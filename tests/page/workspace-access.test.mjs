@@ -185,7 +185,7 @@ test("strangers, removed colleagues, other workspaces and the other host name ge
 
   const site = Object.assign(new Visitor(setting, guild.origin), { cookies: as.owner.cookies });
   await sweep(site, ({ path }, answer, name) => assert.ok(["/", "/jobs", "/hire", "/report"].includes(path) || [404, 405].includes(answer.status), name));
-  for (const path of ["/hub/1", "/join", "/privacy", "/.well-known/knack", "/app/"]) assert.ok(isUnrouted(await as.owner.get(path)), path);
+  for (const path of ["/hub/2", "/join", "/privacy", "/.well-known/knack", "/app/"]) assert.ok(isUnrouted(await as.owner.get(path)), path);
   for (const headers of [{ origin: guild.origin }, { origin: undefined }, { "sec-fetch-site": "same-site" }]) {
     assert.equal((await as.owner.send("POST", "/hire/1/delete", "", headers)).status, 403);
   }

@@ -18,6 +18,7 @@ use crate::{
     skill::SkillId,
     summary::Summary,
     time::Timestamp,
+    version::OtherVersion,
 };
 
 /// Whose jobs wait for the operator before the board shows them.
@@ -174,9 +175,12 @@ pub struct Partner {
     pub due: Option<Timestamp>,
     #[serde(default)]
     pub alarm: Alarm,
+    /// Set while it speaks another version.
+    #[serde(default)]
+    pub other_version: Option<OtherVersion>,
 }
 
-/// The e-mail that tells the operator of a hub's request, or of a partner's silence.
+/// The e-mail that tells the operator of a hub's request, or of a partner's silence or version.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 #[non_exhaustive]
@@ -303,8 +307,6 @@ pub struct Referral {
 pub enum Attempt {
     Failed,
     Delivered,
-    /// To a hub of an earlier release, which would take a repeat for a new report.
-    DeliveredOnce,
 }
 
 /// Whom or what a report is against.

@@ -1,4 +1,4 @@
-//! What is asked of a hub, and what it answers: the extension `hub`, and the body of `POST /hub/1`.
+//! What is asked of a hub, and what it answers: the extension `hub`, and the body of `POST /hub/2`.
 
 mod action;
 

@@ -45,7 +45,7 @@ pub enum Body {
         #[serde(with = "wire::bytes")]
         bytes: Vec<u8>,
     },
-    /// A request that reached the hub unsealed, from a node of an earlier release. The hub signs the message.
+    /// Only in mailboxes of 0.6.0 and before: a request that reached the hub unsealed. The hub signed the message.
     Unsealed {
         /// The node that sent it.
         node: NodeId,

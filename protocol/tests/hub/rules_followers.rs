@@ -61,7 +61,7 @@ fn excerpts(bench: &mut Bench, about: u8) -> Vec<Excerpt> {
 }
 
 #[test]
-fn the_listing_has_all_partners_with_their_terms_and_released_followers_see_six() {
+fn the_listing_has_all_partners_with_their_terms_and_decisions_name_six() {
     let mut bench = federated(0);
     let first = federation(&mut bench).body().clone();
     assert!(first.is_legal() && first.hubs.len() == 10);

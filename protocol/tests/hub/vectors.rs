@@ -407,7 +407,6 @@ fn every_wire_type_is_as_the_schema_says() {
         Action::Notify { address: "ada@example.org".to_owned(), language: "en".to_owned() },
         Action::Confirm { code: "12345678".to_owned() },
         Action::Forward { to: to.clone(), request: vec![1] },
-        Action::Relay { to: to.clone(), request: vec![1] },
         Action::Close,
         Action::Locate(to.clone()),
     ] {

@@ -240,7 +240,7 @@ pub fn cases() -> Vec<Case> {
             vec![
                 forged,
                 json!({"at_ms": 0, "note": "no CBOR", "gossip": "ff"}),
-                json!({"at_ms": 0, "note": "on the topic of withdrawals", "topic": "/knack/1/withdraw/0",
+                json!({"at_ms": 0, "note": "on the topic of withdrawals", "topic": "/knack/2/withdraw/0",
                 "gossip": hex(summary(5, DAY_MS).encode())}),
                 json!({"at_ms": 0, "note": "an envelope that does not say what it holds",
                 "gossip": hex(small_summary(Who::View, 1, now(), HOUR).encode())}),

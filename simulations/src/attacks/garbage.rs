@@ -50,7 +50,7 @@ impl Behaviour for Garbage {
             let bytes = self.bytes(stage);
             outputs.push(stage.send(to, bytes));
         }
-        outputs.push(Output::Gossip { topic: "/knack/1/announce/0".into(), bytes: self.bytes(stage) });
+        outputs.push(Output::Gossip { topic: "/knack/2/announce/0".into(), bytes: self.bytes(stage) });
         let (key, value) = (self.bytes(stage), self.bytes(stage));
         outputs.push(Output::PutRecord { key, value, expires: Timestamp::EPOCH });
         outputs

@@ -184,6 +184,7 @@ pub(crate) fn print(hub: &HubRow) {
     if hub.closes.is_some() {
         return;
     }
+    hub.other_version.iter().for_each(|version| data!("version    the hub {version}"));
     hub.caveats.iter().for_each(|one| data!("caveat     {}", caveat_text(*one, Language::English)));
     hub.clock_notice().iter().for_each(|notice| data!("clock      {notice}"));
     if let Some(notice) = hub.other_computer_notice() {

@@ -108,6 +108,7 @@ fn row(one: &Partner, all: &[Partner]) -> Value {
         "follow_partners": one.terms.partners,
         "licences": one.terms.licences,
         "jobs": one.terms.jobs,
+        "other_version": one.other_version,
         "last_contact": one.last_contact.map(|at| at.to_rfc3339_seconds()),
     })
 }
@@ -127,6 +128,7 @@ fn details(one: &Partner, all: &[Partner]) -> String {
         (!one.terms.licences, "its licences are not accepted (--licences yes)"),
     ];
     parts.extend(facts.into_iter().filter(|(holds, _)| *holds).map(|(_, text)| text.to_owned()));
+    parts.extend(one.other_version.map(|version| format!("it {version}")));
     parts.push(one.last_contact.map_or_else(
         || "no contact yet".to_owned(),
         |at| format!("last contact {}", at.to_rfc3339_seconds()),

@@ -4,7 +4,7 @@ use std::path::PathBuf;
 
 use knackmesh_protocol::limits::ATTACHMENT_BYTES_MAX;
 
-use super::{Unsealed, answered, attachment, written};
+use super::{answered, attachment, written};
 use crate::{
     Outcome, Screen,
     api::{DisclosedRow, Occasion, wallet::versions::OwnName},
@@ -58,14 +58,10 @@ pub struct Args {
     /// A message to include
     #[arg(long, value_name = "TEXT", value_parser = written)]
     message: Option<String>,
-
-    #[command(flatten)]
-    unsealed: Unsealed,
 }
 
 impl Args {
     pub async fn run(self, home: &Home, screen: &Screen) -> Outcome {
-        self.unsealed.record(home, self.number).await?;
         let Args { number, share, bare, name, cv, contact, message, checked_name, .. } = self;
         let cv = cv.map(|path| attachment(&path, ATTACHMENT_BYTES_MAX)).transpose()?;
         let reply = update!(Acceptance {

@@ -1,6 +1,6 @@
 //! `knack inquiry decline`.
 
-use super::{Unsealed, answered, written};
+use super::{answered, written};
 use crate::{Outcome, Screen, client, home::Home};
 
 /// Decline an inquiry
@@ -18,14 +18,10 @@ pub struct Args {
     /// Notify the sender, with this reason
     #[arg(long, value_name = "TEXT", value_parser = written)]
     reason: Option<String>,
-
-    #[command(flatten)]
-    unsealed: Unsealed,
 }
 
 impl Args {
     pub async fn run(self, home: &Home, screen: &Screen) -> Outcome {
-        self.unsealed.record(home, self.number).await?;
         let report = client(home).inquiry().decline(self.number, self.reason.as_deref()).await?;
         answered(home, screen, &report).await
     }

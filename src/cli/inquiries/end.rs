@@ -1,6 +1,6 @@
 //! `knack inquiry end`.
 
-use super::{Unsealed, answered, written};
+use super::{answered, written};
 use crate::{Outcome, Screen, client, home::Home};
 
 /// End a conversation: no more messages can be sent about the inquiry
@@ -16,14 +16,10 @@ pub struct Args {
     /// A last message; it also reaches a candidate who has not answered
     #[arg(long, value_name = "TEXT", value_parser = written)]
     message: Option<String>,
-
-    #[command(flatten)]
-    unsealed: Unsealed,
 }
 
 impl Args {
     pub async fn run(self, home: &Home, screen: &Screen) -> Outcome {
-        self.unsealed.record(home, self.number).await?;
         let report = client(home).inquiry().end_with(self.number, self.message.as_deref()).await?;
         answered(home, screen, &report).await
     }

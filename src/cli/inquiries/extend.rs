@@ -2,7 +2,7 @@
 
 use knackmesh_protocol::terms::Availability;
 
-use super::{Unsealed, answered};
+use super::answered;
 use crate::{Outcome, Screen, api::inquiry::retention::Retention, client, home::Home, screen::instant};
 
 /// Ask a candidate to let you keep an application longer, or agree to that
@@ -25,14 +25,10 @@ pub struct Args {
     /// Agree to the employer's request for that day
     #[arg(long, requires = "until")]
     agree: bool,
-
-    #[command(flatten)]
-    unsealed: Unsealed,
 }
 
 impl Args {
     pub async fn run(self, home: &Home, screen: &Screen) -> Outcome {
-        self.unsealed.record(home, self.number).await?;
         let report = match self.until.filter(|_| self.agree) {
             Some(until) => client(home).inquiry().agree_to_extension(self.number, until).await?,
             None => client(home).inquiry().request_extension(self.number, self.until).await?,

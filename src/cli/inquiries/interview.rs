@@ -2,7 +2,7 @@
 
 use std::{path::PathBuf, process::ExitCode};
 
-use super::{Unsealed, answered, written};
+use super::{answered, written};
 use crate::{
     Outcome, Screen,
     api::{Code, Error, Exit},
@@ -57,15 +57,11 @@ pub struct Args {
     /// Write the interview to an iCalendar file
     #[arg(long, value_name = "FILE", conflicts_with = "step")]
     calendar: Option<PathBuf>,
-
-    #[command(flatten)]
-    unsealed: Unsealed,
 }
 
 impl Args {
     pub async fn run(self, home: &Home, screen: &Screen) -> Outcome {
         let (number, message) = (self.number, self.message.unwrap_or_default());
-        self.unsealed.record(home, number).await?;
         if let Some(time) = &self.at {
             let proposal = update!(Proposal {
                 minutes: self.minutes,

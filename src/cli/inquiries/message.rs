@@ -1,6 +1,6 @@
 //! `knack inquiry message`.
 
-use super::{Unsealed, answered, written};
+use super::{answered, written};
 use crate::{Outcome, Screen, client, home::Home};
 
 /// Send a message after an inquiry was accepted
@@ -20,14 +20,10 @@ pub struct Args {
     /// Send this template of `knack inquiry template` instead
     #[arg(long, value_name = "NAME", conflicts_with = "text")]
     template: Option<String>,
-
-    #[command(flatten)]
-    unsealed: Unsealed,
 }
 
 impl Args {
     pub async fn run(self, home: &Home, screen: &Screen) -> Outcome {
-        self.unsealed.record(home, self.number).await?;
         let text = match &self.template {
             Some(name) => client(home).inquiry().fill_template(self.number, name).await?,
             None => self.text.unwrap_or_default(),

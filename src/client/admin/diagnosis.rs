@@ -10,6 +10,7 @@ use knackmesh_protocol::{
     hub::rules::TrustedTime,
     limits::{CLOCK_SKEW_MAX_MS, HOME_CLOCK_JUMP_MS},
     text::counted,
+    version::OtherVersion,
 };
 
 use crate::{
@@ -274,18 +275,14 @@ fn peers(network: &NetworkReport) -> CheckRow {
 }
 
 fn versions(network: &NetworkReport) -> CheckRow {
-    match network.strangers.first() {
-        Some(name) => row(
-            "versions",
-            State::Weak,
-            format!(
-                "no protocol version in common with {}, such as {name}",
-                counted(network.strangers.len(), "connected node")
-            ),
-            "compare `knack --version` with the newest release",
-        ),
-        None => good("versions", "understood by every connected node"),
-    }
+    let all = &network.other_versions;
+    // Only a newer node asks something of this one's owner.
+    let Some((node, version)) = all.iter().find(|one| one.1 == OtherVersion::Newer).or(all.first()) else {
+        return good("versions", "understood by every connected node");
+    };
+    let error = crate::api::Error::of_version(node, *version);
+    let finding = format!("another version at {}: {}", counted(all.len(), "connected node"), error.message);
+    row("versions", State::Weak, finding, &error.hint)
 }
 
 fn mesh(network: &NetworkReport) -> CheckRow {

@@ -30,7 +30,7 @@ impl Admin<'_> {
     /// Without a running node, one runs for as long as this call.
     ///
     /// # Errors
-    /// [`Code::INVALID_INVITATION`]; or [`Exit::Network`] when nobody answers within 20 seconds.
+    /// [`Code::INVALID_INVITATION`], [`Code::PEER_OUTDATED`], [`Code::UPGRADE_NEEDED`]; or [`Exit::Network`] when nobody answers within 20 seconds.
     pub async fn join(&self, invitation: &str) -> Result<JoinReport, Error> {
         let home = self.client.home()?;
         home.keys()?;
@@ -42,6 +42,7 @@ impl Admin<'_> {
         let (hub, refusal) = match site {
             Some(site) => match Box::pin(self.client.hub().join_as_guest(site)).await {
                 Ok(hub) => (Some(hub), None),
+                Err(error) if error.other_version().is_some() => return Err(error),
                 Err(error) => (None, Some(error)),
             },
             None => (None, None),
@@ -158,6 +159,17 @@ impl Admin<'_> {
             let network = self.condition().await?.network.ok_or_else(mismatch)?;
             let asked = network.bootstrap.iter().filter(|known| addresses.contains(&known.address));
             let answers: Vec<_> = asked.map(|known| known.answered).collect();
+            // A domain's addresses name no peer id before they are resolved.
+            let is_invited = |node: &str| addresses.iter().any(|address| address.ends_with(node));
+            let is_alone =
+                network.peers.is_empty() && answers.contains(&Some(true)) && began.elapsed() > COMPANY;
+            if let Some((_, version)) =
+                network.other_versions.iter().find(|one| is_alone || is_invited(&one.0))
+                && !network.peers.iter().any(|peer| is_invited(&peer.peer_id))
+                && began.elapsed() > COMPANY / 2
+            {
+                return Err(Error::of_version("the node that you were invited to", *version));
+            }
             if answers.contains(&Some(true)) && network.peers.len() > nodes {
                 nodes = network.peers.len();
                 until = Instant::now() + COMPANY;

@@ -7,16 +7,15 @@ use knackmesh_protocol::{
         succession::Succession,
     },
     id::NodeId,
-    key::{Did, PublicKey, SecretKey},
-    limits::{DIRECTORY_PARTNERS_MAX, EXCERPT_PREFIXES_MAX},
-    time::Timestamp,
+    key::{Did, SecretKey},
+    limits::EXCERPT_PREFIXES_MAX,
 };
 use tracing::debug;
 
-use super::{Association, Associations};
+use super::Associations;
 use crate::{
     api::{
-        Code, Error,
+        Error,
         hub::{
             directory::{
                 ListFollowedSuccessions, ListMissingExcerpts, ListOverrides, TakeExcerpts, TakeLists,
@@ -41,19 +40,15 @@ impl Associations<'_> {
         self.client.call_if_known(&ListOverrides {}).await
     }
 
-    /// Stores the lists that have changed. False if the hub or the running node is of a release without federations.
-    pub(super) async fn fetch_lists(&self, hub: &HubAddress, key: &SecretKey) -> Result<bool, Error> {
+    /// Stores the lists that have changed.
+    pub(super) async fn fetch_lists(&self, hub: &HubAddress, key: &SecretKey) -> Result<(), Error> {
         let hubs = self.client.hub();
         let take = |federation, update| TakeLists { hub: hub.node.clone(), federation, update };
-        let Some(mut missing) = self.client.call_if_known(&take(None, None)).await? else { return Ok(false) };
-        match hubs.order(hub, key, Action::Federation { known: missing.known }).await {
-            Ok(Response::Federation(signed)) => {
-                missing =
-                    self.client.call(&take(Some(Encoded::of(&signed)), None)).await?.unwrap_or_default();
-            }
-            Ok(_) => {}
-            Err(error) if error.code == Code::HUB_ILLEGAL => return Ok(false),
-            Err(error) => return Err(error),
+        let mut missing = self.client.call(&take(None, None)).await?;
+        if let Response::Federation(signed) =
+            hubs.order(hub, key, Action::Federation { known: missing.known }).await?
+        {
+            missing = self.client.call(&take(Some(Encoded::of(&signed)), None)).await?;
         }
         while missing.known.is_some() && missing.count() > 0 {
             let count = missing.count();
@@ -61,33 +56,12 @@ impl Associations<'_> {
             let Response::Update(update) = hubs.order(hub, key, action).await? else {
                 return Err(unexpected());
             };
-            missing = self.client.call(&take(None, Some(Encoded::of(&update)))).await?.unwrap_or_default();
+            missing = self.client.call(&take(None, Some(Encoded::of(&update)))).await?;
             if !update.more || missing.count() >= count {
                 break;
             }
         }
-        Ok(true)
-    }
-
-    /// The new ones among the directories that such a hub offers.
-    pub(super) async fn named_directories(
-        &self,
-        hub: &HubAddress,
-        key: &SecretKey,
-        offered: &[(PublicKey, Timestamp)],
-        known: &Association,
-    ) -> Vec<Encoded> {
-        let mut directories = Vec::new();
-        for (signer, issued) in offered.iter().take(1 + DIRECTORY_PARTNERS_MAX) {
-            let is_new = known.directories.iter().all(|(other, at)| other != signer || at < issued);
-            if is_new
-                && let Ok(Response::Directory(signed)) =
-                    self.client.hub().order(hub, key, Action::Directory(*signer)).await
-            {
-                directories.push(Encoded::of(&signed));
-            }
-        }
-        directories
+        Ok(())
     }
 
     /// Has a phone learn what further hubs say of `shown`, and of everybody with whom its owner deals. Says whether it asked.

@@ -11,6 +11,7 @@ use knackmesh_protocol::{
         request::{Action, Response},
     },
     limits::DIRECTORY_TTL_MS,
+    version::OtherVersion,
 };
 use tokio::time::sleep;
 use tracing::{debug, warn};
@@ -22,8 +23,8 @@ use crate::{
         hub::{
             exchange::Encoded,
             partners::{
-                BeginGreetings, ChangePartner, GetGreeting, ListKnownHubs, NotePartnerAlarm, PartnerChange,
-                TakeUpdate,
+                BeginGreetings, ChangePartner, GetGreeting, ListKnownHubs, NotePartnerAlarm,
+                NotePartnerVersion, PartnerChange, TakeUpdate,
             },
             site::WELL_KNOWN_PATH,
         },
@@ -227,28 +228,18 @@ impl Console<'_> {
     }
 
     async fn update_from(&self, partner: &Partner, greeting: Greeting) -> Result<Update, Error> {
-        let (hub, own) = (partner.key().ok_or_else(unexpected)?, greeting.address.node.key());
-        match self.ask_partner(partner, Action::Greet(greeting)).await {
-            Ok(Response::Update(update)) => Ok(update),
-            // A hub of an earlier release serves only its directory.
-            Err(error) if error.code == Code::HUB_ILLEGAL => {
-                let Response::Directory(signed) = self.ask_partner(partner, Action::Directory(hub)).await?
-                else {
-                    return Err(unexpected());
-                };
-                let mut update = Update::default();
-                update.follows = own.is_some_and(|own| signed.body().partners.contains(&own));
-                update.directories.push(*signed);
-                Ok(update)
-            }
-            Ok(_) => Err(unexpected()),
-            Err(error) => Err(error),
+        match self.ask_partner(partner, Action::Greet(greeting)).await? {
+            Response::Update(update) => Ok(update),
+            _ => Err(unexpected()),
         }
     }
 
     async fn greet(&self, partner: Partner, greeting: Greeting) -> Result<(), Error> {
         let from = partner.key().ok_or_else(unexpected)?;
         let answer = self.update_from(&partner, greeting).await;
+        if let Some(version) = answer.as_ref().err().and_then(Error::other_version) {
+            return self.client.call(&NotePartnerVersion { hub: from, version }).await;
+        }
         let update = answer
             .inspect_err(|error| debug!(%error, partner = partner.name, "a partner did not answer"))
             .ok();
@@ -308,13 +299,23 @@ impl Console<'_> {
     async fn raise_alarm(&self, partner: &Partner) -> Result<(), Error> {
         let (subject, mut text) = if partner.is_followed() {
             let (name, end) = (partner.label(), partner.issued.map(|at| at.plus_ms(DIRECTORY_TTL_MS)));
-            warn!(partner = name, "a partner hub has not answered for a day");
-            let mut text =
-                format!("{name} has not answered for a day. Your other partners are not affected.\n");
+            let (subject, finding) = match partner.other_version {
+                Some(version @ OtherVersion::Older) => {
+                    (format!("Your partner {name} must upgrade"), version.to_string())
+                }
+                Some(version @ OtherVersion::Newer) => {
+                    ("Your hub must upgrade".to_owned(), version.to_string())
+                }
+                None => {
+                    (format!("Your partner {name} does not answer"), "has not answered for a day".to_owned())
+                }
+            };
+            warn!(partner = name, "a partner hub {finding}");
+            let mut text = format!("{name} {finding}. Your other partners are not affected.\n");
             text.extend(end.map(|end| {
                 format!("Its confirmations and bars count here until {}.\n", Language::English.day(end))
             }));
-            (format!("Your partner {name} does not answer"), text)
+            (subject, text)
         } else {
             (
                 "A hub asks to become your partner".to_owned(),

@@ -2,7 +2,7 @@
 
 use futures::future::join_all;
 use knackmesh_protocol::hub::{
-    cases::{Reported, Submission},
+    cases::Submission,
     moderation::{Attempt, Measure, Objection, Referral},
     request::Action,
 };
@@ -92,21 +92,12 @@ impl Console<'_> {
     }
 
     async fn send_referral(&self, referral: &Referral) -> Result<Attempt, Error> {
-        let Referral { reference, to, mut report } = referral.clone();
-        let (hubs, key) = (self.client.hub(), self.client.home()?.keys()?.node);
-        let submission = Submission::Referral { reference, report: report.clone() };
-        match hubs.order(&to, &key, Action::Submit(submission)).await {
-            // A hub of an earlier release takes it as a visitor's report.
-            Err(error) if error.code == Code::HUB_ILLEGAL => {
-                if let Reported::Sender(did) = &report.item {
-                    report.note = format!("{did}\n{}", report.note);
-                    report.item = Reported::Nothing;
-                }
-                while !report.is_legal() && report.note.pop().is_some() {}
-                let plain = Action::Submit(Submission::Report(report));
-                hubs.order(&to, &key, plain).await.map(|_| Attempt::DeliveredOnce)
-            }
-            answer => answer.map(|_| Attempt::Delivered),
-        }
+        let Referral { reference, to, report } = referral.clone();
+        let key = self.client.home()?.keys()?.node;
+        self.client
+            .hub()
+            .order(&to, &key, Action::Submit(Submission::Referral { reference, report }))
+            .await?;
+        Ok(Attempt::Delivered)
     }
 }

@@ -118,13 +118,7 @@ impl Hubs<'_> {
 
     async fn ask_about_alert(&self, request: JobRequest) -> Result<Response, Error> {
         let hub = self.alerting_hub().await?.hub;
-        self.with_node(self.order_as_member(&hub, Action::Jobs(request))).await.map_err(|error| {
-            if ![Code::HUB_ILLEGAL, Code::PEER_OUTDATED].contains(&error.code) {
-                return error;
-            }
-            Error::new(Exit::Refused, "your hub offers no job alerts", "ask its operator to upgrade it")
-                .with_code(Code::HUB_UNSUPPORTED)
-        })
+        self.with_node(self.order_as_member(&hub, Action::Jobs(request))).await
     }
 }
 

@@ -325,9 +325,8 @@ impl Hubs<'_> {
                 let receipt: Action = receipt.decode()?;
                 let is_optional = matches!(receipt, Action::Report { .. });
                 match self.order(hub, key, receipt).await {
-                    // A hub of an earlier release takes no reports, and a full one must still be emptied.
-                    Err(error)
-                        if is_optional && [Code::HUB_ILLEGAL, Code::HUB_FULL].contains(&error.code) => {}
+                    // A full hub must still be emptied.
+                    Err(error) if is_optional && error.code == Code::HUB_FULL => {}
                     result => drop(result?),
                 }
             }
@@ -375,6 +374,6 @@ fn denial_of(error: &Error) -> Option<Denial> {
 
 /// Whether an error concerns every channel of the hub.
 fn is_down(error: &Error) -> bool {
-    [Code::HUB_UNREACHABLE, Code::HUB_IDENTITY, Code::PEER_UNREACHABLE, Code::PEER_BUSY, Code::PEER_OUTDATED]
-        .contains(&error.code)
+    [Code::HUB_UNREACHABLE, Code::HUB_IDENTITY, Code::PEER_UNREACHABLE, Code::PEER_BUSY].contains(&error.code)
+        || error.other_version().is_some()
 }

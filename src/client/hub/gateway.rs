@@ -120,11 +120,6 @@ impl Hubs<'_> {
             return Err(error.with_code(Code::HUB_NOT_MEMBER));
         }
         match self.greet_as_guest(&hub).await {
-            Err(error) if error.code == Code::HUB_ILLEGAL => {
-                let (message, hint) =
-                    ("that hub cannot search over HTTPS", "ask its operator to upgrade knack");
-                return Err(Error::new(Exit::Network, message, hint).with_code(Code::HUB_UNSUPPORTED));
-            }
             // A hub that has no room for a guest still searches, and one that has admitted this node needs none.
             Err(error) if is_guest && error.code != Code::HUB_FULL => return Err(error),
             _ => {}

@@ -57,8 +57,8 @@ impl Hubs<'_> {
         }
         Box::pin(self.follow_site(&one.hub, &info)).await?;
         match self.check_in(one).await {
-            // A hub of an earlier release does not know the action, and a lost mailbox is reported elsewhere.
-            Err(error) if ![Code::HUB_ILLEGAL, Code::HUB_NOT_MEMBER].contains(&error.code) => {
+            // A lost mailbox is reported elsewhere.
+            Err(error) if error.code != Code::HUB_NOT_MEMBER => {
                 debug!(%error, "no check-in at a hub");
             }
             _ => {}

@@ -83,7 +83,7 @@ impl Hubs<'_> {
         self.client.call(&RemoveMailbox { member }).await
     }
 
-    /// The response to the body of `POST /hub/1`.
+    /// The response to the body of `POST /hub/2`.
     #[doc(hidden)]
     pub async fn answer(&self, request: &[u8], from: IpAddr) -> Result<Vec<u8>, Error> {
         let response = self.client.call(&AnswerRequest { request_hex: wire::hex(request), from }).await?;

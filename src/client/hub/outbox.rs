@@ -93,7 +93,7 @@ pub async fn route<T>(
     let failure = match first {
         None => None,
         // A node that does not understand the request would not through a hub either.
-        Some(Err(error)) if error.code != Code::PEER_OUTDATED => Some(error),
+        Some(Err(error)) if error.code != Code::PEER_UNSUPPORTED => Some(error),
         Some(answer) => return answer.map(Some),
     };
     match through_hub.await {

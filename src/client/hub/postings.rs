@@ -368,13 +368,9 @@ impl Hubs<'_> {
                 receipts
             }
             Err(error) => {
-                let state = if error.code == Code::HUB_ILLEGAL {
-                    HostingState::Unsupported
-                } else {
-                    state_after(&error)
-                };
+                let state = state_after(&error);
                 // A hub that hosts nothing for this home has nothing to withdraw.
-                if ![Code::HUB_ILLEGAL, Code::HUB_NOT_MEMBER].contains(&error.code) {
+                if error.code != Code::HUB_NOT_MEMBER {
                     withdrawn.clear();
                 }
                 open.iter().map(|duty| failure(duty.version, state, &error)).collect()
@@ -454,7 +450,6 @@ fn state_after(error: &Error) -> HostingState {
 fn failure(version: Version, state: HostingState, error: &Error) -> HostingReceipt {
     let problem = match state {
         HostingState::Removed => "the hub's operator has removed it",
-        HostingState::Unsupported => "the hub runs an earlier release, which hosts no postings",
         _ => &error.message,
     };
     HostingReceipt { version, state, problem: Some(problem.to_owned()), site: None, is_held: false }

@@ -2,10 +2,7 @@
 //!
 //! Nothing here is durable. The sender polls, and sends again what the hub lacks, so a kill or a restored hub loses nothing.
 
-use std::{
-    collections::{BTreeMap, BTreeSet},
-    time::Duration,
-};
+use std::{collections::BTreeSet, time::Duration};
 
 use knackmesh_protocol::{
     extension::{self, Extension},
@@ -18,12 +15,12 @@ use knackmesh_protocol::{
     key::{PublicKey, SecretKey},
     limits::HUBS_MAX,
 };
-use tokio::time::{Instant, sleep};
+use tokio::time::sleep;
 
 use super::{Hubs, outbox::NodeRequest, transport::unexpected};
 use crate::{
     api::{
-        Code, Error, Exit,
+        Code, Error,
         hub::{
             exchange::Encoded,
             requests::{
@@ -35,13 +32,11 @@ use crate::{
     },
     backoff::Backoff,
     duties::Pass,
-    read_extension,
+    read_extension, unsupported,
 };
 
 /// The pauses between passes after something has happened.
 const POLLING: Backoff = Backoff::new(Duration::from_millis(250), Duration::from_secs(60));
-/// For how long a hub of an earlier release is not asked for requests.
-const OUTDATED: Duration = Duration::from_secs(3600);
 /// How often a workspace checks that its hub still has an open contract.
 const INVITATION_CHECK: Duration = Duration::from_secs(6 * 3600);
 /// The pauses before each poll of a new request, in milliseconds. A receiver that is online answers within them.
@@ -84,7 +79,6 @@ enum Found {
 /// What the passes over requests remember.
 #[derive(Default)]
 pub(crate) struct Carrying {
-    outdated: BTreeMap<NodeId, Instant>,
     /// The passes since something last happened.
     quiet: Option<u32>,
 }
@@ -211,22 +205,15 @@ impl Hubs<'_> {
 
     /// Answers the requests that wait at this home's hubs, and sends its own.
     pub(crate) async fn requests_pass(self, pass: &mut Pass<'_>, state: &mut Carrying) -> Result<(), Error> {
-        let (mut is_active, outdated) = (false, &mut state.outdated);
-        outdated.retain(|_, since| since.elapsed() < OUTDATED);
+        let mut is_active = false;
         // A workspace's hub rings for a request, but not for an answer.
         let (carriers, mut polls) = (self.carriers().await, false);
         for own in pass.or_retry(carriers) {
             polls |= !self.is_host(&own.hub.node);
-            if outdated.contains_key(&own.hub.node) {
-                continue;
-            }
             match self.answer_waiting(&own).await {
                 Ok(found) => {
                     (is_active, polls) =
                         (is_active || found == Found::Answered, polls || found != Found::Nothing)
-                }
-                Err(error) if error.code == Code::HUB_ILLEGAL => {
-                    _ = outdated.insert(own.hub.node, Instant::now())
                 }
                 Err(error) => pass.problems.push(error),
             }
@@ -255,7 +242,7 @@ impl Hubs<'_> {
                 Ok(has_moved) => is_active |= has_moved,
                 Err(error) => {
                     stalled.insert(one.to);
-                    pass.problems.push(if error.code == Code::HUB_ILLEGAL { outdated_hub() } else { error });
+                    pass.problems.push(error);
                 }
             }
         }
@@ -408,7 +395,7 @@ impl Hubs<'_> {
             }
             match self.poll_or_fill(&slot, request, of).await {
                 Ok(polled) => return Ok((slot, polled)),
-                Err(error) if error.code == Code::PEER_OUTDATED => return Err(error),
+                Err(error) if error.code == Code::PEER_UNSUPPORTED => return Err(error),
                 Err(error) if error.code == Code::HUB_NOT_MEMBER => {}
                 Err(error) => failure = failure.or(Some(error)),
             }
@@ -461,14 +448,14 @@ impl Hubs<'_> {
 }
 
 fn seal(request: &NodeRequest, hubs: &[HubAddress]) -> Result<Sealed, Error> {
-    let to = request.reader().ok_or_else(outdated)?;
+    let to = request.reader().ok_or_else(unsupported)?;
     Sealed::new(&request.from, to, to, hubs.to_vec(), Body::Request(request.bytes.clone()))
         .map_err(|_| Denial::TooLarge.into())
 }
 
 /// The response, if the receiver signed it for this very request. Whatever else a hub returns decides nothing.
 fn open(request: &NodeRequest, bytes: &[u8]) -> Result<Vec<u8>, Error> {
-    let sealed = extension::read_response::<Push>(bytes).map_err(|_| outdated())?;
+    let sealed = extension::read_response::<Push>(bytes).map_err(|_| unsupported())?;
     unseal(request, &sealed)
 }
 
@@ -482,15 +469,4 @@ fn unseal(request: &NodeRequest, sealed: &Sealed) -> Result<Vec<u8>, Error> {
         }
         _ => Err(unexpected()),
     }
-}
-
-fn outdated_hub() -> Error {
-    let message = "a hub of an earlier release does not carry this, so both sides must be online at once";
-    Error::new(Exit::Network, message, "ask its operator to upgrade knack").with_code(Code::HUB_UNSUPPORTED)
-}
-
-fn outdated() -> Error {
-    let hint = "ask its owner to upgrade knack; until then both of you must be online at once";
-    Error::new(Exit::Network, "the other node does not take requests through a hub", hint)
-        .with_code(Code::PEER_OUTDATED)
 }

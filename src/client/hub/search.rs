@@ -82,10 +82,7 @@ impl Hubs<'_> {
             let known = self.client.call(&GetKnownLeads { job, hub: own.hub.node.clone() }).await;
             repeated.known = known.unwrap_or_default();
         }
-        match self.search_at(own, &repeated).await {
-            Err(HubOutcome::Outdated) if !repeated.known.is_empty() => self.search_at(own, search).await,
-            result => result,
-        }
+        self.search_at(own, &repeated).await
     }
 
     async fn search_at(&self, own: &Gateway, search: &Search) -> Result<Found, HubOutcome> {
@@ -115,7 +112,7 @@ fn outcome_of(found: &Found, wanted: usize) -> HubOutcome {
 }
 
 fn failure_of(error: &Error) -> HubOutcome {
-    if [Code::HUB_ILLEGAL, Code::HUB_UNSUPPORTED].contains(&error.code) {
+    if error.other_version().is_some() {
         HubOutcome::Outdated
     } else if error.code == Code::HUB_BUSY {
         HubOutcome::Busy

@@ -217,7 +217,7 @@ impl Hubs<'_> {
             self.withdraw_at(hub, urgent).await?;
         }
         let mailbox = if hub.is_used() { Some(self.deposit_at(hub, series).await) } else { None };
-        let is_away = matches!(&mailbox, Some(Err(e)) if e.code == Code::HUB_UNREACHABLE || e.code == Code::NODE_STOPPED);
+        let is_away = matches!(&mailbox, Some(Err(e)) if e.code == Code::HUB_UNREACHABLE || e.code == Code::NODE_STOPPED || e.other_version().is_some());
         if !is_away {
             // Tombstones that came before the new lease would show the member as withdrawn in between.
             let wait = series.map(|series| series.begins.until(now()));

@@ -13,6 +13,7 @@ use knackmesh_protocol::{
     id::NodeId,
     key::SecretKey,
     limits::{HUB_CHALLENGE_TTL_MS, HUB_TEXT_BYTES_MAX, MESSAGE_BYTES_MAX},
+    version::OtherVersion,
     wire,
 };
 use tokio::time::{Instant, sleep, timeout};
@@ -24,7 +25,7 @@ use crate::{
         Code, Error, Exit,
         hub::{
             membership::{Change, Membership},
-            site::REQUEST_PATH,
+            site::{REQUEST_PATH, WELL_KNOWN_PATH, WellKnown},
         },
     },
     clock::now,
@@ -239,19 +240,6 @@ impl Hubs<'_> {
         }
     }
 
-    /// Asks another node on behalf of `sender`, which is this node or one of its hubs.
-    pub(crate) async fn forward_as<E: Extension + Sync>(
-        &self,
-        sender: &NodeId,
-        to: NodeId,
-        body: &E,
-    ) -> Result<E::Response, Error> {
-        match self.membership_at(sender).await? {
-            Some(own) => self.forward_by(&own.hub, &to, body).await,
-            None => self.client.extension(to, Vec::new(), body).await,
-        }
-    }
-
     async fn forward_by<E: Extension + Sync>(
         &self,
         hub: &HubAddress,
@@ -316,10 +304,14 @@ impl Hubs<'_> {
         let node = &target.hub.node;
         // Behind a firewall, a dial would only wait for its timeout.
         let is_cut_off = !target.gateways.is_empty() && self.connected().await.is_empty();
-        match self
+        let answer = self
             .ask_hub(target, if is_cut_off { Route::Gateway } else { Route::Https }, &Request::Info)
-            .await?
-        {
+            .await;
+        let version = answer.as_ref().err().and_then(Error::other_version);
+        let own = if answer.is_ok() || version.is_some() { self.membership_at(node).await? } else { None };
+        let is_news = own.as_ref().is_some_and(|own| own.observed.other_version != version);
+        self.note_of_hub(node, is_news.then_some(Change::Version(version))).await;
+        match answer? {
             (Response::Info(info), route) => {
                 let session =
                     Session { challenge: info.challenge, route, until: Instant::now() + REMEMBERED };
@@ -328,7 +320,6 @@ impl Hubs<'_> {
                     self.note_https_contact(node, true).await;
                 }
                 let (members_only, mail) = (info.members_only, info.mail);
-                let own = self.membership_at(node).await?;
                 let differs = own.is_some_and(|own| {
                     (own.members_only, own.offers_mail, &own.caveats) != (members_only, mail, &info.caveats)
                 });
@@ -400,6 +391,10 @@ impl Hubs<'_> {
             };
             match answer.and_then(|response| checked(response, &hub.node)) {
                 Ok(response) => return Ok((response, route)),
+                Err(error) if error.other_version().is_some() => {
+                    failure = Some(error);
+                    break;
+                }
                 // That no node runs matters only if there is no other route.
                 Err(error) if failure.as_ref().is_none_or(|first| first.code == Code::NODE_STOPPED) => {
                     failure = Some(error);
@@ -424,16 +419,13 @@ impl Hubs<'_> {
         }
         let action = Action::Proxy { hub: node.clone(), request: wire::encode(request) };
         let order = self.sign_order(&own.key(keys), node, order.body().challenge, action)?;
-        match self.post(node, url, &order).await? {
-            // A hub of an earlier release, which admits the node over libp2p.
-            Response::Denied(Denial::Illegal) => Err(Denial::Illegal.into()),
-            response => Ok(response),
-        }
+        self.post(node, url, &order).await
     }
 
     /// One request, repeated for as long as a busy hub's `Retry-After` is within the patience.
     async fn post(&self, hub: &NodeId, url: &str, request: &Request) -> Result<Response, Error> {
-        let url = format!("{}{REQUEST_PATH}", url.trim_end_matches('/'));
+        let origin = url.trim_end_matches('/');
+        let url = format!("{origin}{REQUEST_PATH}");
         let end = Instant::now() + pacing::PATIENCE;
         // A withdrawal does not wait for what another request was told.
         let is_urgent =
@@ -460,8 +452,23 @@ impl Hubs<'_> {
                     self.client.contacts.recent().pauses.insert(hub.clone(), end);
                 }
                 (429, None) => return Ok(Response::Denied(Denial::Busy)),
-                (status, _) => return Err(unreachable(format!("{url} answers with status {status}"))),
+                (status, _) => {
+                    if status == 404 {
+                        self.require_same_version(origin).await?;
+                    }
+                    return Err(unreachable(format!("{url} answers with status {status}")));
+                }
             }
+        }
+    }
+
+    /// Fails if a site describes a hub of another version.
+    async fn require_same_version(&self, origin: &str) -> Result<(), Error> {
+        let reply = self.web()?.reply_to(&format!("{origin}{WELL_KNOWN_PATH}"), Vec::new(), None).await;
+        let described = serde_json::from_slice::<WellKnown>(&reply.map_err(unfetched)?.body).ok();
+        match described.and_then(|hub| OtherVersion::of(hub.version.unwrap_or(1))) {
+            Some(version) => Err(Error::of_version("the hub", version)),
+            None => Ok(()),
         }
     }
 
@@ -469,9 +476,11 @@ impl Hubs<'_> {
         self.client.extension(hub.node.clone(), hub.addresses.clone(), request).await.map_err(|error| {
             if error.code == Code::PEER_UNREACHABLE {
                 unreachable("no connection could be made, or it did not answer in time")
+            } else if let Some(version) = error.other_version() {
+                Error::of_version("the hub", version)
             } else if error.code == Code::PEER_BUSY {
                 Denial::Busy.into()
-            } else if error.code == Code::PEER_OUTDATED {
+            } else if error.code == Code::PEER_UNSUPPORTED {
                 Error::new(Exit::Network, "that node is no hub", "ask its operator to run `knack up --hub`")
                     .with_code(Code::HUB_UNSUPPORTED)
             } else {

@@ -42,10 +42,6 @@ impl Hubs<'_> {
         match answer {
             Ok(Response::Trends(trends)) if trends.is_legal() => Ok(*trends),
             Ok(_) => Err(unexpected()),
-            Err(error) if [Code::HUB_ILLEGAL, Code::HUB_UNSUPPORTED].contains(&error.code) => {
-                Err(Error::new(Exit::Refused, "your hub offers no trends", "ask its operator to upgrade it")
-                    .with_code(Code::HUB_UNSUPPORTED))
-            }
             Err(error) => Err(error),
         }
     }

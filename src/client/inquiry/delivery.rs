@@ -9,8 +9,8 @@ use super::Inquiries;
 use crate::api::{
     Error, InquiryReport, InquiryRow, InquiryState,
     inquiry::delivery::{
-        AcknowledgeEvent, AllowUnsealed, Delivery, ErasuresAtHub, Event, ListErasuresAtHub, ListEvents,
-        Track, Tracked, Tracking,
+        AcknowledgeEvent, Delivery, ErasuresAtHub, Event, ListErasuresAtHub, ListEvents, Track, Tracked,
+        Tracking,
     },
 };
 
@@ -43,21 +43,6 @@ impl Inquiries<'_> {
     #[doc(hidden)]
     pub async fn erasures_at_hub(&self) -> Result<ErasuresAtHub, Error> {
         self.client.call_if_known(&ListErasuresAtHub {}).await
-    }
-
-    /// Agrees that the hub can read the answers to an inquiry whose sender's version cannot seal messages. For any other
-    /// inquiry it changes nothing.
-    ///
-    /// # Errors
-    /// When there is no such inquiry.
-    pub async fn allow_unsealed(&self, number: u64) -> Result<(), Error> {
-        self.client.call(&AllowUnsealed { number }).await
-    }
-
-    /// The same, if the owner has said so.
-    #[doc(hidden)]
-    pub async fn allow_unsealed_if(&self, is_allowed: bool, number: u64) -> Result<(), Error> {
-        if is_allowed { self.allow_unsealed(number).await } else { Ok(()) }
     }
 
     /// Waits for the delivery of inquiries that were just sent, and updates their states.

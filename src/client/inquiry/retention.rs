@@ -69,12 +69,10 @@ impl Inquiries<'_> {
         let last = self.client.call_if_known(&GetLastRetention {}).await?;
         let Some(until) = last.filter(|until| until.since_ms(now()) > MAILBOX_IDLE_MS) else { return Ok(()) };
         hubs.retain(|one| kept.get(&one.hub.node) != Some(&until));
-        // A hub of an earlier release refuses it.
-        let refusals = [Code::HUB_ILLEGAL, Code::PEER_OUTDATED, Code::HUB_NOT_MEMBER];
         for one in hubs {
             let view = self.client.home()?.keys()?.view;
             match self.client.hub().order(&one.hub, &view, Action::Keep { until }).await {
-                Err(error) if !refusals.contains(&error.code) => pass.problems.push(error),
+                Err(error) if error.code != Code::HUB_NOT_MEMBER => pass.problems.push(error),
                 _ => _ = kept.insert(one.hub.node, until),
             }
         }

@@ -48,7 +48,7 @@ impl Jobs<'_> {
     ///
     /// # Errors
     /// [`Code::POSTING_CLOSED`]; [`Code::POSTING_EXTERNAL`] for a posting that takes no applications through the
-    /// network; when the profile is empty, and the application would not be [complete](ApplicationPreview::complete).
+    /// network.
     pub async fn preview_application(
         &self,
         posting: PublicKey,
@@ -203,20 +203,14 @@ impl Jobs<'_> {
             let Some((node, apply)) = self.client.call(&GetApplication(posting)).await? else {
                 return Ok(());
             };
-            let is_outdated = |error: &Error| [Code::PEER_OUTDATED, Code::HUB_ILLEGAL].contains(&error.code);
-            let whole = match self.client.call_if_known(&GetCompleteApplication(posting)).await? {
-                Some(sending) => Some(self.send_whole(&node, sending).await),
-                None => None,
+            let sent = match self.client.call(&GetCompleteApplication(posting)).await? {
+                Some(sending) => self.send_whole(&node, sending).await,
+                None => self.send_stored(&node, &apply).await.map(|answer| (answer, false)),
             };
-            let (answer, has_cv) = match whole.filter(|sent| !sent.as_ref().is_err_and(is_outdated)) {
-                Some(sent) => sent.map(|(answer, has_cv)| (Ok(answer), has_cv))?,
-                None => (self.ask_employer(posting, node, &apply).await, false),
-            };
-            let answer = match answer {
-                Ok(None) => return Ok(()),
-                Ok(answer) => answer,
-                Err(error) if error.code == Code::PEER_OUTDATED => None,
-                Err(error) => return Err(error),
+            let (answer, has_cv) = match sent {
+                Ok((None, _)) => return Ok(()),
+                Err(error) if error.code == Code::PEER_UNSUPPORTED => (None, false),
+                sent => sent?,
             };
             self.client
                 .call(&SettleApplication { posting, summary: apply.summary.id(), answer, has_cv })
@@ -254,11 +248,7 @@ impl Jobs<'_> {
     async fn send_whole(&self, to: &NodeId, mut sending: Sending) -> Result<(Option<Applied>, bool), Error> {
         let (hubs, mut requests) = (self.client.hub(), self.sealed_whole(to, &mut sending).await?);
         let Some((first, parts)) = requests.split_first_mut() else { return Ok((None, false)) };
-        first.dial = if is_of_member(sending.complete.apply.summary.body()) {
-            Dial::WithoutHub
-        } else {
-            Dial::Fallback
-        };
+        first.dial = dial_for(&sending.complete.apply);
         // Both are online then, so the node delivers the CV.
         let directly = async { Ok((hubs.ask_directly::<Complete>(first, Vec::new()).await?, false)) };
         let (answer, has_cv) =
@@ -288,22 +278,16 @@ impl Jobs<'_> {
         Ok(hubs.ask_node::<Complete>(first, |_| true, note()).await?.map(|answer| (answer, has_cv)))
     }
 
-    /// The employer's answer; `None` while the application waits at a hub.
-    async fn ask_employer(
-        &self,
-        posting: PublicKey,
-        to: NodeId,
-        apply: &Apply,
-    ) -> Result<Option<Applied>, Error> {
-        let request = self.sealed(&to, Id::of(posting.as_bytes()), extension::request(apply)).await?;
-        let (hubs, request) = (self.client.hub(), NodeRequest { dial: Dial::Fallback, ..request });
+    /// Sends an application that is stored without its acceptance, as by 0.6.0. `None` while it waits at a hub.
+    async fn send_stored(&self, to: &NodeId, apply: &Apply) -> Result<Option<Applied>, Error> {
+        let request = self.sealed(to, Id::of(apply.posting.as_bytes()), extension::request(apply)).await?;
+        let (hubs, request) = (self.client.hub(), NodeRequest { dial: dial_for(apply), ..request });
         // An inquiry that expired at the hub cannot be accepted, and the employer makes another.
         let is_final =
             |answer: &Applied| !matches!(answer, Applied::Inquiry(asked) if !is_in_time(asked.body()));
-        let note = async { drop(self.client.call(&NoteApplicationAtHub(posting)).await) };
-        // The employer takes an unsealed application only from the node that its summary names: for a member, her hub.
-        let unsealed = hubs.forward_as(apply.summary.body().reach().node(), to, apply);
-        hubs.send(&request, hubs.ask_node::<Apply>(&request, is_final, note), unsealed).await
+        let note = async { drop(self.client.call(&NoteApplicationAtHub(apply.posting)).await) };
+        let directly = hubs.ask_directly::<Apply>(&request, Vec::new());
+        hubs.send(&request, hubs.ask_node::<Apply>(&request, is_final, note), directly).await
     }
 
     async fn vacancy(&self, posting: PublicKey) -> Result<(Vacancy, Role, Option<HubAddress>), Error> {
@@ -318,7 +302,6 @@ impl Jobs<'_> {
         })?;
         let (title, by, hub) = (job.role.title().to_owned(), job.notice.by.clone(), details.hub());
         let offer = JobDetails::of_posting(job.role, &details).write("").unwrap_or_default();
-        let offer = Some(offer).filter(|_| details.takes_complete && by.public_key().is_some());
         Ok((
             Vacancy { posting, title, by, organisation: details.organisation, node, terms, offer },
             job.role.clone(),
@@ -338,6 +321,11 @@ impl Jobs<'_> {
         }
         Ok(preview)
     }
+}
+
+/// A member's address stays hidden from the employer.
+fn dial_for(apply: &Apply) -> Dial {
+    if is_of_member(apply.summary.body()) { Dial::WithoutHub } else { Dial::Fallback }
 }
 
 fn is_asked_for(skill: &SkillId, role: &Role, vocabulary: &Vocabulary) -> bool {

@@ -19,7 +19,7 @@ use crate::{
         Code, Error, Exit, PublishedList,
         share::{
             AddFolderHub, CompareFolder, FolderHub, GetShareSite, ListDueUploads, ListFolderHubs, MoveShares,
-            MovedShares, NoteUploaded, RelinkPickups, ShareSite,
+            MovedShares, NoteUploaded, ShareSite,
         },
     },
     duties::Pass,
@@ -230,16 +230,8 @@ impl<'a> Shares<'a> {
             }
             let decoded = |hex: &String| wire::decode(&wire::unhex(hex)?, MESSAGE_BYTES_MAX).ok();
             let uploads = due.uploads.iter().map(decoded).collect::<Option<_>>().ok_or_else(mismatch)?;
-            match self.order(hub, |folder| Action::Upload { folder, uploads }).await {
-                Ok(Response::Done) => {}
-                Ok(_) => return Err(mismatch()),
-                // A hub of an earlier release cannot decode `replace`.
-                Err(error) if error.code == Code::HUB_ILLEGAL && !due.replaced.is_empty() => {
-                    let numbers = due.replaced.iter().map(|one| one.pickup).collect();
-                    self.client.call(&RelinkPickups { numbers }).await?;
-                    continue;
-                }
-                Err(error) => return Err(error),
+            if self.order(hub, |folder| Action::Upload { folder, uploads }).await? != Response::Done {
+                return Err(mismatch());
             }
             self.client
                 .call(&NoteUploaded {

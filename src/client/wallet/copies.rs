@@ -14,7 +14,7 @@ use tracing::debug;
 use super::Wallet;
 use crate::{
     api::{
-        Code, Error, Exit,
+        Error, Exit,
         publication::proofs::{KeepCopies, ListUncopied, NoteSource, Source, Uncopied},
     },
     backoff::Backoff,
@@ -166,14 +166,7 @@ impl Wallet<'_> {
     ) -> Result<bool, Error> {
         let hubs = self.client.hub();
         request.dial = if direct.is_some() { Dial::First } else { Dial::Never };
-        let through_hub = async {
-            let answer = hubs.ask_node::<GetCopies>(&request, is_final, async {}).await;
-            // The refusal of an earlier release would stay in the slot after its upgrade.
-            if answer.as_ref().is_err_and(|error| error.code == Code::PEER_OUTDATED) {
-                hubs.retract(&request).await.ok();
-            }
-            answer
-        };
+        let through_hub = hubs.ask_node::<GetCopies>(&request, is_final, async {});
         // Several nodes are tried in turn, so none is waited for long.
         let directly = async {
             let asking = hubs.ask_directly::<GetCopies>(

@@ -14,7 +14,7 @@ use tracing::debug;
 use super::Wallet;
 use crate::{
     api::{
-        Code, Error, Exit,
+        Error, Exit,
         wallet::versions::{KeepUpdates, ListOwnNames, ListVersionChecks, OwnName, VersionCheck},
     },
     backoff::Backoff,
@@ -162,8 +162,6 @@ impl Wallet<'_> {
         let updates = match hubs.send(&request, through_hub, directly).await {
             Ok(Some(Reissued::Updates(updates))) => updates,
             Ok(Some(Reissued::Unknown)) => Vec::new(),
-            // An issuer of an earlier release has no new versions.
-            Err(error) if error.code == Code::PEER_OUTDATED => Vec::new(),
             other => {
                 debug!(answer = ?other, "an issuer has not said which versions are current");
                 return Ok(None);

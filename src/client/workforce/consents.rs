@@ -155,7 +155,7 @@ impl Workforce<'_> {
         }
         for one in &own {
             match self.client.hub().order_as_member(&one.hub, Action::Remind(ends.clone())).await {
-                Err(error) if [Code::HUB_ILLEGAL, Code::HUB_NOT_MEMBER].contains(&error.code) => {
+                Err(error) if error.code == Code::HUB_NOT_MEMBER => {
                     debug!(%error, "a hub sends no reminder of a consent's end");
                 }
                 answer => drop(answer?),

@@ -15,7 +15,7 @@ use crate::{api::hub::site::WellKnown, public::ClientAddress};
 /// A body up to this size needs no share of the buffer, so that large uploads cannot keep a withdrawal or a fetch out.
 const SMALL_BODY_BYTES: u64 = 32 * 1024;
 
-/// `POST /hub/1`.
+/// `POST /hub/2`.
 pub(super) async fn answer(
     extract::State(state): extract::State<State>,
     ClientAddress(from): ClientAddress,
@@ -48,7 +48,14 @@ pub(super) async fn describe(
     let suffix = format!("/p2p/{peer_id}");
     let complete = |address: &String| format!("{}{suffix}", address.trim_end_matches(suffix.as_str()));
     let addresses = info.address.addresses.iter().map(complete).collect();
-    Json(WellKnown { peer_id, addresses, name: info.name, contact: info.contact }).into_response()
+    Json(WellKnown {
+        peer_id,
+        addresses,
+        name: info.name,
+        contact: info.contact,
+        version: Some(knackmesh_protocol::version::VERSION),
+    })
+    .into_response()
 }
 
 fn unavailable() -> Response {

@@ -2,6 +2,7 @@
 
 use std::{borrow::Cow, fmt};
 
+use knackmesh_protocol::version::OtherVersion;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
@@ -78,8 +79,12 @@ impl Code {
 
     /// Another node was not reached.
     pub const PEER_UNREACHABLE: Code = Code::new("peer_unreachable");
-    /// Another node runs a version that lacks the request.
+    /// Another node or a hub runs an older version, and must be upgraded.
     pub const PEER_OUTDATED: Code = Code::new("peer_outdated");
+    /// Another node or a hub runs a newer version, so this program must be upgraded.
+    pub const UPGRADE_NEEDED: Code = Code::new("upgrade_needed");
+    /// Another node does not take this kind of request.
+    pub const PEER_UNSUPPORTED: Code = Code::new("peer_unsupported");
     /// Another node is over its rate limit or capacity.
     pub const PEER_BUSY: Code = Code::new("peer_busy");
 
@@ -171,6 +176,25 @@ struct Received {
 }
 
 impl Error {
+    /// Says which side must upgrade. `who` names the other.
+    #[doc(hidden)]
+    pub fn of_version(who: &str, version: OtherVersion) -> Error {
+        let (hint, code) = match version {
+            OtherVersion::Older => ("ask whoever runs it to install the newest release", Code::PEER_OUTDATED),
+            OtherVersion::Newer => ("install the newest release", Code::UPGRADE_NEEDED),
+        };
+        Error::new(Exit::Network, format!("{who} {version}"), hint).with_code(code)
+    }
+
+    /// The other side's version, if that is the cause.
+    pub fn other_version(&self) -> Option<OtherVersion> {
+        match &self.code {
+            code if *code == Code::PEER_OUTDATED => Some(OtherVersion::Older),
+            code if *code == Code::UPGRADE_NEEDED => Some(OtherVersion::Newer),
+            _ => None,
+        }
+    }
+
     #[doc(hidden)]
     pub fn new(exit: Exit, message: impl Into<String>, hint: impl Into<String>) -> Self {
         Error { exit, message: message.into(), hint: hint.into(), code: exit.into() }

@@ -338,8 +338,6 @@ methods! {
     /// Each share with whether it was uploaded as ended.
     NoteUploaded "note_uploaded" { hub: NodeId, shares: Vec<(Id, bool)>, lists: Vec<(String, Id)>, replaced: Option<Vec<Replaced>> } -> ()
         => |home, p| home.note_uploaded(p);
-    /// Gives pickups new links, because their hub cannot replace a document.
-    RelinkPickups "relink_pickups" { numbers: Vec<u64> } -> () where Computer => |home, p| home.relink_pickups(&p.numbers);
     /// Compares a page of a hub's folder with what the hub should have.
     CompareFolder "compare_folder" { hub: NodeId, after: Option<Id>, entries: Vec<Uploaded> } -> ()
         => |home, p| home.compare_folder(p);

@@ -68,9 +68,6 @@ impl Node {
                 return self.answer_extension(&from, reply, &bytes).await;
             }
             network::Event::Request { from, reply, bytes } => {
-                if let Some(response) = self.answer_unsealed(&from, &bytes) {
-                    return self.respond_to_peer(reply, response).await;
-                }
                 let channel = ChannelId(self.next_channel);
                 self.next_channel += 1;
                 self.channels.insert(channel, reply);

@@ -120,6 +120,9 @@ impl Node {
 }
 
 fn unreachable(failure: RequestFailure) -> Error {
+    if let RequestFailure::Version(version) = failure {
+        return Error::of_version("the other node", version);
+    }
     Error::new(
         Exit::Network,
         format!("the other node was not reached: {failure}"),

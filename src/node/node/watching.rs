@@ -121,7 +121,8 @@ fn network_report(snapshot: Snapshot, clock: Option<ClockDifference>) -> Network
     NetworkReport {
         listen: snapshot.listen,
         peers: snapshot.peers.into_iter().map(peer_row).collect(),
-        strangers: snapshot.strangers,
+        other_versions: snapshot.strangers.iter().map(|one| (one.node.to_string(), one.version)).collect(),
+        strangers: snapshot.strangers.into_iter().map(|one| one.protocol).collect(),
         reachability: ReachabilityRow {
             serves: reach.serves,
             confirmed: reach.confirmed,

@@ -82,8 +82,6 @@ pub struct MemberRoute {
     pub conversation: Option<PublicKey>,
     /// Whether the inquiry reached the hub unsealed.
     pub came_unsealed: bool,
-    /// Whether the owner agreed to answers that the hub can read.
-    pub allows_unsealed: bool,
     /// Until when the searcher may hold something that the owner wrote; absent before the first answer.
     pub kept_until: Option<Timestamp>,
     /// When a hub last took an erasure request.
@@ -101,7 +99,6 @@ impl MemberRoute {
             searcher_hubs: Vec::new(),
             conversation: None,
             came_unsealed: false,
-            allows_unsealed: false,
             kept_until: None,
             erasure_at_hub: None,
         })
@@ -109,7 +106,7 @@ impl MemberRoute {
 }
 
 impl MemberRoute {
-    /// Whether the searcher can be answered only in plain text.
+    /// Whether answers wait until the searcher has upgraded, and repeats its inquiry sealed.
     pub fn is_unsealed(&self) -> bool {
         self.came_unsealed && self.conversation.is_none()
     }

@@ -198,6 +198,11 @@ impl Release {
                         bytes.clone_from(before);
                     }
                 }
+                // These are the program's, and not the home's.
+                if let Some((names, before)) = now.pointer_mut("/protocols").zip(then.pointer("/protocols")) {
+                    assert_eq!(names["rpc"], "/knack/rpc/2");
+                    names.clone_from(before);
+                }
                 // An e-mail that waits for its next try is dated by the clock.
                 if let Some((at, before)) = now.pointer_mut("/3/mail/at").zip(then.pointer("/3/mail/at")) {
                     at.clone_from(before);

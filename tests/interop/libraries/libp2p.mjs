@@ -58,7 +58,7 @@ export class Peer {
         identify: identify(),
         ping: ping(),
         ...dht && {dht: kadDHT({
-          protocol: '/knack/kad/1', clientMode: true, peerInfoMapper: passthroughMapper,
+          protocol: '/knack/kad/2', clientMode: true, peerInfoMapper: passthroughMapper,
           validators: {knack: async(key, value) => validate(key, value)}, selectors: {knack: () => 0}
         })},
         pubsub: gossipsub({

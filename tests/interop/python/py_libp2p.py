@@ -29,7 +29,7 @@ logging.getLogger("libp2p").setLevel(logging.CRITICAL)
 
 # The library knows the public hash table alone: its name is a constant, which each module has taken for itself.
 for module in (common, kad_dht, peer_routing, provider_store, value_store):
-    module.PROTOCOL_ID = "/knack/kad/1"
+    module.PROTOCOL_ID = "/knack/kad/2"
 
 
 async def until(what, look):

@@ -89,7 +89,7 @@ def is_current(statement):
 
 def topic_of(kind, view):
     first = digest(view)[0]
-    return f"/knack/1/announce/{first % 64}" if kind == "summary" else f"/knack/1/withdraw/{first % 16}"
+    return f"/knack/2/announce/{first % 64}" if kind == "summary" else f"/knack/2/withdraw/{first % 16}"
 
 
 def record_key(view):

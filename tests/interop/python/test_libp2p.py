@@ -11,7 +11,7 @@ from knack import Home
 from py_libp2p import Peer, StreamError, until
 from second import decode, encode, framed, is_current, read_item, record_key, sign, topic_of, unframed
 
-RPC = "/knack/rpc/1"
+RPC = "/knack/rpc/2"
 RUST = "urn:knackmesh:onet:43232402:rust"
 FIND = {"find": {"query": {"skill": {"any_of": [RUST], "min": 1, "max": 5}}, "limit": 10}}
 HOUR_MS = 3_600_000
@@ -103,9 +103,9 @@ class Libp2p(unittest.TestCase):
         async with start() as peer:
             said = await peer.dial(others.address)
             self.assertRegex(said["agent"], r"^knackmesh/")
-            self.assertEqual(said["version"], "/knack/id/1")
+            self.assertEqual(said["version"], "/knack/id/2")
             self.assertEqual(said["listen"], [others.address.split("/p2p/")[0]])
-            self.assertLessEqual({RPC, "/knack/kad/1", "/meshsub/1.1.0", "/ipfs/ping/1.0.0"}, set(said["protocols"]))
+            self.assertLessEqual({RPC, "/knack/kad/2", "/meshsub/1.1.0", "/ipfs/ping/1.0.0"}, set(said["protocols"]))
             self.assertGreaterEqual(await peer.ping(others.address), 0)
 
     @networked
@@ -149,7 +149,7 @@ class Libp2p(unittest.TestCase):
 
     @networked
     async def test_what_is_not_to_be_passed_on_goes_nowhere(self):
-        topic = "/knack/1/announce/7"
+        topic = "/knack/2/announce/7"
         secret = new_view(topic)
         good = item(secret)
         unfit = {
@@ -188,7 +188,7 @@ class Libp2p(unittest.TestCase):
 
     @networked
     async def test_theirs_drop_a_second_message_without_an_author(self):
-        topic = "/knack/1/announce/8"
+        topic = "/knack/2/announce/8"
         async with start() as watcher, start() as peer:
             await watcher.dial(others.address)
             await watcher.join(topic, others.address)
@@ -210,7 +210,7 @@ class Libp2p(unittest.TestCase):
                 self.assertEqual(decode(unframed(await peer.exchange(others.address, RPC, framed(data)))), {"refused": "malformed"})
             for data in (b"", b"\xff" * 64, framed(bytes(1_048_577))[:4], find[:-1]):
                 self.assertEqual(await ended(peer, data), b"")
-            for protocol in ("/knack/rpc/2", "/ipfs/kad/1.0.0"):
+            for protocol in ("/knack/rpc/1", "/ipfs/kad/1.0.0"):
                 with self.assertRaises(Exception):
                     await peer.exchange(others.address, protocol, find)
             self.assertIn("leads", await request(peer, others, FIND))

@@ -10,7 +10,7 @@ from py_libp2p import Peer, StreamError
 from second import cell_key, decode, encode, epoch, framed, sign, unframed
 from test_libp2p import networked, stated
 
-RPC = "/knack/rpc/1"
+RPC = "/knack/rpc/2"
 CELL_PARTY_BURST = 16
 STORE_CELLS_MAX = 64
 SKILL = "urn:knackmesh:skill:python-cells"

@@ -191,7 +191,7 @@ export function isCurrent({issued, expires, until}, now = Date.now()) {
 /** The topic on which an item of a view travels. */
 export function topicOf(kind, view) {
   const [first] = hash(view);
-  return kind === 'summary' ? `/knack/1/announce/${first % 64}` : `/knack/1/withdraw/${first % 16}`;
+  return kind === 'summary' ? `/knack/2/announce/${first % 64}` : `/knack/2/withdraw/${first % 16}`;
 }
 
 /** The hash table's key of a view. */

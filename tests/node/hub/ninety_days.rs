@@ -1,4 +1,4 @@
-//! Ninety days of a member who is offline. With shifted clocks, `KNACK_RELEASED` may name a released program as the searcher.
+//! Ninety days of a member who is offline.
 
 use std::{fs, path::Path, process::Command};
 
@@ -105,20 +105,16 @@ fn a_saved_job_reports_a_member_once_although_a_lease_ended_in_between() {
 #[test]
 #[ignore = "starts about fifty nodes"]
 fn long_a_member_is_found_for_ninety_days_and_only_a_series_of_tombstones_ends_that() {
-    ninety_days(std::env::var("KNACK_RELEASED").ok().as_deref());
+    ninety_days();
 }
 
 #[test]
 #[virtual_time]
 fn a_member_is_found_for_ninety_days_and_only_a_series_of_tombstones_ends_that() {
-    ninety_days(None);
+    ninety_days();
 }
 
-fn ninety_days(released: Option<&str>) {
-    let new_searcher = || {
-        released
-            .map_or_else(|| Knack::new("searcher"), |program| Knack::of_program("searcher", "home", program))
-    };
+fn ninety_days() {
     let mut hub = fixture::hub("hub");
     let mut member = fixture::member("member", &hub);
     member.json(&["publish", "--for", "90d"]);
@@ -127,7 +123,7 @@ fn ninety_days(released: Option<&str>) {
     // From this copy, the hub never learns of the withdrawal.
     copy(hub.home(), Path::new(&hub.file("dishonest")));
     // It meets the honest hub only on day 10.
-    let mut witness = new_searcher();
+    let mut witness = Knack::new("searcher");
 
     for day in [0, 5, 9, 10, 16, 18, 45, 89, 90] {
         let clock = on_day(day);
@@ -140,23 +136,19 @@ fn ninety_days(released: Option<&str>) {
             });
             member.stop();
             visit(&mut witness, &hub);
-            if released.is_none() {
-                await_series(witness.home());
-            }
+            await_series(witness.home());
             witness.stop();
             hub.stop();
             copy(hub.home(), Path::new(&hub.file("honest")));
         }
 
-        let mut searcher = new_searcher();
+        let mut searcher = Knack::new("searcher");
         start_from(&mut hub, "dishonest", &clock);
         hub.knows(u64::from(day < 90));
         assert_eq!(visit(&mut searcher, &hub), day < 90, "not withdrawn, day {day}");
         searcher.stop();
 
-        // A released program has kept one tombstone, and this one the series.
-        let is_back = released.is_some() && (18..90).contains(&day);
-        assert_eq!(visit(&mut witness, &hub), day < 10 || is_back, "one meeting, day {day}");
+        assert_eq!(visit(&mut witness, &hub), day < 10, "one meeting, day {day}");
         witness.stop();
         hub.stop();
 

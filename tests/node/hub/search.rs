@@ -60,12 +60,12 @@ fn a_client_waits_as_long_as_a_busy_hub_asks_and_gives_up_when_that_is_too_long(
         json!({ "peer_id": text(&member.status()["peer_id"]), "addresses": [], "name": "", "contact": "" });
     let asked = AtomicUsize::new(0);
     let hub = Server::plain(move |path| match path {
-        "/hub/1" if asked.fetch_add(1, Ordering::Relaxed) == 0 => {
+        "/hub/2" if asked.fetch_add(1, Ordering::Relaxed) == 0 => {
             Answer::status(503).with("retry-after", "1")
         }
-        "/hub/1" => Answer::status(429).with("retry-after", "3600"),
+        "/hub/2" => Answer::status(429).with("retry-after", "3600"),
         _ => Answer::json(description.to_string()),
     });
     assert_eq!(member.run(&["--json", "hub", "use", &hub.url("")]).json()["error"]["code"], "hub_busy");
-    assert_eq!(hub.requests().iter().filter(|got| got.target == "/hub/1").count(), 2);
+    assert_eq!(hub.requests().iter().filter(|got| got.target == "/hub/2").count(), 2);
 }

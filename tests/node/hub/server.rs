@@ -21,11 +21,8 @@ use knackmesh_protocol::{
         storage::Storage,
     },
     id::NodeId,
-    inquiry::{Inquiry, Nonce, Undertaking},
     key::SecretKey,
-    letter::Invitation,
     limits::{MAILBOX_MESSAGES_MAX, SERIES_DEFAULT_MS, STRANGER_MESSAGES_PER_MAILBOX},
-    message,
     signed::Signed,
     skill::Level,
     summary::{Content, Summary, Terms},
@@ -224,41 +221,6 @@ fn oversized_and_forged_requests_a_flood_and_a_kill_lose_no_acknowledged_message
     assert!(fetched.len() <= MAILBOX_MESSAGES_MAX / 2);
     until("the message has left the files", || (!holds(hub.home(), &first.as_bytes()[..32])).then_some(()));
     hub.knows(0);
-}
-
-#[test]
-fn an_inquiry_of_an_earlier_release_is_sealed_on_arrival() {
-    let hub = fixture::hub("hub");
-    let mut caller = Caller::new(&hub, 1);
-    let (lease, _) = caller.publish();
-    let undertaking = Undertaking {
-        purpose: "recruitment".to_owned(),
-        retention_days: 1,
-        contact: "jobs@clinic.example".to_owned(),
-    };
-    let inquiry = Inquiry::new(
-        key(1).public(),
-        &lease,
-        vec![skill()],
-        undertaking,
-        Nonce([1; 32]),
-        now(),
-        now().plus_ms(5000),
-    );
-    let inquiry = inquiry.expect("an inquiry");
-    let node = caller.network.node_id().clone();
-    let invitation =
-        Invitation { node: node.clone(), role: "Nurse".into(), text: SECRET.into(), organisation: None };
-    let inviting = inquiry.clone().inviting(invitation, now().plus_ms(86_400_000)).expect("an invitation");
-    let [searching, bytes] =
-        [inquiry, inviting].map(|one| message::Request::Inquire(Signed::sign(one, &key(1))).encode());
-    for request in [searching, bytes.clone()] {
-        assert_eq!(caller.send(request), message::Response::Received.encode());
-    }
-    let bodies: Vec<_> =
-        caller.fetch().iter().map(|one| one.open(&member()).expect("for the member").body).collect();
-    assert_eq!(bodies, [Body::Unsealed { node, bytes }]);
-    assert!(!holds(hub.home(), SECRET.as_bytes()));
 }
 
 #[test]

@@ -100,7 +100,7 @@ fn copy_of(phone: &mut Browser) -> Knack {
 /// For the view and the node of each profile in a home: whether the hub takes their orders as signed out.
 fn refusals(copy: &Knack) -> Vec<bool> {
     let ask = |request: &request::Request| {
-        let post = Request::post("https://localhost:8443/hub/1").header("content-type", "application/cbor");
+        let post = Request::post("https://localhost:8443/hub/2").header("content-type", "application/cbor");
         let body = world::request(post.body(wire::encode(request)).expect("a request")).into_body();
         wire::decode::<Response>(&body, body.len()).expect("a response")
     };

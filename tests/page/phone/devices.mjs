@@ -48,7 +48,7 @@ test("a tab that is closed before the hub's answer keeps the new link, and the o
   let isSent = false;
   guild.breaks = (path, body) => {
     isSent ||= body.includes("rekey");
-    return isSent && path === "/hub/1" ? "after" : undefined;
+    return isSent && path === "/hub/2" ? "after" : undefined;
   };
   await first.page.locator("button.main-action").click();
   await eventually(() => isSent);

@@ -155,7 +155,7 @@ test("two browsers write at once, one is killed at each request, and the employe
     let seen = 0;
     isKilled = false;
     guild.breaks = (path) => {
-      if (path !== "/hub/1" || seen++ < step) return undefined;
+      if (path !== "/hub/2" || seen++ < step) return undefined;
       if (isKilled) return "before";
       isKilled = true;
       victim.page.close();
@@ -300,7 +300,7 @@ test("after a restore a later profile returns by itself, an erased one does not,
   await joins.who.go("/settings");
   await joins.who.fill(/^Passphrase/, PHRASE);
   await joins.who.fill("Repeat the passphrase", PHRASE);
-  guild.breaks = (path) => (path === "/hub/1" ? "before" : undefined);
+  guild.breaks = (path) => (path === "/hub/2" ? "before" : undefined);
   const [copy] = await Promise.all([joins.who.page.waitForEvent("download"), joins.who.press("Download a backup")]);
   assert.match(readFileSync(await copy.path(), "latin1"), /^age-encryption/);
 });

@@ -6,10 +6,10 @@ use super::{Disavowal, Fork, LogError, SignedCheckpoint, VerifierKey};
 use crate::limits::GOSSIP_BYTES_MAX;
 
 /// The gossip topic of states, and of evidence of two histories.
-pub const TOPIC: &str = "/knack/1/logs";
+pub const TOPIC: &str = "/knack/2/logs";
 
 /// That of disavowals: a node that does not know them would hold them against whoever passes them on.
-pub const DISAVOWALS_TOPIC: &str = "/knack/1/disavowals";
+pub const DISAVOWALS_TOPIC: &str = "/knack/2/disavowals";
 
 /// Something that is known of a log. It was verified when it was read.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -223,14 +223,6 @@ pub enum Action {
         #[serde(with = "wire::bytes")]
         request: Vec<u8>,
     },
-    /// Has the hub keep a request until a node of an earlier release takes it. The response comes as a message.
-    Relay {
-        /// The receiver.
-        to: NodeId,
-        /// The request, which the hub can read.
-        #[serde(with = "wire::bytes")]
-        request: Vec<u8>,
-    },
     /// Signed by any key: leaves a sealed request for a node, in place of the signer's last one about that topic.
     Send {
         /// The receiver.

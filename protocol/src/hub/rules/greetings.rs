@@ -25,6 +25,7 @@ use crate::{
     peer::{Contact, party::Party},
     signed::Signed,
     time::Timestamp,
+    version::OtherVersion,
     wire,
 };
 
@@ -176,6 +177,7 @@ impl Hub {
         partner.due =
             partner.due.map(|_| now.plus_ms(if reports { PARTNER_GREETING_MS } else { PARTNER_POLL_MS }));
         (partner.is_mutual, partner.last_contact, partner.alarm) = (update.follows, Some(now), Alarm::Off);
+        partner.other_version = None;
         partners::save(storage, &partner)?;
         let mut has_news = false;
         for signed in &update.manifests {
@@ -192,6 +194,20 @@ impl Hub {
             false => one.relation == Relation::Direct && !one.is_silent(now),
         })?;
         self.settle_partners(storage, now)
+    }
+
+    /// Notes that a partner speaks another version. The operator is told once, if it is a direct partner.
+    #[doc(hidden)]
+    pub fn note_version(
+        &self,
+        storage: &mut dyn Storage,
+        hub: &PublicKey,
+        version: OtherVersion,
+    ) -> Result<()> {
+        let news = partners::followed(storage, hub)?.filter(|one| one.other_version != Some(version));
+        let Some(one) = news else { return Ok(()) };
+        let alarm = if one.relation == Relation::Direct { Alarm::Due } else { one.alarm };
+        partners::save(storage, &Partner { other_version: Some(version), alarm, ..one })
     }
 
     /// Notes that the operator was told of a hub's request or silence.
@@ -235,6 +251,7 @@ impl Hub {
             Some(mut one) if one.is_followed() => {
                 one.due = (!is_behind).then(|| now.plus_ms(PARTNER_GREETING_MS));
                 (one.is_mutual, one.last_contact, one.alarm) = (true, Some(now), Alarm::Off);
+                one.other_version = None;
                 partners::save(storage, &one)?;
             }
             Some(one) if one.relation == Relation::Requested && greeting.asks => {

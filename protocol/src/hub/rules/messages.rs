@@ -53,10 +53,6 @@ impl Queue {
         Queue(Table::Head.key(&[member.as_bytes(), &[FROM_MEMBER, 0], conversation.as_bytes()]))
     }
 
-    pub fn to_node(member: &PublicKey, node: &[u8; 32]) -> Self {
-        Queue(Table::Head.key(&[member.as_bytes(), &[FROM_MEMBER, 1], node]))
-    }
-
     /// The sealed requests for a node, from anybody.
     pub fn for_node(node: &[u8; 32]) -> Self {
         Queue(Table::Head.key(&[node, &[FOR_NODE]]))
@@ -349,7 +345,7 @@ impl Hub {
     }
 
     /// Keeps a member's message, which establishes its conversation. A full hub still takes erasure requests.
-    pub(super) fn send(
+    fn send(
         &self,
         storage: &mut dyn Storage,
         member: &PublicKey,
@@ -389,7 +385,7 @@ impl Hub {
     }
 
     /// Deletes a message and remembers its id.
-    pub(super) fn delivered(
+    fn delivered(
         &self,
         storage: &mut dyn Storage,
         now: Timestamp,

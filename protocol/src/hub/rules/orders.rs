@@ -184,10 +184,6 @@ impl Hub {
                 require(to != self.id && relays::is_forwarded(&request), Denial::Illegal)?;
                 Next::Forward { to, request }.into()
             }
-            Action::Relay { to, request } => {
-                self.relay(storage, now, &account?.view, to, &request)?;
-                done(vec![Effect::RelayDue])
-            }
             Action::Send { to, topic, message, notifies } => {
                 let (recipient, sent) =
                     (Some(to.clone()), nodes::Sent { signer, to, topic, message, notifies });

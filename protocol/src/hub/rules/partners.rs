@@ -85,6 +85,7 @@ pub(super) fn blank(address: HubAddress, name: &str, relation: Relation) -> Part
         last_contact: None,
         due: None,
         alarm: Alarm::Off,
+        other_version: None,
     }
 }
 
@@ -308,7 +309,7 @@ impl Hub {
         Ok(self.partners(storage)?.iter().filter(is_other).count() < PARTNERS_MAX)
     }
 
-    /// Adds a partner or renews its directory; without a directory, removes it. The commands of earlier releases ask for this.
+    /// Adds a partner or renews its directory; without a directory, removes it. Tests set up partners with it, without a greeting.
     #[doc(hidden)]
     pub fn set_partner(
         &self,

@@ -172,8 +172,7 @@ impl Hub {
             one.due = now.plus_ms(REFERRAL_RETRY_MAX_MS.min(FIRST_RETRY_MS << one.failures.min(16)));
             one.failures += 1;
         } else {
-            let repeat_ms = if attempt == Attempt::Delivered { REFERRAL_REPEAT_MS } else { 0 };
-            (one.due, one.until) = (now.plus_ms(DAY_MS), one.until.min(now.plus_ms(repeat_ms)));
+            (one.due, one.until) = (now.plus_ms(DAY_MS), one.until.min(now.plus_ms(REFERRAL_REPEAT_MS)));
             storage.reschedule(&Table::ReferralBody.key(&[&reference.0]), one.until)?;
             if let Some(mut case) = one.case.take().map_or(Ok(None), |number| self.case(storage, number))? {
                 case.passed_to.insert(one.name.clone(), true);

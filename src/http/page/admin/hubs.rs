@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 
 use knackmesh_protocol::hub::request::Caveat;
+use knackmesh_protocol::version::OtherVersion;
 use maud::{Markup, html};
 
 use super::{
@@ -118,7 +119,9 @@ fn state(language: Language, hub: &HubRow) -> Markup {
     let at = hub.last_contact.map(|at| dates::moment(language, at)).unwrap_or_default();
     let say = |name| language.with(name, [("hub", hub.name.as_str().into()), ("at", at.as_str().into())]);
     html! {
-        @if hub.lost || hub.silent {
+        @if let Some(version) = hub.other_version {
+            p.note.care { (say(if version == OtherVersion::Older { "hubs-older" } else { "hubs-newer" })) }
+        } @else if hub.lost || hub.silent {
             div.note.care {
                 strong { (say(if hub.lost { "hubs-lost" } else { "hubs-silent" })) }
                 p { (language.say(if hub.lost { "hubs-lost-why" } else { "hubs-silent-why" })) }
@@ -219,7 +222,7 @@ fn mail(form: &Form, hub: &Address<'_>, hint: &str) -> Markup {
 pub(in crate::page) fn overview(language: Language, list: &HubList) -> Markup {
     html! {
         // A phone has one hub, and has just asked it.
-        @if list.used().any(|hub| !is_browser() || hub.lost || hub.silent || hub.mail_refused || hub.clock.is_some()) {
+        @if list.used().any(|hub| !is_browser() || hub.lost || hub.silent || hub.other_version.is_some() || hub.mail_refused || hub.clock.is_some()) {
             section.narrow.flow #hubs {
                 h2 { (language.say("hubs-yours")) }
                 @for hub in list.used() { (state(language, hub)) }

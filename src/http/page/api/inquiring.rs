@@ -83,9 +83,6 @@ pub struct Yes {
     name: String,
     /// It is sent after the acceptance.
     cv: Option<Attachment>,
-    /// Send it although the hub can read it; needed only for an inquiry that is marked `unsealed`.
-    #[serde(default)]
-    unsealed: bool,
 }
 
 #[derive(Debug, Deserialize, JsonSchema)]
@@ -94,9 +91,6 @@ pub(super) struct End {
     number: u64,
     /// A last message. It also reaches a candidate who has not answered.
     message: Option<String>,
-    /// Send it although the hub can read it; needed only for an inquiry that is marked `unsealed`.
-    #[serde(default)]
-    unsealed: bool,
 }
 
 #[derive(Debug, Deserialize, JsonSchema)]
@@ -112,9 +106,6 @@ pub(super) struct No {
     number: u64,
     /// Without one, nobody is told.
     reason: Option<String>,
-    /// Send it although the hub can read it; needed only for an inquiry that is marked `unsealed`.
-    #[serde(default)]
-    unsealed: bool,
 }
 
 #[derive(Debug, Deserialize, JsonSchema)]
@@ -122,9 +113,6 @@ pub(super) struct No {
 pub(super) struct Message {
     number: u64,
     text: String,
-    /// Send it although the hub can read it; needed only for an inquiry that is marked `unsealed`.
-    #[serde(default)]
-    unsealed: bool,
 }
 
 #[derive(Debug, Deserialize, JsonSchema)]
@@ -192,8 +180,7 @@ pub(super) async fn inquire(client: Client, Body(question): Body<Question>) -> R
 }
 
 pub(super) async fn accept(client: Client, Body(yes): Body<Yes>) -> Result<Conversation, Error> {
-    let Yes { number, share, bare, contact, message, name, cv, unsealed, checked_name } = yes;
-    client.inquiry().allow_unsealed_if(unsealed, number).await?;
+    let Yes { number, share, bare, contact, message, name, cv, checked_name } = yes;
     let reply = update!(Acceptance {
         name,
         contact,
@@ -241,17 +228,14 @@ pub(super) async fn check_website(
 }
 
 pub(super) async fn decline(client: Client, Body(no): Body<No>) -> Result<Conversation, Error> {
-    client.inquiry().allow_unsealed_if(no.unsealed, no.number).await?;
     answered(&client, client.inquiry().decline(no.number, no.reason.as_deref()).await?).await
 }
 
 pub(super) async fn message(client: Client, Body(message): Body<Message>) -> Result<Conversation, Error> {
-    client.inquiry().allow_unsealed_if(message.unsealed, message.number).await?;
     answered(&client, client.inquiry().write(message.number, &message.text).await?).await
 }
 
 pub(super) async fn end(client: Client, Body(end): Body<End>) -> Result<Conversation, Error> {
-    client.inquiry().allow_unsealed_if(end.unsealed, end.number).await?;
     answered(&client, client.inquiry().end_with(end.number, end.message.as_deref()).await?).await
 }
 

@@ -3,6 +3,7 @@
 use knackmesh_protocol::{
     hub::moderation::{Objection, Partner, Relation},
     limits::DIRECTORY_TTL_MS,
+    version::OtherVersion,
 };
 use maud::{Markup, html};
 
@@ -145,8 +146,12 @@ fn table(page: &Page, all: &[Partner]) -> Markup {
 fn state(page: &Page, one: &Partner) -> Markup {
     html! {
         (one.last_contact.map_or_else(|| page.say("console-partner-never"), |at| ago(page.language, at)))
-        @if one.is_silent(now()) {
-            " " (tag("care", &page.say("console-partner-silent")))
+        @if one.is_silent(now()) || one.other_version.is_some() {
+            " " (tag("care", &page.say(match one.other_version {
+                Some(OtherVersion::Older) => "console-partner-older",
+                Some(OtherVersion::Newer) => "console-partner-newer",
+                None => "console-partner-silent",
+            })))
             @if let Some(end) = one.issued.map(|at| at.plus_ms(DIRECTORY_TTL_MS)) {
                 @let sentence = if now() < end { "console-partner-until" } else { "console-partner-ended" };
                 br; small.soft { (page.language.with(sentence, [("day", page.language.day(end).into())])) }

@@ -5,7 +5,7 @@ use maud::{Markup, html};
 pub(crate) use super::rules::rules;
 use super::{
     super::labels::Labels,
-    conversation::{Conversation, mark, unsealed_tick},
+    conversation::Conversation,
     dates,
     form::Form,
     inbox,
@@ -68,7 +68,7 @@ pub(super) fn asked(site: &Site, conversation: &Conversation<'_>) -> Markup {
                 @if tracking.details.unsealed {
                     p.note.care { strong { (language.say("unsealed-mark")) } " " (language.say("unsealed-why")) }
                 }
-                @if row.state == InquiryState::Waiting { (choices(form, row.number, tracking.details.unsealed, is_suspect, party.standing)) }
+                @if row.state == InquiryState::Waiting { (choices(form, row.number, is_suspect, party.standing)) }
                 @if row.state == InquiryState::Declined && report.letters.is_empty() { p.note { (language.say("said-no")) } }
                 (conversation.messages(&Markup::default()))
                 @if tracking.details.erasure_requested { p.note { (language.say("answer-erasure-requested")) } }
@@ -84,7 +84,7 @@ pub(super) fn asked(site: &Site, conversation: &Conversation<'_>) -> Markup {
     }
 }
 
-fn choices(form: &Form, number: u64, is_unsealed: bool, is_suspect: bool, standing: PartyStanding) -> Markup {
+fn choices(form: &Form, number: u64, is_suspect: bool, standing: PartyStanding) -> Markup {
     let language = form.language;
     html! {
         form.flow method="post" action="/inbox" {
@@ -98,12 +98,11 @@ fn choices(form: &Form, number: u64, is_unsealed: bool, is_suspect: bool, standi
             }
             p.hint { (language.say("request-no-hint")) }
         }
-        details open[form.is_faulty("reason") || form.is_faulty("unsealed")] {
+        details open[form.is_faulty("reason")] {
             summary { (language.say("request-reason")) }
-            form.flow[is_unsealed].line[!is_unsealed].two[!is_unsealed] method="post" action="/inbox" {
+            form.line.two method="post" action="/inbox" {
                 input type="hidden" name="number" value=(number);
                 (form.field("reason", "request-reason-text").required())
-                @if is_unsealed { (unsealed_tick(form)) }
                 button name="do" value="decline" { (language.say("request-reason-send")) }
             }
         }
@@ -137,7 +136,7 @@ pub(super) async fn send_reply(site: &Site, number: u64, mut form: Form) -> Outc
                 }
                 return Ok(Answer::Go(format!("/inbox/{number}")));
             }
-            Err(error) => mark(&mut form, "", &error),
+            Err(error) => form.error("", &error),
         }
     }
     reply_screen(site, inquiries.show(number, true).await?, &form).await
@@ -149,8 +148,6 @@ async fn reply_screen(site: &Site, mut report: InquiryReport, form: &Form) -> Ou
     report.showable.iter_mut().for_each(|row| row.label = labels.named(&row.label));
     let other = inbox::who(language, &report.row, &names, Some(&JobDetails::read(&report.text).0.employer));
     let until = dates::day(language, now().plus_ms(u64::from(report.retention_days) * DAY_MS));
-    let tracked = site.client().inquiry().track(vec![report.row.number]).await?;
-    let is_unsealed = tracked.of(report.row.number).details.unsealed;
     let caution = site.client().privacy().caution(&report.row.with).await?;
     let checked = site.client().wallet().checked_names().await?;
     let hosted = reply::hosted(site, form, [&other, &report.contact], &caution).await?;
@@ -165,7 +162,6 @@ async fn reply_screen(site: &Site, mut report: InquiryReport, form: &Form) -> Ou
                     h2 #shown { (language.with("reply-to", [("who", other.into())])) }
                     (reply::fields(form, &report.showable, &checked, &names, &caution))
                 }
-                @if is_unsealed { p.note.care { (language.say("unsealed-why")) } (unsealed_tick(form)) }
                 (hosted)
                 p.actions {
                     button.main-action name="do" value="accept" { (language.say("reply-send")) }

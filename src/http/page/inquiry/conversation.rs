@@ -18,7 +18,7 @@ use super::{
 };
 use crate::{
     api::{
-        Code, Error, Exit, InquiryReport, InquiryState, LetterRow,
+        Error, Exit, InquiryReport, InquiryState, LetterRow,
         inquiry::delivery::{Delivery, Tracking},
     },
     client::{
@@ -173,7 +173,6 @@ impl Conversation<'_> {
                         input type="hidden" name="written" value=(letters.iter().filter(|letter| letter.own).count());
                         (self.form.field("text", "letter-text").lines(3).required())
                         (invitations::field(self.form, &self.projects))
-                        @if self.form.is_faulty("unsealed") { (unsealed_tick(self.form)) }
                         div.actions {
                             @let is_last = self.form.sent.get("template") == language.say("template-decline");
                             @if is_last { button.main-action name="do" value="write-last" { (language.say("letter-send-last")) } }
@@ -273,25 +272,6 @@ impl Conversation<'_> {
     }
 }
 
-/// The holder's agreement to an answer that the hub can read.
-pub(super) fn unsealed_tick(form: &Form) -> Markup {
-    html! {
-        div {
-            (form.at("unsealed"))
-            label.pick {
-                input #unsealed type="checkbox" name="unsealed" value="yes" checked[!form.sent.get("unsealed").is_empty()];
-                (form.language.say("unsealed-agree"))
-            }
-        }
-    }
-}
-
-/// Marks the field that an error of an answer is about.
-pub(super) fn mark(form: &mut Form, field: &str, error: &Error) {
-    let fields = [(Code::ANSWER_UNSEALED, "unsealed"), (Code::CV_UNSUPPORTED, "cv")];
-    form.error(fields.iter().find(|(code, _)| *code == error.code).map_or(field, |(_, field)| *field), error);
-}
-
 /// A text of several lines that somebody else wrote.
 fn written(language: Language, text: &str, is_own: bool) -> Markup {
     html! { @if !text.is_empty() { div.written { @for line in lines(text) { (invitations::line(language, &line, is_own)) } } } }
@@ -325,7 +305,6 @@ pub(super) async fn act(site: &Site, language: Language, sent: Sent) -> Outcome 
     if site.seat().is_some() && !inquiries.show(number, true).await?.row.sent {
         return Ok(Answer::Nothing);
     }
-    inquiries.allow_unsealed_if(!sent.get("unsealed").is_empty(), number).await?;
     let (mut form, mut to) = (Form::of(language, sent), format!("/inbox/{number}"));
     let (field, result) = match action.as_str() {
         "accept" => return answering::send_reply(site, number, form).await,
@@ -375,7 +354,7 @@ pub(super) async fn act(site: &Site, language: Language, sent: Sent) -> Outcome 
         }
         return Ok(Answer::Go(to));
     };
-    mark(&mut form, field, &error);
+    form.error(field, &error);
     show(site, number, &form).await
 }
 

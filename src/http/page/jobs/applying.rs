@@ -161,7 +161,6 @@ async fn screen(site: &Site, language: Language, key: PublicKey, form: Option<Fo
                 p.note { (language.with("apply-terms", [("days", days.into()), ("contact", contact.into())])) }
                 (hosted)
                 (crate::page::profile::renewal::retention(language))
-                @if !preview.complete { p.note.care { (language.say("apply-offline")) } }
                 div.actions {
                     button.main-action { (language.say("apply-send")) }
                     a href={ "/job?key=" (key) } { (language.say("apply-back")) }

@@ -100,7 +100,6 @@ pub(crate) fn standing(
         HostingState::Hosted => "hosting-hosted",
         HostingState::Waiting => "hosting-waiting",
         HostingState::Removed => "hosting-removed",
-        HostingState::Unsupported => "hosting-unsupported",
         _ => "hosting-refused",
     });
     let board = match at_hub.board {

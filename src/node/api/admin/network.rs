@@ -2,7 +2,7 @@
 
 use std::{fmt, time::Duration};
 
-use knackmesh_protocol::peer::ClockDifference;
+use knackmesh_protocol::{peer::ClockDifference, version::OtherVersion};
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
@@ -78,8 +78,11 @@ pub struct NetworkReport {
     pub listen: Vec<String>,
     /// Connected nodes that speak our requests.
     pub peers: Vec<PeerRow>,
-    /// Protocol names of connected nodes of our kind that speak no version of requests that this one does.
+    /// Protocol names of connected nodes of other versions.
     pub strangers: Vec<String>,
+    /// The peer ids of those nodes, each with whether it is older or newer.
+    #[serde(default)]
+    pub other_versions: Vec<(String, OtherVersion)>,
     /// Whether others can connect to it.
     pub reachability: ReachabilityRow,
     /// The configured nodes to join by.

@@ -5,7 +5,6 @@ use std::net::IpAddr;
 use knackmesh_protocol::{
     headers::Headers,
     hub::{
-        HubAddress,
         cases::{Decision, Ground, Reported},
         directory::Kind,
         moderation::{
@@ -313,9 +312,6 @@ methods! {
         => |node, p| node.moderate(|hub, table| hub.invited_address(table, crate::clock::now(), &p.code));
     GetInvitedName "console.invited_name" { code: String } -> Option<Named> where Computer, WithoutIndex
         => |node, p| node.moderate(|hub, table| hub.named_by(table, crate::clock::now(), &p.code));
-    /// Without an encoded signed directory, the partner is removed.
-    SetPartner "console.set_partner" { address: HubAddress, directory: Option<Encoded> } -> () where Computer, WithoutIndex
-        => |node, p| node.set_partner(p);
     NoteDomain "console.note_domain" { did: Did, domain: Option<String> } -> () where Computer, WithoutIndex
         => |node, p| node.moderate(|hub, table| hub.note_domain(table, crate::clock::now(), &p.did, p.domain));
     /// Renews the directory. Returns the organisations whose websites are due for a check, and the partners.

@@ -134,11 +134,11 @@ pub enum Complaint {
 methods! {
     /// For each hub that the home uses or has joined, and whether it hears from anybody.
     ListAssociations "directory.list" {} -> (Vec<(NodeId, Association)>, bool) => |home, _| home.associations();
-    /// Keeps what a hub has answered, with the signed directories that are new.
-    TakeDirectories "directory.take" { hub: NodeId, answer: Decisions, directories: Vec<Encoded> } -> () where WithoutIndex
+    /// Keeps what a hub has answered.
+    TakeDirectories "directory.take" { hub: NodeId, answer: Decisions } -> () where WithoutIndex
         => |node, p| node.change_directories(|home| home.take_directories(p)).await;
-    /// Stores a signed `Federation` and an `Update`, which the next [`TakeDirectories`] applies. The output is never `None`.
-    TakeLists "directory.take_lists" { hub: NodeId, federation: Option<Encoded>, update: Option<Encoded> } -> Option<Missing>
+    /// Stores a signed `Federation` and an `Update`, which the next [`TakeDirectories`] applies.
+    TakeLists "directory.take_lists" { hub: NodeId, federation: Option<Encoded>, update: Option<Encoded> } -> Missing
         => |home, p| home.take_followed_lists(p);
     ListMissingExcerpts "directory.missing_excerpts" { shown: Vec<Did>, all_posters: bool } -> Vec<(NodeId, Vec<u16>)> where Internal
         => |node, p| node.missing_excerpts(p.shown, p.all_posters);

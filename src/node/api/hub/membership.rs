@@ -10,6 +10,7 @@ use knackmesh_protocol::{
     id::NodeId,
     limits::{HUB_TRIAL_ACCOUNTS_MAX, STANDBY_SILENCE_MS},
     time::Timestamp,
+    version::OtherVersion,
 };
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
@@ -90,9 +91,7 @@ impl From<Denial> for Error {
             ),
             Denial::Unsupported => (Exit::Refused, "ask its operator", Code::HUB_UNSUPPORTED),
             Denial::Unreachable => (Exit::Network, "try again later", Code::PEER_UNREACHABLE),
-            _ => {
-                (Exit::Refused, "check your clock with `knack doctor`, and upgrade knack", Code::HUB_ILLEGAL)
-            }
+            _ => (Exit::Refused, "check your clock with `knack doctor`", Code::HUB_ILLEGAL),
         };
         Error::new(exit, denial.to_string(), hint).with_code(code)
     }
@@ -217,6 +216,8 @@ methods! {
 pub enum Change {
     /// The hub carried out an order.
     Contact,
+    /// The hub speaks another version, or this one again.
+    Version(Option<OtherVersion>),
     /// The hub described itself.
     Described {
         addresses: Vec<String>,
@@ -310,6 +311,10 @@ pub struct HubRow {
     pub last_contact: Option<Timestamp>,
     /// Whether that is more than six hours ago.
     pub silent: bool,
+    /// `older` if the hub must be upgraded before it can be used again, and `newer` if this program must.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schemars(with = "Option<String>")]
+    pub other_version: Option<OtherVersion>,
     /// Whether it has no mailbox for this home any more.
     pub lost: bool,
     /// When the mailbox of a hub that was left is closed.
@@ -383,6 +388,7 @@ impl HubList {
             mail_next: one.mail_next.clone(),
             last_contact: one.last_contact,
             silent: now.since_ms(one.last_contact.unwrap_or(one.joined)) > STANDBY_SILENCE_MS,
+            other_version: one.observed.other_version,
             lost: one.is_lost,
             closes: one.left.map(|left| left.plus_ms(Membership::DRAIN_MS)),
             clock: one.observed.wrong_clock().map(Into::into),

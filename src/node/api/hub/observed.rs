@@ -18,6 +18,9 @@ pub struct Observed {
     pub other_computer: Option<Timestamp>,
     /// Why nothing is deposited there until the owner publishes again.
     pub hold: Option<Hold>,
+    /// Set while the hub speaks another version.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub other_version: Option<knackmesh_protocol::version::OtherVersion>,
 }
 
 /// What this machine's clock and a hub's showed at one instant.

@@ -7,6 +7,7 @@ use knackmesh_protocol::{
         moderation::{Partner, PartnerTerms},
     },
     key::PublicKey,
+    version::OtherVersion,
 };
 use serde::{Deserialize, Serialize};
 
@@ -34,6 +35,8 @@ methods! {
     /// With the encoded answer, if there was one.
     TakeUpdate "console.take_update" { from: PublicKey, update: Option<Encoded> } -> () where Computer, WithoutIndex
         => |node, p| node.take_update(&p.from, p.update).await;
+    NotePartnerVersion "console.note_partner_version" { hub: PublicKey, version: OtherVersion } -> () where Computer, WithoutIndex, Internal
+        => |node, p| node.moderate(|hub, table| hub.note_version(table, &p.hub, p.version));
     NotePartnerAlarm "console.note_partner_alarm" { hub: PublicKey } -> () where Computer, WithoutIndex, Internal
         => |node, p| node.moderate(|hub, table| hub.note_alarm(table, &p.hub));
 }

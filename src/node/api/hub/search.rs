@@ -36,7 +36,7 @@ pub enum HubOutcome {
     Partial,
     /// It returned only the best matches, and fewer than were asked for.
     Truncated,
-    /// Its version cannot search for clients.
+    /// It speaks another version of the protocol.
     Outdated,
     /// A rate limit or the daily budget is used up.
     Busy,

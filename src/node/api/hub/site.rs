@@ -17,7 +17,7 @@ use crate::{
 /// Where a hub describes itself, as [`WellKnown`].
 pub const WELL_KNOWN_PATH: &str = "/.well-known/knack";
 /// Where a hub takes requests.
-pub const REQUEST_PATH: &str = "/hub/1";
+pub const REQUEST_PATH: &str = "/hub/2";
 /// The path of an invitation link. The code is its fragment, which browsers do not send.
 pub const JOIN_PATH: &str = "/join";
 /// The job board. A job's page is below it, under its key and under its short code.
@@ -41,6 +41,8 @@ pub struct WellKnown {
     pub name: String,
     #[serde(default)]
     pub contact: String,
+    /// The version of the protocol that it speaks. Version 1 did not say so.
+    pub version: Option<u32>,
 }
 
 /// Where a public server's certificate comes from.

@@ -12,7 +12,7 @@ use super::{
     interview::Interview,
     retention::{ApplicationStatus, Retention},
 };
-use crate::api::{Code, DeletionRow, InquiryRow, method::methods, rfc3339, schemas};
+use crate::api::{DeletionRow, InquiryRow, method::methods, rfc3339, schemas};
 
 /// The delivery state of an outgoing item.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
@@ -108,8 +108,6 @@ pub struct ErasuresAtHub(pub BTreeMap<String, Timestamp>);
 
 methods! {
     ListErasuresAtHub "list_erasures_at_hub" {} -> ErasuresAtHub => |home, _| home.erasures_at_hub();
-    /// Lets the hub read the answers to an inquiry that reached it unsealed.
-    AllowUnsealed "allow_unsealed" { number: u64 } -> () => |home, p| home.allow_unsealed(p.number);
     /// Asks for the delivery state of inquiries, by number.
     Track "track" (Vec<u64>) -> Tracked => |home, p| home.track(p);
     /// Asks for the date of the backup that this home was restored from, while recipients unknown to it may hold data.
@@ -118,13 +116,6 @@ methods! {
     ListEvents "list_events" () -> Vec<Event> where Computer => |home, p| home.events(p);
     /// Records that the webhook accepted an event.
     AcknowledgeEvent "acknowledge_event" (Id) -> () where Computer => |home, p| home.store.dequeue_erasure(p.0);
-}
-
-impl Code {
-    /// The hub could read the answer, and the holder has not agreed to that.
-    pub const ANSWER_UNSEALED: Code = Code::new("answer_unsealed");
-    /// The employer's version cannot receive a CV.
-    pub const CV_UNSUPPORTED: Code = Code::new("cv_unsupported");
 }
 
 impl DeletionRow {
@@ -173,7 +164,7 @@ pub struct Details {
     /// The CV that follows the acceptance.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub cv: Option<Cv>,
-    /// The sender's version cannot seal messages, so the hub could read this inquiry, and can read the answers.
+    /// The inquiry came from version 0.2.0 or earlier, so the hub could read it.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub unsealed: bool,
     /// The candidate has applied. Name, contact details and CV follow when the candidate's node next runs.

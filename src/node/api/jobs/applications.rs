@@ -66,7 +66,7 @@ pub struct ApplicationRow {
     /// Whether a hub keeps it for the employer while it waits.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub at_hub: bool,
-    /// Whether name, contact and CV travel with it. For an employer with an earlier release they follow its answer.
+    /// Whether name, contact and CV travel with it. Otherwise they follow the employer's answer.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub complete: bool,
     /// What has become of it, once it is sent.
@@ -93,9 +93,6 @@ pub struct ApplicationPreview {
     pub terms: Undertaking,
     /// A digest of all this and of the job title. An application that names it is made only if nothing has changed.
     pub seen: Id,
-    /// As [`ApplicationRow::complete`].
-    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
-    pub complete: bool,
 }
 
 /// Somebody who applied to one of this home's postings.
@@ -122,9 +119,8 @@ pub struct Vacancy {
     pub organisation: Option<String>,
     pub node: NodeId,
     pub terms: Undertaking,
-    /// The text of the employer's inquiry, if it takes a complete application.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub offer: Option<String>,
+    /// The text of the employer's inquiry.
+    pub offer: String,
 }
 
 /// What is sent of a complete application.
@@ -170,7 +166,7 @@ methods! {
         => |home, p| home.applicants(p.posting);
 }
 
-/// Whether the inquiry that answers an application is still accepted. Released employers listen for twice as long.
+/// Whether the inquiry that answers an application is still accepted. Employers listen for twice as long.
 pub fn is_in_time(inquiry: &Inquiry) -> bool {
     crate::clock::now() < inquiry.reply_by().plus_ms(LATE_REPLY_MS / 2)
 }

@@ -55,13 +55,12 @@ pub enum HostingState {
     /// The hub renews it and serves its advert.
     Hosted,
     /// The hub was not reached yet. A running node tries again.
+    #[serde(alias = "unsupported")]
     Waiting,
     /// The hub refused it. A running node tries again.
     Refused,
     /// The hub's operator removed it.
     Removed,
-    /// The hub runs a release that hosts no postings.
-    Unsupported,
 }
 
 /// Whether a hub's job board shows a posting.
@@ -86,7 +85,7 @@ pub enum BoardState {
 impl PostingAtHub {
     /// Whether the posting fails its purpose for now.
     pub fn is_blocked(&self) -> bool {
-        self.is_required && !matches!(self.state, HostingState::Hosted | HostingState::Unsupported)
+        self.is_required && self.state != HostingState::Hosted
     }
 
     /// What its owner must be told in place of success, if anything.

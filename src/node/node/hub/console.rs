@@ -26,9 +26,7 @@ use crate::{
         Error,
         hub::{
             confirmations::Requester,
-            console::{
-                CaseFile, CaseRow, Desk, OpenVisitorCase, PassedPosting, RuledReport, SetPartner, Visit,
-            },
+            console::{CaseFile, CaseRow, Desk, OpenVisitorCase, PassedPosting, RuledReport, Visit},
             exchange::Encoded,
         },
         jobs::postings::Listing,
@@ -230,14 +228,6 @@ impl Node {
             hub.visitor_case(table, now(), &from, token, (matter, email))
         })?;
         Ok(opened?)
-    }
-
-    pub(in crate::node) fn set_partner(
-        &mut self,
-        SetPartner { address, directory }: SetPartner,
-    ) -> Result<(), Error> {
-        let directory = directory.map(|encoded| encoded.decode()).transpose()?;
-        Ok(self.moderate(|hub, table| hub.set_partner(table, now(), address, directory.as_ref()))??)
     }
 
     pub(in crate::node) async fn tend_directory(

@@ -308,7 +308,6 @@ impl Node {
                     (Some(route.inquiry), route.all_hubs().into_iter().map(|hub| hub.node).collect())
                 }
                 Way::Reply { hubs, .. } => (None, hubs),
-                Way::Relay(hub) => (None, vec![hub]),
                 Way::Held => (None, Vec::new()),
             };
             if parcel.until <= now() {
@@ -435,10 +434,6 @@ impl Node {
                 };
                 let reply = |message| Action::Reply { conversation, message, erasure, until };
                 (sealed.map(reply), requests * conversations.len())
-            }
-            Way::Relay(by) if by == *hub && *step < requests => {
-                let request = self.own.request_of(&parcel, *step)?;
-                (Ok(Action::Relay { to: parcel.to, request }), requests)
             }
             _ => return Ok(None),
         };

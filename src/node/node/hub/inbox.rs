@@ -98,7 +98,7 @@ impl Node {
             Body::Request(bytes) => (bytes, Some(message.conversation)),
             Body::Unsealed { bytes, .. } if is_from_hub => (bytes, None),
             Body::Response { request, bytes } => {
-                return self.take_receipt_of(hub, &message, *request, bytes, stored.at.min(now()));
+                return self.take_receipt_of(&message, *request, bytes, stored.at.min(now()));
             }
             _ => return Ok(()),
         };
@@ -158,10 +158,9 @@ impl Node {
         Ok(thread.map(|thread| (thread.inquiry, true)))
     }
 
-    /// The searcher's response to something that the owner sent, from its node or relayed by the hub.
+    /// The searcher's response to something that the owner sent.
     fn take_receipt_of(
         &mut self,
-        hub: &NodeId,
         message: &Message,
         request: Id,
         bytes: &[u8],
@@ -172,7 +171,6 @@ impl Node {
                 Way::Reply { searcher, conversations, .. } => {
                     message.from == searcher && conversations.contains(&message.conversation)
                 }
-                Way::Relay(_) => NodeId::of(&message.from) == *hub,
                 _ => false,
             };
             if is_theirs

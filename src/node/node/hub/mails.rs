@@ -213,7 +213,6 @@ impl Node {
         } else if let Some(requester) =
             server.mails.confirmations.remove(&number).and_then(|one| one.requester)
         {
-            // Released members know no other denials.
             let response = match outcome {
                 MailOutcome::Sent => Response::Done,
                 MailOutcome::AddressRefused => Response::Denied(Denial::Illegal),

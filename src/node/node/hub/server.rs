@@ -23,7 +23,7 @@ use knackmesh_protocol::{
     id::NodeId,
     key::PublicKey,
     limits::{HUB_DISK_RESERVE_BYTES, HUB_DOCUMENTS_AT_ONCE_MAX, MESSAGE_BYTES_MAX},
-    message::{self, Refusal},
+    message::Refusal,
     peer::{CommandId, Contact, Group, Input},
     time::Timestamp,
     wire,
@@ -348,7 +348,7 @@ impl Node {
         }
     }
 
-    /// Answers the body of the extension `hub`, or of `POST /hub/1`.
+    /// Answers the body of the extension `hub`, or of `POST /hub/2`.
     pub(in crate::node) async fn answer_hub(&mut self, from: &Contact, bytes: &[u8], requester: Requester) {
         if !matches!(requester, Requester::Workspace(_)) {
             self.notice_arrival(&from.node, bytes);
@@ -458,24 +458,6 @@ impl Node {
     pub(in crate::node) async fn respond_to_peer(&mut self, to: network::ReplyTo, bytes: Vec<u8>) {
         if let Err(error) = self.send(network::Command::Respond { to, bytes }).await {
             debug!(%error, "a request is not answered");
-        }
-    }
-
-    /// Seals what a searcher of an earlier release sends to a member. `None` for a request that is the peer's.
-    pub(in crate::node) fn answer_unsealed(&mut self, from: &Contact, bytes: &[u8]) -> Option<Vec<u8>> {
-        let server = self.hub_server.as_mut().filter(|_| Hub::is_unsealed(bytes))?;
-        let identity = &self.own.identity;
-        let own = [identity.view.public(), identity.root.public(), identity.node.public()];
-        match server.transact(&self.own.store, |hub, table| hub.unsealed(table, now(), from, bytes, &own)) {
-            Ok(answer) => {
-                let (response, effects) = answer?;
-                self.carry_out_effects(effects);
-                Some(response.encode())
-            }
-            Err(_) => {
-                server.unsaved += 1;
-                Some(message::Response::Refused(Refusal::Busy).encode())
-            }
         }
     }
 

@@ -7,14 +7,10 @@ use std::{
 
 use knackmesh_protocol::{
     credential::followed::FollowedList,
-    hub::{
-        directory::{Blocklist, Directory},
-        succession::Succession,
-    },
+    hub::{directory::Blocklist, succession::Succession},
     id::{Id, NodeId},
     key::Did,
     limits::{CASES_PER_DAY, DECISIONS_MAX, LICENCE_CHECKS_OWN_MAX},
-    signed::Signed,
     text::shown,
     time::Timestamp,
     wire,
@@ -156,13 +152,7 @@ impl OpenHome {
 
     /// Says whether the directories have to be applied again.
     pub(crate) fn take_directories(&mut self, taken: TakeDirectories) -> Result<bool, Error> {
-        let TakeDirectories { hub, mut answer, directories } = taken;
-        if !directories.is_empty() {
-            let verified = directories
-                .iter()
-                .map(|one| one.decode::<Signed<Directory>>().map(|signed| signed.body().clone()));
-            self.store_directories(&hub, verified.collect::<Result<_, Error>>()?)?;
-        }
+        let TakeDirectories { hub, mut answer } = taken;
         self.update_association(&hub, |state| {
             // A restored hub has lost the latest.
             answer.decisions.retain(|decision| !state.decisions.contains(decision));

@@ -237,7 +237,7 @@ impl OpenHome {
         self.store_lists((hub, state), &lists, manifest, true)
     }
 
-    pub(crate) fn take_followed_lists(&self, taken: TakeLists) -> Result<Option<Missing>, Error> {
+    pub(crate) fn take_followed_lists(&self, taken: TakeLists) -> Result<Missing, Error> {
         let TakeLists { hub, federation, update } = taken;
         let federation = federation.map(|one| one.decode::<Signed<Federation>>()).transpose()?;
         let update = update.map(|one| one.decode::<Update>()).transpose()?.unwrap_or_default();
@@ -265,7 +265,7 @@ impl OpenHome {
             }
             Ok(())
         })?;
-        Ok(Some(state.missing()))
+        Ok(state.missing())
     }
 
     /// For each hub, the prefixes that its excerpts do not cover: of `shown`, and of everybody with whom the owner deals.

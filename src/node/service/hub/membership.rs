@@ -74,6 +74,7 @@ impl OpenHome {
         let one = &mut all[at];
         match change {
             Change::Contact => one.last_contact = Some(now()),
+            Change::Version(version) => one.observed.other_version = version,
             Change::Described { addresses, name, contact } => {
                 (one.hub.addresses, one.name, one.contact) = (addresses, name, contact);
             }

@@ -130,28 +130,11 @@ impl OpenHome {
             return Err(Error::new(Exit::Refused, "its deadline has passed", "nothing was sent"));
         }
         reply.check()?;
-        if reply.cv.is_some() && self.is_unsealed(&thread)? {
-            let message = "the sender's version of knack cannot receive a CV";
-            return Err(
-                Error::new(Exit::Refused, message, "accept without one").with_code(Code::CV_UNSUPPORTED)
-            );
-        }
         let Consented { tidings, disclosure, credentials } = self.consent_to(&thread, openings, reply)?;
         self.record_acceptance(number, credentials.into_iter().collect(), reply.cv.as_ref())?;
-        // Such a sender drops an acceptance without a presentation, and keeps a message.
-        let repeated = (disclosure.is_none() && self.is_unsealed(&thread)?).then(|| {
-            let text = reply.letter_text().unwrap_or_default();
-            let lines = ["Accepted, without a credential.", reply.contact.as_str(), &text];
-            lines.into_iter().filter(|line| !line.is_empty()).collect::<Vec<_>>().join("\n")
-        });
         let acceptance = self.queue_letter(&mut thread, tidings, |letter| {
             PeerRequest::Letter { letter: Box::new(letter), disclosure }.encode()
         })?;
-        if let Some(text) = repeated {
-            self.queue_letter(&mut thread, Tidings::Wrote { text }, |letter| {
-                PeerRequest::Letter { letter: Box::new(letter), disclosure: None }.encode()
-            })?;
-        }
         if let Some(cv) = &reply.cv {
             self.queue_cv(number, &thread, &acceptance, cv)?;
         }

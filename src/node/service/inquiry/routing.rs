@@ -16,7 +16,7 @@ use knackmesh_protocol::{
 };
 
 use crate::{
-    api::{Code, Error, Exit, inquiry::delivery::ErasuresAtHub},
+    api::{Error, inquiry::delivery::ErasuresAtHub},
     clock::now,
     service::{OpenHome, publication::consent::kept_until},
     store::{
@@ -33,8 +33,6 @@ pub(crate) enum Way {
     Put(Box<SearcherRoute>),
     /// Sealed, to these hubs of the owner, under each of the conversation keys.
     Reply { hubs: Vec<NodeId>, searcher: PublicKey, conversations: Vec<PublicKey> },
-    /// In plain text, by this hub of the owner.
-    Relay(NodeId),
     /// It must not leave directly, and cannot go through a hub yet.
     Held,
 }
@@ -91,8 +89,6 @@ impl OpenHome {
         let conversations: Vec<PublicKey> = routes.iter().filter_map(|route| route.conversation).collect();
         Ok(if !conversations.is_empty() {
             Way::Reply { hubs, searcher: last.searcher, conversations }
-        } else if routes.iter().any(|route| route.allows_unsealed) {
-            hubs.into_iter().next().map_or(Way::Held, Way::Relay)
         } else {
             Way::Held
         })
@@ -225,29 +221,9 @@ impl OpenHome {
         Ok(self.store.inquiries.member_route(thread.inquiry.id())?.is_some_and(|route| route.came_unsealed))
     }
 
-    pub(crate) fn allow_unsealed(&mut self, number: u64) -> Result<(), Error> {
-        let route = self.store.inquiries.member_route(self.thread(number)?.inquiry.id())?;
-        if let Some(route) = route.filter(MemberRoute::is_unsealed) {
-            self.store.inquiries.put_member_route(&MemberRoute { allows_unsealed: true, ..route })?;
-            self.has_posted = true;
-        }
-        Ok(())
-    }
-
-    /// Refuses an answer that the hub could read without the owner's agreement, and keeps the route of any other.
+    /// Keeps the route of an answer for as long as the searcher may hold it.
     pub(super) fn prepare_answer(&self, thread: &Thread) -> Result<(), Error> {
         let Some(mut route) = self.store.inquiries.member_route(thread.inquiry.id())? else { return Ok(()) };
-        if route.is_unsealed()
-            && matches!(self.way_of_answer(std::slice::from_ref(&route), &route.node)?, Way::Held)
-        {
-            let message = "the sender's version of knack cannot open sealed messages, so your hub could read this answer";
-            return Err(Error::new(
-                Exit::Refused,
-                message,
-                "nothing was sent; add --unsealed to send it anyway",
-            )
-            .with_code(Code::ANSWER_UNSEALED));
-        }
         route.kept_until = Some(kept_until(now(), RETENTION_DAYS_MAX).plus_ms(LETTER_DELIVERY_MS));
         Ok(self.store.inquiries.put_member_route(&route)?)
     }

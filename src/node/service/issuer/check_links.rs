@@ -101,15 +101,6 @@ impl OpenHome {
         Ok(self.store.shares().put(&ShareRecord { text: Some(text), replaced, is_due, ..share })?)
     }
 
-    pub(crate) fn relink_pickups(&mut self, numbers: &[u64]) -> Result<(), Error> {
-        for number in numbers {
-            let mut record = self.pickup_record(*number)?;
-            self.new_check_link(&mut record)?;
-            self.store.pickups().put(&mut record)?;
-        }
-        Ok(())
-    }
-
     /// Sets or clears the suspension of all that was signed for a pickup, and of what it gives later. The caller commits.
     pub(super) fn suspend_pickup(&mut self, record: &PickupRecord, mark: Option<&Mark>) -> Result<(), Error> {
         let places = self.pickup_places(record)?;

@@ -50,7 +50,7 @@ impl OpenHome {
         &mut self,
         vacancy: Vacancy,
     ) -> Result<ApplicationPreview, Error> {
-        let (content, openings) = self.application_draft(vacancy.offer.is_some()).await?;
+        let (content, openings) = self.application_draft(true).await?;
         let row = |opening: &Opening| {
             let credential =
                 self.read_credentials([opening.credential])?.pop().map(|(_, credential)| credential);
@@ -65,8 +65,8 @@ impl OpenHome {
         };
         let showable =
             openings.iter().map(row).filter_map(Result::transpose).collect::<Result<_, Error>>()?;
-        let (seen, complete) = (digest(&vacancy, &content), vacancy.offer.is_some());
-        Ok(ApplicationPreview { seen, content, showable, terms: vacancy.terms, complete })
+        let seen = digest(&vacancy, &content);
+        Ok(ApplicationPreview { seen, content, showable, terms: vacancy.terms })
     }
 
     /// The profile as it would be published now. With `may_be_empty`, somebody without one can apply.
@@ -91,7 +91,7 @@ impl OpenHome {
         self.require_unbarred(&vacancy.by, vacancy.organisation.as_deref())?;
         self.check_room(&vacancy.posting)?;
         let says_who = !reply.name.is_empty() || !reply.contact.is_empty() || reply.cv.is_some();
-        let (content, openings) = self.application_draft(vacancy.offer.is_some() && says_who).await?;
+        let (content, openings) = self.application_draft(says_who).await?;
         if seen.is_some_and(|seen| seen != digest(&vacancy, &content)) {
             let message = "the job or your profile has changed since the preview";
             return Err(Error::new(Exit::Refused, message, "review the application again")
@@ -118,8 +118,7 @@ impl OpenHome {
             .map_err(|e| Error::new(Exit::Refused, e.to_string(), "leave some claims out of your profile"))?;
         let Vacancy { posting, title, by, organisation, node, terms, offer } = vacancy;
         let apply = Apply::new(posting, title.clone(), terms, summary);
-        let offered =
-            offer.zip(by.public_key()).and_then(|(text, key)| apply.inquiry(key, node.clone(), text).ok());
+        let offered = by.public_key().and_then(|key| apply.inquiry(key, node.clone(), offer).ok());
         let mut complete = None;
         if let Some(inquiry) = offered {
             let thread = Thread::received(&provisional(inquiry), openings.clone(), now());

@@ -57,7 +57,7 @@ impl OwnNotice {
                 BoardState::Held
             }
             HostingState::Hosted if site.is_some() => BoardState::Shown,
-            HostingState::Hosted | HostingState::Unsupported => BoardState::Unavailable,
+            HostingState::Hosted => BoardState::Unavailable,
             _ => BoardState::Waiting,
         };
         let site = site.filter(|_| board == BoardState::Shown);

@@ -209,7 +209,7 @@ impl OpenHome {
         details.applies_outside = options.apply_url.is_some();
         if content.is_role() && details.contact.is_some() && !details.applies_outside {
             details.node = Some(self.identity.node_id.clone());
-            (details.retention_days, details.takes_complete) = (Some(retention_days), true);
+            details.retention_days = Some(retention_days);
         }
         let title = shown(content.title());
         if options.text.len() > ADVERT_TEXT_BYTES_MAX {
@@ -241,7 +241,6 @@ impl OpenHome {
                 details = with_node;
             }
         }
-        details.takes_complete &= details.join(&page).len() <= NOTICE_URL_BYTES_MAX;
         // A node that takes connections can do without its hub.
         if details.join(&page).len() > NOTICE_URL_BYTES_MAX && self.used_hubs()?.is_empty() {
             details.hub_node = None;

@@ -101,7 +101,7 @@ impl Party {
             hub.hub().answer(&body, Ipv4Addr::LOCALHOST.into()).await.unwrap_or_default()
         };
         let describe = move || async move { description.to_string() };
-        let site = Router::new().route("/hub/1", post(answer)).route("/.well-known/knack", get(describe));
+        let site = Router::new().route("/hub/2", post(answer)).route("/.well-known/knack", get(describe));
         let site = site.route("/status/{folder}/{name}", get(list));
         let listener = tokio::net::TcpListener::bind("127.0.0.1:0").await.expect("a port");
         let bound = listener.local_addr().expect("bound");
