@@ -167,13 +167,7 @@ async fn hub(knack: &Knack, people: &People, table: &mut Table) {
     };
     let (titles, mut jobs) = (of_kind("title", PAGE), of_kind("advert", LEADS_MAX));
     for job in &mut jobs {
-        // A hub of 0.3.0 does not search for its clients.
-        let Some((known, _)) = search(&mut caller, job.clone()).await else { return };
-        job.known = known;
-        // 0.4.0 does not know the field.
-        if search(&mut caller, job.clone()).await.is_none() {
-            job.known.clear();
-        }
+        job.known = search(&mut caller, job.clone()).await.unwrap().0;
     }
     for (name, searches) in [("a hub's title search", &titles), ("a saved job without news", &jobs)] {
         let (watch, count, mut bytes) = (Watch::on(knack), 2 * ROUNDS * searches.len(), 0);

@@ -1,6 +1,6 @@
 //! Readable header lines at the start of an invitation's or an acceptance's text.
 //!
-//! Released nodes refuse unknown fields, but display any text. Specification: `spec/letter.md`, "Headers".
+//! A letter has no fields for them. Specification: `spec/letter.md`, "Headers".
 
 use crate::{limits::HEADER_VALUE_BYTES_MAX, text::shown};
 

@@ -1,6 +1,6 @@
 //! Agreeing on an interview, by readable lines at the start of a letter.
 //!
-//! Released nodes refuse unknown kinds of letters, but display any text. Specification: `spec/letter.md`, "Interviews".
+//! It travels as the text of a message. Specification: `spec/letter.md`, "Interviews".
 
 use std::collections::BTreeMap;
 

@@ -1,6 +1,6 @@
 //! The details of a posting for which a [`Notice`](crate::notice::Notice) has no field.
 //!
-//! Released nodes refuse unknown fields, so these travel in the fragment of the signed `apply` or `register` URL.
+//! These travel in the fragment of the signed `apply` or `register` URL.
 //!
 //! Specification: `spec/notice.md`, "Details".
 

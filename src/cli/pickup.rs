@@ -36,7 +36,8 @@ pub(super) const FOLDER: &str = "certificates";
 /// What is said in place of [`PUBLISH`] of a list that nobody has to export.
 pub(super) const SERVED: &str = "your hub or wallet server publishes this at once";
 
-const NO_LINK: &str = "a check link needs a hub of 0.4.0 or later with a web site (`knack join LINK`), or `knack node serve wallets`";
+const NO_LINK: &str =
+    "a check link needs a hub with a web site (`knack join LINK`), or `knack node serve wallets`";
 
 /// See who has collected a certificate; send the e-mails; resend or revoke a code
 ///

@@ -17,3 +17,4 @@ mod server;
 mod table;
 mod team;
 mod truth;
+mod versions;

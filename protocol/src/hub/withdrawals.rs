@@ -332,7 +332,7 @@ impl Withdrawals {
             Ok(Response::Compared(frame)) => self.compared(session, &frame, archive),
             Ok(Response::Taken) => self.offer(session, archive),
             Err(Refusal::Busy) => self.compare_by(&session.with, now.plus_ms(RECONCILE_EVERY_MS / 2)),
-            // A node of an earlier release, or one that keeps no series: it is not asked again while it stays connected.
+            // A node that keeps no series is not asked again while it stays connected.
             Err(_) => drop(self.neighbours.remove(&session.with)),
         }
     }

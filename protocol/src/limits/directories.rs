@@ -13,7 +13,7 @@ limits! {
     DIRECTORY_ISSUERS_BYTES_MAX: usize = 100 * 1024;
     /// An organisation's domain in a directory.
     DIRECTORY_DOMAIN_BYTES_MAX: usize = 100;
-    /// Partners that a directory names, for followers that read no others.
+    /// Partners that a directory names, and that a phone reads whole.
     DIRECTORY_PARTNERS_MAX: usize = 6;
     /// Hubs that one hub follows, directly or through partners.
     PARTNERS_MAX: usize = 200;

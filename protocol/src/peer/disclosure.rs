@@ -154,7 +154,7 @@ impl Answering<'_> {
         let names = credentials.iter().filter_map(|(id, _)| names.get(id)).filter(|name| fits(name));
         let names = names.take(PRESENTED_CREDENTIALS_MAX.saturating_sub(reduced.len()));
         let shown: Vec<&Credential> = reduced.iter().chain(names).collect();
-        // Earlier releases report the opening of a name as a mismatch. Any other opening of the credential implies it.
+        // Any other opening of a credential implies that of its name.
         for (id, credential) in &credentials {
             let is_name = |o: &Opening| {
                 licence::is_exact(&o.skill) && credential.skills().iter().all(|a| a.skill != o.skill)

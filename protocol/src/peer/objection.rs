@@ -8,7 +8,7 @@ use crate::{
     ranking::Standing,
 };
 
-/// How a nonce begins when its seeker wants inclusion proofs. Released nodes refuse a new field, and ignore this.
+/// How a nonce begins when its seeker wants inclusion proofs.
 const WANTS_LOG_PROOFS: &[u8; 8] = b"tlog/v1\0";
 
 /// A finding in the issuer's transparency log that counts against a credential.

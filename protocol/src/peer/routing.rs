@@ -30,7 +30,6 @@ use super::{
 };
 use crate::{
     cell::{Cell, Epoch, Half, Path},
-    id::NodeId,
     limits::{CROWD_ANSWERS, LEADS_MAX, ROUTE_MS, ROUTES_MAX, SEARCH_CELLS_MAX},
     message::{Refusal, Request, Response},
     skill::SkillId,
@@ -44,24 +43,9 @@ pub(super) const HEDGE_MS: u64 = 1000;
 #[derive(Default)]
 pub(super) struct Routes {
     known: BTreeMap<Cell, (Timestamp, Neighbourhood)>,
-    /// Nodes that did not understand the request for a ranking, and until when they are asked for whole summaries.
-    unranked: BTreeMap<NodeId, Timestamp>,
 }
 
 impl Routes {
-    fn note_unranked(&mut self, node: NodeId, now: Timestamp) {
-        if self.unranked.len() >= ROUTES_MAX {
-            self.unranked.retain(|_, until| now < *until);
-        }
-        if self.unranked.len() < ROUTES_MAX {
-            self.unranked.insert(node, now.plus_ms(ROUTE_MS));
-        }
-    }
-
-    fn ranks(&self, node: &NodeId, now: Timestamp) -> bool {
-        self.unranked.get(node).is_none_or(|until| *until <= now)
-    }
-
     fn learn(&mut self, cell: &Cell, found: Neighbourhood, now: Timestamp) {
         if self.known.len() >= ROUTES_MAX {
             self.known.retain(|_, (until, _)| now < *until);
@@ -351,10 +335,10 @@ impl Peer {
         self.ask_replica(search, Asked { is_witness: true, ..Asked::new(now, id, probe, contact) });
     }
 
-    /// Asks a replica for a ranking if the search and the replica use them, and otherwise for whole summaries.
+    /// Asks a replica for a ranking if the search uses them, and otherwise for whole summaries.
     fn ask_replica(&mut self, search: &Search, asked: Asked) {
         match (&search.routing.ranked, search.routing.probes.get(asked.probe)) {
-            (Some(ranked), Some(one)) if self.routes.ranks(&asked.contact.node, asked.sent) => {
+            (Some(ranked), Some(one)) => {
                 let request = ranked.request(&one.cell, &asked);
                 self.send_bytes(asked.contact.node.clone(), request, Pending::Rank(asked));
             }

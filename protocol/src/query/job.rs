@@ -1,4 +1,4 @@
-//! A job as a query: weighted occupations and requirements, in terms that every released node accepts.
+//! A job as a query: weighted occupations and requirements.
 //!
 //! The *job term* lists the occupations and skills, and its first URI encodes their weights. It alone earns points. *Reach
 //! terms* beside it list similar occupations and typical skills, so that an index or a shard returns the people worth scoring.

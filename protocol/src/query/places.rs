@@ -1,4 +1,4 @@
-//! Filters by area and hours, in terms that every released node accepts.
+//! Filters by area and hours.
 //!
 //! Both are negations. Nothing under a NOT earns points, selects a shard, or is bound by `tier:` and `issuer:`.
 

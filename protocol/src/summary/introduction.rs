@@ -1,6 +1,6 @@
 //! What a holder says about herself: a few sentences, and a career stage.
 //!
-//! Released nodes refuse unknown fields, so both travel as claims. Specification: `spec/summary.md`, "Introduction".
+//! Both travel as claims. Specification: `spec/summary.md`, "Introduction".
 
 use std::{fmt, str::FromStr};
 

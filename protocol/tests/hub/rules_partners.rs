@@ -16,6 +16,7 @@ use knackmesh_protocol::{
         PARTNER_REQUESTS_PER_DAY,
     },
     signed::Signed,
+    version::OtherVersion,
     wire,
 };
 
@@ -272,4 +273,21 @@ fn requests_and_their_emails_are_bounded_and_expire() {
     );
     hubs.wait(PARTNER_REQUEST_TTL_MS);
     assert_eq!(hubs.known(1), []);
+}
+
+#[test]
+fn the_operator_is_told_once_of_a_partners_version_until_it_answers_again() {
+    let mut hubs = Hubs::star(2);
+    let mut alarms = Vec::new();
+    for version in [OtherVersion::Older, OtherVersion::Older, OtherVersion::Newer] {
+        let Bench { hub, storage, .. } = hubs.at(2);
+        hub.note_version(storage, &key(1).public(), version).unwrap();
+        alarms.push(hubs.row(2, 1).alarm);
+        assert_eq!(hubs.row(2, 1).other_version, Some(version));
+        let Bench { hub, storage, .. } = hubs.at(2);
+        hub.note_alarm(storage, &key(1).public()).unwrap();
+    }
+    assert_eq!(alarms, [Alarm::Due, Alarm::Sent, Alarm::Due]);
+    hubs.wait(DAY_MS);
+    assert_eq!((hubs.row(2, 1).other_version, hubs.row(2, 1).alarm), (None, Alarm::Off));
 }

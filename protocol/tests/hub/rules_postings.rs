@@ -307,7 +307,6 @@ fn the_advert_of_a_strangers_posting_is_fetched_checked_and_kept_while_it_is_ope
     bench.see(&NoticeItem::Notice(job.lease(bench.now)));
     bench.wait(6 * DAY_MS);
     assert_eq!(bench.hub.next_at(&bench.storage, Work::Adverts), Ok(None));
-    // So members of earlier releases get it too.
     let request = extension::request(&GetAdvert::new(advert::digest(TEXT)));
     assert_eq!(
         bench.order(&member, Action::Forward { to: node(&key(8)), request }),

@@ -102,7 +102,7 @@ impl Archive for Disk {
 struct Node {
     peer: Peer,
     shelf: Shelf,
-    /// `None` is a node of an earlier release.
+    /// `None` is a node that keeps no series.
     withdrawals: Option<Withdrawals>,
     disk: Disk,
     links: BTreeSet<usize>,
@@ -302,15 +302,15 @@ impl Network {
 
 static NODE_IDS: LazyLock<Vec<NodeId>> = LazyLock::new(|| (0..8).map(node_id).collect());
 
-/// On which days a node of an earlier release shows a member, who withdraws at the standby on day 10 with so many tombstones. The
+/// On which days a node that keeps no series shows a member, who withdraws at the standby on day 10 with so many tombstones. The
 /// first hub ignores that, and offers each lease when it is due.
 fn days_found(tombstones: usize) -> Vec<u64> {
     let (view, mut network) = (person(0), Network::new());
     let leases = Leases::try_from((0..30).map(|step| lease(&view, step)).collect::<Vec<_>>()).unwrap();
-    let [hub, standby, other, released] =
+    let [hub, standby, other, plain] =
         [true, true, true, false].map(|is_new| network.add(is_new, Keeping::default()));
     network.link(standby, other);
-    network.link(other, released);
+    network.link(other, plain);
     if tombstones == 0 {
         network.link(hub, standby);
     }
@@ -332,14 +332,14 @@ fn days_found(tombstones: usize) -> Vec<u64> {
         if let Some(lease) = leases.current(network.now) {
             network.host(hub, lease);
             if tombstones > 0 {
-                network.tell(released, 0, &Item::Summary(lease.clone()));
+                network.tell(plain, 0, &Item::Summary(lease.clone()));
             }
         }
         network.run(5);
         assert_eq!(network.shows(hub, &view), number < 90, "the hub on day {number}");
-        found.extend(network.shows(released, &view).then_some(number));
+        found.extend(network.shows(plain, &view).then_some(number));
     }
-    assert!(network.nodes[released].asked <= 1, "it does not know the extension, and is not asked again");
+    assert!(network.nodes[plain].asked <= 1, "it refuses the extension, and is not asked again");
     network.now = day(91);
     network.run(1);
     assert!(network.nodes[other].disk.0.is_empty());
@@ -354,19 +354,19 @@ fn a_member_is_found_for_ninety_days_and_only_a_series_of_tombstones_ends_that()
 }
 
 #[test]
-fn the_next_tombstone_replaces_the_one_before_and_reaches_an_earlier_release_by_gossip() {
+fn the_next_tombstone_replaces_the_one_before_and_reaches_a_node_without_series_by_gossip() {
     let (view, mut network) = (person(0), Network::new());
-    let [new, released] = [true, false].map(|is_new| network.add(is_new, Keeping::default()));
-    network.link(new, released);
+    let [new, plain] = [true, false].map(|is_new| network.add(is_new, Keeping::default()));
+    network.link(new, plain);
     network.withdraw(new, &Tombstones::sign(&view, START.unix_ms(), START, day(90)));
     network.run(1);
     network.now = day(3);
     network.run(1);
     assert_eq!(network.nodes[new].gossiped.len(), 2);
-    // The first tombstone has ended, and the released node has been alone since day 3.
+    // The first tombstone has ended, and the plain node has been alone since day 3.
     network.now = day(8);
-    network.tell(released, 0, &Item::Summary(lease(&view, 2)));
-    assert!(!network.shows(released, &view));
+    network.tell(plain, 0, &Item::Summary(lease(&view, 2)));
+    assert!(!network.shows(plain, &view));
 }
 
 #[test]

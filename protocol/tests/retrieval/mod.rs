@@ -1,4 +1,4 @@
-//! Ranked retrieval: what a search of shards for a job finds and costs, also among slow, released and lying replicas.
+//! Ranked retrieval: what a search of shards for a job finds and costs, also among slow and lying replicas.
 
 mod budget;
 mod network;
@@ -141,20 +141,6 @@ fn a_large_top_is_filled() {
     let (best, found, _) = compare(&mut Network::new(&PEOPLE, |_| Conduct::Honest), "electrician", 100);
     assert_eq!((found.len(), &found[..80]), (100, &best[..80]));
     assert!(best.iter().filter(|points| !found.contains(points)).count() <= 3, "{found:?}");
-}
-
-#[test]
-fn released_replicas_are_asked_for_whole_summaries_and_remembered() {
-    let mut network = Network::new(&PEOPLE, |_| Conduct::Released);
-    let one_shard = query("electrician match:exact");
-    let mut search = || network.search(&one_shard, 5);
-    let searches = [search(), search(), search(), search(), search()];
-    assert!(searches.iter().all(|searched| searched.outcome.results.len() == 5));
-    // The shard has eight replicas, of which each search asks four.
-    assert!((4..=8).contains(&searches.iter().map(|searched| searched.misunderstood).sum::<usize>()));
-    let mut network =
-        Network::new(&PEOPLE, |n| if n % 100 < 30 { Conduct::Released } else { Conduct::Honest });
-    assert!(find_the_best(&mut network, "electrician", 10).misunderstood > 0);
 }
 
 #[test]

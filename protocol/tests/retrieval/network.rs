@@ -7,7 +7,7 @@ use knackmesh_protocol::{
     extension::{self, Envelope},
     id::{Id, NodeId},
     key::{PublicKey, SecretKey},
-    message::{Item, Refusal, Replica, Request, Response},
+    message::{Item, Replica, Request},
     peer::{
         ChannelId, Command, CommandId, Contact, Identity, Index, Input, Keeping, Lent, Memory, Nominated,
         Outcome, Output, Peer, Reply, Specification, Wallet,
@@ -32,8 +32,6 @@ pub enum Conduct {
     Honest,
     /// Answers after a second and a half.
     Slow,
-    /// Knows no extensions.
-    Released,
     /// Says that its shard is empty.
     Hides,
     /// Offers the network's `bait` at the highest score.
@@ -118,8 +116,6 @@ pub struct Searched {
     pub outcome: Outcome,
     /// Of all requests and responses, late ones included.
     pub bytes: usize,
-    /// Requests that a node did not understand.
-    pub misunderstood: usize,
     /// Whole lookups, and narrow ones.
     pub look_ups: [usize; 2],
 }
@@ -162,7 +158,7 @@ impl<'a> Network<'a> {
         self.rankings.clear();
         let command = Command::Search(Specification::leads_only(query.clone(), top, 5000));
         let mut queue = BTreeMap::from([((self.now, 0), Input::Command(CommandId(1), command))]);
-        let (mut bytes, mut misunderstood, mut serial, mut look_ups) = (0, 0, 0, [0, 0]);
+        let (mut bytes, mut serial, mut look_ups) = (0, 0, [0, 0]);
         loop {
             let next = queue.first_key_value().map(|((at, _), _)| *at);
             let input;
@@ -177,7 +173,7 @@ impl<'a> Network<'a> {
             for output in self.searcher.handle(self.now, input) {
                 let (after_ms, input) = match output {
                     Output::Reply(_, Reply::Found(outcome)) => {
-                        return Searched { outcome: *outcome.unwrap(), bytes, misunderstood, look_ups };
+                        return Searched { outcome: *outcome.unwrap(), bytes, look_ups };
                     }
                     Output::Closest { look_up, key, .. } => {
                         let node =
@@ -192,8 +188,6 @@ impl<'a> Network<'a> {
                         bytes += sent.len();
                         let Some((after_ms, response)) = self.respond(&to, sent) else { continue };
                         bytes += response.len();
-                        misunderstood +=
-                            usize::from(response == Response::Refused(Refusal::Malformed).encode());
                         (after_ms, Input::Response { request, result: Ok(response) })
                     }
                     _ => continue,
@@ -208,9 +202,6 @@ impl<'a> Network<'a> {
     fn respond(&mut self, node: &NodeId, request: Vec<u8>) -> Option<(u64, Vec<u8>)> {
         let conduct = (self.conduct)(u64::from_be_bytes(*node.as_bytes().first_chunk().unwrap()));
         let envelope = Envelope::decode(&request).ok();
-        if conduct == Conduct::Released && envelope.is_some() {
-            return Some((ROUND_TRIP_MS, Response::Refused(Refusal::Malformed).encode()));
-        }
         let rank = envelope.as_ref().and_then(Envelope::open::<Rank>);
         let cell = match Request::decode(&request) {
             Ok(Request::Find { cell, .. }) => cell.map(|cell| *cell),
@@ -231,7 +222,7 @@ impl<'a> Network<'a> {
             None => shard.answer(request.clone()),
         };
         let lie = match (conduct, rank) {
-            (Conduct::Honest | Conduct::Released, _) => return Some((ROUND_TRIP_MS, truth)),
+            (Conduct::Honest, _) => return Some((ROUND_TRIP_MS, truth)),
             (Conduct::Slow, _) => return Some((1500, truth)),
             (Conduct::Hides, _) => extension::response::<Rank>(Ok(Ranking::default())),
             (Conduct::Baits(_), Some(_)) => {

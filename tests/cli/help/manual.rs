@@ -11,7 +11,7 @@ const HEAD: &str = "\
 Each command has a page, made from its help texts: `knack COMMAND --help` prints the same.
 `KNACK_BLESS=1 cargo test --test cli help` regenerates the pages.
 
-Data goes to stdout, diagnostics to stderr. [Older spellings](older-releases.md), such as `knack accept`, work too.
+Data goes to stdout, diagnostics to stderr.
 
 | every command takes | |
 |---|---|

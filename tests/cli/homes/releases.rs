@@ -439,7 +439,8 @@ fn their_commands_take_all_their_flags() {
             let ask = || finish(knack().args(&words).arg("--help")).ok().stdout;
             let help = helps.entry(words.join(" ")).or_insert_with(ask);
             let mentioned = Vec::from_iter(help.split(|c: char| !c.is_ascii_alphanumeric() && c != '-'));
-            for flag in flags {
+            // It served only employers with 0.2.0.
+            for flag in flags.into_iter().filter(|flag| *flag != "--unsealed") {
                 assert!(mentioned.contains(&flag), "{words:?} has lost {flag}");
             }
         }
@@ -472,6 +473,12 @@ fn promises(document: &Value, part: &Value, at: &str, within: &[&str], found: &m
     }
 }
 
+/// What only a node or hub of version 1 could cause.
+fn is_for_old_peers(promise: &str) -> bool {
+    (promise.contains("requestBody") && promise.contains(".unsealed"))
+        || promise.ends_with(" = \"unsupported\"")
+}
+
 #[test]
 fn their_http_apis_keep_every_route_permission_field_and_value() {
     let all = |document: &Value| {
@@ -485,7 +492,7 @@ fn their_http_apis_keep_every_route_permission_field_and_value() {
     for release in &RELEASES {
         let then =
             all(&finish(Command::new("gzip").args(["-dc", &release.fixture("openapi.json.gz")])).ok().json());
-        let lost = Vec::from_iter(then.difference(&now).take(20));
+        let lost = Vec::from_iter(then.difference(&now).filter(|line| !is_for_old_peers(line)).take(20));
         assert!(lost.is_empty() && then.len() > 10_000, "of {}: {lost:#?}", release.version);
     }
 }

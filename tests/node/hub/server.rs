@@ -33,6 +33,7 @@ use tokio::{runtime::Runtime, sync::mpsc};
 use super::fixture;
 use crate::{
     harness::{Knack, finish, machine, text, until},
+    pair::{INQUIRE, sees},
     people::skill,
 };
 
@@ -221,6 +222,31 @@ fn oversized_and_forged_requests_a_flood_and_a_kill_lose_no_acknowledged_message
     assert!(fetched.len() <= MAILBOX_MESSAGES_MAX / 2);
     until("the message has left the files", || (!holds(hub.home(), &first.as_bytes()[..32])).then_some(()));
     hub.knows(0);
+}
+
+#[test]
+fn an_unsealed_inquiry_that_waited_in_a_mailbox_opens_and_is_answered_once_its_sender_seals() {
+    let fixture::Cast { mut hub, member, mut employer } = fixture::cast();
+    employer.stop();
+    hub.stop();
+    employer.json(&INQUIRE);
+    fixture::start_hub(&mut hub);
+    let home = |node: &Knack| Home::find(Some(node.home().to_owned())).expect("a home");
+    let outbox = Store::open(&home(&employer)).expect("a store").inquiries.outbox().expect("read");
+    let [own, to] = [&hub, &member].map(|node| home(node).keys().expect("keys"));
+    let body = Body::Unsealed { node: NodeId::of(&key(1).public()), bytes: outbox[0].1.request.clone() };
+    let message =
+        Sealed::new(&own.node, to.view.public(), own.node.public(), Vec::new(), body).expect("sealed");
+    let put = Action::Put { member: to.view.public(), message, until: None };
+    assert_eq!(Caller::new(&hub, 1).order(&key(1), put), Response::Done);
+
+    sees(&member, &["inbox"], "/0/unsealed", true);
+    assert_eq!(member.json(&["inquiry", "accept", "1", "--bare"])["delivery"]["state"], "queued");
+    fixture::start_employer(&mut employer, &hub);
+    until("the answer arrives", || {
+        member.json(&["inbox"]);
+        (employer.json(&["inquiry", "list"])[0]["state"] == "accepted").then_some(())
+    });
 }
 
 #[test]

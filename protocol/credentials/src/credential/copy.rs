@@ -93,7 +93,7 @@ impl Template {
         }
         let month: Timestamp =
             format!("{}-01T00:00:00Z", from.to_rfc3339_seconds().get(..7)?).parse().ok()?;
-        // Released nodes read no date at or before the epoch.
+        // Verifiers read no date at or before the epoch.
         if month > Timestamp::EPOCH {
             claims.insert("nbf".into(), json!(month.unix_ms() / 1000));
         }

@@ -19,7 +19,7 @@ use crate::{
     id::Id,
     key::PublicKey,
     limits::{RANKING_ENTRIES_MAX, SEARCH_CELLS_MAX, SEARCH_LEADS_MAX, SUMMARY_IDS_MAX},
-    message::{Envelope, Leads, Refusal, Response},
+    message::{Envelope, Leads, Response},
     peer::{CommandId, Failure, Lent, Peer, Pending, search::Search},
     query::Shards,
     ranking::{self, Ranker},
@@ -186,20 +186,14 @@ impl Peer {
         lent: &Lent<'_>,
     ) {
         let ranking = match result.map(|bytes| extension::read_response::<Rank>(&bytes)) {
-            Ok(Ok(ranking)) => Some(ranking),
-            Ok(Err(Refusal::Malformed)) => {
-                self.routes.note_unranked(asked.contact.node.clone(), now);
-                None
-            }
+            Ok(Ok(ranking)) => ranking,
             Ok(Err(refusal)) => return self.sought(now, asked, Ok(Response::Refused(refusal)), lent),
             Err(failure) => return self.sought(now, asked, Err(failure), lent),
         };
         let id = asked.search;
         let Some(mut search) = self.searches.remove(&id) else { return };
-        match ranking {
-            _ if !search.is_gathering() => {}
-            Some(ranking) => self.take_ranking(now, &mut search, asked, ranking),
-            None => self.send_find(&search, asked),
+        if search.is_gathering() {
+            self.take_ranking(now, &mut search, asked, ranking);
         }
         self.searches.insert(id, search);
     }

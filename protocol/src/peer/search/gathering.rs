@@ -116,7 +116,7 @@ impl Peer {
     /// them. Says whether the gathering goes on.
     pub(super) fn fall_back_to_shards(&mut self, now: Timestamp, id: CommandId, lent: &Lent<'_>) -> bool {
         let Some(mut search) = self.searches.remove(&id) else { return false };
-        // Before 0.4.0 a new node said `full` with an empty index.
+        // A node that says `full` is not believed if a sharded one holds twice as much.
         if search.largest.0 < search.largest.1 / 2 {
             search.coverage.full_replicas = 0;
         }

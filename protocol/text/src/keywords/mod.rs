@@ -1,6 +1,6 @@
 //! A person's own job titles and keywords: the words that recruiters choose by, and that the taxonomy loses.
 //!
-//! They travel at the end of a summary's headline, which every released node keeps and searches. They are free text, so
+//! They travel at the end of a summary's headline, which every node keeps and searches. They are free text, so
 //! they can identify a person, and only the holder's confirmation puts them there.
 //!
 //! Specification: `spec/summary.md`, "Own words".

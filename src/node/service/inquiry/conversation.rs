@@ -305,7 +305,7 @@ impl OpenHome {
             let message = format!("a conversation holds at most {LETTERS_MAX} of your messages");
             return Err(Error::new(Exit::Refused, message, "continue by e-mail, or in a new inquiry"));
         }
-        // Earlier releases drop a letter whose number they have seen, and restoring a backup would rewind a counter.
+        // It is random, since restoring a backup would rewind a counter.
         let next = crate::system::random::u32().map_err(crate::home::HomeError::Random)?.max(1);
         let letter = Letter::write(&thread.inquiry, own.public(), next, now(), tidings)
             .map_err(|e: LetterError| Error::new(Exit::Usage, e.to_string(), "shorten the message"))?;

@@ -118,7 +118,7 @@ impl OpenHome {
         let claims = summary.body().content().claims().iter();
         let skills = claims.map(|claim| claim.skill().clone()).take(CLAIMS_MAX).collect();
         let (seeker, now) = (self.identity.root.public(), now());
-        // Earlier releases acknowledge an inquiry from the future, but drop it.
+        // No node takes an inquiry from the future.
         let issued = now.minus_ms(self.clock_ahead_ms);
         let asked =
             Inquiry::new(seeker, summary, skills, undertaking, Nonce(nonce), issued, issued.plus_ms(1000));

@@ -71,7 +71,7 @@ pub(super) fn form(sent: &Form, ContractDetails { report, completion, .. }: &Con
                 }
             }
             @if completion.revocable == Some(false) { p.hint { (language.say("project-not-revocable-why")) } }
-            @if report.finished { p.hint { (language.say("project-result-older")) } }
+            @if report.finished { p.hint { (language.say("project-result-again")) } }
             button.main-action name="what" value="finish" {
                 (language.say(if report.finished { "project-result-save" } else { "project-finish" }))
             }

@@ -111,7 +111,7 @@ letter-cv-arriving = Wird noch übertragen
 letter-cv-failed = Der Lebenslauf ist nicht angekommen
 letter-cv-lost = Der Arbeitgeber hat Ihren Lebenslauf durch eine technische Störung verloren, und dieses Gerät hat die Datei nicht mehr. Sie können ihn per E-Mail senden.
 letter-cv-lost-employer = Er ging durch eine technische Störung verloren, und es gibt keine Kopie. Bitten Sie die Person darum.
-letter-cv-failed-why = Vielleicht nutzt der Arbeitgeber eine ältere Version von Knack. Sie können ihn per E-Mail senden.
+letter-cv-failed-why = Sie können ihn stattdessen per E-Mail senden.
 
 ask-title = { $people ->
     [one] 1 Person kontaktieren

@@ -111,7 +111,7 @@ letter-cv-arriving = Still arriving
 letter-cv-failed = The CV did not arrive
 letter-cv-lost = The employer lost your CV in a technical fault, and this device no longer has that file. You can send it by e-mail instead.
 letter-cv-lost-employer = It was lost in a technical fault, and no copy was found. Ask the applicant for it.
-letter-cv-failed-why = The employer may use an older version of Knack. You can send it by e-mail instead.
+letter-cv-failed-why = You can send it by e-mail instead.
 
 ask-title = { $people ->
     [one] Contact 1 person
