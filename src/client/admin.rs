@@ -135,17 +135,12 @@ impl Admin<'_> {
     /// Stops the home's running node gracefully, and waits until it has released the home. Returns whether one was running.
     ///
     /// # Errors
-    /// [`Code::VERSION_MISMATCH`] when the node is of a release that only a signal stops; or when it does not answer or end.
+    /// When the node does not answer or end.
     pub async fn stop(&self) -> Result<bool, Error> {
         let home = self.client.home()?;
         match self.node()?.call(&Stop).await {
             Ok(()) => {}
             Err(error) if error.code == Code::NODE_STOPPED => return Ok(false),
-            Err(error) if crate::compat::lacks_method(&error) => {
-                let message = "the node runs an earlier release, which cannot be stopped this way";
-                let hint = "press Ctrl-C where it runs, or send it SIGTERM: `kill` with its process id";
-                return Err(Error::new(Exit::Failed, message, hint).with_code(Code::VERSION_MISMATCH));
-            }
             // Its process may end before the answer is written.
             Err(_) if !home.socket().exists() => {}
             Err(error) => return Err(error),

@@ -103,7 +103,7 @@ pub(crate) fn unreadable_picture(error: picture::PictureError) -> Error {
 impl Associations<'_> {
     /// Each with its hub, and whether the owner hears from anybody. Nobody is asked.
     pub async fn list(&self) -> Result<(Vec<(NodeId, Association)>, bool), Error> {
-        self.client.call_if_known(&ListAssociations {}).await
+        self.client.call(&ListAssociations {}).await
     }
 
     async fn change(&self, hub: &NodeId, change: AssociationChange) -> Result<(), Error> {
@@ -193,7 +193,7 @@ impl Associations<'_> {
 
     /// Drops what the home has of hubs that it has left.
     pub(crate) async fn forget_left(&self) -> Result<(), Error> {
-        self.client.call_if_known(&HearAnybody { anybody: None }).await
+        self.client.call(&HearAnybody { anybody: None }).await
     }
 
     pub(crate) async fn decisions_at(&self, hub: &HubAddress, key: &SecretKey) -> Result<Decisions, Error> {

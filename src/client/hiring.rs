@@ -165,7 +165,7 @@ impl Hiring<'_> {
     /// Ranks the matches again if the status lists of their proofs were due.
     async fn update_matches(&self, search: SearchJob) -> Result<SavedJob, Error> {
         let job = self.client.call(&search).await?;
-        match self.client.call_if_known(&RefreshProofs { job: Some(search.number) }).await? {
+        match self.client.call(&RefreshProofs { job: Some(search.number) }).await? {
             true => {
                 self.client
                     .call(&SearchJob { number: search.number, is_local: true, hubs: None, only_news: None })
@@ -181,7 +181,7 @@ impl Hiring<'_> {
             return Ok(());
         }
         pass.again();
-        self.client.call_if_known(&RefreshProofs { job: None }).await.map(drop)
+        self.client.call(&RefreshProofs { job: None }).await.map(drop)
     }
 
     /// One page of a job's candidates, as of its last search.
@@ -236,7 +236,7 @@ impl Hiring<'_> {
         let sent = self.client.call(&ContactMatches { number, invite, details }).await?;
         if is_of_job {
             let days = advert.keep_days.unwrap_or(crate::jobs::PostingOptions::KEEP_DAYS);
-            self.client.call_if_known(&SetKeepDays { numbers: sent.clone(), days }).await?;
+            self.client.call(&SetKeepDays { numbers: sent.clone(), days }).await?;
         }
         self.sign("contacted", number, Vec::new()).await;
         let mut rows = self.client.inquiry().list(true).await?;
@@ -272,7 +272,7 @@ impl Hiring<'_> {
     /// # Errors
     /// When the home cannot be read.
     pub async fn exports(&self) -> Result<Vec<ExportRecord>, Error> {
-        self.client.call_if_known(&ListExports {}).await
+        self.client.call(&ListExports {}).await
     }
 
     /// Records among the exports a file that you save with one candidate's data, such as a CV. `who` is the number of a sent
@@ -281,7 +281,7 @@ impl Hiring<'_> {
     /// # Errors
     /// When there is no such candidate, or too many exports are recorded.
     pub async fn record_copy(&self, who: &str, file: &str) -> Result<(), Error> {
-        self.client.call_if_known(&RecordCopy { who: who.to_owned(), file: file.to_owned() }).await
+        self.client.call(&RecordCopy { who: who.to_owned(), file: file.to_owned() }).await
     }
 
     /// Records that an export and its copies are deleted. No file is touched.

@@ -283,7 +283,7 @@ impl Inquiries<'_> {
         on_fetch: &(dyn Fn(&Question<'_>) + Sync),
     ) -> Result<Vec<String>, Error> {
         let mut texts = self.client.call(&GetPresented { inquiry: number }).await?;
-        texts.extend(self.client.call_if_known(&GetPublishedBeside { inquiry: number }).await?);
+        texts.extend(self.client.call(&GetPublishedBeside { inquiry: number }).await?);
         let fetcher = self.client.wallet().status_fetcher().await?;
         // Slow servers must not keep the home locked.
         self.client.release().await;

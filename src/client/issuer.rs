@@ -34,6 +34,12 @@ pub use self::{
     folder::MANIFEST,
 };
 use super::{Client, mismatch};
+use crate::api::{
+    AttestOrder, Error, IssueOrder, Issued, IssuedPage, PresentOrder, PublishedList, Refusal, Reply, Request,
+    SignOrder, StatusListRow, StatusOrder,
+    issuer::batch::{CheckBadges, Rejection},
+    openid4vci::ListTokenStatusLists,
+};
 pub use crate::{
     api::issuer::{
         batch::{BatchReport, BatchRow, SkipReason, Skipped},
@@ -46,15 +52,6 @@ pub use crate::{
     },
     api::openid4vci::WalletLinks,
     batch::{Fault, TableFault, Template},
-};
-use crate::{
-    api::{
-        AttestOrder, Error, IssueOrder, Issued, IssuedPage, PresentOrder, PublishedList, Refusal, Reply,
-        Request, SignOrder, StatusListRow, StatusOrder,
-        issuer::batch::{CheckBadges, Rejection},
-        openid4vci::ListTokenStatusLists,
-    },
-    compat,
 };
 
 /// Issuing and revoking credentials.
@@ -110,7 +107,7 @@ impl Issuer<'_> {
     ) -> Result<Vec<StatusListRow>, Error> {
         let lists =
             reply!(self, Request::StatusLists { format, published }, Reply::StatusLists(lists) => lists)?;
-        Ok([lists, self.client.call_if_known(&ListTokenStatusLists {}).await?].concat())
+        Ok([lists, self.client.call(&ListTokenStatusLists {}).await?].concat())
     }
 
     /// One status list, signed now.
@@ -152,17 +149,7 @@ impl Issuer<'_> {
     /// Checks each order, and issues nothing.
     async fn check_badges(&self, orders: Vec<IssueOrder>) -> Result<Vec<Result<Issued, Rejection>>, Error> {
         self.find_site(orders.iter().all(|order| order.status)).await?;
-        let check = CheckBadges { orders };
-        match self.client.call(&check).await {
-            Err(error) if compat::lacks_method(&error) => {
-                let checked =
-                    self.issue_many(check.orders.clone(), true).await?.into_iter().zip(&check.orders);
-                Ok(checked
-                    .map(|(one, order)| one.map_err(|refusal| compat::rejection(order, refusal)))
-                    .collect())
-            }
-            result => result,
-        }
+        self.client.call(&CheckBadges { orders }).await
     }
 
     /// Status lists are served by the home's site or hub, unless an order asks for a status at a configured URL.

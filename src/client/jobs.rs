@@ -89,9 +89,7 @@ impl Jobs<'_> {
         let mut listings = Vec::new();
         loop {
             let page = ListPostings { skip: listings.len(), most: PAGE };
-            let Some(rows) = self.client.call_if_known(&page).await? else {
-                return Ok(Board::read(self.client).await?);
-            };
+            let rows = self.client.call(&page).await?;
             let is_last = rows.len() < PAGE;
             listings.extend(rows);
             if is_last {

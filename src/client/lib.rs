@@ -85,7 +85,7 @@ use crate::{
     api::{
         Code, Error, Exit, Reply, Request,
         admin::SendExtension,
-        method::{self, Call, Flag, Method},
+        method::{self, Call, Method},
     },
     home::{Config, Home},
     node::{Node, Running},
@@ -299,19 +299,6 @@ impl Client {
         let response = self.call(&SendExtension { node, addresses, request_hex }).await?;
         read_extension::<E>(&wire::unhex(&response).ok_or_else(mismatch)?)
     }
-
-    /// For details that a workflow can do without: a node that was started before an upgrade lacks the method.
-    pub(crate) async fn call_if_known<M: Method<Output: Default>>(
-        &self,
-        params: &M,
-    ) -> Result<M::Output, Error> {
-        const { assert!(!Flag::Internal.is_in(M::FLAGS), "a duty's node is of its own version") };
-        match self.connection.call(Call::of(params)?).await {
-            Err(error) if compat::lacks_method(&error) => Ok(M::Output::default()),
-            // An answer that cannot be decoded is no missing method.
-            answer => method::decode(answer?),
-        }
-    }
 }
 
 /// Another node's response to an extension, or its refusal as an error.
@@ -336,9 +323,11 @@ pub fn random<const N: usize>() -> Result<[u8; N], Error> {
     Ok(bytes)
 }
 
-/// The node answered another kind of request.
+/// An answer lacks what its request guarantees.
 pub(crate) fn mismatch() -> Error {
-    let hint = "use the same version of knack for the node and the command";
-    Error::new(Exit::Failed, "the node's answer does not fit the request", hint)
-        .with_code(Code::VERSION_MISMATCH)
+    Error::new(
+        Exit::Failed,
+        "the answer does not fit the request",
+        "try again; if it fails again, report this",
+    )
 }

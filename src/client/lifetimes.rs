@@ -65,7 +65,7 @@ fn is_soon(kind: Kind, end: Timestamp) -> bool {
 impl Lifetimes<'_> {
     /// What is within its warning period, earliest first. A confirmation stays listed for as long after its end.
     pub async fn ending_soon(&self) -> Result<Vec<Ending>, Error> {
-        let mut all = self.client.call_if_known(&ListEndings {}).await?;
+        let mut all = self.client.call(&ListEndings {}).await?;
         if !is_browser()
             && let Some(hub) = self.client.association_hub().await?
         {

@@ -70,7 +70,7 @@ impl Privacy<'_> {
     /// # Errors
     /// When the home cannot be read.
     pub async fn exposure(&self, content: Option<&Content>) -> Result<Exposure, Error> {
-        let exposure = self.client.call_if_known(&GetExposure {}).await?;
+        let exposure = self.client.call(&GetExposure {}).await?;
         let Some(content) = content else { return Ok(exposure) };
         let backings = |content: &Content| -> BTreeSet<_> {
             let all = content.claims().iter().filter_map(|claim| claim.backing());

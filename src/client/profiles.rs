@@ -208,8 +208,7 @@ impl Profiles<'_> {
         let keys = own.keys()?;
         self.try_to_recover().await;
         let home = vacant(own, name, is_renewal)?;
-        // A node of an earlier release counts no profiles.
-        let numbers = self.switch_to(&own.main()).await?.call_if_known(&GetProfileNumbers {}).await?;
+        let numbers = self.switch_to(&own.main()).await?.call(&GetProfileNumbers {}).await?;
         let mut file = ProfileFile { name: name.to_owned(), is_incomplete: true, ..ProfileFile::default() };
         if is_renewal {
             file.replaces = [own.profile_file().replaces, vec![keys.view.public()]].concat();
@@ -273,7 +272,7 @@ async fn row(client: &Client) -> Result<ProfileRow, Error> {
         published_until: status.published_until.or(status.published_elsewhere_until),
         news: status.news,
         credentials: status.credentials,
-        discreet: client.call_if_known(&GetExposure {}).await?.discreet,
+        discreet: client.call(&GetExposure {}).await?.discreet,
         needed_until: if replaced_by.is_some() { client.call(&GetNeededUntil {}).await? } else { None },
         replaced_by,
     }))

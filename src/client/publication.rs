@@ -107,18 +107,9 @@ impl Publication<'_> {
     /// # Errors
     /// As [`Publication::preview`]; [`Code::PROOF_ISSUER_UNKNOWN`].
     pub async fn preview_with_offers(&self, publish: Publish) -> Result<OfferedPreview, Error> {
-        let Publish { present, proofs, claims, proofs_from, .. } = publish.clone();
+        let Publish { present, proofs, claims, proofs_from, .. } = publish;
         let issuers = proofs_from.map_or(Issuers::Remembered, Issuers::Named);
-        match self.client.call(&PreviewProofs { present, proofs, claims, issuers }).await {
-            // The node that runs is of an earlier release.
-            Err(error) if crate::compat::lacks_method(&error) && publish.proofs_from.is_none() => {
-                Ok(build!(OfferedPreview {
-                    preview: Box::pin(self.preview(publish)).await?,
-                    proof_offers: Vec::new()
-                }))
-            }
-            offered => offered,
-        }
+        self.client.call(&PreviewProofs { present, proofs, claims, issuers }).await
     }
 
     /// How long `knack publish` publishes for unless told otherwise: one day, or 90 days through a hub.
@@ -132,7 +123,7 @@ impl Publication<'_> {
     /// The hubs that a publication would go to.
     #[doc(hidden)]
     pub async fn hubs(&self) -> Result<Vec<Membership>, Error> {
-        Ok(publishing_hubs(self.client.call_if_known(&ListMemberships {}).await?))
+        Ok(publishing_hubs(self.client.call(&ListMemberships {}).await?))
     }
 
     /// Records the holder's consent, publishes the summary, and waits up to five seconds for replicas to store it.
@@ -309,7 +300,7 @@ impl Publication<'_> {
 
     /// What is published now, and the state of its lease.
     pub async fn state(&self) -> Result<PublicationState, Error> {
-        self.client.call_if_known(&GetPublication).await
+        self.client.call(&GetPublication).await
     }
 
     /// Whether the profile or its credentials have changed since they were published.

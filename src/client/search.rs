@@ -24,7 +24,6 @@ use crate::{
         hub::search::Subject,
         search::{candidate::RunSearch, feedback::GiveFeedback},
     },
-    compat,
     node::read_query,
     taxonomies,
 };
@@ -164,12 +163,7 @@ impl Search<'_> {
 
     async fn report(&self, order: QueryOrder) -> Result<SearchReport, Error> {
         let hubs = self.client.hub().search(Subject::Query(order.clone())).await?;
-        match self.client.call(&RunSearch { order: order.clone(), hubs }).await {
-            Err(error) if compat::lacks_method(&error) => {
-                reply!(self, Request::Query(order), Reply::Found(report) => SearchReport::from(*report))
-            }
-            result => result,
-        }
+        self.client.call(&RunSearch { order, hubs }).await
     }
 
     /// Says how a query is read, and asks nobody.

@@ -67,7 +67,7 @@ impl Shares<'_> {
     /// # Errors
     /// When the home cannot be read.
     pub async fn portfolios(&self) -> Result<Vec<Portfolio>, Error> {
-        self.client.call_if_known(&ListPortfolios {}).await
+        self.client.call(&ListPortfolios {}).await
     }
 
     /// The signed presentation of a portfolio, by its id or the beginning of it.

@@ -15,13 +15,10 @@ impl Client {
     /// # Errors
     /// When the home cannot be read. Tables can be read before a home is set up.
     pub async fn table_choices(&self, choices: TableChoices) -> Result<TableChoices, Error> {
-        if self.home().is_ok_and(|home| !home.dir().exists()) {
+        if !self.remembers_layouts() {
             return Ok(choices);
         }
-        Ok(update!(TableChoices {
-            remembered: Arc::new(self.call_if_known(&ListLayouts {}).await?),
-            ..choices
-        }))
+        Ok(update!(TableChoices { remembered: Arc::new(self.call(&ListLayouts {}).await?), ..choices }))
     }
 
     /// Remembers the chosen roles of a table, and the answers about a list of people, for the next one with the same headings.
@@ -30,10 +27,13 @@ impl Client {
     /// When the home cannot be written.
     pub async fn remember_columns(&self, reading: &TableReading) -> Result<(), Error> {
         match reading.layout.clone() {
-            Some(layout) if !self.home().is_ok_and(|home| !home.dir().exists()) => {
-                self.call_if_known(&RememberLayout { layout }).await
-            }
+            Some(layout) if self.remembers_layouts() => self.call(&RememberLayout { layout }).await,
             _ => Ok(()),
         }
+    }
+
+    /// The phone app keeps none, nor does a home that is not set up yet.
+    fn remembers_layouts(&self) -> bool {
+        !crate::system::is_browser() && !self.home().is_ok_and(|home| !home.dir().exists())
     }
 }

@@ -69,7 +69,7 @@ impl Team<'_> {
         let text = input.source(on_note)?;
         let badges = crate::readers::contract::BadgeIssuers {
             accepted: self.client.trust().badge_issuers().await?,
-            checkers: self.client.call_if_known(&crate::api::hub::confirmations::ListCheckers {}).await?,
+            checkers: self.client.call(&crate::api::hub::confirmations::ListCheckers {}).await?,
         };
         self.propose(crate::readers::contract::parse_with(
             &text,
@@ -203,7 +203,7 @@ impl Team<'_> {
     /// # Errors
     /// When the home cannot be read.
     pub async fn details(&self, report: ContractReport) -> Result<ContractDetails, Error> {
-        let completion = self.client.call_if_known(&GetCompletion { contract: report.row.id }).await?;
+        let completion = self.client.call(&GetCompletion { contract: report.row.id }).await?;
         Ok(ContractDetails::new(report, completion))
     }
 
@@ -239,7 +239,7 @@ impl Team<'_> {
 
     #[doc(hidden)]
     pub async fn has_any(&self) -> Result<bool, Error> {
-        self.client.call_if_known(&HasContracts {}).await
+        self.client.call(&HasContracts {}).await
     }
 
     /// What the owner's contracts hold on the person with these DIDs, for her data request.

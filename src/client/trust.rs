@@ -162,7 +162,7 @@ impl Trust<'_> {
 
     /// The same; none where the node predates witness policies.
     async fn witness_policy_if_known(&self) -> Result<Option<WitnessPolicy>, Error> {
-        self.client.call_if_known(&Witnesses::Get).await
+        self.client.call(&Witnesses::Get).await
     }
 
     /// Stores a witness policy, with the issuers whose credentials need an inclusion proof.

@@ -159,11 +159,7 @@ impl Wallet<'_> {
 
     /// Adds certificates on paper to the profile as self-declared claims, and lists all that it has.
     pub async fn declare(&self, certificates: Vec<PaperCertificate>) -> Result<Vec<PaperRow>, Error> {
-        let is_listing = certificates.is_empty();
-        match self.client.call(&DeclarePapers { certificates }).await {
-            Err(error) if is_listing && error.code == Code::VERSION_MISMATCH => Ok(Vec::new()),
-            rows => rows,
-        }
+        self.client.call(&DeclarePapers { certificates }).await
     }
 
     /// Presents credentials to a verifier, and records that. Also returns those that were left out, each with the reason.

@@ -16,7 +16,7 @@ pub mod control {
             ShowableRow, ShownRow, SignOrder, StatusListRow, StatusOrder, SuggestionRow, SurveyCode,
             SurveyOrder, SurveyReply, SurveyReport, TrustOrder,
         },
-        socket::{Errand, Handle, ask, listen, serve},
+        socket::{Handle, ask, listen, serve},
     };
 }
 

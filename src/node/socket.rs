@@ -1,6 +1,7 @@
 //! The control socket: how a client reaches a running node.
 //!
 //! A Unix socket, or a named pipe on Windows, that only the home's owner can use. One JSON object a line: a request in, then an answer out.
+//! A node answers only a client of its own version, except that any version can stop it.
 
 use std::{io, path::Path, time::Duration};
 
@@ -16,8 +17,9 @@ use tokio::{
 use crate::{
     api::{
         Code, Error, Exit, Refusal, Reply, Request,
+        admin::Stop,
         hub::exchange::Signals,
-        method::{Call, not_understood},
+        method::{Call, Method, decode, not_understood},
     },
     home::Home,
     shared_index::SharedIndex,
@@ -28,8 +30,7 @@ use crate::{
 /// How long a node may leave a simple question unanswered before a command gives it up.
 const SILENCE_MAX: Duration = Duration::from_secs(15);
 
-/// A request on its way to a stand-in for a node, and where its answer goes.
-pub type Errand = (Request, oneshot::Sender<Result<Reply, Refusal>>);
+const VERSION: &str = env!("CARGO_PKG_VERSION");
 
 /// A request or a typed method on its way to the node, and where its answer goes.
 pub(crate) enum Pending {
@@ -47,65 +48,63 @@ enum Response<T> {
     Err(Error),
 }
 
-/// A node in this process, or the address of one.
-#[derive(Clone, Debug)]
-pub struct Handle(Channel, Option<Receipts>);
+/// A line to the node. Releases up to 0.6.0 cannot read it, and so refuse it with [`Code::VERSION_MISMATCH`] too.
+#[derive(Serialize, Deserialize)]
+struct Versioned<T> {
+    version: String,
+    body: T,
+}
 
+impl<T> Versioned<T> {
+    fn of(body: T) -> Self {
+        Versioned { version: VERSION.to_owned(), body }
+    }
+}
+
+/// A node in this process.
 #[derive(Clone, Debug)]
-enum Channel {
-    /// With the node's signals, and when they last changed.
-    Node(mpsc::Sender<Pending>, watch::Sender<(Signals, Instant)>),
-    /// Of [`Handle::new`], whose errands carry neither error codes nor typed methods.
-    Errands(mpsc::Sender<Errand>),
+pub struct Handle {
+    node: mpsc::Sender<Pending>,
+    /// The node's signals, and when they last changed.
+    published: watch::Sender<(Signals, Instant)>,
+    receipts: Option<Receipts>,
 }
 
 /// Requests that may wait for a node.
 const QUEUE: usize = 64;
 
 impl Handle {
-    /// A handle and the errands that it sends.
-    pub fn new() -> (Self, mpsc::Receiver<Errand>) {
-        let (sender, receiver) = mpsc::channel(QUEUE);
-        (Handle(Channel::Errands(sender), None), receiver)
-    }
-
     /// The handle of a node, and the node's end of it.
     pub(crate) fn of_node(receipts: Option<Receipts>) -> (Self, mpsc::Receiver<Pending>) {
-        let (sender, receiver) = mpsc::channel(QUEUE);
-        (
-            Handle(Channel::Node(sender, watch::Sender::new((Signals::default(), Instant::now()))), receipts),
-            receiver,
-        )
+        let (node, receiver) = mpsc::channel(QUEUE);
+        let published = watch::Sender::new((Signals::default(), Instant::now()));
+        (Handle { node, published, receipts }, receiver)
     }
 
     /// Has every duty work out anew what is due, as after a jump of the wall clock.
     pub(crate) fn note_activity(&self) {
-        if let Channel::Node(_, published) = &self.0 {
-            published.send_modify(|(signals, at)| (signals.reset, *at) = (signals.reset + 1, Instant::now()));
-        }
+        self.published
+            .send_modify(|(signals, at)| (signals.reset, *at) = (signals.reset + 1, Instant::now()));
     }
 
     /// Wakes those who wait, if the signals have changed. Only the handle counts resets, and fills them in.
     pub(crate) fn publish(&self, signals: &mut Signals) {
-        let Channel::Node(_, published) = &self.0 else { return };
-        signals.reset = published.borrow().0.reset;
-        if published.borrow().0 != *signals {
-            published.send_replace((*signals, Instant::now()));
+        signals.reset = self.published.borrow().0.reset;
+        if self.published.borrow().0 != *signals {
+            self.published.send_replace((*signals, Instant::now()));
         }
     }
 
-    /// The node's signals once they differ from `seen`; `None` from a stand-in.
+    /// The node's signals once they differ from `seen`.
     #[doc(hidden)]
     pub async fn signals_after(&self, seen: Signals) -> Option<Signals> {
-        let Channel::Node(_, published) = &self.0 else { return None };
-        published.subscribe().wait_for(|(signals, _)| *signals != seen).await.ok().map(|new| new.0)
+        self.published.subscribe().wait_for(|(signals, _)| *signals != seen).await.ok().map(|new| new.0)
     }
 
     /// Pauses periodic work: for `pause`, or on an idle node until its signals change.
     #[doc(hidden)]
     pub async fn rest(&self, pause: Duration) {
-        let Channel::Node(_, published) = &self.0 else { return sleep(pause).await };
-        let (seen, at) = *published.borrow();
+        let (seen, at) = *self.published.borrow();
         if at.elapsed() < pause {
             return sleep(pause).await;
         }
@@ -114,8 +113,7 @@ impl Handle {
 
     /// This hub's index, for one search of a workspace.
     pub(crate) async fn index_for(&self, workspace: NodeId) -> Result<SharedIndex, Error> {
-        let Channel::Node(node, _) = &self.0 else { return Err(stopped()) };
-        round_trip(node, |sender| Pending::Index(workspace, sender)).await?
+        self.round_trip(|sender| Pending::Index(workspace, sender)).await?
     }
 
     /// Asks the node and waits.
@@ -128,44 +126,35 @@ impl Handle {
 
     #[doc(hidden)]
     pub async fn request(&self, request: Request) -> Result<Reply, Error> {
-        match &self.0 {
-            Channel::Node(node, _) => {
-                self.replicated(node, |sender| Pending::Request(request, sender)).await?
-            }
-            Channel::Errands(errands) => Ok(round_trip(errands, |sender| (request, sender)).await??),
-        }
+        self.replicated(|sender| Pending::Request(request, sender)).await?
     }
 
     #[doc(hidden)]
     pub async fn call(&self, call: Call) -> Result<Value, Error> {
-        match &self.0 {
-            Channel::Node(node, _) => self.replicated(node, |sender| Pending::Call(call, sender)).await?,
-            Channel::Errands(_) => Err(not_understood(call.method)),
-        }
+        self.replicated(|sender| Pending::Call(call, sender)).await?
     }
 
     /// Asks the node. If that ends something, the answer waits briefly for the hub's replica.
-    async fn replicated<T>(
-        &self,
-        node: &mpsc::Sender<Pending>,
-        message: impl FnOnce(oneshot::Sender<T>) -> Pending,
-    ) -> Result<T, Error> {
-        let before = self.1.as_ref().map(|receipts| (receipts, receipts.endings()));
-        let answer = round_trip(node, message).await;
+    async fn replicated<T>(&self, message: impl FnOnce(oneshot::Sender<T>) -> Pending) -> Result<T, Error> {
+        let before = self.receipts.as_ref().map(|receipts| (receipts, receipts.endings()));
+        let answer = self.round_trip(message).await;
         if let Some((receipts, before)) = before {
             Box::pin(receipts.wait(before)).await;
         }
         answer
     }
+
+    async fn round_trip<T>(&self, message: impl FnOnce(oneshot::Sender<T>) -> Pending) -> Result<T, Error> {
+        let (sender, receiver) = oneshot::channel();
+        self.node.send(message(sender)).await.map_err(|_| stopped())?;
+        receiver.await.map_err(|_| stopped())
+    }
 }
 
-async fn round_trip<M, T>(
-    channel: &mpsc::Sender<M>,
-    message: impl FnOnce(oneshot::Sender<T>) -> M,
-) -> Result<T, Error> {
-    let (sender, receiver) = oneshot::channel();
-    channel.send(message(sender)).await.map_err(|_| stopped())?;
-    receiver.await.map_err(|_| stopped())
+fn other_version() -> Error {
+    let hint = "restart the node: `knack down`, then start it as before";
+    Error::new(Exit::Failed, "the node runs another version of knack than this command", hint)
+        .with_code(Code::VERSION_MISMATCH)
 }
 
 pub fn stopped() -> Error {
@@ -213,15 +202,30 @@ pub async fn serve(stream: Incoming, node: Handle) -> io::Result<()> {
         if line.last() != Some(&b'\n') {
             return Err(io::Error::other("a command without an end, or over the bound"));
         }
-        let mut bytes = match serde_json::from_slice::<Request>(&line) {
-            Ok(request) => response(node.request(request).await)?,
-            Err(e) => response(match serde_json::from_slice::<Call>(&line) {
+        let mut bytes = match read_line(&line) {
+            Ok(body) if body.get("method").is_none() => response(match decode(body) {
+                Ok(request) => node.request(request).await,
+                Err(error) => Err(error),
+            })?,
+            body => response(match body.and_then(decode) {
                 Ok(call) => node.call(call).await,
-                Err(_) => Err(not_understood(e)),
+                Err(error) => Err(error),
             })?,
         };
         bytes.push(b'\n');
         write.write_all(&bytes).await?;
+    }
+}
+
+/// The body of a line from a client of this version, or the request to stop.
+fn read_line(line: &[u8]) -> Result<Value, Error> {
+    let line: Value = serde_json::from_slice(line).map_err(not_understood)?;
+    if line["method"] == Stop::NAME {
+        return Ok(line);
+    }
+    match decode::<Versioned<Value>>(line) {
+        Ok(Versioned { version, body }) if version == VERSION => Ok(body),
+        _ => Err(other_version()),
     }
 }
 
@@ -237,7 +241,7 @@ pub async fn ask(socket: &Path, request: &Request) -> Option<Result<Reply, Refus
 pub async fn request(socket: &Path, request: &Request) -> Option<Result<Reply, Error>> {
     match in_memory(socket) {
         Some(node) => Some(node.request(request.clone()).await),
-        None => ask_within(socket, request, SILENCE_MAX).await,
+        None => ask_within(socket, &Versioned::of(request), SILENCE_MAX).await,
     }
 }
 
@@ -245,7 +249,8 @@ pub async fn request(socket: &Path, request: &Request) -> Option<Result<Reply, E
 pub async fn call(socket: &Path, call: &Call) -> Option<Result<Value, Error>> {
     match in_memory(socket) {
         Some(node) => Some(node.call(call.clone()).await),
-        None => ask_within(socket, call, SILENCE_MAX).await,
+        None if call.method == Stop::NAME => ask_within(socket, call, SILENCE_MAX).await,
+        None => ask_within(socket, &Versioned::of(call), SILENCE_MAX).await,
     }
 }
 
@@ -272,7 +277,9 @@ async fn ask_within<T: DeserializeOwned>(
 async fn silent(socket: &Path, silence: Duration) {
     loop {
         tokio::time::sleep(silence).await;
-        let answered = async { exchange::<Reply>(control::connect(socket).await?, &Request::Status).await };
+        let answered = async {
+            exchange::<Reply>(control::connect(socket).await?, &Versioned::of(Request::Status)).await
+        };
         if tokio::time::timeout(silence, answered).await.is_err() {
             return;
         }
@@ -294,7 +301,8 @@ async fn exchange<T: DeserializeOwned>(
     BufReader::new(stream).take(CONTROL_BYTES_MAX as u64).read_line(&mut line).await?;
     match serde_json::from_str(&line)? {
         Response::Ok(reply) => Ok(Ok(reply)),
-        Response::Err(refusal) => Ok(Err(refusal)),
+        Response::Err(error) if error.code == Code::VERSION_MISMATCH => Ok(Err(other_version())),
+        Response::Err(error) => Ok(Err(error)),
     }
 }
 
@@ -316,7 +324,7 @@ mod tests {
         drop(stopped);
         std::fs::remove_file(&path).unwrap();
         let mut slow = control::listen(&path, dir.path()).unwrap();
-        let (handle, mut errands) = Handle::new();
+        let (handle, mut errands) = Handle::of_node(None);
         tokio::spawn(async move {
             while let Ok(stream) = control::accept(&mut slow).await {
                 tokio::spawn(serve(stream, handle.clone()));
@@ -325,7 +333,7 @@ mod tests {
         tokio::spawn(async move {
             let mut waiting = None;
             let mut asked = 0;
-            while let Some((request, sender)) = errands.recv().await {
+            while let Some(Pending::Request(request, sender)) = errands.recv().await {
                 match request {
                     Request::Peers => waiting = Some(sender),
                     _ => drop(sender.send(Ok(Reply::BackedUp))),
@@ -339,7 +347,7 @@ mod tests {
                 }
             }
         });
-        let answer = ask_within(&path, &Request::Peers, Duration::from_secs(1)).await.unwrap();
+        let answer = ask_within(&path, &Versioned::of(Request::Peers), Duration::from_secs(1)).await.unwrap();
         assert!(matches!(answer, Ok(Reply::Peers(_))), "{answer:?}");
     }
 }

@@ -11,6 +11,8 @@ use std::{
     process::{Command, Stdio},
 };
 
+use serde_json::json;
+
 use crate::harness::{Knack, finish, knack, until};
 
 fn mode(path: &Path) -> u32 {
@@ -77,7 +79,7 @@ fn down_ends_a_node_or_a_server_cleanly_and_leaves_the_home_free() {
             .expect("the program runs");
         let mut stdout = BufReader::new(process.stdout.take().expect("piped"));
         stdout.read_line(&mut String::new()).expect("ready");
-        assert_eq!(home.json(&["down"]), serde_json::json!({"stopped": true}), "{command:?}");
+        assert_eq!(home.json(&["down"]), json!({"stopped": true}), "{command:?}");
         // This command does not wait for the lock.
         home.json(&["node", "index", "rebuild"]);
         assert!(process.wait().expect("our child").success(), "{command:?}");
@@ -86,34 +88,57 @@ fn down_ends_a_node_or_a_server_cleanly_and_leaves_the_home_free() {
     }
 }
 
-#[test]
-fn down_says_how_to_stop_a_node_of_an_earlier_release() {
-    let home = Knack::new("home");
-    let earlier = UnixListener::bind(home.home().join("control.sock")).expect("a socket");
+/// Listens as a node of 0.6.0, which reads no line with a version.
+fn listen_as_former_node(home: &Knack) {
+    let node = UnixListener::bind(home.home().join("control.sock")).expect("a socket");
     std::thread::spawn(move || {
-        let (mut stream, _) = earlier.accept().expect("a command");
-        BufReader::new(&stream).read_line(&mut String::new()).expect("a request");
-        let message = "the node does not understand the command: missing field `command`";
-        let refusal = serde_json::json!({"err": {"exit": "usage", "message": message, "hint": ""}});
-        writeln!(stream, "{refusal}").expect("sent");
-    });
-    let refused = home.run(&["down"]);
-    assert!(refused.code == Some(1) && refused.stderr.contains("SIGTERM"), "{refused:?}");
-}
-
-#[tokio::test]
-async fn a_node_that_is_not_understood_is_not_taken_for_one_without_issuers() {
-    let home = Knack::new("home");
-    let other = UnixListener::bind(home.home().join("control.sock")).expect("a socket");
-    std::thread::spawn(move || {
-        for mut stream in other.incoming().flatten() {
-            let message = "the node does not understand the command: unknown variant";
-            let refusal = serde_json::json!({"err": {"exit": "usage", "message": message, "hint": ""}});
-            if BufReader::new(&stream).read_line(&mut String::new()).is_ok_and(|bytes| bytes > 0) {
-                writeln!(stream, "{refusal}").expect("sent");
+        for mut stream in node.incoming().flatten() {
+            let mut line = String::new();
+            if BufReader::new(&stream).read_line(&mut line).is_ok_and(|bytes| bytes > 0) {
+                let error = json!({"exit": "usage", "message": "", "hint": "", "code": "version_mismatch"});
+                let answer = if line.trim() == STOP { json!({"ok": null}) } else { json!({"err": error}) };
+                writeln!(stream, "{answer}").expect("sent");
             }
         }
     });
+}
+
+/// The same in every version.
+const STOP: &str = r#"{"method":"node.stop","params":null}"#;
+
+#[test]
+fn a_command_asks_to_restart_a_node_of_another_version_and_down_stops_it() {
+    let home = Knack::new("home");
+    listen_as_former_node(&home);
+    let refused = home.run(&["portfolio", "list"]);
+    assert!(refused.code == Some(1) && refused.stderr.contains("restart the node"), "{refused:?}");
+    assert_eq!(home.json(&["down"]), json!({"stopped": true}));
+}
+
+#[test]
+fn a_node_obeys_another_version_only_to_stop() {
+    let mut home = Knack::new("home");
+    home.up(&[]);
+    let socket = home.home().join("control.sock");
+    let send = |line: &str| {
+        let (mut stream, mut answer) = (UnixStream::connect(&socket).expect("it listens"), String::new());
+        writeln!(stream, "{line}").expect("sent");
+        BufReader::new(stream).read_line(&mut answer).map(|_| answer).unwrap_or_default()
+    };
+    let call = json!({"method": "list_joined_hubs", "params": {}});
+    for line in [json!({"version": "99.0.0", "body": call}), call.clone()] {
+        assert!(send(&line.to_string()).contains("version_mismatch"), "{line}");
+    }
+    let own = json!({"version": env!("CARGO_PKG_VERSION"), "body": call});
+    assert_eq!(send(&own.to_string()).trim(), r#"{"ok":[]}"#);
+    send(STOP);
+    until("the node ends", || (!socket.exists()).then_some(()));
+}
+
+#[tokio::test]
+async fn a_node_of_another_version_is_not_taken_for_one_without_issuers() {
+    let home = Knack::new("home");
+    listen_as_former_node(&home);
     let client = knackmesh::Client::open(home.home()).expect("a home");
     let privacy = client.privacy();
     let errors = [
@@ -133,7 +158,7 @@ fn an_answer_that_cannot_be_decoded_is_an_error_and_no_empty_list() {
             let mut request = String::new();
             if BufReader::new(&stream).read_line(&mut request).is_ok_and(|bytes| bytes > 0) {
                 // It answers the request for the shortlist, and none of the typed methods.
-                writeln!(stream, "{}", serde_json::json!({"ok": {"shortlist": []}})).expect("sent");
+                writeln!(stream, "{}", json!({"ok": {"shortlist": []}})).expect("sent");
             }
         }
     });
@@ -176,7 +201,7 @@ fn noise_on_the_control_socket_is_answered_or_cut_off_and_the_node_goes_on() {
         stream.shutdown(std::net::Shutdown::Write).expect("shut");
         let mut answer = String::new();
         let _ = stream.read_to_string(&mut answer);
-        assert!(answer.is_empty() || answer.contains("does not understand"), "{answer}");
+        assert!(answer.is_empty() || answer.starts_with("{\"err\":"), "{answer}");
     }
     until("the node still answers", || (home.status()["running"] == true).then_some(()));
     assert!(home.stop().success());

@@ -50,11 +50,8 @@ impl Admin<'_> {
         Self::check_backup_target(&file)?;
         check_passphrase(passphrase)?;
         let home = self.client.home()?;
-        if !system::is_browser()
-            && is_hub(home)
-            && let Some(report) = self.client.hub().write_backup(&file, passphrase).await?
-        {
-            return Ok(report);
+        if !system::is_browser() && is_hub(home) {
+            return self.client.hub().write_backup(&file, passphrase).await;
         }
         let (bytes, mut report) =
             self.archive(passphrase, move |plain, phrase| seal(plain, &file, phrase)).await?;

@@ -32,12 +32,12 @@ use crate::{
 impl Associations<'_> {
     /// The replaced keys that the followed hubs name. Nobody is asked.
     pub async fn successions(&self) -> Result<Vec<Succession>, Error> {
-        self.client.call_if_known(&ListFollowedSuccessions {}).await
+        self.client.call(&ListFollowedSuccessions {}).await
     }
 
     /// The owner's trust entries that override a bar or a replaced key.
     pub async fn overrides(&self) -> Result<Vec<Override>, Error> {
-        self.client.call_if_known(&ListOverrides {}).await
+        self.client.call(&ListOverrides {}).await
     }
 
     /// Stores the lists that have changed.

@@ -115,7 +115,7 @@ impl Console<'_> {
 
     /// What the hub keeps to review a member's confirmations, for her data request.
     pub(super) async fn reviewed_licences(&self, view: &PublicKey) -> Result<Vec<Value>, Error> {
-        let all = self.client.call_if_known(&ListConfirmations { number: None }).await?;
+        let all = self.client.call(&ListConfirmations { number: None }).await?;
         let shown = |one: &Confirmation| {
             let until = one.until.map(|until| until.to_rfc3339_seconds());
             json!({ "licence": one.label, "until": until, "has_number_hash": one.number.is_some(), "badge": one.badge })

@@ -362,7 +362,7 @@ impl Console<'_> {
             return Ok((confirmations, entries));
         }
         let office = self.office().await?;
-        for record in office.call_if_known(&FindInRoll { email: address.trim().to_lowercase() }).await? {
+        for record in office.call(&FindInRoll { email: address.trim().to_lowercase() }).await? {
             let Member { number, name, grade, until, lapses, .. } = record.member;
             if let Some(row) = confirmations.iter_mut().find(|row| Some(row.number) == record.pickup) {
                 row.valid_until = Some(until);

@@ -103,7 +103,7 @@ impl Hiring<'_> {
     /// Reads the CVs of the applicants at a stage, as far as the time allows.
     pub(super) async fn read_new_cvs(&self, number: u64, stage: Stage) -> Result<(), Error> {
         let end = Instant::now() + Duration::from_millis(CV_READING_MS);
-        for inquiry in self.client.call_if_known(&ListUnreadCvs { number, stage }).await? {
+        for inquiry in self.client.call(&ListUnreadCvs { number, stage }).await? {
             if Instant::now() < end
                 && let Err(error) = self.read_cv(inquiry).await
             {

@@ -77,12 +77,8 @@ fn check_once(target: &Target, folder: &Path, name: &str, is_duty: bool) -> io::
 }
 
 impl Hubs<'_> {
-    /// Has the hub write its backup, while it goes on. `None` if its node is of an earlier release.
-    pub(crate) async fn write_backup(
-        &self,
-        file: &Path,
-        passphrase: &str,
-    ) -> Result<Option<BackupReport>, Error> {
+    /// Has the hub write its backup, while it goes on.
+    pub(crate) async fn write_backup(&self, file: &Path, passphrase: &str) -> Result<BackupReport, Error> {
         let file = path::absolute(file).unwrap_or_else(|_| file.to_owned());
         let sealed = partial_file(&file)?;
         let folder = match HubSettings::load(self.client.home()?)?.and_then(|hub| hub.backup) {
@@ -92,19 +88,13 @@ impl Hubs<'_> {
         let key = Some(new_key(passphrase.to_owned()).await?);
         let begin =
             BeginBackup { file: sealed.path().to_owned(), passphrase: passphrase.to_owned(), key, folder };
-        let Some((credentials, issued)) = self.client.call_if_known(&begin).await? else {
-            if self.client.home()?.workspaces()?.is_empty() {
-                return Ok(None);
-            }
-            let message = "the running hub is of an earlier release, so its workspaces cannot be backed up";
-            return Err(Error::new(Exit::Failed, message, "restart the hub, and try again"));
-        };
+        let (credentials, issued) = self.client.call(&begin).await?;
         self.await_backup(begin.file).await?;
         let keep =
             move || sealed.as_file().sync_all().and_then(|()| Ok(sealed.persist(file)?.metadata()?.len()));
         let bytes = blocking(keep).await?;
         self.note_backup().await?;
-        Ok(Some(build!(BackupReport { bytes, credentials, issued, lost_cvs: Vec::new() })))
+        Ok(build!(BackupReport { bytes, credentials, issued, lost_cvs: Vec::new() }))
     }
 
     async fn await_backup(&self, file: PathBuf) -> Result<(), Error> {
@@ -128,18 +118,18 @@ impl Hubs<'_> {
     /// The log of endings that a restore of this hub needs, once it has been backed up.
     #[doc(hidden)]
     pub async fn log_file(&self) -> Result<Option<PathBuf>, Error> {
-        Ok(self.client.call_if_known(&GetEndingsState {}).await?.file)
+        Ok(self.client.call(&GetEndingsState {}).await?.file)
     }
 
     /// How far the hub's replica is; `None` if it has none.
     #[doc(hidden)]
     pub async fn replica(&self) -> Result<Option<ReplicaStatus>, Error> {
-        self.client.call_if_known(&GetReplica {}).await
+        self.client.call(&GetReplica {}).await
     }
 
     /// Makes the journal follow `[backup]` in `hub.toml`.
     pub(crate) async fn configure_replica(&self) -> Result<(), Error> {
-        if let Some(passphrase) = self.client.call_if_known(&ConfigureReplica { key: None }).await? {
+        if let Some(passphrase) = self.client.call(&ConfigureReplica { key: None }).await? {
             self.client.call(&ConfigureReplica { key: Some(new_key(passphrase).await?) }).await?;
         }
         Ok(())
@@ -180,7 +170,7 @@ impl Hubs<'_> {
     async fn back_up(&self, occasion: Occasion) -> Result<(), Error> {
         self.await_backup(self.client.call(&BeginDailyBackup { occasion }).await?).await?;
         info!("the hub is backed up");
-        self.client.call_if_known(&ProveBackup {}).await?;
+        self.client.call(&ProveBackup {}).await?;
         self.note_backup().await
     }
 
@@ -194,7 +184,7 @@ impl Hubs<'_> {
             return Ok(());
         };
         // The hub may have stopped just after a backup.
-        self.client.call_if_known(&ProveBackup {}).await?;
+        self.client.call(&ProveBackup {}).await?;
         // One that is dated in the future says nothing about its age.
         let is_recent = |made: &Timestamp| *made <= now() && now().since_ms(*made) < HUB_BACKUP_EVERY_MS;
         // If the storage is down the backup fails too, and the checks report that.
@@ -214,7 +204,7 @@ impl Hubs<'_> {
         settings: &HubSettings,
         is_duty: bool,
     ) -> Result<Vec<CheckRow>, Error> {
-        let log = self.client.call_if_known(&GetEndingsState {}).await?;
+        let log = self.client.call(&GetEndingsState {}).await?;
         let status = self.replica().await?.unwrap_or_default();
         let mut checks = vec![match &settings.backup {
             Some(settings) => self

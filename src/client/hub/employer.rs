@@ -10,9 +10,7 @@ use super::{Hubs, transport::unexpected};
 use crate::{
     api::{
         Code, Error, Exit,
-        hub::employer::{
-            AddJoinedHub, Admission, JoinedHub, ListAllJoinedHubs, ListJoinedHubs, RemoveJoinedHub,
-        },
+        hub::employer::{AddJoinedHub, Admission, JoinedHub, ListAllJoinedHubs, RemoveJoinedHub},
     },
     clock::now,
 };
@@ -81,12 +79,7 @@ impl Hubs<'_> {
     }
 
     pub(crate) async fn admissions(&self) -> Result<Vec<Admission>, Error> {
-        match self.client.call(&ListAllJoinedHubs {}).await {
-            Err(error) if crate::compat::lacks_method(&error) => {
-                self.client.call_if_known(&ListJoinedHubs {}).await
-            }
-            all => all,
-        }
+        self.client.call(&ListAllJoinedHubs {}).await
     }
 
     /// Forgets a joined hub, by its peer id, name or domain. The hub is asked to delete the e-mail address, and told nothing

@@ -143,7 +143,7 @@ impl Hubs<'_> {
 
     /// The first hub, the standby, then those that were left.
     pub(crate) async fn memberships(&self) -> Result<Vec<Membership>, Error> {
-        self.client.call_if_known(&ListMemberships {}).await
+        self.client.call(&ListMemberships {}).await
     }
 
     /// Whether the home uses a hub.

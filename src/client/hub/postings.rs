@@ -69,7 +69,7 @@ impl Hubs<'_> {
     /// Brings the hubs up to date with the home's postings. What a hub answers is saved with them, and is no error.
     /// Returns whether to ask again soon: something is unconfirmed, or a hub would not tell of a change.
     pub(crate) async fn deliver_postings(self) -> Result<bool, Error> {
-        if !self.client.call_if_known(&ListHostingDuties {}).await?.has_posted {
+        if !self.client.call(&ListHostingDuties {}).await?.has_posted {
             return Ok(false);
         }
         let hubs = self.own_hubs().await?;
@@ -180,7 +180,7 @@ impl Hubs<'_> {
         if hubs.is_empty() {
             return Ok(false);
         }
-        let cursors = self.client.call_if_known(&ListCursors {}).await?;
+        let cursors = self.client.call(&ListCursors {}).await?;
         let latest = |hub: &OwnHub| cursors.iter().rfind(|one| one.hub == hub.address.node);
         Ok(!hubs.iter().filter_map(latest).any(|cursor| cursor.is_complete))
     }
@@ -229,8 +229,7 @@ impl Hubs<'_> {
     }
 
     async fn own_hubs(&self) -> Result<Vec<OwnHub>, Error> {
-        let (memberships, joined) =
-            (self.memberships().await?, self.client.call_if_known(&ListJoinedHubs {}).await?);
+        let (memberships, joined) = (self.memberships().await?, self.client.call(&ListJoinedHubs {}).await?);
         if memberships.is_empty() && joined.is_empty() {
             return Ok(Vec::new());
         }

@@ -103,7 +103,7 @@ impl Hubs<'_> {
     /// or no node runs.
     #[doc(hidden)]
     pub async fn is_contract_at_hub(&self, contract: Id) -> Option<bool> {
-        let unanswered = self.client.call_if_known(&ListUnanswered {}).await.ok()?;
+        let unanswered = self.client.call(&ListUnanswered {}).await.ok()?;
         let own =
             unanswered.iter().filter(|one| matches!(one.subject, Subject::Team(id, _) if id == contract));
         own.map(|one| one.is_at_hub).reduce(|all, one| all && one)
@@ -114,7 +114,7 @@ impl Hubs<'_> {
     }
 
     pub(crate) async fn hubs_of(&self, node: &NodeId) -> Result<Vec<HubAddress>, Error> {
-        self.client.call_if_known(&GetNodeHubs { node: node.clone() }).await
+        self.client.call(&GetNodeHubs { node: node.clone() }).await
     }
 
     /// Whether a hub could carry a request to a node with these hubs.
@@ -228,7 +228,7 @@ impl Hubs<'_> {
         }
         // What follows a failure must not overtake it.
         let mut stalled = BTreeSet::new();
-        let unanswered = self.client.call_if_known(&ListUnanswered {}).await;
+        let unanswered = self.client.call(&ListUnanswered {}).await;
         for one in pass.or_retry(unanswered) {
             // Nobody answers a contract that waits for its invitees.
             match one.is_at_hub && self.client.tenancy.is_some() {
@@ -286,7 +286,7 @@ impl Hubs<'_> {
                 result => found = found.max(result?),
             }
         }
-        let is_issuer = own.is_used && self.client.call_if_known(&GetIssuesCopies {}).await?;
+        let is_issuer = own.is_used && self.client.call(&GetIssuesCopies {}).await?;
         Ok(if is_issuer { found.max(self.answer_as(own, &keys.root, None).await?) } else { found })
     }
 

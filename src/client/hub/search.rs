@@ -8,15 +8,12 @@ use tokio::time::{Instant, timeout};
 use tracing::debug;
 
 use super::{Hubs, gateway::Gateway};
-use crate::{
-    api::{
-        Code, Error,
-        hub::{
-            exchange::Encoded,
-            search::{GetKnownLeads, HubAnswers, HubOutcome, HubSearch, PrepareHubSearch, Subject},
-        },
+use crate::api::{
+    Code, Error,
+    hub::{
+        exchange::Encoded,
+        search::{GetKnownLeads, HubAnswers, HubOutcome, HubSearch, PrepareHubSearch, Subject},
     },
-    compat,
 };
 
 #[knackmesh_macros::boxed]
@@ -44,10 +41,7 @@ impl Hubs<'_> {
             Subject::Query(order) => (order.top, None),
             Subject::SavedJob(number) => (usize::MAX, Some(*number)),
         };
-        let search: Search = match self.client.call(&PrepareHubSearch { subject }).await {
-            Err(error) if compat::lacks_method(&error) => return Ok(None),
-            prepared => prepared?.decode()?,
-        };
+        let search: Search = self.client.call(&PrepareHubSearch { subject }).await?.decode()?;
         let _slot = match &self.client.tenancy {
             Some(tenancy) => tenancy.search_slot().await,
             None => None,

@@ -114,7 +114,7 @@ impl Hubs<'_> {
     /// The hubs that have not confirmed a withdrawal, and so may still announce the profile. Nobody is asked.
     #[doc(hidden)]
     pub async fn unconfirmed_withdrawal(&self) -> Result<Vec<HubReceipt>, Error> {
-        let mut duties = self.client.call_if_known(&GetDuties {}).await?;
+        let mut duties = self.client.call(&GetDuties {}).await?;
         duties.withdrawal.take_if(|_| duties.series.is_some());
         let mut receipts = Delivery { duties, ..Delivery::default() }.of_withdrawal();
         receipts.retain(|receipt| !receipt.confirmed);
@@ -123,7 +123,7 @@ impl Hubs<'_> {
 
     /// Brings every hub up to date. One that cannot be reached is noted in the result.
     pub(crate) async fn deliver_series(&self) -> Result<Delivery, Error> {
-        let before = self.client.call_if_known(&GetDuties {}).await?;
+        let before = self.client.call(&GetDuties {}).await?;
         if before.hubs.is_empty() && !before.has_ended_claims {
             return Ok(Delivery::default());
         }
@@ -143,7 +143,7 @@ impl Hubs<'_> {
     /// Takes the claims of revoked and expired credentials out of the publication now, as a running node does by itself.
     #[doc(hidden)]
     pub async fn drop_ended_claims(&self) -> Result<(), Error> {
-        if !self.client.call_if_known(&GetDuties {}).await?.has_ended_claims {
+        if !self.client.call(&GetDuties {}).await?.has_ended_claims {
             return Ok(());
         }
         let temporary = if self.is_member().await? { self.node_for_a_while().await? } else { None };

@@ -33,7 +33,7 @@ impl Inquiries<'_> {
     /// The applicants who may not know what this home wrote in the last days.
     #[doc(hidden)]
     pub async fn unreached(&self) -> Result<Vec<Unreached>, Error> {
-        self.client.call_if_known(&ListUnreached {}).await
+        self.client.call(&ListUnreached {}).await
     }
 
     pub(crate) async fn applicant_mail_pass(self, pass: &mut Pass<'_>) -> Result<(), Error> {

@@ -36,13 +36,13 @@ impl Inquiries<'_> {
     /// The delivery state of inquiries, by number.
     #[doc(hidden)]
     pub async fn track(&self, numbers: Vec<u64>) -> Result<Tracked, Error> {
-        self.client.call_if_known(&Track(numbers)).await
+        self.client.call(&Track(numbers)).await
     }
 
     /// Which erasure requests wait at a hub.
     #[doc(hidden)]
     pub async fn erasures_at_hub(&self) -> Result<ErasuresAtHub, Error> {
-        self.client.call_if_known(&ListErasuresAtHub {}).await
+        self.client.call(&ListErasuresAtHub {}).await
     }
 
     /// Waits for the delivery of inquiries that were just sent, and updates their states.

@@ -55,13 +55,13 @@ impl Inquiries<'_> {
     /// The name, contact and CV's name with which the form of a reply begins.
     #[doc(hidden)]
     pub async fn kept_reply(&self) -> Result<KeptReply, Error> {
-        self.client.call_if_known(&GetKeptReply { only_names: Some(true) }).await
+        self.client.call(&GetKeptReply { only_names: Some(true) }).await
     }
 
     /// That CV with its content.
     #[doc(hidden)]
     pub async fn kept_cv(&self) -> Result<Option<super::Attachment>, Error> {
-        Ok(self.client.call_if_known(&GetKeptReply { only_names: None }).await?.cv)
+        Ok(self.client.call(&GetKeptReply { only_names: None }).await?.cv)
     }
 
     /// Keeps those of a reply.
@@ -74,7 +74,7 @@ impl Inquiries<'_> {
     #[doc(hidden)]
     pub async fn keep_reply_in_place(&self, reply: &mut Acceptance) -> Result<(), Error> {
         let order = KeepReply(std::mem::take(reply));
-        let kept = self.client.call_if_known(&order).await;
+        let kept = self.client.call(&order).await;
         *reply = order.0;
         kept
     }

@@ -45,7 +45,7 @@ impl Inquiries<'_> {
     /// Its name alone.
     #[doc(hidden)]
     pub async fn organisation_name(&self) -> Result<Option<String>, Error> {
-        let profile = self.client.call_if_known(&GetOrganisation { with_logo: false }).await?;
+        let profile = self.client.call(&GetOrganisation { with_logo: false }).await?;
         Ok(profile.map(|profile| profile.name))
     }
 
@@ -155,19 +155,19 @@ impl Inquiries<'_> {
     pub async fn directory(&self) -> Result<Directory, Error> {
         self.client.associations().look_up(Vec::new()).await;
         // A federation's names are too many to serialise for each screen.
-        if let Some((mut directory, stamp)) = self.client.call_if_known(&GetLocalNames {}).await?
+        if let Some((mut directory, stamp)) = self.client.call(&GetLocalNames {}).await?
             && let Some(merged) = stamp.map_or_else(|| Some(Default::default()), Merged::shared)
         {
             directory.vouching.merged = merged;
             return Ok(directory);
         }
-        self.client.call_if_known(&GetDirectory {}).await
+        self.client.call(&GetDirectory {}).await
     }
 
     /// The names that the credentials presented for an inquiry state for their issuers.
     #[doc(hidden)]
     pub async fn issuer_names(&self, number: u64) -> Result<BTreeMap<String, String>, Error> {
-        self.client.call_if_known(&GetIssuerNames { number }).await
+        self.client.call(&GetIssuerNames { number }).await
     }
 
     async fn own_website(&self) -> Result<String, Error> {

@@ -51,7 +51,7 @@ impl Inquiries<'_> {
     /// The conversations that are erased within the warning period, the earliest first.
     #[doc(hidden)]
     pub async fn expiring(&self) -> Result<Vec<Expiring>, Error> {
-        self.client.call_if_known(&ListExpiring {}).await
+        self.client.call(&ListExpiring {}).await
     }
 
     /// Has the owner's hubs keep her mailbox for as long as an employer may write, or as her vault.
@@ -66,7 +66,7 @@ impl Inquiries<'_> {
         if hubs.is_empty() {
             return Ok(());
         }
-        let last = self.client.call_if_known(&GetLastRetention {}).await?;
+        let last = self.client.call(&GetLastRetention {}).await?;
         let Some(until) = last.filter(|until| until.since_ms(now()) > MAILBOX_IDLE_MS) else { return Ok(()) };
         hubs.retain(|one| kept.get(&one.hub.node) != Some(&until));
         for one in hubs {

@@ -33,7 +33,7 @@ impl Issuer<'_> {
     pub async fn relay(&self) -> Result<Option<MailSettings>, Error> {
         match HubSettings::of_host(self.client.home()?)? {
             Some(host) => Ok(host.mail.filter(|mail| mail.smtp.is_some())),
-            None => self.client.call_if_known(&GetRelay {}).await,
+            None => self.client.call(&GetRelay {}).await,
         }
     }
 
@@ -90,7 +90,7 @@ impl Issuer<'_> {
     /// When the home cannot be written.
     pub async fn send_queued(&self) -> Result<(), Error> {
         let mut keep_alive = None;
-        while let Some((number, language)) = self.client.call_if_known(&NextMail {}).await? {
+        while let Some((number, language)) = self.client.call(&NextMail {}).await? {
             let Some(sender) = self.client.mail_sender().await? else { break };
             keep_alive.get_or_insert_with(|| sender.owner.keep_alive());
             let language = Language::of_tag(language.tag()).unwrap_or_default();

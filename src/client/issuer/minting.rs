@@ -249,7 +249,7 @@ impl Issuer<'_> {
         let mut minted = Vec::new();
         for (row, level) in &minting.ticked {
             let (mut names, order) = (minting.names(row, *level), minting.order(&attestor, row, *level)?);
-            let known = self.client.call_if_known(&FindSigned { names: names.clone() }).await?;
+            let known = self.client.call(&FindSigned { names: names.clone() }).await?;
             // The first one goes under its name, so that a later unattended run knows of it.
             let text = match known.first() {
                 Some(known) if known.text.is_none() => {

@@ -292,13 +292,13 @@ impl Issuer<'_> {
     /// The students who have enrolled in posted courses and have no result.
     #[doc(hidden)]
     pub async fn enrolled_classes(&self) -> Result<Vec<EnrolledClass>, Error> {
-        self.client.call_if_known(&ListEnrolledClasses {}).await
+        self.client.call(&ListEnrolledClasses {}).await
     }
 
     /// How many they are.
     #[doc(hidden)]
     pub async fn open_enrolments(&self) -> Result<usize, Error> {
-        self.client.call_if_known(&CountOpenEnrolments {}).await
+        self.client.call(&CountOpenEnrolments {}).await
     }
 
     /// Records the result of enrolled students. Those who passed get a pickup, whose numbers are returned.

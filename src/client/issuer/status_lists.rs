@@ -147,7 +147,7 @@ impl Issuer<'_> {
             let file = file.map(absolute).unwrap_or_default();
             self.client.request(Request::Log(LogOrder::Enter { credential: signed.id(), file })).await?;
         }
-        self.client.call_if_known(&ExportedLists { add: vec![url.to_owned()] }).await.map(drop)
+        self.client.call(&ExportedLists { add: vec![url.to_owned()] }).await.map(drop)
     }
 
     /// Asks the issuer's website for each of its lists, in the order of [`Issuer::status_lists`].
@@ -181,7 +181,7 @@ impl Issuer<'_> {
     ) -> Result<Vec<StatusListRow>, Error> {
         let StatusExport { ref out, ref from, allow_missing, format } = *export;
         let mut lists = self.status_lists(format, Vec::new()).await?;
-        let exported = self.client.call_if_known(&ExportedLists::default()).await?;
+        let exported = self.client.call(&ExportedLists::default()).await?;
         let (mut rounds, mut missing) = (vec![Vec::new(); from.len() + 1], Vec::new());
         for list in lists.iter().filter(|list| !list.is_token()) {
             let mut copies = Vec::new();

@@ -113,7 +113,7 @@ impl Jobs<'_> {
     /// The text with this digest, if the home has it. Nobody is asked.
     #[doc(hidden)]
     pub async fn stored_advert(&self, digest: Id) -> Result<Option<String>, Error> {
-        self.client.call_if_known(&GetStoredAdvert(digest)).await
+        self.client.call(&GetStoredAdvert(digest)).await
     }
 }
 

@@ -143,7 +143,7 @@ impl Jobs<'_> {
     /// # Errors
     /// When the home cannot be read.
     pub async fn applications(&self) -> Result<Vec<ApplicationRow>, Error> {
-        self.client.call_if_known(&ListApplications { only_waiting: false }).await
+        self.client.call(&ListApplications { only_waiting: false }).await
     }
 
     /// Deletes an application that is waiting or was refused, and returns it. [`ApplicationRow::at_hub`] is then set if the hub
@@ -152,7 +152,7 @@ impl Jobs<'_> {
     /// # Errors
     /// [`Code::APPLICATION_NOT_WAITING`] when there is none, or it was sent.
     pub async fn cancel_application(&self, posting: PublicKey) -> Result<ApplicationRow, Error> {
-        let sending = self.client.call_if_known(&GetCompleteApplication(posting)).await?;
+        let sending = self.client.call(&GetCompleteApplication(posting)).await?;
         // The employer may have it already.
         if sending.as_ref().is_some_and(|one| one.at_hub) {
             self.attempt(posting).await;

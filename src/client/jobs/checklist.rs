@@ -93,7 +93,7 @@ impl Jobs<'_> {
         if self.is_home_missing() {
             return Ok(Answered::default());
         }
-        Ok(Answered(self.client.call_if_known(&ListAnswered {}).await?))
+        Ok(Answered(self.client.call(&ListAnswered {}).await?))
     }
 
     #[doc(hidden)]

@@ -80,7 +80,7 @@ impl Jobs<'_> {
     /// The owner's enrolments, oldest first.
     #[doc(hidden)]
     pub async fn enrolments(&self) -> Result<Vec<Enrolment>, Error> {
-        self.client.call_if_known(&ListEnrolments {}).await
+        self.client.call(&ListEnrolments {}).await
     }
 
     /// The same for a screen: whether a certificate is published is read from the present publication.

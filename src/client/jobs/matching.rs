@@ -177,7 +177,7 @@ impl Jobs<'_> {
         vocabulary: &Vocabulary,
     ) -> Result<DemandReport, Error> {
         let asked = CountDemand { seeker: self.empty_board().await?.seeker(region, holdings, vocabulary) };
-        let counts = if self.is_home_missing() { None } else { self.client.call_if_known(&asked).await? };
+        let counts = if self.is_home_missing() { None } else { self.client.call(&asked).await? };
         let Some(counts) = counts else {
             return Ok(self.board().await?.demand(region, holdings, vocabulary));
         };

@@ -141,7 +141,7 @@ impl Jobs<'_> {
     /// # Errors
     /// When the home cannot be read.
     pub async fn unconfirmed_withdrawals(&self) -> Result<Vec<String>, Error> {
-        let duties = self.client.call_if_known(&ListHostingDuties {}).await?;
+        let duties = self.client.call(&ListHostingDuties {}).await?;
         Ok(duties.withdrawn.into_iter().filter(|one| !one.is_confirmed).map(|one| one.title).collect())
     }
 

@@ -48,7 +48,7 @@ pub struct Board {
     /// The skills that those of them are recognised for whose entry has a scope.
     scopes: BTreeMap<Did, TrustEntry>,
     pub(super) distrusted: BTreeSet<Did>,
-    /// By the ids of the notices. A node of an earlier release gives none.
+    /// By the ids of the notices.
     particulars: BTreeMap<Id, Particulars>,
 }
 

@@ -1,6 +1,7 @@
 //! Boards with only the postings that a workflow needs.
 //!
-//! A node of an earlier release cannot select. Then the board has all postings, so callers apply their own filter and order to it.
+//! A node that reads other vocabulary than the client cannot select. Then the board has all postings, so callers
+//! apply their own filter and order to it.
 
 use knackmesh_protocol::{growth::Holding, key::PublicKey, terms::Region, vocabulary::Vocabulary};
 
@@ -104,7 +105,7 @@ impl Jobs<'_> {
         }
         let mut asked = SelectPostings { selection, skip, most };
         while !self.is_home_missing() {
-            let Some(page) = self.client.call_if_known(&asked).await? else { break };
+            let Some(page) = self.client.call(&asked).await? else { break };
             board.add(page.listings);
             (asked.skip, asked.most) = (asked.skip.saturating_add(PAGE), asked.most.saturating_sub(PAGE));
             if asked.skip >= page.total || asked.most == 0 {

@@ -324,9 +324,7 @@ async fn add_section(
         S::Trust => export.add("Recognised issuers", client.trust().list().await?),
         S::Organisation => export.add("My organisation", client.inquiry().organisation().await?),
         S::Postings => export.add("My postings", client.jobs().own_postings().await?),
-        S::Preferences => {
-            export.add("Preferences", Value::Object(client.call_if_known(&GetPreferences {}).await?))
-        }
+        S::Preferences => export.add("Preferences", Value::Object(client.call(&GetPreferences {}).await?)),
     }
 }
 
@@ -357,7 +355,7 @@ async fn add_applications(export: &mut DataExport, client: &Client) -> Result<()
     let mut applications = Vec::new();
     for row in client.jobs().applications().await? {
         let mut shown = encode(&row)?;
-        if let Some(reply) = client.call_if_known(&GetWaitingReply { posting: row.posting }).await? {
+        if let Some(reply) = client.call(&GetWaitingReply { posting: row.posting }).await? {
             let cv = reply.cv.map(|cv| export.add_cv(cv));
             shown["form"] =
                 json!({ "name": reply.name, "contact": reply.contact, "text": reply.text, "cv": cv });

@@ -112,7 +112,7 @@ impl Publication<'_> {
     /// The date of the backup that this home was restored from, while recipients unknown to it may hold data.
     #[doc(hidden)]
     pub async fn unrecorded_since(&self) -> Result<Option<Timestamp>, Error> {
-        self.client.call_if_known(&GetRecordGap).await
+        self.client.call(&GetRecordGap).await
     }
 }
 

@@ -13,12 +13,12 @@ use crate::api::{
 impl Publication<'_> {
     /// The owner's choices, and whether there is anything to renew.
     pub async fn renewal(&self) -> Result<Renewal, Error> {
-        self.client.call_if_known(&GetRenewal {}).await
+        self.client.call(&GetRenewal {}).await
     }
 
     /// What [`Publication::renew`] would publish.
     pub async fn preview_renewal(&self) -> Result<Option<Content>, Error> {
-        self.client.call_if_known(&PreviewRenewal {}).await
+        self.client.call(&PreviewRenewal {}).await
     }
 
     /// Publishes the last series again, without later edits and without the claims of credentials that have ended.

@@ -184,7 +184,7 @@ impl Publication<'_> {
     /// The claims that the owner holds, and for which the draft has no room.
     #[doc(hidden)]
     pub async fn over_limit(&self) -> Result<Vec<SkillId>, Error> {
-        self.client.call_if_known(&ListOverLimit {}).await
+        self.client.call(&ListOverLimit {}).await
     }
 
     /// The edits that are not published yet. Empty if nothing is published.

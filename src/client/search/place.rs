@@ -16,7 +16,7 @@ impl Wallet<'_> {
     /// # Errors
     /// When the home cannot be read.
     pub async fn place(&self) -> Result<Place, Error> {
-        self.client.call_if_known(&GetPlace).await
+        self.client.call(&GetPlace).await
     }
 
     /// Replaces them. Others see the area and the hours after the next publication.

@@ -42,7 +42,7 @@ impl<'a> Shares<'a> {
     /// A hub is asked once, before anything names it.
     #[doc(hidden)]
     pub async fn site(self) -> Result<Option<ShareSite>, Error> {
-        let hubs = match self.client.call_if_known(&GetShareSite {}).await? {
+        let hubs = match self.client.call(&GetShareSite {}).await? {
             Some(Err(hubs)) => hubs,
             site => return Ok(site.and_then(Result::ok)),
         };
@@ -59,7 +59,7 @@ impl<'a> Shares<'a> {
 
     /// Makes sure of the site before a new link names it: its hub may have another domain by now.
     pub(crate) async fn confirm_site(self) -> Result<(), Error> {
-        let site = self.client.call_if_known(&GetShareSite {}).await?;
+        let site = self.client.call(&GetShareSite {}).await?;
         let hubs = match site {
             Some(Ok(ShareSite { hub: Some(node), .. })) => self
                 .client
@@ -102,10 +102,10 @@ impl<'a> Shares<'a> {
     /// Whether Knack publishes the status list at a URL by itself.
     #[doc(hidden)]
     pub async fn serves_list(self, url: &str) -> Result<bool, Error> {
-        let (home, hubs) = (self.client.home()?, self.client.call_if_known(&ListFolderHubs {}).await?);
+        let (home, hubs) = (self.client.home()?, self.client.call(&ListFolderHubs {}).await?);
         let keys = home.keys()?;
         let secret = home.folder_secret(&keys.root, &keys.view);
-        let own = self.client.call_if_known(&GetShareSite {}).await?.and_then(Result::ok);
+        let own = self.client.call(&GetShareSite {}).await?.and_then(Result::ok);
         let bases = hubs.iter().map(|one| FolderKey::new(secret, &one.hub.node).status_url(&one.origin));
         Ok(bases.chain(own.map(|site| site.status_url)).any(|base| url.starts_with(&base))
             || WalletSettings::load(home)?.is_some_and(|server| server.serves_list(url)))
@@ -114,7 +114,7 @@ impl<'a> Shares<'a> {
     /// Whether a hub lacks a link or a status list. Nobody is asked.
     #[doc(hidden)]
     pub async fn is_behind(self) -> Result<bool, Error> {
-        for FolderHub { hub, .. } in self.client.call_if_known(&ListFolderHubs {}).await? {
+        for FolderHub { hub, .. } in self.client.call(&ListFolderHubs {}).await? {
             let due = self.client.call(&ListDueUploads { hub: hub.node }).await?;
             if !(due.uploads.is_empty() && due.outdated.is_empty()) {
                 return Ok(true);
@@ -140,17 +140,12 @@ impl<'a> Shares<'a> {
     /// Whether links or status lists may name the hub with this peer id.
     #[doc(hidden)]
     pub async fn has_folder_at(self, hub: &str) -> Result<bool, Error> {
-        Ok(self
-            .client
-            .call_if_known(&ListFolderHubs {})
-            .await?
-            .iter()
-            .any(|one| one.hub.node.to_string() == hub))
+        Ok(self.client.call(&ListFolderHubs {}).await?.iter().any(|one| one.hub.node.to_string() == hub))
     }
 
     /// Uploads what is due at one hub. What fails is left to the next pass, which reports it.
     pub(crate) async fn deliver_at(self, node: &NodeId) {
-        for hub in self.client.call_if_known(&ListFolderHubs {}).await.unwrap_or_default() {
+        for hub in self.client.call(&ListFolderHubs {}).await.unwrap_or_default() {
             if hub.hub.node == *node {
                 let _ = self.upload(&hub).await;
             }
@@ -181,7 +176,7 @@ impl<'a> Shares<'a> {
     }
 
     async fn at_each_hub(self, compares: bool) -> Vec<Error> {
-        let hubs = match self.client.call_if_known(&ListFolderHubs {}).await {
+        let hubs = match self.client.call(&ListFolderHubs {}).await {
             Ok(hubs) => hubs,
             Err(error) => return vec![error],
         };

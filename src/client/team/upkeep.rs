@@ -35,7 +35,7 @@ impl Team<'_> {
     /// Returns whether a contract has arrived. One that no hub has still comes from the node that invited.
     pub(crate) async fn collect_awaited(self, pass: &mut Pass<'_>) -> bool {
         let mut has_arrived = false;
-        for (contract, hubs) in self.client.call_if_known(&ListAwaited {}).await.unwrap_or_default() {
+        for (contract, hubs) in self.client.call(&ListAwaited {}).await.unwrap_or_default() {
             for hub in &hubs {
                 pass.again();
                 match self.collect_at(hub, contract).await {
@@ -66,9 +66,12 @@ impl Team<'_> {
         self.client.wallet().refresh_stale().await
     }
 
-    /// Asks only the home's hubs, and the issuers that it recognises.
+    /// Asks only the home's hubs, and the issuers that it recognises. The phone app uses the status lists that it has.
     pub(super) async fn refresh_seats(&self) -> Result<(), Error> {
-        self.client.call_if_known(&RefreshSeats {}).await.map(drop)
+        if crate::system::is_browser() {
+            return Ok(());
+        }
+        self.client.call(&RefreshSeats {}).await.map(drop)
     }
 
     /// Suspends the seats whose credentials were revoked, and closes the contracts that are over.
@@ -95,7 +98,7 @@ impl Team<'_> {
         fetched: &mut BTreeMap<Id, Instant>,
     ) -> Result<(), Error> {
         fetched.retain(|_, at| at.elapsed() < Duration::from_millis(STATUS_LIST_TTL_MS));
-        for text in self.client.call_if_known(&ListRevocableAwards {}).await? {
+        for text in self.client.call(&ListRevocableAwards {}).await? {
             let id = Id::of(text.as_bytes());
             if fetched.contains_key(&id) {
                 continue;

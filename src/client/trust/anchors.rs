@@ -19,7 +19,7 @@ use crate::{
 impl Trust<'_> {
     /// The home's anchors; none where the node predates them.
     pub async fn anchors(&self) -> Result<Vec<AnchorRow>, Error> {
-        self.client.call_if_known(&Anchors::List).await
+        self.client.call(&Anchors::List).await
     }
 
     /// Trusts every certificate in `file`, and recognises `subjects` or any subject under each.

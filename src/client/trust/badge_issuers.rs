@@ -17,7 +17,7 @@ use crate::{
 impl Trust<'_> {
     #[doc(hidden)]
     pub async fn badge_issuers(&self) -> Result<Vec<BadgeIssuer>, Error> {
-        self.client.call_if_known(&ListBadgeIssuers {}).await
+        self.client.call(&ListBadgeIssuers {}).await
     }
 
     /// The issuer whose profile is at `url`. A URL without a path means every issuer at that site.

@@ -38,7 +38,7 @@ impl Wallet<'_> {
     /// # Errors
     /// When the home cannot be read or written.
     pub async fn fetch_copies(&self) -> Result<(), Error> {
-        for one in self.client.call_if_known(&ListUncopied {}).await?.into_iter().take(AT_ONCE) {
+        for one in self.client.call(&ListUncopied {}).await?.into_iter().take(AT_ONCE) {
             self.fetch_copies_of(&one).await?;
         }
         Ok(())
@@ -50,7 +50,7 @@ impl Wallet<'_> {
         pass: &mut Pass<'_>,
         retries: &mut Retries<(Id, bool)>,
     ) -> Result<(), Error> {
-        let all = self.client.call_if_known(&ListUncopied {}).await?;
+        let all = self.client.call(&ListUncopied {}).await?;
         let due = retries.due(pass, all, |one| (one.id, one.may_dial));
         if due.len() > AT_ONCE {
             pass.again();

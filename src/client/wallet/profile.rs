@@ -114,7 +114,7 @@ impl Wallet<'_> {
     /// # Errors
     /// When the home cannot be read.
     pub async fn introduction(&self) -> Result<Introduction, Error> {
-        self.client.call_if_known(&GetIntroduction {}).await
+        self.client.call(&GetIntroduction {}).await
     }
 
     /// `None` if the edit changes nothing.
@@ -138,7 +138,7 @@ impl Wallet<'_> {
     /// # Errors
     /// When the home cannot be read.
     pub async fn own_words(&self) -> Result<OwnWords, Error> {
-        self.client.call_if_known(&GetOwnWords {}).await
+        self.client.call(&GetOwnWords {}).await
     }
 
     /// The own words after an edit; `None` if it changes nothing. New titles come first, and new keywords last.

@@ -44,11 +44,11 @@ pub(crate) struct Delivered {
 #[knackmesh_macros::boxed]
 impl Workforce<'_> {
     pub async fn has_staff_consents(&self) -> Result<bool, Error> {
-        self.client.call_if_known(&HasStaffConsents {}).await
+        self.client.call(&HasStaffConsents {}).await
     }
 
     pub async fn staff_consents(&self) -> Result<Vec<Participation>, Error> {
-        self.client.call_if_known(&ListStaffConsents {}).await
+        self.client.call(&ListStaffConsents {}).await
     }
 
     /// What the owner can have counted by the sender of a link.

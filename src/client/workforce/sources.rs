@@ -425,7 +425,7 @@ impl Workforce<'_> {
         if self.client.home().is_ok_and(|home| !home.dir().exists()) {
             return Ok(Vec::new());
         }
-        self.client.call_if_known(&ListSettledNames {}).await
+        self.client.call(&ListSettledNames {}).await
     }
 
     /// Forgets some names and remembers others. Returns all.

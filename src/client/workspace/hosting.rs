@@ -77,7 +77,7 @@ impl Hosting<'_> {
 
     /// The register, closed ones included.
     pub async fn all(&self) -> Result<Vec<Hosted>, Error> {
-        Ok(self.client.call_if_known(&ListHosted {}).await?.into_values().collect())
+        Ok(self.client.call(&ListHosted {}).await?.into_values().collect())
     }
 
     pub async fn registered(&self, id: &str) -> Result<Hosted, Error> {

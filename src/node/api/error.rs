@@ -74,8 +74,10 @@ pub struct Code(Cow<'static, str>);
 impl Code {
     /// The node ended while it was needed.
     pub const NODE_STOPPED: Code = Code::new("node_stopped");
-    /// The node runs another version, which lacks the operation.
+    /// The node runs another version than the command, and must be restarted.
     pub const VERSION_MISMATCH: Code = Code::new("version_mismatch");
+    /// The phone app lacks the operation.
+    pub const NEEDS_COMPUTER: Code = Code::new("needs_computer");
 
     /// Another node was not reached.
     pub const PEER_UNREACHABLE: Code = Code::new("peer_unreachable");

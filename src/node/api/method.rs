@@ -1,7 +1,4 @@
-//! Typed methods on the control socket.
-//!
-//! [`Request`](crate::api::Request) and [`Reply`](crate::api::Reply) are public and exhaustive, so they cannot grow without breaking
-//! programs that match on them. A new operation is one line in the `methods!` table of its noun.
+//! Typed methods: what a client asks of its own node. A new operation is one line in the `methods!` table of its noun.
 
 use std::{collections::BTreeMap, sync::LazyLock};
 
@@ -24,7 +21,7 @@ pub trait Method: Serialize + DeserializeOwned {
 pub enum Flag {
     /// It is not in the phone app.
     Computer,
-    /// Only duties call it, which run in the node's process. A release does not freeze it.
+    /// Only duties call it, which run in the node's process.
     Internal,
     /// Its handler takes the node. This follows from the handler.
     Node,
@@ -162,10 +159,11 @@ pub fn decode<T: DeserializeOwned>(value: Value) -> Result<T, Error> {
 }
 
 pub(crate) fn not_understood(cause: impl std::fmt::Display) -> Error {
-    Error::new(
-        Exit::Usage,
-        format!("the node does not understand the command: {cause}"),
-        "use the same version of knack for the node and the command",
-    )
-    .with_code(Code::VERSION_MISMATCH)
+    let hint = "restart the node; if it fails again, report this";
+    Error::new(Exit::Usage, format!("the node does not understand the command: {cause}"), hint)
+}
+
+pub(crate) fn needs_computer() -> Error {
+    Error::new(Exit::Usage, "this needs Knack on a computer", "move the profile to a computer")
+        .with_code(Code::NEEDS_COMPUTER)
 }

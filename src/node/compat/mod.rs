@@ -1,6 +1,6 @@
 //! The only code that reads data out of the product's own English text.
 //!
-//! It serves a running node of an earlier release, rows that such a release stored, and released types that have no field for the
+//! It serves rows that an earlier release stored, and released types that have no field for the
 //! data. The phrases here are those of the releases: they stay as they are when a message is reworded.
 
 mod results;
@@ -11,24 +11,11 @@ pub(crate) use self::results::last_query;
 pub use self::results::score_lines;
 use crate::{
     api::{
-        Code, Error, IssueOrder, ReasonRow, Refusal,
+        ReasonRow,
         inquiry::details::{NO_CREDENTIAL, SHOWN_CV, SHOWN_NAME},
-        issuer::batch::Rejection,
     },
     batch::{Batch, Fault, Row},
 };
-
-/// Whether the node lacks a method. Nodes before 0.3.0 send no codes.
-pub fn lacks_method(error: &Error) -> bool {
-    error.code == Code::VERSION_MISMATCH
-        || error.message.starts_with("the node does not understand the command: ")
-}
-
-/// The refusal of `order` by a node that names the skill at fault only in its message.
-pub fn rejection(order: &IssueOrder, refusal: Refusal) -> Rejection {
-    let skill = order.skills.iter().find(|skill| quotes(&refusal.message, skill)).cloned();
-    Rejection { error: refusal.into(), skill }
-}
 
 fn quotes(message: &str, text: &str) -> bool {
     message.contains(&format!("`{text}`"))

@@ -6,7 +6,7 @@ use super::OpenHome;
 use crate::{
     api::{
         Error,
-        method::{Call, Flag, Method, decode, encode, for_each_method, not_understood},
+        method::{Call, Flag, Method, decode, encode, for_each_method, needs_computer, not_understood},
     },
     system::IS_BROWSER_BUILD,
 };
@@ -35,7 +35,7 @@ impl OpenHome {
             };
         }
         for_each_method!(answer);
-        Err(not_understood(call.method))
+        Err(if IS_BROWSER_BUILD { needs_computer() } else { not_understood(call.method) })
     }
 
     /// A running node's event loop takes the request to stop before it gets here.

@@ -31,7 +31,7 @@ use super::{
 };
 use crate::{
     api::{
-        Error, Exit, InquiryOrder, Request, jobs::hosting::ListCursor, method::not_understood,
+        Error, Exit, InquiryOrder, Request, jobs::hosting::ListCursor, method::needs_computer,
         trust::witnesses::Witnesses,
     },
     fetch::{FetchConfig, Fetcher},
@@ -220,7 +220,7 @@ impl OpenHome {
             | Request::Why { .. }
                 if is_browser() =>
             {
-                Err(not_understood("it needs Knack on a computer"))
+                Err(needs_computer())
             }
             Request::Import(order) => self.import(&order).await,
             Request::Credentials { names, skip, most } => self.credentials(&names, skip, most).await,

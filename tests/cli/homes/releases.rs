@@ -503,7 +503,8 @@ fn a_second_wait_for_sought_nodes_does_not_end_the_first() {
     let node = LATEST.running("holder", &[]);
     let waiting = [(); 2].map(|()| {
         let mut socket = UnixStream::connect(node.home().join("control.sock")).expect("the node listens");
-        writeln!(socket, "{}", json!({"method": "await_sought", "params": {}})).expect("sent");
+        let call = json!({"method": "await_sought", "params": {}});
+        writeln!(socket, "{}", json!({"version": env!("CARGO_PKG_VERSION"), "body": call})).expect("sent");
         socket
     });
     for socket in waiting {

@@ -10,14 +10,9 @@ use axum::{
     extract::{ConnectInfo, FromRequestParts},
     http::{HeaderMap, HeaderName, HeaderValue, Method, Request, header},
 };
+use knackmesh_http::internals::*;
 use knackmesh_http::page::{Door, tokens::*};
-use knackmesh_http::{Keeper, internals::*};
-use knackmesh_node::{
-    api::{InviteOrder, Reply, TrustReport, TrustRow},
-    clock::now,
-    home::Home,
-    socket::Handle,
-};
+use knackmesh_node::{api::InviteOrder, clock::now, home::Home};
 use knackmesh_protocol::{credential::Recognition, limits::PAGE_LINK_TTL_MS, time::Timestamp};
 use proptest::{prelude::*, test_runner::RngSeed};
 
@@ -42,16 +37,13 @@ fn addresses_and_known_names_are_ours() {
 
 #[tokio::test]
 async fn whom_the_home_recognises_for_some_skills_the_server_does_for_no_more() {
-    let (handle, mut errands) = Handle::new();
-    let (issuer, skill) = ("did:web:a.example".parse().unwrap(), "urn:s:rust".parse().unwrap());
-    let (name, skills, from) = (None, vec![skill], Vec::new());
-    let row = TrustRow { issuer, name, distrusted: false, skills, own: true, from };
-    let entries = vec![row.clone()];
-    tokio::spawn(async move {
-        let (_, answer) = errands.recv().await.unwrap();
-        answer.send(Ok(Reply::Trust(TrustReport { entries, followed: Vec::new() }))).unwrap();
-    });
-    let trust = Keeper::Here(handle).trust().await.unwrap();
+    let folder = tempfile::tempdir().unwrap();
+    let client = knackmesh::Client::init(folder.path()).unwrap();
+    let entry =
+        knackmesh::client::trust::Entry { name: None, skills: vec!["rust".to_owned()], distrusted: false };
+    let report = client.trust().add("did:web:a.example".parse().unwrap(), entry).await.unwrap();
+    let row = &report.entries[0];
+    let trust = client.trust().verifier_list().await.unwrap();
     assert_eq!(trust.recognition(&row.issuer, &row.skills[0]), Recognition::Listed);
     assert_eq!(trust.recognition(&row.issuer, &"urn:s:sql".parse().unwrap()), Recognition::Unlisted);
 }

@@ -132,7 +132,7 @@ pub(super) async fn act(site: &Site, number: u64, agrees: bool, form: &Form) -> 
 
 /// What is erased soon, and who must be written to outside Knack. The latter unfolds for the conversation that is `open`.
 pub(crate) async fn reminders(site: &Site, language: Language, open: Option<u64>) -> Result<Markup, Error> {
-    if !site.allows(Access::Recruiter) {
+    if crate::system::is_browser() || !site.allows(Access::Recruiter) {
         return Ok(Markup::default());
     }
     let (expiring, mut unreached) =

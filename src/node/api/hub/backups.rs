@@ -59,8 +59,8 @@ methods! {
     ConfigureReplica "hub.configure_replica" { key: Option<BackupKey> } -> Option<String> where Computer => |home, p| home.configure_replica(p.key);
     /// Begins to write a backup into a file that exists, and keeps the log in `folder` from now on. The caller supplies a `key` that
     /// `passphrase` wraps, to spare the hub scrypt's memory. Returns the numbers of credentials held and issued.
-    BeginBackup "hub.begin_backup" { file: PathBuf, passphrase: String, key: Option<BackupKey>, folder: Option<PathBuf> } -> Option<(usize, u64)> where Computer
-        => |home, p| home.begin_backup(p).map(Some);
+    BeginBackup "hub.begin_backup" { file: PathBuf, passphrase: String, key: Option<BackupKey>, folder: Option<PathBuf> } -> (usize, u64) where Computer
+        => |home, p| home.begin_backup(p);
     /// Begins to write a backup into the replica. Returns what `IsBackupDone` knows it by.
     BeginDailyBackup "hub.begin_daily_backup" { occasion: Occasion } -> PathBuf where Computer => |home, p| home.begin_daily_backup(p.occasion);
     /// Whether that backup is written.

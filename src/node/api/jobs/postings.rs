@@ -264,8 +264,8 @@ methods! {
     ListOwnPostings "list_own_postings" () -> Vec<Listing> => |home, _| home.own_postings();
     /// Asks for a page of all postings.
     /// Output: `None` stands for a node that lacks the method.
-    ListPostings "list_postings" { skip: usize, most: usize } -> Option<Vec<Listing>> where WithoutIndex
-        => |node, p| node.listings(p.skip, p.most).map(Some);
+    ListPostings "list_postings" { skip: usize, most: usize } -> Vec<Listing> where WithoutIndex
+        => |node, p| node.listings(p.skip, p.most);
     /// Asks for the text of an own posting, or one that was fetched, by its digest.
     GetStoredAdvert "get_stored_advert" (Id) -> Option<String> => |home, p| home.stored_advert(p.0);
     /// Keeps a text that was fetched and checked against its digest.
