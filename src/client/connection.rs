@@ -9,11 +9,13 @@ use std::{
 };
 
 use futures::future::BoxFuture;
-use serde_json::Value;
 use tokio::{sync::Mutex, time::Instant};
 
 use crate::{
-    api::{Error, Reply, Request, method::Call},
+    api::{
+        Error, Reply, Request,
+        method::{Call, Erased},
+    },
     home::Home,
     node::{NodeError, Opened, ShelfError},
     socket::{self, Handle},
@@ -35,7 +37,7 @@ pub enum Connection {
 /// [`Direct`] without its type. Otherwise the compiler proves `Send` for all of a node in each future that holds a client.
 pub trait Transport: fmt::Debug + Send + Sync {
     fn request(&self, request: Request) -> BoxFuture<'_, Result<Reply, Error>>;
-    fn call(&self, call: Call) -> BoxFuture<'_, Result<Value, Error>>;
+    fn call(&self, call: Call) -> BoxFuture<'_, Result<Erased, Error>>;
     fn release(&self) -> BoxFuture<'_, ()>;
 }
 
@@ -99,11 +101,12 @@ impl Connection {
         })
     }
 
-    pub(super) fn call(&self, call: Call) -> BoxFuture<'_, Result<Value, Error>> {
+    pub(super) fn call(&self, call: Call) -> BoxFuture<'_, Result<Erased, Error>> {
         Box::pin(async move {
+            call.check_place()?;
             match self {
-                Connection::Node(node) => node.call(call).await,
-                Connection::Socket(path) => socket::call(path, &call).await.ok_or_else(socket::stopped)?,
+                Connection::Node(node) => node.send(call).await,
+                Connection::Socket(path) => socket::call(path, call).await.map_err(|_| socket::stopped())?,
                 Connection::Home(direct) => direct.call(call).await,
             }
         })
@@ -134,15 +137,16 @@ impl Transport for Direct {
         })
     }
 
-    fn call(&self, call: Call) -> BoxFuture<'_, Result<Value, Error>> {
+    fn call(&self, mut call: Call) -> BoxFuture<'_, Result<Erased, Error>> {
         Box::pin(async move {
             let end = Instant::now() + PATIENCE;
             loop {
                 if let Some(home) = &mut *self.opened.lock().await {
                     return home.call(call).await;
                 }
-                if let Some(answer) = socket::call(&self.home.socket(), &call).await {
-                    return answer;
+                match socket::call(&self.home.socket(), call).await {
+                    Ok(answer) => return answer,
+                    Err(unsent) => call = unsent,
                 }
                 self.open_or_wait(end).await?;
             }

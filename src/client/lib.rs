@@ -85,7 +85,7 @@ use crate::{
     api::{
         Code, Error, Exit, Reply, Request,
         admin::SendExtension,
-        method::{self, Call, Method},
+        method::{Call, Method},
     },
     home::{Config, Home},
     node::{Node, Running},
@@ -285,7 +285,7 @@ impl Client {
     }
 
     pub(crate) async fn call<M: Method>(&self, params: &M) -> Result<M::Output, Error> {
-        method::decode(self.connection.call(Call::of(params)?).await?)
+        self.connection.call(Call::of(params.clone())).await?.take()
     }
 
     /// Asks another node, through the running node of this home.

@@ -2,8 +2,17 @@
 //!
 //! A Unix socket, or a named pipe on Windows, that only the home's owner can use. One JSON object a line: a request in, then an answer out.
 //! A node answers only a client of its own version, except that any version can stop it.
+//!
+//! JSON and not CBOR: reports flatten fields, and serde reads a flattened key or byte string only in its readable form.
 
-use std::{io, path::Path, time::Duration};
+use std::{
+    any::Any,
+    collections::BTreeMap,
+    io,
+    path::Path,
+    sync::{LazyLock, Mutex, PoisonError},
+    time::Duration,
+};
 
 use knackmesh_protocol::{id::NodeId, limits::CONTROL_BYTES_MAX};
 use serde::{Deserialize, Serialize, de::DeserializeOwned};
@@ -19,12 +28,15 @@ use crate::{
         Code, Error, Exit, Refusal, Reply, Request,
         admin::Stop,
         hub::exchange::Signals,
-        method::{Call, Method, decode, not_understood},
+        method::{Call, Erased, ErasedSender, Method, decode, encode, for_each_method, not_understood},
     },
     home::Home,
     shared_index::SharedIndex,
     store::replica::Receipts,
-    system::control::{self, Incoming, Listener},
+    system::{
+        IS_BROWSER_BUILD,
+        control::{self, Incoming, Listener},
+    },
 };
 
 /// How long a node may leave a simple question unanswered before a command gives it up.
@@ -35,7 +47,7 @@ const VERSION: &str = env!("CARGO_PKG_VERSION");
 /// A request or a typed method on its way to the node, and where its answer goes.
 pub(crate) enum Pending {
     Request(Request, oneshot::Sender<Result<Reply, Error>>),
-    Call(Call, oneshot::Sender<Result<Value, Error>>),
+    Call(Call, ErasedSender),
     /// A workspace asks its hub for one search.
     Index(NodeId, oneshot::Sender<Result<SharedIndex, Error>>),
 }
@@ -58,6 +70,58 @@ struct Versioned<T> {
 impl<T> Versioned<T> {
     fn of(body: T) -> Self {
         Versioned { version: VERSION.to_owned(), body }
+    }
+}
+
+/// A call on the socket.
+#[derive(Serialize, Deserialize)]
+struct NamedCall {
+    method: String,
+    params: Value,
+}
+
+/// How a method's parameters and output are written on the socket.
+#[derive(Clone, Copy)]
+struct Codec {
+    encode_params: fn(&Erased) -> Result<Value, Error>,
+    decode_call: fn(Value) -> Result<Call, Error>,
+    encode_output: fn(&Erased) -> Result<Value, Error>,
+    decode_output: fn(Value) -> Result<Erased, Error>,
+}
+
+/// By the method's name. The phone app reaches its nodes in memory, and so has none of this code.
+static CODECS: LazyLock<BTreeMap<&str, Codec>> = LazyLock::new(|| {
+    let mut all = BTreeMap::new();
+    macro_rules! declare {
+        ($on:ident $name:ident $($handler:tt)*) => {
+            let earlier = all.insert(table::$name::NAME, Codec::of::<table::$name>());
+            debug_assert!(earlier.is_none(), "two methods are named {}", table::$name::NAME);
+        };
+    }
+    if const { !IS_BROWSER_BUILD } {
+        for_each_method!(declare);
+    }
+    all
+});
+
+impl Codec {
+    fn of<M: Method>() -> Codec {
+        fn encode_as<T: Any + Serialize>(value: &Erased) -> Result<Value, Error> {
+            encode(value.get::<T>()?)
+        }
+        fn decode_as<T: Any + Send + DeserializeOwned>(value: Value) -> Result<Erased, Error> {
+            decode::<T>(value).map(Erased::of)
+        }
+        Codec {
+            encode_params: encode_as::<M>,
+            decode_call: |params| decode::<M>(params).map(Call::of),
+            encode_output: encode_as::<M::Output>,
+            decode_output: decode_as::<M::Output>,
+        }
+    }
+
+    fn named(name: &str) -> Result<Codec, Error> {
+        CODECS.get(name).copied().ok_or_else(|| not_understood(name))
     }
 }
 
@@ -129,8 +193,12 @@ impl Handle {
         self.replicated(|sender| Pending::Request(request, sender)).await?
     }
 
+    pub(crate) async fn call<M: Method>(&self, params: M) -> Result<M::Output, Error> {
+        self.send(Call::of(params)).await?.take()
+    }
+
     #[doc(hidden)]
-    pub async fn call(&self, call: Call) -> Result<Value, Error> {
+    pub async fn send(&self, call: Call) -> Result<Erased, Error> {
         self.replicated(|sender| Pending::Call(call, sender)).await?
     }
 
@@ -171,21 +239,27 @@ pub fn listen(home: &Home) -> io::Result<Listener> {
     control::listen(&home.socket(), home.dir())
 }
 
-/// The nodes of a simulation, by their sockets. A paused clock would jump ahead while a client waits for a real one.
+/// The nodes of a simulation or a browser, by their sockets. A paused clock would jump ahead while a client waits for a real one.
 #[derive(Default)]
-struct InMemory(std::collections::BTreeMap<std::path::PathBuf, Handle>);
+struct InMemory(BTreeMap<std::path::PathBuf, Handle>);
 
-pub(crate) fn listen_in_memory(home: &Home, node: &Handle) {
-    if let Some(simulation) = crate::simulation::current() {
-        simulation.with(|nodes: &mut InMemory| nodes.0.insert(home.socket(), node.clone()));
+fn with_nodes_in_memory<T>(work: impl FnOnce(&mut InMemory) -> T) -> Option<T> {
+    static OF_BROWSER: Mutex<InMemory> = Mutex::new(InMemory(BTreeMap::new()));
+    if IS_BROWSER_BUILD {
+        return Some(work(&mut OF_BROWSER.lock().unwrap_or_else(PoisonError::into_inner)));
     }
+    Some(crate::simulation::current()?.with(work))
 }
 
-/// In a simulation, the node that listens at a socket. One that has stopped has removed the file.
+pub(crate) fn listen_in_memory(home: &Home, node: &Handle) {
+    with_nodes_in_memory(|nodes| nodes.0.insert(home.socket(), node.clone()));
+}
+
+/// The node that listens at a socket there. One that has stopped has removed the file, or in a browser its listener.
 fn in_memory(socket: &Path) -> Option<Handle> {
-    crate::simulation::current()?
-        .with(|nodes: &mut InMemory| nodes.0.get(socket).cloned())
-        .filter(|_| socket.exists())
+    let node = with_nodes_in_memory(|nodes| nodes.0.get(socket).cloned())??;
+    let is_listening = if IS_BROWSER_BUILD { control::is_listening(socket) } else { socket.exists() };
+    is_listening.then_some(node)
 }
 
 /// Serves one connection until it ends.
@@ -208,13 +282,19 @@ pub async fn serve(stream: Incoming, node: Handle) -> io::Result<()> {
                 Err(error) => Err(error),
             })?,
             body => response(match body.and_then(decode) {
-                Ok(call) => node.call(call).await,
+                Ok(call) => answer(call, &node).await,
                 Err(error) => Err(error),
             })?,
         };
         bytes.push(b'\n');
         write.write_all(&bytes).await?;
     }
+}
+
+async fn answer(NamedCall { method, params }: NamedCall, node: &Handle) -> Result<Value, Error> {
+    let codec = Codec::named(&method)?;
+    let output = node.send((codec.decode_call)(params)?).await?;
+    (codec.encode_output)(&output)
 }
 
 /// The body of a line from a client of this version, or the request to stop.
@@ -245,13 +325,25 @@ pub async fn request(socket: &Path, request: &Request) -> Option<Result<Reply, E
     }
 }
 
-/// As [`ask`], for a typed method.
-pub async fn call(socket: &Path, call: &Call) -> Option<Result<Value, Error>> {
-    match in_memory(socket) {
-        Some(node) => Some(node.call(call.clone()).await),
-        None if call.method == Stop::NAME => ask_within(socket, call, SILENCE_MAX).await,
-        None => ask_within(socket, &Versioned::of(call), SILENCE_MAX).await,
+/// Calls the node that listens at a socket. When none does, the call comes back.
+pub async fn call(socket: &Path, call: Call) -> Result<Result<Erased, Error>, Call> {
+    if let Some(node) = in_memory(socket) {
+        return Ok(node.send(call).await);
     }
+    // A command without a node encodes nothing.
+    if IS_BROWSER_BUILD || !socket.exists() {
+        return Err(call);
+    }
+    let encoded = Codec::named(call.name).and_then(|codec| Ok((codec, (codec.encode_params)(&call.params)?)));
+    let (codec, named) = match encoded {
+        Ok((codec, params)) => (codec, NamedCall { method: call.name.to_owned(), params }),
+        Err(error) => return Ok(Err(error)),
+    };
+    let answer = match call.is::<Stop>() {
+        true => ask_within(socket, &named, SILENCE_MAX).await,
+        false => ask_within(socket, &Versioned::of(named), SILENCE_MAX).await,
+    };
+    answer.map(|output| output.and_then(codec.decode_output)).ok_or(call)
 }
 
 async fn ask_within<T: DeserializeOwned>(

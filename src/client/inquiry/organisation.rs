@@ -20,11 +20,10 @@ use crate::{
     api::{
         Code, Error, Exit,
         inquiry::details::{
-            Directory, GetDirectory, GetIssuerNames, GetLocalNames, GetOrganisation, JobDetails,
-            OrganisationProfile, RecordWebsiteCheck, SetOrganisation, VerificationFile, WebsiteCheck,
-            WebsiteState, domain_of, origin_of,
+            Directory, GetDirectory, GetIssuerNames, GetOrganisation, JobDetails, OrganisationProfile,
+            RecordWebsiteCheck, SetOrganisation, VerificationFile, WebsiteCheck, WebsiteState, domain_of,
+            origin_of,
         },
-        party::precedence::Merged,
     },
     clock::now,
     fetch::{FetchConfig, Fetcher},
@@ -154,13 +153,6 @@ impl Inquiries<'_> {
     #[doc(hidden)]
     pub async fn directory(&self) -> Result<Directory, Error> {
         self.client.associations().look_up(Vec::new()).await;
-        // A federation's names are too many to serialise for each screen.
-        if let Some((mut directory, stamp)) = self.client.call(&GetLocalNames {}).await?
-            && let Some(merged) = stamp.map_or_else(|| Some(Default::default()), Merged::shared)
-        {
-            directory.vouching.merged = merged;
-            return Ok(directory);
-        }
         self.client.call(&GetDirectory {}).await
     }
 

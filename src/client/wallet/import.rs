@@ -343,12 +343,10 @@ impl Reader {
     /// Setting up the tables takes most of the time of reading a CV, and a running node has done it. `None` leaves it to this process.
     fn review_at_node(&self, text: &str) -> Option<Review> {
         let (socket, year) = (self.socket.as_ref()?, super::claims::this_year());
-        let call =
-            Call::of(&ReviewCv { text: text.to_owned(), year, vocabulary: self.vocabulary().digest() })
-                .ok()?;
+        let call = Call::of(ReviewCv { text: text.to_owned(), year, vocabulary: self.vocabulary().digest() });
         tokio::runtime::Handle::try_current().ok()?;
-        let answer = crate::system::block_on(socket::call(socket, &call))?;
-        serde_json::from_value(answer.ok()?).ok()?
+        let answer = crate::system::block_on(socket::call(socket, call)).ok()?;
+        answer.ok()?.take::<Option<Review>>().ok()?
     }
 
     fn vocabulary(&self) -> &Vocabulary {

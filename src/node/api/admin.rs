@@ -165,7 +165,7 @@ impl From<SettingError> for Refusal {
 }
 
 /// Sends an extension of the request protocol to another node. The output is its response in hex.
-#[derive(Serialize, Deserialize)]
+#[derive(Clone, Serialize, Deserialize)]
 pub struct SendExtension {
     pub node: knackmesh_protocol::id::NodeId,
     /// Where to dial it first; may be empty.

@@ -1,19 +1,25 @@
 //! Typed methods: what a client asks of its own node. A new operation is one line in the `methods!` table of its noun.
+//!
+//! In one process, parameters and output are moved. Only the socket encodes them.
 
-use std::{collections::BTreeMap, sync::LazyLock};
+use std::{
+    any::{Any, TypeId},
+    marker::PhantomData,
+};
 
-use serde::{Deserialize, Serialize, de::DeserializeOwned};
+use serde::{Serialize, de::DeserializeOwned};
 use serde_json::Value;
+use tokio::sync::oneshot;
 
 use super::{Error, Exit};
 use crate::api::Code;
 
 /// The parameters of an operation, tied to the type of its result.
-pub trait Method: Serialize + DeserializeOwned {
+pub trait Method: Any + Clone + Send + Serialize + DeserializeOwned {
     /// Its name on the socket.
     const NAME: &'static str;
     const FLAGS: &'static [Flag];
-    type Output: Serialize + DeserializeOwned;
+    type Output: Any + Send + Serialize + DeserializeOwned;
 }
 
 /// What sets a method apart.
@@ -51,7 +57,7 @@ impl Flag {
 /// |---|---|
 /// | `\|home, p\|` | in one transaction on the open home, and returns the output |
 /// | `\|node, p\|` | the same on the node, with its peer, index and network |
-/// | `\|node, p, sender\|` | on the node, which sends the output later. An error ends the node |
+/// | `\|node, p, sender\|` | on the node, which sends the output later through a [`Sender`]. An error ends the node |
 ///
 /// Handlers are compiled where they are dispatched, in `service/methods.rs` and `node/methods.rs`.
 macro_rules! methods {
@@ -81,12 +87,12 @@ macro_rules! methods {
     (@type $(#[$meta:meta])* $name:ident _) => {};
     (@type $(#[$meta:meta])* $name:ident ($($kind:ty)?)) => {
         $(#[$meta])*
-        #[derive(serde::Serialize, serde::Deserialize)]
+        #[derive(Clone, serde::Serialize, serde::Deserialize)]
         pub struct $name $((pub $kind))?;
     };
     (@type $(#[$meta:meta])* $name:ident { $($field:ident: $kind:ty),* }) => {
         $(#[$meta])*
-        #[derive(serde::Serialize, serde::Deserialize)]
+        #[derive(Clone, serde::Serialize, serde::Deserialize)]
         pub struct $name { $(pub $field: $kind),* }
     };
 }
@@ -119,42 +125,86 @@ macro_rules! for_each_method {
 }
 pub(crate) use for_each_method;
 
-/// The flags of every method, by its name on the socket.
-pub static DECLARED: LazyLock<BTreeMap<&str, &[Flag]>> = LazyLock::new(|| {
-    let mut all = BTreeMap::new();
-    macro_rules! declare {
-        ($on:ident $name:ident $($handler:tt)*) => {
-            let earlier = all.insert(table::$name::NAME, table::$name::FLAGS);
-            debug_assert!(earlier.is_none(), "two methods are named {}", table::$name::NAME);
-        };
-    }
-    for_each_method!(declare);
-    all
-});
+/// A method's parameters or output, without its type.
+pub struct Erased(Box<dyn Any + Send>);
 
-/// A method call as it travels.
-#[derive(Clone, Debug, Serialize, Deserialize)]
+impl Erased {
+    pub(crate) fn of(value: impl Any + Send) -> Erased {
+        Erased(Box::new(value))
+    }
+
+    pub fn take<T: Any>(self) -> Result<T, Error> {
+        self.0.downcast().map(|value| *value).map_err(|_| of_another_type())
+    }
+
+    pub(crate) fn get<T: Any>(&self) -> Result<&T, Error> {
+        self.0.downcast_ref().ok_or_else(of_another_type)
+    }
+}
+
+fn of_another_type() -> Error {
+    not_understood("a value is not of its method's type")
+}
+
+/// A call of any method.
 pub struct Call {
-    pub method: String,
-    pub params: Value,
+    pub(crate) name: &'static str,
+    /// The type of its parameters, by which its handler is found.
+    pub(crate) method: TypeId,
+    flags: &'static [Flag],
+    pub(crate) params: Erased,
 }
 
 impl Call {
-    pub fn of<M: Method>(params: &M) -> Result<Call, Error> {
-        Ok(Call { method: M::NAME.to_owned(), params: encode(params)? })
+    pub fn of<M: Method>(params: M) -> Call {
+        Call { name: M::NAME, method: TypeId::of::<M>(), flags: M::FLAGS, params: Erased::of(params) }
     }
 
-    /// Whether its method has a flag. An unknown method has none.
-    pub(crate) fn has(&self, flag: Flag) -> bool {
-        DECLARED.get(self.method.as_str()).is_some_and(|flags| flags.contains(&flag))
+    /// Fails where the phone app would. In virtual time a phone has every handler.
+    pub fn check_place(&self) -> Result<(), Error> {
+        if self.has(Flag::Computer) && crate::system::is_browser() { Err(needs_computer()) } else { Ok(()) }
     }
+
+    pub(crate) fn is<M: Method>(&self) -> bool {
+        self.method == TypeId::of::<M>()
+    }
+
+    pub(crate) fn has(&self, flag: Flag) -> bool {
+        flag.is_in(self.flags)
+    }
+}
+
+/// Takes the output of any method to its caller.
+pub(crate) type ErasedSender = oneshot::Sender<Result<Erased, Error>>;
+
+/// Takes the output of one method to its caller.
+pub(crate) struct Sender<T>(ErasedSender, PhantomData<fn(T)>);
+
+impl<T: Any + Send> Sender<T> {
+    pub fn new(sender: ErasedSender) -> Self {
+        Sender(sender, PhantomData)
+    }
+
+    /// False if the caller has hung up.
+    pub fn send(self, output: Result<T, Error>) -> bool {
+        self.0.send(output.map(Erased::of)).is_ok()
+    }
+
+    pub fn is_closed(&self) -> bool {
+        self.0.is_closed()
+    }
+}
+
+/// Whether this program has a method's handler. As a constant, it keeps the others out of the phone app.
+pub(crate) const fn is_built<M: Method>() -> bool {
+    !(crate::system::IS_BROWSER_BUILD && Flag::Computer.is_in(M::FLAGS))
 }
 
 pub fn encode(value: &impl Serialize) -> Result<Value, Error> {
     serde_json::to_value(value).map_err(not_understood)
 }
 
-pub fn decode<T: DeserializeOwned>(value: Value) -> Result<T, Error> {
+pub(crate) fn decode<T: DeserializeOwned>(value: Value) -> Result<T, Error> {
     serde_json::from_value(value).map_err(not_understood)
 }
 

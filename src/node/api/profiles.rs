@@ -83,7 +83,7 @@ pub struct CreatedProfile {
 }
 
 /// A credential on its way from one profile to another.
-#[derive(Serialize, Deserialize)]
+#[derive(Clone, Serialize, Deserialize)]
 pub struct Handover {
     pub id: Id,
     pub kept: KeptCredential,

@@ -14,7 +14,7 @@ use knackmesh_protocol::{
 
 use super::{Node, NodeError, hub::server::Requester, methods::Sender};
 use crate::{
-    api::{Code, Error, Exit, admin::SendExtension, method::encode},
+    api::{Code, Error, Exit, admin::SendExtension},
     clock::now,
     network::{self, RequestFailure},
 };
@@ -25,7 +25,7 @@ const EXTENSION: u64 = 1 << 60;
 /// Requests for whose responses clients wait.
 #[derive(Default)]
 pub(super) struct Extensions {
-    waiting: BTreeMap<u64, Sender>,
+    waiting: BTreeMap<u64, Sender<String>>,
     next_token: u64,
     pub pickup_attempts: PickupAttempts,
     /// Attempts that were over that limit.
@@ -42,7 +42,7 @@ impl Extensions {
     pub fn answered(&mut self, token: u64, result: Result<Vec<u8>, RequestFailure>) {
         let Some(sender) = self.waiting.remove(&token) else { return };
         // A client that hung up does not want the answer.
-        let _ = sender.send(result.map_err(unreachable).and_then(|bytes| encode(&wire::hex(&bytes))));
+        let _ = sender.send(result.map_err(unreachable).map(|bytes| wire::hex(&bytes)));
     }
 }
 
@@ -51,7 +51,7 @@ impl Node {
     pub(super) async fn send_extension(
         &mut self,
         params: SendExtension,
-        sender: Sender,
+        sender: Sender<String>,
     ) -> Result<(), NodeError> {
         let (Some(_), Some(bytes)) = (&self.network, wire::unhex(&params.request_hex)) else {
             let error = Error::new(Exit::Network, "no node runs for this home", "start one: `knack up`");

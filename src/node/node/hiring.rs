@@ -33,7 +33,11 @@ use crate::{
 const DEADLINE_MS: u64 = 6_000;
 
 impl Node {
-    pub(super) async fn search_job(&mut self, order: SearchJob, sender: Sender) -> Result<(), NodeError> {
+    pub(super) async fn search_job(
+        &mut self,
+        order: SearchJob,
+        sender: Sender<SavedJob>,
+    ) -> Result<(), NodeError> {
         let SearchJob { number, is_local, hubs, only_news } = order;
         if only_news == Some(true) && self.host.is_none() && matches!(self.has_news(number), Ok(false)) {
             self.job_news.note_no_news(number);
@@ -78,7 +82,7 @@ impl Node {
         number: u64,
         hubs: &[HubSearch],
         index: Option<SharedIndex>,
-        sender: Sender,
+        sender: Sender<SavedJob>,
         reply: Reply,
         trace: SearchTrace,
     ) {
@@ -236,7 +240,7 @@ impl Node {
     }
 }
 
-pub(super) fn respond(sender: Sender, result: Result<SavedJob, Error>) {
+pub(super) fn respond(sender: Sender<SavedJob>, result: Result<SavedJob, Error>) {
     // A client that hung up does not want the answer.
-    let _ = sender.send(result.and_then(|job| encode(&job)));
+    let _ = sender.send(result);
 }

@@ -1,50 +1,76 @@
 //! The dispatch of typed methods that need the peer, the index or the network. All others go to the open home.
 
-use serde_json::Value;
-use tokio::sync::oneshot;
+use std::{any::TypeId, collections::BTreeMap, sync::LazyLock};
+
+use futures::future::BoxFuture;
 
 use super::{Node, NodeError};
-use crate::{
-    api::{
-        Error,
-        method::{Call, Flag, Method, decode, encode, for_each_method},
-    },
-    service::methods::is_built,
+pub(super) use crate::api::method::Sender;
+use crate::api::{
+    Error,
+    method::{Call, Erased, ErasedSender, Flag, Method, for_each_method, is_built},
 };
 
-/// Takes a method's output, encoded.
-pub(super) type Sender = oneshot::Sender<Result<Value, Error>>;
+#[derive(Clone, Copy)]
+enum Handler {
+    /// It returns the output.
+    Now(for<'n> fn(&'n mut Node, Erased) -> BoxFuture<'n, Result<Erased, Error>>),
+    /// It sends the output, perhaps later.
+    Later(for<'n> fn(&'n mut Node, Erased, ErasedSender) -> BoxFuture<'n, Result<(), NodeError>>),
+}
 
-pub(super) async fn invoke(node: &mut Node, call: Call, sender: Sender) -> Result<(), NodeError> {
+static HANDLERS: LazyLock<BTreeMap<TypeId, Handler>> = LazyLock::new(|| {
+    let mut all = BTreeMap::new();
+    macro_rules! declare {
+        (home $($rest:tt)*) => {};
+        (node $name:ident |$node:ident, $params:tt| $handler:expr) => {
+            if const { is_built::<table::$name>() } {
+                fn handle($node: &mut Node, params: Erased) -> BoxFuture<'_, Result<Erased, Error>> {
+                    Box::pin(async move {
+                        let $params = params.take::<table::$name>()?;
+                        let output: Result<<table::$name as Method>::Output, Error> = $handler;
+                        output.map(Erased::of)
+                    })
+                }
+                all.insert(TypeId::of::<table::$name>(), Handler::Now(handle));
+            }
+        };
+        (node $name:ident |$node:ident, $params:tt, $sender:ident| $handler:expr) => {
+            if const { is_built::<table::$name>() } {
+                fn handle(
+                    $node: &mut Node,
+                    params: Erased,
+                    sender: ErasedSender,
+                ) -> BoxFuture<'_, Result<(), NodeError>> {
+                    Box::pin(async move {
+                        let $sender = Sender::<<table::$name as Method>::Output>::new(sender);
+                        match params.take::<table::$name>() {
+                            Ok($params) => $handler,
+                            Err(error) => {
+                                $sender.send(Err(error));
+                                Ok(())
+                            }
+                        }
+                    })
+                }
+                all.insert(TypeId::of::<table::$name>(), Handler::Later(handle));
+            }
+        };
+    }
+    for_each_method!(declare);
+    all
+});
+
+pub(super) async fn invoke(node: &mut Node, call: Call, sender: ErasedSender) -> Result<(), NodeError> {
     let affects_capacity = call.has(Flag::Capacity);
     let unchanged = call.has(Flag::Internal).then(|| node.own.store.changes());
-    let result = 'answer: {
-        macro_rules! answer {
-            (home $($rest:tt)*) => {};
-            (node $name:ident |$node:ident, $params:tt| $handler:expr) => {
-                answer!(@if $name $params {
-                    let $node = &mut *node;
-                    let output: Result<<table::$name as Method>::Output, Error> = $handler;
-                    node.own.commit(output).and_then(|output| encode(&output))
-                })
-            };
-            (node $name:ident |$node:ident, $params:tt, $sender:ident| $handler:expr) => {
-                answer!(@if $name $params {
-                    let ($node, $sender) = (node, sender);
-                    return $handler;
-                })
-            };
-            (@if $name:ident $params:tt $then:block) => {
-                if const { is_built::<table::$name>() } && call.method == table::$name::NAME {
-                    break 'answer match decode::<table::$name>(call.params) {
-                        Ok($params) => $then,
-                        Err(error) => Err(error),
-                    };
-                }
-            };
+    let result = match HANDLERS.get(&call.method).copied() {
+        Some(Handler::Now(handle)) => {
+            let output = handle(node, call.params).await;
+            node.own.commit(output)
         }
-        for_each_method!(answer);
-        node.own.invoke(call).await
+        Some(Handler::Later(handle)) => return handle(node, call.params, sender).await,
+        None => node.own.invoke(call).await,
     };
     if affects_capacity {
         node.review_capacity().await;

@@ -74,7 +74,7 @@ pub use self::{
 };
 // Released under these paths.
 use crate::{
-    api::{self, Error, Exit, IndexReport, Refusal, Request, admin::Stop, method::Method},
+    api::{self, Error, Exit, IndexReport, Refusal, Request, admin::Stop, method::Erased},
     home::{Config, Home, HomeError},
     network::{self, Network, NetworkError, Trial},
     service::{OpenHome, jobs::index::PostingIndex},
@@ -438,8 +438,8 @@ impl Node {
                     Pending::Index(workspace, sender) => if !is_browser() {
                         drop(sender.send(self.share_index(workspace)));
                     },
-                    Pending::Call(call, sender) if call.method == Stop::NAME => {
-                        let _ = sender.send(api::method::encode(&()));
+                    Pending::Call(call, sender) if call.is::<Stop>() => {
+                        let _ = sender.send(Ok(Erased::of(())));
                         break Ok(());
                     }
                     Pending::Call(call, sender) => {

@@ -23,7 +23,7 @@ use tracing::{debug, warn};
 
 use super::{Node, NodeError, methods::Sender, requests::Wait};
 use crate::{
-    api::{Error, Exit, FetchedRow, ReasonRow, method::encode, search::listing::Entry},
+    api::{Error, Exit, FetchedRow, ReasonRow, search::listing::Entry},
     clock::now,
     fetch::{FetchConfig, Fetcher, Kind},
     service::{
@@ -199,7 +199,11 @@ impl Node {
             .with_served_lists(home.host().map(|hub| hub.served_lists())))
     }
 
-    pub(super) async fn refresh_proofs(&mut self, job: Option<u64>, sender: Sender) -> Result<(), NodeError> {
+    pub(super) async fn refresh_proofs(
+        &mut self,
+        job: Option<u64>,
+        sender: Sender<bool>,
+    ) -> Result<(), NodeError> {
         let due = self.own.due_proofs(job);
         self.fetch_safe_needs(due, sender).await
     }
@@ -207,19 +211,19 @@ impl Node {
     pub(super) async fn refresh_results(
         &mut self,
         entries: &[Entry],
-        sender: Sender,
+        sender: Sender<bool>,
     ) -> Result<(), NodeError> {
         self.fetch_safe_needs(Ok(credentials_of(entries)), sender).await
     }
 
-    pub(super) async fn refresh_shortlist(&mut self, sender: Sender) -> Result<(), NodeError> {
+    pub(super) async fn refresh_shortlist(&mut self, sender: Sender<bool>) -> Result<(), NodeError> {
         let due = self
             .own
             .shortlist_credentials(|view| knackmesh_protocol::peer::Index::summary(&self.shelf, view));
         self.fetch_safe_needs(due, sender).await
     }
 
-    pub(super) async fn refresh_seats(&mut self, sender: Sender) -> Result<(), NodeError> {
+    pub(super) async fn refresh_seats(&mut self, sender: Sender<bool>) -> Result<(), NodeError> {
         let due = self.own.seat_credentials();
         self.fetch_safe_needs(due, sender).await
     }
@@ -227,7 +231,7 @@ impl Node {
     async fn fetch_safe_needs(
         &mut self,
         due: Result<Vec<Credential>, Error>,
-        sender: Sender,
+        sender: Sender<bool>,
     ) -> Result<(), NodeError> {
         let due = due.and_then(|due| match due.is_empty() {
             true => Ok(None),
@@ -240,7 +244,7 @@ impl Node {
         });
         // A client that hung up does not want the answer.
         let Ok(Some((due, hubs, fetcher, trust))) = due else {
-            let _ = sender.send(due.and_then(|_| encode(&false)));
+            let _ = sender.send(due.map(|_| false));
             return Ok(());
         };
         let vouching = self.own.vouching();
@@ -249,7 +253,7 @@ impl Node {
                 due.iter().flat_map(|one| safe_needs(one, verifier, &hubs, &vouching)).collect()
             };
             gather(&needs, &Verifier::new(now(), &trust), &Asker::new(&fetcher, &told)).await;
-            let _ = sender.send(encode(&true));
+            let _ = sender.send(Ok(true));
         });
         // A home that is only opened for a command has no event loop to wait in.
         if self.network.is_none() {

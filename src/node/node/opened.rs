@@ -7,7 +7,7 @@ use crate::{
     api::{
         Error, Exit, Refusal, Reply, Request,
         hub::series::GetDuties,
-        method::{Call, Flag, Method},
+        method::{Call, Erased, Flag},
     },
     home::Home,
     service::{OpenHome, jobs::index::StoredPostings},
@@ -54,7 +54,7 @@ impl Opened {
 
     /// Carries out a typed method.
     #[doc(hidden)]
-    pub async fn call(&mut self, call: Call) -> Result<serde_json::Value, Error> {
+    pub async fn call(&mut self, call: Call) -> Result<Erased, Error> {
         if let (State::Home(home), false) = (&mut self.state, call.has(Flag::Node)) {
             return home.invoke(call).await;
         }
@@ -65,7 +65,7 @@ impl Opened {
         }
         let mut extent = Extent::of_call(&call);
         // Listing the duties retires an abandoned series, which applies its tombstone.
-        if call.method == GetDuties::NAME && self.node(extent)?.abandoned_ceiling()?.is_some() {
+        if call.is::<GetDuties>() && self.node(extent)?.abandoned_ceiling()?.is_some() {
             extent = Extent::All;
         }
         let (node, (sender, receiver)) = (self.node(extent)?, oneshot::channel());

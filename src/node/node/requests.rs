@@ -22,7 +22,7 @@ use crate::{
         QueryReport, RecordReport, Refusal, Reply, Request, StatusReport,
         hub::search::{HubAnswers, HubSearch},
         jobs::Advert,
-        method::{encode, not_understood},
+        method::not_understood,
         search::{
             candidate::{RunSearch, SearchReport},
             listing::{ListLeads, ListResults},
@@ -49,10 +49,10 @@ pub(super) enum Wait {
         number: u64,
         hubs: Vec<HubSearch>,
         index: Option<crate::shared_index::SharedIndex>,
-        sender: super::methods::Sender,
+        sender: super::methods::Sender<crate::api::hiring::SavedJob>,
     },
     /// A search that only tells who is still found.
-    Leads(super::methods::Sender, Vec<HubSearch>),
+    Leads(super::methods::Sender<(Vec<String>, bool)>, Vec<HubSearch>),
     Query {
         searcher: Searcher,
         text: String,
@@ -79,7 +79,7 @@ impl Wait {
                 let _ = sender.send(Err(refusal));
             }
             Wait::Query { searcher, .. } => searcher.answer(Err(refusal)),
-            Wait::Leads(sender, _) => drop(sender.send(Err(refusal))),
+            Wait::Leads(sender, _) => _ = sender.send(Err(refusal)),
             Wait::Matches { sender, .. } => super::hiring::respond(sender, Err(refusal)),
         }
     }
@@ -88,8 +88,8 @@ impl Wait {
 /// The client that waits for a search, by the form of the results that it asked for.
 pub(super) enum Searcher {
     Rows(Sender),
-    Candidates(super::methods::Sender),
-    Listing(super::methods::Sender, Option<Box<Advert>>),
+    Candidates(super::methods::Sender<SearchReport>),
+    Listing(super::methods::Sender<crate::api::search::listing::Listing>, Option<Box<Advert>>),
 }
 
 impl Searcher {
@@ -99,9 +99,9 @@ impl Searcher {
             Searcher::Rows(sender) => {
                 drop(sender.send(result.map(|report| Reply::Found(Box::new(report.into())))))
             }
-            Searcher::Candidates(sender) | Searcher::Listing(sender, _) => {
-                drop(sender.send(result.and_then(|report| encode(&report))))
-            }
+            Searcher::Candidates(sender) => _ = sender.send(result),
+            // A search that ends well sends its listing itself.
+            Searcher::Listing(sender, _) => _ = result.map_err(|error| sender.send(Err(error))),
         }
     }
 }
@@ -222,7 +222,7 @@ impl Node {
     pub(super) fn run_search(
         &mut self,
         RunSearch { order, hubs }: RunSearch,
-        sender: super::methods::Sender,
+        sender: super::methods::Sender<SearchReport>,
     ) -> Result<(), NodeError> {
         self.search_for(order, hubs, Searcher::Candidates(sender))
     }
@@ -230,7 +230,7 @@ impl Node {
     pub(super) fn list_results(
         &mut self,
         ListResults { order, hubs, advert }: ListResults,
-        sender: super::methods::Sender,
+        sender: super::methods::Sender<crate::api::search::listing::Listing>,
     ) -> Result<(), NodeError> {
         self.search_for(order, hubs, Searcher::Listing(sender, advert.map(Box::new)))
     }
@@ -238,7 +238,7 @@ impl Node {
     pub(super) fn list_leads(
         &mut self,
         ListLeads { order, hubs }: ListLeads,
-        sender: super::methods::Sender,
+        sender: super::methods::Sender<(Vec<String>, bool)>,
     ) -> Result<(), NodeError> {
         match self.specification(&order) {
             Ok((Specification { query, top, deadline_ms, .. }, _)) => {
@@ -297,7 +297,7 @@ impl Node {
                 let answer = match result {
                     Ok(outcome) => {
                         views.extend(outcome.withheld.iter().map(|one| one.view.to_string()));
-                        encode(&(views, self.is_partial(&hubs, &outcome.coverage)))
+                        Ok((views, self.is_partial(&hubs, &outcome.coverage)))
                     }
                     Err(e) => Err(Error::new(Exit::Refused, e.to_string(), "try again in a moment")),
                 };
@@ -381,7 +381,7 @@ impl Node {
                         if let Searcher::Listing(sender, advert) = searcher {
                             let listing =
                                 self.own.list_matches(report, &outcome, trace.ranked, advert.as_deref());
-                            let _ = sender.send(encode(&listing));
+                            let _ = sender.send(Ok(listing));
                             return Ok(());
                         }
                         self.own.erasures.filter(&mut report);
@@ -468,12 +468,16 @@ impl Node {
     }
 
     /// Reading takes long enough to hold up other requests.
-    pub(super) fn review_cv(&self, asked: ReviewCv, sender: super::methods::Sender) -> Result<(), NodeError> {
+    pub(super) fn review_cv(
+        &self,
+        asked: ReviewCv,
+        sender: super::methods::Sender<Option<knackmesh_protocol::credential::cv::Review>>,
+    ) -> Result<(), NodeError> {
         let vocabulary = self.own.vocabulary.clone();
         crate::system::spawn_blocking(move || {
             let review = || cv::review_in(asked.year, CvFormat::Text, &asked.text, &vocabulary).ok();
             // A client that hung up does not want the answer.
-            let _ = sender.send(encode(&(vocabulary.digest() == asked.vocabulary).then(review).flatten()));
+            let _ = sender.send(Ok((vocabulary.digest() == asked.vocabulary).then(review).flatten()));
         });
         Ok(())
     }

@@ -6,7 +6,6 @@ use super::Node;
 use crate::{
     api::{
         Error, FoundRow, ListedRow, Reply, ShortlistOrder,
-        method::{Call, decode},
         search::listing::{ListPresence, Presence},
     },
     clock::now,
@@ -32,7 +31,7 @@ impl Node {
 
     pub(super) async fn presence(&mut self, asked: ListPresence) -> Result<Vec<Presence>, Error> {
         let at_host: Vec<Presence> = match self.host.as_ref().map(|host| host.handle.clone()) {
-            Some(host) => decode(host.call(Call::of(&asked)?).await?)?,
+            Some(host) => host.call(asked.clone()).await?,
             None => Vec::new(),
         };
         let items = self.shelf.items.reader();

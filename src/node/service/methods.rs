@@ -1,41 +1,45 @@
 //! The dispatch of the typed methods that an open home answers. Each runs in one transaction.
 
-use serde_json::Value;
+use std::{any::TypeId, collections::BTreeMap, sync::LazyLock};
+
+use futures::future::BoxFuture;
 
 use super::OpenHome;
-use crate::{
-    api::{
-        Error,
-        method::{Call, Flag, Method, decode, encode, for_each_method, needs_computer, not_understood},
-    },
-    system::IS_BROWSER_BUILD,
+use crate::api::{
+    Error,
+    method::{Call, Erased, Method, for_each_method, is_built, needs_computer, not_understood},
 };
 
-/// Whether this program has a method's handler. As a constant, it keeps the others out of the phone app.
-pub(crate) const fn is_built<M: Method>() -> bool {
-    !(IS_BROWSER_BUILD && Flag::Computer.is_in(M::FLAGS))
-}
+type Handler = for<'h> fn(&'h mut OpenHome, Erased) -> BoxFuture<'h, Result<Erased, Error>>;
+
+static HANDLERS: LazyLock<BTreeMap<TypeId, Handler>> = LazyLock::new(|| {
+    let mut all: BTreeMap<TypeId, Handler> = BTreeMap::new();
+    macro_rules! declare {
+        (node $($rest:tt)*) => {};
+        (home $name:ident |$home:ident, $params:tt| $handler:expr) => {
+            if const { is_built::<table::$name>() } {
+                fn handle($home: &mut OpenHome, params: Erased) -> BoxFuture<'_, Result<Erased, Error>> {
+                    Box::pin(async move {
+                        let $params = params.take::<table::$name>()?;
+                        let output: <table::$name as Method>::Output = $handler?;
+                        Ok(Erased::of(output))
+                    })
+                }
+                all.insert(TypeId::of::<table::$name>(), handle);
+            }
+        };
+    }
+    for_each_method!(declare);
+    all
+});
 
 impl OpenHome {
-    pub(crate) async fn invoke(&mut self, call: Call) -> Result<Value, Error> {
+    pub(crate) async fn invoke(&mut self, call: Call) -> Result<Erased, Error> {
+        // Only the phone app lacks handlers.
+        let handle = HANDLERS.get(&call.method).ok_or_else(needs_computer)?;
         self.enforce_retention();
-        let result = self.dispatch(call).await;
+        let result = handle(self, call.params).await;
         self.commit(result)
-    }
-
-    async fn dispatch(&mut self, call: Call) -> Result<Value, Error> {
-        macro_rules! answer {
-            (node $($rest:tt)*) => {};
-            (home $name:ident |$home:ident, $params:tt| $handler:expr) => {
-                if const { is_built::<table::$name>() } && call.method == table::$name::NAME {
-                    let ($home, $params) = (self, decode::<table::$name>(call.params)?);
-                    let output: <table::$name as Method>::Output = $handler?;
-                    return encode(&output);
-                }
-            };
-        }
-        for_each_method!(answer);
-        Err(if IS_BROWSER_BUILD { needs_computer() } else { not_understood(call.method) })
     }
 
     /// A running node's event loop takes the request to stop before it gets here.

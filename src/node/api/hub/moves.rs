@@ -11,7 +11,7 @@ use super::exchange::Encoded;
 use crate::api::method::methods;
 
 /// A change of address that a searcher's node has not confirmed.
-#[derive(Serialize, Deserialize)]
+#[derive(Clone, Serialize, Deserialize)]
 pub struct UnconfirmedMove {
     pub to: NodeId,
     /// That node's hubs, where they are known.

@@ -36,7 +36,7 @@ pub struct Unanswered {
 }
 
 /// A request or a response.
-#[derive(Serialize, Deserialize)]
+#[derive(Clone, Serialize, Deserialize)]
 pub struct Bytes(String);
 
 impl Bytes {

@@ -62,7 +62,7 @@ impl HubOutcome {
 }
 
 /// What the hubs answered before the node searches.
-#[derive(Default, Serialize, Deserialize)]
+#[derive(Clone, Default, Serialize, Deserialize)]
 pub struct HubAnswers {
     pub hubs: Vec<HubSearch>,
     /// The `Found` of each hub that searched.
@@ -72,7 +72,7 @@ pub struct HubAnswers {
 }
 
 /// What is searched for.
-#[derive(Serialize, Deserialize)]
+#[derive(Clone, Serialize, Deserialize)]
 pub enum Subject {
     Query(QueryOrder),
     SavedJob(u64),

@@ -428,8 +428,6 @@ methods! {
     SetOrganisation "set_organisation" { profile: OrganisationProfile } -> OrganisationProfile where Computer
         => |home, p| home.set_organisation(p.profile);
     GetDirectory "get_directory" {} -> Directory => |home, p| home.directory(p);
-    /// The same without the hubs' merged lists, and their stamp, by which a client in the node's process finds them.
-    GetLocalNames "get_local_names" {} -> Option<(Directory, Option<knackmesh_protocol::id::Id>)> => |home, _| home.local_names().map(Some);
     RecordWebsiteCheck "record_website_check" { did: String, check: WebsiteCheck } -> ()
         => |home, p| home.store.inquiries.put_website_check(&p.did, &p.check);
     /// Sends a request to the order's recipients, then to the holders of `summaries`.

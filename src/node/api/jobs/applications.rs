@@ -132,7 +132,7 @@ pub struct Sending {
 }
 
 /// Ends the wait of the application with this summary.
-#[derive(Serialize, Deserialize)]
+#[derive(Clone, Serialize, Deserialize)]
 pub struct SettleApplication {
     pub posting: PublicKey,
     pub summary: Id,

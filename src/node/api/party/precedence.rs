@@ -122,11 +122,6 @@ impl Confirmations<'_> {
 }
 
 impl Merged {
-    /// The one with this stamp, if a home of this process holds it.
-    pub fn shared(stamp: Id) -> Option<Arc<Merged>> {
-        SHARED.lock().unwrap_or_else(PoisonError::into_inner).get(&stamp)?.upgrade()
-    }
-
     /// The same, or else a new one. Homes that want it meanwhile wait, instead of repeating the work.
     pub(crate) fn shared_or<E>(
         stamp: Id,

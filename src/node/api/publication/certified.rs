@@ -12,7 +12,7 @@ use serde::{Deserialize, Serialize};
 use crate::api::{method::methods, schemas};
 
 /// Which level of a skill is published where its credential states a lower one than the profile.
-#[derive(Debug, Serialize, Deserialize, JsonSchema)]
+#[derive(Clone, Debug, Serialize, Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
 #[non_exhaustive]
 pub struct ChooseLevel {

@@ -30,7 +30,7 @@ pub struct AnchorRow {
     pub certificate: String,
 }
 
-#[derive(Serialize, Deserialize)]
+#[derive(Clone, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Anchors {
     List,

@@ -17,7 +17,7 @@ pub struct WitnessPolicy {
     pub logged: Vec<Did>,
 }
 
-#[derive(Serialize, Deserialize)]
+#[derive(Clone, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Witnesses {
     Get,

@@ -13,11 +13,7 @@ use knackmesh_protocol::{
 };
 
 use crate::{
-    api::{
-        Error,
-        hub::referrals::IsStopped,
-        method::{Call, decode},
-    },
+    api::{Error, hub::referrals::IsStopped},
     node::Node,
 };
 
@@ -32,8 +28,7 @@ impl Node {
     /// Call it before taking in anything.
     pub(in crate::node) async fn ask_about_bar(&mut self) -> Result<(), Error> {
         if let Some(host) = &mut self.host {
-            let call = Call::of(&IsStopped { node: self.own.identity.node_id.clone() })?;
-            host.has_barred = decode(host.handle.call(call).await?)?;
+            host.has_barred = host.handle.call(IsStopped { node: self.own.identity.node_id.clone() }).await?;
         }
         Ok(())
     }

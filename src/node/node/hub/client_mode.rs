@@ -7,7 +7,6 @@ use crate::{
     api::{
         Error,
         hub::membership::{Membership, TellLocation},
-        method::encode,
     },
     home::Config,
     network::{Contact, NetworkError, Role},
@@ -63,10 +62,10 @@ impl Node {
     }
 
     /// Gives the running network the role that the stored memberships call for.
-    pub(in crate::node) async fn apply_memberships(&mut self, sender: Sender) -> Result<(), NodeError> {
+    pub(in crate::node) async fn apply_memberships(&mut self, sender: Sender<()>) -> Result<(), NodeError> {
         let result = self.switch_role().await.map_err(Error::from);
         // A client that hung up does not want the answer.
-        let _ = sender.send(result.and_then(|()| encode(&())));
+        let _ = sender.send(result);
         Ok(())
     }
 
@@ -91,14 +90,14 @@ impl Node {
     }
 
     /// Answers once the network lacks the addresses of nodes.
-    pub(in crate::node) fn await_sought(&self, sender: Sender) -> Result<(), NodeError> {
+    pub(in crate::node) fn await_sought(&self, sender: Sender<Vec<NodeId>>) -> Result<(), NodeError> {
         let network = self.network.clone();
         tokio::spawn(async move {
             let sought = match network {
                 Some(network) => network.sought().await,
                 None => Err(NetworkError::Stopped),
             };
-            let _ = sender.send(sought.map_err(|_| socket::stopped()).and_then(|nodes| encode(&nodes)));
+            let _ = sender.send(sought.map_err(|_| socket::stopped()));
         });
         Ok(())
     }
@@ -107,17 +106,20 @@ impl Node {
     pub(in crate::node) async fn take_location(
         &mut self,
         params: TellLocation,
-        sender: Sender,
+        sender: Sender<()>,
     ) -> Result<(), NodeError> {
         if let Some(network) = &self.network {
             network.located(Contact { node: params.node, addresses: params.addresses }).await?;
         }
-        let _ = sender.send(encode(&()));
+        let _ = sender.send(Ok(()));
         Ok(())
     }
 
     /// Connects to the other parties of direct conversations, who cannot dial a client.
-    pub(in crate::node) async fn visit_correspondents(&mut self, sender: Sender) -> Result<(), NodeError> {
+    pub(in crate::node) async fn visit_correspondents(
+        &mut self,
+        sender: Sender<()>,
+    ) -> Result<(), NodeError> {
         if let Some(network) = self.network.clone().filter(|_| self.is_hub_member()) {
             let nodes = self.own.direct_correspondents().unwrap_or_else(|error| {
                 debug!(%error, "the direct conversations were not read");
@@ -127,7 +129,7 @@ impl Node {
                 network.visit(node).await?;
             }
         }
-        let _ = sender.send(encode(&()));
+        let _ = sender.send(Ok(()));
         Ok(())
     }
 }

@@ -11,7 +11,7 @@ use tracing::debug;
 
 use super::server::Requester;
 use crate::{
-    api::{jobs::selection::Selection, method::encode},
+    api::jobs::selection::Selection,
     fetch::{FetchConfig, FetchError, Fetcher, Freshness, Kind},
     network::Command,
     node::Node,
@@ -61,7 +61,8 @@ impl Node {
                 let config = self.own.home.config().map(|config| FetchConfig::from(&config.fetch));
                 tokio::spawn(async move {
                     let response = fetch(&config.unwrap_or_default(), &url, kind).await;
-                    drop((permit, sender.send(encode(&wire::hex(&wire::encode(&response))))));
+                    sender.send(Ok(wire::hex(&wire::encode(&response))));
+                    drop(permit);
                 });
             }
             (Errand::SendSignInCode { address, language, code, may_wait }, requester) => {

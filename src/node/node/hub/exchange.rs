@@ -29,7 +29,6 @@ use crate::{
             exchange::{Channel, ChannelChanges, Encoded, NoteParcel, SealParcel, Signals},
             membership::Membership,
         },
-        method::encode,
     },
     clock::now,
     network,
@@ -60,7 +59,7 @@ const HTTPS_CONTACT: Duration = Duration::from_secs(11 * 60);
 pub(in crate::node) struct Exchange {
     signals: Signals,
     /// Who waits on the control socket, with the signals that it has seen.
-    listeners: Vec<(Signals, Sender)>,
+    listeners: Vec<(Signals, Sender<Signals>)>,
     /// The numbers of peers, of nodes reached and of changed rows when the signals were last published.
     reached: (usize, usize),
     rows: Option<u64>,
@@ -68,7 +67,7 @@ pub(in crate::node) struct Exchange {
     /// When the channels change by the clock alone.
     deadline: Option<Timestamp>,
     /// Who waits for a fetch, with the value of `Signals::asked` that it raised.
-    askers: Vec<(u64, Sender)>,
+    askers: Vec<(u64, Sender<()>)>,
     /// In a workspace: the changed conversations, and whether its hub has a message for each.
     changes: BTreeMap<Id, bool>,
     /// The hubs of all channels.
@@ -166,7 +165,7 @@ impl Node {
         handle.publish(signals);
         for (_, listener) in exchange.listeners.extract_if(.., |(seen, _)| *seen != *signals) {
             // A client that hung up does not want the answer.
-            let _ = listener.send(encode(&*signals));
+            let _ = listener.send(Ok(*signals));
         }
     }
 
@@ -199,7 +198,11 @@ impl Node {
     }
 
     /// Answers when the signals differ from `seen`.
-    pub(in crate::node) fn await_signals(&mut self, seen: Signals, sender: Sender) -> Result<(), NodeError> {
+    pub(in crate::node) fn await_signals(
+        &mut self,
+        seen: Signals,
+        sender: Sender<Signals>,
+    ) -> Result<(), NodeError> {
         if self.network.is_none() {
             let error = Error::new(Exit::Network, "no node runs for this home", "start one: `knack up`");
             let _ = sender.send(Err(error.with_code(Code::NODE_STOPPED)));
@@ -209,7 +212,7 @@ impl Node {
         Ok(())
     }
 
-    pub(in crate::node) fn fetch_now(&mut self, waits: bool, sender: Sender) -> Result<(), NodeError> {
+    pub(in crate::node) fn fetch_now(&mut self, waits: bool, sender: Sender<()>) -> Result<(), NodeError> {
         let exchange = &mut self.post.exchange;
         // A workspace's hub announces its messages.
         let host = self.host.as_ref().map(|host| &host.node);
@@ -220,7 +223,7 @@ impl Node {
         if waits && has_channels {
             exchange.askers.push((exchange.signals.asked, sender));
         } else {
-            let _ = sender.send(encode(&()));
+            let _ = sender.send(Ok(()));
         }
         Ok(())
     }
@@ -246,7 +249,7 @@ impl Node {
     /// Answers those who waited for the fetch that has ended.
     pub(in crate::node) fn note_fetched(&mut self, asked: u64) -> Result<(), Error> {
         for (_, sender) in self.post.exchange.askers.extract_if(.., |(raised, _)| *raised <= asked) {
-            let _ = sender.send(encode(&()));
+            let _ = sender.send(Ok(()));
         }
         Ok(())
     }

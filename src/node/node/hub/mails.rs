@@ -16,7 +16,6 @@ use crate::{
     api::{
         Error, Exit,
         hub::operation::{DueMail, HideState, MailKind, MailOutcome, SettleMail, TestMail},
-        method::encode,
     },
     clock::now,
     home::Home,
@@ -225,7 +224,11 @@ impl Node {
     }
 
     /// The relay may take minutes, so the node does not wait for it.
-    pub(in crate::node) fn test_mail(&mut self, params: TestMail, sender: Sender) -> Result<(), NodeError> {
+    pub(in crate::node) fn test_mail(
+        &mut self,
+        params: TestMail,
+        sender: Sender<()>,
+    ) -> Result<(), NodeError> {
         let (outbox, hub) =
             (Outbox::of(&HubSettings::path(&self.own.home)), HubSettings::load(&self.own.home));
         let mailer = hub.map_err(Error::from).and_then(|hub| {
@@ -245,7 +248,7 @@ impl Node {
                 Err(error) => Err(error),
             };
             // A client that hung up does not want the answer.
-            let _ = sender.send(tested.and_then(|()| encode(&())));
+            let _ = sender.send(tested);
         });
         Ok(())
     }

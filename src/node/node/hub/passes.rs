@@ -10,11 +10,7 @@ use knackmesh_protocol::{
 };
 
 use crate::{
-    api::{
-        Error,
-        hub::referrals::LacksPass,
-        method::{Call, decode},
-    },
+    api::{Error, hub::referrals::LacksPass},
     node::Node,
 };
 
@@ -39,8 +35,8 @@ impl Node {
             _ => sender,
         };
         let ask = async {
-            let call = Call::of(&LacksPass { node: NodeId::of(&receiver), signer, party })?;
-            let lacks_pass: bool = decode(host.handle.call(call).await?)?;
+            let lacks_pass =
+                host.handle.call(LacksPass { node: NodeId::of(&receiver), signer, party }).await?;
             Ok::<_, Error>(lacks_pass)
         };
         match ask.await {

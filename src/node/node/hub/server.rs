@@ -36,7 +36,7 @@ use crate::{
     api::{
         Error,
         hub::operation::{AnswerRequest, HubStatus},
-        method::{encode, not_understood},
+        method::not_understood,
     },
     clock::now,
     home::HomeError,
@@ -101,9 +101,9 @@ pub(super) struct Decision<T> {
 /// Who waits for a response.
 pub(in crate::node) enum Requester {
     Peer(network::ReplyTo),
-    Http(Sender),
+    Http(Sender<String>),
     /// A workspace of this hub, or a command in its home.
-    Workspace(Sender),
+    Workspace(Sender<String>),
 }
 
 impl Server {
@@ -412,7 +412,7 @@ impl Node {
     pub(in crate::node) async fn answer_hub_over_http(
         &mut self,
         params: AnswerRequest,
-        sender: Sender,
+        sender: Sender<String>,
     ) -> Result<(), NodeError> {
         self.answer_hub_call(&params.request_hex, contact_at(params.from), sender, Requester::Http).await
     }
@@ -421,8 +421,8 @@ impl Node {
         &mut self,
         request_hex: &str,
         from: Option<Contact>,
-        sender: Sender,
-        requester: fn(Sender) -> Requester,
+        sender: Sender<String>,
+        requester: fn(Sender<String>) -> Requester,
     ) -> Result<(), NodeError> {
         let request = self.require_running_hub().and_then(|()| {
             let bytes = wire::unhex(request_hex).filter(|bytes| bytes.len() <= MESSAGE_BYTES_MAX);
@@ -431,7 +431,7 @@ impl Node {
         match request {
             Ok((bytes, from)) => self.answer_hub(&from, &bytes, requester(sender)).await,
             // A client that hung up does not want the answer.
-            Err(error) => drop(sender.send(Err(error))),
+            Err(error) => _ = sender.send(Err(error)),
         }
         Ok(())
     }
@@ -450,7 +450,7 @@ impl Node {
                 self.respond_to_peer(to, extension::response::<Request>(Ok(response))).await
             }
             Requester::Http(sender) | Requester::Workspace(sender) => {
-                drop(sender.send(encode(&wire::hex(&wire::encode(&response)))))
+                sender.send(Ok(wire::hex(&wire::encode(&response))));
             }
         }
     }

@@ -18,7 +18,6 @@ use super::server::Requester;
 use crate::{
     api::{
         Error,
-        method::encode,
         workspace::{AnswerHosted, Arrivals},
     },
     clock::now,
@@ -68,7 +67,7 @@ pub(in crate::node) struct Doorbell {
     recipients: Option<BTreeSet<NodeId>>,
     has_register_changed: bool,
     has_erasures: bool,
-    listener: Option<Sender>,
+    listener: Option<Sender<Arrivals>>,
 }
 
 impl Doorbell {
@@ -108,7 +107,7 @@ impl Doorbell {
                 has_register_changed: self.has_register_changed,
                 has_erasures: self.has_erasures,
             };
-            if listener.send(encode(&arrivals)).is_ok() {
+            if listener.send(Ok(arrivals)) {
                 (self.recipients, self.has_register_changed) = (Some(BTreeSet::new()), false);
                 self.has_erasures = false;
             }
@@ -145,7 +144,7 @@ impl Node {
         Ok(SharedIndex { reader, version })
     }
 
-    pub(in crate::node) fn await_arrivals(&mut self, sender: Sender) -> Result<(), NodeError> {
+    pub(in crate::node) fn await_arrivals(&mut self, sender: Sender<Arrivals>) -> Result<(), NodeError> {
         self.doorbell.recipients.get_or_insert_default();
         self.doorbell.listener = Some(sender);
         self.doorbell.ring();
@@ -187,7 +186,7 @@ impl Node {
     pub(in crate::node) async fn answer_hosted(
         &mut self,
         params: AnswerHosted,
-        sender: Sender,
+        sender: Sender<String>,
     ) -> Result<(), NodeError> {
         self.doorbell.recipients.get_or_insert_default();
         let from = Contact { node: params.node, group: Group::UNGROUPED };

@@ -47,8 +47,8 @@ async fn status_counts_what_a_node_would_hold_and_opens_no_index() {
     let _ = fs::remove_dir_all(home.index());
     let mut opened = Opened::open(&home).unwrap();
     assert_eq!(counted(&mut opened).await, 2);
-    opened.call(Call::of(&GetPublication).unwrap()).await.unwrap();
-    opened.call(Call::of(&GetDuties {}).unwrap()).await.unwrap();
+    opened.call(Call::of(GetPublication)).await.unwrap();
+    opened.call(Call::of(GetDuties {})).await.unwrap();
     assert!(!home.index().exists());
     opened.execute(Request::Withdraw).await.unwrap();
     assert!(home.index().exists(), "a request that drives the peer loads everything");

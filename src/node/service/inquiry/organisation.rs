@@ -63,12 +63,6 @@ impl OpenHome {
         Ok(OrganisationProfile { logo, ..profile })
     }
 
-    pub(crate) fn local_names(&self) -> Result<(Directory, Option<knackmesh_protocol::id::Id>), Error> {
-        let mut directory = self.directory(GetDirectory {})?;
-        let stamp = std::mem::take(&mut directory.vouching.merged).stamp;
-        Ok((directory, stamp))
-    }
-
     pub(crate) fn directory(&self, _: GetDirectory) -> Result<Directory, Error> {
         let store = &self.store;
         if !store.is_read_only()

@@ -10,7 +10,6 @@ use knackmesh_protocol::{
     peer::Notices,
     time::Timestamp,
 };
-use serde_json::Value;
 use tracing::debug;
 
 use super::{PostingIndex, Postings};
@@ -18,7 +17,7 @@ use crate::{
     api::{
         Error,
         jobs::selection::{CountDemand, Seeker, SelectPostings},
-        method::{Call, Method, decode, encode},
+        method::{Call, Erased},
     },
     clock::now,
     service::OpenHome,
@@ -35,21 +34,13 @@ pub(crate) struct StoredPostings {
 impl StoredPostings {
     /// Answers a query of postings, and reads them into `stored` for the first. `None` for any other call, and when the store
     /// needs a repair, which is the node's work.
-    pub fn answer(stored: &mut Option<Self>, home: &OpenHome, call: &Call) -> Option<Result<Value, Error>> {
-        let params = || call.params.clone();
-        match call.method.as_str() {
-            SelectPostings::NAME => {
-                let asked: SelectPostings = decode(params()).ok()?;
-                let postings = Self::once(stored, home, asked.selection.seeker())?;
-                Some(postings.select(home, &asked).and_then(|page| encode(&page)))
-            }
-            CountDemand::NAME => {
-                let CountDemand { seeker } = decode(params()).ok()?;
-                let postings = Self::once(stored, home, Some(&seeker))?;
-                Some(postings.demand(home, &seeker).and_then(|counts| encode(&counts)))
-            }
-            _ => None,
+    pub fn answer(stored: &mut Option<Self>, home: &OpenHome, call: &Call) -> Option<Result<Erased, Error>> {
+        if let Ok(asked) = call.params.get::<SelectPostings>() {
+            let postings = Self::once(stored, home, asked.selection.seeker())?;
+            return Some(postings.select(home, asked).map(Erased::of));
         }
+        let CountDemand { seeker } = call.params.get::<CountDemand>().ok()?;
+        Some(Self::once(stored, home, Some(seeker))?.demand(home, seeker).map(Erased::of))
     }
 
     fn once<'s>(
