@@ -1,7 +1,6 @@
 //! The one list of commands. It yields the parser, the dispatch, the nouns and the headings of `knack --help`.
 //!
-//! A command is `"name" (Args, how)`, where `how` says whether `Args::run` is `async` or `sync`, and whether it takes the `home`. A verb
-//! whose command has another name is `"verb" = "name" (Args, how)`. Names are unique across nouns.
+//! A command is `"name" (Args, how)`, where `how` says whether `Args::run` is `async` or `sync`, and whether it takes the `home`.
 
 use std::pin::Pin;
 
@@ -26,12 +25,12 @@ pub struct Noun {
     pub examples: &'static [&'static str],
     /// The command whose own subcommands are verbs of this noun too.
     pub base: Option<Definition>,
-    /// Each verb, and the command that it runs.
-    pub verbs: &'static [(&'static str, Definition)],
+    pub verbs: &'static [Definition],
 }
 
-/// A command: its released name, its arguments and how it runs.
+/// A command: its name, its arguments and how it runs.
 pub struct Definition {
+    /// As it is typed, such as `query` or `inquiry send`.
     pub name: &'static str,
     arguments: fn(Command) -> Command,
     run: for<'a> fn(Context<'a>) -> Running<'a>,
@@ -52,15 +51,15 @@ macro_rules! commands {
     (@entry $name:literal {
         about: $about:literal,
         $(examples: [$($example:literal),+],)?
-        $(base: $base:literal $base_command:tt,)?
-        verbs: [$($verb:literal $(= $released:literal)? ($($command:tt)+),)*],
+        $(base: $base:tt,)?
+        verbs: [$($verb:literal $command:tt,)*],
     }) => {
         Entry::Noun(Noun {
             name: $name,
             about: $about,
             examples: &[$($($example),+)?],
-            base: commands!(@first $(Some(commands!(@define $base, $base_command)),)? None),
-            verbs: &[$(($verb, commands!(@define commands!(@first $($released,)? $verb), ($($command)+)))),*],
+            base: commands!(@first $(Some(commands!(@define $name, $base)),)? None),
+            verbs: &[$(commands!(@define concat!($name, " ", $verb), $command)),*],
         })
     };
     (@entry $name:literal $command:tt) => { Entry::Command(commands!(@define $name, $command)) };
@@ -95,46 +94,46 @@ commands! {
             examples: ["use https://guild.example/join#CODE", "set-up guild.example --contact office@guild.example"],
             verbs: [
                 // Members.
-                "use" = "use-hub" (hub::member::Use, async home),
-                "confirm" = "confirm-mail" (hub::member::Confirm, async home),
-                "list" = "list-hubs" (hub::member::List, async home),
-                "leave" = "leave-hub" (hub::member::Leave, async home),
-                "directory" = "hub-directory" (hub::association::Directory, async home),
-                "report" = "hub-report" (hub::association::Report, async home),
+                "use" (hub::member::Use, async home),
+                "confirm" (hub::member::Confirm, async home),
+                "list" (hub::member::List, async home),
+                "leave" (hub::member::Leave, async home),
+                "directory" (hub::association::Directory, async home),
+                "report" (hub::association::Report, async home),
                 "confirm-licence" (hub::association::ConfirmLicence, async home),
                 // Employers.
-                "join" = "join-hub" (hub::employer::Args, async home),
+                "join" (hub::employer::Args, async home),
                 // Operators.
-                "set-up" = "set-up-hub" (hub::operator_set_up::Args, async home),
-                "invite" = "invite-to-hub" (hub::operator::Invite, async home),
-                "status" = "hub-status" (hub::operator::Status, async home),
-                "statistics" = "hub-statistics" (hub::statistics::Args, async home),
-                "replica" = "hub-replica" (hub::replica::Args, async home),
+                "set-up" (hub::operator_set_up::Args, async home),
+                "invite" (hub::operator::Invite, async home),
+                "status" (hub::operator::Status, async home),
+                "statistics" (hub::statistics::Args, async home),
+                "replica" (hub::replica::Args, async home),
                 "recovery-secret" (hub::recovery::Secret, sync home),
                 "unlock" (hub::recovery::Unlock, sync home),
-                "console" = "hub-console" (hub::site::Console, async home),
-                "organisation" = "hub-organisation" (hub::moderation::Organisation, async home),
-                "replace-key" = "hub-replace-key" (hub::keys::Args, async home),
-                "reports" = "hub-reports" (hub::moderation::Reports, async home),
-                "member" = "hub-member" (hub::moderation::Member, async home),
-                "licences" = "hub-licences" (hub::moderation::Licences, async home),
-                "log" = "hub-log" (hub::moderation::Log, async home),
-                "site" = "hub-site" (hub::site::Site, async home),
-                "partner" = "hub-partner" (hub::partners::Partners, async home),
-                "jobs" = "hosted-postings" (hub::jobs::Hosted, async home),
-                "feed" = "hub-feed" (hub::feeds::Feeds, async home),
-                "post" = "hub-post" (hub::feeds::Post, async home),
-                "remove" = "remove-mailbox" (hub::operator::Remove, async home),
+                "console" (hub::site::Console, async home),
+                "organisation" (hub::moderation::Organisation, async home),
+                "replace-key" (hub::keys::Args, async home),
+                "reports" (hub::moderation::Reports, async home),
+                "member" (hub::moderation::Member, async home),
+                "licences" (hub::moderation::Licences, async home),
+                "log" (hub::moderation::Log, async home),
+                "site" (hub::site::Site, async home),
+                "partner" (hub::partners::Partners, async home),
+                "jobs" (hub::jobs::Hosted, async home),
+                "feed" (hub::feeds::Feeds, async home),
+                "post" (hub::feeds::Post, async home),
+                "remove" (hub::operator::Remove, async home),
                 "end-link" (hub::operator::EndLink, async home),
                 "test-mail" (hub::operator::TestMail, async home),
-                "trial" = "hub-trial" (hub::trial::Args, async home),
-                "workspace" = "hosted-workspaces" (workspace::Hosted, async home),
+                "trial" (hub::trial::Args, async home),
+                "workspace" (workspace::Hosted, async home),
             ],
         },
         "workspace" {
             about: "Share an organisation's jobs and certificates with colleagues, in their browsers",
             examples: ["set-up hiring.example.org --owner marta@example.org"],
-            verbs: ["set-up" = "set-up-workspace" (workspace::SetUp, async home),],
+            verbs: ["set-up" (workspace::SetUp, async home),],
         },
     }
     "Be found" {
@@ -143,13 +142,13 @@ commands! {
             about: "List, export, present and remove your credentials",
             examples: ["list", "export 3f2a --out badge.json"],
             verbs: [
-                "list" = "credentials" (credentials::Args, async home),
-                "show" = "show-credential" (credentials::Show, async home),
+                "list" (credentials::Args, async home),
+                "show" (credentials::Show, async home),
                 "export" (export::Args, async home),
                 "present" (present::Args, async home),
                 "portfolio" (portfolio::Args, async home),
                 "disclosures" (disclosures::Args, async home),
-                "remove" = "forget" (forget::Args, async home),
+                "remove" (forget::Args, async home),
                 "redeem" (redeem::Args, async home),
                 "keys" (keys::Args, async home),
             ],
@@ -160,9 +159,9 @@ commands! {
         "withdraw" (withdraw::Args, async home),
         "consent" {
             about: "See what you consented to and who has your data, and export the signed records",
-            base: "consent" (consent::Args, async home),
+            base: (consent::Args, async home),
             verbs: [
-                "recipients" = "seen-by" (consent::SeenBy, async home),
+                "recipients" (consent::SeenBy, async home),
             ],
         },
     }
@@ -172,8 +171,8 @@ commands! {
             about: "Explain the score of a result, or recompute a signed one",
             examples: ["show 1"],
             verbs: [
-                "show" = "why" (why::Args, async home),
-                "verify" = "explain" (explain::Args, async home),
+                "show" (why::Args, async home),
+                "verify" (explain::Args, async home),
             ],
         },
         "feedback" (feedback::Args, async home),
@@ -181,21 +180,21 @@ commands! {
             about: "Contact candidates, and answer employers",
             examples: ["inbox", "show 1", "accept 1"],
             verbs: [
-                "send" = "inquire" (inquiries::Inquire, async home),
-                "list" = "inquiries" (inquiries::Sent, async home),
+                "send" (inquiries::Inquire, async home),
+                "list" (inquiries::Sent, async home),
                 "inbox" (inquiries::Inbox, async home),
-                "show" = "inquiries" (inquiries::Sent, async home),
+                "show" (inquiries::Sent, async home),
                 "accept" (inquiries::Accept, async home),
                 "decline" (inquiries::Decline, async home),
                 "message" (inquiries::Message, async home),
                 "interview" (inquiries::Interview, async home),
-                "extend" = "extend-retention" (inquiries::Extend, async home),
-                "template" = "message-template" (inquiries::Template, async home),
+                "extend" (inquiries::Extend, async home),
+                "template" (inquiries::Template, async home),
                 "end" (inquiries::End, async home),
                 "block" (inquiries::Block, async home),
                 "rules" (inquiries::Rules, async home),
                 "cv" (inquiries::Cv, async home),
-                "export" = "export-candidate" (personal_data::Candidate, async home),
+                "export" (personal_data::Candidate, async home),
                 "organisation" (inquiries::Organisation, async home),
                 "check-website" (inquiries::CheckWebsite, async home),
             ],
@@ -208,22 +207,22 @@ commands! {
     "Jobs, courses and teams" {
         "job" {
             about: "Post and fill jobs, find those that fit you, and see what you lack",
-            base: "role" (role::Args, async home),
+            base: (role::Args, async home),
             verbs: [
-                "save" = "save-job" (hiring::Save, async home),
-                "saved" = "saved-jobs" (hiring::Saved, async home),
-                "board" = "job-board" (hub::jobs::Board, async home),
-                "candidates" = "job-candidates" (hiring::Candidates, async home),
-                "rate" = "rate-candidates" (hiring::Rate, async home),
-                "contact" = "contact-candidates" (hiring::Contact, async home),
-                "move" = "move-candidates" (hiring::Move, async home),
-                "turn-down" = "turn-down-candidates" (hiring::TurnDown, async home),
-                "fill" = "fill-job" (hiring::Fill, async home),
+                "save" (hiring::Save, async home),
+                "saved" (hiring::Saved, async home),
+                "board" (hub::jobs::Board, async home),
+                "candidates" (hiring::Candidates, async home),
+                "rate" (hiring::Rate, async home),
+                "contact" (hiring::Contact, async home),
+                "move" (hiring::Move, async home),
+                "turn-down" (hiring::TurnDown, async home),
+                "fill" (hiring::Fill, async home),
                 "matches" (matches::Args, async home),
                 "apply" (apply::Args, async home),
                 "applications" (applications::Args, async home),
-                "alert" = "job-alert" (hub::alert::Args, async home),
-                "checklist" = "job-checklist" (checklist::Args, async home),
+                "alert" (hub::alert::Args, async home),
+                "checklist" (checklist::Args, async home),
                 "gap" (gap::Args, async home),
                 "path" (path::Args, async home),
                 "demand" (demand::Args, async home),
@@ -231,24 +230,24 @@ commands! {
         },
         "course" {
             about: "Draft and post courses, with the skills that they teach",
-            base: "offer" (offer::Args, async home),
+            base: (offer::Args, async home),
             verbs: [],
         },
         "skill" {
             about: "Extract skills from a document, and look up or import taxonomies",
-            base: "taxonomy" (taxonomy::Args, sync home),
+            base: (taxonomy::Args, sync home),
             verbs: [
-                "extract" = "skills" (skills::Args, sync home),
+                "extract" (skills::Args, sync home),
             ],
         },
         "team" {
             about: "Staff a team by proof, and award its members when it has succeeded",
-            base: "contract" (contract::Args, async home),
+            base: (contract::Args, async home),
             verbs: [],
         },
         "workforce" {
             about: "Map the skills of a staff from an HR export or a survey, and plan training",
-            base: "map" (map::Args, async home),
+            base: (map::Args, async home),
             verbs: [
                 "whatif" (whatif::Args, async home),
             ],
@@ -260,7 +259,7 @@ commands! {
             about: "List, revoke and log the credentials that you issue",
             examples: ["list", "revoke ada@example.org"],
             verbs: [
-                "list" = "issued" (issued::Args, async home),
+                "list" (issued::Args, async home),
                 "pickup" (pickup::Args, async home),
                 "reference" (reference::Args, async home),
                 "template" (template::Args, sync),
@@ -290,7 +289,7 @@ commands! {
                 "backup" (backup::Args, async home),
                 "restore" (restore::Args, async home),
                 "replace-key" (replace_key::Args, async home),
-                "export" = "export-data" (personal_data::Own, async home),
+                "export" (personal_data::Own, async home),
                 "erase" (erase::Args, async home),
                 "config" (config::Args, sync home),
                 "confirm-clock" (confirm_clock::Args, async home),
@@ -312,13 +311,8 @@ pub fn entries() -> impl Iterator<Item = &'static Entry> {
     HEADINGS.iter().flat_map(|(_, entries)| *entries)
 }
 
-/// The commands whose released names are wanted, in alphabetical order.
-pub fn all(is_wanted: impl Fn(&str) -> bool) -> Vec<Command> {
-    let mut all: Vec<&Definition> = entries().flat_map(Entry::definitions).collect();
-    all.retain(|definition| is_wanted(definition.name));
-    all.sort_by_key(|definition| definition.name);
-    all.dedup_by_key(|definition| definition.name);
-    all.into_iter().map(Definition::command).collect()
+pub(super) fn find(name: &str) -> Option<&'static Definition> {
+    entries().flat_map(Entry::definitions).find(|definition| definition.name == name)
 }
 
 pub(super) async fn run(
@@ -328,13 +322,12 @@ pub(super) async fn run(
     screen: &Screen,
 ) -> Outcome {
     let unknown = || Error::new(Exit::Usage, format!("there is no command `{name}`"), "see `knack --help`");
-    let definition = entries().flat_map(Entry::definitions).find(|definition| definition.name == name);
     if let Some(whom) = super::hub::member::dialled_by(name)
         && let Ok(home) = home()
     {
         super::hub::member::warn_of_direct(&home, screen, whom).await;
     }
-    (definition.ok_or_else(unknown)?.run)(Context { matches, home: &home, screen }).await
+    (find(name).ok_or_else(unknown)?.run)(Context { matches, home: &home, screen }).await
 }
 
 impl Entry {
@@ -347,16 +340,19 @@ impl Entry {
     pub fn definitions(&self) -> Vec<&Definition> {
         match self {
             Entry::Command(definition) => vec![definition],
-            Entry::Noun(noun) => {
-                noun.verbs.iter().map(|(_, definition)| definition).chain(&noun.base).collect()
-            }
+            Entry::Noun(noun) => noun.verbs.iter().chain(&noun.base).collect(),
         }
     }
 }
 
 impl Definition {
+    /// The verb, or the whole name of a command without one.
+    pub fn last_word(&self) -> &'static str {
+        self.name.rsplit_once(' ').map_or(self.name, |(_, verb)| verb)
+    }
+
     pub fn command(&self) -> Command {
-        (self.arguments)(Command::new(self.name))
+        (self.arguments)(Command::new(self.last_word()))
     }
 }
 

@@ -34,11 +34,7 @@ pub struct Args {
 }
 
 impl Args {
-    pub async fn run(mut self, home: &Home, screen: &Screen) -> Outcome {
-        // `knack credentials list`: neither word can be an id.
-        if self.ids.first().is_some_and(|word| word == "list" || word == "ls") {
-            self.ids.remove(0);
-        }
+    pub async fn run(self, home: &Home, screen: &Screen) -> Outcome {
         let credentials = load(self.ids, self.fetch, home, screen).await?;
         let names = Names::read(&client(home)).await?;
         screen.show(&credentials, || {

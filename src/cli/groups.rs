@@ -1,6 +1,4 @@
 //! The command line as people see it: a noun, then a verb, under headings.
-//!
-//! A verb is one of [`commands`] under another name. Its released spelling still works, and the help does not list it.
 
 use std::fmt::Write;
 
@@ -20,6 +18,9 @@ const ALIASES: &[(&str, &str, &[&str])] = &[
     ("inquiry", "message", &["reply"]),
     ("node", "down", &["stop"]),
     ("config", "show", &["list", "ls"]),
+    // People hold invitations that read `knack contract join` and `knack map consent`.
+    ("knack", "team", &["contract"]),
+    ("knack", "workforce", &["map"]),
 ];
 
 /// Top-level commands that are also hidden verbs of a noun.
@@ -28,7 +29,7 @@ const HIDDEN_VERBS: &[(&str, &str)] = &[("credential", "import"), ("node", "stat
 /// The hidden command that does what `--version` does.
 pub(super) const VERSION: &str = "version";
 
-/// A command by its released name, however it was spelled, and its arguments.
+/// A command by its [`Definition::name`], however it was spelled, and its arguments.
 #[derive(Debug)]
 pub struct Invocation {
     pub name: String,
@@ -41,11 +42,10 @@ impl FromArgMatches for Invocation {
             matches.subcommand().ok_or_else(|| clap::Error::new(ErrorKind::MissingSubcommand))?;
         let noun = nouns().find(|noun| noun.name == name);
         let verb = noun.zip(matches.subcommand()).and_then(|(noun, (typed, matches))| {
-            let listed = noun.verbs.iter().find(|(verb, _)| *verb == typed).map(|(_, command)| command.name);
-            Some((listed.or_else(|| noun.hidden_verbs().find(|verb| *verb == typed))?, matches))
+            let mut verbs = noun.verbs.iter().chain(noun.hidden_verbs());
+            Some((verbs.find(|verb| verb.last_word() == typed)?.name, matches))
         });
-        let base = noun.and_then(|noun| noun.base.as_ref());
-        let (name, matches) = verb.unwrap_or((base.map_or(name, |base| base.name), matches));
+        let (name, matches) = verb.unwrap_or((name, matches));
         Ok(Invocation { name: name.to_owned(), matches: matches.clone() })
     }
 
@@ -70,18 +70,13 @@ impl Subcommand for Invocation {
 
 /// Adds the top-level commands and nouns whose names are wanted.
 pub(super) fn with_commands(knack: Command, is_wanted: impl Fn(&str) -> bool) -> Command {
-    let nouns: Vec<&Noun> = nouns().filter(|noun| is_wanted(noun.name)).collect();
-    let mut all = commands::all(|name| is_wanted(name) || nouns.iter().any(|noun| noun.runs(name)));
-    let nouns: Vec<Command> = nouns.iter().map(|noun| noun.command(&all)).collect();
-    all.retain(|command| is_wanted(command.get_name()));
-    all.retain(|command| nouns.iter().all(|noun| noun.get_name() != command.get_name()));
-    let shown = |command: Command| match command.get_name() {
-        "query" => command.visible_alias("search"),
-        name if entries().any(|entry| entry.name() == name) => command,
-        _ => command.hide(true),
+    let command = |entry: &Entry| match entry {
+        Entry::Command(query @ Definition { name: "query", .. }) => query.command().visible_alias("search"),
+        Entry::Command(definition) => definition.command(),
+        Entry::Noun(noun) => noun.command(),
     };
     let version = Command::new(VERSION).about("Print the version").hide(true);
-    let all = all.into_iter().map(shown).chain(nouns).chain([version]);
+    let all = entries().filter(|entry| is_wanted(entry.name())).map(command).chain([version]);
     knack.subcommands(all.map(|command| with_aliases("knack", command)))
 }
 
@@ -101,44 +96,35 @@ fn nouns() -> impl Iterator<Item = &'static Noun> {
 }
 
 impl Noun {
-    fn hidden_verbs(&self) -> impl Iterator<Item = &'static str> {
-        HIDDEN_VERBS.iter().filter(|(noun, _)| *noun == self.name).map(|(_, verb)| *verb)
+    fn hidden_verbs(&self) -> impl Iterator<Item = &Definition> {
+        HIDDEN_VERBS
+            .iter()
+            .filter(|(noun, _)| *noun == self.name)
+            .filter_map(|(_, verb)| commands::find(verb))
     }
 
-    /// Whether a verb runs the command of this released name.
-    fn runs(&self, name: &str) -> bool {
-        let listed = self.verbs.iter().map(|(_, command)| command).chain(&self.base);
-        listed.map(|command| command.name).chain(self.hidden_verbs()).any(|known| known == name)
-    }
-
-    fn command(&self, all: &[Command]) -> Command {
-        let named = |name: &str| all.iter().find(|command| command.get_name() == name).cloned();
+    fn command(&self) -> Command {
         let own = || {
             let examples: String =
                 self.examples.iter().map(|rest| format!("\n  knack {} {rest}", self.name)).collect();
             let bare = Command::new(self.name).subcommand_required(true).arg_required_else_help(true);
             bare.after_help(format!("Examples:{examples}"))
         };
-        let noun = self
-            .base
-            .as_ref()
-            .and_then(|base| named(base.name))
-            .map_or_else(own, |base| base.name(self.name))
-            .about(self.about)
-            .long_about(None);
+        let noun =
+            self.base.as_ref().map_or_else(own, Definition::command).about(self.about).long_about(None);
         // Verbs are listed after those of the base, in the order of the table.
         let first = noun.get_subcommands().count();
-        let verb = |(at, (verb, Definition { name, .. })): (usize, &(&'static str, Definition))| {
-            let command = named(name)?.name(*verb).display_order(first + at);
-            Some(match (*verb, *name) {
-                ("show", "inquiries") => {
+        let verb = |(at, verb): (usize, &Definition)| {
+            let command = verb.command().display_order(first + at);
+            match verb.name {
+                "inquiry show" => {
                     showing(command, "number", "Show an inquiry, sent or received, with its messages")
                 }
                 _ => command,
-            })
+            }
         };
-        let hidden = self.hidden_verbs().filter_map(named).map(|command| command.hide(true));
-        noun.subcommands(self.verbs.iter().enumerate().filter_map(verb)).subcommands(hidden)
+        let hidden = self.hidden_verbs().map(|verb| verb.command().hide(true));
+        noun.subcommands(self.verbs.iter().enumerate().map(verb)).subcommands(hidden)
     }
 }
 

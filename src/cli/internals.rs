@@ -1,7 +1,7 @@
 //! What the unit tests in `tests/cli/units/` reach. A test program of its own would compile this crate a second time.
 
 pub use crate::{
-    commands::{Entry, all as commands, entries},
+    commands::{Entry, entries},
     groups::{Invocation, grouped},
     log_filter::translated,
     serve::of_this_machine,

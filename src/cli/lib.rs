@@ -299,7 +299,8 @@ pub fn usage(text: &str) -> Error {
 }
 
 /// The commands that act on the home with all its profiles, whichever is named.
-const WHOLE_HOME: [&str; 7] = ["up", "down", "init", "restore", "config", "serve", "set-up-hub"];
+const WHOLE_HOME: [&str; 7] =
+    ["up", "down", "init", "node restore", "node config", "node serve", "hub set-up"];
 
 async fn run(cli: Cli, screen: Screen) -> ExitCode {
     let home = || {

@@ -31,7 +31,7 @@ fn a_credential_is_shown_in_full_and_found_by_its_own_id() {
     ada.json(&["credential", "add", &file]);
     let document: Value = serde_json::from_slice(&fs::read(&file).expect("read")).expect("JSON");
     let id = text(&document["id"]);
-    assert_eq!(ada.json(&["credential", "show", &id]), ada.json(&["credential", "list", "list"]));
+    assert_eq!(ada.json(&["credential", "show", &id]), ada.json(&["credential", "list"]));
     let shown = ada.run(&["credential", "show", &id]).ok().stdout;
     for part in [school.did().as_str(), "valid from", "Rust 4", "untampered", "fresh"] {
         assert!(shown.contains(part), "{part}: {shown}");

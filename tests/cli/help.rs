@@ -91,18 +91,10 @@ fn every_command_shows_an_example_and_says_what_it_is_for() {
 }
 
 #[test]
-fn every_released_spelling_works_and_help_takes_a_command() {
-    let released = "accept apply attest backup bench block completions config consent contract credentials decline demand demo did \
-        disclosures doctor end evidence explain forget gap import inbox index init inquire inquiries invite issue issued join keys log \
-        lookup man map matches message mint offer open path peers present preview profile publish query redeem reinstate reissue \
-        restore revoke role rules seen-by serve shortlist sim skills status status-list suspend taxonomy template token trust up \
-        verify whatif why withdraw";
-    assert_eq!(released.split(' ').count(), 73);
-    for name in released.split(' ') {
-        assert!(help(&[name.to_owned()]).contains(&format!("Usage: knack {name}")), "{name}");
-    }
+fn help_takes_a_command() {
     let asked = finish(knack().args(["help", "inquiry", "send"]).env("COLUMNS", "110")).ok().stdout;
     assert_eq!(asked, help(&["inquiry".to_owned(), "send".to_owned()]));
+    assert!(help(&["contract".to_owned(), "join".to_owned()]).contains("Usage: knack team join"));
     assert!(help(&["search".to_owned()]).contains("Usage: knack query"));
     assert_eq!(knack().args(["help", "nothing"]).output().expect("run").status.code(), Some(2));
 }

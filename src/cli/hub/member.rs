@@ -236,9 +236,9 @@ pub(crate) async fn send_or_say(session: &Client, effect: &str, screen: &Screen)
 /// Whom a command may dial directly.
 pub(crate) fn dialled_by(command: &str) -> Option<&'static str> {
     match command {
-        "contract" => Some("the other members of a team"),
-        "map" => Some("whoever runs a survey that you join"),
-        "inquire" | "contact-candidates" => Some("those whom you contact, or their hubs"),
+        "team" => Some("the other members of a team"),
+        "workforce" => Some("whoever runs a survey that you join"),
+        "inquiry send" | "job contact" => Some("those whom you contact, or their hubs"),
         _ => None,
     }
 }

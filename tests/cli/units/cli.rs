@@ -7,62 +7,64 @@ use knackmesh_cli::{Cli, internals::*, named_in, usage};
 use knackmesh_lab::sim::{Ending, Folder};
 
 #[test]
-fn a_name_means_one_command() {
-    let all = commands(|_| true);
+fn a_name_means_one_command_and_the_help_leads_to_it() {
+    let (root, mut names) = (Cli::command(), BTreeSet::new());
     for definition in entries().flat_map(Entry::definitions) {
-        let listed = all.iter().find(|command| command.get_name() == definition.name);
-        let command = definition.command();
-        assert_eq!(listed.and_then(Command::get_about), command.get_about(), "{}", definition.name);
+        assert!(names.insert(definition.name), "{} is there twice", definition.name);
+        let listed = definition.name.split(' ').try_fold(&root, |above, word| {
+            above.get_subcommands().find(|below| below.get_name() == word && !below.is_hide_set())
+        });
+        let arguments =
+            |command: &Command| Vec::from_iter(command.get_arguments().map(|one| one.get_id().clone()));
+        assert_eq!(listed.map(arguments), Some(arguments(&definition.command())), "{}", definition.name);
+    }
+    let hidden = root.get_subcommands().filter(|command| command.is_hide_set()).map(Command::get_name);
+    assert_eq!(Vec::from_iter(hidden), ["version"]);
+}
+
+fn read(line: &str) -> (String, Option<String>, usize) {
+    let matches = Cli::command().try_get_matches_from(["knack"].into_iter().chain(line.split(' '))).unwrap();
+    let Invocation { name, matches } = Invocation::from_arg_matches(&matches).unwrap();
+    (name, matches.subcommand_name().map(str::to_owned), matches.ids().count())
+}
+
+#[test]
+fn a_line_runs_its_verb_or_else_its_noun() {
+    for (line, name) in [
+        ("inquiry accept 1", "inquiry accept"),
+        ("inquiry show 2", "inquiry show"),
+        ("job list", "job"),
+        ("job gap nurse", "job gap"),
+        ("consent recipients", "consent recipients"),
+        ("issuer log publish --out site", "issuer log"),
+        ("status", "status"),
+        ("hub status", "hub status"),
+    ] {
+        assert_eq!(read(line).0, name);
     }
 }
 
 #[test]
-fn the_help_leads_to_every_command() {
-    let reached = entries().flat_map(|entry| match entry {
-        Entry::Noun(noun) => noun
-            .verbs
-            .iter()
-            .map(|(_, command)| command)
-            .chain(&noun.base)
-            .map(|command| command.name)
-            .collect(),
-        Entry::Command(command) => vec![command.name],
-    });
-    let all = commands(|_| true);
-    assert_eq!(reached.collect::<BTreeSet<_>>(), all.iter().map(Command::get_name).collect());
-}
-
-#[test]
-fn a_verb_and_its_released_spelling_run_the_same_command() {
-    for (new, old) in [
-        ("inquiry accept 1", "accept 1"),
-        ("inquiry show 2", "inquiries 2"),
-        ("job list", "role list"),
-        ("job gap nurse", "gap nurse"),
-        ("consent recipients", "seen-by"),
-        ("issuer log publish --out site", "log publish --out site"),
+fn an_alias_runs_its_command() {
+    for (alias, listed) in [
+        ("contract join 5f3c", "team join 5f3c"),
+        ("map consent 5f3c", "workforce consent 5f3c"),
         ("search rust", "query rust"),
-        ("credential ls", "credentials"),
+        ("credential ls", "credential list"),
         ("trust ls", "trust list"),
-        ("inquiry view 2", "inquiries 2"),
+        ("inquiry view 2", "inquiry show 2"),
         ("credential add a.json", "import a.json"),
         ("credential import a.json", "import a.json"),
-        ("credential delete 3f", "forget 3f"),
-        ("inquiry reply 1 yes", "message 1 yes"),
+        ("credential delete 3f", "credential remove 3f"),
+        ("inquiry reply 1 yes", "inquiry message 1 yes"),
         ("node status", "status"),
         ("whoami", "status"),
         ("node stop", "down"),
         ("stop", "down"),
         ("unpublish", "withdraw"),
-        ("node config list", "config show"),
+        ("node config list", "node config show"),
     ] {
-        let read = |line: &str| {
-            let matches =
-                Cli::command().try_get_matches_from(["knack"].into_iter().chain(line.split(' '))).unwrap();
-            let Invocation { name, matches } = Invocation::from_arg_matches(&matches).unwrap();
-            (name, matches.subcommand_name().map(str::to_owned), matches.ids().count())
-        };
-        assert_eq!(read(new), read(old));
+        assert_eq!(read(alias), read(listed));
     }
 }
 
@@ -89,9 +91,9 @@ fn no_command_has_an_option_with_the_name_of_a_global_one() {
 #[test]
 fn the_parser_of_named_commands_agrees_with_the_whole_one() {
     for line in [
-        "--home status --json peers",
+        "--home status --json node peers",
         "query status --top 3 --json",
-        "accept 1",
+        "inquiry accept 1",
         "consent list",
         "consent recipients",
         "credential add a.json",
