@@ -37,7 +37,7 @@ const RUNS: usize = 9;
 const ADVERT: &str = "tests/page/cases/job-nurse.txt";
 /// More people match it than a job keeps.
 const COMMON_ADVERT: &str = "Secondary school teacher\n\nRequirements\n- Apply teaching strategies\n- Assess students\n- Curriculum objectives\n";
-const PATHS: &str = "/home /profile /badges /others-see /jobs /inbox /seen-by /hire /hire/1?since=0 /hire/2?since=0 \
+const PATHS: &str = "/home /profile /others-see /jobs /inbox /seen-by /hire /hire/1?since=0 /hire/2?since=0 \
     /hire/2?since=0&page=20 /hire/2?since=0&meets=1&sort=nearest /find /shortlist /our-organisation \
     /certificates /recipients /announce /courses /settings /tools /suggest?people=1&q=wou /places?q=brem";
 

@@ -170,7 +170,7 @@ fn the_web_ui_names_what_it_left_out() {
     // Only the comment after the header is not ASCII.
     let bytes = pdf(&[TEXT, SCAN], &[("b.json", "{")]);
     let file: String = bytes.iter().map(|byte| char::from(byte & 0x7f)).collect();
-    let page = browser.upload("/badges/add", &[], ("files", &file));
+    let page = browser.upload("/profile/upload", &[], ("files", &file));
     for words in ["wound care", "page 2 (scanned", "upload#b.json", "It is damaged"] {
         assert!(page.contains(words), "{words}: {page}");
     }

@@ -46,8 +46,9 @@ class Uploads(HostingHub):
         owner = self.owner("works")
         self.program.unlink()
         self.program.write_text("another version")
-        self.assertEqual(upload(owner, ADVERT)[0], 303)
-        self.assertIn("Night Welder", owner.send("/hire/1")[1])
+        status, review = upload(owner, ADVERT)
+        self.assertEqual(status, 200)
+        self.assertIn('value="Night Welder"', review)
 
     def test_suggestions_searches_and_sign_ins_wait_behind_no_upload(self) -> None:
         owners = [self.owner("school"), self.owner("works")]

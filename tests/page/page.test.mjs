@@ -126,7 +126,7 @@ test("what changed since it was looked at is not published", async () => {
 
 test("every screen is there in German, at once and for good", async () => {
   const page = await enter(chromium, nurse, { locale: "de-DE" });
-  const paths = ["/home", "/start", "/start/title", "/inbox", "/badges", "/badges/add", "/others-see", "/seen-by", "/grow", "/settings", "/find"];
+  const paths = ["/home", "/start", "/start/title", "/inbox", "/profile", "/profile/upload", "/others-see", "/seen-by", "/grow", "/settings", "/find"];
   for (const path of [...paths, "/shortlist", "/award", "/awarded", "/simulations", "/restore"]) {
     const answer = await page.goto(new URL(path, page.url()).href);
     assert.equal(answer?.status(), 200, path);
@@ -174,12 +174,12 @@ test("without the link nobody gets in, and a link works once", async () => {
   const link = nurse.run("open", "--print").url;
   const context = await chromium.newContext({ locale: "en-GB" });
   const page = await context.newPage();
-  assert.equal((await page.goto(new URL("/badges", link).href))?.status(), 401);
+  assert.equal((await page.goto(new URL("/profile", link).href))?.status(), 401);
   await page.getByRole("heading", { name: "Open Knack from your applications menu" }).waitFor();
   await accessible(page);
   await page.goto(link);
   await page.waitForURL((/** @type {URL} */ url) => url.pathname === "/");
-  assert.equal((await page.goto(new URL("/badges", page.url()).href))?.status(), 200);
+  assert.equal((await page.goto(new URL("/profile", page.url()).href))?.status(), 200);
   const other = await (await chromium.newContext()).newPage();
   assert.equal((await other.goto(link))?.status(), 401);
 });

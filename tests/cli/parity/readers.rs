@@ -24,6 +24,25 @@ fn employer() -> Knack {
     home
 }
 
+/// Pastes an advert, and confirms what it was read as.
+fn save_as_read(browser: &Visitor, advert: &str) {
+    let page = browser.post("/hire", &encoded(&[("advert", advert)]));
+    let shown = |name: &str, before: &str, after: char| {
+        let (_, field) = page.split_once(&format!("name=\"{name}\"")).expect("the field");
+        field.split_once(before).and_then(|(_, rest)| rest.split(after).next()).expect("a value")
+    };
+    let reading = hidden(&page, "reading");
+    let fields = [
+        ("reading", reading.as_str()),
+        ("title", shown("title", " value=\"", '"')),
+        ("occupation", shown("occupation", " value=\"", '"')),
+        ("required", shown("required", ">", '<')),
+        ("preferred", shown("preferred", ">", '<')),
+    ];
+    let response = browser.post("/hire/review", &encoded(&fields));
+    assert!(response.starts_with("HTTP/1.1 303"), "{response}");
+}
+
 #[test]
 fn an_advert_requires_the_same_everywhere() {
     let home = employer();
@@ -36,7 +55,7 @@ fn an_advert_requires_the_same_everywhere() {
         let asked = ["required", "preferred"].map(|list| saved[list].as_array().expect("names").clone());
         assert!(known.iter().all(|name| asked[0].contains(&json!(name))), "{saved}");
         assert_eq!(asked.each_ref().map(Vec::len), counts, "{saved}");
-        browser.post("/hire", &encoded(&[("advert", advert)]));
+        save_as_read(&browser, advert);
         script.post("saved-jobs", json!({ "advert": advert }));
         for other in &home.json(&["job", "saved"]).as_array().expect("jobs")[..3] {
             assert_eq!((&other["required"], &other["preferred"]), (&saved["required"], &saved["preferred"]));

@@ -43,13 +43,13 @@ fn a_credential_keeps_its_inclusion_proof() {
 
     by_page.up(&[]);
     let (browser, credential) = (Visitor::of(&by_page), fs::read_to_string(&files[1]).expect("issued"));
-    let page = browser.upload("/badges/add", &[], ("files", &with_proof(&credential, "damaged")));
+    let page = browser.upload("/profile/upload", &[], ("files", &with_proof(&credential, "damaged")));
     assert!(
         page.contains("Ask the issuer for the log proof again") && !page.contains("knack issuer log"),
         "{page}"
     );
     assert_eq!(by_page.json(&["credential", "list"]), json!([]));
-    browser.upload("/badges/add", &[], ("files", &with_proof(&credential, &proofs[1])));
+    browser.upload("/profile/upload", &[], ("files", &with_proof(&credential, &proofs[1])));
     assert_eq!(presented_proofs(&by_page), json!([proofs[1]]));
 }
 
@@ -65,7 +65,7 @@ fn a_badge_that_is_bound_to_an_address_is_imported_with_it() {
 
     by_page.up(&[]);
     let browser = Visitor::of(&by_page);
-    let add = |email| browser.upload("/badges/add", &[("email", email)], ("files", badge.text()));
+    let add = |email| browser.upload("/profile/upload", &[("email", email)], ("files", badge.text()));
     for (email, advice) in
         [("", "Enter the e-mail address"), ("bob@example.org", "Enter another e-mail address")]
     {
@@ -103,26 +103,18 @@ fn a_cv_gives_the_same_town_and_languages_in_english_and_german() {
 }
 
 #[test]
-fn the_forms_of_earlier_releases_still_change_the_profile() {
+fn a_form_claims_single_skills_by_their_names() {
     let mut home = Knack::new("home");
     home.up(&[]);
     let browser = Visitor::of(&home);
-    for (path, form) in [
-        ("/badges/claim", "skill=nurse&level=4"),
-        ("/badges/claim", "skill=Wundversorgung&level=2"),
-        ("/badges/terms", "region=DE-HH&languages=de+en&mode=remote&available=2027-02-01"),
-    ] {
-        let response = browser.post(path, form);
+    for form in ["skill=nurse&level=4", "skill=Wundversorgung&level=2"] {
+        let response = browser.post("/badges/claim", form);
         assert!(response.starts_with("HTTP/1.1 303"), "{response}");
     }
     let profile = home.json(&["profile"]);
-    let terms =
-        json!({"region": "DE-HH", "languages": ["de", "en"], "modes": ["remote"], "available": 20850});
-    assert_eq!(profile["terms"], terms);
     let claims = [0, 1]
         .map(|at| format!("{} {}", text(&profile["claims"][at]["label"]), profile["claims"][at]["level"]));
     assert_eq!(claims, ["nurse responsible for general care 4", "carry out wound care 2"]);
-    assert!(browser.post("/badges/terms", "region=DE-BR").starts_with("HTTP/1.1 422"));
 }
 
 #[tokio::test]

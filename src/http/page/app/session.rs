@@ -50,7 +50,7 @@ const STATUS_FRESH: Duration = Duration::from_secs(20);
 /// Screens that say whether she is visible, or show other news.
 const NEWS: [&str; 6] = ["/home", "/inbox", "/collect/", "/projects", "/stay", "/settings"];
 /// Screens that also say which of her certificates are verified.
-const VERDICTS: [&str; 4] = ["/profile", "/badges", "/others-see", "/seen-by"];
+const VERDICTS: [&str; 3] = ["/profile", "/others-see", "/seen-by"];
 /// Between two passes while an erasure waits for confirmations.
 const ERASURE_POLL: Duration = Duration::from_secs(1);
 

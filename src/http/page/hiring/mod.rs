@@ -70,7 +70,7 @@ screens! { v:
 
     get "/shortlist" Recruiter => shortlist::show(&v.site, v.language).await,
     post "/shortlist" Recruiter [Exclusive, Ending] => shortlist::change(&v.site, v.language, v.sent).await,
-    get "/shortlist/{name}" Recruiter [Logs("exported")] => shortlist::save(&v.site, v.language, v.segment(1), &v.sent).await,
+    get "/shortlist/export" Recruiter [Logs("exported")] => shortlist::save(&v.site, v.language, &v.sent).await,
 }
 
 /// The menu entry of all screens of saved jobs.

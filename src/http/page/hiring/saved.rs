@@ -9,16 +9,11 @@ use super::{
     parts::tag,
     places,
     site::{Outcome, Screen, Site},
-    to_job,
     words::{Language, Translate},
 };
 use crate::{
-    api::{Code, Error, place},
-    client::{
-        hiring::{JobDraft, SavedJob},
-        inquiry::OrganisationProfile,
-        jobs::Input,
-    },
+    api::{Code, place},
+    client::{hiring::SavedJob, inquiry::OrganisationProfile, jobs::Input},
     clock::now,
 };
 
@@ -114,7 +109,6 @@ pub(super) async fn new_job(site: &Site, form: &Form) -> Outcome {
                     (form.field("contact", "hire-organisation-contact").required())
                 }
             }
-            input type="hidden" name="review" value="yes";
             p.actions { button.main-action { (language.say("hire-read")) } }
         }
     };
@@ -146,23 +140,10 @@ pub(super) async fn create(site: &Site, mut form: Form) -> Outcome {
     match input {
         Err(sentence) => form.fault(field, sentence),
         Ok(_) if form.has_faults() => {}
-        Ok(input) if !form.sent.get("review").is_empty() => {
-            match async { super::review::read(site, input?).await }.await {
-                Ok(draft) => return super::review::show(site, form.language, &draft),
-                Err(error) => form.error(field, &error),
-            }
-        }
-        // The form of earlier releases saves at once.
-        Ok(input) => match async { site.client().hiring().save(read(site, input?).await?).await }.await {
-            Ok(job) => return to_job(job.number),
+        Ok(input) => match async { super::review::read(site, input?).await }.await {
+            Ok(draft) => return super::review::show(site, form.language, &draft),
             Err(error) => form.error(field, &error),
         },
     }
     new_job(site, &form).await
-}
-
-pub(super) async fn read(site: &Site, advert: Input) -> Result<JobDraft, Error> {
-    site.work(move |site| site.client().jobs().read_advert(&advert, site.vocabulary()))
-        .await?
-        .map(JobDraft::new)
 }

@@ -145,14 +145,10 @@ pub(crate) async fn reminder(site: &Site, language: Language, here: &str) -> Mar
     }
 }
 
-/// The list as a file to be saved. Two names are those of earlier releases.
-pub(super) async fn save(site: &Site, language: Language, name: &str, sent: &Sent) -> Outcome {
-    let asked = FORMATS.into_iter().find(|(name, _)| *name == sent.get("as"));
-    let (format, file) = match (name, asked) {
-        ("export", Some((_, format))) => (format, None),
-        ("shortlist.csv", _) => (ExportFormat::Csv, Some(name.to_owned())),
-        ("shortlist.html", _) => (ExportFormat::Html, Some(name.to_owned())),
-        _ => return Ok(Answer::Nothing),
+/// The list as a file to be saved.
+pub(super) async fn save(site: &Site, language: Language, sent: &Sent) -> Outcome {
+    let Some((_, format)) = FORMATS.into_iter().find(|(name, _)| *name == sent.get("as")) else {
+        return Ok(Answer::Nothing);
     };
     let kind = match format {
         ExportFormat::Csv => "text/csv; charset=utf-8",
@@ -160,7 +156,7 @@ pub(super) async fn save(site: &Site, language: Language, name: &str, sent: &Sen
         ExportFormat::Xlsx => "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet",
         _ => "application/zip",
     };
-    let export = update!(Export { format, job: sent.parsed("job")?, language, file, ..Export::default() });
+    let export = update!(Export { format, job: sent.parsed("job")?, language, ..Export::default() });
     let named = |skill: &_, label: &str| super::card::name(site, language, skill, label.to_owned());
     let file = site.client().hiring().export_named(export, &named).await?.file;
     Ok(Answer::File(kind, file.name, file.bytes))

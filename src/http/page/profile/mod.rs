@@ -66,11 +66,6 @@ screens! { v:
     get "/start/title" Local => steps::cv(&v.site, &form::Form::new(v.language)).await,
     post "/start/title" Local => steps::read_title(&v.site, form::Form::of(v.language, v.sent)).await,
     ; computer:
-    get "/badges" Local => overview::show(&v.site, v.language, &v.sent).await,
-    get "/badges/add" Local => upload::show(&v.site, v.language),
-    post "/badges/add" Local => upload::add(&v.site, v.language, v.sent).await,
-    post "/badges/confirm" Local => upload::confirm(&v.site, &v.sent).await,
-    post "/badges/terms" Local => overview::save_terms(&v.site, v.language, &v.sent).await,
     get "/start" Local => steps::invitation(&v.site, &form::Form::new(v.language)).await,
     post "/start" Local [NotInSample] => steps::connect(&v.site, form::Form::of(v.language, v.sent)).await,
 }

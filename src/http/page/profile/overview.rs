@@ -1,6 +1,6 @@
 //! My profile: the profile's form, and the owner's certificates with their checks in words.
 
-use knackmesh_protocol::{credential::Check, place};
+use knackmesh_protocol::credential::Check;
 use maud::{Markup, html};
 
 use super::{
@@ -228,7 +228,7 @@ pub(crate) fn skills(site: &Site, language: Language, rows: &[SkillRow]) -> Mark
     }
 }
 
-/// Adds or drops single skills, for other screens and the forms of earlier releases.
+/// Adds or drops single skills, for other screens.
 pub(super) async fn claim(site: &Site, language: Language, sent: &Sent) -> Outcome {
     let mut claim = Vec::new();
     for skill in sent.all("skill").filter(|skill| !skill.is_empty()) {
@@ -247,21 +247,6 @@ pub(super) async fn claim(site: &Site, language: Language, sent: &Sent) -> Outco
     form.sent.set("add", sent.get("skill"));
     form.error("add", &error);
     draw(site, &form, &Sent::default()).await
-}
-
-/// The form of earlier releases, which has only the terms. Its region may be a town.
-pub(super) async fn save_terms(site: &Site, language: Language, sent: &Sent) -> Outcome {
-    let (mut form, region) = (editor::filled(site, language, None).await?, sent.get("region"));
-    let is_town = place::country(region).found().is_none() && place::find(region).found().is_some();
-    form.sent.set(if is_town { "town" } else { "region" }, region);
-    form.sent.set("available", sent.get("available"));
-    let is_codes = sent.get("languages").split([',', ' ']).all(|tag| tag.len() <= 3);
-    let codes =
-        sent.get("languages").split([',', ' ']).filter(|tag| !tag.is_empty()).collect::<Vec<_>>().join(", ");
-    form.sent.set("languages", if is_codes { codes.as_str() } else { sent.get("languages") });
-    form.sent.set("mode", "");
-    sent.all("mode").for_each(|mode| form.sent.push("mode", mode));
-    save(site, form).await
 }
 
 pub(super) async fn remove(site: &Site, sent: &Sent) -> Outcome {

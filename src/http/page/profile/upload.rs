@@ -1,10 +1,8 @@
 //! Uploads: certificates are stored, and a CV becomes a draft for its owner to confirm.
 
-use knackmesh_protocol::limits::{CLAIMS_MAX, OCCUPATIONS_MAX};
 use maud::{Markup, html};
 
 use super::{
-    editor,
     form::Form,
     frame,
     labels::Labels,
@@ -15,7 +13,7 @@ use super::{
     words::{Language, Translate},
 };
 use crate::{
-    api::{Code, Error, Exit},
+    api::{Code, Error},
     client::wallet::{Claims, File, Import, ImportOutcome, ImportReport, draft::ProfileDraft},
 };
 
@@ -292,27 +290,4 @@ pub(crate) fn row(site: &Site, language: Language, outcome: &ImportOutcome, name
         }
         _ => html! {},
     }
-}
-
-/// The form of earlier releases: takes the ticked skills by the rules of `knack import`, or none if they do not all fit.
-pub(super) async fn confirm(site: &Site, sent: &Sent) -> Outcome {
-    let ticked = sent.all("skill").map(|skill| {
-        let level = match sent.get(&format!("level:{skill}")) {
-            "" => None,
-            level => Some(editor::level(level)?),
-        };
-        Some((skill.parse().ok()?, level))
-    });
-    let wrong = || Error::new(Exit::Usage, "a skill or a level is not valid", "choose from the list");
-    let ticked: Vec<_> = ticked.collect::<Option<_>>().ok_or_else(wrong)?;
-    let excess = site.client().wallet().claim_all_or_none(&ticked).await?;
-    if excess > 0 {
-        let message = format!(
-            "nothing was added: at most {CLAIMS_MAX} entries can be published, {OCCUPATIONS_MAX} of them occupations"
-        );
-        return Err(
-            Error::new(Exit::Usage, message, format!("tick {excess} fewer")).with_code(Code::PROFILE_FULL)
-        );
-    }
-    Ok(Answer::Go("/profile#word".to_owned()))
 }
