@@ -9,7 +9,6 @@ use crate::{extension::Extension, id::Id, limits::ADVERT_TEXT_BYTES_MAX, text::i
 /// Asks for the text with a digest.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-#[non_exhaustive]
 pub struct GetAdvert {
     /// The digest that the posting states.
     pub digest: Id,

@@ -21,7 +21,6 @@ use crate::{
 /// An application.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-#[non_exhaustive]
 pub struct Apply {
     /// The key of the posting.
     pub posting: PublicKey,
@@ -36,7 +35,6 @@ pub struct Apply {
 /// The employer's answer.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
-#[non_exhaustive]
 pub enum Applied {
     /// An inquiry about the job, which she accepts.
     Inquiry(Box<Signed<Inquiry>>),
@@ -54,7 +52,6 @@ impl Extension for Apply {
 /// An application with the applicant's acceptance of the inquiry that will answer it: see [`Apply::inquiry`].
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-#[non_exhaustive]
 pub struct Complete {
     /// The application.
     pub apply: Apply,

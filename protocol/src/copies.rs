@@ -11,7 +11,6 @@ use crate::{extension::Extension, key::PublicKey, pickup::Secret};
 /// The credential to be copied.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
-#[non_exhaustive]
 pub enum Original {
     /// Its text.
     Credential(String),
@@ -22,7 +21,6 @@ pub enum Original {
 /// Asks for the copies of a credential.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-#[non_exhaustive]
 pub struct GetCopies {
     /// The key that they are bound to.
     pub key: PublicKey,
@@ -45,7 +43,6 @@ impl Extension for GetCopies {
 /// The issuer's answer.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
-#[non_exhaustive]
 pub enum Copies {
     /// Their texts. The same key gets the same texts again.
     Issued(Vec<String>),

@@ -7,7 +7,6 @@ use serde::{Deserialize, Serialize};
 /// How an application ends, or that it has not ended after all.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
-#[non_exhaustive]
 pub enum Decision {
     /// The candidate gets the job.
     Hired,

@@ -9,7 +9,6 @@ use crate::{extension::Extension, key::PublicKey, pickup::Secret, time::Timestam
 /// A student's enrolment. Sending it again asks for the result. The student is whoever sealed it.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-#[non_exhaustive]
 pub struct Enrol {
     /// The key of the course's posting.
     pub course: PublicKey,
@@ -38,7 +37,6 @@ impl Extension for Enrol {
 /// The school's answer.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
-#[non_exhaustive]
 pub enum Progress {
     /// The certificate is pre-authorised, and no result is recorded yet.
     Enrolled,

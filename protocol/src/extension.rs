@@ -33,7 +33,6 @@ enum Tagged<T> {
 /// A request whose body is not decoded yet, so that a rate limit can apply before any signature is verified.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-#[non_exhaustive]
 pub struct Envelope {
     name: String,
     #[serde(with = "wire::bytes")]

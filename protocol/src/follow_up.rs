@@ -20,7 +20,6 @@ use crate::{
 /// A part of a file, signed by the view that accepted.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-#[non_exhaustive]
 pub struct Part {
     /// The file.
     pub file: File,
@@ -34,7 +33,6 @@ pub struct Part {
 /// What every part says of its file.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-#[non_exhaustive]
 pub struct File {
     /// The inquiry.
     pub inquiry: Id,
@@ -112,7 +110,6 @@ impl Extension for Signed<Letter> {
 /// A restored searcher's request for the letters that it lacks. It travels only in a sealed message, which proves its sender.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-#[non_exhaustive]
 pub struct Resend {
     /// The id of the inquiry.
     pub inquiry: Id,

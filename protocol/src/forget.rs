@@ -17,7 +17,6 @@ use crate::{
 /// Unlike a [`Recall`](crate::recall::Recall), it also ends the invitations that she has not accepted.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-#[non_exhaustive]
 pub struct Forget {
     /// The courses that she has enrolled in. At most [`OWN_ENROLMENTS_MAX`](crate::limits::OWN_ENROLMENTS_MAX) are read.
     pub courses: Vec<PublicKey>,
@@ -48,7 +47,6 @@ impl Extension for Forget {
 /// The receiver's answer.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
-#[non_exhaustive]
 pub enum Forgotten {
     /// It has nothing of hers any more, except in an issuer's register.
     Done,

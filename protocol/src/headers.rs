@@ -9,7 +9,6 @@ const KEYS: [&str; 6] = ["Employer", "Website", "Place", "Hours", "Pay", "Name"]
 
 /// What a text states before its message. An empty value is not stated. Nothing here is verified.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Headers {
     /// The employer's name.
     pub employer: String,
@@ -28,7 +27,6 @@ pub struct Headers {
 /// The value of the header with this key is too long.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 #[error("{} is longer than {HEADER_VALUE_BYTES_MAX} bytes", .0.to_lowercase())]
-#[non_exhaustive]
 pub struct TooLong(pub &'static str);
 
 impl Headers {

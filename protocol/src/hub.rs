@@ -37,7 +37,6 @@ use crate::{
 /// Where a hub is.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-#[non_exhaustive]
 pub struct HubAddress {
     /// Its peer id, which is its identity.
     pub node: NodeId,

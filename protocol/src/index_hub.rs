@@ -16,7 +16,6 @@ pub const PROVIDER_KEY: &[u8] = b"/knack/index-hubs";
 /// A place in a hub's feed.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-#[non_exhaustive]
 pub struct Position {
     /// Drawn at each start of the hub. A position of another epoch stands for the beginning.
     pub epoch: u64,
@@ -27,7 +26,6 @@ pub struct Position {
 /// Asks a node whether it is an index hub, and which ones it uses.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields, default)]
-#[non_exhaustive]
 pub struct Probe {
     /// The end of the sender's feed, if it is a hub.
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -51,7 +49,6 @@ impl Extension for Probe {
 /// The answer to a [`Probe`].
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields, default)]
-#[non_exhaustive]
 pub struct Status {
     /// What it holds, if it is an index hub.
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -66,7 +63,6 @@ pub struct Status {
 /// What an index hub says of itself. Nothing of it is verified.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-#[non_exhaustive]
 pub struct Holdings {
     /// The name that its operator gave it.
     pub name: String,
@@ -83,7 +79,6 @@ pub struct Holdings {
 /// Asks a hub for a page of its feed.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-#[non_exhaustive]
 pub struct GetChanges {
     /// [`Changes::reached`] of the last page.
     pub after: Position,
@@ -97,7 +92,6 @@ impl Extension for GetChanges {
 /// The current items of the members who have changed after a position.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-#[non_exhaustive]
 pub struct Changes {
     /// Signed summaries.
     pub leases: Vec<Envelope>,

@@ -16,7 +16,6 @@ use crate::{
 /// What a letter says about a slot.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
-#[non_exhaustive]
 pub enum Step {
     /// One party proposes it.
     Proposed,
@@ -39,7 +38,6 @@ impl Step {
 
 /// A proposed time and place.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Slot {
     /// The number of the proposal in its conversation, from 1.
     pub round: u32,
@@ -113,7 +111,6 @@ impl Slot {
 
 /// The proposal that counts in a conversation, and what became of it.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Agreement {
     /// The proposal.
     pub slot: Slot,
@@ -138,7 +135,6 @@ impl Agreement {
 
 /// The interview that the latest proposal is for. A proposal moves an interview, unless its agreed time had already come.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Occasion {
     /// The round of its first proposal, which tells it from the conversation's other interviews.
     pub first_round: u32,

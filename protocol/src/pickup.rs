@@ -59,7 +59,6 @@ impl fmt::Debug for Secret {
 
 /// A collection code: the issuer's node, where it listens, and the secret.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct CollectionCode {
     node: PublicKey,
     /// Multiaddresses without the node's own `/p2p/`.
@@ -69,7 +68,6 @@ pub struct CollectionCode {
 
 /// Why a text yields no collection code.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
-#[non_exhaustive]
 pub enum CodeError {
     /// Nothing in it begins like one.
     #[error("there is no collection code in this text; a code begins with {PREFIX}")]
@@ -174,7 +172,6 @@ impl fmt::Display for CollectionCode {
 /// A holder's word that the credential behind a secret is to be issued to this key.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-#[non_exhaustive]
 pub struct Claim {
     /// The credential's subject, which signs.
     pub holder: PublicKey,
@@ -199,7 +196,6 @@ impl Statement for Claim {
 /// The request for a pickup's credential.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 #[serde(transparent)]
-#[non_exhaustive]
 pub struct Collect(pub Signed<Claim>);
 
 impl Extension for Collect {
@@ -210,7 +206,6 @@ impl Extension for Collect {
 /// The issuer's answer.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
-#[non_exhaustive]
 pub enum Handover {
     /// The credential's text. The same holder gets the same text again.
     Issued(String),

@@ -35,7 +35,6 @@ const DAY_MS: u64 = 24 * 3600 * 1000;
 
 /// What a posting says besides its role or offer. Each part is only the word of whoever signed it.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Details {
     /// The name of the employer or school.
     pub organisation: Option<String>,
@@ -73,7 +72,6 @@ pub struct Details {
 
 /// The details by which lists of postings are filtered and ordered. Reading them does not load the gazetteer.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Headline {
     /// As in [`Details`].
     pub organisation: Option<String>,

@@ -474,7 +474,6 @@ pub struct PublishedClaim {
 
 /// The proofs of a summary, read once. One that cannot be read proves nothing.
 #[derive(Clone, Debug, Default)]
-#[non_exhaustive]
 pub struct Proofs(Vec<Option<PublishedProof>>);
 
 impl Proofs {

@@ -13,7 +13,6 @@ use crate::{
 /// What a hub keeps so that a vault's owner can get her key back.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case", deny_unknown_fields)]
-#[non_exhaustive]
 pub enum Escrow {
     /// Nothing.
     Nothing,
@@ -31,7 +30,6 @@ pub enum Escrow {
 /// What somebody asks about getting a key back.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case", deny_unknown_fields)]
-#[non_exhaustive]
 pub enum Recovery {
     /// Asks for a passkey's encrypted key. Answered by `Forwarded`, or `Absent`.
     Passkey(Token),
@@ -79,7 +77,6 @@ pub enum Recovery {
 /// For whom a hub keeps a vault's key.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
-#[non_exhaustive]
 pub enum Kept {
     /// For nobody, or for an address to which it can send no code.
     #[default]
@@ -93,7 +90,6 @@ pub enum Kept {
 /// What a hub has for an e-mail address. Only somebody who has entered its code is told.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-#[non_exhaustive]
 pub struct Accounts {
     /// The keys that it keeps, oldest first.
     pub keys: Vec<KeptKey>,
@@ -106,7 +102,6 @@ pub struct Accounts {
 /// A key that a hub kept for an e-mail address.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-#[non_exhaustive]
 pub struct KeptKey {
     /// The key.
     pub key: SignInKey,
@@ -117,7 +112,6 @@ pub struct KeptKey {
 /// What a passkey's pseudo-random function (WebAuthn `prf`) yields. No hub sees it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(transparent)]
-#[non_exhaustive]
 pub struct Passkey(SignInKey);
 
 const PURPOSE: &str = "key";

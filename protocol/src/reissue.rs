@@ -20,7 +20,6 @@ pub const NAME_TITLE: &str = "Checked name";
 /// A credential as its holder has it.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-#[non_exhaustive]
 pub struct Held {
     /// Its `id`, which all of its versions share.
     pub id: String,
@@ -53,7 +52,6 @@ impl Held {
 /// Asks an issuer what has changed.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-#[non_exhaustive]
 pub struct Reissue {
     /// At most [`REISSUE_CREDENTIALS_MAX`](crate::limits::REISSUE_CREDENTIALS_MAX) are read.
     pub held: Vec<Held>,
@@ -76,7 +74,6 @@ impl Extension for Reissue {
 /// The issuer's answer.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
-#[non_exhaustive]
 pub enum Reissued {
     /// One for each held credential, in their order.
     Updates(Vec<Update>),
@@ -89,7 +86,6 @@ pub enum Reissued {
 /// What the holder of one credential lacks.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default, deny_unknown_fields)]
-#[non_exhaustive]
 pub struct Update {
     /// The current version.
     #[serde(skip_serializing_if = "Option::is_none")]

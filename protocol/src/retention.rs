@@ -20,7 +20,6 @@ pub fn latest_day(written: Timestamp) -> Availability {
 
 /// A step towards keeping an application until a later day.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Step {
     /// The employer asks.
     Requested,

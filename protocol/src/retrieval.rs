@@ -27,7 +27,6 @@ use crate::{
 /// Asks a replica of a shard for its best candidates.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-#[non_exhaustive]
 pub struct Rank {
     /// The shard. A node that does not keep it refuses.
     pub cell: Cell,
@@ -44,7 +43,6 @@ impl Extension for Rank {
 /// A replica's best candidates. Nothing in it is verified.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-#[non_exhaustive]
 pub struct Ranking {
     /// Best first.
     pub best: Vec<Entry>,
@@ -58,13 +56,11 @@ pub struct Ranking {
 
 /// A summary's id, its attainable score, and whether it belongs to the shard that was asked for.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct Entry(pub Id, pub u32, pub bool);
 
 /// Asks for summaries that a [`Ranking`] named.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-#[non_exhaustive]
 pub struct GetSummaries {
     /// At most [`SUMMARY_IDS_MAX`](crate::limits::SUMMARY_IDS_MAX).
     pub ids: Vec<Id>,
@@ -79,7 +75,6 @@ impl Extension for GetSummaries {
 /// The first eight bytes of a summary's id, by which a repeated search and its answer name what the searcher has.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(transparent)]
-#[non_exhaustive]
 pub struct Tag(#[serde(with = "wire::fixed_bytes")] [u8; 8]);
 
 impl Tag {
@@ -102,7 +97,6 @@ impl Tag {
 /// Repeats a search. Of the summaries that the searcher has, the answer holds only the tags.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-#[non_exhaustive]
 pub struct Refresh {
     pub(crate) query: PackedQuery,
     /// At most so many leads.

@@ -38,18 +38,15 @@ pub(crate) fn digit(typed: u8) -> Option<u8> {
 /// The text is no key of a share.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 #[error("a key has 20 letters and digits")]
-#[non_exhaustive]
 pub struct KeyError;
 
 /// Opens a share. It is the last part of the link, and the number on a certificate.
 #[derive(Clone, Copy, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct ShareKey([u8; DIGITS]);
 
 /// Opens and ends a share.
 #[derive(Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(try_from = "String", into = "String")]
-#[non_exhaustive]
 pub struct ControlKey(ShareKey);
 
 impl ShareKey {
@@ -169,7 +166,6 @@ impl From<ControlKey> for String {
 /// The secret by which a home writes to its folder at one hub. It outlasts the home's pseudonym.
 #[derive(Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(transparent)]
-#[non_exhaustive]
 pub struct FolderKey(Id);
 
 impl FolderKey {
@@ -203,7 +199,6 @@ pub fn status_list_id(folder: &str, name: &str) -> Id {
 /// A change to a folder at a hub.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case", deny_unknown_fields)]
-#[non_exhaustive]
 pub enum Upload {
     /// Adds a share, unless it was ended.
     Share {
@@ -255,7 +250,6 @@ pub enum Upload {
 /// A share or a status list in a folder.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-#[non_exhaustive]
 pub struct Uploaded {
     /// [`ShareKey::id`], or [`status_list_id`].
     pub id: Id,

@@ -35,31 +35,26 @@ const INLINE_BYTES_MAX: usize = 32 * 1024;
 /// The one secret of somebody who uses the phone app.
 #[derive(Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(try_from = "String", into = "String")]
-#[non_exhaustive]
 pub struct SignInKey([u8; 16]);
 
 /// The text is no sign-in key.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 #[error("the sign-in key is incomplete or mistyped: it has 28 letters and digits")]
-#[non_exhaustive]
 pub struct KeyError;
 
 /// What a hub is shown to read, replace or delete a vault. It decrypts nothing.
 #[derive(Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(transparent)]
-#[non_exhaustive]
 pub struct Token(Id);
 
 /// Bytes that CBOR holds as a byte string.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(transparent)]
-#[non_exhaustive]
 pub struct Part(#[serde(with = "wire::bytes")] pub Vec<u8>);
 
 /// What is asked about a vault. Any key may sign it, but only a member creates one.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case", deny_unknown_fields)]
-#[non_exhaustive]
 pub enum Operation {
     /// Asks for the [`State`]. Answered by `Done` if nothing has changed.
     Load {
@@ -114,7 +109,6 @@ pub enum Operation {
 /// A sign-in key as a hub keeps it for recovery.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
-#[non_exhaustive]
 pub enum EscrowedKey {
     /// Encrypted with a passkey's secret.
     Passkey(Part),
@@ -125,7 +119,6 @@ pub enum EscrowedKey {
 /// How a vault stands at its hub.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-#[non_exhaustive]
 pub struct State {
     /// The encrypted [`Head`]; empty from a day after a move.
     pub head: Part,
@@ -137,7 +130,6 @@ pub struct State {
 
 /// One version of a vault, encrypted.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct Sealed {
     /// The [`Head`].
     pub head: Part,
@@ -148,7 +140,6 @@ pub struct Sealed {
 /// The list of a vault's files.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-#[non_exhaustive]
 pub struct Head {
     /// Greater with each save, so that a device notices an older one.
     pub version: u64,

@@ -18,7 +18,6 @@ use crate::streams::{Weights, below, bytes, entry};
 
 /// How the index is sharded.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Design {
     /// A shard for each skill, as in the peer.
     BySkill,
@@ -28,7 +27,6 @@ pub enum Design {
 
 /// The size of a network, and what happens to it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Settings {
     /// Members of all hubs together.
     pub people: u32,
@@ -61,7 +59,6 @@ const TOP: usize = 10;
 
 /// What a design comes to.
 #[derive(Clone, Copy, Debug, PartialEq)]
-#[non_exhaustive]
 pub struct Figures {
     /// Servers on which a summary belongs, in the mean.
     pub copies: f64,
@@ -77,7 +74,6 @@ pub struct Figures {
 
 /// Means over the adverts.
 #[derive(Clone, Copy, Debug, PartialEq)]
-#[non_exhaustive]
 pub struct Searches {
     /// The share of the best ten that is found.
     pub recall: f64,

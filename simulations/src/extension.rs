@@ -47,7 +47,6 @@ static REGISTERED: LazyLock<RwLock<Vec<Extension>>> = LazyLock::new(|| {
 /// A named attack, latency model or metric.
 #[derive(Clone, Debug)]
 #[must_use = "an extension takes effect once it is registered"]
-#[non_exhaustive]
 pub struct Extension {
     pub(crate) name: &'static str,
     pub(crate) hook: Hook,
@@ -169,7 +168,6 @@ pub(crate) fn find(kind: Kind, name: &str) -> Option<Extension> {
 
 /// The values of an extension's parameters in one run.
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 pub struct Values(BTreeMap<&'static str, i64>);
 
 impl Values {
@@ -187,7 +185,6 @@ impl Values {
 }
 
 /// What a metric sees at the end of a run.
-#[non_exhaustive]
 pub struct Finished<'a> {
     /// The nodes, their people and their traffic.
     pub world: &'a World,
@@ -199,7 +196,6 @@ pub struct Finished<'a> {
 
 /// An answered search.
 #[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
 pub struct Search {
     /// When it began, in milliseconds since the start of the run.
     pub at_ms: u64,

@@ -39,7 +39,6 @@ const FETCH_MS: u64 = 5 * STEP_MS;
 
 /// One inquiry. Times are milliseconds since the run began.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Inquiry {
     /// Who asks.
     pub employer: u32,
@@ -55,7 +54,6 @@ pub struct Inquiry {
 
 /// What the end of hubs has caused so far.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Losses {
     /// Hubs that have ended.
     pub hubs: usize,

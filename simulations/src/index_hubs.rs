@@ -35,7 +35,6 @@ const TURNOVER: u32 = 100;
 
 /// A network, and what happens to it.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Settings {
     /// Names the run.
     pub seed: u64,
@@ -81,7 +80,6 @@ impl Settings {
 
 /// What the searches of one kind of searcher came to.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Searches {
     /// How many there were.
     pub count: usize,
@@ -115,7 +113,6 @@ impl Searches {
 
 /// One search.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Search {
     /// When it began, in milliseconds since the run began.
     pub at_ms: u64,
@@ -154,7 +151,6 @@ impl Search {
 
 /// The result of a run.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Figures {
     /// The searches that hubs ran for their clients.
     pub clients: Searches,

@@ -89,7 +89,6 @@ pub trait Model {
 }
 
 /// A message between two nodes.
-#[non_exhaustive]
 pub struct Transmission<'a> {
     /// The sender's node.
     pub from: u32,

@@ -89,7 +89,6 @@ pub struct Scenario {
 
 /// Further parameters of a world, beside its [`Scenario`]. The defaults are those of [`World::new`](crate::world::World::new).
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Parameters {
     /// What people publish.
     pub profiles: Profiles,
@@ -104,7 +103,6 @@ pub struct Parameters {
 /// What people publish.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "snake_case")]
-#[non_exhaustive]
 pub enum Profiles {
     /// Up to seven skills of the sample vocabulary, all but one of them proven.
     #[default]

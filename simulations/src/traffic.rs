@@ -119,7 +119,6 @@ impl std::ops::AddAssign for Count {
 
 /// What was sent for one search, by its node and by those who answered, late responses included.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct SearchCost {
     /// Requests for candidates, and their responses.
     pub retrieval: Count,

@@ -167,7 +167,7 @@ impl Args {
                 input.bytes,
             )
         });
-        let reply = update!(Acceptance {
+        let reply = Acceptance {
             name: self.name.unwrap_or_default(),
             contact: self.contact.unwrap_or_default(),
             text: self.message.unwrap_or_default(),
@@ -176,7 +176,7 @@ impl Args {
             bare: self.bare,
             checked_name: self.checked_name,
             ..Acceptance::default()
-        });
+        };
         confirm_address(home, posting, !reply.contact.trim().is_empty(), screen).await?;
         let row = client(home).jobs().send_application(posting, reply, None, vocabulary).await?;
         let line = format!("{}: {}", shown(&row.title), applications::state(&row));

@@ -47,11 +47,7 @@ impl Corrections {
     pub async fn read(&self, client: &Client) -> Result<TableChoices, Error> {
         let choices = TableChoices::new(self.column.clone(), self.only.clone());
         client
-            .table_choices(update!(TableChoices {
-                headings_row: self.headings,
-                sheet: self.sheet.clone(),
-                ..choices
-            }))
+            .table_choices(TableChoices { headings_row: self.headings, sheet: self.sheet.clone(), ..choices })
             .await
     }
 }
@@ -91,7 +87,7 @@ impl Choices {
     /// These, and what the home remembers.
     pub async fn read(&self, client: &Client) -> Result<TableChoices, Error> {
         let mut choices = self.corrections.read(client).await?;
-        choices.answers = update!(ListAnswers {
+        choices.answers = ListAnswers {
             everybody: self.everybody,
             ignore_others: self.ignore_others,
             no_end: self.no_end,
@@ -99,7 +95,7 @@ impl Choices {
             date_order: serde_json::from_value(self.dates.clone().into()).ok(),
             name_order: serde_json::from_value(self.names.clone().into()).ok(),
             ..ListAnswers::default()
-        });
+        };
         Ok(choices)
     }
 }

@@ -28,10 +28,6 @@ impl Having {
     }
 
     pub fn assumed(&self) -> Assumed {
-        update!(Assumed {
-            occupation: self.occupation.clone(),
-            skills: self.have.clone(),
-            ..Assumed::default()
-        })
+        Assumed { occupation: self.occupation.clone(), skills: self.have.clone(), ..Assumed::default() }
     }
 }

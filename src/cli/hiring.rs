@@ -378,21 +378,21 @@ impl Candidates {
         if self.search {
             client.hiring().search(number).await?;
         }
-        let filter = update!(Filter {
+        let filter = Filter {
             meets: self.meets,
             proof: self.proof,
             within_km: self.within,
             career: self.career,
             milestone: self.milestone,
             ..Filter::default()
-        });
-        let selection = update!(Selection {
+        };
+        let selection = Selection {
             skip: self.skip,
             most: self.top,
             filter,
             order: self.sort,
             ..Selection::of(self.stage)
-        });
+        };
         let page = client.hiring().candidates(number, &selection).await?;
         if self.stage == Stage::Matches && page.job.counts.new > 0 {
             client.hiring().mark_seen(number).await?;
@@ -448,7 +448,7 @@ impl Contact {
             Some(most) => {
                 let page = client
                     .hiring()
-                    .candidates(number, &update!(Selection { most, ..Selection::of(Stage::Matches) }))
+                    .candidates(number, &Selection { most, ..Selection::of(Stage::Matches) })
                     .await?;
                 page.candidates
                     .into_iter()
@@ -458,12 +458,12 @@ impl Contact {
             }
             None => pseudonyms(&client, number, &Stage::ALL, self.people).await?,
         };
-        let contact = update!(hiring::Contact {
+        let contact = hiring::Contact {
             message: self.message,
             reply_by_ms: self.reply_by,
             retention_days: self.retention.unwrap_or(hiring::Contact::RETENTION_OF_JOB),
             ..hiring::Contact::new(people)
-        });
+        };
         let mut rows = client.hiring().contact(number, contact).await?;
         let dispatch = client.inquiry().await_sent(&mut rows).await?;
         screen.show(&dispatch.tracked.annotate(&rows), || {
@@ -528,7 +528,7 @@ async fn pseudonyms(
         if people.iter().all(|person| person.starts_with("did:")) {
             break;
         }
-        let all = update!(Selection { most: usize::from(u16::MAX), ..Selection::of(*stage) });
+        let all = Selection { most: usize::from(u16::MAX), ..Selection::of(*stage) };
         let page = client.hiring().candidates(job, &all).await?;
         for candidate in page.candidates.iter().chain(&page.further) {
             let printed = short(&candidate.view);

@@ -95,12 +95,8 @@ impl Args {
             }
             _ => {}
         }
-        let options = update!(Import {
-            fetch: self.fetch,
-            email: self.email,
-            claim_all: self.claim_all,
-            ..Import::default()
-        });
+        let options =
+            Import { fetch: self.fetch, email: self.email, claim_all: self.claim_all, ..Import::default() };
         super::model(home, screen);
         let bar = screen.counter("importing", self.files.len());
         let on_progress = |progress: Progress<'_>| match progress {

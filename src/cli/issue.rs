@@ -244,7 +244,7 @@ impl One {
             (Some(copies), Some(path)) => copies::keys(copies, path, self.format, &to)?,
             _ => Vec::new(),
         };
-        let badge = update!(Badge {
+        let badge = Badge {
             skills: self.skill,
             level: self.level,
             achievement: self.achievement,
@@ -255,7 +255,7 @@ impl One {
             valid_for_ms: self.expires,
             file: self.out.clone(),
             ..Badge::blank(to)
-        });
+        };
         if let (Some(assessor), Some(by), Some(criteria), Some(out)) =
             (self.if_attested_by, self.by, self.criteria, &self.out)
         {
@@ -290,7 +290,7 @@ impl One {
     async fn create_pickup(self, home: &Home, screen: &Screen) -> Outcome {
         let [name, email, achievement] =
             [self.name, self.email, self.achievement].map(Option::unwrap_or_default);
-        let certificate = update!(Certificate {
+        let certificate = Certificate {
             batch: self.batch,
             skills: self.skill,
             level: self.level,
@@ -303,7 +303,7 @@ impl One {
             pin: self.pin,
             hours: self.hours,
             ..Certificate::new(name, email, achievement)
-        });
+        };
         let (client, out) = (client(home), self.out.unwrap_or_else(|| pickup::FOLDER.into()));
         let plan = client.issuer().check_pickups(vec![certificate], self.award_revoked).await?;
         for prepared in client.issuer().create_pickups(&plan).await? {

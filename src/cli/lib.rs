@@ -4,9 +4,6 @@
 
 #![allow(missing_docs, reason = "`.ci/run docs` demands them of the re-exported items")]
 
-#[macro_use(update)]
-extern crate knackmesh_node;
-
 /// Prints a line of data on stdout; see [`screen::write_line`].
 macro_rules! data {
     ($($line:tt)*) => { $crate::screen::write_line(format_args!($($line)*)) };

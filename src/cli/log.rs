@@ -120,12 +120,8 @@ impl Args {
         let session = client(home);
         match self.action {
             Action::Start { name, cosigner, quorum, after } => {
-                start(
-                    &session,
-                    update!(Start { cosigners: cosigner, quorum, after, ..Start::new(name) }),
-                    screen,
-                )
-                .await
+                start(&session, Start { cosigners: cosigner, quorum, after, ..Start::new(name) }, screen)
+                    .await
             }
             Action::Publish(args) => args.run(&session, screen).await,
             Action::Check => check(&session, screen).await,

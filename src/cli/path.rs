@@ -78,7 +78,7 @@ impl Args {
         let (mut of_job, mut notes) = (Vec::new(), Vec::new());
         let role = announced::noted_role(home, &self.role, &vocabulary, &mut of_job).await;
         let role = role.inspect_err(|_| of_job.iter().for_each(|note| screen.say(note)))?;
-        let request = update!(PathRequest {
+        let request = PathRequest {
             catalogues: inputs(&self.offers)?,
             any_issuer: self.any_issuer,
             confirm: self.confirm,
@@ -90,7 +90,7 @@ impl Args {
             assumed: self.having.assumed(),
             issuer_name: short,
             ..PathRequest::default()
-        });
+        };
         let on_note = |note: &str| notes.push(note.to_owned());
         let report = client(home).jobs().explained_path(&role, &request, &vocabulary, on_note).await;
         if let Ok(report) = &report {

@@ -339,12 +339,7 @@ async fn send(
 
 impl Which {
     fn filter(self) -> PickupFilter {
-        update!(PickupFilter {
-            text: self.text,
-            batch: self.batch,
-            state: self.state,
-            ..PickupFilter::default()
-        })
+        PickupFilter { text: self.text, batch: self.batch, state: self.state, ..PickupFilter::default() }
     }
 }
 

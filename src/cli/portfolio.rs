@@ -161,7 +161,7 @@ impl Create {
             }
         }
         let from_file = self.narrative_file.map(|path| File::read(path)?.text()).transpose()?;
-        let draft = update!(PortfolioDraft {
+        let draft = PortfolioDraft {
             name: self.name,
             narrative: self.narrative.or(from_file).unwrap_or_default(),
             credentials,
@@ -169,7 +169,7 @@ impl Create {
             valid_for_ms: self.valid_for,
             is_file_only: self.no_link,
             ..PortfolioDraft::default()
-        });
+        };
         let portfolio = client.shares().create_portfolio(draft).await?;
         screen.show(&portfolio, || portfolio.link.iter().for_each(|link| data!("{}", link.url)));
         self.files.write(client, &portfolio.id, screen).await?;

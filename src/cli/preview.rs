@@ -67,13 +67,13 @@ struct Report<'a> {
 impl Args {
     pub async fn run(self, home: &Home, screen: &Screen) -> Outcome {
         let proofs = ProofsOrder { attach: self.proofs, linkable: self.linkable };
-        let draft = update!(Publish {
+        let draft = Publish {
             present: self.present,
             proofs,
             proofs_from: self.claims.proofs_from.clone(),
             claims: self.claims.into(),
             ..Publish::default()
-        });
+        };
         let OfferedPreview { preview, proof_offers, .. } =
             client(home).publication().preview_with_offers(draft).await?;
         let hubs = client(home).publication().hubs().await?;

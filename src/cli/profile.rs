@@ -167,14 +167,14 @@ impl Args {
     fn place(&self, before: &Place) -> Result<Place, Error> {
         let invalid = |message: String| Error::new(Exit::Usage, message, "see `knack profile --help`");
         let hours = |text: &str| text.parse().map_err(|e| invalid(format!("{e}")));
-        Ok(update!(Place {
+        Ok(Place {
             town: change(self.town.as_deref(), place::town)?.unwrap_or(before.town),
             travel_km: change(self.travel.as_deref(), |text| km(text).map_err(invalid))?
                 .unwrap_or(before.travel_km),
             hours: change(self.hours.as_deref(), hours)?.unwrap_or(before.hours),
             hide_area: self.publish_area.map_or(before.hide_area, |is_published| !is_published),
             ..Place::default()
-        }))
+        })
     }
 
     pub async fn run(self, home: &Home, screen: &Screen) -> Outcome {
@@ -189,7 +189,7 @@ impl Args {
         if let Some(region) = region.iter().flatten().find(|region| !is_known(region)) {
             screen.say(&format!("{region} is no known ISO 3166 code; searches for your region may miss you"));
         }
-        let edit = update!(ProfileEdit {
+        let edit = ProfileEdit {
             region,
             languages,
             modes: self.mode,
@@ -201,7 +201,7 @@ impl Args {
             introduction: self.introduction.map(|text| if text == "none" { String::new() } else { text }),
             career: change(self.career.as_deref(), |name| Ok(name.parse()?))?,
             ..ProfileEdit::default()
-        });
+        };
         let on_reading = |reading: Reading<'_>| {
             match reading {
             Reading::As { name, kind, label } => {
@@ -221,12 +221,12 @@ impl Args {
             let expires = self.expires.map(|day| day.to_string());
             session
                 .wallet()
-                .declare(vec![update!(PaperCertificate {
+                .declare(vec![PaperCertificate {
                     title,
                     issuer: self.issuer,
                     expires,
                     ..PaperCertificate::default()
-                })])
+                }])
                 .await?;
         }
         let profile = session.wallet().edit_profile(edit, &on_reading).await?;

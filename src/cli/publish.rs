@@ -116,10 +116,7 @@ impl Args {
     pub async fn run(self, home: &Home, screen: &Screen) -> Outcome {
         if !self.hide_from.is_empty() {
             let hidden = self.hide_from.join(", ");
-            client(home)
-                .inquiry()
-                .rules(update!(Rules { hide_from: self.hide_from, ..Rules::default() }))
-                .await?;
+            client(home).inquiry().rules(Rules { hide_from: self.hide_from, ..Rules::default() }).await?;
             screen.say(&format!(
                 "inquiries from {hidden} are blocked; searchers there still see what you publish"
             ));
@@ -130,14 +127,14 @@ impl Args {
             Some(lease_ms) => lease_ms,
             None => session.publication().default_lease_ms().await?,
         };
-        let publish = update!(Publish {
+        let publish = Publish {
             lease_ms,
             present: self.present,
             proofs: order,
             proofs_from: self.claims.proofs_from.clone(),
             claims: self.claims.into(),
             ..Publish::default()
-        });
+        };
         let before = session.privacy().exposure(None).await?;
         let bar = screen.progress("placing it on replicas");
         let published = session.publication().publish_with_offers(publish).await;

@@ -114,7 +114,7 @@ impl Args {
         let JobQuery { advert, query: role, notes } = self.read_role(home)?;
         let unread = notes.first().cloned();
         let town = self.near.as_deref().map(place::town).transpose()?;
-        let query = update!(Query {
+        let query = Query {
             near: town.map(|town| Within::new(town, self.within.unwrap_or(Within::KM_DEFAULT))),
             hours: self.hours,
             exact: self.exact,
@@ -128,7 +128,7 @@ impl Args {
             role,
             notes,
             ..Query::new(self.query.unwrap_or_default())
-        });
+        };
         if self.explain {
             let report = client(home).search().explain(query)?;
             screen.show(&report, || report.understood.iter().for_each(|note| data!("{note}")));

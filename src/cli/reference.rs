@@ -61,7 +61,7 @@ impl Args {
     pub async fn run(self, home: &Home, screen: &Screen) -> Outcome {
         let (client, period) = (client(home), Employment::new(self.from, self.until));
         let reference = Certificate::reference(self.name, self.email.unwrap_or_default(), self.role, period);
-        let reference = update!(Certificate { skills: self.skill, level: self.level, ..reference });
+        let reference = Certificate { skills: self.skill, level: self.level, ..reference };
         let created = client.issuer().create_pickup(reference).await?;
         pickup::deliver(&client, created, &self.out, self.language, screen).await?;
         Ok(ExitCode::SUCCESS)

@@ -84,8 +84,7 @@ impl Args {
         let asker = Asker::new(&source::fetcher(Some(home), self.offline)?, &tell);
         let opened = source::open(&self.badge, &asker).await?;
         let Args { to, email, status, award_revoked, out, .. } = self;
-        let (client, reissue) =
-            (client(home), update!(Reissue { email, status, award_revoked, ..Reissue::new(to) }));
+        let (client, reissue) = (client(home), Reissue { email, status, award_revoked, ..Reissue::new(to) });
         let plan = client.issuer().check_reissue(&opened, &reissue, &asker).await?;
         plan.warnings.iter().for_each(|warning| screen.say(warning));
         let file = out.as_deref().map(|path| Reserved::new(path, ROOM_BYTES)).transpose()?;

@@ -294,7 +294,7 @@ impl New {
             }
             (None, occupation) => occupation.clone().unwrap_or_default(),
         };
-        let edit = update!(RoleEdit {
+        let edit = RoleEdit {
             title: self.title.clone(),
             must: self.must.clone(),
             nice: self.nice.clone(),
@@ -304,7 +304,7 @@ impl New {
             modes: self.mode.clone(),
             apply: self.apply.clone(),
             ..RoleEdit::default()
-        });
+        };
         let review = |advert: &mut Advert| self.corrections.review(advert, None, screen);
         let role = announced::read_role(home, &named, vocabulary, &review, screen);
         self.suggest(home, vocabulary, screen)?;

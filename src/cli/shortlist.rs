@@ -117,12 +117,12 @@ impl Args {
             Action::List => client(home).search().shortlist().await?,
             Action::Remove { number } => client(home).search().remove_from_shortlist(number).await?,
             Action::Export { form, out, job, language } => {
-                let export = update!(Export {
+                let export = Export {
                     format: form.into(),
                     job,
                     language: language.unwrap_or_default(),
                     ..Export::default()
-                });
+                };
                 return write(home, screen, export, out).await;
             }
             Action::Exports { deleted } => return exports(home, screen, deleted).await,
@@ -163,7 +163,7 @@ pub(super) async fn record_copy(home: &Home, screen: &Screen, who: &str, file: &
 async fn write(home: &Home, screen: &Screen, export: Export, out: Option<PathBuf>) -> Outcome {
     let out = out.unwrap_or_else(|| PathBuf::from(format!("shortlist.{}", export.format.extension())));
     let file = Some(absolute(&out));
-    let exported = client(home).hiring().export(update!(Export { file, ..export })).await?;
+    let exported = client(home).hiring().export(Export { file, ..export }).await?;
     if let Err(error) = write_whole(&out, &exported.file.bytes) {
         if let Some(record) = exported.record.filter(|_| !out.exists()) {
             client(home).hiring().forget_export(record.number).await?;

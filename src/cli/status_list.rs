@@ -67,7 +67,7 @@ impl Args {
         let Action::Export { out, published: Published { from, allow_missing }, format } = self.action else {
             return move_here(home, screen).await;
         };
-        let export = update!(StatusExport { from, allow_missing, format, ..StatusExport::new(out) });
+        let export = StatusExport { from, allow_missing, format, ..StatusExport::new(out) };
         let ask = |question: &Question<'_>| source::announce(question, screen);
         let bar = screen.progress("signing status lists");
         let rows =

@@ -161,10 +161,7 @@ impl Args {
             Action::Add { issuer: Named::Did(issuer), name, skill, distrust } => {
                 client(home)
                     .trust()
-                    .add(
-                        issuer,
-                        update!(Entry { name, skills: skill, distrusted: distrust, ..Entry::default() }),
-                    )
+                    .add(issuer, Entry { name, skills: skill, distrusted: distrust, ..Entry::default() })
                     .await?
             }
             Action::Remove { issuer: Some(issuer), .. } => badges::remove(issuer, home).await?,
@@ -184,13 +181,8 @@ impl Args {
                 return export(screen, &text, format, out);
             }
             Action::Import { file, from, dry_run, offline } => {
-                return follow(
-                    home,
-                    screen,
-                    file,
-                    update!(Follow { from, dry_run, offline, ..Follow::default() }),
-                )
-                .await;
+                return follow(home, screen, file, Follow { from, dry_run, offline, ..Follow::default() })
+                    .await;
             }
         };
         let accepted = client(home).trust().badge_issuers().await?;

@@ -125,7 +125,7 @@ impl Args {
             "the default that is shown is that of the protocol"
         );
         let read = |paths: &[PathBuf]| paths.iter().map(File::read).collect::<Result<Vec<_>, Error>>();
-        let options = update!(Verify {
+        let options = Verify {
             offline: self.offline && !self.fetch,
             status_age_max_ms: self.max_status_age,
             trust_list: self.trust.map(File::read).transpose()?,
@@ -137,7 +137,7 @@ impl Args {
             disavowals: read(&self.disavowal)?,
             logged: self.logged,
             ..Verify::default()
-        });
+        };
         let on_ask = |question: &Question<'_>| source::announce(question, screen);
         let bundle =
             client(home).trust().verify_location(&self.file, options, &on_ask).await.map_err(|error| {

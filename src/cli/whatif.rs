@@ -106,14 +106,14 @@ impl Args {
             screen.say(&format!("posted courses were not read: {error}"));
             Vec::new()
         });
-        let question = update!(Question {
+        let question = Question {
             level: Some(self.level),
             wanted: self.want.into_iter().map(wanted).collect::<Result<_, Error>>()?,
             catalogues: self.offers.iter().map(input).collect::<Result<_, Error>>()?,
             currency: self.currency,
             posted,
             ..Question::default()
-        });
+        };
         let report = question.answer(&maps, &settled, &vocabulary, |note| screen.say(note))?;
         for (file, text) in
             [(&self.plot, report.svg()), (&self.csv, report.csv()), (&self.plan, report.plan_csv())]

@@ -47,7 +47,6 @@ pub(super) const LOCK_POLL: Duration = Duration::from_millis(20);
 /// # Ok(()) }
 /// ```
 #[derive(Clone, Copy, Debug)]
-#[non_exhaustive]
 pub struct Admin<'a> {
     pub(super) client: &'a Client,
 }

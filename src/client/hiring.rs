@@ -58,7 +58,6 @@ use crate::{
 /// # Ok(()) }
 /// ```
 #[derive(Clone, Copy, Debug)]
-#[non_exhaustive]
 pub struct Hiring<'a> {
     pub(super) client: &'a Client,
 }
@@ -218,16 +217,11 @@ impl Hiring<'_> {
         let text = normalised(&message.unwrap_or_else(|| {
             with_advert("Your profile matches our job. Would you like to talk?".to_owned(), &advert)
         }));
-        let details = details.unwrap_or_else(|| {
-            update!(JobDetails {
-                place: JobDetails::place_of(
-                    advert.town.map(|town| town.name(false).to_owned()),
-                    &advert.modes
-                ),
-                hours: advert.hours.map(|hours| hours.as_str().to_owned()).unwrap_or_default(),
-                pay: advert.pay_text().unwrap_or_default(),
-                ..JobDetails::default()
-            })
+        let details = details.unwrap_or_else(|| JobDetails {
+            place: JobDetails::place_of(advert.town.map(|town| town.name(false).to_owned()), &advert.modes),
+            hours: advert.hours.map(|hours| hours.as_str().to_owned()).unwrap_or_default(),
+            pay: advert.pay_text().unwrap_or_default(),
+            ..JobDetails::default()
         });
         let is_of_job = retention_days == Contact::RETENTION_OF_JOB;
         let retention_days = if is_of_job { advert.retention_days() } else { retention_days };
@@ -350,7 +344,7 @@ impl Hiring<'_> {
         board: Option<bool>,
     ) -> Result<OwnPosting, Error> {
         let options =
-            update!(PostingOptions { replaces, board, spares_saved_jobs: true, ..PostingOptions::default() });
+            PostingOptions { replaces, board, spares_saved_jobs: true, ..PostingOptions::default() };
         let posting = self.client.jobs().post_advert_as(advert, options).await?;
         self.client.call(&LinkPosting { number, key: posting.key }).await?;
         Ok(posting)

@@ -63,7 +63,6 @@ pub use crate::api::jobs::hosting::HostedPostingRow;
 /// # Ok(()) }
 /// ```
 #[derive(Clone, Copy, Debug)]
-#[non_exhaustive]
 pub struct Hubs<'a> {
     pub(super) client: &'a Client,
 }

@@ -51,14 +51,12 @@ use crate::{
 /// # Ok(()) }
 /// ```
 #[derive(Clone, Copy, Debug)]
-#[non_exhaustive]
 pub struct Inquiries<'a> {
     pub(super) client: &'a Client,
 }
 
 /// A candidate's answer to an inquiry. The default proves the skills that were asked for, and says nothing else.
 #[derive(Clone, Debug, Default)]
-#[non_exhaustive]
 pub struct Accept {
     /// Skills to prove, by URI or name, instead of those that were asked for.
     pub share: Vec<String>,
@@ -72,7 +70,6 @@ pub struct Accept {
 
 /// A change of who may send inquiries. The default changes nothing.
 #[derive(Clone, Debug, Default)]
-#[non_exhaustive]
 pub struct Rules {
     /// Who may ask.
     pub from: Option<Askers>,

@@ -70,7 +70,6 @@ pub use crate::{
 /// # }
 /// ```
 #[derive(Clone, Copy, Debug)]
-#[non_exhaustive]
 pub struct Issuer<'a> {
     pub(super) client: &'a Client,
 }
@@ -162,6 +161,6 @@ impl Issuer<'_> {
     }
 
     async fn set_status(&self, order: StatusOrder) -> Result<StatusChange, Error> {
-        reply!(self, Request::SetStatus(order), Reply::StatusSet { changed, row, list } => build!(StatusChange { changed, row: *row, list }))
+        reply!(self, Request::SetStatus(order), Reply::StatusSet { changed, row, list } => StatusChange { changed, row: *row, list })
     }
 }

@@ -62,7 +62,6 @@ use crate::{
 /// # }
 /// ```
 #[derive(Clone, Copy, Debug)]
-#[non_exhaustive]
 pub struct Jobs<'a> {
     pub(super) client: &'a Client,
 }
@@ -106,7 +105,7 @@ impl Jobs<'_> {
     /// When a posting is incomplete, or the lease or the number of postings exceeds its limit.
     pub async fn post(&self, contents: Vec<Announced>, lease_ms: u64) -> Result<Posted, Error> {
         let posted = async {
-            reply!(self, Request::Announce { contents, lease_ms }, Reply::Announced { notices, announced } => build!(Posted { notices, announced }))
+            reply!(self, Request::Announce { contents, lease_ms }, Reply::Announced { notices, announced } => Posted { notices, announced })
         };
         self.delivered(posted.await).await
     }

@@ -8,9 +8,6 @@
 // `Store::setting` and `Store::set` take undeclared keys. A newer compiler must still build a release.
 #![cfg_attr(debug_assertions, deny(deprecated))]
 
-#[macro_use(build, update)]
-extern crate knackmesh_node;
-
 /// Sends a request, and takes its result from the reply that belongs to it.
 macro_rules! reply {
     ($feature:expr, $request:expr, $($reply:pat => $output:expr),+ $(,)?) => {
@@ -96,7 +93,6 @@ use crate::{
 /// Requests go to the home's node while one runs. Otherwise the client opens the home itself, without a network, and holds its lock
 /// until the last clone is dropped or [`Client::release`] is called. Clones are cheap and share that state.
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 pub struct Client {
     /// Servers that were given only a node have none.
     home: Option<Home>,

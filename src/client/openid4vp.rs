@@ -37,7 +37,6 @@ use crate::{
 
 /// What is asked of a wallet.
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 pub enum Wanted {
     /// Skills in the query language.
     Text(String),
@@ -49,7 +48,6 @@ pub enum Wanted {
 
 /// A request that was checked, and has no link yet.
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 pub struct Question {
     description: String,
     skills: Option<Query>,
@@ -113,7 +111,6 @@ impl Question {
 
 /// The home's presentation requests.
 #[derive(Clone, Copy, Debug)]
-#[non_exhaustive]
 pub struct Asks<'a> {
     client: &'a Client,
 }
@@ -134,7 +131,7 @@ impl Asks<'_> {
                 format!("a request is valid for at most {} days", WALLET_ASK_TTL_MAX_MS / 86_400_000);
             return Err(Error::new(Exit::Usage, message, "choose a shorter time"));
         }
-        let ask = build!(Ask {
+        let ask = Ask {
             id: link::token(random::<16>()?),
             url: url.to_owned(),
             verifier: self.verifier().await?,
@@ -148,7 +145,7 @@ impl Asks<'_> {
             refused: None,
             outcome: None,
             viewer: None,
-        });
+        };
         self.client.call(&AddAsk { ask: ask.clone() }).await?;
         Ok(ask)
     }
@@ -229,8 +226,7 @@ impl Asks<'_> {
         });
         let [meets, recognised] =
             judged.await.map_err(|e| Error::new(Exit::Failed, e.to_string(), "report this"))?;
-        let outcome =
-            build!(Outcome { at: now(), declined: response.declined, meets, recognised, presentations });
+        let outcome = Outcome { at: now(), declined: response.declined, meets, recognised, presentations };
         let code = link::token(random::<16>()?);
         let viewer = response.browser.map(|browser| Viewer { browser, response_code: link::digest(&code) });
         let code = viewer.is_some().then_some(code);
@@ -269,16 +265,11 @@ impl Asks<'_> {
         {
             return Err(refuse("its credentials cannot be read".to_owned()));
         }
-        let stated = |credential: &Credential| {
-            build!(Stated {
-                issuer_name: credential.issuer_name(),
-                skills: SkillRow::of(credential),
-                claims: ask.skills.is_none().then(|| credential.statements().clone()),
-            })
+        let stated = |credential: &Credential| Stated {
+            issuer_name: credential.issuer_name(),
+            skills: SkillRow::of(credential),
+            claims: ask.skills.is_none().then(|| credential.statements().clone()),
         };
-        Ok((
-            build!(Received { report: *report, stated: credentials.iter().map(stated).collect() }),
-            credentials,
-        ))
+        Ok((Received { report: *report, stated: credentials.iter().map(stated).collect() }, credentials))
     }
 }

@@ -41,7 +41,6 @@ const COMMON_CLAIMS: usize = 3;
 /// # Ok(()) }
 /// ```
 #[derive(Clone, Copy, Debug)]
-#[non_exhaustive]
 pub struct Privacy<'a> {
     pub(super) client: &'a Client,
 }
@@ -116,7 +115,7 @@ impl Privacy<'_> {
             }
         }
         facts.sort();
-        Ok(update!(Exposure { facts, warnings: Warning::of(content), ..exposure }))
+        Ok(Exposure { facts, warnings: Warning::of(content), ..exposure })
     }
 
     /// Counts the others who publish the draft's occupation of the highest level in its area, or else its region. The home's
@@ -163,12 +162,7 @@ impl Privacy<'_> {
         for home in self.client.home()?.profiles()? {
             views.remove(&home.keys()?.view.public());
         }
-        Ok(build!(Crowd {
-            occupation: occupation.clone(),
-            in_area: area.is_some(),
-            others: views.len(),
-            at_least
-        }))
+        Ok(Crowd { occupation: occupation.clone(), in_area: area.is_some(), others: views.len(), at_least })
     }
 
     /// Has later publications state the region in place of the area.
@@ -181,7 +175,7 @@ impl Privacy<'_> {
             (wallet.place().await?, wallet.profile(ProfileOrder::default()).await?.terms);
         terms.region = terms.region.or_else(|| place.country());
         wallet.profile(ProfileOrder { terms: Some(terms), ..ProfileOrder::default() }).await?;
-        wallet.set_place(update!(Place { hide_area: true, ..place })).await.map(drop)
+        wallet.set_place(Place { hide_area: true, ..place }).await.map(drop)
     }
 
     /// What speaks against showing a credential to the employer with this DID.
@@ -192,7 +186,7 @@ impl Privacy<'_> {
         let discreet = self.is_discreet().await?;
         let known = self.recipients_of_others().await?.into_iter().filter(|one| one.to == employer);
         let known_from: BTreeSet<String> = known.map(|one| one.profile).collect();
-        Ok(build!(Caution { discreet, known_from: known_from.into_iter().collect() }))
+        Ok(Caution { discreet, known_from: known_from.into_iter().collect() })
     }
 
     /// Who may still hold data that the other profiles gave them.

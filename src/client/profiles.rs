@@ -40,7 +40,6 @@ use crate::{
 /// # Ok(()) }
 /// ```
 #[derive(Clone, Copy, Debug)]
-#[non_exhaustive]
 pub struct Profiles<'a> {
     pub(super) client: &'a Client,
 }
@@ -250,7 +249,7 @@ impl Profiles<'_> {
                 .await?;
         }
         home.write_profile_file(&ProfileFile { is_incomplete: false, ..file })?;
-        Ok(build!(CreatedProfile { profile, problems }))
+        Ok(CreatedProfile { profile, problems })
     }
 
     async fn hide(&self) -> Result<(), Error> {
@@ -265,7 +264,7 @@ impl Profiles<'_> {
 async fn row(client: &Client) -> Result<ProfileRow, Error> {
     let (home, status) = (client.home()?, client.admin().status().await?);
     let replaced_by = home.replaced_by()?;
-    Ok(build!(ProfileRow {
+    Ok(ProfileRow {
         name: home.profile_file().name,
         recovered: home.profile_file().is_recovered,
         view: status.view,
@@ -275,7 +274,7 @@ async fn row(client: &Client) -> Result<ProfileRow, Error> {
         discreet: client.call(&GetExposure {}).await?.discreet,
         needed_until: if replaced_by.is_some() { client.call(&GetNeededUntil {}).await? } else { None },
         replaced_by,
-    }))
+    })
 }
 
 /// Where a new profile of this name goes, if there is room for one.

@@ -54,14 +54,12 @@ const SOON_MS: u64 = 2000;
 /// # Ok(()) }
 /// ```
 #[derive(Clone, Copy, Debug)]
-#[non_exhaustive]
 pub struct Publication<'a> {
     pub(super) client: &'a Client,
 }
 
 /// What to publish. The default is a lease of one day, and the policy, claims and issuers' proofs that were last chosen.
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 pub struct Publish {
     /// For how long: seven days at most, or 90 through a hub. See [`Publication::default_lease_ms`].
     pub lease_ms: u64,
@@ -210,7 +208,7 @@ impl Publication<'_> {
             Request::Publish { lease_ms, present, proofs, claims },
             Reply::Published {
                 view, until, peers, claims, present, bytes, announced, proofs, linked, left_out, clock,
-            } => build!(PublishReport {
+            } => PublishReport {
                 view,
                 published_until: until,
                 present,
@@ -227,7 +225,7 @@ impl Publication<'_> {
                 ends_with: None,
                 expiring: Vec::new(),
                 begins: None,
-            })
+            }
         )
     }
 
@@ -273,7 +271,7 @@ impl Publication<'_> {
             self,
             Request::Withdraw,
             Reply::Withdrawn { was_published, asked, acknowledged, refused, announced } => {
-                build!(WithdrawReport { was_published, asked, acknowledged, refused, announced, hubs: Vec::new(), recalled: None })
+                WithdrawReport { was_published, asked, acknowledged, refused, announced, hubs: Vec::new(), recalled: None }
             }
         )
     }
@@ -288,14 +286,12 @@ impl Publication<'_> {
             // The erasure requests do not wait for a hub.
             report => report,
         };
-        let recalled = self.request_erasure(None).await.map_err(|e| {
-            update!(Error {
-                message: format!("your listing is withdrawn, but the erasure requests failed: {}", e.message),
-                hint: "fix that, then run `knack withdraw --all` again".to_owned(),
-                ..e
-            })
+        let recalled = self.request_erasure(None).await.map_err(|e| Error {
+            message: format!("your listing is withdrawn, but the erasure requests failed: {}", e.message),
+            hint: "fix that, then run `knack withdraw --all` again".to_owned(),
+            ..e
         })?;
-        Ok(update!(WithdrawReport { recalled: Some(recalled), ..report? }))
+        Ok(WithdrawReport { recalled: Some(recalled), ..report? })
     }
 
     /// What is published now, and the state of its lease.

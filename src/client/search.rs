@@ -41,14 +41,12 @@ use crate::{
 /// # Ok(()) }
 /// ```
 #[derive(Clone, Copy, Debug)]
-#[non_exhaustive]
 pub struct Search<'a> {
     pub(super) client: &'a Client,
 }
 
 /// A query, with the data-use terms that candidates read.
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 pub struct Query {
     /// The text, in the query language.
     pub text: String,
@@ -173,11 +171,11 @@ impl Search<'_> {
     pub fn explain(&self, query: Query) -> Result<Explanation, Error> {
         let text = query.full_text();
         let parsed = read_query(&text, &taxonomies::vocabulary(self.client.home()?))?;
-        Ok(build!(Explanation {
+        Ok(Explanation {
             query: text,
             canonical: parsed.query.to_string(),
             understood: [parsed.notes, query.notes].concat(),
-        }))
+        })
     }
 
     /// The result of the last query at a rank, counted from 1.
@@ -185,7 +183,7 @@ impl Search<'_> {
     /// # Errors
     /// When there was no query, or it has no such rank.
     pub async fn why(&self, rank: usize) -> Result<WhyReport, Error> {
-        reply!(self, Request::Why { rank }, Reply::Why { query, result } => build!(WhyReport { query, result: *result }))
+        reply!(self, Request::Why { rank }, Reply::Why { query, result } => WhyReport { query, result: *result })
     }
 
     /// Re-sorts the results of the last query by their resemblance to those that the searcher likes and dislikes.

@@ -41,7 +41,6 @@ use crate::{
 /// # Ok(()) }
 /// ```
 #[derive(Clone, Copy, Debug)]
-#[non_exhaustive]
 pub struct Shares<'a> {
     pub(super) client: &'a Client,
 }

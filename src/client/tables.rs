@@ -18,7 +18,7 @@ impl Client {
         if !self.remembers_layouts() {
             return Ok(choices);
         }
-        Ok(update!(TableChoices { remembered: Arc::new(self.call(&ListLayouts {}).await?), ..choices }))
+        Ok(TableChoices { remembered: Arc::new(self.call(&ListLayouts {}).await?), ..choices })
     }
 
     /// Remembers the chosen roles of a table, and the answers about a list of people, for the next one with the same headings.

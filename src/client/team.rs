@@ -39,7 +39,6 @@ const PATIENCE: Duration = Duration::from_secs(20);
 /// # }
 /// ```
 #[derive(Clone, Copy, Debug)]
-#[non_exhaustive]
 pub struct Team<'a> {
     pub(super) client: &'a Client,
 }

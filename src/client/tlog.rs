@@ -35,14 +35,12 @@ use crate::api::{Error, Exit, LogOrder, LogReply, LogState, Reply, Request};
 /// # Ok(()) }
 /// ```
 #[derive(Clone, Copy, Debug)]
-#[non_exhaustive]
 pub struct Tlog<'a> {
     pub(super) client: &'a Client,
 }
 
 /// The parameters of a new log.
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 pub struct Start {
     /// Its origin, such as `school.example/log/1`.
     pub name: String,
@@ -63,7 +61,6 @@ impl Start {
 
 /// What happens while witnesses are asked.
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 pub enum Progress {
     /// A checkpoint was sent to the witnesses.
     Asking,
@@ -92,7 +89,7 @@ impl Tlog<'_> {
             Error::new(Exit::Usage, e.to_string(), "name each witness once, and a quorum that they can reach")
         })?;
         match self.ask(LogOrder::Start { name, policy: policy.to_string(), after }).await? {
-            LogReply::Started { key, recovery_words } => Ok(build!(StartReport { log: key, recovery_words })),
+            LogReply::Started { key, recovery_words } => Ok(StartReport { log: key, recovery_words }),
             _ => Err(mismatch()),
         }
     }
@@ -110,14 +107,14 @@ impl Tlog<'_> {
         let cosigners = Cosigners::new(self.client.home()?, &state)?;
         let heard = cosigners.ask(&last, last.state().size, &entries.tree, &progress).await;
         wrong.extend(heard.ahead);
-        Ok(build!(CheckReport {
+        Ok(CheckReport {
             log: state.key,
             entries: state.size,
             pending: state.pending,
             cosigners: heard.signed,
             wrong,
             unrecorded,
-        }))
+        })
     }
 
     /// Witnesses `log` from now on, and mirrors it if `copy` is set. Without a log it only reports this home's key as a witness, whose
@@ -133,11 +130,11 @@ impl Tlog<'_> {
     ) -> Result<CosignReport, Error> {
         let order = LogOrder::Cosign { log: log.map(ToString::to_string), name, copy };
         let LogReply::Cosigns { cosigner, node } = self.ask(order).await? else { return Err(mismatch()) };
-        Ok(build!(CosignReport {
+        Ok(CosignReport {
             log: log.map(|log| log.name().to_owned()),
             at_node: format!("{cosigner}@{node}"),
             cosigner,
-        }))
+        })
     }
 
     /// Answers the call of a log, as its witness.

@@ -46,14 +46,12 @@ use crate::{
 /// # }
 /// ```
 #[derive(Clone, Copy, Debug)]
-#[non_exhaustive]
 pub struct Trust<'a> {
     pub(super) client: &'a Client,
 }
 
 /// What the owner says of an issuer. By default it is recognised, at first for every skill.
 #[derive(Clone, Debug, Default)]
-#[non_exhaustive]
 pub struct Entry {
     /// What it is called; as before when absent.
     pub name: Option<String>,
@@ -65,7 +63,6 @@ pub struct Entry {
 
 /// The options of following a signed trust list.
 #[derive(Clone, Debug, Default)]
-#[non_exhaustive]
 pub struct Follow {
     /// Who must have signed it. When absent, it is followed only if its signer already is.
     pub from: Option<Did>,
@@ -128,7 +125,7 @@ impl Trust<'_> {
         const HINT: &str = "name a list signed by `knack trust export`";
         let asker = Asker::new(&source::fetcher(Some(self.client.home()?), options.offline)?, on_ask);
         let opened = list.open(&asker).await.map_err(|refusal| match refusal.exit {
-            Exit::NotVerified => update!(Error { hint: HINT.into(), ..refusal }),
+            Exit::NotVerified => Error { hint: HINT.into(), ..refusal },
             _ => refusal,
         })?;
         // Nobody is asked about what is no list.
@@ -174,11 +171,11 @@ impl Trust<'_> {
         let issuers = |wanted: &Wanted| {
             if let Wanted::Of(issuers) = wanted { issuers.clone() } else { Vec::new() }
         };
-        let policy = build!(WitnessPolicy {
+        let policy = WitnessPolicy {
             policy: file.policy()?.to_string(),
             logged_all: logged.contains(&Wanted::All),
             logged: logged.iter().flat_map(issuers).collect(),
-        });
+        };
         self.client.call(&Witnesses::Set(Some(policy))).await
     }
 

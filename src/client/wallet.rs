@@ -55,7 +55,6 @@ const AT_ONCE: usize = 256;
 /// # }
 /// ```
 #[derive(Clone, Copy, Debug)]
-#[non_exhaustive]
 pub struct Wallet<'a> {
     pub(super) client: &'a Client,
 }

@@ -47,14 +47,12 @@ use crate::{
 /// # }
 /// ```
 #[derive(Clone, Copy, Debug)]
-#[non_exhaustive]
 pub struct Workforce<'a> {
     pub(super) client: &'a Client,
 }
 
 /// The options of [`Workforce::compare`].
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 pub struct Comparison {
     /// Skills are compared from this level on. The default is 3.
     pub level: Level,

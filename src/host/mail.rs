@@ -28,7 +28,6 @@ pub const TOKEN_HINT: &str = "leave the password out of the relay's URL, and add
 /// What `hub.toml` says under `[mail]`.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields, default)]
-#[non_exhaustive]
 pub struct MailSettings {
     /// The sender's address.
     pub from: String,

@@ -10,9 +10,6 @@
     allow(dead_code, unused_imports, reason = "a browser has only the holder's screens")
 )]
 
-#[macro_use(update)]
-extern crate knackmesh_node;
-
 mod advert_markup;
 mod keeper;
 mod links;

@@ -234,12 +234,12 @@ impl Actor {
     }
 
     async fn publish(&self, lease_ms: u64, present: Option<Present>) -> Result<(), Refusal> {
-        let publish = update!(Publish { lease_ms, present, ..Publish::default() });
+        let publish = Publish { lease_ms, present, ..Publish::default() };
         self.named(self.client.publication().announce(publish).await).map(drop)
     }
 
     async fn trust(&self, issuer: &Actor, name: &str) -> Result<(), Refusal> {
-        let entry = update!(Entry { name: Some(name.to_owned()), ..Entry::default() });
+        let entry = Entry { name: Some(name.to_owned()), ..Entry::default() };
         self.named(self.client.trust().add(issuer.did.clone(), entry).await).map(drop)
     }
 

@@ -4,9 +4,6 @@
 
 #![allow(missing_docs, reason = "`.ci/run docs` demands them of the re-exported items")]
 
-#[macro_use(update)]
-extern crate knackmesh_node;
-
 use knackmesh_client as client;
 use knackmesh_node::{
     api, clock, descriptors, files, home, hub_settings, language, markup, network, node, socket, store,

@@ -27,7 +27,6 @@ use crate::{
 /// What `hub.toml` says.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields, default)]
-#[non_exhaustive]
 pub struct HubSettings {
     /// The name that members see.
     pub name: String,
@@ -69,7 +68,6 @@ pub struct HubSettings {
 /// What `hub.toml` says under `[index]`.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields, default)]
-#[non_exhaustive]
 pub struct IndexSettings {
     /// The multiaddresses of index hubs that searches ask first. Others are found in the network.
     pub hubs: Vec<String>,
@@ -140,7 +138,6 @@ impl ModerationSettings {
 /// What `hub.toml` says under `[workspaces]`.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields, default)]
-#[non_exhaustive]
 pub struct HostingSettings {
     /// Their host name, such as `work.guild.example`. It is served on the hub's port.
     pub domain: String,
@@ -169,7 +166,6 @@ impl Default for HostingSettings {
 /// What `hub.toml` says under `[backup]`.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-#[non_exhaustive]
 pub struct BackupSettings {
     /// The absolute path of a folder on another disk, for the replica. It is empty if that is in a bucket.
     #[serde(default, skip_serializing_if = "is_unset")]
@@ -223,7 +219,6 @@ fn is_unset(folder: &Path) -> bool {
 /// Who gets a mailbox.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
-#[non_exhaustive]
 pub enum Members {
     /// Whoever asks.
     #[default]
@@ -235,7 +230,6 @@ pub enum Members {
 /// Who can find and contact a hub's members.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
-#[non_exhaustive]
 pub enum Audience {
     /// Every node of the network.
     #[default]
@@ -247,7 +241,6 @@ pub enum Audience {
 /// What `hub.toml` says under `[quotas]`.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields, default)]
-#[non_exhaustive]
 pub struct Quotas {
     /// The number of mailboxes.
     pub mailboxes: usize,
@@ -264,7 +257,6 @@ impl Default for Quotas {
 /// What `hub.toml` says under `[https]`.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields, default)]
-#[non_exhaustive]
 pub struct HttpsSettings {
     /// Where the server listens.
     pub listen: SocketAddr,

@@ -10,7 +10,6 @@ use knackmesh_protocol::time::Timestamp;
 
 /// The language of pages, certificates, exports and e-mails.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Language {
     /// English.
     #[default]

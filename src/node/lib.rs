@@ -19,7 +19,6 @@ pub use knackmesh_taxonomies as taxonomies;
 
 // Modules are in order of dependency: a blank line is a layer, and code uses only layers above its own.
 pub mod backoff;
-pub mod construction;
 #[cfg(target_os = "wasi")]
 #[path = "no_index.rs"]
 pub mod index;
@@ -48,7 +47,5 @@ pub mod compat;
 pub mod service;
 
 pub mod node;
-
-use knackmesh_macros::Build;
 
 pub use self::api::Error;

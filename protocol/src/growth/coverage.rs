@@ -42,7 +42,6 @@ const INCLUDED_WORK: [(&[&str], &[&str]); 6] = [
 
 /// How a claim bears on a skill.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Basis {
     /// It is that skill.
     Exact,
@@ -56,7 +55,6 @@ pub enum Basis {
 
 /// A claim that counts for a skill.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Credit<'a> {
     /// The claim.
     pub held: &'a Holding,
@@ -103,7 +101,6 @@ pub struct Coverage<'a> {
 
 /// How many of a job's requirements somebody meets. Candidates and recruiters read the same count.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
-#[non_exhaustive]
 pub struct RequirementCount {
     /// Those that are met.
     pub met: usize,

@@ -12,7 +12,6 @@ const CAP_MISSING: u64 = 70;
 
 /// A gap with its reasons.
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 pub struct Readiness<'a> {
     /// The needs and their points.
     pub gap: Gap,

@@ -23,7 +23,6 @@ const PRACTISED: u32 = 500;
 
 /// One skill of a need. A job is a slice of these: each need's skill, followed by its alternatives.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct NeedTerm {
     /// Its position in the table of a [`Scorer`].
     pub skill: usize,
@@ -34,7 +33,6 @@ pub struct NeedTerm {
 
 /// How ready somebody is for a job, without the reasons.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Totals {
     /// As [`Gap::percent`](super::Gap::percent).
     pub percent: u64,

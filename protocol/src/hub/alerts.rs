@@ -9,7 +9,6 @@ use crate::{key::PublicKey, limits::ALERT_WORDS_BYTES_MAX, place::Within, skill:
 /// A request about jobs. A member or a visitor signs it, unless a variant says otherwise.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case", deny_unknown_fields)]
-#[non_exhaustive]
 pub enum JobRequest {
     /// Signed by any key: asks for the newest lease or tombstone of one posting. Answered by `Postings`.
     Posting(PublicKey),
@@ -37,7 +36,6 @@ pub enum JobRequest {
 /// Which jobs a weekly e-mail names.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-#[non_exhaustive]
 pub struct Alert {
     /// Words of a job's title or employer. Without any, jobs are matched with the published profile.
     pub words: String,

@@ -22,7 +22,6 @@ use crate::{
 /// What opens a case.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case", deny_unknown_fields)]
-#[non_exhaustive]
 pub enum Submission {
     /// A report.
     Report(Report),
@@ -49,7 +48,6 @@ impl Submission {
 /// A complaint about one item.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-#[non_exhaustive]
 pub struct Report {
     /// What is wrong.
     pub ground: Ground,
@@ -62,7 +60,6 @@ pub struct Report {
 /// What is wrong with a reported item.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
-#[non_exhaustive]
 pub enum Ground {
     /// It pretends to be somebody else, or to have a qualification.
     Impersonation,
@@ -79,7 +76,6 @@ pub enum Ground {
 /// The item of a report. It is signed by its author, since the hub cannot read messages.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case", deny_unknown_fields)]
-#[non_exhaustive]
 pub enum Reported {
     /// A job or a course.
     Posting(Box<Signed<Notice>>),
@@ -144,7 +140,6 @@ impl Report {
 /// A member's request that the association confirm a licence.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-#[non_exhaustive]
 pub struct LicenceCheck {
     /// The licence.
     pub licence: SkillId,
@@ -177,7 +172,6 @@ impl LicenceCheck {
 /// What a hub has for one key.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-#[non_exhaustive]
 pub struct Decisions {
     /// The latest, oldest first.
     pub decisions: Vec<Decision>,
@@ -194,7 +188,6 @@ pub struct Decisions {
 /// An operator's decision, as a party that it concerns reads it.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-#[non_exhaustive]
 pub struct Decision {
     /// When it was made.
     pub at: Timestamp,
@@ -215,7 +208,6 @@ pub struct Decision {
 /// The kinds of decisions.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
-#[non_exhaustive]
 pub enum Outcome {
     /// An organisation is confirmed.
     Confirmed,

@@ -23,7 +23,6 @@ use crate::{
 /// What a hub's operator says of organisations and postings. The hub's node key signs it.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-#[non_exhaustive]
 pub struct Directory {
     /// The hub's node key.
     pub hub: PublicKey,
@@ -56,7 +55,6 @@ impl Statement for Directory {
 /// An entry of a directory.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-#[non_exhaustive]
 pub struct Organisation {
     /// What signs its postings, requests and certificates.
     pub did: Did,
@@ -76,7 +74,6 @@ pub struct Organisation {
 /// What an organisation is to a hub.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
-#[non_exhaustive]
 pub enum Kind {
     /// It hires.
     #[default]
@@ -90,7 +87,6 @@ pub enum Kind {
 /// The senders and postings that a hub has barred.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-#[non_exhaustive]
 pub struct Blocklist {
     /// Barred organisations and senders.
     pub barred: BTreeSet<Did>,
@@ -179,7 +175,6 @@ impl Directory {
 /// An organisation's word that a key acts for it at one hub.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-#[non_exhaustive]
 pub struct Introduction {
     /// The key of the organisation's DID.
     pub root: PublicKey,

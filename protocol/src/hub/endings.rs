@@ -22,7 +22,6 @@ pub(super) struct Ending {
 
 /// A log of endings, as it was read.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct EndingLog {
     /// When the hub last wrote to it.
     pub written: Timestamp,

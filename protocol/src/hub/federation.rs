@@ -18,7 +18,6 @@ use crate::{
 /// It does not expire, so a hub that has ended still connects its partners.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-#[non_exhaustive]
 pub struct Manifest {
     /// The hub's node key.
     pub hub: PublicKey,
@@ -58,7 +57,6 @@ pub type Version = (PublicKey, Option<Timestamp>, Option<Timestamp>);
 /// What a hub tells a hub that it follows.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-#[non_exhaustive]
 pub struct Greeting {
     /// Where the sender is.
     pub address: HubAddress,
@@ -82,7 +80,6 @@ impl Greeting {
 /// The answer to a [`Greeting`]: the lists of which the receiver holds a later version.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-#[non_exhaustive]
 pub struct Update {
     /// Whether the receiver follows the sender, and so reports its changes to it.
     pub follows: bool,

@@ -26,7 +26,6 @@ use crate::{
 /// The hubs whose lists a hub passes on to its followers. Its node key signs it.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-#[non_exhaustive]
 pub struct Federation {
     /// The hub's node key.
     pub hub: PublicKey,
@@ -59,7 +58,6 @@ impl Federation {
 /// An entry of a [`Federation`].
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-#[non_exhaustive]
 pub struct ListedHub {
     /// Its node key.
     pub key: PublicKey,
@@ -103,7 +101,6 @@ pub fn prefix(did: &str) -> u16 {
 /// What one hub says of some DIDs, or of all, without its signatures.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-#[non_exhaustive]
 pub struct Excerpt {
     /// From its directory.
     pub directory: Directory,

@@ -15,7 +15,6 @@ pub const MIRROR_FOLDER: &str = "mirror";
 /// Asks for the status lists of one hub's issuers.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-#[non_exhaustive]
 pub struct ListsWanted {
     /// The node key of the receiver, or of a hub that it follows.
     pub hub: PublicKey,

@@ -24,7 +24,6 @@ use crate::{
 /// Whose jobs wait for the operator before the board shows them.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
-#[non_exhaustive]
 pub enum Approval {
     /// Those of organisations that are neither confirmed nor invited.
     #[default]
@@ -125,7 +124,6 @@ pub struct PostingRecord {
 
 /// What a hub holds for a user of the phone app, without contents and keys.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct VaultRecord {
     pub bytes: u64,
     pub until: Timestamp,
@@ -183,7 +181,6 @@ pub struct Partner {
 /// The e-mail that tells the operator of a hub's request, or of a partner's silence or version.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
-#[non_exhaustive]
 pub enum Alarm {
     #[default]
     Off,
@@ -193,7 +190,6 @@ pub enum Alarm {
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
-#[non_exhaustive]
 pub enum Relation {
     /// The operator has added it.
     #[default]
@@ -208,7 +204,6 @@ pub enum Relation {
 
 /// What a hub takes from a partner besides confirmations, bars and status lists.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct PartnerTerms {
     /// Its own partners.
     pub partners: bool,

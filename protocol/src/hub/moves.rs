@@ -10,7 +10,6 @@ use crate::{extension::Extension, limits::HUBS_MAX, time::Timestamp};
 /// The extension `moved`. It travels as a sealed request from the member's view, which proves its sender.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-#[non_exhaustive]
 pub struct Moved {
     /// The hubs that she uses now.
     pub hubs: Vec<HubAddress>,

@@ -17,12 +17,10 @@ use crate::{
 /// What one profile shows to one hub.
 #[derive(Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(transparent)]
-#[non_exhaustive]
 pub struct Pass(pub(crate) Id);
 
 /// What a home makes its passes of.
 #[derive(Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct Passes {
     /// One for each sign-in key that it has had, oldest first. A restored hub may expect an earlier one.
     secrets: Vec<Id>,

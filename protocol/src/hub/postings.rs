@@ -19,7 +19,6 @@ use crate::{
 /// The word of a posting's key that a hub may host it. Leases are public, so without it anybody could put one on a job board.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-#[non_exhaustive]
 pub struct Mandate {
     /// The posting's key.
     pub posting: PublicKey,
@@ -41,7 +40,6 @@ impl Statement for Mandate {
 /// All that a hub needs to keep a posting open while its owner is offline.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-#[non_exhaustive]
 pub struct Hosting {
     /// Who may order it.
     pub mandate: Signed<Mandate>,
@@ -54,7 +52,6 @@ pub struct Hosting {
 /// A posting that a hub hosts, as its owner is told.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-#[non_exhaustive]
 pub struct Hosted {
     /// The posting's key.
     pub posting: PublicKey,
@@ -67,7 +64,6 @@ pub struct Hosted {
 /// A part of the postings and withdrawals that a hub has seen, in the order of their arrival.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-#[non_exhaustive]
 pub struct PostingPage {
     /// May be empty although there are more.
     pub items: Vec<NoticeItem>,
@@ -119,7 +115,6 @@ impl Hosting {
 
 /// A later lease of a hosted posting. It follows from the lease before it, so the owner's node and its hub announce the same bytes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Renewal {
     /// One above that of the lease before.
     pub sequence: u64,

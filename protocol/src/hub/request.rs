@@ -39,7 +39,6 @@ use crate::{
 /// A request to a hub.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
-#[non_exhaustive]
 pub enum Request {
     /// Who are you? The answer has a challenge for orders.
     Info,
@@ -55,7 +54,6 @@ impl Extension for Request {
 /// A sealed request that a hub brings to its receiver: the extension `sealed`.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(transparent)]
-#[non_exhaustive]
 pub struct Push(pub Stored);
 
 impl Push {
@@ -73,7 +71,6 @@ impl Extension for Push {
 /// A hub's proof of freshness: its time, and a keyed hash of it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-#[non_exhaustive]
 pub struct Challenge {
     /// When the hub gave it out.
     pub at: Timestamp,
@@ -84,7 +81,6 @@ pub struct Challenge {
 /// An action, signed for one hub and one challenge.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-#[non_exhaustive]
 pub struct Order {
     /// A member's view, the key of a conversation, or an employer's node.
     pub signer: PublicKey,
@@ -130,7 +126,6 @@ impl Statement for Order {
 /// What a hub fetches for a member.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
-#[non_exhaustive]
 pub enum DocumentKind {
     /// A status list, as a credential or a token.
     StatusList,
@@ -167,7 +162,6 @@ impl DocumentKind {
 /// A search that a hub runs for a client.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-#[non_exhaustive]
 pub struct Search {
     /// The query, names resolved.
     pub query: Query,
@@ -203,7 +197,6 @@ impl Search {
 /// What a hub found for a client, and what it reached.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-#[non_exhaustive]
 pub struct Found {
     /// Signed summaries, best first by their stated claims.
     pub summaries: Vec<Envelope>,
@@ -218,7 +211,6 @@ pub struct Found {
 /// A hub's answer.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case", deny_unknown_fields)]
-#[non_exhaustive]
 pub enum Response {
     /// To [`Request::Info`].
     Info(Info),
@@ -336,7 +328,6 @@ pub enum Response {
 /// What a hub says of itself.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-#[non_exhaustive]
 pub struct Info {
     /// Its peer id and addresses.
     pub address: HubAddress,
@@ -372,7 +363,6 @@ pub enum Caveat {
 /// How a mailbox stands.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-#[non_exhaustive]
 pub struct Mailbox {
     /// Messages that wait for the member.
     pub waiting: u32,
@@ -396,7 +386,6 @@ pub struct Mailbox {
 /// An issuer that a hub hosts, and whose register has a member's address.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-#[non_exhaustive]
 pub struct HostedIssuer {
     /// What signs its certificates.
     pub did: crate::key::Did,
@@ -418,7 +407,6 @@ impl HostedIssuer {
 /// A message in a mailbox.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-#[non_exhaustive]
 pub struct Stored {
     /// When the hub took it.
     pub at: Timestamp,
@@ -431,7 +419,6 @@ pub struct Stored {
 /// Why a hub refuses.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, thiserror::Error)]
 #[serde(rename_all = "snake_case")]
-#[non_exhaustive]
 pub enum Denial {
     /// The order is for another hub, out of bounds, or not the signer's to give.
     #[error("the hub does not accept this request")]

@@ -104,7 +104,6 @@ const INFO: &[u8] = b"\x64info";
 
 /// What comes of a request.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Outcome {
     /// How it is answered.
     pub next: Next,
@@ -190,7 +189,6 @@ pub enum Effect {
 
 /// The kinds of periodic work. The numbers are stored.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Work {
     /// [`Hub::expire`].
     Expiry = 0,
@@ -212,7 +210,6 @@ pub enum Work {
 
 /// What a hub holds and has done.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Statistics {
     /// Open mailboxes.
     pub mailboxes: u64,

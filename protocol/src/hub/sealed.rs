@@ -33,7 +33,6 @@ pub fn conversation_key(root: &SecretKey, inquiry: Id) -> SecretKey {
 /// What a message carries.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case", deny_unknown_fields)]
-#[non_exhaustive]
 pub enum Body {
     /// A request, as it would be sent directly.
     Request(#[serde(with = "wire::bytes")] Vec<u8>),
@@ -58,7 +57,6 @@ pub enum Body {
 /// A message before it is sealed.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-#[non_exhaustive]
 pub struct Message {
     /// Who signs: the view, the searcher's key, or the hub's node.
     pub from: PublicKey,
@@ -93,7 +91,6 @@ struct Bytes(#[serde(with = "wire::bytes")] Vec<u8>);
 
 /// Why a message cannot be sealed or opened.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
-#[non_exhaustive]
 pub enum SealError {
     /// It fits no size class.
     #[error("the message does not fit a size class of mailboxes")]

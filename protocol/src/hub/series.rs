@@ -32,7 +32,6 @@ pub fn signed_at(summary: &Summary) -> Timestamp {
 /// A list that is no series.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 #[error("a series has 1 to {SERIES_LENGTH_MAX} items of one view, in order")]
-#[non_exhaustive]
 pub struct NotASeries;
 
 /// The leases of one view at one hub, in order.

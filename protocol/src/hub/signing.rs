@@ -26,7 +26,6 @@ pub const SEQUENCE_SPAN: u64 = (HUBS_MAX * SERIES_LENGTH_MAX) as u64;
 
 /// What a holder agrees to publish through hubs.
 #[derive(Clone)]
-#[non_exhaustive]
 pub struct Plan {
     /// What each lease says.
     pub content: Content,
@@ -48,7 +47,6 @@ pub struct Plan {
 
 /// The result of one act of signing.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Series {
     /// The leases for each hub, in the order of the plan.
     pub leases: Vec<Leases>,
@@ -60,7 +58,6 @@ pub struct Series {
 
 /// Why no series was signed.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
-#[non_exhaustive]
 pub enum SigningError {
     /// No hub, too many, or one twice.
     #[error("a series is signed for 1 to {HUBS_MAX} different hubs")]

@@ -13,7 +13,6 @@ use crate::{
 /// One replacement. It counts as an entry of its hub's [manifest](super::federation::Manifest).
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-#[non_exhaustive]
 pub struct Succession {
     /// The DID that was replaced.
     pub old: Did,

@@ -48,7 +48,6 @@ const HORIZON_MS: u64 = SERIES_LENGTH_MAX as u64 * SERIES_STEP_MS + LEASE_MAX_MS
 /// The extension `withdrawals`.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
-#[non_exhaustive]
 pub enum Request {
     /// A frame of a reconciliation over the ends and ids of series.
     Compare(Frame),
@@ -64,7 +63,6 @@ impl Extension for Request {
 /// The answer to a [`Request`].
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
-#[non_exhaustive]
 pub enum Response {
     /// The next frame.
     Compared(Frame),
@@ -76,7 +74,6 @@ pub enum Response {
 
 /// What is remembered of a series.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct Head {
     /// The hash of the ids of its tombstones.
     pub id: Id,

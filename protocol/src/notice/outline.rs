@@ -13,7 +13,6 @@ use crate::{
 
 /// A part of a kept notice, borrowed from its bytes.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Outline<'b> {
     /// The organisation's DID.
     pub by: &'b str,

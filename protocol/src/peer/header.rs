@@ -11,7 +11,6 @@ use crate::{
 
 /// What identifies a summary and orders it among those of its view.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct SummaryHeader {
     /// Whose it is.
     pub view: PublicKey,

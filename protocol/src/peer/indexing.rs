@@ -40,7 +40,6 @@ const PAGE_COST: u64 = 3;
 
 /// A node's part in the network of index hubs.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct IndexRole {
     /// Whether it is a hub, which has a feed and audits.
     pub is_hub: bool,
@@ -52,7 +51,6 @@ pub struct IndexRole {
 
 /// How an index hub stands, as a node sees it.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct KnownIndexHub {
     /// Who.
     pub node: NodeId,

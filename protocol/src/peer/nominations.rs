@@ -10,7 +10,6 @@ use crate::{limits::NOMINATIONS_MAX, query::Query, time::Timestamp};
 
 /// A call of [`Index::nominate`](super::Index::nominate) that the peer waits for.
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 pub struct Nomination {
     /// For [`Peer::nominated`].
     pub id: u64,

@@ -13,7 +13,6 @@ const WANTS_LOG_PROOFS: &[u8; 8] = b"tlog/v1\0";
 
 /// A finding in the issuer's transparency log that counts against a credential.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Objection {
     /// The credential verifies and is not recognised: it was backdated, say.
     Doubt(String),

@@ -13,7 +13,6 @@ const FAILURES: Rate = Rate { burst: PICKUP_FAILURES_BURST, every_ms: PICKUP_FAI
 
 /// A budget for each party's attempts that issue nothing. Those that do are bounded by the issuer's pickups.
 #[derive(Clone, Debug, Default)]
-#[non_exhaustive]
 pub struct PickupAttempts {
     failures: Turns,
 }

@@ -10,7 +10,6 @@ use crate::{limits::BUDGETS_MAX, time::Timestamp};
 
 /// A token bucket for each IPv4 /24 and IPv6 /48.
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 pub struct RateLimit {
     rate: Rate,
     turns: Turns,

@@ -27,7 +27,6 @@ const SHARD_TRANSFERS: u64 = 3;
 
 /// The disk space and traffic that a node spends on other people's summaries.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct ReplicaBudget {
     /// Bytes on disk.
     pub disk_bytes: u64,

@@ -13,7 +13,6 @@ use crate::{
 /// What a claim brings besides the secret.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
-#[non_exhaustive]
 pub enum AddressProof {
     /// The code that the issuer sent to the address.
     Code(String),
@@ -24,7 +23,6 @@ pub enum AddressProof {
 /// A hub's word about a member's confirmed address. It names neither, and is of use for one claim only.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-#[non_exhaustive]
 pub struct Voucher {
     /// The hub's node, which signs.
     pub hub: PublicKey,

@@ -19,7 +19,6 @@ const SUMMARY_OVERHEAD_BYTES: usize = 232;
 
 /// An SD-JWT VC that may be published.
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 pub struct Attachable {
     /// The credential.
     pub credential: Credential,

@@ -42,7 +42,6 @@ const RADIX: u32 = 36;
 
 /// What an employer looks for. Its text form is a query.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Job {
     /// Weights in thousandths of their sum, heaviest first.
     pub(crate) occupations: Vec<(SkillId, u32)>,

@@ -12,7 +12,6 @@ static ZERO: LazyLock<Arc<Embedding>> = LazyLock::new(|| Arc::new(Embedding::mix
 
 /// The meaning of a skill, licence or occupation. Cheap to clone, and worth keeping where many jobs or people are scored.
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 pub struct Concept {
     pub(super) embedding: Arc<Embedding>,
     pub(super) is_occupation: bool,
@@ -22,7 +21,6 @@ pub struct Concept {
 
 /// A [`Concept`] without a pointer, for tables from which the bounds of scores are computed.
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 pub struct PackedConcept {
     pub(super) embedding: Packed,
     pub(super) is_occupation: bool,

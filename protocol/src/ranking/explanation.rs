@@ -10,7 +10,6 @@ use crate::skill::{Level, SkillId, Tier};
 
 /// One line of a score: the data that a [`Term`] states in English.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct ScoreLine {
     /// The claim that the line is about, if it is about one.
     pub skill: Option<SkillId>,
@@ -27,7 +26,6 @@ pub struct ScoreLine {
 /// Why a score gains or loses points.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(tag = "kind", rename_all = "snake_case")]
-#[non_exhaustive]
 pub enum Reason {
     /// The claim meets a term of the query, and earns its share.
     Covered,

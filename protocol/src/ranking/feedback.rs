@@ -15,7 +15,6 @@ const POINTS: i64 = 192_000;
 
 /// A person as feedback compares them: by occupations, by titles and by keywords.
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 pub struct Resemblance([Embedding; 3]);
 
 impl Resemblance {

@@ -49,7 +49,6 @@ const PROVEN_OCCUPATION_RAMP: (i32, i32) = (600, 950);
 
 /// Scores people for one job term.
 #[derive(Debug)]
-#[non_exhaustive]
 pub struct JobScorer {
     work: Embedding,
     /// The points that the requirements leave.
@@ -85,7 +84,6 @@ struct Meeting {
 
 /// What a skill, licence or occupation means for a job, whoever claims it.
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 pub struct Relevance {
     concept: Concept,
     cosine: i32,
@@ -94,7 +92,6 @@ pub struct Relevance {
 
 /// One claim of a person.
 #[derive(Clone, Copy, Debug)]
-#[non_exhaustive]
 pub struct JobClaim<'a> {
     relevance: &'a Relevance,
     level: u8,

@@ -297,7 +297,6 @@ pub fn score(
 
 /// A query that is prepared once, to score many candidates as [`score`] does.
 #[derive(Debug)]
-#[non_exhaustive]
 pub struct Ranker<'q> {
     shares: Shares<'q>,
     jobs: Vec<PreparedJob<'q>>,

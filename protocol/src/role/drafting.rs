@@ -84,7 +84,6 @@ pub struct Drafted {
 
 /// What an advert asks for and its draft does not.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Omissions {
     /// Requirement lines in which no skill was recognised.
     pub unread: Vec<String>,

@@ -19,7 +19,6 @@ const GERMAN: [&str; 12] =
 /// What a part of a text may be.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
-#[non_exhaustive]
 pub enum Identifier {
     /// An e-mail address, a phone number, a web address or a handle.
     Contact,

@@ -19,7 +19,6 @@ const TEXT: &str = "urn:knackmesh:intro:";
 /// How far somebody is in their career, by their own choice. It is never derived from years, which would reveal age.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
-#[non_exhaustive]
 pub enum CareerStage {
     /// An apprentice, a trainee or a student.
     Training,
@@ -62,7 +61,6 @@ impl FromStr for CareerStage {
 
 /// Why an introduction is not legal.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
-#[non_exhaustive]
 pub enum IntroductionError {
     /// The text does not fit.
     #[error(
@@ -77,7 +75,6 @@ pub enum IntroductionError {
 /// A holder's own words about herself. Either part may be absent. Neither is searched or scored.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(try_from = "Draft")]
-#[non_exhaustive]
 pub struct Introduction {
     text: String,
     career: Option<CareerStage>,

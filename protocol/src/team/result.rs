@@ -26,7 +26,6 @@ const PROPERTY: &str = "teamResult";
 /// A finish that also says how it went. Members agree to its [id](TeamResult::id).
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(try_from = "ResultDraft")]
-#[non_exhaustive]
 pub struct TeamResult {
     finish: Finish,
     text: String,
@@ -50,7 +49,6 @@ struct SeatLevel {
 
 /// Why something is no result.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
-#[non_exhaustive]
 pub enum NotAResult {
     /// Members could not be shown all of its text.
     #[error("a result is one line of at most {SHOWN_TEXT_BYTES_MAX} bytes, without invisible characters")]

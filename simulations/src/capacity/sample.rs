@@ -41,7 +41,6 @@ pub(super) struct Advert {
 }
 
 /// A drawn labour market, for networks of any size.
-#[non_exhaustive]
 pub struct Sample {
     pub(super) seed: u64,
     pub(super) people: Vec<Person>,

@@ -15,7 +15,6 @@ const UNITS: [(&str, u64); 4] = [("s", 1000), ("min", 60_000), ("h", 3_600_000),
 
 /// The share of the running nodes that leave within a unit of time.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct ChurnRate {
     share: Share,
     unit: (&'static str, u64),

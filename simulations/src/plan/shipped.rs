@@ -15,7 +15,6 @@ pub struct Shipped {
 
 /// Shipped scenarios about one subject.
 #[derive(Clone, Copy, Debug)]
-#[non_exhaustive]
 pub struct Topic {
     /// A stable name.
     pub name: &'static str,

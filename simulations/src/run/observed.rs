@@ -92,7 +92,6 @@ impl QueryRow {
 
 /// How one search compares with exhaustive ranking, and what it cost.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Searched {
     /// Of the best `recall_at` of all live summaries, those among its first `recall_at` results. Any of the candidates who tie
     /// for the last places counts for these.

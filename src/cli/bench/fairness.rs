@@ -36,8 +36,7 @@ impl Args {
     pub fn run(self, screen: &Screen) -> Outcome {
         if let Some(file) = &self.report {
             let hint = "name another file with --report FILE, or move that one away".to_owned();
-            crate::client::writing::vacant(file)
-                .map_err(|error| update!(crate::api::Error { hint, ..error }))?;
+            crate::client::writing::vacant(file).map_err(|error| crate::api::Error { hint, ..error })?;
         }
         if let Some(file) = &self.report {
             writing::vacant(file)?;

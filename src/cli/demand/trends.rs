@@ -30,7 +30,7 @@ pub(super) async fn import(
     let (vocabulary, mut files) = (taxonomies::vocabulary(home), PostingFiles::default());
     let paths = files.find(paths)?;
     let client = client(home);
-    let choices = update!(TableChoices { is_shared: paths.len() > 1, ..choices.read(&client).await? });
+    let choices = TableChoices { is_shared: paths.len() > 1, ..choices.read(&client).await? };
     let progress = screen.counter("reading file", paths.len());
     for path in &paths {
         files.add(announced::input(path).map(|input| input.with_choices(choices.clone())), &vocabulary);
@@ -158,10 +158,7 @@ fn size(SampleSize { postings, employers, .. }: SampleSize) -> String {
 }
 
 fn period(period: &TrendPeriod) -> String {
-    let sample = update!(SampleSize {
-        postings: period.postings,
-        employers: period.employers,
-        ..SampleSize::default()
-    });
+    let sample =
+        SampleSize { postings: period.postings, employers: period.employers, ..SampleSize::default() };
     format!("{} to {}, {}", period.from, period.to, size(sample))
 }

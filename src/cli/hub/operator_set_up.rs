@@ -124,7 +124,7 @@ impl Args {
     }
 
     fn options(self) -> Result<SetUp, Error> {
-        Ok(update!(SetUp {
+        Ok(SetUp {
             domain: self.domain,
             contact: self.contact,
             name: self.name,
@@ -141,7 +141,7 @@ impl Args {
             port: self.port,
             program: crate::system::installed_program().ok(),
             ..SetUp::default()
-        }))
+        })
     }
 }
 

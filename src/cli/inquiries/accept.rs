@@ -64,7 +64,7 @@ impl Args {
     pub async fn run(self, home: &Home, screen: &Screen) -> Outcome {
         let Args { number, share, bare, name, cv, contact, message, checked_name, .. } = self;
         let cv = cv.map(|path| attachment(&path, ATTACHMENT_BYTES_MAX)).transpose()?;
-        let reply = update!(Acceptance {
+        let reply = Acceptance {
             name: name.unwrap_or_default(),
             contact,
             text: message.unwrap_or_default(),
@@ -73,7 +73,7 @@ impl Args {
             bare,
             checked_name,
             ..Acceptance::default()
-        });
+        };
         let shows_name = reply.shows_checked_name(client(home).privacy().is_discreet().await?);
         let before = client(home).wallet().disclosures(RECENT).await?;
         let report = client(home).inquiry().reply(number, reply).await?;

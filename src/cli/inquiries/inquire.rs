@@ -89,7 +89,7 @@ impl Args {
             organisation,
         };
         let [place, hours, pay] = [self.place, self.hours, self.pay].map(Option::unwrap_or_default);
-        let job = update!(JobDetails { place, hours, pay, ..JobDetails::default() });
+        let job = JobDetails { place, hours, pay, ..JobDetails::default() };
         let mut rows = client(home).inquiry().send_job(invite, job).await?;
         let dispatch = client(home).inquiry().await_sent(&mut rows).await?;
         note_pending(&dispatch, screen);

@@ -63,12 +63,12 @@ impl Args {
     pub async fn run(self, home: &Home, screen: &Screen) -> Outcome {
         let (number, message) = (self.number, self.message.unwrap_or_default());
         if let Some(time) = &self.at {
-            let proposal = update!(Proposal {
+            let proposal = Proposal {
                 minutes: self.minutes,
                 place: self.place.unwrap_or_default(),
                 message,
                 ..Proposal::at(time)?
-            });
+            };
             let report = client(home).inquiry().propose_interview(number, proposal).await?;
             return answered(home, screen, &report).await;
         }

@@ -54,13 +54,13 @@ impl Args {
         if name.is_some() || website.is_some() || contact.is_some() || logo.is_some() || no_logo {
             let before = profile.unwrap_or_default();
             let logo = logo.map(|path| attachment(&path, LOGO_BYTES_MAX)).transpose()?;
-            let changed = update!(OrganisationProfile {
+            let changed = OrganisationProfile {
                 name: name.unwrap_or(before.name),
                 website: website.unwrap_or(before.website),
                 contact: contact.unwrap_or(before.contact),
                 logo: logo.or(before.logo).filter(|_| !no_logo),
                 ..OrganisationProfile::default()
-            });
+            };
             profile = Some(client.inquiry().set_organisation(changed).await?);
         }
         if let Some(path) = verification_file {

@@ -141,14 +141,14 @@ impl Args {
         let (template, bytes) = (self.template()?, columns::read_table(&self.people)?);
         let (out, has_status) = (self.out(), template.has_status());
         let Args { reissue, award_revoked, by_email, encoding, pickup: for_pickup, .. } = self;
-        let options = update!(BatchOptions {
+        let options = BatchOptions {
             reissue,
             award_revoked,
             by_email,
             for_pickup,
             encoding,
             ..BatchOptions::default()
-        });
+        };
         let client = client(home);
         let roster = match Roster::read_with(template, &bytes, options, &self.choices.read(&client).await?) {
             Ok(roster) => roster,
@@ -201,7 +201,7 @@ impl Args {
         let (lines, rows): (Vec<u64>, Vec<Certificate>) = rows.into_iter().unzip();
         let rows = rows
             .into_iter()
-            .map(|one| update!(Certificate { code_valid_for_ms: self.by, pin: self.pin, ..one }))
+            .map(|one| Certificate { code_valid_for_ms: self.by, pin: self.pin, ..one })
             .collect();
         let plan = client.issuer().check_pickups(rows, self.award_revoked).await?;
         let fault = |(line, one): (&u64, &Result<Prepared, Error>)| {

@@ -13,11 +13,11 @@ impl Admin<'_> {
     pub fn autostart(&self) -> Result<AutostartReport, Error> {
         let entry = self.login_entry()?;
         let state = entry.state().map_err(|e| refusal("read", Some(&entry), &e))?;
-        Ok(build!(AutostartReport {
+        Ok(AutostartReport {
             enabled: state != State::Off,
             other_program: state == State::OtherProgram,
             entry: entry.location().map_err(|e| refusal("read", None, &e))?,
-        }))
+        })
     }
 
     /// Has the running program start the home's node at login, or ends that. The entry of a deleted home can still be removed.

@@ -127,7 +127,7 @@ impl Admin<'_> {
         for home in &homes {
             profiles.switch_to(home).await?.request(Request::BackedUp).await?;
         }
-        Ok((sealed, build!(BackupReport { bytes: 0, credentials, issued, lost_cvs })))
+        Ok((sealed, BackupReport { bytes: 0, credentials, issued, lost_cvs }))
     }
 
     /// The archive of each further profile.
@@ -186,7 +186,7 @@ impl Admin<'_> {
             let Reach { made, log_until, journal_until } = fill(home)?;
             let store = Store::open(home)?;
             store.seal(home);
-            Ok(update!(RestoreReport {
+            Ok(RestoreReport {
                 made: made.or(store.restored()?.map(|restored| restored.made)),
                 credentials: store.credential_count()?,
                 issued: store.issued.count()?,
@@ -195,7 +195,7 @@ impl Admin<'_> {
                 log_until,
                 journal_until,
                 ..empty(home)?
-            }))
+            })
         })
         .await
     }
@@ -251,7 +251,7 @@ impl Admin<'_> {
 fn cvs_left_out(home: &Home, archive: &Path) -> Result<Vec<LostCvRow>, StoreError> {
     let row = |(serial, inquiry): (u64, u64)| {
         let file = home.dir().join(CVS).join(serial.to_string()).display().to_string();
-        build!(LostCvRow { inquiry, file })
+        LostCvRow { inquiry, file }
     };
     Ok(lost_cvs(archive)?.into_iter().map(row).collect())
 }
@@ -431,7 +431,7 @@ fn adopt_workspaces(hub: &Home, parts: &Path) -> Result<(), Error> {
 /// The report of a home that has only its keys.
 fn empty(home: &Home) -> Result<RestoreReport, Error> {
     let (home, did) = (home.dir().display().to_string(), did(home)?);
-    Ok(build!(RestoreReport {
+    Ok(RestoreReport {
         home,
         did,
         made: None,
@@ -439,8 +439,8 @@ fn empty(home: &Home) -> Result<RestoreReport, Error> {
         issued: 0,
         has_candidates: false,
         log_until: None,
-        journal_until: None
-    }))
+        journal_until: None,
+    })
 }
 
 pub(super) fn no_room(e: impl std::fmt::Display) -> Error {

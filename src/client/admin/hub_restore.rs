@@ -23,7 +23,6 @@ use crate::{
 
 /// How a hub is restored. By default it goes on from the end of its journal; without one, it replays its log of endings.
 #[derive(Clone, Debug, Default)]
-#[non_exhaustive]
 pub struct HubRestore {
     /// The log of endings, if it is neither beside the backup nor where the hub wrote it.
     pub log: Option<PathBuf>,
@@ -49,7 +48,6 @@ impl fmt::Debug for Operator {
 /// What a hub loses if it is restored as an old copy.
 #[doc(hidden)]
 #[derive(Clone, Debug, Default)]
-#[non_exhaustive]
 pub struct RestoreLoss {
     /// The time that the hub returns to.
     pub reached: Option<Timestamp>,
@@ -113,7 +111,7 @@ impl HubRestore {
             } else {
                 e
             };
-            update!(Error { message: format!("{}: {}", file.display(), e.message), ..e })
+            Error { message: format!("{}: {}", file.display(), e.message), ..e }
         })?;
         self.adopt(home, plain, Some(&place), !is_file)
     }

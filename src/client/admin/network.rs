@@ -70,14 +70,7 @@ impl Admin<'_> {
             )
             .with_code(Code::INVITATION_UNANSWERED));
         }
-        Ok(build!(JoinReport {
-            joined: true,
-            nodes: nodes.max(1),
-            addresses,
-            hub,
-            https_only: nodes == 0,
-            running
-        }))
+        Ok(JoinReport { joined: true, nodes: nodes.max(1), addresses, hub, https_only: nodes == 0, running })
     }
 
     /// The invitation by which somebody else joins this node's network.

@@ -76,7 +76,7 @@ impl Console<'_> {
             (self.client.call(&ListConfirmations { number: None }).await?, self.office().await?);
         let rows = office
             .issuer()
-            .all_pickups(&update!(PickupFilter { without_email: true, ..PickupFilter::default() }))
+            .all_pickups(&PickupFilter { without_email: true, ..PickupFilter::default() })
             .await?;
         office.release().await;
         for row in rows {

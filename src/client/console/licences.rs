@@ -205,7 +205,7 @@ impl Console<'_> {
         }
         let name = words(&file.check.name);
         for word in name.iter().take(NAME_WORDS_MAX) {
-            let filter = update!(PickupFilter { text: Some(word.clone()), ..PickupFilter::default() });
+            let filter = PickupFilter { text: Some(word.clone()), ..PickupFilter::default() };
             for row in office.issuer().all_pickups(&filter).await? {
                 let other = words(&row.name);
                 let shared = name.intersection(&other).count();
@@ -259,7 +259,7 @@ impl Console<'_> {
             ("day", language.day(at).into()),
             ("method", method.sentence(language).into()),
         ];
-        let certificate = update!(Certificate {
+        let certificate = Certificate {
             achievement: language
                 .with("licence-title", [("licence", label.into()), ("hub", hub.as_str().into())]),
             description: Some(language.with("licence-statement", values)),
@@ -269,7 +269,7 @@ impl Console<'_> {
             valid_until: Some(until),
             status: true,
             ..Certificate::default()
-        });
+        };
         Ok(method.limit(certificate, licence))
     }
 
@@ -343,7 +343,7 @@ impl Console<'_> {
             certificate = method.limit(certificate, &check.licence);
         } else {
             let class = self.confirmation(&check.licence, method, until.ok_or_else(mismatch)?, language)?;
-            certificate = update!(Certificate { name: certificate.name, ..class });
+            certificate = Certificate { name: certificate.name, ..class };
         }
         let mut kept_label = file.label.clone();
         if !method.checks_holder() {
@@ -375,7 +375,7 @@ impl Console<'_> {
             return Ok(Vec::new());
         }
         let (office, address) = (self.office().await?, address.trim().to_lowercase());
-        let filter = update!(PickupFilter { text: Some(address.clone()), ..PickupFilter::default() });
+        let filter = PickupFilter { text: Some(address.clone()), ..PickupFilter::default() };
         let rows = office.issuer().all_pickups(&filter).await?;
         office.release().await;
         Ok(rows.into_iter().filter(|row| row.email == address).collect())

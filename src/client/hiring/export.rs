@@ -24,7 +24,6 @@ use crate::{
 
 /// What to export. The default is the shortlist of all jobs, as an English spreadsheet.
 #[derive(Clone, Debug, Default)]
-#[non_exhaustive]
 pub struct Export {
     /// The form.
     pub format: ExportFormat,
@@ -38,7 +37,6 @@ pub struct Export {
 
 /// An export, and its record.
 #[derive(Clone, Debug, Serialize, JsonSchema)]
-#[non_exhaustive]
 pub struct Exported {
     /// The file.
     pub file: Attachment,

@@ -269,7 +269,7 @@ fn compare(rows: &mut [Candidate], advert: &Advert, vocabulary: &Vocabulary) -> 
         criteria.judge(row);
         let claims: Vec<_> = row.claims.iter().map(|one| claim(one, row)).collect();
         let [required, preferred] = criteria.fits(&result_holdings(row), &claims);
-        build!(CandidateProfile {
+        CandidateProfile {
             claims,
             terms: row.terms.clone(),
             area: row.area,
@@ -285,7 +285,7 @@ fn compare(rows: &mut [Candidate], advert: &Advert, vocabulary: &Vocabulary) -> 
             own_words: row.own_words.clone(),
             introduction: row.introduction.clone(),
             read_from_cv: Vec::new(),
-        })
+        }
     };
     rows.iter_mut().map(profile).collect()
 }
@@ -300,12 +300,12 @@ fn claim(row: &ClaimRow, of: &Candidate) -> CandidateClaim {
         Tier::Claimed => Support::SelfDeclared,
         _ => Support::OnRequest,
     };
-    build!(CandidateClaim {
+    CandidateClaim {
         skill: row.skill.clone(),
         label: row.label.clone(),
         level: row.level,
         support,
         proof,
-        quote: None
-    })
+        quote: None,
+    }
 }

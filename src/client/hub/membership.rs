@@ -91,7 +91,7 @@ impl Hubs<'_> {
         let used = self.memberships().await?.into_iter().filter(Membership::is_used).count();
         if used == 1 && self.client.home()?.is_profile() {
             let hint = "use another hub first, or remove the profile: `knack profile remove NAME`".to_owned();
-            return Err(update!(Error { hint, ..needs_hub() }));
+            return Err(Error { hint, ..needs_hub() });
         }
         self.change_membership(&node, Change::Leave).await?;
         self.with_node(self.follow_change(&node, Vec::new())).await
@@ -301,11 +301,11 @@ impl Hubs<'_> {
                     "no invitation opens it for {} days after that; ask the operator, who can undo it",
                     MAILBOX_IDLE_MS / 86_400_000
                 );
-                return update!(Error {
+                return Error {
                     message: format!("the hub's operator has removed this profile's mailbox{why}"),
                     hint,
                     ..error
-                });
+                };
             }
             if !lacks_invitation || error.code != Code::HUB_CODE {
                 return error;
@@ -370,7 +370,7 @@ impl Hubs<'_> {
         {
             tokio::time::sleep(POLL).await;
         }
-        Ok(build!(HubChange { hub: self.hub_row(hub).await?, published_until, notes, problems }))
+        Ok(HubChange { hub: self.hub_row(hub).await?, published_until, notes, problems })
     }
 
     async fn ask_for_mail(&self, hub: &HubAddress, address: &str, language: &str) -> Result<(), Error> {
@@ -528,12 +528,9 @@ pub(super) fn about_mail(error: Error, address: &str, language: &str) -> Error {
         Error::new(Exit::Refused, format!("the address {address} was refused"), "check it, or give another")
             .with_code(Code::HUB_MAIL_REFUSED)
     } else if error.code == Code::HUB_UNSUPPORTED {
-        update!(Error {
-            message: "the hub sends no e-mail, or its mail relay refused this one".to_owned(),
-            ..error
-        })
+        Error { message: "the hub sends no e-mail, or its mail relay refused this one".to_owned(), ..error }
     } else if error.code == Code::PEER_UNREACHABLE {
-        update!(Error { message: "the hub's mail relay did not take the code".to_owned(), ..error })
+        Error { message: "the hub's mail relay did not take the code".to_owned(), ..error }
     } else {
         error
     }

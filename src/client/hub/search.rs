@@ -52,13 +52,13 @@ impl Hubs<'_> {
         for (Gateway { hub, label, members_only, .. }, result) in hubs.into_iter().zip(results) {
             let matched = result.as_ref().map_or(0, |found| found.matched as usize);
             let outcome = result.as_ref().map_or_else(|outcome| *outcome, |found| outcome_of(found, wanted));
-            answers.hubs.push(build!(HubSearch {
+            answers.hubs.push(HubSearch {
                 node: hub.node.to_string(),
                 label,
                 members_only,
                 outcome,
                 matched,
-            }));
+            });
             answers.found.extend(result.ok().map(|found| (hub.node, Encoded::of(&found))));
         }
         Ok(Some(answers))

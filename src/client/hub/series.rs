@@ -108,7 +108,7 @@ impl Hubs<'_> {
     /// Signs the publication for the present hubs, deposits it, and withdraws the earlier one.
     pub(crate) async fn sign_anew(&self) -> Result<SignedAnew, Error> {
         let signed = self.client.call(&SignAnew {}).await?;
-        Ok(update!(SignedAnew { hubs: self.deliver_series().await?.of_series(), ..signed }))
+        Ok(SignedAnew { hubs: self.deliver_series().await?.of_series(), ..signed })
     }
 
     /// The hubs that have not confirmed a withdrawal, and so may still announce the profile. Nobody is asked.

@@ -130,7 +130,7 @@ impl Hubs<'_> {
                     .to_owned(),
             );
         }
-        Ok(build!(SetUpReport {
+        Ok(SetUpReport {
             home: home.dir().display().to_string(),
             url: origin.url(),
             peer_id: status.peer_id,
@@ -145,7 +145,7 @@ impl Hubs<'_> {
             trial_lacks: status.trial_lacks,
             needs_restart: status.running,
             warnings,
-        }))
+        })
     }
 
     /// Refuses what the home's node could not follow.
@@ -185,7 +185,7 @@ impl Hubs<'_> {
             return Err(Error::new(Exit::Failed, "the hub has no address to put into an invitation", hint));
         }
         let invitation = self.invite(uses, valid_for, for_employers).await?;
-        Ok(build!(InvitationLink { link: format!("{place}#{}", invitation.code), invitation }))
+        Ok(InvitationLink { link: format!("{place}#{}", invitation.code), invitation })
     }
 }
 

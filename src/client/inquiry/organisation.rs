@@ -94,10 +94,10 @@ impl Inquiries<'_> {
             published = without.as_ref().map(pretty);
         }
         let merged = published.and_then(|text| linkage::with_entries(&text, &did, entries.clone()).ok());
-        Ok(build!(VerificationFile {
+        Ok(VerificationFile {
             url,
-            text: pretty(&merged.unwrap_or_else(|| linkage::configuration(entries))) + "\n"
-        }))
+            text: pretty(&merged.unwrap_or_else(|| linkage::configuration(entries))) + "\n",
+        })
     }
 
     /// Checks that the organisation's website has the verification file.
@@ -144,7 +144,7 @@ impl Inquiries<'_> {
             Some(_) => WebsiteState::NotConfirmed,
         };
         let reason = row.reason.map(|reason| shown(&reason.reason));
-        let check = build!(WebsiteCheck { domain: row.domain, state, at: now(), reason });
+        let check = WebsiteCheck { domain: row.domain, state, at: now(), reason };
         self.client.call(&RecordWebsiteCheck { did: did.to_string(), check: check.clone() }).await?;
         Ok(check)
     }

@@ -21,7 +21,6 @@ use crate::{
 
 /// An Open Badge 3.0 to issue. The defaults are those of `knack issue`.
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 pub struct Badge {
     /// The holder.
     pub to: Did,

@@ -33,7 +33,6 @@ use crate::{
 
 /// How a table is read, and what happens to people who were awarded before. The defaults are those of `knack issue batch`.
 #[derive(Clone, Copy, Debug, Default)]
-#[non_exhaustive]
 pub struct BatchOptions {
     /// Replace the badges that people hold of this batch, and revoke the old ones.
     pub reissue: bool,
@@ -51,7 +50,6 @@ pub struct BatchOptions {
 
 /// A table of people, read by a template. Next: [`Issuer::check_table`].
 #[derive(Debug)]
-#[non_exhaustive]
 pub struct Roster {
     batch: Arc<Batch>,
     rows: Vec<Row>,
@@ -62,7 +60,6 @@ pub struct Roster {
 
 /// A table whose rows are all good. Next: [`Issuer::issue_batch`], or [`BatchPlan::into_folder`].
 #[derive(Debug)]
-#[non_exhaustive]
 pub struct BatchPlan {
     batch: Arc<Batch>,
     awards: Awards,
@@ -72,7 +69,6 @@ pub struct BatchPlan {
 
 /// A plan with a file for each badge. Next: [`Issuer::issue_into_folder`].
 #[derive(Debug)]
-#[non_exhaustive]
 pub struct FolderPlan {
     plan: BatchPlan,
     out: PathBuf,
@@ -300,7 +296,7 @@ impl BatchPlan {
         let BatchPlan { batch, awards, .. } = self;
         let line = |((row, award), file): (&(Row, Award), String)| {
             let order = batch.order(row, 0, false)?;
-            Some(build!(BatchRow {
+            Some(BatchRow {
                 line: row.line,
                 did: order.to.map(String::from).unwrap_or_default(),
                 achievement: order.achievement.unwrap_or_default(),
@@ -309,13 +305,13 @@ impl BatchPlan {
                 id: award.id.clone(),
                 file,
                 issued_before: award.is_held,
-            }))
+            })
         };
         let credentials: Vec<BatchRow> = awards.granted.iter().zip(files).filter_map(line).collect();
         let issued_before = credentials.iter().filter(|line| line.issued_before).count();
         let new = credentials.len() - issued_before;
         let (issued, would_issue) = if dry_run { (0, Some(new)) } else { (new, None) };
-        build!(BatchReport {
+        BatchReport {
             out: String::new(),
             dry_run,
             issued,
@@ -328,7 +324,7 @@ impl BatchPlan {
             reading: batch.reading(),
             manifest: None,
             credentials,
-        })
+        }
     }
 
     /// How many badges are new, and how many were issued before.
@@ -358,7 +354,7 @@ impl FolderPlan {
 
     fn report(&self, dry_run: bool) -> BatchReport {
         let files = self.names.iter().map(|name| name.file.clone()).collect();
-        update!(BatchReport { out: self.out.display().to_string(), ..self.plan.report(files, dry_run) })
+        BatchReport { out: self.out.display().to_string(), ..self.plan.report(files, dry_run) }
     }
 }
 

@@ -164,7 +164,7 @@ impl Wallet<'_> {
                 Error::new(Exit::Usage, format!("the collection code is invalid: {e}"), "ask for a new code");
             return Err(error.with_code(Code::COLLECTION_INVALID));
         }
-        let waiting = build!(Collection {
+        let waiting = Collection {
             id: code.secret().id().short(),
             state: CollectionState::Waiting,
             achievement: None,
@@ -175,7 +175,7 @@ impl Wallet<'_> {
             code_sent_to: None,
             error: None,
             since: now(),
-        });
+        };
         self.keep_collection(&waiting, Some(&code), address_code).await?;
         Ok((code, waiting))
     }
@@ -270,14 +270,14 @@ impl Wallet<'_> {
     ) -> Result<Collection, Error> {
         let is_hopeless = now().since_ms(waiting.since) > PICKUP_CODE_TTL_MAX_MS;
         let collection = match self.fetch_certificate(code, asking).await {
-            Ok(Fetched::Unproven(address)) => update!(Collection {
+            Ok(Fetched::Unproven(address)) => Collection {
                 state: CollectionState::NeedsCode,
                 code_sent_to: Some(shown(&address)),
                 error: asking.address_code.map(|_| wrong_address_code()),
                 ..waiting
-            }),
+            },
             Ok(Fetched::AtHub) if !is_hopeless => {
-                let collection = update!(Collection { at_hub: true, error: None, ..waiting.clone() });
+                let collection = Collection { at_hub: true, error: None, ..waiting.clone() };
                 if !waiting.at_hub {
                     self.client.call(&NoteCollectionAtHub { id: waiting.id }).await?;
                 }
@@ -285,9 +285,9 @@ impl Wallet<'_> {
             }
             Ok(Fetched::AtHub) => {
                 let error = Some(refusal_of(&Handover::Expired));
-                update!(Collection { state: CollectionState::Refused, error, ..waiting })
+                Collection { state: CollectionState::Refused, error, ..waiting }
             }
-            Ok(Fetched::Certificate(credential, id)) => update!(Collection {
+            Ok(Fetched::Certificate(credential, id)) => Collection {
                 state: CollectionState::Collected,
                 achievement: credential.name(),
                 issuer: Some(credential.issuer().to_owned()),
@@ -295,15 +295,13 @@ impl Wallet<'_> {
                 credential: Some(id),
                 error: None,
                 ..waiting
-            }),
+            },
             Err(error) if matches!(error.exit, Exit::Network | Exit::Failed) && !is_hopeless => {
-                return Ok(update!(Collection { error: Some(error), ..waiting }));
+                return Ok(Collection { error: Some(error), ..waiting });
             }
-            Err(error) => {
-                update!(Collection { state: CollectionState::Refused, error: Some(error), ..waiting })
-            }
+            Err(error) => Collection { state: CollectionState::Refused, error: Some(error), ..waiting },
         };
-        let collection = update!(Collection { at_hub: false, ..collection });
+        let collection = Collection { at_hub: false, ..collection };
         let kept = Some(code).filter(|_| collection.state == CollectionState::NeedsCode);
         self.keep_collection(&collection, kept, None).await?;
         Ok(collection)

@@ -28,7 +28,6 @@ use crate::{
 
 /// The DIDs of a home.
 #[derive(Serialize)]
-#[non_exhaustive]
 pub struct Identifiers {
     /// As whom this home issues.
     pub issuer: String,
@@ -40,7 +39,6 @@ pub struct Identifiers {
 
 /// The two documents of a `did:web`.
 #[derive(Serialize)]
-#[non_exhaustive]
 pub struct Web {
     /// The DID of the domain.
     pub did: Did,
@@ -58,7 +56,6 @@ pub struct Web {
 
 /// A document, and where it must appear.
 #[derive(Serialize)]
-#[non_exhaustive]
 pub struct Place {
     /// Where the web server must serve it.
     pub url: String,

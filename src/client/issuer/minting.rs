@@ -211,14 +211,12 @@ impl Scan {
             let passages = self.passages(row).iter().filter(|_| is_quoted).map(ToString::to_string).collect();
             WorkEvidence::new(&row.label, counts(row) + &results, passages)
         };
-        let certificate = |rows: &[&EvidenceRow]| {
-            update!(Certificate {
-                skills: rows.iter().map(|row| row.skill.to_string()).collect(),
-                level: rows[0].level,
-                criteria: Some(format!("Recorded work, counted by the policy {}", self.report.policy)),
-                evidence: rows.iter().map(evidence).collect(),
-                ..base.clone()
-            })
+        let certificate = |rows: &[&EvidenceRow]| Certificate {
+            skills: rows.iter().map(|row| row.skill.to_string()).collect(),
+            level: rows[0].level,
+            criteria: Some(format!("Recorded work, counted by the policy {}", self.report.policy)),
+            evidence: rows.iter().map(evidence).collect(),
+            ..base.clone()
         };
         rows.chunk_by(|a, b| a.level == b.level)
             .flat_map(|rows| rows.chunks(COPY_SKILLS_MAX))

@@ -37,7 +37,6 @@ pub const UNSUBSCRIBE_PATH: &str = "/no-certificates";
 
 /// Writes certificates and e-mails, with the organisation's logo and address.
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 pub struct Papers {
     language: Language,
     pub(super) organisation: OrganisationProfile,
@@ -193,9 +192,7 @@ impl Papers {
         let subject = self.language.with(subject, [("achievement", achievement.into())]);
         // People pass the attachment on to employers, so with a check link it has none of the secrets that the text has.
         let attached = match link {
-            Some(_) => {
-                build!(Pickup { row: pickup.row.clone(), code: None, wallet: None, personal_link: None })
-            }
+            Some(_) => Pickup { row: pickup.row.clone(), code: None, wallet: None, personal_link: None },
             None => pickup.clone(),
         };
         let mut message = MessageBuilder::new()

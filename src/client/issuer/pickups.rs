@@ -26,7 +26,6 @@ use crate::{
 
 /// Certificates that were checked. Next: [`Issuer::create_pickups`].
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 pub struct PickupPlan {
     certificates: Vec<Certificate>,
     checked: Vec<Result<Prepared, Error>>,
@@ -250,9 +249,8 @@ impl Issuer<'_> {
     pub async fn all_pickups(&self, filter: &PickupFilter) -> Result<Vec<PickupRow>, Error> {
         let mut rows = Vec::new();
         loop {
-            let page = self
-                .pickups(&update!(PickupFilter { skip: rows.len() as u64, most: None, ..filter.clone() }))
-                .await?;
+            let page =
+                self.pickups(&PickupFilter { skip: rows.len() as u64, most: None, ..filter.clone() }).await?;
             let is_last = page.rows.is_empty() || (rows.len() + page.rows.len()) as u64 >= page.total;
             rows.extend(page.rows);
             if is_last {

@@ -22,7 +22,6 @@ use crate::{
 };
 
 /// To whom a badge is issued again, and how.
-#[non_exhaustive]
 pub struct Reissue {
     /// The holder's DID.
     pub to: Did,
@@ -35,7 +34,6 @@ pub struct Reissue {
 }
 
 /// A badge that was checked, and is ready to be signed.
-#[non_exhaustive]
 pub struct ReissuePlan {
     order: SignOrder,
     /// The achievement's name.

@@ -18,7 +18,6 @@ use crate::{
 
 /// Which entries of the register are listed. The default lists all.
 #[derive(Clone, Debug, Default)]
-#[non_exhaustive]
 pub struct Filter {
     /// Text in the id, the achievement, or the holder's name, address or DID. Case is ignored.
     pub text: Option<String>,

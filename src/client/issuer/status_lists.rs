@@ -33,7 +33,6 @@ const SOON_MS: u64 = 7 * 24 * 60 * 60 * 1000;
 
 /// Where and how status lists are exported. The defaults are those of `knack issuer status-list export`.
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 pub struct StatusExport {
     /// The folder to write into.
     pub out: PathBuf,
@@ -107,14 +106,14 @@ impl Issuer<'_> {
             self.record_export(&list.url, &list.text, Some(&file)).await?;
             let file = file.display().to_string();
             let (name, url, purpose) = (list.name, list.url, list.purpose);
-            rows.push(build!(ExportedList {
+            rows.push(ExportedList {
                 name,
                 url,
                 file,
                 purpose,
                 credentials: list.credentials,
                 set: list.set,
-            }));
+            });
         }
         Ok(rows)
     }

@@ -40,11 +40,11 @@ impl Jobs<'_> {
                     .with_code(Code::ADVERT_NOT_POSTED)
             })?;
         if let Some(text) = self.stored_advert(digest).await? {
-            return Ok(build!(PostedAdvert { title, text }));
+            return Ok(PostedAdvert { title, text });
         }
         let text = self.fetch_advert(GetAdvert::new(digest), details.hub_node, node).await?;
         self.client.call(&StoreAdvert { digest, text: text.clone() }).await?;
-        Ok(build!(PostedAdvert { title, text }))
+        Ok(PostedAdvert { title, text })
     }
 
     /// A job's advert, if the home or its own hubs have it, and its words for the requirements. The employer is never asked, and

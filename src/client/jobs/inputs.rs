@@ -49,7 +49,6 @@ pub(crate) fn mismatch() -> Refusal {
 
 /// The content of a file, and the name by which notes and errors refer to it. The format is detected from the content.
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 pub struct Input {
     #[doc(hidden)]
     pub name: PathBuf,

@@ -181,7 +181,7 @@ impl Market {
         let is_within =
             self.place.within().zip(details.town).is_some_and(|(within, town)| within.contains(town));
         let application = self.applications.iter().find(|row| row.posting == key);
-        Some(build!(JobRow {
+        Some(JobRow {
             key,
             title: role.title().to_owned(),
             by: notice.by.clone(),
@@ -204,6 +204,6 @@ impl Market {
             application: application.filter(|row| !row.is_over()).map(|row| row.state),
             application_status: application.and_then(|row| row.status),
             party: self.names.poster_of(notice, &details),
-        }))
+        })
     }
 }

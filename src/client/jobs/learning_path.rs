@@ -82,7 +82,6 @@ pub struct Step {
 /// A path with its reasons.
 #[derive(Clone, Debug, Serialize, JsonSchema)]
 #[schemars(rename = "PathReport")]
-#[non_exhaustive]
 pub struct LearningPath {
     /// The courses.
     #[serde(flatten)]
@@ -107,7 +106,6 @@ pub struct LearningPath {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, JsonSchema)]
 #[serde(rename_all = "snake_case")]
 #[schemars(rename = "CourseChosen")]
-#[non_exhaustive]
 pub enum Chosen {
     /// A missing skill is its subject.
     Subject,
@@ -122,7 +120,6 @@ pub enum Chosen {
 /// A course that does not count for a skill.
 #[derive(Clone, Debug, Serialize, JsonSchema)]
 #[schemars(rename = "CoursePassedOver")]
-#[non_exhaustive]
 pub struct PassedOver {
     /// What it is called.
     pub title: String,
@@ -138,7 +135,6 @@ pub struct PassedOver {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, JsonSchema)]
 #[serde(rename_all = "snake_case")]
 #[schemars(rename = "CourseUnfit")]
-#[non_exhaustive]
 pub enum Unfit {
     /// It is for people in another field.
     OtherField,

@@ -32,7 +32,6 @@ const MATCH_PERCENT: u64 = 80;
 
 /// Skills to assume for one computation. The default assumes none, so the home's claims count alone.
 #[derive(Clone, Debug, Default)]
-#[non_exhaustive]
 pub struct Assumed {
     /// The skills of this occupation count instead of the home's claims.
     pub occupation: Option<String>,
@@ -42,7 +41,6 @@ pub struct Assumed {
 
 /// The posted jobs for which somebody is readiest.
 #[derive(Debug)]
-#[non_exhaustive]
 pub struct Matches {
     /// How many jobs were compared.
     pub compared: usize,

@@ -38,7 +38,7 @@ impl Jobs<'_> {
     ) -> Result<Posted, Error> {
         let (listings, announced) =
             self.delivered(self.client.call(&Post { contents, options }).await).await?;
-        Ok(build!(Posted { notices: listings.into_iter().map(|listing| listing.row).collect(), announced }))
+        Ok(Posted { notices: listings.into_iter().map(|listing| listing.row).collect(), announced })
     }
 
     /// Posts a job with its text. It takes applications until its closing date, or for 30 days. `replaces` names the
@@ -64,8 +64,7 @@ impl Jobs<'_> {
         replaces: Option<PublicKey>,
         board: Option<bool>,
     ) -> Result<OwnPosting, Error> {
-        self.post_advert_as(advert, update!(PostingOptions { replaces, board, ..PostingOptions::default() }))
-            .await
+        self.post_advert_as(advert, PostingOptions { replaces, board, ..PostingOptions::default() }).await
     }
 
     /// The advert's facts are added to `options`.
@@ -101,7 +100,7 @@ impl Jobs<'_> {
             )
             .with_code(Code::NO_COURSE_TO_POST));
         }
-        self.post_until(contents, update!(PostingOptions { town, closes, ..PostingOptions::default() })).await
+        self.post_until(contents, PostingOptions { town, closes, ..PostingOptions::default() }).await
     }
 
     async fn post_until(

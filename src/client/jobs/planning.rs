@@ -22,7 +22,6 @@ use crate::{
 
 /// Courses from files or postings, in any currency.
 #[derive(Clone, Debug, Default)]
-#[non_exhaustive]
 pub struct Catalogue {
     /// The courses that can be taken.
     pub offers: Vec<Offered>,
@@ -32,7 +31,6 @@ pub struct Catalogue {
 
 /// Courses whose prices can be compared.
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 pub struct Comparable {
     /// The courses that are priced in `currency`.
     pub offers: Vec<Offered>,
@@ -44,7 +42,6 @@ pub struct Comparable {
 
 /// The options of a learning path.
 #[derive(Debug)]
-#[non_exhaustive]
 pub struct PathRequest {
     /// Files with courses. Without any, the courses posted by issuers on the trust list count.
     pub catalogues: Vec<Input>,

@@ -55,7 +55,6 @@ pub struct Board {
 /// What [`NoticeRow`] has no field for.
 #[doc(hidden)]
 #[derive(Debug)]
-#[non_exhaustive]
 pub struct Particulars {
     pub key: PublicKey,
     issued: Timestamp,

@@ -86,7 +86,7 @@ impl Jobs<'_> {
     /// Adds postings to the weekly counts. Those that were imported before change nothing.
     pub async fn import_postings(&self, files: PostingFiles) -> Result<PostingImport, Error> {
         let (mut jobs, mut report) =
-            (files.jobs, update!(PostingImport { skipped: files.skipped, ..PostingImport::default() }));
+            (files.jobs, PostingImport { skipped: files.skipped, ..PostingImport::default() });
         // Each transaction then rewrites few weeks.
         jobs.sort_by_key(|(_, job)| job.day);
         for batch in jobs.chunks(BATCH) {

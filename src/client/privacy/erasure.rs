@@ -54,8 +54,7 @@ impl Privacy<'_> {
     pub async fn erase_plan(&self) -> Result<ErasePlan, Error> {
         self.client.profiles().try_to_recover().await;
         let main = self.client.home()?.main();
-        let mut plan =
-            update!(ErasePlan { runs_hub: HubSettings::path(&main).exists(), ..ErasePlan::default() });
+        let mut plan = ErasePlan { runs_hub: HubSettings::path(&main).exists(), ..ErasePlan::default() };
         let mut credentials = BTreeSet::new();
         for home in main.profiles()? {
             let client = self.client.profiles().switch_to(&home).await?;
@@ -77,7 +76,7 @@ impl Privacy<'_> {
         let mut named = BTreeSet::new();
         plan.recipients.retain(|one| named.insert((one.to.clone(), one.reachable)));
         name_once(&mut plan.issuers, &mut plan.incomplete_hubs);
-        Ok(update!(ErasePlan { credentials: credentials.len(), ..plan }))
+        Ok(ErasePlan { credentials: credentials.len(), ..plan })
     }
 
     /// Withdraws every profile and posting, asks every recipient, school and issuer to delete, ends the links of portfolios
@@ -122,7 +121,7 @@ impl Privacy<'_> {
         let left = tokio::spawn(delete(homes[0].clone())).await;
         let left =
             left.map_err(|e| Error::new(Exit::Failed, e.to_string(), "run `knack node erase` again"))??;
-        Ok(update!(EraseReport { erased: true, left, ..report }))
+        Ok(EraseReport { erased: true, left, ..report })
     }
 
     async fn withdraw_and_close(&self, homes: &[Home], erase: &Erase) -> Result<EraseReport, Error> {
@@ -189,7 +188,7 @@ fn name_once(issuers: &mut Vec<Recipient>, hubs: &mut Vec<String>) {
 
 impl ProfileErasure {
     fn unconfirmed(&self, step: Step, name: String) -> Unconfirmed {
-        build!(Unconfirmed { profile: self.name.clone(), step, name, contact: String::new() })
+        Unconfirmed { profile: self.name.clone(), step, name, contact: String::new() }
     }
 
     fn note_all(&mut self, step: Step, names: impl IntoIterator<Item = String>) {
@@ -358,7 +357,7 @@ impl ProfileErasure {
             hubs.chain(postings).chain(links).map(|(step, name)| self.unconfirmed(step, name)).collect();
         for one in client.privacy().recipients().await?.into_iter().filter(|one| one.reachable) {
             let deletion = self.unconfirmed(Step::Deletion, one.label().to_owned());
-            open.push(update!(Unconfirmed { contact: one.contact, ..deletion }));
+            open.push(Unconfirmed { contact: one.contact, ..deletion });
         }
         Ok(open)
     }

@@ -33,7 +33,6 @@ const ALERT_WAIT: Duration = Duration::from_secs(10);
 
 /// Personal data, in forms that need no Knack. It holds no secret key.
 #[derive(Clone, Debug, Serialize)]
-#[non_exhaustive]
 pub struct DataExport {
     /// What it is.
     pub title: String,
@@ -52,7 +51,6 @@ pub struct DataExport {
 
 /// One kind of data.
 #[derive(Clone, Debug, Serialize)]
-#[non_exhaustive]
 pub struct Section {
     /// Its heading.
     pub title: String,

@@ -93,7 +93,7 @@ impl Publication<'_> {
             self,
             Request::Consent(ConsentOrder::Recall { from }),
             Reply::Consent(ConsentReply::Recalled { asked, not_reached }) => {
-                build!(ErasureReport { asked, not_reached, unrecorded_since })
+                ErasureReport { asked, not_reached, unrecorded_since }
             }
         );
         self.client.shares().deliver().await;
@@ -125,8 +125,8 @@ pub fn verify_records(text: &str) -> Vec<RecordCheck> {
         _ => vec![text],
     };
     let check = |text| match verify(text) {
-        Ok(record) => build!(RecordCheck { verified: true, record: Some(record), reason: None }),
-        Err(reason) => build!(RecordCheck { verified: false, record: None, reason: Some(reason) }),
+        Ok(record) => RecordCheck { verified: true, record: Some(record), reason: None },
+        Err(reason) => RecordCheck { verified: false, record: None, reason: Some(reason) },
     };
     records.into_iter().map(check).collect()
 }

@@ -123,7 +123,7 @@ impl Reading {
             advert.weights.meanings = offered;
         }
         let (doubt, line) = (Doubt::Occupation, advert.sources.title);
-        advert.questions.push(build!(AdvertQuestion { doubt, line, answers }));
+        advert.questions.push(AdvertQuestion { doubt, line, answers });
     }
 
     /// The job as a file, which need not be valid yet.

@@ -112,11 +112,11 @@ pub fn read(text: &str, source: Source, layout: Option<&Layout>) -> Option<Readi
     let by_words = || text.stated_title(heading.clone(), subject.clone()).map(|words| text.joined(words));
     let title = by_layout.or_else(by_words).unwrap_or_default();
     let mut notes = Vec::new();
-    let certificate = build!(PaperCertificate {
+    let certificate = PaperCertificate {
         issuer: text.issuer(&title).map(|words| text.joined(words)),
         expires: text.expiry(&mut notes).map(|day| day.to_string()),
         title: title.clone(),
-    });
+    };
     let more = subject.map(|words| text.joined(words)).filter(|words| !title.contains(words));
     Some(Reading {
         certificate,

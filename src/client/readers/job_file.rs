@@ -215,7 +215,6 @@ impl RoleFile {
 
 /// Changes to a drafted role. What is empty stays as it is.
 #[derive(Clone, Debug, Default)]
-#[non_exhaustive]
 pub struct RoleEdit {
     /// The job title.
     pub title: Option<String>,
@@ -266,7 +265,6 @@ impl RoleEdit {
 
 /// A role, and what its reader should know about how it was read.
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 pub struct Noted {
     /// The role.
     pub role: RoleFile,

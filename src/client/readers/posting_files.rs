@@ -38,7 +38,6 @@ const LEGAL_FORMS: &str = "ab ag bv co corp corporation ev gbr ggmbh gmbh inc in
 
 /// The postings of some files.
 #[derive(Default)]
-#[non_exhaustive]
 pub struct PostingFiles {
     /// Each with the name by which a report refers to it.
     #[doc(hidden)]

@@ -43,7 +43,7 @@ impl Search<'_> {
             Recomputed::Same => i64::try_from(stated.points).unwrap_or(i64::MAX),
             Recomputed::Different { computed, .. } => computed,
         };
-        Ok(build!(ScoreReport {
+        Ok(ScoreReport {
             same: recomputed == Recomputed::Same,
             seeker: stated.seeker.did().to_string(),
             view: summary.body().view().to_string(),
@@ -53,7 +53,7 @@ impl Search<'_> {
             computed,
             terms: stated.terms.clone(),
             standing: stated.standing.clone(),
-        }))
+        })
     }
 }
 

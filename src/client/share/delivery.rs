@@ -186,7 +186,7 @@ impl<'a> Shares<'a> {
             let uploaded = if compared.is_ok() { self.upload(hub).await } else { compared };
             if let Err(error) = uploaded {
                 let message = format!("{} lacks links or status lists: {}", hub.origin, error.message);
-                problems.push(update!(Error { message, ..error }));
+                problems.push(Error { message, ..error });
             }
         }
         problems

@@ -25,7 +25,6 @@ use crate::{
 };
 
 /// A disavowal that is not signed yet.
-#[non_exhaustive]
 pub struct Draft {
     /// What would stand.
     pub report: DisavowReport,
@@ -57,13 +56,13 @@ impl Tlog<'_> {
             ));
         }
         let from = last.state().size;
-        let report = build!(DisavowReport {
+        let report = DisavowReport {
             log: last.state().origin.clone(),
             from,
             by: judged.by,
             file: None,
             told: Vec::new(),
-        });
+        };
         Ok(Draft { report, last, path: entries.tree.inclusion(0, from), cosigners })
     }
 

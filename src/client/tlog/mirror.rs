@@ -49,6 +49,6 @@ impl Tlog<'_> {
             return Err(Error::new(Exit::Refused, message, "name another folder"));
         }
         entries.write(out, there.map_or(0, |there| there.state().size), &state)?;
-        Ok(build!(ExportReport { log: name, entries: size }))
+        Ok(ExportReport { log: name, entries: size })
     }
 }

@@ -76,7 +76,7 @@ impl Tlog<'_> {
         entries.write(out, published, &checkpoint)?;
         let (proofs, moved) = prove_new(self, &log, &checkpoint, &entries.tree).await?;
         self.state(LogOrder::Proven { size: log.size }).await?;
-        Ok(build!(PublishReport {
+        Ok(PublishReport {
             log: checkpoint.state().origin.clone(),
             entries: log.size,
             cosigners: judged.cosigners,
@@ -85,7 +85,7 @@ impl Tlog<'_> {
             proofs,
             moved,
             copies,
-        }))
+        })
     }
 }
 

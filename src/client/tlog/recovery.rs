@@ -66,11 +66,11 @@ impl Tlog<'_> {
             let piece = entries.piece(from).ok_or_else(mismatch)?;
             self.ask(LogOrder::Recover { state: newest.to_string(), piece }).await?;
         }
-        Ok(build!(RecoverReport {
+        Ok(RecoverReport {
             log: newest.state().origin.clone(),
             entries: entries.size(),
             recovered: entries.size() - log.size,
-        }))
+        })
     }
 }
 

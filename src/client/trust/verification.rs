@@ -22,7 +22,6 @@ use crate::{
 
 /// The options of a verification. By default, keys and status lists are fetched from those who publish them.
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 pub struct Verify {
     /// Ask nobody: use cached copies, whatever their age.
     pub offline: bool,
@@ -271,5 +270,7 @@ async fn examine(
     if let Some(home) = home {
         home.remember(&logs, &mut documents).await;
     }
-    Ok(update!(VerifyReport { share, ..VerifyReport::new(documents, passed_over, is_single) }))
+    let mut report = VerifyReport::new(documents, passed_over, is_single);
+    report.share = share;
+    Ok(report)
 }

@@ -65,7 +65,7 @@ pub(super) fn complete(
     }
     doubt_professions(&mut review, vocabulary);
     let Circumstances { town, travel_km, hours } = Circumstances::read(review.curriculum.format, text);
-    let mut claims = update!(Claims { town, travel_km, hours, ..of_review(file, review, vocabulary) });
+    let mut claims = Claims { town, travel_km, hours, ..of_review(file, review, vocabulary) };
     for language in claims.skills.iter().filter_map(|claim| claim.working_language(vocabulary)) {
         if claims.languages.len() < LANGUAGES_MAX && !claims.languages.contains(&language) {
             claims.languages.push(language);
@@ -112,12 +112,12 @@ pub(super) fn of_paper(file: &str, reading: Reading, vocabulary: &Vocabulary) ->
     review.unread.clear();
     (review.offers, review.ignored) = (Offers::default(), Vec::new());
     review.language = "en";
-    Some(update!(Claims {
+    Some(Claims {
         certificate: Some(certificate),
         is_expiry_uncertain,
         notes,
         ..of_review(file, review, vocabulary)
-    }))
+    })
 }
 
 fn of_review(file: &str, review: Review, vocabulary: &Vocabulary) -> Claims {
@@ -127,7 +127,7 @@ fn of_review(file: &str, review: Review, vocabulary: &Vocabulary) -> Claims {
         let is_label_unique =
             label.as_ref().is_some_and(|label| names::claim(label, vocabulary).ok() == skill);
         let sentence = skill.as_ref().and_then(|skill| review.sentences.get(skill)).cloned();
-        build!(Claim {
+        Claim {
             is_guess: skill.as_ref().is_some_and(|skill| review.guesses.contains(skill)),
             name,
             skill,
@@ -139,9 +139,9 @@ fn of_review(file: &str, review: Review, vocabulary: &Vocabulary) -> Claims {
             is_label_unique,
             outcome: None,
             is_drafted: false,
-        })
+        }
     };
-    build!(Claims {
+    Claims {
         file: file.to_owned(),
         format: match format {
             CvFormat::JsonResume => "json-resume",
@@ -169,7 +169,7 @@ fn of_review(file: &str, review: Review, vocabulary: &Vocabulary) -> Claims {
         model_notes: Vec::new(),
         is_drafted: false,
         notes: Vec::new(),
-    })
+    }
 }
 
 /// Adds what a model reads in a CV that is not in English. It gets no personal details.
@@ -183,7 +183,7 @@ pub(super) fn add_drafts(claims: &mut Claims, model: &Model, text: &str, vocabul
             && claims.skills.iter().all(|known| known.skill.as_ref() != Some(&skill))
         {
             let label = vocabulary.label(&skill).to_owned();
-            claims.skills.push(build!(Claim {
+            claims.skills.push(Claim {
                 is_label_unique: names::claim(&label, vocabulary).is_ok_and(|id| id == skill),
                 name: label.clone(),
                 label: Some(label),
@@ -195,7 +195,7 @@ pub(super) fn add_drafts(claims: &mut Claims, model: &Model, text: &str, vocabul
                 outcome: None,
                 is_drafted: true,
                 is_guess: false,
-            }));
+            });
         }
     }
 }

@@ -46,7 +46,6 @@ use crate::{
 
 /// The options of an import. By default nobody is asked, and the profile does not change.
 #[derive(Clone, Debug, Default)]
-#[non_exhaustive]
 pub struct Import {
     /// Ask issuers for what a verification needs. They learn that somebody verifies.
     pub fetch: bool,
@@ -179,18 +178,18 @@ impl<'a> Importer<'a> {
             self.report.rows.push(row);
         }
         if !parts.is_empty() {
-            self.report.passed_over.push(build!(PassedOver { file: name, parts }));
+            self.report.passed_over.push(PassedOver { file: name, parts });
         }
     }
 
     async fn take(&self, held: Held) -> ImportOutcome {
         match held {
             Held::Piece(piece) => match self.store(&piece).await {
-                Ok(row) => ImportOutcome::Imported(Box::new(build!(Imported {
+                Ok(row) => ImportOutcome::Imported(Box::new(Imported {
                     file: piece.name,
                     row,
                     dropped: piece.dropped,
-                }))),
+                })),
                 Err(reason) => ImportOutcome::Refused { file: piece.name, reason },
             },
             Held::Claims(mut claims) if self.options.claim_all && !claims.is_drafted => {
@@ -236,9 +235,10 @@ impl<'a> Importer<'a> {
 
     async fn claim(&self, claims: &mut Claims) -> Result<(), Error> {
         if let Some(certificate) = &claims.certificate {
-            self.wallet.declare(vec![certificate.clone()]).await.map_err(|error| {
-                update!(Error { message: format!("{}: {}", claims.file, error.message), ..error })
-            })?;
+            self.wallet
+                .declare(vec![certificate.clone()])
+                .await
+                .map_err(|error| Error { message: format!("{}: {}", claims.file, error.message), ..error })?;
         }
         let profile = self.wallet.profile(ProfileOrder::default()).await?;
         let stated = ProfileDraft::unfiled(claims).statements();
@@ -308,7 +308,7 @@ impl Reader {
         held.map_err(|error| match read {
             Err(baked) if is_image => {
                 let hint = format!("{}. If it shows a certificate on paper: {}", baked.hint, error.hint);
-                update!(Error { hint, code: error.code, ..baked })
+                Error { hint, code: error.code, ..baked }
             }
             _ => error,
         })

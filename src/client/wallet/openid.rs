@@ -43,7 +43,6 @@ const RECEIVED: &str = "received";
 
 /// What a link asks of the holder.
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 pub enum Opened {
     /// To collect credentials.
     Offer(Box<Offering>),
@@ -53,7 +52,6 @@ pub enum Opened {
 
 /// An offer, with all that is needed to accept it. Its code is unused.
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 pub struct Offering {
     /// What is offered.
     pub offer: Offer,
@@ -283,7 +281,7 @@ impl Web {
         let may_be_pin = has_pin && response.denial()["error"] == "invalid_grant";
         response.json().map_err(|error| {
             let hint = "check the PIN, or ask the issuer for a new link".to_owned();
-            if may_be_pin { update!(Error { hint, ..error }).with_code(Code::PIN_WRONG) } else { error }
+            if may_be_pin { Error { hint, ..error }.with_code(Code::PIN_WRONG) } else { error }
         })
     }
 

@@ -25,7 +25,6 @@ pub const LEVEL_HINT: &str = "write SKILL=LEVEL, such as haskell=3";
 
 /// Changes to single terms and claims. What is not set stays.
 #[derive(Clone, Debug, Default)]
-#[non_exhaustive]
 pub struct ProfileEdit {
     /// `Some(None)` removes the region.
     pub region: Option<Option<Region>>,
@@ -59,7 +58,6 @@ pub struct WordsEdit {
 
 /// How a claim was read, where it is not a skill's exact name.
 #[derive(Clone, Copy, Debug)]
-#[non_exhaustive]
 pub enum Reading<'a> {
     /// As the `occupation`, `credential` or `skill` with this label.
     As {

@@ -111,19 +111,18 @@ impl Scans<'_> {
         let is_drafted = drafted.is_some();
         let reading = match (drafted, reading) {
             (Some(title), reading) => {
-                let blank = || build!(PaperCertificate { title: String::new(), issuer: None, expires: None });
+                let blank = || PaperCertificate { title: String::new(), issuer: None, expires: None };
                 let (certificate, notes) =
                     reading.map_or_else(|| (blank(), Vec::new()), |one| (one.certificate, one.notes));
                 Reading {
                     subject: title.clone(),
-                    certificate: update!(PaperCertificate { title, ..certificate }),
+                    certificate: PaperCertificate { title, ..certificate },
                     notes,
                 }
             }
             (None, reading) => reading?,
         };
-        let mut claims =
-            update!(Claims { is_drafted, ..super::claims::of_paper(name, reading, self.vocabulary)? });
+        let mut claims = Claims { is_drafted, ..super::claims::of_paper(name, reading, self.vocabulary)? };
         claims.model_notes.append(notes);
         Some(claims)
     }
@@ -148,10 +147,10 @@ fn recognised(picture: &[u8]) -> Result<(String, Option<Reading>), OcrError> {
 }
 
 pub(super) fn with_notes(error: Error, notes: &[String]) -> Error {
-    update!(Error {
+    Error {
         message: notes.iter().fold(error.message.clone(), |message, note| format!("{message}; {note}")),
         ..error
-    })
+    }
 }
 
 pub(super) fn not_recognised(name: &str, error: &OcrError) -> Error {

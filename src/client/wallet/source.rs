@@ -34,7 +34,6 @@ const PROOF_EXTENSION: &str = "tlog-proof";
 ///
 /// The format is detected from the content. Only inclusion proofs are known by their name, which ends in `.tlog-proof`.
 #[derive(Clone)]
-#[non_exhaustive]
 pub struct File {
     /// Its name.
     pub name: String,
@@ -220,7 +219,6 @@ async fn why_ended(link: &str, asker: &Asker<'_>) -> Error {
 
 /// What happens while issuers are asked.
 #[derive(Clone, Copy, Debug)]
-#[non_exhaustive]
 pub enum Fetching<'a> {
     /// A server is about to be asked.
     Asking(&'a Question<'a>),

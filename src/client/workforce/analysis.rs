@@ -37,7 +37,6 @@ const USUAL: &str = "usual for the occupation";
 /// What `knack workforce whatif` reports.
 #[derive(Clone, Debug, Serialize, JsonSchema)]
 #[schemars(rename = "WorkforceAnalysis")]
-#[non_exhaustive]
 pub struct Analysis {
     #[doc(hidden)]
     pub first: Side,

@@ -31,7 +31,6 @@ const SUGGESTIONS: usize = 8;
 
 /// Names that probably mean the same.
 #[derive(Clone, Debug, Serialize, JsonSchema)]
-#[non_exhaustive]
 pub struct NameQuestion {
     /// At least one. The first names the question.
     pub names: Vec<NameRow>,

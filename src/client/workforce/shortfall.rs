@@ -105,7 +105,6 @@ pub struct Shortfall {
 
 /// The largest occupation of a staff for which a skill is usual.
 #[derive(Clone, Debug, Serialize, JsonSchema)]
-#[non_exhaustive]
 pub struct UsualHolders {
     pub occupation: String,
     pub organisation: String,

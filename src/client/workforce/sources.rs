@@ -48,7 +48,6 @@ const QUESTIONS: usize = 30;
 
 /// A file of an organisation's staff. None of them holds a person's name.
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 pub enum StaffFile {
     #[doc(hidden)]
     Consented(Box<Signed<Map>>),
@@ -72,7 +71,6 @@ pub enum MapView {
 }
 
 /// The numbers of a file, and how they are shown.
-#[non_exhaustive]
 pub struct Mapped {
     #[doc(hidden)]
     pub census: Census,
@@ -198,7 +196,7 @@ impl MapView {
         let read = self.names().iter().filter(|row| row.state == NameState::Read);
         read.map(|row| {
             let NameRow { kind, name, means, department, .. } = row.clone();
-            build!(SettledName { kind, name, means, department })
+            SettledName { kind, name, means, department }
         })
         .collect()
     }
@@ -224,7 +222,6 @@ impl MapView {
 
 /// What is asked of one or two maps.
 #[derive(Clone, Debug, Default)]
-#[non_exhaustive]
 pub struct Question {
     /// The default is 3.
     pub level: Option<Level>,
@@ -241,7 +238,6 @@ pub struct Question {
 
 /// A job or a skill for which a headcount is planned.
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 pub enum Wanted {
     /// An occupation or a skill.
     Named(String),

@@ -30,7 +30,6 @@ const NAME_WEIGHT: usize = 4;
 
 /// How far the job titles of one staff are settled.
 #[derive(Clone, Debug, Serialize, JsonSchema)]
-#[non_exhaustive]
 pub struct TitleProgress {
     pub organisation: String,
     pub people: u32,
@@ -59,7 +58,6 @@ impl TitleProgress {
 
 /// People with an unsettled job title.
 #[derive(Clone, Debug, Serialize, JsonSchema)]
-#[non_exhaustive]
 pub struct UnsettledTitle {
     pub title: String,
     pub people: u32,

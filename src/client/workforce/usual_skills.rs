@@ -45,7 +45,6 @@ const STEM: usize = 6;
 
 /// The skills that are usual for the occupations of two staffs. Nothing records that these people have them.
 #[derive(Clone, Debug, Serialize, JsonSchema)]
-#[non_exhaustive]
 pub struct UsualSkills {
     /// By the shares of the people who have an occupation.
     pub overlap_percent: u64,
@@ -54,7 +53,6 @@ pub struct UsualSkills {
 }
 
 #[derive(Clone, Debug, Serialize, JsonSchema)]
-#[non_exhaustive]
 pub struct UsualSkill {
     #[serde(flatten)]
     pub row: SkillRow,

@@ -199,7 +199,7 @@ impl Hosting<'_> {
             invited.map_or_else(|| founding.organisation.clone(), |named| named.name),
             super::address(&founding.owner)?,
         );
-        let profile = update!(OrganisationProfile { name, contact, ..OrganisationProfile::default() });
+        let profile = OrganisationProfile { name, contact, ..OrganisationProfile::default() };
         let name = own.inquiry().set_organisation(profile).await?.name;
         let (_, secret) =
             own.workspace().invite(&founding.owner, &Founding::roles(founding.is_school)).await?;

@@ -28,7 +28,6 @@ use super::encoding;
 
 /// The text of a document.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Document {
     /// One paragraph, heading, list item (`- `) or table row (cells separated by tabs) per line, in reading order.
     /// The title of a job advert is the first line.
@@ -52,7 +51,6 @@ impl Document {
 
 /// The format of a document.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Format {
     /// PDF.
     Pdf,
@@ -77,7 +75,6 @@ pub enum Format {
 /// Why a file cannot be read as a document.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 #[error("it is {}", self.description())]
-#[non_exhaustive]
 pub enum DocumentError {
     /// A format that is not read, with its description.
     Unsupported(&'static str),

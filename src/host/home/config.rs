@@ -181,7 +181,6 @@ impl Default for PageSettings {
 /// What `config.toml` says under `[budget]`: what a node spends on other people's summaries.
 #[derive(Clone, Copy, Debug, Serialize, Deserialize, PartialEq, Eq)]
 #[serde(deny_unknown_fields, default)]
-#[non_exhaustive]
 pub struct BudgetSettings {
     /// Megabytes on disk.
     #[serde(deserialize_with = "megabytes")]

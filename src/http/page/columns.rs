@@ -55,7 +55,7 @@ pub(super) async fn choices(client: &Client, sent: &Sent) -> Result<TableChoices
     let only = filled("only").into_iter().chain(bounds).chain(undated("only:")).collect();
     let mut choices = TableChoices::new(filled("column"), only);
     choices.is_form = !sent.get("asked").is_empty();
-    choices.answers = update!(ListAnswers {
+    choices.answers = ListAnswers {
         everybody: !sent.get("everybody").is_empty(),
         ignore_others: !sent.get("ignore-others").is_empty(),
         no_end: !sent.get("no-end").is_empty(),
@@ -63,12 +63,12 @@ pub(super) async fn choices(client: &Client, sent: &Sent) -> Result<TableChoices
         date_order: serde_json::from_value(sent.get("dates").into()).ok(),
         name_order: serde_json::from_value(sent.get("names").into()).ok(),
         ..ListAnswers::default()
-    });
+    };
     let (headings_row, sheet) = (sent.parsed("headings")?, filled("sheet").pop());
     if choices.is_form && sent.get("asked") != part(headings_row, sheet.as_deref()) {
         choices = TableChoices::default();
     }
-    client.table_choices(update!(TableChoices { headings_row, sheet, ..choices })).await
+    client.table_choices(TableChoices { headings_row, sheet, ..choices }).await
 }
 
 /// Names the part of a file that questions were about. Their answers do not hold for another sheet or other headings.

@@ -242,13 +242,13 @@ fn linkable(language: Language) -> Markup {
 }
 
 fn read(sent: &Sent) -> NewProfile {
-    update!(NewProfile {
+    NewProfile {
         name: sent.get("name").to_owned(),
         credentials: sent.all("credential").map(str::to_owned).collect(),
         hub: Some(sent.get("hub").to_owned()).filter(|hub| !hub.is_empty()),
         discreet: Some(!sent.get("discreet").is_empty()),
         ..NewProfile::default()
-    })
+    }
 }
 
 /// Enters the new profile, or marks the field that the error is about.

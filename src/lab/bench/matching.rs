@@ -154,7 +154,7 @@ fn searches(
         let occupation = occupation.flatten().map(|(id, _)| id);
         let words = Vec::from_iter(occupation.is_none().then(|| text.to_owned()));
         Some(Find {
-            advert: update!(Advert { title: text.to_owned(), occupation, ..Advert::default() }),
+            advert: Advert { title: text.to_owned(), occupation, ..Advert::default() },
             words,
             ..Find::default()
         })

@@ -166,9 +166,8 @@ async fn agreed(employer: &Actor, person: &Actor) -> Result<String, Refusal> {
     let text = "Yes. When do I start?".to_owned();
     let number = numbered(person, false).await?;
     let contact = "ben@example.org".to_owned();
-    person.named(
-        person.client.inquiry().accept(number, update!(Accept { contact, text, ..Accept::default() })).await,
-    )?;
+    person
+        .named(person.client.inquiry().accept(number, Accept { contact, text, ..Accept::default() }).await)?;
     let report = settled(employer, numbered(employer, true).await?, InquiryState::Accepted).await?;
     Ok(report.letters.first().map(|letter| letter.text.clone()).unwrap_or_default())
 }

@@ -104,8 +104,7 @@ pub(super) async fn search(
         let claim = claims.into_iter().map(|(skill, level)| (skill.to_string(), level)).collect();
         person
             .named(person.client.wallet().profile(ProfileOrder { claim, ..ProfileOrder::default() }).await)?;
-        let publish =
-            update!(Publish { proofs_from: Some(vec!["proposed".to_owned()]), ..Publish::default() });
+        let publish = Publish { proofs_from: Some(vec!["proposed".to_owned()]), ..Publish::default() };
         person.named(person.client.publication().announce(publish).await)?;
     }
     employer.knows(known + people.len()).await?;
@@ -116,7 +115,7 @@ pub(super) async fn search(
     let advert = employer.named(employer.client.jobs().read_advert(&advert, &vocabulary))?;
     let job = advert.query(&vocabulary).ok_or_else(|| broken("the advert", "was not understood"))?;
     let QueryOrder { query, deadline_ms, purpose, retention_days, contact, .. } = question(job.to_string());
-    let query = update!(Query { deadline_ms, purpose, retention_days, contact, ..Query::new(query) });
+    let query = Query { deadline_ms, purpose, retention_days, contact, ..Query::new(query) };
     let mut found = employer.named(employer.client.search().search(query).await)?;
     employer.client.hiring().compare_found(&mut found.results, &advert, &vocabulary).await;
     if !found.results.iter().map(|row| &row.view).eq(named.iter().take(3).map(|person| &person.view)) {

@@ -47,7 +47,7 @@ pub(super) async fn asked(
     let contact = "ada@example.org".to_owned();
     let text = "Gladly. When?".to_owned();
     willing.named(
-        willing.client.inquiry().accept(number, update!(Accept { contact, text, ..Accept::default() })).await,
+        willing.client.inquiry().accept(number, Accept { contact, text, ..Accept::default() }).await,
     )?;
     let number = arrived(busy).await?;
     busy.named(busy.client.inquiry().decline(number, None).await)?;

@@ -58,8 +58,7 @@ pub(super) async fn answered(
     let member = Actor::start(dir, NAME, &[]).await?;
     let answering = async {
         let received = inquiries::arrived(&member).await?;
-        let accept =
-            update!(Accept { text: "I just saw this. Yes, gladly.".to_owned(), ..Accept::default() });
+        let accept = Accept { text: "I just saw this. Yes, gladly.".to_owned(), ..Accept::default() };
         member.named(member.client.inquiry().accept(received, accept).await)?;
         let fetching = async {
             loop {

@@ -32,7 +32,6 @@ const SAMPLED: [&str; 3] = ["discoverable_", "withdrawal_", "withdrawn_"];
 
 /// Results that were run again, with the same trace hashes and metrics.
 #[derive(Debug, Serialize)]
-#[non_exhaustive]
 pub struct Reproduced {
     /// The scenario's title.
     pub title: String,
@@ -46,7 +45,6 @@ pub struct Reproduced {
 
 /// One of them.
 #[derive(Debug, Serialize)]
-#[non_exhaustive]
 pub struct ReproducedRun {
     /// Its seed.
     pub seed: u64,

@@ -68,7 +68,6 @@ impl From<StoreError> for Refusal {
 ///
 /// An error without a name of its own has that of its exit code. A later version may give it a more specific one.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
-#[non_exhaustive]
 pub struct Code(Cow<'static, str>);
 
 impl Code {
@@ -124,7 +123,6 @@ impl fmt::Display for Code {
 #[derive(Clone, Debug, Serialize, Deserialize, JsonSchema, thiserror::Error)]
 #[error("{message}")]
 #[serde(from = "Received")]
-#[non_exhaustive]
 #[schemars(rename = "Refusal", description = "Why an operation failed, and what to try.", !from)]
 pub struct Error {
     /// The exit code of a command that fails so.

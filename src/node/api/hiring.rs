@@ -47,7 +47,6 @@ impl Code {
 
 /// What a saved job looks for.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct JobDraft {
     /// The job.
     pub advert: Advert,
@@ -69,7 +68,6 @@ impl JobDraft {
 
 /// A saved job.
 #[derive(Clone, Debug, Serialize, Deserialize, JsonSchema)]
-#[non_exhaustive]
 pub struct SavedJob {
     /// Its number in this home.
     pub number: u64,
@@ -127,7 +125,6 @@ pub struct SavedJob {
 
 /// How many candidates a job has.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
-#[non_exhaustive]
 pub struct StageCounts {
     /// Published profiles that match, and are neither contacted nor dismissed.
     pub matches: usize,
@@ -171,7 +168,6 @@ impl StageCounts {
 /// A stage of a job's pipeline. Each candidate is in exactly one.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "snake_case")]
-#[non_exhaustive]
 pub enum Stage {
     /// Their published profile matches, and they are not contacted.
     #[default]
@@ -247,7 +243,6 @@ impl FromStr for Stage {
 
 /// Which candidates of a job to list.
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct Selection {
     /// The stage.
     pub stage: Stage,
@@ -269,7 +264,6 @@ pub struct Selection {
 
 /// Conditions on candidates. The default has none.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct Filter {
     /// At least so many required skills.
     pub meets: usize,
@@ -288,7 +282,6 @@ pub struct Filter {
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[schemars(rename = "CandidateOrder")]
 #[serde(rename_all = "snake_case")]
-#[non_exhaustive]
 pub enum Order {
     /// New matches, then the best. Of people with a conversation: unread ones, then the latest.
     #[default]
@@ -317,7 +310,6 @@ impl Selection {
 
 /// One page of a job's candidates.
 #[derive(Clone, Debug, Serialize, Deserialize, JsonSchema)]
-#[non_exhaustive]
 pub struct CandidatePage {
     /// The job.
     pub job: SavedJob,
@@ -335,7 +327,6 @@ pub struct CandidatePage {
 
 /// A person in a job's pipeline.
 #[derive(Clone, Debug, Serialize, Deserialize, JsonSchema)]
-#[non_exhaustive]
 pub struct Candidate {
     /// Their pseudonym.
     pub view: String,
@@ -389,7 +380,6 @@ impl Candidate {
 /// Where a candidate stands.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "snake_case")]
-#[non_exhaustive]
 pub enum CandidateState {
     /// Not contacted.
     Matched,
@@ -440,8 +430,7 @@ impl fmt::Display for CandidateState {
 }
 
 /// A candidate's profile, compared with the job.
-#[derive(Clone, Debug, Serialize, Deserialize, JsonSchema, crate::Build)]
-#[non_exhaustive]
+#[derive(Clone, Debug, Serialize, Deserialize, JsonSchema)]
 pub struct CandidateProfile {
     /// Occupations and skills. Empty for somebody who applied without a profile.
     pub claims: Vec<CandidateClaim>,
@@ -534,8 +523,7 @@ pub(crate) fn is_skill(id: &SkillId) -> bool {
 }
 
 /// An occupation or skill of a candidate.
-#[derive(Clone, Debug, Serialize, Deserialize, JsonSchema, crate::Build)]
-#[non_exhaustive]
+#[derive(Clone, Debug, Serialize, Deserialize, JsonSchema)]
 pub struct CandidateClaim {
     /// Its URI.
     #[schemars(with = "String")]
@@ -558,7 +546,6 @@ pub struct CandidateClaim {
 /// What stands behind a claim.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "snake_case")]
-#[non_exhaustive]
 pub enum Support {
     /// A credential whose signature and status were verified. The claim's `proof` says whether its issuer is recognised.
     Certificate,
@@ -570,7 +557,6 @@ pub enum Support {
 
 /// A skill that a job asks for, and the claim that meets it.
 #[derive(Clone, Debug, Serialize, Deserialize, JsonSchema)]
-#[non_exhaustive]
 pub struct RequirementFit {
     /// The skill's URI.
     #[schemars(with = "String")]
@@ -600,7 +586,6 @@ impl RequirementFit {
 
 /// A request to matches of a saved job.
 #[derive(Clone, Debug, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct Contact {
     /// Their pseudonyms.
     pub people: Vec<String>,

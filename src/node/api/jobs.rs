@@ -80,8 +80,7 @@ impl Code {
 }
 
 /// The result of posting jobs or courses.
-#[derive(Clone, Debug, Serialize, crate::Build)]
-#[non_exhaustive]
+#[derive(Clone, Debug, Serialize)]
 pub struct Posted {
     /// The postings.
     pub notices: Vec<NoticeRow>,

@@ -29,7 +29,6 @@ impl Code {
 
 /// How a phone wallet collects a pickup. It also takes the PIN, or a code that is e-mailed to the recipient.
 #[derive(Clone, Debug, Serialize, Deserialize, JsonSchema)]
-#[non_exhaustive]
 pub struct WalletLinks {
     /// The interaction URL, which the QR code holds. A browser shows a page with a button for each kind of wallet.
     pub url: String,

@@ -16,8 +16,7 @@ impl Code {
 }
 
 /// A presentation request, as its verifier keeps it.
-#[derive(Clone, Debug, Serialize, Deserialize, crate::Build)]
-#[non_exhaustive]
+#[derive(Clone, Debug, Serialize, Deserialize)]
 pub struct Ask {
     /// The last part of its links. Whoever has it can answer, and cannot read the outcome.
     pub id: String,
@@ -83,8 +82,7 @@ pub struct Viewer {
 }
 
 /// What came of a presentation request.
-#[derive(Clone, Debug, Serialize, Deserialize, crate::Build)]
-#[non_exhaustive]
+#[derive(Clone, Debug, Serialize, Deserialize)]
 pub struct Outcome {
     /// When the wallet answered.
     #[serde(with = "rfc3339")]
@@ -100,8 +98,7 @@ pub struct Outcome {
 }
 
 /// A presentation with its checks.
-#[derive(Clone, Debug, Serialize, Deserialize, crate::Build)]
-#[non_exhaustive]
+#[derive(Clone, Debug, Serialize, Deserialize)]
 pub struct Received {
     /// The checks.
     #[serde(flatten)]
@@ -111,8 +108,7 @@ pub struct Received {
 }
 
 /// What a presented credential states.
-#[derive(Clone, Debug, Serialize, Deserialize, crate::Build)]
-#[non_exhaustive]
+#[derive(Clone, Debug, Serialize, Deserialize)]
 pub struct Stated {
     /// What the issuer calls itself.
     pub issuer_name: Option<String>,
@@ -140,7 +136,6 @@ pub struct ShareOrder {
 
 /// What answers a request.
 #[derive(Clone, Debug, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct Shared {
     /// The credentials that would be sent.
     pub rows: Vec<SharedRow>,
@@ -150,7 +145,6 @@ pub struct Shared {
 
 /// One credential for one part of a request.
 #[derive(Clone, Debug, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct SharedRow {
     /// The part of the DCQL query.
     pub query: String,

@@ -14,7 +14,6 @@ use self::precedence::Merged;
 
 /// An employer or a school, and who stands behind its name.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
-#[non_exhaustive]
 pub struct Party {
     /// The name in a directory or on the trust list, or else the one that it states.
     pub name: Option<String>,
@@ -42,7 +41,6 @@ pub struct Party {
 /// What backs the name of a [`Party`].
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "snake_case")]
-#[non_exhaustive]
 pub enum PartyStanding {
     /// The owner's trust list names it.
     Listed,

@@ -54,7 +54,6 @@ pub fn length(km: u32, near: Option<Town>) -> String {
 /// The owner's town, travel distance and hours. Of these, only the town's area and the hours are published.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 #[serde(default)]
-#[non_exhaustive]
 pub struct Place {
     /// The home town.
     pub town: Option<Town>,
@@ -113,7 +112,6 @@ impl From<&Place> for PlaceReport {
 
 /// The area and the hours that a summary states.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct AreaAndHours {
     /// Roughly where the person lives.
     pub area: Option<Area>,

@@ -34,7 +34,6 @@ impl Code {
 
 /// What could tell an employer who is behind a profile. No facts do not mean that nobody can.
 #[derive(Clone, Debug, Default, Serialize, Deserialize, JsonSchema)]
-#[non_exhaustive]
 pub struct Exposure {
     /// Whether the profile leaves out what a staff file holds.
     pub discreet: bool,
@@ -54,7 +53,6 @@ pub struct Exposure {
 /// A part of an introduction that may identify its writer.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[schemars(rename = "IntroductionWarning")]
-#[non_exhaustive]
 pub struct Warning {
     /// `contact`, `name` or `years`.
     #[schemars(with = "String")]
@@ -73,7 +71,6 @@ impl Warning {
 /// Something in a summary that can single its holder out.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, JsonSchema)]
 #[serde(tag = "kind", rename_all = "snake_case")]
-#[non_exhaustive]
 pub enum Fact {
     /// An issuer is at a domain that the owner hides from.
     HiddenIssuer {
@@ -116,8 +113,7 @@ impl Fact {
 }
 
 /// Why no credential is shown to an employer by default.
-#[derive(Clone, Debug, Default, crate::Build)]
-#[non_exhaustive]
+#[derive(Clone, Debug, Default)]
 pub struct Caution {
     /// The profile is discreet.
     pub discreet: bool,
@@ -133,8 +129,7 @@ impl Caution {
 }
 
 /// How many others publish the owner's main occupation in the owner's area, or else region.
-#[derive(Clone, Debug, Serialize, Deserialize, JsonSchema, crate::Build)]
-#[non_exhaustive]
+#[derive(Clone, Debug, Serialize, Deserialize, JsonSchema)]
 pub struct Crowd {
     /// That occupation.
     #[schemars(with = "String")]
@@ -160,7 +155,6 @@ impl Crowd {
 /// Somebody who may still hold the owner's data.
 #[derive(Clone, Debug, Default, Serialize, Deserialize, JsonSchema)]
 #[schemars(rename = "DataRecipient")]
-#[non_exhaustive]
 pub struct Recipient {
     /// The profile that gave it.
     pub profile: String,
@@ -190,7 +184,6 @@ impl Recipient {
 /// How to erase.
 #[derive(Clone, Debug, Serialize, Deserialize, JsonSchema)]
 #[serde(default, deny_unknown_fields)]
-#[non_exhaustive]
 pub struct Erase {
     /// Delete the keys although something is unconfirmed, or others depend on the home.
     pub force: bool,
@@ -206,7 +199,6 @@ impl Default for Erase {
 
 /// What erasing everything would affect.
 #[derive(Clone, Debug, Default, Serialize, JsonSchema)]
-#[non_exhaustive]
 pub struct ErasePlan {
     /// The names of the profiles.
     pub profiles: Vec<String>,
@@ -248,7 +240,6 @@ impl ErasePlan {
 
 /// What became of an erasure.
 #[derive(Clone, Debug, Default, Serialize, JsonSchema)]
-#[non_exhaustive]
 pub struct EraseReport {
     /// Whether keys and files are deleted. If not, the withdrawals and erasure requests stay queued: repeat it later.
     pub erased: bool,
@@ -270,8 +261,7 @@ pub struct EraseReport {
 }
 
 /// A step of an erasure that nobody has confirmed.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, JsonSchema, crate::Build)]
-#[non_exhaustive]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, JsonSchema)]
 pub struct Unconfirmed {
     /// The profile.
     pub profile: String,
@@ -287,7 +277,6 @@ pub struct Unconfirmed {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, JsonSchema)]
 #[schemars(rename = "EraseStep")]
 #[serde(rename_all = "snake_case")]
-#[non_exhaustive]
 pub enum Step {
     /// No node has confirmed the withdrawal, or one refused it.
     Network,

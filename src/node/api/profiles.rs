@@ -27,9 +27,8 @@ impl Code {
 }
 
 /// One of a home's profiles.
-#[derive(Clone, Debug, Serialize, Deserialize, JsonSchema, crate::Build)]
+#[derive(Clone, Debug, Serialize, Deserialize, JsonSchema)]
 #[schemars(rename = "ProfileEntry")]
-#[non_exhaustive]
 pub struct ProfileRow {
     /// Its name, which is never published. The home's own profile is `main`.
     pub name: String,
@@ -59,7 +58,6 @@ pub struct ProfileRow {
 /// A profile to be created.
 #[derive(Clone, Debug, Default, Serialize, Deserialize, JsonSchema)]
 #[serde(default, deny_unknown_fields)]
-#[non_exhaustive]
 pub struct NewProfile {
     /// Letters and digits, with spaces, `-` or `_` between. A fresh pseudonym needs none.
     pub name: String,
@@ -72,8 +70,7 @@ pub struct NewProfile {
 }
 
 /// A profile that was created.
-#[derive(Clone, Debug, Serialize, JsonSchema, crate::Build)]
-#[non_exhaustive]
+#[derive(Clone, Debug, Serialize, JsonSchema)]
 pub struct CreatedProfile {
     /// The profile. It is not published yet.
     #[serde(flatten)]

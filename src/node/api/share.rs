@@ -49,7 +49,6 @@ pub fn is_printed_certificate(text: &str) -> bool {
 /// How a link stands.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "snake_case")]
-#[non_exhaustive]
 pub enum LinkState {
     /// It works once the hub is reached.
     Pending,
@@ -63,7 +62,6 @@ pub enum LinkState {
 
 /// The link of a check page. Whoever has it can see the page, and nothing else.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
-#[non_exhaustive]
 pub struct CheckLink {
     /// The page.
     pub url: String,
@@ -83,7 +81,6 @@ impl CheckLink {
 /// The recorded work behind one skill of a certificate.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
-#[non_exhaustive]
 pub struct WorkEvidence {
     /// The skill's name.
     pub skill: String,
@@ -120,7 +117,6 @@ impl WorkEvidence {
 /// The period of an employment reference.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
-#[non_exhaustive]
 pub struct Employment {
     /// The first day.
     #[serde(with = "rfc3339")]
@@ -141,7 +137,6 @@ impl Employment {
 
 /// What goes into a portfolio.
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct PortfolioDraft {
     /// The holder's name.
     pub name: String,
@@ -159,7 +154,6 @@ pub struct PortfolioDraft {
 
 /// A portfolio that this home has signed.
 #[derive(Clone, Debug, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct Portfolio {
     /// Its id in this home.
     pub id: String,
@@ -180,7 +174,6 @@ pub struct Portfolio {
 /// What a check of one credential comes to.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "snake_case")]
-#[non_exhaustive]
 pub enum Validity {
     /// Authentic, current, and not known to be revoked.
     Valid,
@@ -200,7 +193,6 @@ pub enum Validity {
 
 /// A credential as a check page shows it. All of it is signed by the issuer, except `validity` and `domain`.
 #[derive(Clone, Debug, Serialize, Deserialize, JsonSchema)]
-#[non_exhaustive]
 pub struct SharedCredential {
     /// Its id, as in its checks.
     pub id: String,
@@ -258,7 +250,6 @@ pub struct SharedCredential {
 /// What the holder of a portfolio says. Nobody confirms it.
 #[derive(Clone, Debug, Serialize, Deserialize, JsonSchema)]
 #[schemars(rename = "PortfolioWords")]
-#[non_exhaustive]
 pub struct OwnWords {
     /// The holder's name.
     pub name: String,
@@ -270,7 +261,6 @@ pub struct OwnWords {
 
 /// A certificate or a portfolio, verified. It is empty if the document is neither, or a portfolio's own signature is wrong.
 #[derive(Clone, Debug, Default, Serialize, Deserialize, JsonSchema)]
-#[non_exhaustive]
 pub struct ShareReport {
     /// Valid credentials; in a portfolio, those by another issuer about its holder.
     pub confirmed: Vec<SharedCredential>,
@@ -301,7 +291,6 @@ pub struct FolderHub {
 
 /// The links that were moved from hubs which the home has left.
 #[derive(Clone, Debug, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct MovedShares {
     /// The origins of those hubs.
     pub from: Vec<String>,

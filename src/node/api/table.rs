@@ -31,7 +31,6 @@ methods! {
 /// What a table lists.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "snake_case")]
-#[non_exhaustive]
 pub enum TableKind {
     /// People who may get a certificate.
     ClassList,
@@ -51,7 +50,6 @@ macro_rules! roles {
     ($($(#[$doc:meta])* $role:ident $name:literal,)*) => {
         /// What a column holds.
         #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, JsonSchema)]
-        #[non_exhaustive]
         pub enum ColumnRole { $($(#[$doc])* #[serde(rename = $name)] $role,)* }
 
         impl ColumnRole {
@@ -197,7 +195,6 @@ impl TableKind {
 /// Where a column's role comes from.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "snake_case")]
-#[non_exhaustive]
 pub enum RoleSource {
     /// Its heading and its cells.
     Detected,
@@ -210,7 +207,6 @@ pub enum RoleSource {
 /// Why a row is no data.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "kebab-case")]
-#[non_exhaustive]
 pub enum RowKind {
     /// It stands above the headings.
     Preamble,
@@ -252,7 +248,6 @@ impl RowKind {
 
 /// How a table was read.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
-#[non_exhaustive]
 pub struct TableReading {
     /// What it was read as.
     pub kind: TableKind,
@@ -304,7 +299,6 @@ impl TableReading {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "kebab-case")]
 #[schemars(rename = "ListTopic")]
-#[non_exhaustive]
 pub enum Topic {
     /// Which columns have the name.
     Name,
@@ -322,7 +316,6 @@ pub enum Topic {
 
 /// A question about a list of people.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
-#[non_exhaustive]
 pub struct ListQuestion {
     /// What it asks.
     pub topic: Topic,
@@ -341,7 +334,6 @@ pub struct ListQuestion {
 /// Answers about a list of people, besides the roles of its columns and the conditions on its rows.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(default, deny_unknown_fields)]
-#[non_exhaustive]
 pub struct ListAnswers {
     /// Everybody counts. It replaces remembered conditions.
     pub everybody: bool,
@@ -366,7 +358,6 @@ impl ListAnswers {
 /// The order of day and month.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "kebab-case")]
-#[non_exhaustive]
 pub enum DateOrder {
     /// `03/12/2026` is in December.
     DayFirst,
@@ -377,7 +368,6 @@ pub enum DateOrder {
 /// The order of the parts of a name.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "kebab-case")]
-#[non_exhaustive]
 pub enum NameOrder {
     /// `Ben Okoro, BSN` stays as it is.
     AsWritten,
@@ -405,7 +395,6 @@ pub struct Listed {
 
 /// How a column was read.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
-#[non_exhaustive]
 pub struct ColumnReading {
     /// Its heading, by which a choice names it. `#3` is the third column, if its heading is empty or repeated.
     pub heading: String,
@@ -425,7 +414,6 @@ pub struct ColumnReading {
 
 /// A value of a column.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
-#[non_exhaustive]
 pub struct ColumnValue {
     /// The cell's text, which may be empty.
     pub value: String,
@@ -435,7 +423,6 @@ pub struct ColumnValue {
 
 /// A row that is no data.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
-#[non_exhaustive]
 pub struct SkippedRow {
     /// Its number in a spreadsheet.
     pub row: u64,
@@ -471,7 +458,6 @@ pub struct Selection {
 
 /// Corrections to how a table is read. `Client::table_choices` adds the remembered ones.
 #[derive(Clone, Debug, Default)]
-#[non_exhaustive]
 pub struct TableChoices {
     /// Roles, as `HEADING=ROLE`. The role `auto` forgets an earlier choice.
     pub columns: Vec<String>,

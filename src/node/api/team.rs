@@ -279,7 +279,6 @@ pub struct Applicant {
 
 /// How it went, as a sponsor states it. With nothing stated, the seats give what the contract says.
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct ResultOrder {
     /// The result in words, which the awards repeat.
     pub text: String,
@@ -291,7 +290,6 @@ pub struct ResultOrder {
 
 /// A contract, and how it went.
 #[derive(Clone, Debug, Serialize, Deserialize, JsonSchema)]
-#[non_exhaustive]
 pub struct ContractDetails {
     /// How it stands.
     #[serde(flatten)]
@@ -311,7 +309,6 @@ impl ContractDetails {
 /// A contract's result, and its awards.
 #[derive(Clone, Debug, Default, Serialize, Deserialize, JsonSchema)]
 #[schemars(rename = "ContractCompletion")]
-#[non_exhaustive]
 pub struct Completion {
     /// What the members are asked to agree to, or have agreed to; null where the sponsor has stated none.
     pub result: Option<StatedResult>,
@@ -324,7 +321,6 @@ pub struct Completion {
 /// How it went, by the sponsor's word.
 #[derive(Clone, Debug, Serialize, Deserialize, JsonSchema)]
 #[schemars(rename = "ContractResult")]
-#[non_exhaustive]
 pub struct StatedResult {
     /// What a member names to agree to it.
     #[schemars(with = "String")]
@@ -339,7 +335,6 @@ pub struct StatedResult {
 /// A credential that a member was awarded.
 #[derive(Clone, Debug, Serialize, Deserialize, JsonSchema)]
 #[schemars(rename = "ContractAward")]
-#[non_exhaustive]
 pub struct AwardRow {
     /// The id by which its sponsor revokes it.
     pub id: String,

@@ -39,7 +39,6 @@ methods! {
 /// What a name in a staff export is a name of.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "snake_case")]
-#[non_exhaustive]
 pub enum NameKind {
     /// A skill.
     Skill,
@@ -63,7 +62,6 @@ impl NameKind {
 /// What such a name is counted as.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(try_from = "String", into = "String")]
-#[non_exhaustive]
 pub enum Sense {
     /// A skill or an occupation of the taxonomy.
     Concept(SkillId),
@@ -111,8 +109,7 @@ impl From<Sense> for String {
 }
 
 /// A name whose meaning the owner has stated.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema, crate::Build)]
-#[non_exhaustive]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 pub struct SettledName {
     /// What it is a name of.
     pub kind: NameKind,

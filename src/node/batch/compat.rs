@@ -9,7 +9,6 @@ use crate::api::IssueOrder;
 
 /// A [`Row`] that holds its order.
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 pub struct OrderedRow {
     /// The request that issues its credential.
     pub order: IssueOrder,

@@ -24,7 +24,6 @@ use crate::{
 
 /// A member list as it was read.
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 pub struct MemberList {
     /// Its columns, its skipped rows and its questions.
     pub reading: TableReading,

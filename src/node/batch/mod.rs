@@ -49,7 +49,6 @@ pub struct Fault {
 
 /// A [`Fault`] with its stable name.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, JsonSchema)]
-#[non_exhaustive]
 pub struct TableFault {
     /// Where it is, and what is wrong in words.
     #[serde(flatten)]

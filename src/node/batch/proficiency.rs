@@ -89,7 +89,6 @@ fn numbered(text: &str) -> Option<Rating> {
 
 /// The numbers for the worst and the best proficiency. `6-1` is a scale of German school marks.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Scale {
     worst: u16,
     best: u16,

@@ -14,7 +14,6 @@ const CLIENT_ID: &str = "knackmesh";
 
 /// A credential offer with a pre-authorized code.
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 pub struct Offer {
     /// The issuer's identifier.
     pub issuer: String,

@@ -211,7 +211,6 @@ fn not_authentic(why: &str) -> Error {
 
 /// A request that may be put to the holder.
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 pub struct Request {
     /// Where the answer goes. TLS authenticates it, so it is what the holder is shown.
     pub host: String,

@@ -61,7 +61,6 @@ pub struct Application {
 /// How far an application has come after the candidate's yes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
-#[non_exhaustive]
 pub enum Milestone {
     /// An interview was agreed.
     Interview,

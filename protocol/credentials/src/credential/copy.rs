@@ -59,7 +59,6 @@ pub fn issuer_key(credential: &Credential, known: &Documents) -> Option<PublicKe
 
 /// What every copy of a credential states.
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 pub struct Template {
     /// The claims besides skills, status and key.
     claims: Map<String, Value>,
@@ -163,7 +162,6 @@ fn base_of(list: &str) -> Option<&str> {
 
 /// An issuer's status lists of copies. They are a function of the lists of originals, so a revocation ends even the copies that
 /// a restored home has forgotten.
-#[non_exhaustive]
 pub struct CopyLists {
     key: [u8; 32],
 }

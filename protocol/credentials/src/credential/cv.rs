@@ -53,7 +53,6 @@ pub struct Curriculum {
 
 /// A CV's claims with what its owner needs to confirm them. It quotes the document, so it is shown and never stored.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct Review {
     /// The claims: occupations, listed skills, then skills from prose, heaviest first.
     pub curriculum: Curriculum,

@@ -21,7 +21,6 @@ const PER_BYTE: u64 = 8 / BITS;
 
 /// Where a credential's status stands.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Reference {
     uri: String,
     index: u64,

@@ -28,7 +28,6 @@ const TAG_BYTES: usize = 16;
 
 /// Why a text cannot be encrypted or decrypted.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
-#[non_exhaustive]
 pub enum JweError {
     /// It is not five parts in base64url with a JSON header, or it is too long.
     #[error("not an encrypted token: its {0} is malformed")]
@@ -43,7 +42,6 @@ pub enum JweError {
 
 /// A recipient's P-256 key for key agreement.
 #[derive(Clone)]
-#[non_exhaustive]
 pub struct AgreementKey(p256::SecretKey);
 
 impl AgreementKey {
@@ -146,7 +144,6 @@ impl AgreementKey {
 }
 
 /// A sender's P-256 key for one message. It is not `Clone`, and encrypting consumes it.
-#[non_exhaustive]
 pub struct EphemeralKey(AgreementKey);
 
 impl EphemeralKey {

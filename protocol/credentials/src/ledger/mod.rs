@@ -22,7 +22,6 @@ use crate::wire::{hex, unhex};
 
 /// A ledger on which anchors can be checked.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-#[non_exhaustive]
 pub enum Network {
     /// Bitcoin's main network.
     Bitcoin,
@@ -84,7 +83,6 @@ pub struct Anchor {
 /// A text that is not the `blink:` URI of a transaction on a supported ledger.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 #[error("not a transaction on a supported ledger")]
-#[non_exhaustive]
 pub struct NotAnAnchor;
 
 impl Anchor {

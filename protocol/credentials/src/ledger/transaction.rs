@@ -29,7 +29,6 @@ pub struct Transaction {
 
 /// Why a server's answer states no confirmed transaction.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
-#[non_exhaustive]
 pub enum TransactionError {
     /// The answer is not JSON.
     #[error("the server's answer: {0}")]

@@ -10,7 +10,6 @@ use crate::time::Timestamp;
 
 /// A certificate that the verifier trusts, and the signers that it recognises under it.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct TrustAnchor {
     /// A certificate authority's certificate, or one signer's own.
     pub certificate: Certificate,
@@ -22,7 +21,6 @@ pub struct TrustAnchor {
 
 /// What a verifier's anchors say of a signer.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Recognition<'a> {
     /// The chain leads to this anchor, under which the subject is listed.
     Listed(&'a TrustAnchor),
@@ -38,7 +36,6 @@ pub enum Recognition<'a> {
 
 /// Why a chain leads to no trust anchor.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
-#[non_exhaustive]
 pub enum PathError {
     /// No anchor has the name of an issuer in the chain.
     #[error("it leads to no trust anchor")]

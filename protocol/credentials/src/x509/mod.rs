@@ -43,7 +43,6 @@ pub struct Chain {
 
 /// Why certificates cannot be used.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
-#[non_exhaustive]
 pub enum ChainError {
     /// `x5c` is not a list of base64 texts.
     #[error("`x5c` must be a list of one or more certificates in base64")]

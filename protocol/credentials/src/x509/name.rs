@@ -50,7 +50,6 @@ pub(super) struct Folded(Vec<BTreeSet<(ObjectIdentifier, String)>>);
     "\"{0}\" is not an attribute of a certificate's subject: write, for example, 'O=University of Zed, C=IE', and \\, for a comma \
      in a value"
 )]
-#[non_exhaustive]
 pub struct NotAName(String);
 
 impl Name {

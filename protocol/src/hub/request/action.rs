@@ -33,7 +33,6 @@ use crate::{
 /// What an order asks. The member signs it and the answer is [`Response::Done`], unless a variant says otherwise.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case", deny_unknown_fields)]
-#[non_exhaustive]
 pub enum Action {
     /// Opens the signer's mailbox, if it is not open. Answered by [`Response::Mailbox`].
     Open {

@@ -40,7 +40,6 @@ const GRANT_DELAY_MS: u64 = 60_000;
 /// Whom a code invites.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
-#[non_exhaustive]
 pub enum Invited {
     /// People who open a mailbox.
     Members,

@@ -19,7 +19,6 @@ const RECORD_EVERY_MS: u64 = 3_600_000;
 
 /// A step of the clock that is not trusted yet.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct ClockJump {
     /// How far the clock is ahead of the trusted time.
     pub ahead_ms: u64,

@@ -220,7 +220,6 @@ pub(super) fn list(storage: &dyn Storage, key: &FolderKey, after: Option<Id>) ->
 
 /// A status list that an upload has stored.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct StoredList {
     /// Where the hub's site serves it.
     pub path: String,

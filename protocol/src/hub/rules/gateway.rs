@@ -26,7 +26,6 @@ const RATE: Rate = Rate { burst: HUB_GATEWAY_BURST, every_ms: HUB_GATEWAY_EVERY_
 
 /// What a browser cannot do itself. The node applies its own rules for addresses.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Errand {
     /// Fetch a document, and answer with it.
     Fetch(String, DocumentKind),

@@ -49,7 +49,6 @@ struct Record {
 
 /// A posting that a hub hosts.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct HostedPosting {
     /// Its present lease.
     pub lease: Signed<Notice>,

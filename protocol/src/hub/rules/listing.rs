@@ -63,7 +63,6 @@ struct Missing {
 
 /// A request for an advert that the hub wants to cache.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct AdvertFetch {
     /// The posting's key.
     pub posting: PublicKey,

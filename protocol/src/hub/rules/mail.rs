@@ -32,7 +32,6 @@ const STILL_EXPIRED_SLOT: &str = "still expired";
 
 /// An e-mail that is due.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Mail {
     /// The member's confirmed address.
     pub address: String,
@@ -66,7 +65,6 @@ pub enum MailKind {
 
 /// What a "Hide me" token would do.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Hiding {
     /// The member's language.
     pub language: String,

@@ -8,7 +8,6 @@ use crate::time::Timestamp;
 /// What an e-mail reports. The names are stored.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
-#[non_exhaustive]
 pub enum MailEvent {
     /// Somebody has written to the member for the first time.
     Request,

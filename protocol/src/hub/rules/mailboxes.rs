@@ -114,7 +114,6 @@ impl Account {
 
 /// A mailbox, as the operator sees it.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct MailboxUsage {
     /// The member's view.
     pub view: PublicKey,

@@ -22,7 +22,6 @@ const FIRST_RETRY_MS: u64 = 5000;
 
 /// A request to send.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Relay {
     /// The receiver.
     pub to: NodeId,

@@ -74,7 +74,6 @@ pub(super) type Replay = BTreeMap<Vec<u8>, u64>;
 
 /// Lines that the log in the second place lacks.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Unlogged {
     /// What to append.
     pub text: String,

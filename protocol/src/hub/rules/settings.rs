@@ -10,7 +10,6 @@ use crate::{
 
 /// What the operator decides.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Settings {
     /// The hub's name; may be empty.
     pub name: String,

@@ -33,7 +33,6 @@ const STARTING_MS: u64 = 60_000;
 
 /// What the operator of an index hub has set.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct IndexService {
     /// The name that searchers see.
     pub name: String,
@@ -57,7 +56,6 @@ impl IndexService {
 
 /// What an index hub remembers of a hub. Store it only once the items that were pulled before are durable.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct Source {
     pulled: Position,
     /// Where the first lease was left out because of the quota.

@@ -23,7 +23,6 @@ use crate::{
 
 /// A result whose score is not explained or signed yet.
 #[derive(Clone, Debug, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct Ranked {
     /// What the holder published.
     pub summary: Signed<Summary>,
@@ -42,7 +41,6 @@ fn unrecorded() -> Proof {
 
 /// How the results of one search were scored.
 #[derive(Clone, Debug, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct Scoring {
     /// What was asked.
     pub query: Query,

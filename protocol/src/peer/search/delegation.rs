@@ -36,7 +36,6 @@ pub type KnownLeads = BTreeMap<NodeId, BTreeSet<Tag>>;
 
 /// What a search's [`Outcome`](super::Outcome) has no field for.
 #[derive(Clone, Debug, Default)]
-#[non_exhaustive]
 pub struct SearchTrace {
     /// The complete replicas that were asked.
     pub replicas: Vec<AskedReplica>,

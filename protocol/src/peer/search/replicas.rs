@@ -16,7 +16,6 @@ use crate::{
 
 /// A complete replica that a search has asked.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct AskedReplica {
     /// Who.
     pub node: NodeId,
@@ -30,7 +29,6 @@ pub struct AskedReplica {
 
 /// What came of asking a complete replica.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum ReplicaOutcome {
     /// It answered, and says that it holds everybody.
     Complete,

@@ -31,7 +31,6 @@ pub(super) const MARGIN: f32 = 1.0001;
 /// What a claim of one skill can earn for one job.
 #[derive(Clone, Copy, Debug)]
 #[repr(align(16))]
-#[non_exhaustive]
 pub struct Potential(Lanes);
 
 impl Potential {
@@ -53,7 +52,6 @@ impl Potential {
 
 /// How a claim enters a person's stated work.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum WorkRole {
     /// A skill of somebody who states an occupation.
     None,
@@ -88,7 +86,6 @@ impl WorkRole {
 /// How much of a [`Potential`] a claim realises.
 #[derive(Clone, Copy, Debug)]
 #[repr(align(16))]
-#[non_exhaustive]
 pub struct ClaimWeights(Lanes);
 
 impl ClaimWeights {
@@ -125,7 +122,6 @@ impl ClaimWeights {
 
 /// The sum and the three greatest of what a person's claims can earn.
 #[derive(Clone, Copy, Debug, Default)]
-#[non_exhaustive]
 pub struct Tally {
     sum: Lanes,
     best: [Lanes; PROOF_PARTS.len()],
@@ -169,7 +165,6 @@ fn lesser(a: f32, b: f32) -> f32 {
 
 /// How closely the parts of a person's stated work agree. It is the same for every job, so an index stores it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Focus(u32);
 
 impl Focus {

@@ -24,7 +24,6 @@ const MET: u64 = 800;
 /// How near somebody's work is to a job. It does not say who is better at it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(rename_all = "lowercase")]
-#[non_exhaustive]
 pub enum Band {
     /// Other work.
     Distant,
@@ -36,7 +35,6 @@ pub enum Band {
 
 /// How a summary fits a job by what it states. Proof changes the rank, and not this.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct Closeness {
     /// How near the work is.
     pub band: Band,

@@ -22,7 +22,6 @@ const _: () = assert!(CLAIMS_MAX as u64 * SCALE.div_ceil(UNIT) <= u16::MAX as u6
 
 /// What a person can earn for any job.
 #[derive(Clone, Copy, Debug, Default)]
-#[non_exhaustive]
 pub struct Outline {
     /// The part of a job's points, less its requirements, that their skills earn.
     base: f32,
@@ -79,7 +78,6 @@ impl Outline {
 
 /// What claims add to an [`Outline`] for one job: points for proof in the low half, the cosines of occupations in the high half.
 #[derive(Clone, Copy, Debug, Default)]
-#[non_exhaustive]
 pub struct Hint(u32);
 
 impl Hint {

@@ -37,7 +37,6 @@ const _: () = assert!(JOB_WORDS_MAX <= u16::BITS as usize);
 
 /// A title or a word that a person is scored by.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Phrase {
     /// Normalised words, or the URI of an ESCO occupation.
     pub text: String,
@@ -49,7 +48,6 @@ pub struct Phrase {
 
 /// What the text of a phrase means, whatever the job. Computing it takes a hundred times as long as a [`Fit`] from it.
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 pub struct PhraseMeaning {
     vector: Packed,
     stems: Vec<String>,
@@ -82,7 +80,6 @@ fn words_of(text: &str) -> String {
 
 /// How a phrase fits one job, whoever has it.
 #[derive(Clone, Copy, Debug, Default)]
-#[non_exhaustive]
 pub struct Fit {
     cosine: i16,
     /// The bits of the job's words that it has.
@@ -91,7 +88,6 @@ pub struct Fit {
 
 /// Scores people's phrases for one job.
 #[derive(Debug)]
-#[non_exhaustive]
 pub struct WordScorer {
     share: u64,
     titles: Vec<Embedding>,

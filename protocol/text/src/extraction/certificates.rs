@@ -27,7 +27,6 @@ const SUBJECT_WORDS_MIN: usize = 2;
 
 /// A name that was read as a certificate's title.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Title {
     /// What its holders claim.
     pub id: SkillId,
@@ -37,7 +36,6 @@ pub struct Title {
 
 /// What makes a name a title, the surest first.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-#[non_exhaustive]
 pub enum Sign {
     /// `credential:`, quotation marks, or capitals and a word such as "Certificate".
     Explicit,

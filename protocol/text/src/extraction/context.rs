@@ -21,7 +21,6 @@ impl Phrases {
 }
 
 /// The topic of a document. Unlike [`extract`](super::extract), it tells every passage in which a skill occurs.
-#[non_exhaustive]
 pub struct Context<'v> {
     topic: Topic<'v>,
 }

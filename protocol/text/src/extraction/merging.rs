@@ -9,7 +9,6 @@ use crate::{
 
 /// What an import does with one proposed claim.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Merged {
     /// It is added, or raised, to this level.
     Claimed(Level),

@@ -66,7 +66,6 @@ pub const SHOWN: usize = 12;
 
 /// The kind of document, which decides what its headings mean.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Genre {
     /// What a person has done.
     Cv,
@@ -80,7 +79,6 @@ pub enum Genre {
 
 /// How much an advert insists on a skill, strictest first. In other genres every skill is a `Duty`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-#[non_exhaustive]
 pub enum Importance {
     /// Listed as a requirement.
     Required,
@@ -92,7 +90,6 @@ pub enum Importance {
 
 /// A skill, licence or occupation that a document mentions.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Proposal {
     /// What is proposed.
     pub skill: SkillId,
@@ -116,7 +113,6 @@ pub struct Proposal {
 
 /// What was found in a document.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Extraction {
     /// The title of an advert or a course; empty if it has none.
     pub title: String,

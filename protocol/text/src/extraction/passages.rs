@@ -7,7 +7,6 @@ use crate::skill::SkillId;
 
 /// A clause of an advert.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Passage {
     /// As it is written.
     pub text: String,

@@ -27,7 +27,6 @@ const PUNCTUATION: &str = " +#./&'-()";
 /// Job titles, the latest first, and keywords, the most important first. They always fit into a headline.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(try_from = "Lists")]
-#[non_exhaustive]
 pub struct OwnWords {
     titles: Vec<String>,
     keywords: Vec<String>,
@@ -43,7 +42,6 @@ struct Lists {
 
 /// Why a title or a keyword cannot be stated.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
-#[non_exhaustive]
 pub enum OwnWordsError {
     /// It is empty, or has characters that are not allowed.
     #[error("`{0}` must begin with a letter or digit, and may only have these and + # . / & ' - ( )")]
@@ -64,7 +62,6 @@ pub enum OwnWordsError {
 
 /// What a CV offers. Nothing of it is stated until its owner confirms it.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct Offers {
     /// Job titles in their gender-neutral form, the latest first.
     pub titles: Vec<String>,

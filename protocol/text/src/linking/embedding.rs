@@ -26,7 +26,6 @@ const SENTENCE_WORDS: usize = 12;
 
 /// A vector of 256 signed bytes. The zero vector stands for anything unknown, and its cosine with everything is 0.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Embedding {
     components: [i16; DIMENSIONS],
     /// Rounded down, at least 1.

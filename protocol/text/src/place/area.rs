@@ -51,7 +51,6 @@ pub struct Area {
 /// Not a cell of the grid.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 #[error("an area is the row and column of a grid cell, such as 715-595")]
-#[non_exhaustive]
 pub struct NotAnArea;
 
 /// The cells of a row: fewer towards the poles, by Bhaskara's approximation of the cosine at the row's narrower edge.
@@ -151,7 +150,6 @@ impl From<Area> for String {
 
 /// A town and a distance around it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct Within {
     /// The centre.
     pub town: Town,

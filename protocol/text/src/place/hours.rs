@@ -25,7 +25,6 @@ pub enum Hours {
 /// Not a kind of hours.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 #[error("hours are one of full-time, part-time, either")]
-#[non_exhaustive]
 pub struct NotHours;
 
 impl Hours {

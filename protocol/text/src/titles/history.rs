@@ -75,7 +75,6 @@ pub(super) const LEARNERS: &str = "apprentice trainee intern improver azubi ausz
 
 /// An occupation that a CV states.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Held {
     /// The occupation.
     pub occupation: SkillId,

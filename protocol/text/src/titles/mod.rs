@@ -138,7 +138,6 @@ static CENTRED_ROWS: LazyLock<Vec<Embedding>> =
 
 /// What a job title means.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Reading {
     /// The likeliest occupations, best first, with weights in thousandths. Empty if nothing in the title is known.
     pub occupations: Vec<(SkillId, u32)>,

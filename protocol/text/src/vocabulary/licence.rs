@@ -18,7 +18,6 @@ const CREDENTIAL: &str = "urn:knackmesh:credential:";
 
 /// A licence or certificate of the built-in table.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Licence {
     /// Its URI.
     pub id: SkillId,

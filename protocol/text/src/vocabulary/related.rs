@@ -22,7 +22,6 @@ const SPECIFIC: Relation = RELATIONS[1];
 
 /// How far something that is held counts for something else that is asked for.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Relation {
     /// Its worth in thousandths of an exact match; at most 900.
     pub factor: u32,

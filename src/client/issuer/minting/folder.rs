@@ -26,7 +26,6 @@ use crate::{
 
 /// What becomes of a skill that was signed before.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Repeat {
     /// It gets another credential.
     SignAgain,
@@ -36,7 +35,6 @@ pub enum Repeat {
 
 /// A credential that was written.
 #[derive(Debug, Serialize)]
-#[non_exhaustive]
 pub struct MintedFile {
     /// The label of its skill.
     pub skill: String,

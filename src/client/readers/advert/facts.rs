@@ -81,7 +81,7 @@ pub(super) enum Found<T> {
 
 impl<T> Found<T> {
     pub fn asking(doubt: Doubt, line: Option<usize>, answers: Vec<AdvertAnswer>) -> Self {
-        Found::Question(build!(AdvertQuestion { doubt, line, answers }))
+        Found::Question(AdvertQuestion { doubt, line, answers })
     }
 
     /// The value and its line. A question goes to `questions`.

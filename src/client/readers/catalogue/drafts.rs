@@ -178,7 +178,7 @@ impl OfferDrafts {
         let hint =
             "complete the courses: `knack course new --from FILE --price AMOUNT --duration TIME --out FILE`";
         if found.offers.is_empty() {
-            Err(update!(Error { hint: hint.to_owned(), ..found.refusal(&input.name) }))
+            Err(Error { hint: hint.to_owned(), ..found.refusal(&input.name) })
         } else {
             Ok(found)
         }

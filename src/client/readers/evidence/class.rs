@@ -34,7 +34,6 @@ use crate::{
 
 /// A table that was read. Next: [`ClassResults::count`].
 #[derive(Debug)]
-#[non_exhaustive]
 pub struct ClassResults {
     pub assessments: Vec<Assessment>,
     pub reading: TableReading,
@@ -53,7 +52,6 @@ pub struct ClassResults {
 
 /// An assignment, a test or another measure.
 #[derive(Clone, Debug, Default)]
-#[non_exhaustive]
 pub struct Assessment {
     pub name: String,
     pub results: usize,
@@ -67,7 +65,6 @@ pub struct Assessment {
 
 /// What the issuer says of an assessment.
 #[derive(Clone, Debug, Default)]
-#[non_exhaustive]
 pub struct PassMark {
     /// For rows that name none.
     pub skill: Option<SkillId>,
@@ -81,7 +78,6 @@ pub struct PassMark {
 
 /// A person, and what her work shows. The name and the address may be empty.
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 pub struct Learner {
     pub name: String,
     pub email: String,

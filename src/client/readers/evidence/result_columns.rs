@@ -48,7 +48,7 @@ pub(super) fn read(
             || !cell.contains(|c: char| c.is_ascii_digit())
                 && (heading.ends_in("date") || heading.is(WORKERS))
     };
-    let choices = update!(TableChoices { is_shared: true, ..selection.choices.clone() });
+    let choices = TableChoices { is_shared: true, ..selection.choices.clone() };
     let fits = |row: &[&str]| {
         row.iter().filter(is_named).count() + if is_class { people::name_headings(row) } else { 0 }
     };

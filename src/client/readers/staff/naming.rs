@@ -308,5 +308,5 @@ pub fn settlement(
             refuse("the name of one occupation", &hint)
         })?),
     };
-    Ok(build!(SettledName { kind, name, means, department }))
+    Ok(SettledName { kind, name, means, department })
 }

@@ -129,7 +129,7 @@ pub(super) async fn change(site: &Site, mut form: Form) -> Outcome {
         (Some(issuer), _) => Some(trust.remove(issuer).await),
         (None, Some(issuer)) => {
             let name = Some(sent.get("name")).filter(|name| !name.is_empty()).map(str::to_owned);
-            Some(trust.add(issuer, update!(Entry { name, ..Entry::default() })).await)
+            Some(trust.add(issuer, Entry { name, ..Entry::default() }).await)
         }
         (None, None) => None,
     };

@@ -74,12 +74,8 @@ pub(super) async fn propose(
     Body(asked): Body<InterviewProposal>,
 ) -> Result<Interview, Error> {
     let InterviewProposal { at: time, minutes, place, message } = asked;
-    let proposal = update!(Proposal {
-        minutes: minutes.unwrap_or(Proposal::MINUTES),
-        place,
-        message,
-        ..Proposal::at(&time)?
-    });
+    let proposal =
+        Proposal { minutes: minutes.unwrap_or(Proposal::MINUTES), place, message, ..Proposal::at(&time)? };
     client.inquiry().propose_interview(at.number, proposal).await?;
     state(&client, at.number).await
 }

@@ -122,7 +122,7 @@ pub(super) async fn post(
                 .jobs()
                 .post_with(
                     contents,
-                    update!(PostingOptions { town, closes, takes_enrolments, ..PostingOptions::default() }),
+                    PostingOptions { town, closes, takes_enrolments, ..PostingOptions::default() },
                 )
                 .await?
         }

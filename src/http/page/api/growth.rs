@@ -179,7 +179,7 @@ fn levels(skills: Vec<SkillLevel>) -> Vec<(String, Level)> {
 
 fn assumed(assumption: Option<Assumption>) -> Assumed {
     let Assumption { occupation, skills } = assumption.unwrap_or_default();
-    update!(Assumed { occupation, skills: levels(skills), ..Assumed::default() })
+    Assumed { occupation, skills: levels(skills), ..Assumed::default() }
 }
 
 /// Runs a workflow that reads documents or plans between its requests, which would stall the node's other tasks.
@@ -195,7 +195,7 @@ pub(super) async fn draft(
     Body(body): Body<DraftJob>,
     notes: Notes,
 ) -> Result<RoleFile, Error> {
-    let edit = update!(RoleEdit {
+    let edit = RoleEdit {
         title: body.title,
         must: levels(body.must),
         nice: levels(body.nice),
@@ -205,7 +205,7 @@ pub(super) async fn draft(
         modes: body.modes,
         apply: body.apply,
         ..RoleEdit::default()
-    });
+    };
     let job = body.job;
     computed(client, async move |client: &Client, vocabulary: &Vocabulary| {
         let draft = edit.apply_to(job.read(client, vocabulary, &notes).await?.1, vocabulary)?;
@@ -258,7 +258,7 @@ pub(super) async fn path(
     Body(body): Body<FindPath>,
     notes: Notes,
 ) -> Result<LearningPath, Error> {
-    let request = update!(PathRequest {
+    let request = PathRequest {
         catalogues: body.catalogues.into_iter().map(Upload::input).collect::<Result<_, _>>()?,
         any_issuer: body.any_issuer,
         confirm: body.confirm,
@@ -269,7 +269,7 @@ pub(super) async fn path(
         currency: body.currency,
         assumed: assumed(body.assume),
         ..PathRequest::default()
-    });
+    };
     let job = body.job;
     computed(client, async move |client: &Client, vocabulary: &Vocabulary| {
         let (role, _) = job.read(client, vocabulary, &notes).await?;

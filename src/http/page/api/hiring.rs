@@ -231,20 +231,20 @@ pub(super) async fn candidates(
     filter: StageFilter,
     page: Page,
 ) -> Result<CandidatePage, Error> {
-    let selection = update!(Selection {
+    let selection = Selection {
         skip: page.start(),
         most: Page::ROWS,
-        filter: update!(Filter {
+        filter: Filter {
             meets: filter.meets.unwrap_or(0),
             proof: filter.proof,
             within_km: filter.within_km,
             career: filter.career,
             milestone: filter.milestone,
             ..Filter::default()
-        }),
+        },
         order: filter.order.unwrap_or_default(),
         ..Selection::of(filter.stage.unwrap_or_default())
-    });
+    };
     client.hiring().candidates(at.number, &selection).await
 }
 
@@ -254,12 +254,12 @@ pub(super) async fn contact(
     Body(asked): Body<JobContact>,
 ) -> Result<Vec<InquiryRow>, Error> {
     let default = Contact::new(asked.people);
-    let contact = update!(Contact {
+    let contact = Contact {
         message: asked.message,
         reply_by_ms: asked.reply_by_ms.unwrap_or(default.reply_by_ms),
         retention_days: asked.retention_days.unwrap_or(default.retention_days),
         ..default
-    });
+    };
     client.hiring().contact(at.number, contact).await
 }
 
@@ -323,7 +323,7 @@ pub(super) async fn copy(client: Client, Path(at): Path<JobNumber>) -> Result<Sa
 pub(super) async fn export(client: Client, Body(asked): Body<ShortlistExport>) -> Result<Exported, Error> {
     let ShortlistExport { format, job, german, file } = asked;
     let language = if german { Language::German } else { Language::English };
-    client.hiring().export(update!(Export { format, job, language, file, ..Export::default() })).await
+    client.hiring().export(Export { format, job, language, file, ..Export::default() }).await
 }
 
 pub(super) async fn exports(client: Client) -> Result<Vec<ExportRecord>, Error> {

@@ -177,12 +177,12 @@ impl Upload {
             }
             _ => return Err(invalid(&name, "give its content as either `text` or `bytes`")),
         };
-        let choices = update!(TableChoices {
+        let choices = TableChoices {
             headings_row: self.headings_row,
             sheet: self.sheet,
             answers: self.answers,
             ..TableChoices::new(self.columns, self.only)
-        });
+        };
         Ok(jobs::Input::new(name, bytes.as_slice())?.with_choices(choices))
     }
 

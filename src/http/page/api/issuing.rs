@@ -121,7 +121,7 @@ pub(super) async fn issue(client: Client, Body(new): Body<NewBadge>) -> Result<S
         return Err(invalid("algorithm", format!("it must be EdDSA or ES256, not {}", algorithm.name())));
     }
     let expires = new.expires.map(|text| valid_for_ms(&text, now()).map_err(|why| invalid("expires", why)));
-    let badge = update!(Badge {
+    let badge = Badge {
         skills: new.skills,
         level: new.level,
         achievement: new.achievement,
@@ -131,7 +131,7 @@ pub(super) async fn issue(client: Client, Body(new): Body<NewBadge>) -> Result<S
         status: new.status,
         valid_for_ms: expires.transpose()?,
         ..Badge::blank(did("to", &new.to)?)
-    });
+    };
     let credential = client.issuer().issue(badge).await?;
     let signed =
         Credential::parse(&credential).map_err(|e| Error::new(Exit::Failed, e.to_string(), "report this"))?;
@@ -142,11 +142,8 @@ pub(super) async fn batch(client: Client, Body(new): Body<NewBatch>) -> Result<S
     let template = new.template.file()?.text().map_err(|e| invalid("template", e))?;
     let template = Template::read(&template).map_err(|e| invalid("template", e))?;
     let table = new.table.table(&client).await?;
-    let options = update!(BatchOptions {
-        by_email: new.by_email,
-        award_revoked: new.award_revoked,
-        ..BatchOptions::default()
-    });
+    let options =
+        BatchOptions { by_email: new.by_email, award_revoked: new.award_revoked, ..BatchOptions::default() };
     let read =
         blocking(move || Ok(Roster::read_with(template, &table.bytes, options, &table.choices))).await?;
     let roster = read.map_err(|fault| faulty(vec![fault], None))?;

@@ -75,7 +75,7 @@ pub(super) struct PastedCode {
 pub(super) async fn list(client: Client, Which { text, batch, from }: Which) -> Result<PickupPage, Error> {
     client
         .issuer()
-        .pickups(&update!(PickupFilter { text, batch, skip: from.unwrap_or(0), ..PickupFilter::default() }))
+        .pickups(&PickupFilter { text, batch, skip: from.unwrap_or(0), ..PickupFilter::default() })
         .await
 }
 

@@ -40,7 +40,7 @@ pub(super) struct Publication {
 }
 
 pub(super) async fn preview(client: Client, Policy { present }: Policy) -> Result<OfferedPreview, Error> {
-    client.publication().preview_with_offers(update!(Publish { present, ..Publish::default() })).await
+    client.publication().preview_with_offers(Publish { present, ..Publish::default() }).await
 }
 
 pub(super) async fn publish(client: Client, Body(body): Body<Publication>) -> Result<PublishReport, Error> {
@@ -50,12 +50,12 @@ pub(super) async fn publish(client: Client, Body(body): Body<Publication>) -> Re
     };
     client
         .publication()
-        .publish(update!(Publish {
+        .publish(Publish {
             lease_ms,
             present: body.present,
             proofs_from: body.proofs_from,
             ..Publish::default()
-        }))
+        })
         .await
 }
 

@@ -41,7 +41,7 @@ pub(super) async fn query(client: Client, Body(search): Body<Search>) -> Result<
         return Err(Error::new(Exit::Usage, "`within_km` needs a town", "add `near`"));
     }
     let default = Query::new("");
-    let query = update!(Query {
+    let query = Query {
         near: town.map(|town| Within::new(town, search.within_km.unwrap_or(Within::KM_DEFAULT))),
         hours: search.hours,
         top: search.top.unwrap_or(default.top),
@@ -50,7 +50,7 @@ pub(super) async fn query(client: Client, Body(search): Body<Search>) -> Result<
         retention_days: search.retention_days.unwrap_or(default.retention_days),
         contact: search.contact.unwrap_or(default.contact),
         ..Query::new(search.query)
-    });
+    };
     client.search().search(query).await
 }
 
@@ -81,13 +81,13 @@ pub(super) async fn place(client: Client) -> Result<PlaceReport, Error> {
 
 pub(super) async fn set_place(client: Client, Body(new): Body<NewPlace>) -> Result<PlaceReport, Error> {
     let town = new.town.as_deref().map(place::town).transpose()?;
-    let place = update!(Place {
+    let place = Place {
         town,
         travel_km: new.travel_km,
         hours: new.hours,
         hide_area: new.hide_area == Some(true),
         ..Place::default()
-    });
+    };
     Ok((&client.wallet().set_place(place).await?).into())
 }
 

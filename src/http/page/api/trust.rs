@@ -83,14 +83,14 @@ pub(super) async fn verify(client: Client, Body(body): Body<VerifyFile>) -> Resu
         };
         uploads.into_iter().map(file).collect::<Result<Vec<_>, Error>>()
     };
-    let options = update!(Verify {
+    let options = Verify {
         offline: !body.fetch,
         status_age_max_ms: body.max_status_age_ms.unwrap_or(STATUS_AGE_DEFAULT_MS),
         status_lists: files("status_lists", body.status_lists)?,
         proofs: files("proofs", body.proofs)?,
         binding,
         ..Verify::default()
-    });
+    };
     let bundle = client.trust().verify(vec![body.file.file()?], options).await?;
     Ok(match bundle.documents.as_slice() {
         [Examined::Report { report, .. }] if bundle.is_single && bundle.passed_over.is_empty() => {
@@ -104,8 +104,7 @@ pub(super) async fn add(client: Client, Body(new): Body<NewTrust>) -> Result<Vec
     if new.distrust && !new.skills.is_empty() {
         return Err(invalid("skills", "an issuer is distrusted for every skill"));
     }
-    let entry =
-        update!(Entry { name: new.name, skills: new.skills, distrusted: new.distrust, ..Entry::default() });
+    let entry = Entry { name: new.name, skills: new.skills, distrusted: new.distrust, ..Entry::default() };
     Ok(client.trust().add(did("issuer", &new.issuer)?, entry).await?.entries)
 }
 

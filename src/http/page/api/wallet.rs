@@ -92,10 +92,8 @@ pub(super) async fn import(
 ) -> Result<Vec<ImportOutcome>, Error> {
     let ImportFiles { files, fetch, email, claim_all } = body;
     let files = at_least_one("files", files)?.into_iter().map(Upload::file).collect::<Result<_, _>>()?;
-    let report = client
-        .wallet()
-        .import(files, update!(Import { fetch, email, claim_all, ..Import::default() }))
-        .await?;
+    let report =
+        client.wallet().import(files, Import { fetch, email, claim_all, ..Import::default() }).await?;
     for passed_over in &report.passed_over {
         notes.add(&format!("{}: skipped: {}", passed_over.file, passed_over.parts.join(", ")));
     }
@@ -118,7 +116,7 @@ pub(super) async fn edit_profile(
     notes: Notes,
 ) -> Result<ProfileReport, Error> {
     let region = |name: &str| (name != "none").then(|| place::region(name)).transpose();
-    let edit = update!(ProfileEdit {
+    let edit = ProfileEdit {
         region: change.region.as_deref().map(region).transpose()?,
         languages: change.languages.iter().map(|name| place::language(name)).collect::<Result<_, _>>()?,
         modes: change.modes,
@@ -130,7 +128,7 @@ pub(super) async fn edit_profile(
         introduction: change.introduction,
         career: change.career.map(|name| (name != "none").then(|| name.parse()).transpose()).transpose()?,
         ..ProfileEdit::default()
-    });
+    };
     let on_reading = |reading: Reading<'_>| match reading {
         Reading::As { name, kind, label } => notes.add(&format!("`{name}` is read as the {kind} {label}")),
         Reading::Keyword(name) => {

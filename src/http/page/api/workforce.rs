@@ -243,14 +243,14 @@ pub(super) async fn whatif(
             (None, Some(file)) => Ok((Wanted::Described(Upload::input(file)?), people)),
             _ => Err(invalid("want", "give either `name` or `file`")),
         };
-        let question = update!(Question {
+        let question = Question {
             level: body.level,
             wanted: body.want.into_iter().map(wanted).collect::<Result<_, Error>>()?,
             catalogues,
             posted,
             currency: parsed("currency", body.currency)?,
             ..Question::default()
-        });
+        };
         question.answer(&maps, &settled, &vocabulary, |note| notes.add(note))
     })
     .await

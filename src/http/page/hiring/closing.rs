@@ -33,7 +33,7 @@ pub(super) async fn show_fill(site: &Site, language: Language, number: u64) -> O
 async fn offered(site: &Site, number: u64) -> Result<Vec<Candidate>, Error> {
     let mut offered = Vec::new();
     for stage in [Stage::Shortlist, Stage::Interested] {
-        let selection = update!(Selection { most: OFFERED_MAX, ..Selection::of(stage) });
+        let selection = Selection { most: OFFERED_MAX, ..Selection::of(stage) };
         let page = site.client().hiring().candidates(number, &selection).await?;
         offered.extend(page.candidates.into_iter().filter(|one| one.milestone != Some(Milestone::Hired)));
     }
@@ -46,7 +46,7 @@ async fn fill_screen(site: &Site, number: u64, form: &Form) -> Outcome {
     let job = hiring.job(number).await?;
     let waiting = job.counts.contacted + job.counts.interested + job.counts.shortlist;
     let title = language.say("hire-filled");
-    let mut closed = update!(Selection { most: OFFERED_MAX, ..Selection::of(Stage::Closed) });
+    let mut closed = Selection { most: OFFERED_MAX, ..Selection::of(Stage::Closed) };
     closed.filter.milestone = Some(Milestone::Rejected);
     let rejected = hiring.candidates(number, &closed).await?.candidates;
     let is_ticked = |one: &Candidate| form.sent.all("hired").any(|view| view == one.view);

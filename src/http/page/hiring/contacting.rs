@@ -38,7 +38,7 @@ pub(super) async fn show(site: &Site, number: u64, mut form: Form) -> Outcome {
 pub(super) async fn send(site: &Site, number: u64, mut form: Form) -> Outcome {
     let advert = site.client().hiring().draft(number).await?.advert;
     let default = Contact::new(form.sent.all("person").map(str::to_owned).collect());
-    let contact = update!(Contact {
+    let contact = Contact {
         message: Some(form.sent.get("message").to_owned()),
         details: Some(details(form.language, &advert)),
         reply_by_ms: form
@@ -47,7 +47,7 @@ pub(super) async fn send(site: &Site, number: u64, mut form: Form) -> Outcome {
             .map_or(default.reply_by_ms, |days| u64::from(days) * DAY_MS),
         retention_days: form.sent.parsed("keep")?.unwrap_or(default.retention_days),
         ..default
-    });
+    };
     match site.client().hiring().contact(number, contact).await {
         Ok(_) => return Ok(Answer::Go(format!("/hire/{number}?tab=contacted"))),
         Err(error) => form.error(if error.code == Code::INQUIRY_INVALID { "message" } else { "" }, &error),
@@ -57,13 +57,13 @@ pub(super) async fn send(site: &Site, number: u64, mut form: Form) -> Outcome {
 
 /// Hours travel by their name, which each reader's screen translates.
 fn details(language: Language, advert: &Advert) -> JobDetails {
-    update!(JobDetails {
+    JobDetails {
         place: JobDetails::place_of(advert.town.map(|town| places::town(language, town)), &advert.modes),
         hours: advert.hours.map(|hours| hours.as_str().to_owned()).unwrap_or_default(),
         pay: facts::stated_pay(advert.pay.as_ref(), advert.pay_wording.as_deref(), language)
             .unwrap_or_default(),
         ..JobDetails::default()
-    })
+    }
 }
 
 /// The facts of a job as candidates read them.

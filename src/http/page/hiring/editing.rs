@@ -139,7 +139,7 @@ pub(super) fn edited(site: &Site, form: &mut Form, former: &Advert) -> JobDraft 
     let mut needs = |field: &str| requirements::read(form, field, labels, former);
     let (required, mut preferred) = (needs("required"), needs("preferred"));
     preferred.retain(|need| !required.contains(need));
-    let mut advert = update!(Advert {
+    let mut advert = Advert {
         title: form.required("title"),
         occupation: labels.read(form, "occupation", Wanted::Occupation).map(|picked| picked.id),
         town: places::read_town(form, "town"),
@@ -150,7 +150,7 @@ pub(super) fn edited(site: &Site, form: &mut Form, former: &Advert) -> JobDraft 
         required,
         preferred,
         ..former.clone()
-    });
+    };
     let mode = form.sent.all("mode").next().map(|mode| mode.parse::<WorkMode>().ok());
     if let Some(mode) = mode.filter(|mode| mode.as_ref() != former.modes.first()) {
         advert.modes = Vec::from_iter(mode);
@@ -182,10 +182,10 @@ pub(super) fn edited(site: &Site, form: &mut Form, former: &Advert) -> JobDraft 
     }
     let is_now_remote = advert.modes != former.modes && advert.modes == [WorkMode::Remote];
     (advert.questions, advert.sources) = Default::default();
-    update!(JobDraft {
+    JobDraft {
         distance_km: places::read_distance(form, "distance").filter(|_| !is_now_remote),
         ..JobDraft::new(advert)
-    })
+    }
 }
 
 pub(super) async fn save(site: &Site, number: u64, mut form: Form) -> Outcome {

@@ -264,7 +264,7 @@ pub(super) async fn save(site: &Site, language: Language, number: u64) -> Outcom
     match site
         .client()
         .hiring()
-        .save(update!(JobDraft { distance_km: within.map(|within| within.km), ..JobDraft::new(advert) }))
+        .save(JobDraft { distance_km: within.map(|within| within.km), ..JobDraft::new(advert) })
         .await
     {
         Ok(job) => to_job(job.number),

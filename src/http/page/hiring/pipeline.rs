@@ -338,7 +338,7 @@ pub(super) async fn search(site: &Site, number: u64, sent: &Sent) -> Outcome {
         "any" => None,
         _ => sent.parsed("distance")?,
     };
-    hiring.edit(number, update!(JobDraft { distance_km, ..hiring.draft(number).await? })).await?;
+    hiring.edit(number, JobDraft { distance_km, ..hiring.draft(number).await? }).await?;
     Ok(matches)
 }
 

@@ -156,7 +156,7 @@ pub(super) async fn save(site: &Site, language: Language, sent: &Sent) -> Outcom
         ExportFormat::Xlsx => "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet",
         _ => "application/zip",
     };
-    let export = update!(Export { format, job: sent.parsed("job")?, language, ..Export::default() });
+    let export = Export { format, job: sent.parsed("job")?, language, ..Export::default() };
     let named = |skill: &_, label: &str| super::card::name(site, language, skill, label.to_owned());
     let file = site.client().hiring().export_named(export, &named).await?.file;
     Ok(Answer::File(kind, file.name, file.bytes))

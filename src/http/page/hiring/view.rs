@@ -42,7 +42,7 @@ impl View<'_> {
     pub fn selection(&self) -> Selection {
         let sent = self.sent;
         let proofs = [("certificate", Support::OnRequest), ("verified", Support::Certificate)];
-        let filter = update!(Filter {
+        let filter = Filter {
             meets: sent.get("meets").parse().unwrap_or(0),
             proof: proofs
                 .into_iter()
@@ -52,8 +52,8 @@ impl View<'_> {
             career: sent.get("career").parse().ok(),
             milestone: sent.get("reached").parse().ok(),
             ..Filter::default()
-        });
-        update!(Selection {
+        };
+        Selection {
             skip: usize::from(sent.get("page").parse::<u16>().unwrap_or(1).saturating_sub(1)) * ROWS,
             most: ROWS,
             since: sent.get("since").parse().ok().map(Timestamp::from_unix_ms),
@@ -63,7 +63,7 @@ impl View<'_> {
                 .map_or(if self.is_of_matches() { Order::Best } else { Order::New }, |(_, order)| order),
             filter,
             ..Selection::of(self.stage())
-        })
+        }
     }
 
     pub fn is_filtered(&self) -> bool {

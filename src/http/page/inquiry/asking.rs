@@ -223,7 +223,7 @@ pub(super) async fn send(site: &Site, language: Language, sent: Sent) -> Outcome
         match site
             .client()
             .inquiry()
-            .send_job(order, update!(JobDetails { place, hours, pay, ..JobDetails::default() }))
+            .send_job(order, JobDetails { place, hours, pay, ..JobDetails::default() })
             .await
         {
             Ok(_) => {

@@ -123,7 +123,7 @@ pub(super) async fn act(site: &Site, number: u64, action: &str, form: &Form) -> 
             let at = Proposal::at(&dates::typed(sent.get("day"), sent.get("time")))?;
             let (minutes, place) =
                 (sent.parsed("minutes")?.unwrap_or(at.minutes), sent.get("where").to_owned());
-            inquiries.propose_interview(number, update!(Proposal { minutes, place, ..at })).await
+            inquiries.propose_interview(number, Proposal { minutes, place, ..at }).await
         }
     };
     done.map(drop)

@@ -129,13 +129,13 @@ pub(super) async fn save(site: &Site, language: Language, sent: Sent) -> Outcome
     }
     if !form.has_faults() {
         match inquiries
-            .set_organisation(update!(OrganisationProfile {
+            .set_organisation(OrganisationProfile {
                 name,
                 website,
                 contact,
                 logo,
                 ..OrganisationProfile::default()
-            }))
+            })
             .await
         {
             Ok(_) => {

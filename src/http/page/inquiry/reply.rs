@@ -179,7 +179,7 @@ pub(crate) async fn read(site: &Site, form: &mut Form) -> Result<Acceptance, Err
             form.fault("cv", form.language.say("reply-kept-gone"));
         }
     }
-    let reply = update!(Acceptance {
+    let reply = Acceptance {
         name,
         contact,
         text,
@@ -188,7 +188,7 @@ pub(crate) async fn read(site: &Site, form: &mut Form) -> Result<Acceptance, Err
         checked_name: Some(!form.sent.get("checked-name").is_empty()),
         share,
         ..Acceptance::default()
-    });
+    };
     if !form.sent.get("asks-hosted").is_empty() && form.sent.get("hosted").is_empty() {
         form.fault("hosted", form.language.say("hosted-agree-needed"));
     }

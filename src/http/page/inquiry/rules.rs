@@ -109,9 +109,9 @@ pub(super) async fn change(site: &Site, sent: &Sent) -> Outcome {
 
 fn rules_of(sent: &Sent) -> Result<Rules, Error> {
     if !sent.get("show-to").is_empty() {
-        return Ok(update!(Rules { show_to: vec![sent.get("show-to").to_owned()], ..Rules::default() }));
+        return Ok(Rules { show_to: vec![sent.get("show-to").to_owned()], ..Rules::default() });
     }
-    Ok(update!(Rules {
+    Ok(Rules {
         from: Some(match sent.get("from") {
             "organisations" => Askers::Organisations,
             "nobody" => Askers::Nobody,
@@ -131,5 +131,5 @@ fn rules_of(sent: &Sent) -> Result<Rules, Error> {
             .collect(),
         show_to: Vec::new(),
         ..Rules::default()
-    }))
+    })
 }

@@ -281,10 +281,8 @@ async fn plan(
     };
     let template = site.can_revoke().await.and_then(|has_status| template(&form.sent, skills, has_status));
     let template = template.map_err(|error| mark(form, error))?;
-    let options = update!(BatchOptions {
-        award_revoked: !form.sent.get("award-revoked").is_empty(),
-        ..BatchOptions::default()
-    });
+    let options =
+        BatchOptions { award_revoked: !form.sent.get("award-revoked").is_empty(), ..BatchOptions::default() };
     let choices = columns::choices(site.client(), &form.sent).await.map_err(|error| mark(form, error))?;
     let chosen = choices.clone();
     let roster = site.work(move |_| Roster::read_with(template, &bytes, options, &chosen)).await;

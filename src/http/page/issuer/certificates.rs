@@ -224,7 +224,7 @@ pub(super) async fn save_school(site: &Site, form: &mut Form) -> Result<(), Erro
     let (name, contact) = (form.required("school"), form.required("contact"));
     let logo = form.sent.files.iter().find(|file| file.field == "logo");
     let logo = logo.map(|file| Attachment::new(file.name.clone(), file.bytes.to_vec()));
-    let profile = update!(OrganisationProfile { name, contact, logo, ..OrganisationProfile::default() });
+    let profile = OrganisationProfile { name, contact, logo, ..OrganisationProfile::default() };
     if !form.has_faults()
         && let Err(error) = inquiry.set_organisation(profile).await
     {
@@ -263,7 +263,7 @@ fn read_class(site: &Site, form: &mut Form) -> Certificate {
     if hours.is_none() && !form.sent.get("hours").is_empty() {
         form.fault("hours", language.say("certs-training-hours-fault"));
     }
-    update!(Certificate {
+    Certificate {
         achievement,
         hours,
         batch: Some(form.sent.get("class").to_owned()),
@@ -272,5 +272,5 @@ fn read_class(site: &Site, form: &mut Form) -> Certificate {
         awarded,
         pin: !form.sent.get("pin").is_empty(),
         ..Certificate::default()
-    })
+    }
 }

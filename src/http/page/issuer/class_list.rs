@@ -117,14 +117,14 @@ impl List {
         let end = |(from, valid): (Timestamp, &str)| Some(from.plus_ms(valid_for_ms(valid, from).ok()?));
         let valid_until = expiry_date(&person.expires)
             .unwrap_or_else(|| awarded.zip(self.valid_for.as_deref()).and_then(end));
-        update!(Certificate {
+        Certificate {
             name: person.name.clone(),
             email: person.email.clone(),
             awarded,
             valid_until,
             hours: person.hours.or(self.class.hours),
             ..self.class.clone()
-        })
+        }
     }
 
     /// Fails on what no correction of a row can fix.

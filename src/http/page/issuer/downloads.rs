@@ -74,7 +74,7 @@ pub(super) async fn email(site: &Site, language: Language, number: u64) -> Outco
 /// The mail-merge table of everybody who has yet to collect.
 pub(super) async fn table(site: &Site, language: Language, asked: &Sent) -> Outcome {
     let issuer = site.client().issuer();
-    let waiting = update!(PickupFilter { state: Some(PickupState::Waiting), ..filter(site, asked).await? });
+    let waiting = PickupFilter { state: Some(PickupState::Waiting), ..filter(site, asked).await? };
     let pickups = issuer.with_codes(&issuer.all_pickups(&waiting).await?).await?;
     let text = papers(site, language).await?.mail_merge(&pickups)?;
     Ok(Answer::File("text/csv; charset=utf-8", MAIL_MERGE.to_owned(), text.into_bytes()))
@@ -82,7 +82,7 @@ pub(super) async fn table(site: &Site, language: Language, asked: &Sent) -> Outc
 
 pub(super) async fn archive(site: &Site, language: Language, asked: &Sent) -> Outcome {
     let issuer = site.client().issuer();
-    let some = update!(PickupFilter { most: Some(PEOPLE_AN_ARCHIVE), ..filter(site, asked).await? });
+    let some = PickupFilter { most: Some(PEOPLE_AN_ARCHIVE), ..filter(site, asked).await? };
     let mut rows = issuer.pickups(&some).await?.rows;
     rows.retain(|row| row.state != PickupState::Revoked);
     let (pickups, papers) = (issuer.with_codes(&rows).await?, papers(site, language).await?);

@@ -164,10 +164,8 @@ pub(super) async fn send_class(site: &Site, mut form: Form) -> Outcome {
             return draw(&form, "/recipients/send");
         }
     }
-    let waiting = update!(PickupFilter {
-        state: Some(PickupState::Waiting),
-        ..recipients::filter(site, &form.sent).await?
-    });
+    let waiting =
+        PickupFilter { state: Some(PickupState::Waiting), ..recipients::filter(site, &form.sent).await? };
     let numbers: Vec<u64> =
         site.client().issuer().all_pickups(&waiting).await?.iter().map(|row| row.number).collect();
     send(site, form.language, &numbers, false).await?;

@@ -37,7 +37,7 @@ pub(super) async fn filter(site: &Site, asked: &Sent) -> Result<PickupFilter, Er
         None => (None, None),
     };
     let (text, skip) = (asked.parsed("q")?, asked.parsed("from")?.unwrap_or(0));
-    Ok(update!(PickupFilter {
+    Ok(PickupFilter {
         text,
         batch,
         achievement,
@@ -46,7 +46,7 @@ pub(super) async fn filter(site: &Site, asked: &Sent) -> Result<PickupFilter, Er
         skip,
         most: Some(ROWS_A_PAGE),
         ..PickupFilter::default()
-    }))
+    })
 }
 
 /// This screen's address with the same search, and one more parameter.
@@ -119,20 +119,20 @@ async fn class(
 ) -> Result<Markup, Error> {
     let mut totals = [0; 5];
     for (total, state) in totals.iter_mut().zip(PickupState::ALL) {
-        let all = update!(PickupFilter { text: None, state: Some(state), most: Some(0), ..filter.clone() });
+        let all = PickupFilter { text: None, state: Some(state), most: Some(0), ..filter.clone() };
         *total = site.client().issuer().pickups(&all).await?.total;
     }
     let ([waiting, expired, restored, collected, revoked], issued) = (totals, totals.iter().sum::<u64>());
-    let print_only = update!(PickupFilter {
+    let print_only = PickupFilter {
         text: None,
         state: Some(PickupState::Waiting),
         without_email: true,
         skip: 0,
         ..filter.clone()
-    });
+    };
     let print_only = site.client().issuer().pickups(&print_only).await?;
     let has_emails = waiting > print_only.total;
-    let mailed = update!(PickupFilter { text: None, state: Some(PickupState::Waiting), ..filter.clone() });
+    let mailed = PickupFilter { text: None, state: Some(PickupState::Waiting), ..filter.clone() };
     let mut mailed = site.client().issuer().all_pickups(&mailed).await?;
     mailed.retain(|row| !row.email.is_empty());
     let sending = mailing::panel(site, language, number, &mailed).await?;
@@ -182,11 +182,8 @@ async fn class(
 
 /// For a first screen. Nobody else tells a hosted school that its hub was restored.
 pub(crate) async fn stopped_codes(site: &Site, language: Language) -> Result<Markup, Error> {
-    let filter = update!(PickupFilter {
-        state: Some(PickupState::Restored),
-        most: Some(1),
-        ..PickupFilter::default()
-    });
+    let filter =
+        PickupFilter { state: Some(PickupState::Restored), most: Some(1), ..PickupFilter::default() };
     let stopped = site.client().issuer().pickups(&filter).await?;
     Ok(html! {
         @if let Some(row) = stopped.rows.first() {
@@ -420,7 +417,7 @@ async fn other_names(site: &Site, language: Language, row: &PickupRow) -> Result
     if row.email.is_empty() {
         return Ok(html! { p.note { (language.say("certs-corrected-only")) } });
     }
-    let filter = update!(PickupFilter { text: Some(row.email.clone()), ..PickupFilter::default() });
+    let filter = PickupFilter { text: Some(row.email.clone()), ..PickupFilter::default() };
     let mut others = site.client().issuer().pickups(&filter).await?.rows;
     others.retain(|one| one.email == row.email && one.name != row.name && one.state != PickupState::Revoked);
     Ok(html! {
@@ -480,8 +477,7 @@ pub(super) async fn renew(site: &Site, sent: &Sent) -> Outcome {
     let Some(class) = sent.parsed::<u64>("class")? else { return Ok(Answer::Nothing) };
     let (issuer, filter) = (site.client().issuer(), filter(site, sent).await?);
     for state in [PickupState::Expired, PickupState::Restored] {
-        for row in issuer.all_pickups(&update!(PickupFilter { state: Some(state), ..filter.clone() })).await?
-        {
+        for row in issuer.all_pickups(&PickupFilter { state: Some(state), ..filter.clone() }).await? {
             issuer.resend_pickup(row.number, None, None).await?;
         }
     }

@@ -72,11 +72,11 @@ pub(super) async fn issue(site: &Site, mut form: Form) -> Outcome {
     }
     if let Some(from) = from.filter(|_| !form.has_faults()) {
         let level = form.sent.parsed::<u8>("level")?.and_then(|level| Level::try_from(level).ok());
-        let certificate = update!(Certificate {
+        let certificate = Certificate {
             level: level.filter(|_| !skills.is_empty()),
             skills: skills.into_iter().map(|picked| picked.id.to_string()).collect(),
             ..Certificate::reference(name, form.sent.get("email"), role, Employment::new(from, until))
-        });
+        };
         match site.client().issuer().create_pickup(certificate).await {
             Ok(pickup) => return Ok(Answer::Go(format!("/recipients/{}", pickup.row.number))),
             Err(error) => form.error("", &error),

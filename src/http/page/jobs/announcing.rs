@@ -127,13 +127,7 @@ pub(super) fn options(form: &mut Form) -> PostingOptions {
         form.required("closes");
     }
     let (town, hours) = (places::read_town(form, "town"), places::read_hours(form, "hours"));
-    update!(PostingOptions {
-        town,
-        hours,
-        closes: day(form, "closes"),
-        lease_ms,
-        ..PostingOptions::default()
-    })
+    PostingOptions { town, hours, closes: day(form, "closes"), lease_ms, ..PostingOptions::default() }
 }
 
 pub(super) fn day(form: &mut Form, field: &str) -> Option<Availability> {

@@ -112,7 +112,7 @@ fn listed(
 /// What was read from a school's files, before it is posted.
 pub(super) async fn draft(site: &Site, language: Language, mut sent: Sent) -> Outcome {
     site.tables().keep_files(&mut sent);
-    let choices = update!(TableChoices { is_shared: true, ..columns::choices(site.client(), &sent).await? });
+    let choices = TableChoices { is_shared: true, ..columns::choices(site.client(), &sent).await? };
     let (mut form, chosen) = (Form::of(language, sent.clone()), choices.clone());
     let (read, readings) = site.work(move |site| uploaded(site, &sent, &chosen)).await?;
     for (_, reading) in &readings {
@@ -245,8 +245,7 @@ pub(super) async fn announce(site: &Site, language: Language, sent: Sent) -> Out
     file.confirm();
     let (mut form, mut left_out) = (Form::of(language, sent), Vec::new());
     let (options, register) = (announcing::options(&mut form), announcing::page(&mut form, "register"));
-    let options =
-        update!(PostingOptions { takes_enrolments: !form.sent.get("enrolments").is_empty(), ..options });
+    let options = PostingOptions { takes_enrolments: !form.sent.get("enrolments").is_empty(), ..options };
     if !form.has_faults() {
         let posted = match file.to_post(register.as_deref(), site.vocabulary(), |line| left_out.push(line)) {
             Ok(contents) => site.client().jobs().post_with(contents, options).await.map(drop),

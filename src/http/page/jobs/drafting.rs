@@ -127,8 +127,7 @@ pub(super) async fn change(site: &Site, language: Language, sent: Sent) -> Outco
     let (text, board) = (form.sent.get("text").to_owned(), Some(hosting::wants_board(&form)));
     let keep_days = form.sent.parsed("period")?;
     let wordings = serde_json::from_str(form.sent.get("wordings")).unwrap_or_default();
-    let mut options =
-        update!(PostingOptions { text, board, keep_days, wordings, ..announcing::options(&mut form) });
+    let mut options = PostingOptions { text, board, keep_days, wordings, ..announcing::options(&mut form) };
     edit_needs(site, &mut role, &mut form);
     edit_facts(&mut role, &mut form, &mut options);
     if is_final && !form.has_faults() {

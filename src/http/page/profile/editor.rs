@@ -364,13 +364,13 @@ pub(super) async fn save(site: &Site, form: &mut Form, needs_claim: bool) {
     let mut decided = own_words::decided(form, &words);
     decided.extend(removed.iter().map(|id| (id.to_string(), true)));
     decided.extend(claims.iter().map(|(id, _)| (id.to_string(), false)));
-    let place = update!(Place {
+    let place = Place {
         town: places::read_town(form, "town"),
         travel_km: places::read_distance(form, "travel"),
         hours: places::read_hours(form, "hours"),
         hide_area: !form.sent.get("hide-area").is_empty(),
         ..Place::default()
-    });
+    };
     let (terms, introduction) = (terms(form), introduction::read(form));
     if form.has_faults() {
         return;

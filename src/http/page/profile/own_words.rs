@@ -148,7 +148,7 @@ pub(super) fn read(form: &Form, held: &OwnWords, title: Option<&str>, more: Vec<
     {
         keywords.remove(at);
     }
-    update!(WordsEdit { titles, keywords, drop, ..WordsEdit::default() })
+    WordsEdit { titles, keywords, drop, ..WordsEdit::default() }
 }
 
 /// The words that the form showed, each with whether it is left out.

@@ -127,14 +127,14 @@ fn shared(language: Language, one: &Portfolio) -> Markup {
 
 pub(super) async fn create(site: &Site, language: Language, sent: Sent) -> Outcome {
     let mut form = Form::of(language, sent);
-    let draft = update!(PortfolioDraft {
+    let draft = PortfolioDraft {
         name: form.required("name"),
         narrative: form.sent.get("narrative").to_owned(),
         credentials: form.sent.all("credential").map(str::to_owned).collect(),
         claims: form.sent.all("claim").map(str::to_owned).collect(),
         valid_for_ms: form.sent.parsed::<u64>("days")?.map(|days| days.saturating_mul(DAY_MS)),
         ..PortfolioDraft::default()
-    });
+    };
     if !form.has_faults() {
         match site.client().shares().create_portfolio(draft).await {
             Ok(_) => return Ok(Answer::Go(HERE.to_owned())),

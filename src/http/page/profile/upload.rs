@@ -133,18 +133,14 @@ pub(super) async fn receive(site: &Site, form: &mut Form, mut sent: Sent) -> Res
     let fetch = !sent.get("fetch").is_empty();
     form.sent = sent;
     let files = uploads.iter().map(|file| File::new(file.name.clone(), file.bytes.to_vec())).collect();
-    let report = match site
-        .client()
-        .wallet()
-        .import(files, update!(Import { email, fetch, ..Import::default() }))
-        .await
-    {
-        Ok(report) => report,
-        Err(error) => {
-            form.error("files", &error);
-            return Ok(None);
-        }
-    };
+    let report =
+        match site.client().wallet().import(files, Import { email, fetch, ..Import::default() }).await {
+            Ok(report) => report,
+            Err(error) => {
+                form.error("files", &error);
+                return Ok(None);
+            }
+        };
     let read = move |site: &Site| Received { draft: draft_of(&report, site), report };
     let received = site.work(read).await?;
     let mut memory = site.profile();
@@ -280,7 +276,7 @@ pub(crate) fn row(site: &Site, language: Language, outcome: &ImportOutcome, name
             let (sentence, detail) = match is_about_email(reason) {
                 true => (language.say("upload-email-needed"), None),
                 false if reason.code == Code::FETCH_NEEDED => (language.say("upload-fetch-needed"), None),
-                false => frame::explained(language, &update!(Error { message, ..reason.clone() })),
+                false => frame::explained(language, &Error { message, ..reason.clone() }),
             };
             html! {
                 div.row-head { h3 { (file) } (tag("bad", &language.say("upload-not-added"))) }

@@ -105,8 +105,7 @@ pub(super) async fn look(site: &Site, mut form: Form) -> Outcome {
     let live = site.client().workforce().live_census().await?;
     let (has_live, live) = (live.is_some(), live.filter(|_| !form.sent.get("live").is_empty()));
     let upload = uploaded(site, &mut form, live.is_some());
-    let choices =
-        update!(TableChoices { is_shared: true, ..columns::choices(site.client(), &form.sent).await? });
+    let choices = TableChoices { is_shared: true, ..columns::choices(site.client(), &form.sent).await? };
     let (kept, catalogues) = upload.map(|upload| (upload.files, upload.catalogues)).unzip();
     let chosen = choices.clone();
     let (mut form, answers, files, readings) = site
@@ -234,7 +233,7 @@ fn analysed(
     planned.iter().for_each(|(name, people)| form.sent.push("planned", format!("{name}={people}")));
     let mut notes = Vec::new();
     let wanted = planned.into_iter().map(|(name, people)| (Wanted::Named(name), people)).collect();
-    let question = update!(Question { wanted, catalogues, posted, currency, ..Question::default() });
+    let question = Question { wanted, catalogues, posted, currency, ..Question::default() };
     let analysis = question.analyse(&maps, settled, vocabulary, |note| notes.push(note.to_owned()));
     let analysis = analysis.map_err(|error| form.error("catalogue", &error)).ok()?;
     Some(Found { maps, analysis, notes })

@@ -120,8 +120,7 @@ impl Person {
     /// Publishes, for the time that a measurement may take.
     pub async fn publish(&self) -> Result<(), Refusal> {
         const LEASE_MS: u64 = 24 * 3600 * 1000;
-        let publish =
-            update!(Publish { lease_ms: LEASE_MS, present: Some(Present::Anyone), ..Publish::default() });
+        let publish = Publish { lease_ms: LEASE_MS, present: Some(Present::Anyone), ..Publish::default() };
         self.client().publication().announce(publish).await?;
         Ok(())
     }

@@ -26,10 +26,7 @@ const PAUSE: Duration = Duration::from_millis(100);
 pub(super) async fn set_up(hub: &Actor) -> Result<(), Error> {
     let (name, contact) = (NAME.to_owned(), "office@guild.example".to_owned());
     let without = Safeguard::ALL.into();
-    hub.client
-        .hub()
-        .serve(&update!(HubSettings { name, contact, without, ..HubSettings::default() }))
-        .await?;
+    hub.client.hub().serve(&HubSettings { name, contact, without, ..HubSettings::default() }).await?;
     let appearance = Appearance {
         headline: "Work in care, in and around Bremen".to_owned(),
         imprint: "Sample Guild is an invented association.".to_owned(),

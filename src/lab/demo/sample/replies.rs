@@ -71,7 +71,7 @@ pub(super) async fn answer(client: &Client, number: u64, person: &Person) -> Res
     match person.answer {
         Answer::Yes => {
             let showable = client.inquiry().show(number, false).await?.showable;
-            let reply = update!(Acceptance {
+            let reply = Acceptance {
                 name: person.name.clone(),
                 contact: data::email(&person.name),
                 text: YES[person.name.len() % YES.len()].to_owned(),
@@ -79,7 +79,7 @@ pub(super) async fn answer(client: &Client, number: u64, person: &Person) -> Res
                 share: showable.iter().map(|row| row.skill.to_string()).collect(),
                 bare: showable.is_empty(),
                 ..Acceptance::default()
-            });
+            };
             client.inquiry().reply(number, reply).await.map(drop)
         }
         Answer::No => client.inquiry().decline(number, Some(NO)).await.map(drop),

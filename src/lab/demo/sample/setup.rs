@@ -38,7 +38,7 @@ const PAUSE: Duration = Duration::from_millis(100);
 pub(super) async fn introduce(actor: &Actor, contact: &str) -> Result<(), Error> {
     // No website: checking one would leave this machine.
     let (name, contact) = (actor.name.clone(), contact.to_owned());
-    let profile = update!(OrganisationProfile { name, contact, ..OrganisationProfile::default() });
+    let profile = OrganisationProfile { name, contact, ..OrganisationProfile::default() };
     actor.client.inquiry().set_organisation(profile).await.map(drop)
 }
 
@@ -111,23 +111,22 @@ pub(super) async fn profile(actor: &Actor, person: &Person, recruiter: &Actor) -
     let claim = names.map(|name| (name.to_owned(), level)).collect();
     let languages = person.languages().map(str::parse).collect::<Result<_, _>>().map_err(data::invalid)?;
     let terms = Some(Terms { languages, ..Terms::default() });
-    let place = update!(Place {
+    let place = Place {
         town: Some(data::town(&person.town)?),
         travel_km: Some(TRAVEL_KM),
         hours: Some(person.hours),
         ..Place::default()
-    });
+    };
     actor.named(actor.client.wallet().profile(ProfileOrder { terms, claim, drop: Vec::new() }).await)?;
     actor.client.wallet().set_place(place).await?;
     let (introduction, career) = (person.introduction.clone(), Some(person.career));
-    let edit = update!(ProfileEdit { introduction, career, ..ProfileEdit::default() });
+    let edit = ProfileEdit { introduction, career, ..ProfileEdit::default() };
     actor.client.wallet().edit_profile(edit, &|_| {}).await?;
     // Those who were contacted show their certificates with their reply; the others show them to every searcher.
     let present = if person.is_contacted() { Present::Ask } else { Present::Anyone };
     let has_proofs = person.publishes_proofs() && actor.client.admin().status().await?.credentials > 0;
     let proofs = ProofsOrder { attach: has_proofs, linkable: has_proofs };
-    let publish =
-        update!(Publish { lease_ms: LEASE_MAX_MS, present: Some(present), proofs, ..Publish::default() });
+    let publish = Publish { lease_ms: LEASE_MAX_MS, present: Some(present), proofs, ..Publish::default() };
     let mut summaries = recruiter.node.summaries.clone();
     let (before, until) = (*summaries.borrow(), Instant::now() + PATIENCE);
     while Instant::now() < until {

@@ -20,8 +20,7 @@ pub struct InitReport {
 }
 
 /// Whether a home's node starts when its owner logs in.
-#[derive(Clone, Debug, Serialize, crate::Build)]
-#[non_exhaustive]
+#[derive(Clone, Debug, Serialize)]
 pub struct AutostartReport {
     /// Whether it does.
     pub enabled: bool,
@@ -32,8 +31,7 @@ pub struct AutostartReport {
 }
 
 /// A backup that was written.
-#[derive(Clone, Debug, Serialize, crate::Build)]
-#[non_exhaustive]
+#[derive(Clone, Debug, Serialize)]
 pub struct BackupReport {
     /// Its size.
     pub bytes: u64,
@@ -46,8 +44,7 @@ pub struct BackupReport {
 }
 
 /// A damaged or missing file of a received CV.
-#[derive(Clone, Debug, Serialize, crate::Build)]
-#[non_exhaustive]
+#[derive(Clone, Debug, Serialize)]
 pub struct LostCvRow {
     /// The number of its inquiry, in the profile that has the file.
     pub inquiry: u64,
@@ -56,8 +53,7 @@ pub struct LostCvRow {
 }
 
 /// A restored home.
-#[derive(Clone, Debug, Serialize, crate::Build)]
-#[non_exhaustive]
+#[derive(Clone, Debug, Serialize)]
 pub struct RestoreReport {
     /// Its folder.
     pub home: String,
@@ -82,8 +78,7 @@ pub struct RestoreReport {
 }
 
 /// A network that was joined.
-#[derive(Clone, Debug, Serialize, crate::Build)]
-#[non_exhaustive]
+#[derive(Clone, Debug, Serialize)]
 pub struct JoinReport {
     /// Always true: it is an error when nobody answers.
     pub joined: bool,
@@ -103,7 +98,6 @@ pub struct JoinReport {
 
 /// An invitation to join the network by this node.
 #[derive(Clone, Debug, Serialize)]
-#[non_exhaustive]
 pub struct InviteReport {
     /// What the other person runs.
     pub invite: String,

@@ -11,7 +11,6 @@ pub use crate::store::Milestone;
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[schemars(rename = "ApplicantStep")]
 #[serde(rename_all = "snake_case")]
-#[non_exhaustive]
 pub enum Step {
     /// Back among the applicants.
     Interested,
@@ -33,7 +32,6 @@ impl std::str::FromStr for Step {
 
 /// How many of a job's applications have each milestone as their last. Erased ones still count.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
-#[non_exhaustive]
 pub struct MilestoneCounts {
     /// People with an interview.
     pub interview: usize,
@@ -59,7 +57,6 @@ impl MilestoneCounts {
 
 /// A candidate's application for another job of this home, while it may be kept.
 #[derive(Clone, Debug, Serialize, Deserialize, JsonSchema)]
-#[non_exhaustive]
 pub struct OtherApplication {
     /// The number of that job.
     pub job: u64,

@@ -19,7 +19,6 @@ impl Code {
 /// The form of an export.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "snake_case")]
-#[non_exhaustive]
 pub enum ExportFormat {
     /// An Excel workbook.
     #[default]
@@ -51,7 +50,6 @@ impl ExportFormat {
 
 /// A file that left the home with candidates' data.
 #[derive(Clone, Debug, Serialize, Deserialize, JsonSchema)]
-#[non_exhaustive]
 pub struct ExportRecord {
     /// Its number in this home.
     pub number: u64,

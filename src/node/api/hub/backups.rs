@@ -10,7 +10,6 @@ use crate::{backup::BackupKey, store::replica::Occasion};
 
 /// How far a hub's replica is.
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct ReplicaStatus {
     pub destination: String,
     /// When the backup was made that the journal continues.

@@ -13,7 +13,6 @@ impl Code {
 
 /// A hub that this home has joined as an employer, by an invitation or by its domain.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
-#[non_exhaustive]
 pub struct JoinedHub {
     /// Its peer id.
     pub node: String,

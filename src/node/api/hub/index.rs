@@ -4,7 +4,6 @@ use serde::{Deserialize, Serialize};
 
 /// How the index of this home's index hub stands.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct IndexStatus {
     /// The summaries that it holds.
     pub summaries: usize,
@@ -20,7 +19,6 @@ pub struct IndexStatus {
 
 /// An index hub that this home's hub knows.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct IndexHubRow {
     /// Its peer id.
     pub node: String,
@@ -37,7 +35,6 @@ pub struct IndexHubRow {
 /// Whether a hub uses an index hub, or why not.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
-#[non_exhaustive]
 pub enum IndexHubState {
     /// Searches ask it, and the hub names it to others.
     Used,

@@ -259,7 +259,6 @@ pub enum Change {
 /// What a hub is to a member.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "snake_case")]
-#[non_exhaustive]
 pub enum HubRole {
     /// It announces the member's profile.
     First,
@@ -271,7 +270,6 @@ pub enum HubRole {
 
 /// A hub that the home uses, or has left lately.
 #[derive(Clone, Debug, Serialize, Deserialize, JsonSchema)]
-#[non_exhaustive]
 pub struct HubRow {
     /// Its peer id.
     pub node: String,
@@ -359,7 +357,6 @@ impl HubRow {
 
 /// The hubs of a home.
 #[derive(Clone, Debug, Default, Serialize, Deserialize, JsonSchema)]
-#[non_exhaustive]
 pub struct HubList {
     /// The first hub, the standby, then those that were left.
     pub hubs: Vec<HubRow>,
@@ -406,7 +403,6 @@ impl HubList {
 /// A request to use a hub.
 #[derive(Clone, Debug, Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
-#[non_exhaustive]
 pub struct UseHub {
     /// An invitation link, a domain, or multiaddresses; the last two may end in `#CODE`.
     pub address: String,
@@ -432,8 +428,7 @@ impl UseHub {
 }
 
 /// A hub that was joined or left, and what followed.
-#[derive(Clone, Debug, Serialize, JsonSchema, crate::Build)]
-#[non_exhaustive]
+#[derive(Clone, Debug, Serialize, JsonSchema)]
 pub struct HubChange {
     /// The hub.
     pub hub: HubRow,

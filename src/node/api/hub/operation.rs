@@ -22,7 +22,6 @@ use crate::api::{Error, Exit, method::methods};
 
 /// How the hub of this home stands.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct HubStatus {
     /// Its identity.
     pub peer_id: String,
@@ -155,7 +154,6 @@ impl HubStatus {
 
 /// An invitation code. The hub stores only its hash.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct Invitation {
     /// The code.
     pub code: String,

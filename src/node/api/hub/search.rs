@@ -10,8 +10,7 @@ use super::exchange::Encoded;
 use crate::api::{QueryOrder, method::methods};
 
 /// A hub that was asked to search, and so has seen the query.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema, crate::Build)]
-#[non_exhaustive]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 pub struct HubSearch {
     /// Its peer id.
     pub node: String,
@@ -28,7 +27,6 @@ pub struct HubSearch {
 /// What came of asking a hub to search.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "snake_case")]
-#[non_exhaustive]
 pub enum HubOutcome {
     /// It reached everything that the query needs.
     Complete,

@@ -22,7 +22,6 @@ impl Code {
 
 /// Whether a hub has confirmed a publication or a withdrawal.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
-#[non_exhaustive]
 pub struct HubReceipt {
     /// The hub's peer id.
     pub node: String,
@@ -39,7 +38,6 @@ pub struct HubReceipt {
 
 /// What became of the publication after a change of hubs.
 #[derive(Clone, Debug, Default, Serialize, Deserialize, JsonSchema)]
-#[non_exhaustive]
 pub struct SignedAnew {
     /// Its end; null if nothing is published.
     #[serde(with = "rfc3339::optional")]

@@ -48,7 +48,6 @@ pub struct WellKnown {
 /// Where a public server's certificate comes from.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "snake_case", tag = "source")]
-#[non_exhaustive]
 pub enum CertificateSource {
     /// Ordered and renewed by ACME, with the challenge TLS-ALPN-01. An order accepts the authority's terms of service.
     Acme {
@@ -151,7 +150,6 @@ impl From<CertificateError> for Error {
 
 /// How to set a hub up. An option that is `None` keeps its value from an earlier set-up, or has its default.
 #[derive(Clone, Debug, Default)]
-#[non_exhaustive]
 pub struct SetUp {
     /// The hub's domain, with `:PORT` unless HTTPS is reached on port 443. `localhost` makes a hub for this machine alone.
     pub domain: String,
@@ -187,8 +185,7 @@ impl SetUp {
 }
 
 /// A hub that is set up.
-#[derive(Clone, Debug, Serialize, crate::Build)]
-#[non_exhaustive]
+#[derive(Clone, Debug, Serialize)]
 pub struct SetUpReport {
     /// The home's folder.
     pub home: String,
@@ -224,8 +221,7 @@ pub struct SetUpReport {
 }
 
 /// An invitation, as it is handed out.
-#[derive(Clone, Debug, Serialize, crate::Build)]
-#[non_exhaustive]
+#[derive(Clone, Debug, Serialize)]
 pub struct InvitationLink {
     /// `https://DOMAIN/join#CODE`, or `MULTIADDR...#CODE` for a hub without a web site.
     pub link: String,

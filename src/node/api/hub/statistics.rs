@@ -8,7 +8,6 @@ pub use crate::store::hiring_totals::HiringTotals;
 
 /// A hub's totals of one month.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
-#[non_exhaustive]
 pub struct MonthlyTotals {
     /// The month in UTC, as `2027-01`.
     pub month: String,

@@ -72,7 +72,6 @@ impl fmt::Display for Delivery {
 /// Why a hub has not taken a queued message. It is tried again.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "snake_case")]
-#[non_exhaustive]
 pub enum HubRefusal {
     /// The sender has reached a limit for messages. Daily ones end at midnight, UTC.
     Limit,

@@ -47,7 +47,6 @@ pub(crate) const NO_CREDENTIAL: &str = "answer and contact, no credential";
 /// How an employer or a school presents itself.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
-#[non_exhaustive]
 pub struct OrganisationProfile {
     /// Its name.
     pub name: String,
@@ -64,7 +63,6 @@ pub struct OrganisationProfile {
 /// A file.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
-#[non_exhaustive]
 pub struct Attachment {
     /// Its name.
     pub name: String,
@@ -130,7 +128,6 @@ mod base64_text {
 /// What a request states about its job. An empty field is not stated.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(default, deny_unknown_fields)]
-#[non_exhaustive]
 pub struct JobDetails {
     /// The employer's name. When sending, the default is the organisation's.
     pub employer: String,
@@ -184,7 +181,6 @@ impl JobDetails {
 
 /// A candidate's acceptance. The default proves the skills that were asked for, and says nothing else.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
-#[non_exhaustive]
 pub struct Acceptance {
     /// The candidate's name; may be empty.
     pub name: String,
@@ -262,7 +258,6 @@ pub fn normalised(text: &str) -> String {
 /// The state of an inquiry, without its messages.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[allow(clippy::struct_excessive_bools, reason = "independent facts of a report")]
-#[non_exhaustive]
 pub struct Standing {
     /// Its number.
     pub number: u64,
@@ -286,7 +281,6 @@ pub struct Standing {
 
 /// Whom a presented credential was issued to.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
-#[non_exhaustive]
 pub struct CheckedName {
     /// The credential's title.
     pub credential: String,
@@ -305,8 +299,7 @@ pub struct CheckedName {
 }
 
 /// Whether a website names a DID as its own.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema, crate::Build)]
-#[non_exhaustive]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 pub struct WebsiteCheck {
     /// The website's domain.
     pub domain: String,
@@ -323,7 +316,6 @@ pub struct WebsiteCheck {
 /// The result of a [`WebsiteCheck`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "snake_case")]
-#[non_exhaustive]
 pub enum WebsiteState {
     /// The website names the DID, and the DID signed that.
     Verified,
@@ -354,8 +346,7 @@ impl fmt::Display for WebsiteCheck {
 }
 
 /// The file by which a website names this home's DID as its own.
-#[derive(Clone, Debug, Serialize, JsonSchema, crate::Build)]
-#[non_exhaustive]
+#[derive(Clone, Debug, Serialize, JsonSchema)]
 pub struct VerificationFile {
     /// Where it must be published.
     pub url: String,

@@ -16,7 +16,6 @@ impl Code {
 
 /// A conversation, as an inbox lists it.
 #[derive(Clone, Debug, Serialize, Deserialize, JsonSchema)]
-#[non_exhaustive]
 pub struct Conversation {
     /// The inquiry.
     pub inquiry: InquiryRow,
@@ -100,7 +99,6 @@ pub struct ConversationPage {
 
 /// The last message of a conversation.
 #[derive(Clone, Debug, Serialize, Deserialize, JsonSchema)]
-#[non_exhaustive]
 pub struct LastMessage {
     /// Whether this home wrote it.
     pub is_own: bool,
@@ -113,7 +111,6 @@ pub struct LastMessage {
 /// What a message does.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "snake_case")]
-#[non_exhaustive]
 pub enum MessageKind {
     /// It is the employer's request.
     Request,
@@ -134,7 +131,6 @@ pub enum MessageKind {
 /// How far something that was sent has come.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "snake_case")]
-#[non_exhaustive]
 pub enum DeliveryState {
     /// It is in the outbox.
     Queued,
@@ -151,7 +147,6 @@ pub enum DeliveryState {
 /// A message that is sent often. `{name}` stands for the other party's name, and `{job}` for the job title.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[schemars(rename = "MessageTemplate")]
-#[non_exhaustive]
 pub struct Template {
     /// What it is called.
     pub name: String,

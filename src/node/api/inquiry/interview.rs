@@ -17,7 +17,6 @@ impl Code {
 
 /// The latest proposal of a conversation, and what became of it.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
-#[non_exhaustive]
 pub struct Interview {
     /// `proposed`, `accepted` or `cancelled`. Ending the conversation cancels one that is still to come.
     #[schemars(with = "String")]
@@ -46,7 +45,6 @@ pub struct Interview {
 
 /// A time for an interview. It replaces an earlier one, also one that was accepted.
 #[derive(Clone, Debug, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct Proposal {
     /// When it begins.
     pub start: Timestamp,

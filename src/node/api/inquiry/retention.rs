@@ -23,7 +23,6 @@ impl Code {
 /// What a candidate knows of an application, or of a reply to a request.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "snake_case")]
-#[non_exhaustive]
 pub enum ApplicationStatus {
     /// The employer has not decided.
     Applied,
@@ -77,7 +76,6 @@ impl fmt::Display for ApplicationStatus {
 
 /// How long the employer keeps an accepted conversation.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
-#[non_exhaustive]
 pub struct Retention {
     /// When it is erased. In the candidate's home this is the latest time.
     #[serde(with = "rfc3339")]

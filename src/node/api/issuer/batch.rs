@@ -7,8 +7,7 @@ use serde::{Deserialize, Serialize};
 use crate::api::{Error, IssueOrder, Issued, IssuedRow, Standing, method::methods, schemas};
 
 /// What a batch issued into a folder, or would issue.
-#[derive(Clone, Debug, Serialize, JsonSchema, crate::Build)]
-#[non_exhaustive]
+#[derive(Clone, Debug, Serialize, JsonSchema)]
 pub struct BatchReport {
     /// The folder.
     pub out: String,
@@ -40,8 +39,7 @@ pub struct BatchReport {
 }
 
 /// A row of the table, and its badge.
-#[derive(Clone, Debug, Serialize, JsonSchema, crate::Build)]
-#[non_exhaustive]
+#[derive(Clone, Debug, Serialize, JsonSchema)]
 pub struct BatchRow {
     /// The line of the table.
     pub line: u64,
@@ -64,7 +62,6 @@ pub struct BatchRow {
 
 /// A row that gets no badge.
 #[derive(Clone, Debug, Serialize, JsonSchema)]
-#[non_exhaustive]
 #[schemars(rename = "SkippedPerson")]
 pub struct Skipped {
     /// The line of the table.
@@ -87,7 +84,6 @@ impl Skipped {
 /// Why an earlier badge rules out a new one.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, JsonSchema)]
 #[serde(rename_all = "snake_case")]
-#[non_exhaustive]
 pub enum SkipReason {
     /// It was revoked.
     Revoked,

@@ -22,7 +22,6 @@ impl Code {
 /// How far a pickup's e-mail has come.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "snake_case")]
-#[non_exhaustive]
 pub enum MailState {
     /// It waits in the outbox.
     Queued,
@@ -48,7 +47,6 @@ impl MailState {
 
 /// The delivery of a pickup's e-mail.
 #[derive(Clone, Debug, Serialize, Deserialize, JsonSchema)]
-#[non_exhaustive]
 pub struct MailDelivery {
     /// How far it has come.
     pub state: MailState,

@@ -61,7 +61,6 @@ impl Code {
 /// A certificate for somebody who is known by name and e-mail address. Neither gets into the collected credential.
 #[derive(Clone, Debug, Default, Serialize, Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
-#[non_exhaustive]
 pub struct Certificate {
     /// The recipient's name, for the printed certificate.
     pub name: String,
@@ -150,7 +149,6 @@ impl Certificate {
 /// How a pickup stands.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "snake_case")]
-#[non_exhaustive]
 pub enum PickupState {
     /// Its code is valid.
     Waiting,
@@ -188,7 +186,6 @@ impl PickupState {
 
 /// A pickup, without its code.
 #[derive(Clone, Debug, Serialize, Deserialize, JsonSchema)]
-#[non_exhaustive]
 pub struct PickupRow {
     /// Its number, from 1.
     pub number: u64,
@@ -276,8 +273,7 @@ impl PickupRow {
 }
 
 /// A pickup with its code.
-#[derive(Clone, Debug, Serialize, Deserialize, JsonSchema, crate::Build)]
-#[non_exhaustive]
+#[derive(Clone, Debug, Serialize, Deserialize, JsonSchema)]
 pub struct Pickup {
     /// The pickup.
     #[serde(flatten)]
@@ -308,7 +304,6 @@ impl Pickup {
 
 /// Which pickups are listed. The default lists the newest 256.
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct PickupFilter {
     /// Text in the name, the address or the achievement. Case is ignored.
     pub text: Option<String>,
@@ -329,7 +324,6 @@ pub struct PickupFilter {
 
 /// Some pickups, newest first.
 #[derive(Clone, Debug, Serialize, Deserialize, JsonSchema)]
-#[non_exhaustive]
 pub struct PickupPage {
     /// The pickups.
     pub rows: Vec<PickupRow>,
@@ -350,7 +344,6 @@ pub struct Class {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "snake_case")]
 #[schemars(rename = "PickupVerdict")]
-#[non_exhaustive]
 pub enum Verdict {
     /// It gets a new pickup.
     New,
@@ -367,7 +360,6 @@ pub enum Verdict {
 /// A certificate's verdict, with its pickup: the new one, the earlier one, or with number 0 the one that it would get.
 #[derive(Clone, Debug, Serialize, Deserialize, JsonSchema)]
 #[schemars(rename = "PreparedPickup")]
-#[non_exhaustive]
 pub struct Prepared {
     /// What becomes of it.
     pub verdict: Verdict,
@@ -393,7 +385,6 @@ impl Prepared {
 /// How a code stands with its holder.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "snake_case")]
-#[non_exhaustive]
 pub enum CollectionState {
     /// The issuer was not reached. A running node tries again.
     Waiting,
@@ -406,8 +397,7 @@ pub enum CollectionState {
 }
 
 /// A code that this home's owner pasted.
-#[derive(Clone, Debug, Serialize, Deserialize, JsonSchema, crate::Build)]
-#[non_exhaustive]
+#[derive(Clone, Debug, Serialize, Deserialize, JsonSchema)]
 pub struct Collection {
     /// A name for the code that reveals nothing.
     pub id: String,

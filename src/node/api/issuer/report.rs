@@ -79,8 +79,7 @@ pub struct StatusRow {
 }
 
 /// The result of a revocation, suspension or reinstatement.
-#[derive(Clone, Debug, Serialize, JsonSchema, crate::Build)]
-#[non_exhaustive]
+#[derive(Clone, Debug, Serialize, JsonSchema)]
 pub struct StatusChange {
     /// Whether anything changed.
     pub changed: bool,
@@ -92,8 +91,7 @@ pub struct StatusChange {
 }
 
 /// A status list that was written to a file.
-#[derive(Clone, Debug, Serialize, crate::Build)]
-#[non_exhaustive]
+#[derive(Clone, Debug, Serialize)]
 pub struct ExportedList {
     /// The last part of its URL.
     pub name: String,

@@ -27,7 +27,6 @@ use crate::api::{Code, Error, Exit};
 
 /// What was read from a job advert, for the employer to correct.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct Advert {
     /// The job title, without `(m/f/d)`, department and town.
     pub title: String,
@@ -85,7 +84,6 @@ pub struct Advert {
 
 /// The lines of an advert's text that its values come from, counted from 1.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct AdvertSources {
     /// That of the title.
     pub title: Option<usize>,

@@ -26,7 +26,6 @@ use crate::api::{
 /// How an application stands.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "snake_case")]
-#[non_exhaustive]
 pub enum ApplicationState {
     /// The employer's node has not been reached yet.
     Waiting,
@@ -43,7 +42,6 @@ pub enum ApplicationState {
 /// An application of this home.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize, JsonSchema)]
 #[schemars(rename = "Application")]
-#[non_exhaustive]
 pub struct ApplicationRow {
     /// The key of the posting.
     #[schemars(with = "String")]
@@ -83,7 +81,6 @@ impl ApplicationRow {
 
 /// What an application would give the employer besides the reply, and on which terms.
 #[derive(Clone, Debug, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct ApplicationPreview {
     /// The profile.
     pub content: Content,
@@ -97,7 +94,6 @@ pub struct ApplicationPreview {
 
 /// Somebody who applied to one of this home's postings.
 #[derive(Clone, Debug, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct Applicant {
     /// The key of the posting.
     pub posting: PublicKey,

@@ -9,7 +9,6 @@ use crate::api::{Code, Error, Exit};
 
 /// A requirement that was not read as a skill or a licence, such as a degree or years of experience.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
-#[non_exhaustive]
 pub struct JobCondition {
     /// The advert's words.
     pub text: String,
@@ -24,7 +23,6 @@ pub struct JobCondition {
 /// What a recruiter decides about a requirement that was not compared.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "kebab-case")]
-#[non_exhaustive]
 pub enum ConditionDecision {
     /// Nothing yet.
     Open,

@@ -31,7 +31,6 @@ impl Code {
 
 /// How a posting stands at its hub.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
-#[non_exhaustive]
 pub struct PostingAtHub {
     /// The hub's domain, or else its name.
     pub hub: String,
@@ -50,7 +49,6 @@ pub struct PostingAtHub {
 /// Whether a hub has a posting.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "snake_case")]
-#[non_exhaustive]
 pub enum HostingState {
     /// The hub renews it and serves its advert.
     Hosted,
@@ -66,7 +64,6 @@ pub enum HostingState {
 /// Whether a hub's job board shows a posting.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "snake_case")]
-#[non_exhaustive]
 pub enum BoardState {
     /// Its owner has not asked for that.
     Off,
@@ -155,7 +152,6 @@ fn incomplete(needs: &str) -> Error {
 
 /// A posting that the hub of this home hosts.
 #[derive(Clone, Debug, Serialize, Deserialize, JsonSchema)]
-#[non_exhaustive]
 pub struct HostedPostingRow {
     /// Names it across renewals and edits.
     #[schemars(with = "String")]

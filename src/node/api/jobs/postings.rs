@@ -21,8 +21,7 @@ use crate::api::{
 };
 
 /// How jobs or courses are posted.
-#[derive(Clone, Debug, Default, Serialize, Deserialize, crate::Build)]
-#[non_exhaustive]
+#[derive(Clone, Debug, Default, Serialize, Deserialize)]
 pub struct PostingOptions {
     /// Where the work or the course is.
     pub town: Option<Town>,
@@ -106,8 +105,7 @@ impl PostingOptions {
 }
 
 /// The advert of a posted job.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, JsonSchema, crate::Build)]
-#[non_exhaustive]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, JsonSchema)]
 pub struct PostedAdvert {
     /// The job title.
     pub title: String,
@@ -117,7 +115,6 @@ pub struct PostedAdvert {
 
 /// One of the home's own postings.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize, JsonSchema)]
-#[non_exhaustive]
 pub struct OwnPosting {
     /// Names it across renewals and edits.
     #[schemars(with = "String")]
@@ -142,8 +139,7 @@ pub struct OwnPosting {
 }
 
 /// A posted job, and how the holder fits it.
-#[derive(Clone, Debug, Serialize, JsonSchema, crate::Build)]
-#[non_exhaustive]
+#[derive(Clone, Debug, Serialize, JsonSchema)]
 pub struct JobRow {
     /// Names it across renewals and edits.
     #[schemars(with = "String")]

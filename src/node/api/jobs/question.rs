@@ -12,8 +12,7 @@ use knackmesh_protocol::{
 use serde::{Deserialize, Serialize};
 
 /// A question for the employer. Without an answer, the job lacks that value.
-#[derive(Clone, Debug, PartialEq, Serialize, Deserialize, crate::Build)]
-#[non_exhaustive]
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct AdvertQuestion {
     /// What is in doubt.
     pub doubt: Doubt,
@@ -26,7 +25,6 @@ pub struct AdvertQuestion {
 /// What a question is about.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
-#[non_exhaustive]
 pub enum Doubt {
     /// The advert names no town, several, or one that has namesakes.
     Town,
@@ -49,7 +47,6 @@ pub enum Doubt {
 /// A value of an advert.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[serde(rename_all = "lowercase")]
-#[non_exhaustive]
 pub enum AdvertAnswer {
     /// Where the work is.
     Town(Town),

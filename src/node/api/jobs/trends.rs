@@ -20,7 +20,6 @@ pub const EMPLOYERS_MIN: usize = 20;
 /// Whose postings are compared. Sources are never mixed, since a change of source would look like a trend.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "snake_case")]
-#[non_exhaustive]
 pub enum TrendSource {
     /// The network's postings by employers on the trust list, and the home's own.
     Trusted,
@@ -62,7 +61,6 @@ impl FromStr for TrendSource {
 /// What the sample shows of a skill.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "snake_case")]
-#[non_exhaustive]
 pub enum Trend {
     /// It is asked for more often.
     Rising,
@@ -83,7 +81,6 @@ impl Trend {
 
 /// The size of a sample.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
-#[non_exhaustive]
 pub struct SampleSize {
     /// How many postings it has.
     pub postings: u64,
@@ -93,7 +90,6 @@ pub struct SampleSize {
 
 /// Some weeks, and the size of their sample.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize, JsonSchema)]
-#[non_exhaustive]
 pub struct TrendPeriod {
     /// The first day, as `YYYY-MM-DD`.
     pub from: String,
@@ -107,7 +103,6 @@ pub struct TrendPeriod {
 
 /// How much a skill was asked for in a period.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Serialize, Deserialize, JsonSchema)]
-#[non_exhaustive]
 pub struct SkillShare {
     /// The share of an employer's postings that ask for it, averaged over all employers.
     pub percent: f64,
@@ -119,7 +114,6 @@ pub struct SkillShare {
 
 /// A skill, a licence or an occupation over time.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize, JsonSchema)]
-#[non_exhaustive]
 pub struct TrendRow {
     /// Its URI.
     #[schemars(with = "String")]
@@ -149,7 +143,6 @@ impl TrendRow {
 
 /// What each source has for the same weeks and region.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
-#[non_exhaustive]
 pub struct TrendSamples {
     /// Of employers on the trust list, and of the home itself.
     pub trusted: SampleSize,
@@ -176,7 +169,6 @@ impl TrendSamples {
 
 /// Which skills rise and fall.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize, JsonSchema)]
-#[non_exhaustive]
 pub struct TrendReport {
     /// The Monday of the first week that was asked for.
     pub since: String,
@@ -236,7 +228,6 @@ pub enum Counted {
 
 /// The result of importing job postings.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, JsonSchema)]
-#[non_exhaustive]
 pub struct PostingImport {
     /// Postings that were counted now.
     pub added: usize,

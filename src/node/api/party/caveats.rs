@@ -10,7 +10,6 @@ use crate::language::{Language, Translate};
 /// Why the hubs' directories do not make an issuer's word count.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "snake_case", tag = "reason")]
-#[non_exhaustive]
 pub enum IssuerCaveat {
     /// A hub has barred it.
     Barred {

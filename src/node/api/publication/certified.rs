@@ -14,7 +14,6 @@ use crate::api::{method::methods, schemas};
 /// Which level of a skill is published where its credential states a lower one than the profile.
 #[derive(Clone, Debug, Serialize, Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
-#[non_exhaustive]
 pub struct ChooseLevel {
     /// A skill of the profile, by name or URI.
     pub skill: String,
@@ -31,7 +30,6 @@ impl ChooseLevel {
 
 /// A skill whose credential states a lower level than the profile.
 #[derive(Clone, Debug, Serialize, Deserialize, JsonSchema)]
-#[non_exhaustive]
 pub struct LevelChoice {
     /// Its URI.
     #[schemars(with = "String")]

@@ -19,7 +19,6 @@ impl Code {
 
 /// An issuer whose credentials a summary can prove. It can recognise its own copy, and so learn whose summary that is.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
-#[non_exhaustive]
 pub struct ProofOffer {
     /// Its DID.
     #[schemars(with = "String")]
@@ -42,9 +41,8 @@ pub struct ProofOffer {
 }
 
 /// A preview, and the issuers whose credentials it could prove.
-#[derive(Clone, Debug, Serialize, Deserialize, JsonSchema, crate::Build)]
+#[derive(Clone, Debug, Serialize, Deserialize, JsonSchema)]
 #[schemars(rename = "PreviewWithOffers")]
-#[non_exhaustive]
 pub struct OfferedPreview {
     /// What would be published.
     #[serde(flatten)]

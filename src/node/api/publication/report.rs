@@ -7,8 +7,7 @@ use serde::Serialize;
 use crate::api::{ClockRow, ConsentRow, PlacementRow, hub::series::HubReceipt, rfc3339, schemas};
 
 /// A summary that was just published.
-#[derive(Clone, Debug, Serialize, JsonSchema, crate::Build)]
-#[non_exhaustive]
+#[derive(Clone, Debug, Serialize, JsonSchema)]
 #[schemars(rename = "Published")]
 pub struct PublishReport {
     /// The pseudonym.
@@ -55,8 +54,7 @@ pub struct PublishReport {
 }
 
 /// A withdrawal, and the nodes that confirmed it.
-#[derive(Clone, Debug, Serialize, JsonSchema, crate::Build)]
-#[non_exhaustive]
+#[derive(Clone, Debug, Serialize, JsonSchema)]
 #[schemars(rename = "Withdrawn")]
 pub struct WithdrawReport {
     /// Whether anything was published.
@@ -78,8 +76,7 @@ pub struct WithdrawReport {
 }
 
 /// The recipients whose consent ended.
-#[derive(Clone, Debug, Serialize, JsonSchema, crate::Build)]
-#[non_exhaustive]
+#[derive(Clone, Debug, Serialize, JsonSchema)]
 #[schemars(rename = "Erasure")]
 pub struct ErasureReport {
     /// Those who are asked to delete what they were shown.
@@ -93,8 +90,7 @@ pub struct ErasureReport {
 }
 
 /// The check of one exported consent record.
-#[derive(Clone, Debug, Serialize, crate::Build)]
-#[non_exhaustive]
+#[derive(Clone, Debug, Serialize)]
 pub struct RecordCheck {
     /// Whether it is unchanged and signed by its data subject.
     pub verified: bool,

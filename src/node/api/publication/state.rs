@@ -14,7 +14,6 @@ use crate::api::{StatusReport, hub::series::HubReceipt, method::methods, rfc3339
 
 /// What is published, and the state of its lease.
 #[derive(Clone, Debug, Default, Serialize, Deserialize, JsonSchema)]
-#[non_exhaustive]
 pub struct PublicationState {
     /// What others can read now.
     #[schemars(with = "Option<schemas::Content>")]
@@ -55,7 +54,6 @@ pub struct PublicationState {
 /// Why a search would not find what is published.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(tag = "reason", rename_all = "snake_case")]
-#[non_exhaustive]
 pub enum Obstacle {
     /// The hub has not confirmed it.
     Unconfirmed,

@@ -32,7 +32,6 @@ const PROOF_POINTS: i64 = 40_000;
 /// The outcome of a search.
 #[derive(Clone, Debug, Serialize, Deserialize, JsonSchema)]
 #[schemars(rename = "Results")]
-#[non_exhaustive]
 pub struct SearchReport {
     /// The query's text.
     pub query: String,
@@ -70,7 +69,6 @@ pub struct SearchReport {
 /// One result of a search.
 #[derive(Clone, Debug, Serialize, Deserialize, JsonSchema)]
 #[schemars(rename = "Result")]
-#[non_exhaustive]
 pub struct Candidate {
     /// Rank, score, claims and checks.
     #[serde(flatten)]
@@ -118,7 +116,6 @@ pub struct Candidate {
 
 /// About how far an area is from a town.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
-#[non_exhaustive]
 pub struct Distance {
     /// In kilometres, rounded.
     pub km: u32,

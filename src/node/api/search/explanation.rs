@@ -9,8 +9,7 @@ use serde::Serialize;
 use crate::api::{ResultRow, rfc3339};
 
 /// How a query is read.
-#[derive(Clone, Debug, Serialize, crate::Build)]
-#[non_exhaustive]
+#[derive(Clone, Debug, Serialize)]
 pub struct Explanation {
     /// The query's text.
     pub query: String,
@@ -21,8 +20,7 @@ pub struct Explanation {
 }
 
 /// One result of the last query.
-#[derive(Clone, Debug, Serialize, crate::Build)]
-#[non_exhaustive]
+#[derive(Clone, Debug, Serialize)]
 pub struct WhyReport {
     /// The query's text.
     pub query: String,
@@ -31,8 +29,7 @@ pub struct WhyReport {
 }
 
 /// A signed score, and the score that is computed from the same inputs.
-#[derive(Clone, Debug, Serialize, crate::Build)]
-#[non_exhaustive]
+#[derive(Clone, Debug, Serialize)]
 pub struct ScoreReport {
     /// Whether both agree.
     pub same: bool,

@@ -9,7 +9,6 @@ use crate::api::method::methods;
 /// A change to the feedback on the last query. The default changes nothing.
 #[derive(Clone, Debug, Default, Serialize, Deserialize, JsonSchema)]
 #[serde(default, deny_unknown_fields)]
-#[non_exhaustive]
 pub struct Feedback {
     /// The ranks of results that are good.
     pub like: Vec<usize>,
@@ -24,7 +23,6 @@ pub struct Feedback {
 /// What the searcher thinks of a result.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "snake_case")]
-#[non_exhaustive]
 pub enum Thumb {
     /// More like this.
     Up,
@@ -34,7 +32,6 @@ pub enum Thumb {
 
 /// The results of the last query in the order that feedback gives them.
 #[derive(Clone, Debug, Serialize, Deserialize, JsonSchema)]
-#[non_exhaustive]
 pub struct FeedbackReport {
     /// Whether there is any feedback. If so, the order is the searcher's own, and no longer that of the signed scores.
     pub resorted: bool,
@@ -44,7 +41,6 @@ pub struct FeedbackReport {
 
 /// One of them. Its rank and its signed score are those of the query.
 #[derive(Clone, Debug, Serialize, Deserialize, JsonSchema)]
-#[non_exhaustive]
 pub struct Resorted {
     /// The result.
     #[serde(flatten)]

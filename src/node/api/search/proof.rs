@@ -14,7 +14,6 @@ use crate::api::{
 
 /// A credential behind a claim that this home has seen: a published proof, or a presentation.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
-#[non_exhaustive]
 pub struct ClaimProof {
     /// The claim's skill.
     #[schemars(with = "String")]
@@ -72,7 +71,6 @@ pub(crate) fn mentioned_licences(
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "snake_case")]
 #[schemars(rename = "ProofState")]
-#[non_exhaustive]
 pub enum Verification {
     /// It is valid, and its issuer is recognised.
     Verified,

@@ -6,8 +6,7 @@ use serde::Serialize;
 use crate::api::rfc3339;
 
 /// A new log.
-#[derive(Clone, Debug, Serialize, crate::Build)]
-#[non_exhaustive]
+#[derive(Clone, Debug, Serialize)]
 pub struct StartReport {
     /// The log's name and public key.
     pub log: String,
@@ -16,8 +15,7 @@ pub struct StartReport {
 }
 
 /// A published checkpoint.
-#[derive(Clone, Debug, Serialize, crate::Build)]
-#[non_exhaustive]
+#[derive(Clone, Debug, Serialize)]
 pub struct PublishReport {
     /// The log's name.
     pub log: String,
@@ -39,8 +37,7 @@ pub struct PublishReport {
 }
 
 /// An audit of the log.
-#[derive(Clone, Debug, Serialize, crate::Build)]
-#[non_exhaustive]
+#[derive(Clone, Debug, Serialize)]
 pub struct CheckReport {
     /// The log's name and public key.
     pub log: String,
@@ -57,8 +54,7 @@ pub struct CheckReport {
 }
 
 /// This home as a witness.
-#[derive(Clone, Debug, Serialize, crate::Build)]
-#[non_exhaustive]
+#[derive(Clone, Debug, Serialize)]
 pub struct CosignReport {
     /// The name of the log that it witnesses from now on.
     pub log: Option<String>,
@@ -69,8 +65,7 @@ pub struct CosignReport {
 }
 
 /// A recovered log.
-#[derive(Clone, Debug, Serialize, crate::Build)]
-#[non_exhaustive]
+#[derive(Clone, Debug, Serialize)]
 pub struct RecoverReport {
     /// The log's name.
     pub log: String,
@@ -81,8 +76,7 @@ pub struct RecoverReport {
 }
 
 /// An exported mirror.
-#[derive(Clone, Debug, Serialize, crate::Build)]
-#[non_exhaustive]
+#[derive(Clone, Debug, Serialize)]
 pub struct ExportReport {
     /// The log's name.
     pub log: String,
@@ -91,8 +85,7 @@ pub struct ExportReport {
 }
 
 /// What a disavowal leaves standing.
-#[derive(Clone, Debug, Serialize, crate::Build)]
-#[non_exhaustive]
+#[derive(Clone, Debug, Serialize)]
 pub struct DisavowReport {
     /// The log's name.
     pub log: String,

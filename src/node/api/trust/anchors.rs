@@ -11,7 +11,6 @@ use crate::api::{Error, Exit, method::methods, rfc3339};
 
 /// A trust anchor, as it is stored and listed.
 #[derive(Clone, Debug, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct AnchorRow {
     /// The certificate's SHA-256 fingerprint, in hexadecimal.
     pub fingerprint: String,

@@ -6,8 +6,7 @@ use serde::{Deserialize, Serialize};
 use crate::api::{PresentedReport, method::methods};
 
 /// The witnesses that count wherever this home verifies a credential.
-#[derive(Clone, Debug, Serialize, Deserialize, crate::Build)]
-#[non_exhaustive]
+#[derive(Clone, Debug, Serialize, Deserialize)]
 pub struct WitnessPolicy {
     /// In the C2SP tlog-policy format.
     pub policy: String,

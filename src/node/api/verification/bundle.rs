@@ -7,7 +7,6 @@ use crate::api::{Error, VerificationReport, schemas};
 
 /// What the verification of files came to.
 #[derive(Clone, Debug, Serialize, JsonSchema)]
-#[non_exhaustive]
 #[schemars(rename = "BundleReport")]
 pub struct VerifyReport {
     kind: &'static str,
@@ -45,7 +44,6 @@ impl VerifyReport {
 /// What the verification of one document came to.
 #[derive(Clone, Debug, Serialize)]
 #[serde(untagged)]
-#[non_exhaustive]
 pub enum Examined {
     /// It was checked.
     Report {

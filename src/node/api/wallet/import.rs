@@ -14,7 +14,6 @@ use crate::api::{Error, ImportedRow, Label, schemas};
 
 /// What became of the files of an import.
 #[derive(Clone, Debug, Default, Serialize)]
-#[non_exhaustive]
 pub struct ImportReport {
     /// One row for each credential, CV, or part that was refused, in the order of the files.
     pub rows: Vec<ImportOutcome>,
@@ -35,7 +34,6 @@ impl ImportReport {
 /// What became of a file, or of a credential in it.
 #[derive(Clone, Debug, Serialize, JsonSchema)]
 #[serde(rename_all = "snake_case")]
-#[non_exhaustive]
 #[allow(clippy::large_enum_variant, reason = "a released variant cannot be boxed")]
 pub enum ImportOutcome {
     /// A credential or a badge is stored.
@@ -52,8 +50,7 @@ pub enum ImportOutcome {
 }
 
 /// A credential or a badge that was stored.
-#[derive(Clone, Debug, Serialize, JsonSchema, crate::Build)]
-#[non_exhaustive]
+#[derive(Clone, Debug, Serialize, JsonSchema)]
 pub struct Imported {
     /// The file's name, with the place in it where it holds several things.
     pub file: String,
@@ -82,8 +79,7 @@ impl Imported {
 }
 
 /// Parts of a file that are no credentials: other files in an archive, attachments, scanned pages.
-#[derive(Clone, Debug, Serialize, crate::Build)]
-#[non_exhaustive]
+#[derive(Clone, Debug, Serialize)]
 pub struct PassedOver {
     /// The file's name.
     pub file: String,
@@ -92,8 +88,7 @@ pub struct PassedOver {
 }
 
 /// The skills that a CV claims.
-#[derive(Clone, Debug, Serialize, JsonSchema, crate::Build)]
-#[non_exhaustive]
+#[derive(Clone, Debug, Serialize, JsonSchema)]
 #[schemars(rename = "CvClaims")]
 pub struct Claims {
     /// The file's name.
@@ -163,8 +158,7 @@ fn town_label<S: Serializer>(town: &Option<Town>, serializer: S) -> Result<S::Ok
 }
 
 /// One of them.
-#[derive(Clone, Debug, Serialize, JsonSchema, crate::Build)]
-#[non_exhaustive]
+#[derive(Clone, Debug, Serialize, JsonSchema)]
 #[schemars(rename = "CvClaim")]
 pub struct Claim {
     /// What the CV calls it.
@@ -218,7 +212,6 @@ impl Claim {
 /// What became of a claim that was to be taken into the profile.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, JsonSchema)]
 #[serde(rename_all = "kebab-case", tag = "result", content = "level")]
-#[non_exhaustive]
 pub enum ClaimOutcome {
     /// It is claimed at this level.
     Claimed(#[schemars(with = "schemas::Level")] Level),

@@ -14,9 +14,8 @@ impl Code {
 }
 
 /// What a certificate on paper states. Nobody has verified it.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema, crate::Build)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
-#[non_exhaustive]
 pub struct PaperCertificate {
     /// Its title; empty in a draft whose title was not recognised.
     pub title: String,
@@ -30,7 +29,6 @@ pub struct PaperCertificate {
 
 /// A certificate on paper in the profile.
 #[derive(Clone, Debug, Serialize, Deserialize, JsonSchema)]
-#[non_exhaustive]
 pub struct PaperRow {
     /// What it states.
     pub certificate: PaperCertificate,

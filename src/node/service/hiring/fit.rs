@@ -36,7 +36,6 @@ const SIMILAR_SKILL: i32 = 750;
 
 /// Where somebody stands in a job's list.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Placement {
     /// Everybody else is listed under "Further people".
     pub is_match: bool,

@@ -52,10 +52,7 @@ mod class {
             let words = vec!["B".to_owned()];
             let (skill, day) =
                 (skill_named("SQL", &vocabulary).ok(), Some(Timestamp::from_unix_ms(day * 86_400_000)));
-            (
-                one.name.clone(),
-                update!(PassMark { skill, at_least: Some(6.0), words, day, ..PassMark::default() }),
-            )
+            (one.name.clone(), PassMark { skill, at_least: Some(6.0), words, day, ..PassMark::default() })
         });
         let line = |one: &Learner| {
             format!("{} <{}> {}", one.name, one.email, one.scan.report.rows.first().map_or(0, |row| row.days))

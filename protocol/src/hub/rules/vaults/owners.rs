@@ -25,7 +25,6 @@ use crate::{
 /// A change to who can open a vault, or to who hears of that. The names are stored.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
-#[non_exhaustive]
 pub enum AccountChange {
     /// The e-mail address was removed or replaced.
     Address,

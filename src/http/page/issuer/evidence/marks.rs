@@ -141,7 +141,7 @@ fn read(labels: Labels<'_>, form: &mut Form, results: &ClassResults) -> BTreeMap
         }
         marks.insert(
             one.name.clone(),
-            update!(PassMark { skill, at_least, at_most, words, day, ..PassMark::default() }),
+            PassMark { skill, at_least, at_most, words, day, ..PassMark::default() },
         );
     }
     if marks.is_empty() && !form.has_faults() {

@@ -213,11 +213,11 @@ fn ticked(form: &mut Form, draft: &Draft, status: bool) -> Vec<(usize, Certifica
     let (title, mut all, mut seen) = (form.required("title"), Vec::new(), BTreeSet::new());
     for at in page(draft, &form.sent) {
         let (sent, [name, email, skills]) = (&form.sent, fields(at));
-        let base = update!(Certificate {
+        let base = Certificate {
             batch: Some(sent.get("class").to_owned()),
             status,
             ..Certificate::new(sent.get(&name), sent.get(&email), title.as_str())
-        });
+        };
         let own = draft.people[at].scan.certificates(
             &base,
             &Vec::from_iter(sent.all(&skills)),
