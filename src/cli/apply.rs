@@ -175,7 +175,6 @@ impl Args {
             share: self.share,
             bare: self.bare,
             checked_name: self.checked_name,
-            ..Acceptance::default()
         };
         confirm_address(home, posting, !reply.contact.trim().is_empty(), screen).await?;
         let row = client(home).jobs().send_application(posting, reply, None, vocabulary).await?;

@@ -94,7 +94,6 @@ impl Choices {
             no_end_if: self.no_end_if.clone(),
             date_order: serde_json::from_value(self.dates.clone().into()).ok(),
             name_order: serde_json::from_value(self.names.clone().into()).ok(),
-            ..ListAnswers::default()
         };
         Ok(choices)
     }

@@ -48,7 +48,7 @@ impl Options {
     pub fn confirmed(&self) -> Result<Erase, Error> {
         confirm(self.yes, "erase")?;
         let wait_ms = self.wait.unwrap_or(Erase::default().wait_ms);
-        Ok(Erase { force: self.force, wait_ms, ..Erase::default() })
+        Ok(Erase { force: self.force, wait_ms })
     }
 }
 

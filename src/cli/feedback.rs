@@ -39,7 +39,7 @@ pub struct Args {
 impl Args {
     pub async fn run(self, home: &Home, screen: &Screen) -> Outcome {
         let Args { like, dislike, undo, reset } = self;
-        let feedback = Feedback { like, dislike, undo, reset, ..Feedback::default() };
+        let feedback = Feedback { like, dislike, undo, reset };
         let report = client(home).search().feedback(feedback).await?;
         screen.show(&report, || print(&report));
         Ok(ExitCode::SUCCESS)

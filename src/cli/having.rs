@@ -28,6 +28,6 @@ impl Having {
     }
 
     pub fn assumed(&self) -> Assumed {
-        Assumed { occupation: self.occupation.clone(), skills: self.have.clone(), ..Assumed::default() }
+        Assumed { occupation: self.occupation.clone(), skills: self.have.clone() }
     }
 }

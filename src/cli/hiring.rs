@@ -384,7 +384,6 @@ impl Candidates {
             within_km: self.within,
             career: self.career,
             milestone: self.milestone,
-            ..Filter::default()
         };
         let selection = Selection {
             skip: self.skip,

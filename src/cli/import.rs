@@ -95,8 +95,7 @@ impl Args {
             }
             _ => {}
         }
-        let options =
-            Import { fetch: self.fetch, email: self.email, claim_all: self.claim_all, ..Import::default() };
+        let options = Import { fetch: self.fetch, email: self.email, claim_all: self.claim_all };
         super::model(home, screen);
         let bar = screen.counter("importing", self.files.len());
         let on_progress = |progress: Progress<'_>| match progress {
@@ -129,7 +128,6 @@ fn print(row: &ImportOutcome, all: bool, screen: &Screen) {
             data!("{BAD}refused{BAD:#}  {}", shown(file));
             screen.advise(reason);
         }
-        _ => {}
     }
 }
 

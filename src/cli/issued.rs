@@ -46,8 +46,7 @@ impl Args {
         let client = client(home);
         let mut rows = client.issuer().register(&Filter::default()).await?;
         let all = rows.len();
-        let filter =
-            Filter { text: self.text, batch: self.batch, standing: self.standing, ..Filter::default() };
+        let filter = Filter { text: self.text, batch: self.batch, standing: self.standing };
         rows.retain(|row| filter.matches(row));
         screen.show(&rows, || {
             if rows.is_empty() {

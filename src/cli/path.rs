@@ -89,7 +89,6 @@ impl Args {
             currency: self.currency,
             assumed: self.having.assumed(),
             issuer_name: short,
-            ..PathRequest::default()
         };
         let on_note = |note: &str| notes.push(note.to_owned());
         let report = client(home).jobs().explained_path(&role, &request, &vocabulary, on_note).await;

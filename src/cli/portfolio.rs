@@ -168,7 +168,6 @@ impl Create {
             claims: self.claim,
             valid_for_ms: self.valid_for,
             is_file_only: self.no_link,
-            ..PortfolioDraft::default()
         };
         let portfolio = client.shares().create_portfolio(draft).await?;
         screen.show(&portfolio, || portfolio.link.iter().for_each(|link| data!("{}", link.url)));

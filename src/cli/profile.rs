@@ -173,7 +173,6 @@ impl Args {
                 .unwrap_or(before.travel_km),
             hours: change(self.hours.as_deref(), hours)?.unwrap_or(before.hours),
             hide_area: self.publish_area.map_or(before.hide_area, |is_published| !is_published),
-            ..Place::default()
         })
     }
 
@@ -200,7 +199,6 @@ impl Args {
             keywords: self.keyword,
             introduction: self.introduction.map(|text| if text == "none" { String::new() } else { text }),
             career: change(self.career.as_deref(), |name| Ok(name.parse()?))?,
-            ..ProfileEdit::default()
         };
         let on_reading = |reading: Reading<'_>| {
             match reading {
@@ -214,20 +212,11 @@ impl Args {
                 "the taxonomy lacks `{}`, so it is kept as a keyword: it has no level, and is published as you typed it",
                 shown(name)
             )),
-            _ => {}
         }
         };
         if let Some(title) = self.certificate {
             let expires = self.expires.map(|day| day.to_string());
-            session
-                .wallet()
-                .declare(vec![PaperCertificate {
-                    title,
-                    issuer: self.issuer,
-                    expires,
-                    ..PaperCertificate::default()
-                }])
-                .await?;
+            session.wallet().declare(vec![PaperCertificate { title, issuer: self.issuer, expires }]).await?;
         }
         let profile = session.wallet().edit_profile(edit, &on_reading).await?;
         let (own, introduction) =

@@ -88,7 +88,7 @@ pub(super) struct Options {
 
 impl Options {
     fn named(self, name: String, credentials: Vec<String>) -> NewProfile {
-        NewProfile { name, credentials, hub: self.hub, discreet: self.discreet, ..NewProfile::default() }
+        NewProfile { name, credentials, hub: self.hub, discreet: self.discreet }
     }
 }
 

@@ -133,7 +133,6 @@ impl Args {
             proofs: order,
             proofs_from: self.claims.proofs_from.clone(),
             claims: self.claims.into(),
-            ..Publish::default()
         };
         let before = session.privacy().exposure(None).await?;
         let bar = screen.progress("placing it on replicas");

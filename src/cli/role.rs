@@ -303,7 +303,6 @@ impl New {
             languages: self.language.clone(),
             modes: self.mode.clone(),
             apply: self.apply.clone(),
-            ..RoleEdit::default()
         };
         let review = |advert: &mut Advert| self.corrections.review(advert, None, screen);
         let role = announced::read_role(home, &named, vocabulary, &review, screen);

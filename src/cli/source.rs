@@ -36,7 +36,6 @@ pub(super) fn report(event: Fetching<'_>, screen: &Screen) {
         Fetching::Asking(question) => announce(question, screen),
         Fetching::Problem(reason) => screen.say(reason),
         Fetching::Failed(error) => screen.advise(error),
-        _ => {}
     }
 }
 

@@ -159,10 +159,7 @@ impl Args {
                 return badges::add(&url, name, distrust || !skill.is_empty(), home, screen).await;
             }
             Action::Add { issuer: Named::Did(issuer), name, skill, distrust } => {
-                client(home)
-                    .trust()
-                    .add(issuer, Entry { name, skills: skill, distrusted: distrust, ..Entry::default() })
-                    .await?
+                client(home).trust().add(issuer, Entry { name, skills: skill, distrusted: distrust }).await?
             }
             Action::Remove { issuer: Some(issuer), .. } => badges::remove(issuer, home).await?,
             Action::Remove { from: Some(keeper), .. } => client(home).trust().unfollow(keeper).await?,
@@ -181,8 +178,7 @@ impl Args {
                 return export(screen, &text, format, out);
             }
             Action::Import { file, from, dry_run, offline } => {
-                return follow(home, screen, file, Follow { from, dry_run, offline, ..Follow::default() })
-                    .await;
+                return follow(home, screen, file, Follow { from, dry_run, offline }).await;
             }
         };
         let accepted = client(home).trust().badge_issuers().await?;

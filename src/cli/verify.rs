@@ -136,7 +136,6 @@ impl Args {
             proofs: read(&self.proof)?,
             disavowals: read(&self.disavowal)?,
             logged: self.logged,
-            ..Verify::default()
         };
         let on_ask = |question: &Question<'_>| source::announce(question, screen);
         let bundle =
@@ -181,7 +180,6 @@ fn print_part(document: &Examined, screen: &Screen) {
             data!("{BAD}not verified{BAD:#} {}", shown(file));
             screen.advise(error);
         }
-        _ => {}
     }
 }
 

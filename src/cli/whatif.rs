@@ -112,7 +112,6 @@ impl Args {
             catalogues: self.offers.iter().map(input).collect::<Result<_, Error>>()?,
             currency: self.currency,
             posted,
-            ..Question::default()
         };
         let report = question.answer(&maps, &settled, &vocabulary, |note| screen.say(note))?;
         for (file, text) in

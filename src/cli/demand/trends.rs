@@ -158,7 +158,6 @@ fn size(SampleSize { postings, employers, .. }: SampleSize) -> String {
 }
 
 fn period(period: &TrendPeriod) -> String {
-    let sample =
-        SampleSize { postings: period.postings, employers: period.employers, ..SampleSize::default() };
+    let sample = SampleSize { postings: period.postings, employers: period.employers };
     format!("{} to {}, {}", period.from, period.to, size(sample))
 }

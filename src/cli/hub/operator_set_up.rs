@@ -140,7 +140,6 @@ impl Args {
             certificate: self.https.certificate(),
             port: self.port,
             program: crate::system::installed_program().ok(),
-            ..SetUp::default()
         })
     }
 }

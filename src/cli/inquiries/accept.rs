@@ -72,7 +72,6 @@ impl Args {
             share,
             bare,
             checked_name,
-            ..Acceptance::default()
         };
         let shows_name = reply.shows_checked_name(client(home).privacy().is_discreet().await?);
         let before = client(home).wallet().disclosures(RECENT).await?;

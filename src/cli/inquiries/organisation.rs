@@ -59,7 +59,6 @@ impl Args {
                 website: website.unwrap_or(before.website),
                 contact: contact.unwrap_or(before.contact),
                 logo: logo.or(before.logo).filter(|_| !no_logo),
-                ..OrganisationProfile::default()
             };
             profile = Some(client.inquiry().set_organisation(changed).await?);
         }

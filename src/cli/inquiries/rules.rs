@@ -48,13 +48,7 @@ impl Args {
             From::Organisations => Askers::Organisations,
             From::Nobody => Askers::Nobody,
         });
-        let change = Rules {
-            from,
-            a_day: self.a_day,
-            hide_from: self.hide_from,
-            show_to: self.show_to,
-            ..Rules::default()
-        };
+        let change = Rules { from, a_day: self.a_day, hide_from: self.hide_from, show_to: self.show_to };
         let rules = client(home).inquiry().rules(change).await?;
         screen.show(&rules, || print_rules(&rules));
         Ok(ExitCode::SUCCESS)

@@ -141,14 +141,7 @@ impl Args {
         let (template, bytes) = (self.template()?, columns::read_table(&self.people)?);
         let (out, has_status) = (self.out(), template.has_status());
         let Args { reissue, award_revoked, by_email, encoding, pickup: for_pickup, .. } = self;
-        let options = BatchOptions {
-            reissue,
-            award_revoked,
-            by_email,
-            for_pickup,
-            encoding,
-            ..BatchOptions::default()
-        };
+        let options = BatchOptions { reissue, award_revoked, by_email, for_pickup, encoding };
         let client = client(home);
         let roster = match Roster::read_with(template, &bytes, options, &self.choices.read(&client).await?) {
             Ok(roster) => roster,

@@ -106,7 +106,6 @@ impl Composer<'_> {
             MailEvent::StaffConsentEnds(at) => self.ending(&Ending::new(Kind::StaffConsent, "", "", *at)),
             MailEvent::ShareEnds(at) => self.ending(&Ending::new(Kind::Portfolio, "", "", *at)),
             MailEvent::Deletion { mailbox, vault } => self.deletion(*mailbox, *vault),
-            _ => self.message("notification-waiting"),
         }
     }
 

@@ -62,7 +62,6 @@ pub(super) async fn choices(client: &Client, sent: &Sent) -> Result<TableChoices
         no_end_if: undated("no-end:").collect::<Vec<_>>(),
         date_order: serde_json::from_value(sent.get("dates").into()).ok(),
         name_order: serde_json::from_value(sent.get("names").into()).ok(),
-        ..ListAnswers::default()
     };
     let (headings_row, sheet) = (sent.parsed("headings")?, filled("sheet").pop());
     if choices.is_form && sent.get("asked") != part(headings_row, sheet.as_deref()) {

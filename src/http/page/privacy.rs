@@ -197,7 +197,7 @@ pub(super) async fn remove(site: &Site, mut form: Form) -> Outcome {
 
 fn order(form: &Form) -> Erase {
     let wait_ms = if form.sent.get("force") == "now" { 0 } else { Erase::default().wait_ms };
-    Erase { force: !form.sent.get("force").is_empty(), wait_ms, ..Erase::default() }
+    Erase { force: !form.sent.get("force").is_empty(), wait_ms }
 }
 
 /// Runs an erasure, which may end this page's node, and shows what became of it.

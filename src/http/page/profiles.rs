@@ -247,7 +247,6 @@ fn read(sent: &Sent) -> NewProfile {
         credentials: sent.all("credential").map(str::to_owned).collect(),
         hub: Some(sent.get("hub").to_owned()).filter(|hub| !hub.is_empty()),
         discreet: Some(!sent.get("discreet").is_empty()),
-        ..NewProfile::default()
     }
 }
 

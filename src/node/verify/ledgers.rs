@@ -46,7 +46,6 @@ pub(super) async fn transaction(
         Network::BitcoinRegtest => ("bitcoin_regtest", &servers.bitcoin_regtest),
         Network::Ethereum => ("ethereum", &servers.ethereum),
         Network::Sepolia => ("ethereum_sepolia", &servers.ethereum_sepolia),
-        _ => return None,
     };
     let Some(server) = server else {
         let what = if anchor.network().is_ethereum() { "a JSON-RPC server" } else { "an Esplora API" };

@@ -179,7 +179,7 @@ fn levels(skills: Vec<SkillLevel>) -> Vec<(String, Level)> {
 
 fn assumed(assumption: Option<Assumption>) -> Assumed {
     let Assumption { occupation, skills } = assumption.unwrap_or_default();
-    Assumed { occupation, skills: levels(skills), ..Assumed::default() }
+    Assumed { occupation, skills: levels(skills) }
 }
 
 /// Runs a workflow that reads documents or plans between its requests, which would stall the node's other tasks.
@@ -204,7 +204,6 @@ pub(super) async fn draft(
         languages: body.languages.iter().map(|name| place::language(name)).collect::<Result<_, _>>()?,
         modes: body.modes,
         apply: body.apply,
-        ..RoleEdit::default()
     };
     let job = body.job;
     computed(client, async move |client: &Client, vocabulary: &Vocabulary| {

@@ -240,7 +240,6 @@ pub(super) async fn candidates(
             within_km: filter.within_km,
             career: filter.career,
             milestone: filter.milestone,
-            ..Filter::default()
         },
         order: filter.order.unwrap_or_default(),
         ..Selection::of(filter.stage.unwrap_or_default())
@@ -323,7 +322,7 @@ pub(super) async fn copy(client: Client, Path(at): Path<JobNumber>) -> Result<Sa
 pub(super) async fn export(client: Client, Body(asked): Body<ShortlistExport>) -> Result<Exported, Error> {
     let ShortlistExport { format, job, german, file } = asked;
     let language = if german { Language::German } else { Language::English };
-    client.hiring().export(Export { format, job, language, file, ..Export::default() }).await
+    client.hiring().export(Export { format, job, language, file }).await
 }
 
 pub(super) async fn exports(client: Client) -> Result<Vec<ExportRecord>, Error> {

@@ -181,8 +181,7 @@ pub(super) async fn inquire(client: Client, Body(question): Body<Question>) -> R
 
 pub(super) async fn accept(client: Client, Body(yes): Body<Yes>) -> Result<Conversation, Error> {
     let Yes { number, share, bare, contact, message, name, cv, checked_name } = yes;
-    let reply =
-        Acceptance { name, contact, text: message, cv, share, bare, checked_name, ..Acceptance::default() };
+    let reply = Acceptance { name, contact, text: message, cv, share, bare, checked_name };
     answered(&client, client.inquiry().reply(number, reply).await?).await
 }
 
@@ -274,5 +273,5 @@ pub(super) async fn rules(client: Client) -> Result<RulesReport, Error> {
 
 pub(super) async fn change_rules(client: Client, Body(rules): Body<NewRules>) -> Result<RulesReport, Error> {
     let NewRules { from, a_day, hide_from, show_to } = rules;
-    client.inquiry().rules(Rules { from, a_day, hide_from, show_to, ..Rules::default() }).await
+    client.inquiry().rules(Rules { from, a_day, hide_from, show_to }).await
 }

@@ -47,7 +47,7 @@ pub(super) struct EraseOrder {
 impl EraseOrder {
     fn order(&self) -> Erase {
         let wait_ms = self.wait_ms.unwrap_or(Erase::default().wait_ms);
-        Erase { force: self.force, wait_ms, ..Erase::default() }
+        Erase { force: self.force, wait_ms }
     }
 }
 

@@ -81,13 +81,8 @@ pub(super) async fn place(client: Client) -> Result<PlaceReport, Error> {
 
 pub(super) async fn set_place(client: Client, Body(new): Body<NewPlace>) -> Result<PlaceReport, Error> {
     let town = new.town.as_deref().map(place::town).transpose()?;
-    let place = Place {
-        town,
-        travel_km: new.travel_km,
-        hours: new.hours,
-        hide_area: new.hide_area == Some(true),
-        ..Place::default()
-    };
+    let place =
+        Place { town, travel_km: new.travel_km, hours: new.hours, hide_area: new.hide_area == Some(true) };
     Ok((&client.wallet().set_place(place).await?).into())
 }
 

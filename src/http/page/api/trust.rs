@@ -104,7 +104,7 @@ pub(super) async fn add(client: Client, Body(new): Body<NewTrust>) -> Result<Vec
     if new.distrust && !new.skills.is_empty() {
         return Err(invalid("skills", "an issuer is distrusted for every skill"));
     }
-    let entry = Entry { name: new.name, skills: new.skills, distrusted: new.distrust, ..Entry::default() };
+    let entry = Entry { name: new.name, skills: new.skills, distrusted: new.distrust };
     Ok(client.trust().add(did("issuer", &new.issuer)?, entry).await?.entries)
 }
 

@@ -92,8 +92,7 @@ pub(super) async fn import(
 ) -> Result<Vec<ImportOutcome>, Error> {
     let ImportFiles { files, fetch, email, claim_all } = body;
     let files = at_least_one("files", files)?.into_iter().map(Upload::file).collect::<Result<_, _>>()?;
-    let report =
-        client.wallet().import(files, Import { fetch, email, claim_all, ..Import::default() }).await?;
+    let report = client.wallet().import(files, Import { fetch, email, claim_all }).await?;
     for passed_over in &report.passed_over {
         notes.add(&format!("{}: skipped: {}", passed_over.file, passed_over.parts.join(", ")));
     }
@@ -127,7 +126,6 @@ pub(super) async fn edit_profile(
         keywords: change.keywords,
         introduction: change.introduction,
         career: change.career.map(|name| (name != "none").then(|| name.parse()).transpose()).transpose()?,
-        ..ProfileEdit::default()
     };
     let on_reading = |reading: Reading<'_>| match reading {
         Reading::As { name, kind, label } => notes.add(&format!("`{name}` is read as the {kind} {label}")),
@@ -135,7 +133,6 @@ pub(super) async fn edit_profile(
             notes.add(&format!("the taxonomy lacks `{name}`, so it is kept as a keyword"))
         }
         Reading::NotLicence(label) => notes.add(&format!("the credential {label} was not claimed")),
-        _ => {}
     };
     client.wallet().edit_profile(edit, &on_reading).await
 }

@@ -249,7 +249,6 @@ pub(super) async fn whatif(
             catalogues,
             posted,
             currency: parsed("currency", body.currency)?,
-            ..Question::default()
         };
         question.answer(&maps, &settled, &vocabulary, |note| notes.add(note))
     })

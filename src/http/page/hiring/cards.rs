@@ -51,7 +51,7 @@ impl Cards<'_> {
             profile.terms.clone(),
             profile.claims.iter().map(claim),
         )
-        .at(AreaAndHours { area: profile.area, hours: profile.hours, ..AreaAndHours::default() })
+        .at(AreaAndHours { area: profile.area, hours: profile.hours })
         .in_words(profile.own_words.clone(), profile.introduction.clone())
         .seen_from(self.town)
         .confirmed_at(profile.confirmed)

@@ -118,13 +118,8 @@ pub(super) async fn new_job(site: &Site, form: &Form) -> Outcome {
 pub(super) async fn create(site: &Site, mut form: Form) -> Outcome {
     if site.client().inquiry().organisation_name().await?.is_none() {
         let (name, contact) = (form.required("name"), form.required("contact"));
-        let profile = OrganisationProfile {
-            name,
-            contact,
-            website: form.sent.get("website").to_owned(),
-            logo: None,
-            ..OrganisationProfile::default()
-        };
+        let profile =
+            OrganisationProfile { name, contact, website: form.sent.get("website").to_owned(), logo: None };
         if !form.has_faults()
             && let Err(error) = site.client().inquiry().set_organisation(profile).await
         {

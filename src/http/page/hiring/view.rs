@@ -51,7 +51,6 @@ impl View<'_> {
             within_km: sent.get("km").parse().ok(),
             career: sent.get("career").parse().ok(),
             milestone: sent.get("reached").parse().ok(),
-            ..Filter::default()
         };
         Selection {
             skip: usize::from(sent.get("page").parse::<u16>().unwrap_or(1).saturating_sub(1)) * ROWS,

@@ -128,16 +128,7 @@ pub(super) async fn save(site: &Site, language: Language, sent: Sent) -> Outcome
         form.fault("logo", language.with("our-logo-invalid", [("most", (LOGO_BYTES_MAX >> 20).into())]));
     }
     if !form.has_faults() {
-        match inquiries
-            .set_organisation(OrganisationProfile {
-                name,
-                website,
-                contact,
-                logo,
-                ..OrganisationProfile::default()
-            })
-            .await
-        {
+        match inquiries.set_organisation(OrganisationProfile { name, website, contact, logo }).await {
             Ok(_) => {
                 return Ok(Answer::Go(
                     form.sent.local_path("next").map_or_else(|| format!("{HERE}?saved=1"), str::to_owned),

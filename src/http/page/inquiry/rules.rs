@@ -130,6 +130,5 @@ fn rules_of(sent: &Sent) -> Result<Rules, Error> {
             .map(str::to_owned)
             .collect(),
         show_to: Vec::new(),
-        ..Rules::default()
     })
 }

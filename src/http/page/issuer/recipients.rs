@@ -45,7 +45,6 @@ pub(super) async fn filter(site: &Site, asked: &Sent) -> Result<PickupFilter, Er
         without_email: false,
         skip,
         most: Some(ROWS_A_PAGE),
-        ..PickupFilter::default()
     })
 }
 

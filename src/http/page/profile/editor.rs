@@ -369,7 +369,6 @@ pub(super) async fn save(site: &Site, form: &mut Form, needs_claim: bool) {
         travel_km: places::read_distance(form, "travel"),
         hours: places::read_hours(form, "hours"),
         hide_area: !form.sent.get("hide-area").is_empty(),
-        ..Place::default()
     };
     let (terms, introduction) = (terms(form), introduction::read(form));
     if form.has_faults() {

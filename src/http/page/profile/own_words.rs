@@ -148,7 +148,7 @@ pub(super) fn read(form: &Form, held: &OwnWords, title: Option<&str>, more: Vec<
     {
         keywords.remove(at);
     }
-    WordsEdit { titles, keywords, drop, ..WordsEdit::default() }
+    WordsEdit { titles, keywords, drop }
 }
 
 /// The words that the form showed, each with whether it is left out.

@@ -95,9 +95,7 @@ pub(super) async fn save(site: &Site, mut form: Form) -> Outcome {
             form.fault(&format!("expires-{at}"), form.language.say("announce-day-wrong"));
         }
         match title {
-            Some(title) => {
-                certificates.push(PaperCertificate { title, issuer, expires, ..PaperCertificate::default() })
-            }
+            Some(title) => certificates.push(PaperCertificate { title, issuer, expires }),
             None if count(&form) > 1 && issuer.is_none() && expires.is_none() => {}
             None => form.fault(&format!("title-{at}"), form.language.say("form-required")),
         }

@@ -284,6 +284,5 @@ pub(crate) fn row(site: &Site, language: Language, outcome: &ImportOutcome, name
                 (frame::technical(language, detail.as_deref()))
             }
         }
-        _ => html! {},
     }
 }

@@ -50,7 +50,6 @@ impl MilestoneCounts {
             Milestone::Offer => self.offer += count,
             Milestone::Hired => self.hired += count,
             Milestone::Rejected => self.rejected += count,
-            _ => {}
         }
     }
 }

@@ -39,7 +39,6 @@ mod class {
     use knackmesh_node::{
         api::{Error, table::TableChoices},
         node::skill_named,
-        update,
     };
     use knackmesh_protocol::{time::Timestamp, vocabulary::Vocabulary};
     use proptest::prelude::*;

@@ -139,10 +139,7 @@ fn read(labels: Labels<'_>, form: &mut Form, results: &ClassResults) -> BTreeMap
         if skill.is_none() && !results.has_skills && !form.is_faulty("skill") {
             form.fault("skill", language.say("evidence-fault-skill"));
         }
-        marks.insert(
-            one.name.clone(),
-            PassMark { skill, at_least, at_most, words, day, ..PassMark::default() },
-        );
+        marks.insert(one.name.clone(), PassMark { skill, at_least, at_most, words, day });
     }
     if marks.is_empty() && !form.has_faults() {
         form.fault("", language.say("evidence-marks-none"));

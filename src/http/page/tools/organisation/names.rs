@@ -191,7 +191,6 @@ fn table(form: &Form, questions: &[NameQuestion], first: usize, labels: Labels<'
         Sense::Level(level) => parts::level(language, *level),
         Sense::Own => own(row),
         Sense::Omit => language.say("maps-names-omit"),
-        _ => row.label.clone(),
     };
     html! {
         table.table.name-questions {
