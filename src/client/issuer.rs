@@ -35,7 +35,7 @@ pub use self::{
 };
 use super::{Client, mismatch};
 use crate::api::{
-    AttestOrder, Error, IssueOrder, Issued, IssuedPage, PresentOrder, PublishedList, Refusal, Reply, Request,
+    AttestOrder, Error, IssueOrder, Issued, IssuedPage, PresentOrder, PublishedList,  Reply, Request,
     SignOrder, StatusListRow, StatusOrder,
     issuer::batch::{CheckBadges, Rejection},
     openid4vci::ListTokenStatusLists,
@@ -131,7 +131,7 @@ impl Issuer<'_> {
         &self,
         orders: Vec<IssueOrder>,
         dry: bool,
-    ) -> Result<Vec<Result<Issued, Refusal>>, Error> {
+    ) -> Result<Vec<Result<Issued, Error>>, Error> {
         let asked = orders.len();
         self.find_site(orders.iter().all(|order| order.status)).await?;
         match self.client.request(Request::IssueMany { orders, dry }).await? {

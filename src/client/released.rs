@@ -7,7 +7,7 @@ use knackmesh_protocol::{
 };
 
 use crate::{
-    api::{Error, Proposal, Refusal, TrustRow},
+    api::{Error, Proposal, TrustRow},
     jobs::{Input, OfferFile, RoleFile},
     readers::{
         advert::query::JobQuery,
@@ -21,24 +21,24 @@ use crate::{
 /// A query for the people who fit a role or a job advert best. Of an advert the `top` heaviest skills count.
 ///
 /// # Errors
-/// [`Refusal`] where the file cannot be read, or names neither an occupation nor a skill.
-pub fn people_for(file: &Path, top: usize, vocabulary: &Vocabulary) -> Result<String, Refusal> {
+/// [`Error`] where the file cannot be read, or names neither an occupation nor a skill.
+pub fn people_for(file: &Path, top: usize, vocabulary: &Vocabulary) -> Result<String, Error> {
     Ok(JobQuery::of(&input(file)?, top, vocabulary)?.query)
 }
 
 /// The query that a role is: for people who meet all that it must have, and fit its terms.
 ///
 /// # Errors
-/// [`Refusal`] where the file cannot be read, or is no role.
-pub fn people_meeting(file: &Path, vocabulary: &Vocabulary) -> Result<String, Refusal> {
+/// [`Error`] where the file cannot be read, or is no role.
+pub fn people_meeting(file: &Path, vocabulary: &Vocabulary) -> Result<String, Error> {
     Ok(JobQuery::exact(&input(file)?, vocabulary)?.query)
 }
 
 /// Reads what `named` is: a file with a role or a job's text, standard input for `-`, or an occupation.
 ///
 /// # Errors
-/// [`Refusal`] where it is none of these, or no skill is found in it.
-pub fn read_role(named: &str, vocabulary: &Vocabulary) -> Result<RoleFile, Refusal> {
+/// [`Error`] where it is none of these, or no skill is found in it.
+pub fn read_role(named: &str, vocabulary: &Vocabulary) -> Result<RoleFile, Error> {
     if !is_file_name(named) {
         return usual_role(named, vocabulary);
     }
@@ -48,13 +48,13 @@ pub fn read_role(named: &str, vocabulary: &Vocabulary) -> Result<RoleFile, Refus
 /// Reads a contract. Issuers that are named are looked for on the own trust list.
 ///
 /// # Errors
-/// [`Refusal`] says what is wrong, in which line, and what to do.
+/// [`Error`] says what is wrong, in which line, and what to do.
 pub fn read_contract(
     file: &Path,
     trusted: &[TrustRow],
     now: Timestamp,
     vocabulary: &Vocabulary,
-) -> Result<Proposal, Refusal> {
+) -> Result<Proposal, Error> {
     let text = input(file)?.source(|note| tracing::warn!(note))?;
     proposal::parse(&text, file, trusted, now, vocabulary)
 }
@@ -62,8 +62,8 @@ pub fn read_contract(
 /// Reads a map, whose signature is verified.
 ///
 /// # Errors
-/// [`Refusal`] when the file is no map, or was changed.
-pub fn read_map(file: &Path) -> Result<Signed<Map>, Refusal> {
+/// [`Error`] when the file is no map, or was changed.
+pub fn read_map(file: &Path) -> Result<Signed<Map>, Error> {
     map_in(&input(file)?.bytes, &file.display().to_string())
 }
 
@@ -71,12 +71,12 @@ impl OfferFile {
     /// Reads offers from a file; and says what was left out, and why. Amounts without a currency are in `usual`.
     ///
     /// # Errors
-    /// [`Refusal`] where nothing in the file is an offer.
+    /// [`Error`] where nothing in the file is an offer.
     pub fn read(
         file: &Path,
         usual: &Currency,
         vocabulary: &Vocabulary,
-    ) -> Result<(Self, Vec<String>), Refusal> {
+    ) -> Result<(Self, Vec<String>), Error> {
         let OfferDrafts { offers, left_out, notes, .. } =
             OfferDrafts::read_complete(&input(file)?, Some(usual), vocabulary)?;
         Ok((OfferFile { offers }, [left_out, notes].concat()))

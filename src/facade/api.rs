@@ -13,7 +13,7 @@ pub use knackmesh_node::api::{
     NotAnInvitation, NoticeRow, Occasion, OpeningRow, OrganisationRow, PeerRow, PlacementRow, Position,
     PresentOrder, PresentationReport, PresentationRow, PresentedReport, PreviewReport, ProfileOrder,
     ProfileReport, PromiseOrder, Promises, ProofsOrder, Proposal, ProtocolsRow, PublishedList, QueryOrder,
-    QueryReport, ReachabilityRow, ReasonRow, RecordReport, Refusal, Registered, Reply, Request, ResultRow,
+    QueryReport, ReachabilityRow, ReasonRow, RecordReport, Registered, Reply, Request, ResultRow,
     RulesReport, ScoreFile, Seating, ShortlistOrder, ShowOrder, ShowableRow, ShownRow, SignOrder, SkillRow,
     SourcesReport, Standing, State, StatusListRow, StatusOrder, StatusReport, StatusRow, SuggestionRow,
     SurveyCode, SurveyOrder, SurveyReply, SurveyReport, TrustOrder, TrustReport, TrustRow,

@@ -11,7 +11,7 @@ pub mod control {
             Invitation, InviteOrder, IssueOrder, Issued, IssuedPage, JoinedReport, LetterRow, ListedRow,
             LogOrder, LogReply, LogState, Named, NeedRow, NotASurveyCode, NotAnInvitation, NoticeRow,
             Occasion, OpeningRow, Position, PresentOrder, PresentedReport, ProfileOrder, ProfileReport,
-            PromiseOrder, Promises, ProofsOrder, Proposal, PublishedList, QueryOrder, RecordReport, Refusal,
+            PromiseOrder, Promises, ProofsOrder, Proposal, PublishedList, QueryOrder, RecordReport,
             Registered, Reply, Request, RulesReport, ScoreFile, Seating, ShortlistOrder, ShowOrder,
             ShowableRow, ShownRow, SignOrder, StatusListRow, StatusOrder, SuggestionRow, SurveyCode,
             SurveyOrder, SurveyReply, SurveyReport, TrustOrder,

@@ -5,7 +5,7 @@ use std::path::PathBuf;
 use knackmesh_protocol::credential::TrustList;
 
 use crate::{
-    api::{Refusal, Reply, Request},
+    api::{Error, Reply, Request},
     client::{Client, Connection},
     home::Home,
     socket::Handle,
@@ -25,7 +25,7 @@ impl Keeper {
     ///
     /// # Errors
     /// What the node refuses, or that it has stopped.
-    pub async fn ask(&self, request: Request) -> Result<Reply, Refusal> {
+    pub async fn ask(&self, request: Request) -> Result<Reply, Error> {
         Ok(self.client(None).request(request).await?)
     }
 
@@ -33,7 +33,7 @@ impl Keeper {
     ///
     /// # Errors
     /// As [`Keeper::ask`].
-    pub async fn trust(&self) -> Result<TrustList, Refusal> {
+    pub async fn trust(&self) -> Result<TrustList, Error> {
         Ok(self.client(None).trust().verifier_list().await?)
     }
 

@@ -29,8 +29,7 @@ use tokio::time::Instant;
 pub use self::{growing::GrowthRow, inquiries::InquiriesRow};
 use crate::{
     api::{
-        Error, Exit, ImportOrder, IssueOrder, LogRow, ProfileOrder, QueryOrder, QueryReport, Refusal,
-        StatusReport,
+        Error, Exit, ImportOrder, IssueOrder, LogRow, ProfileOrder, QueryOrder, QueryReport, StatusReport,
     },
     client::{
         Client,
@@ -195,7 +194,7 @@ struct Actor {
 }
 
 impl Actor {
-    async fn start(dir: &Path, name: &str, bootstrap: &[String]) -> Result<Self, Refusal> {
+    async fn start(dir: &Path, name: &str, bootstrap: &[String]) -> Result<Self, Error> {
         let listen = ["/ip4/127.0.0.1/udp/0/quic-v1", "/ip4/127.0.0.1/tcp/0"].map(str::to_owned).to_vec();
         let config = Config { listen, bootstrap: bootstrap.to_vec(), ..Config::default() };
         let home = Actor::home_in(dir, name)?;
@@ -204,11 +203,11 @@ impl Actor {
         Actor::of(name, home, node)
     }
 
-    fn home_in(dir: &Path, name: &str) -> Result<Home, Refusal> {
+    fn home_in(dir: &Path, name: &str) -> Result<Home, Error> {
         Ok(Home::find(Some(dir.join(name.to_lowercase().replace(' ', "-"))))?)
     }
 
-    fn of(name: &str, home: Home, node: Running) -> Result<Self, Refusal> {
+    fn of(name: &str, home: Home, node: Running) -> Result<Self, Error> {
         let keys = home.keys()?;
         Ok(Actor {
             name: name.to_owned(),
@@ -221,30 +220,30 @@ impl Actor {
     }
 
     /// Says in an error whose it is.
-    fn named<T>(&self, result: Result<T, Error>) -> Result<T, Refusal> {
-        result.map_err(|e| Refusal::new(e.exit, format!("{}: {}", self.name, e.message), e.hint))
+    fn named<T>(&self, result: Result<T, Error>) -> Result<T, Error> {
+        result.map_err(|e| Error::new(e.exit, format!("{}: {}", self.name, e.message), e.hint))
     }
 
-    async fn status(&self) -> Result<StatusReport, Refusal> {
+    async fn status(&self) -> Result<StatusReport, Error> {
         self.named(self.client.admin().status().await)
     }
 
-    async fn query(&self, order: QueryOrder) -> Result<QueryReport, Refusal> {
+    async fn query(&self, order: QueryOrder) -> Result<QueryReport, Error> {
         self.named(self.client.search().run(order).await)
     }
 
-    async fn publish(&self, lease_ms: u64, present: Option<Present>) -> Result<(), Refusal> {
+    async fn publish(&self, lease_ms: u64, present: Option<Present>) -> Result<(), Error> {
         let publish = Publish { lease_ms, present, ..Publish::default() };
         self.named(self.client.publication().announce(publish).await).map(drop)
     }
 
-    async fn trust(&self, issuer: &Actor, name: &str) -> Result<(), Refusal> {
+    async fn trust(&self, issuer: &Actor, name: &str) -> Result<(), Error> {
         let entry = Entry { name: Some(name.to_owned()), ..Entry::default() };
         self.named(self.client.trust().add(issuer.did.clone(), entry).await).map(drop)
     }
 
     /// Waits until the own index holds `count` summaries.
-    async fn knows(&self, count: usize) -> Result<(), Refusal> {
+    async fn knows(&self, count: usize) -> Result<(), Error> {
         let mut held = self.node.summaries.clone();
         let arrival = async { held.wait_for(|held| *held == count).await.is_ok() };
         if tokio::time::timeout(PATIENCE, arrival).await == Ok(true) {
@@ -273,7 +272,7 @@ pub enum Progress<'a> {
 ///
 /// # Errors
 /// When a node fails, or the outcome is not what it must be.
-pub async fn run(say: impl Fn(Progress<'_>)) -> Result<Report, Refusal> {
+pub async fn run(say: impl Fn(Progress<'_>)) -> Result<Report, Error> {
     run_with_advert(say).await.map(|whole| whole.report)
 }
 
@@ -289,10 +288,9 @@ pub struct WholeReport {
     pub nodes: usize,
 }
 
-pub async fn run_with_advert(say: impl Fn(Progress<'_>)) -> Result<WholeReport, Refusal> {
-    let dir = TempDir::with_prefix("knack-demo-").map_err(|e| {
-        Refusal::new(Exit::Failed, format!("no temporary folder: {e}"), "free some disk space")
-    })?;
+pub async fn run_with_advert(say: impl Fn(Progress<'_>)) -> Result<WholeReport, Error> {
+    let dir = TempDir::with_prefix("knack-demo-")
+        .map_err(|e| Error::new(Exit::Failed, format!("no temporary folder: {e}"), "free some disk space"))?;
     let early: Vec<&str> = CAST.iter().filter(|r| r.part != Part::JoinsLate).map(|r| r.name).collect();
     let nodes = early.len() + ISSUERS.len() + 1;
     let mut steps = Steps::new(&say);
@@ -449,12 +447,12 @@ async fn start_all(
     names: &[&str],
     bootstrap: &[String],
     steps: &Steps<'_, impl Fn(Progress<'_>)>,
-) -> Result<Vec<Actor>, Refusal> {
+) -> Result<Vec<Actor>, Error> {
     let Some((first, rest)) = names.split_first() else { return Ok(Vec::new()) };
     let start = async |name: &str, known: &[String]| {
         let actor = Actor::start(dir, name, known).await?;
         steps.advance();
-        Ok::<_, Refusal>(actor)
+        Ok::<_, Error>(actor)
     };
     let first = start(first, bootstrap).await?;
     let known = if bootstrap.is_empty() { first.node.listen.clone() } else { bootstrap.to_vec() };
@@ -462,7 +460,7 @@ async fn start_all(
     Ok(std::iter::once(first).chain(rest).collect())
 }
 
-fn part(name: &str) -> Result<&'static Role, Refusal> {
+fn part(name: &str) -> Result<&'static Role, Error> {
     CAST.iter().find(|r| r.name == name).ok_or_else(|| broken(name, "is not in the cast"))
 }
 
@@ -471,7 +469,7 @@ fn publishes(name: &str) -> bool {
 }
 
 /// Gives a professional terms and credentials, or mere claims; returns how many credentials.
-async fn equip(actor: &Actor, role: &Role, issuers: &[Actor], life_ms: u64) -> Result<usize, Refusal> {
+async fn equip(actor: &Actor, role: &Role, issuers: &[Actor], life_ms: u64) -> Result<usize, Error> {
     let region = role.region.parse().map_err(|_| broken(role.name, "lives nowhere"))?;
     let terms = Terms { region: Some(region), ..Terms::default() };
     let level = |n: u8| Level::try_from(n).map_err(|e| broken(role.name, &e.to_string()));
@@ -504,7 +502,7 @@ async fn equip(actor: &Actor, role: &Role, issuers: &[Actor], life_ms: u64) -> R
 
 /// Publishes short-lived credentials while they are valid, and returns when they will have expired. On a machine too slow
 /// for that, it starts again with a longer life.
-async fn publish_expiring(actor: &Actor, role: &Role, issuers: &[Actor]) -> Result<Instant, Refusal> {
+async fn publish_expiring(actor: &Actor, role: &Role, issuers: &[Actor]) -> Result<Instant, Error> {
     let mut life_ms = SHORT_LIFE_MS;
     loop {
         let (began, life) = (Instant::now(), Duration::from_millis(life_ms));
@@ -520,13 +518,13 @@ async fn publish_expiring(actor: &Actor, role: &Role, issuers: &[Actor]) -> Resu
     }
 }
 
-async fn publish(actor: &Actor, role: &Role) -> Result<(), Refusal> {
+async fn publish(actor: &Actor, role: &Role) -> Result<(), Error> {
     let present = if role.part == Part::Asks { Present::Ask } else { Present::Anyone };
     actor.publish(3_600_000, Some(present)).await
 }
 
 /// Stops the node, raises the level in each stored credential, and starts the node again: what a dishonest holder could do.
-async fn tamper(actor: Actor, bootstrap: &[String]) -> Result<Actor, Refusal> {
+async fn tamper(actor: Actor, bootstrap: &[String]) -> Result<Actor, Error> {
     let Actor { name, home, node, .. } = actor;
     node.stop().await?;
     let store = Store::open(&home)?;
@@ -555,7 +553,7 @@ fn conclude(
     professionals: &[Actor],
     (inquiries, backdated, growth): (InquiriesRow, LogRow, GrowthRow),
     timings_ms: serde_json::Map<String, serde_json::Value>,
-) -> Result<Report, Refusal> {
+) -> Result<Report, Error> {
     let mut names = BTreeMap::new();
     let mut not_shown = Vec::new();
     for actor in professionals {
@@ -589,8 +587,8 @@ fn conclude(
 }
 
 /// The demonstration did not come out as it must.
-fn broken(who: &str, what: &str) -> Refusal {
-    Refusal::new(
+fn broken(who: &str, what: &str) -> Error {
+    Error::new(
         Exit::Failed,
         format!("the demonstration failed: {who} {what}"),
         "run it again with RUST_LOG=knackmesh=debug and report what it prints",

@@ -25,7 +25,7 @@ use tokio::{
 
 use crate::{
     api::{
-        Code, Error, Exit, Refusal, Reply, Request,
+        Code, Error, Exit,  Reply, Request,
         admin::Stop,
         hub::exchange::Signals,
         method::{Call, Erased, ErasedSender, Method, decode, encode, for_each_method, not_understood},
@@ -184,7 +184,7 @@ impl Handle {
     ///
     /// # Errors
     /// What the node refuses, or that it has stopped.
-    pub async fn ask(&self, request: Request) -> Result<Reply, Refusal> {
+    pub async fn ask(&self, request: Request) -> Result<Reply, Error> {
         Ok(self.request(request).await?)
     }
 
@@ -313,8 +313,8 @@ fn read_line(line: &[u8]) -> Result<Value, Error> {
 ///
 /// # Errors
 /// What the node refuses, or that it hung up.
-pub async fn ask(socket: &Path, request: &Request) -> Option<Result<Reply, Refusal>> {
-    Some(self::request(socket, request).await?.map_err(Refusal::from))
+pub async fn ask(socket: &Path, request: &Request) -> Option<Result<Reply, Error>> {
+    Some(self::request(socket, request).await?)
 }
 
 /// As [`ask`], with the code of an error.

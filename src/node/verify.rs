@@ -45,8 +45,8 @@ pub use self::{
     shares::{belongs_at, shared_in, status_of_stub, status_urls},
 };
 use crate::api::{
-    ChecksRow, DocumentKind, DocumentReport, Exit, Label, OrganisationRow, PresentationReport,
-    PresentationRow, ReasonRow, Refusal, SourcesReport, VerificationReport, format_of_presentation,
+    ChecksRow, DocumentKind, DocumentReport, Error, Exit, Label, OrganisationRow, PresentationReport,
+    PresentationRow, ReasonRow, SourcesReport, VerificationReport, format_of_presentation,
 };
 
 /// Issuers whose domains one verification asks about.
@@ -77,10 +77,10 @@ impl Examination<'_> {
     /// Verifies what was opened.
     ///
     /// # Errors
-    /// [`Refusal`] when there is nothing to verify.
-    pub async fn examine(&self, opened: &Opened, asker: &Asker<'_>) -> Result<VerificationReport, Refusal> {
+    /// [`Error`] when there is nothing to verify.
+    pub async fn examine(&self, opened: &Opened, asker: &Asker<'_>) -> Result<VerificationReport, Error> {
         if self.expected.is_some() && !matches!(opened.form, Form::Presentation) {
-            return Err(Refusal::new(
+            return Err(Error::new(
                 Exit::NotVerified,
                 "this is not a presentation, but one was expected",
                 "ask the holder for a presentation made for your challenge and domain",
@@ -102,10 +102,10 @@ impl Examination<'_> {
             }
             Form::Curriculum(_) if crate::api::share::is_printed_certificate(&opened.text) => {
                 let hint = "check the link that is printed on it: `knack verify LINK`";
-                return Err(Refusal::new(Exit::NotVerified, "a printed certificate has no signature", hint));
+                return Err(Error::new(Exit::NotVerified, "a printed certificate has no signature", hint));
             }
             Form::Curriculum(_) => {
-                return Err(Refusal::new(
+                return Err(Error::new(
                     Exit::NotVerified,
                     "a CV is self-asserted; there is nothing to verify",
                     "its author can import its skills into a profile: `knack import FILE`",
@@ -216,7 +216,7 @@ impl Examination<'_> {
         opened: &Opened,
         verifier: &Verifier<'_>,
         asker: &Asker<'_>,
-    ) -> Result<VerificationReport, Refusal> {
+    ) -> Result<VerificationReport, Error> {
         let mut badge = Badge::open(&opened.form, &opened.text, asker).await?;
         badge.gather(self.status_age_max_ms, asker).await;
         Ok(VerificationReport::Document(Box::new(DocumentReport {
@@ -339,8 +339,8 @@ fn is_unchecked(e: &PresentationError) -> bool {
 }
 
 /// Why a badge of Open Badges 2.0 cannot be looked at further.
-fn unread_badge(e: &AssertionError) -> Refusal {
-    Refusal::new(
+fn unread_badge(e: &AssertionError) -> Error {
+    Error::new(
         Exit::NotVerified,
         format!("the badge cannot be verified: {e}"),
         "ask its issuer for the badge as it was awarded, or for an Open Badge 3.0",

@@ -2,7 +2,7 @@
 
 use std::{fs, io::Write, path::Path, process::Command};
 
-use knackmesh::{control::Refusal, growth::scan};
+use knackmesh::{Error, growth::scan};
 use knackmesh_protocol::{evidence::Policy, id::Id, vocabulary::Vocabulary};
 use serde_json::{Value, json};
 
@@ -26,7 +26,7 @@ fn work(dir: &Path, file: &str, date: &str, author: &str) {
     git(dir, &["commit", "-qm", "work", "--date", date, "--author", &format!("Bea <{author}>")]);
 }
 
-fn days(dir: &Path) -> Result<Vec<u32>, Refusal> {
+fn days(dir: &Path) -> Result<Vec<u32>, Error> {
     let report = scan(dir, Some(BEA), &Policy::default(), &Vocabulary::standard())?;
     Ok(report.rows.iter().map(|row| row.days).collect())
 }

@@ -14,7 +14,7 @@ use knackmesh_protocol::{
 };
 
 use crate::{
-    api::{CheckRow, ClockRow, ConditionReport, NetworkReport, Refusal, State},
+    api::{CheckRow, ClockRow, ConditionReport, Error, NetworkReport, State},
     home::{self, Home},
     system::{self, Exposure},
 };
@@ -36,7 +36,7 @@ pub fn of_home(home: &Home) -> Vec<CheckRow> {
 }
 
 /// What the store, the index and the network say, as the node reports them, or as the opened home does.
-pub fn of_node(condition: &Result<ConditionReport, Refusal>) -> Vec<CheckRow> {
+pub fn of_node(condition: &Result<ConditionReport, Error>) -> Vec<CheckRow> {
     let report = match condition {
         Ok(report) => report,
         Err(refusal) => return vec![refused("store", refusal)],
@@ -77,7 +77,7 @@ pub(crate) fn good(check: &str, found: impl Into<String>) -> CheckRow {
     row(check, State::Good, found, "")
 }
 
-fn refused(check: &str, refusal: &Refusal) -> CheckRow {
+fn refused(check: &str, refusal: &Error) -> CheckRow {
     row(check, State::Wrong, refusal.message.clone(), refusal.hint.clone())
 }
 

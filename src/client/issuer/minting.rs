@@ -20,7 +20,7 @@ pub use self::folder::{MintedFile, Repeat};
 use super::{Certificate, Issuer};
 use crate::{
     api::{
-        Code, Error, Exit, Refusal, Registered, Reply, Request, SignOrder,
+        Code, Error, Exit, Registered, Reply, Request, SignOrder,
         issuer::once::{FindSigned, SignOnce},
         share::WorkEvidence,
     },
@@ -64,7 +64,7 @@ impl Minting {
     ///
     /// # Errors
     /// Where a repository does not show that its author is `to`, or a skill reaches no level.
-    pub fn new(report: EvidenceReport, dir: &Path, to: Did, skills: &[String]) -> Result<Self, Refusal> {
+    pub fn new(report: EvidenceReport, dir: &Path, to: Did, skills: &[String]) -> Result<Self, Error> {
         Ok(Self::select(report, dir, to, skills)?)
     }
 
@@ -129,7 +129,7 @@ impl Minting {
     ///
     /// # Errors
     /// What the home refuses.
-    pub async fn sign(&self, mut home: impl Answering) -> Result<Vec<Minted>, Refusal> {
+    pub async fn sign(&self, mut home: impl Answering) -> Result<Vec<Minted>, Error> {
         let attestor = attestor(&mut home).await?;
         let mut minted = Vec::new();
         for (row, level) in &self.ticked {
@@ -148,7 +148,7 @@ impl Minting {
         levels.map(|level| format!("evidence {} {} {level}", self.to, row.skill)).collect()
     }
 
-    fn order(&self, attestor: &Did, row: &EvidenceRow, level: Level) -> Result<SignOrder, Refusal> {
+    fn order(&self, attestor: &Did, row: &EvidenceRow, level: Level) -> Result<SignOrder, Error> {
         Ok(SignOrder {
             document: self.document(attestor, row, level)?,
             format: Format::Jcs,
@@ -159,12 +159,7 @@ impl Minting {
         })
     }
 
-    fn document(
-        &self,
-        attestor: &Did,
-        row: &EvidenceRow,
-        level: Level,
-    ) -> Result<Map<String, Value>, Refusal> {
+    fn document(&self, attestor: &Did, row: &EvidenceRow, level: Level) -> Result<Map<String, Value>, Error> {
         let report = &self.report;
         let results = self.tallies.get(&row.skill).map(|tally| format!("; {tally}"));
         let drafted = || "; found by a language model, and confirmed by the attestor".to_owned();
@@ -226,7 +221,7 @@ impl Scan {
 }
 
 impl Minted {
-    fn new(row: &EvidenceRow, level: Level, text: String, earlier: &[Minted]) -> Result<Self, Refusal> {
+    fn new(row: &EvidenceRow, level: Level, text: String, earlier: &[Minted]) -> Result<Self, Error> {
         let name =
             crate::system::usable_name(row.label.to_lowercase().replace(|c: char| !c.is_alphanumeric(), "-"));
         let mut file = format!("{name}.json");
@@ -261,7 +256,7 @@ impl Issuer<'_> {
     }
 }
 
-async fn attestor(home: &mut impl Answering) -> Result<Did, Refusal> {
+async fn attestor(home: &mut impl Answering) -> Result<Did, Error> {
     let Reply::Status(status) = home.answer(Request::Status).await? else { return Err(mismatch()) };
     status.did.parse().map_err(|_| mismatch())
 }

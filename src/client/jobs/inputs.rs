@@ -18,7 +18,7 @@ use serde::de::IgnoredAny;
 use crate::{
     Client,
     api::{
-        Code, Error, Exit, Refusal, Reply, Request,
+        Code, Error, Exit, Reply, Request,
         table::{TableChoices, TableKind, TableReading},
     },
     batch::import::Import,
@@ -33,17 +33,17 @@ use crate::{
 /// A home that answers its owner, however it is reached: commands and the page each have their way.
 pub trait Answering {
     /// Asks it and waits.
-    fn answer(&mut self, request: Request) -> impl Future<Output = Result<Reply, Refusal>>;
+    fn answer(&mut self, request: Request) -> impl Future<Output = Result<Reply, Error>>;
 }
 
 impl Answering for &Client {
-    async fn answer(&mut self, request: Request) -> Result<Reply, Refusal> {
+    async fn answer(&mut self, request: Request) -> Result<Reply, Error> {
         Ok(self.request(request).await?)
     }
 }
 
 /// The node answered another kind of question: our own mistake.
-pub(crate) fn mismatch() -> Refusal {
+pub(crate) fn mismatch() -> Error {
     crate::mismatch().into()
 }
 
@@ -100,7 +100,7 @@ impl Input {
 
     /// The text of the document, and a note on the pages that were not read.
     #[doc(hidden)]
-    pub fn text(&self) -> Result<(String, Vec<String>), Refusal> {
+    pub fn text(&self) -> Result<(String, Vec<String>), Error> {
         let document = document_of(&self.bytes, &self.name)?;
         let notes = skipped(&document);
         Ok((document.text, notes))
@@ -127,7 +127,7 @@ impl Input {
 
     /// A text file as it was written, with its markup and line breaks; of any other document, its text.
     #[doc(hidden)]
-    pub fn source(&self, mut on_note: impl FnMut(&str)) -> Result<String, Refusal> {
+    pub fn source(&self, mut on_note: impl FnMut(&str)) -> Result<String, Error> {
         if let Ok(decoded) = encoding::decode(&self.bytes, None) {
             return Ok(decoded.text);
         }
@@ -147,12 +147,12 @@ fn unreadable(file: &Path, cause: &std::io::Error) -> Error {
 }
 
 /// The bytes of a file.
-pub(crate) fn read(file: &Path) -> Result<Vec<u8>, Refusal> {
+pub(crate) fn read(file: &Path) -> Result<Vec<u8>, Error> {
     Ok(Input::open(file)?.bytes)
 }
 
-pub(crate) fn document_of(bytes: &[u8], file: &Path) -> Result<document::Document, Refusal> {
-    let refuse = |why: &str, hint| Refusal::new(Exit::Usage, format!("{}: {why}", file.display()), hint);
+pub(crate) fn document_of(bytes: &[u8], file: &Path) -> Result<document::Document, Error> {
+    let refuse = |why: &str, hint| Error::new(Exit::Usage, format!("{}: {why}", file.display()), hint);
     let document = document::read(bytes).map_err(|e| refuse(&e.to_string(), e.advice()))?;
     if document.format == Format::Json && document.text.trim_start().starts_with('[') {
         let syntax = serde_json::from_str::<IgnoredAny>(&document.text).err();
@@ -174,22 +174,21 @@ pub fn need(
     level: Level,
     tier: Tier,
     vocabulary: &Vocabulary,
-) -> Result<Need, Refusal> {
+) -> Result<Need, Error> {
     let mut any_of = Vec::new();
     for name in std::iter::once(name).chain(others.iter().map(String::as_str)) {
         any_of.extend(names::requirement(name, vocabulary)?.into_iter().map(|id| known_as(id, vocabulary)));
     }
     let level = if any_of.iter().all(licence::is_exact) { Level::MIN } else { level };
-    Need::new(any_of.remove(0), any_of, level, tier).map_err(|e| {
-        Refusal::new(Exit::Usage, format!("`{name}`: {e}"), "leave some of the alternatives out")
-    })
+    Need::new(any_of.remove(0), any_of, level, tier)
+        .map_err(|e| Error::new(Exit::Usage, format!("`{name}`: {e}"), "leave some of the alternatives out"))
 }
 
 /// What somebody holds who does this for a living: what the occupation needs, at the usual level, on their word.
 ///
 /// # Errors
-/// [`Refusal`] where no occupation is called so.
-pub fn holdings_of(occupation: &str, vocabulary: &Vocabulary) -> Result<Vec<Holding>, Refusal> {
+/// [`Error`] where no occupation is called so.
+pub fn holdings_of(occupation: &str, vocabulary: &Vocabulary) -> Result<Vec<Holding>, Error> {
     let (occupation, _) = crate::readers::job_file::occupation(occupation, vocabulary)?;
     let usual = Level::try_from(3).unwrap_or(Level::MIN);
     let holding = |id: &SkillId| Holding { skill: id.clone(), level: usual, tier: Tier::Claimed };
@@ -199,8 +198,8 @@ pub fn holdings_of(occupation: &str, vocabulary: &Vocabulary) -> Result<Vec<Hold
 /// A claim that is made here and kept nowhere.
 ///
 /// # Errors
-/// [`Refusal`] where no skill is called so.
-pub fn holding(name: &str, level: Level, vocabulary: &Vocabulary) -> Result<Holding, Refusal> {
+/// [`Error`] where no skill is called so.
+pub fn holding(name: &str, level: Level, vocabulary: &Vocabulary) -> Result<Holding, Error> {
     let skill = known_as(skill_named(name, vocabulary)?, vocabulary);
     Ok(Holding { skill, level, tier: Tier::Claimed })
 }

@@ -29,7 +29,7 @@ use super::{
 };
 use crate::{
     api::{
-        Code, Error, Exit, NoticeRow, Refusal, Reply, Request, ShowOrder, ShownRow, TrustOrder, TrustReport,
+        Code, Error, Exit, NoticeRow, Reply, Request, ShowOrder, ShownRow, TrustOrder, TrustReport,
         jobs::{postings::Listing, selection::PAGE},
     },
     readers::catalogue::file::Offered,
@@ -105,7 +105,7 @@ impl Board {
     ///
     /// # Errors
     /// What the home refuses.
-    pub async fn read(mut home: impl Answering) -> Result<Self, Refusal> {
+    pub async fn read(mut home: impl Answering) -> Result<Self, Error> {
         let mut notices = Vec::new();
         loop {
             let request = Request::Notices { skip: notices.len(), most: PAGE };
@@ -194,7 +194,7 @@ impl Board {
     ///
     /// # Errors
     /// Where several are called so: an application is for one employer.
-    pub fn job(&self, named: &str) -> Result<Option<Job<'_>>, Refusal> {
+    pub fn job(&self, named: &str) -> Result<Option<Job<'_>>, Error> {
         let has_id = |job: &Job<'_>| named.len() >= 4 && job.notice.id.to_string().starts_with(named);
         let (mut found, others): (Vec<_>, Vec<_>) = self.jobs(None).into_iter().partition(has_id);
         if found.is_empty() {
@@ -206,7 +206,7 @@ impl Board {
         let ids: Vec<String> = found.iter().take(NAMED).map(|job| job.notice.short_id()).collect();
         let message = format!("{} job postings are called `{}`", found.len(), shown(named));
         let hint = format!("name one by its id, as `knack job list` shows it: {}", ids.join(", "));
-        Err(Refusal::new(Exit::Usage, message, hint))
+        Err(Error::new(Exit::Usage, message, hint))
     }
 
     /// The roles of a region, that first for which `holdings` are readiest.
@@ -300,7 +300,7 @@ impl<'b> Job<'b> {
     ///
     /// # Errors
     /// Where no credential proves a skill that the job names.
-    pub fn application(self, holdings: &[Holding], vocabulary: &Vocabulary) -> Result<Application, Refusal> {
+    pub fn application(self, holdings: &[Holding], vocabulary: &Vocabulary) -> Result<Application, Error> {
         let proven: Vec<Holding> =
             holdings.iter().filter(|held| held.tier > Tier::Claimed).cloned().collect();
         let coverage = Coverage::new(&proven, vocabulary);
@@ -321,7 +321,7 @@ impl<'b> Job<'b> {
         if skills.is_empty() {
             let message = "no credential of yours proves a skill that the job asks for";
             let hint = "see what you lack, and which courses give it: `knack job gap ROLE`; `--send` applies without one";
-            return Err(Refusal::new(Exit::Refused, message, hint));
+            return Err(Error::new(Exit::Refused, message, hint));
         }
         let label = |id: &SkillId| vocabulary.label(id).to_owned();
         let required = requirements(self.role.must());
@@ -348,7 +348,7 @@ impl Application {
     ///
     /// # Errors
     /// What the home refuses.
-    pub async fn preview(&self, home: impl Answering) -> Result<Vec<String>, Refusal> {
+    pub async fn preview(&self, home: impl Answering) -> Result<Vec<String>, Error> {
         Ok(show(home, ShowOrder { preview: true, ..self.order.clone() }).await?.credentials)
     }
 
@@ -356,7 +356,7 @@ impl Application {
     ///
     /// # Errors
     /// What the home refuses.
-    pub async fn present(&self, home: impl Answering) -> Result<ShownRow, Refusal> {
+    pub async fn present(&self, home: impl Answering) -> Result<ShownRow, Error> {
         show(home, self.order.clone()).await
     }
 }
@@ -366,7 +366,7 @@ pub fn closed() -> Error {
         .with_code(Code::POSTING_CLOSED)
 }
 
-async fn show(mut home: impl Answering, order: ShowOrder) -> Result<ShownRow, Refusal> {
+async fn show(mut home: impl Answering, order: ShowOrder) -> Result<ShownRow, Error> {
     let Reply::Shown { rows, .. } = home.answer(Request::Show(order)).await? else { return Err(mismatch()) };
     rows.into_iter().next().ok_or_else(mismatch)
 }

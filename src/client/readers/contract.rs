@@ -15,7 +15,7 @@ use serde::Deserialize;
 
 use crate::api::hub::confirmations::{BadgeIssuer, origin};
 use crate::{
-    api::{Exit, Proposal, Refusal, TrustRow},
+    api::{Error, Exit, Proposal, TrustRow},
     jobs::inputs::need,
     readers::job_file::usual_level,
 };
@@ -43,7 +43,7 @@ pub fn of(
     issuers: Vec<Did>,
     ends: Timestamp,
     vocabulary: &Vocabulary,
-) -> Result<Proposal, Refusal> {
+) -> Result<Proposal, Error> {
     let mut seats = Vec::new();
     for SeatDraft { name, needs, mut gains } in drafts {
         if gains.is_empty() {
@@ -108,10 +108,10 @@ struct Written<'a> {
 
 impl Written<'_> {
     /// What is wrong with `named`, and in which line that stands.
-    fn refuse(&self, named: &str, message: &str, hint: &str) -> Refusal {
+    fn refuse(&self, named: &str, message: &str, hint: &str) -> Error {
         let line = self.text.lines().position(|line| !named.is_empty() && line.contains(named));
         let place = line.map_or_else(String::new, |at| format!(", line {}", at + 1));
-        Refusal::new(Exit::Usage, format!("{}{place}: {message}", self.file.display()), hint)
+        Error::new(Exit::Usage, format!("{}{place}: {message}", self.file.display()), hint)
     }
 }
 
@@ -122,7 +122,7 @@ pub fn parse(
     trusted: &[TrustRow],
     now: Timestamp,
     vocabulary: &Vocabulary,
-) -> Result<Proposal, Refusal> {
+) -> Result<Proposal, Error> {
     parse_with(text, file, trusted, &BadgeIssuers::default(), now, vocabulary)
 }
 
@@ -141,7 +141,7 @@ impl BadgeIssuers {
         trusted: &[TrustRow],
         seats: &mut [SeatDraft],
         written: &Written<'_>,
-    ) -> Result<Vec<Did>, Refusal> {
+    ) -> Result<Vec<Did>, Error> {
         let find = |name: &String| {
             self.accepted.iter().find(|one| one.covers(name) || one.name.eq_ignore_ascii_case(name))
         };
@@ -191,7 +191,7 @@ pub(crate) fn parse_with(
     badges: &BadgeIssuers,
     now: Timestamp,
     vocabulary: &Vocabulary,
-) -> Result<Proposal, Refusal> {
+) -> Result<Proposal, Error> {
     const HINT: &str = "`knack team new --help` shows a contract";
     let written = Written { file, text };
     let parsed: Result<ContractFile, String> = match text.trim_start().starts_with('{') {
@@ -205,7 +205,7 @@ pub(crate) fn parse_with(
             let message = format!("two seats are called `{}`", shown(&first.name));
             return Err(written.refuse(&first.name, &message, "give each a name of its own"));
         }
-        let skills = |list: &[String]| -> Result<Vec<Need>, Refusal> {
+        let skills = |list: &[String]| -> Result<Vec<Need>, Error> {
             list.iter().map(|text| skill(text, &written, vocabulary)).collect()
         };
         let (needs, gains) = (skills(&seat.needs)?, skills(&seat.gains)?);
@@ -229,7 +229,7 @@ pub(crate) fn parse_with(
 }
 
 /// `skill`, `skill=4` or `one | another=4`.
-fn skill(text: &str, written: &Written<'_>, vocabulary: &Vocabulary) -> Result<Need, Refusal> {
+fn skill(text: &str, written: &Written<'_>, vocabulary: &Vocabulary) -> Result<Need, Error> {
     let level = |number: &str| Level::try_from(number.trim().parse::<u8>().ok()?).ok();
     let (names, level) = match text.rsplit_once('=') {
         Some((names, number)) if number.trim().parse::<u32>().is_ok() => {
@@ -247,7 +247,7 @@ fn skill(text: &str, written: &Written<'_>, vocabulary: &Vocabulary) -> Result<N
         .map_err(|refusal| written.refuse(text, &refusal.message, &refusal.hint))
 }
 
-fn issuers(named: &[String], trusted: &[TrustRow], written: &Written<'_>) -> Result<Vec<Did>, Refusal> {
+fn issuers(named: &[String], trusted: &[TrustRow], written: &Written<'_>) -> Result<Vec<Did>, Error> {
     if named.is_empty() {
         let recognised = trusted.iter().filter(|row| !row.distrusted).map(|row| row.issuer.clone());
         let recognised: Vec<Did> = recognised.take(TEAM_ISSUERS_MAX + 1).collect();

@@ -45,7 +45,7 @@ use self::{
 };
 use crate::{
     api::{
-        Code, Error, Exit, Refusal,
+        Code, Error, Exit,
         table::{TableKind, TableReading},
     },
     batch::import::option,
@@ -93,7 +93,7 @@ pub struct EvidenceReport {
 ///
 /// # Errors
 /// When it cannot be read, or gives more than it may.
-pub fn read_policy(file: Option<&Path>) -> Result<Policy, Refusal> {
+pub fn read_policy(file: Option<&Path>) -> Result<Policy, Error> {
     Rules::read(file)?.into_policy(&file.unwrap_or(Path::new("")).display().to_string())
 }
 
@@ -101,7 +101,7 @@ pub fn read_policy(file: Option<&Path>) -> Result<Policy, Refusal> {
 ///
 /// # Errors
 /// When it is none, or gives more than it may.
-pub fn policy_in(text: &str, name: &str) -> Result<Policy, Refusal> {
+pub fn policy_in(text: &str, name: &str) -> Result<Policy, Error> {
     Rules::parse(text, name)?.into_policy(name)
 }
 
@@ -114,7 +114,7 @@ pub fn scan(
     author: Option<&str>,
     policy: &Policy,
     vocabulary: &Vocabulary,
-) -> Result<EvidenceReport, Refusal> {
+) -> Result<EvidenceReport, Error> {
     Ok(Scan::of(dir, author, &Selection::default(), &Rules::from(policy.clone()), vocabulary)?.report)
 }
 

@@ -19,7 +19,7 @@ use serde::{Deserialize, Serialize};
 
 use super::advert::Reading;
 use crate::{
-    api::{Code, Error, Exit, Refusal, jobs::Advert, schemas},
+    api::{Code, Error, Exit, jobs::Advert, schemas},
     jobs::{
         inputs::{Input, need},
         postings::Job,
@@ -107,13 +107,13 @@ impl NeedLine {
     /// A need of the skill that is called so.
     ///
     /// # Errors
-    /// [`Refusal`] where none is, or more than one.
-    pub fn named(name: &str, level: Level, vocabulary: &Vocabulary) -> Result<Self, Refusal> {
+    /// [`Error`] where none is, or more than one.
+    pub fn named(name: &str, level: Level, vocabulary: &Vocabulary) -> Result<Self, Error> {
         Ok(Self::of(&need(name, &[], level, Tier::Claimed, vocabulary)?, None, vocabulary))
     }
 
     #[doc(hidden)]
-    pub fn need(&self, vocabulary: &Vocabulary) -> Result<Need, Refusal> {
+    pub fn need(&self, vocabulary: &Vocabulary) -> Result<Need, Error> {
         need(&self.skill, &self.or, self.level, self.tier, vocabulary)
     }
 
@@ -162,8 +162,8 @@ impl RoleFile {
     /// Strikes out a skill.
     ///
     /// # Errors
-    /// [`Refusal`] where the role does not name it.
-    pub fn strike_out(&mut self, name: &str, vocabulary: &Vocabulary) -> Result<(), Refusal> {
+    /// [`Error`] where the role does not name it.
+    pub fn strike_out(&mut self, name: &str, vocabulary: &Vocabulary) -> Result<(), Error> {
         // A label as the role shows it comes first: `chef` is an occupation and a program.
         let has_label = |line: &&NeedLine| line.label.as_deref() == Some(name);
         let skill = match self.must.iter().chain(&self.nice).find(has_label) {
@@ -178,11 +178,11 @@ impl RoleFile {
             return Ok(());
         }
         let message = format!("the job does not ask for `{name}`");
-        Err(Refusal::new(Exit::Usage, message, "see what it asks for: `knack job show ROLE`"))
+        Err(Error::new(Exit::Usage, message, "see what it asks for: `knack job show ROLE`"))
     }
 
     /// The same with every skill by its URI and label.
-    fn by_uri(mut self, vocabulary: &Vocabulary) -> Result<Self, Refusal> {
+    fn by_uri(mut self, vocabulary: &Vocabulary) -> Result<Self, Error> {
         for line in self.must.iter_mut().chain(&mut self.nice) {
             *line = NeedLine::of(&line.need(vocabulary)?, line.because.take(), vocabulary);
         }
@@ -192,9 +192,9 @@ impl RoleFile {
     /// The role that it states.
     ///
     /// # Errors
-    /// [`Refusal`] names what is not known or not allowed.
-    pub fn role(&self, vocabulary: &Vocabulary) -> Result<Role, Refusal> {
-        let needs = |lines: &[NeedLine]| -> Result<Vec<Need>, Refusal> {
+    /// [`Error`] names what is not known or not allowed.
+    pub fn role(&self, vocabulary: &Vocabulary) -> Result<Role, Error> {
+        let needs = |lines: &[NeedLine]| -> Result<Vec<Need>, Error> {
             lines.iter().map(|line| line.need(vocabulary)).collect()
         };
         let draft = RoleDraft {
@@ -208,7 +208,7 @@ impl RoleFile {
         };
         Role::try_from(draft).map_err(|e| {
             let hint = "change the job: `knack job new --help` shows how";
-            Refusal::new(Exit::Usage, format!("this is not a valid job: {e}"), hint)
+            Error::new(Exit::Usage, format!("this is not a valid job: {e}"), hint)
         })
     }
 }
@@ -319,8 +319,8 @@ pub(crate) fn is_role_json(text: &str) -> bool {
 /// What is usually asked of people in an occupation.
 ///
 /// # Errors
-/// [`Refusal`] where `name` is no job title.
-pub fn usual_role(name: &str, vocabulary: &Vocabulary) -> Result<RoleFile, Refusal> {
+/// [`Error`] where `name` is no job title.
+pub fn usual_role(name: &str, vocabulary: &Vocabulary) -> Result<RoleFile, Error> {
     Ok(titled_role(name, vocabulary)?.role)
 }
 

@@ -3,7 +3,7 @@
 use maud::html;
 
 use crate::{
-    api::{ListedRow, Refusal},
+    api::{Error, ListedRow},
     files::table::writer,
     language::Language,
     markup,
@@ -51,7 +51,7 @@ pub(crate) fn cells(row: &ListedRow) -> [String; COLUMNS.len()] {
 ///
 /// # Errors
 /// When it cannot be made.
-pub fn csv(rows: &[ListedRow]) -> Result<String, Refusal> {
+pub fn csv(rows: &[ListedRow]) -> Result<String, Error> {
     let rows = rows.iter().map(|row| cells(row).to_vec());
     Ok(writer::marked(writer::csv(std::iter::once(COLUMNS.map(String::from).to_vec()).chain(rows))))
 }

@@ -24,7 +24,7 @@ use super::{
     training::Booking,
 };
 use crate::{
-    api::{Exit, Refusal, rfc3339, schemas},
+    api::{Error, Exit, rfc3339, schemas},
     readers::catalogue::file::Offered,
 };
 
@@ -69,21 +69,21 @@ pub struct MapRow {
 /// The map that a text in hexadecimal digits encodes, as nodes hand it out.
 ///
 /// # Errors
-/// [`Refusal`] when it is none.
-pub fn map_of(digits: &str) -> Result<Signed<Map>, Refusal> {
+/// [`Error`] when it is none.
+pub fn map_of(digits: &str) -> Result<Signed<Map>, Error> {
     let bytes = wire::unhex(digits).unwrap_or_default();
-    Signed::decode(&bytes).map_err(|e| Refusal::new(Exit::Failed, e.to_string(), "report this"))
+    Signed::decode(&bytes).map_err(|e| Error::new(Exit::Failed, e.to_string(), "report this"))
 }
 
 /// The map in the bytes of a file that is called so.
 ///
 /// # Errors
-/// [`Refusal`] when the file is no map, or was changed.
-pub fn map_in(bytes: &[u8], name: &str) -> Result<Signed<Map>, Refusal> {
+/// [`Error`] when the file is no map, or was changed.
+pub fn map_in(bytes: &[u8], name: &str) -> Result<Signed<Map>, Error> {
     let found = if bytes.len() <= MAP_BYTES_MAX + 128 { Signed::decode(bytes).ok() } else { None };
     found.ok_or_else(|| {
         let message = format!("{} is not a signed map, or was changed", shown(name));
-        Refusal::new(Exit::NotVerified, message, "ask the surveyor for what `knack workforce export` wrote")
+        Error::new(Exit::NotVerified, message, "ask the surveyor for what `knack workforce export` wrote")
     })
 }
 

@@ -20,7 +20,7 @@ use knackmesh_protocol::{
 use serde_json::{Map, Value, json};
 use tracing::{error, info};
 
-use crate::api::{Error, Exit, Refusal};
+use crate::api::{Error, Exit};
 
 const DATA_MODEL: &str = "https://www.w3.org/TR/vc-data-model#";
 const DATA_INTEGRITY: &str = "https://w3id.org/security#";
@@ -160,12 +160,6 @@ impl From<PresentationError> for Problem {
         }
         let kind = kind_of(CheckName::Untampered, e.code());
         Self::new(kind, "The presentation is not verified", e.code(), e.to_string())
-    }
-}
-
-impl From<Refusal> for Problem {
-    fn from(refusal: Refusal) -> Self {
-        Error::from(refusal).into()
     }
 }
 

@@ -28,7 +28,7 @@ use super::{
     retrieval::{Bm25, Quality},
 };
 use crate::{
-    api::{Exit, Refusal},
+    api::{Error, Exit},
     client::{
         hiring::finding::Find,
         jobs::{Advert, Input},
@@ -112,7 +112,7 @@ pub struct TitleRow {
 }
 
 /// Measures every `*.json` in `folder` and every `*.tsv` in its subfolder `titles`.
-pub fn measure(folder: &Path, confirming: Confirming) -> Result<MatchingReport, Refusal> {
+pub fn measure(folder: &Path, confirming: Confirming) -> Result<MatchingReport, Error> {
     let (vocabulary, mut report) = (Vocabulary::standard(), MatchingReport::default());
     for file in files(folder, "json")? {
         searches(&file, confirming, &vocabulary, &mut report)?;
@@ -134,7 +134,7 @@ fn searches(
     confirming: Confirming,
     vocabulary: &Vocabulary,
     report: &mut MatchingReport,
-) -> Result<(), Refusal> {
+) -> Result<(), Error> {
     let Collection { cvs, jobs, titles, relevant } =
         serde_json::from_str(&text(file)?).map_err(|e| unusable(file, e))?;
     if let Some(unknown) = relevant.values().flatten().find(|id| !cvs.contains_key(*id)) {
@@ -256,7 +256,7 @@ impl Search<'_> {
     }
 }
 
-fn title_row(file: &Path) -> Result<TitleRow, Refusal> {
+fn title_row(file: &Path) -> Result<TitleRow, Error> {
     let mut places = Vec::new();
     for (number, line) in (1..).zip(text(file)?.lines()).filter(|(_, line)| !line.trim().is_empty()) {
         let (title, right) =
@@ -286,7 +286,7 @@ fn without_placeholders(text: &str) -> String {
     kept
 }
 
-fn files(folder: &Path, extension: &str) -> Result<Vec<PathBuf>, Refusal> {
+fn files(folder: &Path, extension: &str) -> Result<Vec<PathBuf>, Error> {
     let entries = fs::read_dir(folder).and_then(|entries| entries.map(|entry| Ok(entry?.path())).collect());
     let mut files: Vec<PathBuf> = entries.map_err(|e| unusable(folder, e))?;
     files.retain(|file| file.extension().is_some_and(|end| end.eq_ignore_ascii_case(extension)));
@@ -294,7 +294,7 @@ fn files(folder: &Path, extension: &str) -> Result<Vec<PathBuf>, Refusal> {
     Ok(files)
 }
 
-fn text(file: &Path) -> Result<String, Refusal> {
+fn text(file: &Path) -> Result<String, Error> {
     let bytes = fs::read(file).map_err(|e| unusable(file, e))?;
     encoding::decode(&bytes, None).map(|decoded| decoded.text).map_err(|_| unusable(file, "it is not text"))
 }
@@ -303,7 +303,7 @@ fn name(file: &Path) -> String {
     file.file_name().unwrap_or_default().to_string_lossy().into_owned()
 }
 
-fn unusable(path: &Path, cause: impl Display) -> Refusal {
+fn unusable(path: &Path, cause: impl Display) -> Error {
     let message = format!("{} cannot be measured: {cause}", path.display());
-    Refusal::new(Exit::Usage, message, "`knack bench matching --help` describes the files")
+    Error::new(Exit::Usage, message, "`knack bench matching --help` describes the files")
 }

@@ -12,7 +12,7 @@ use std::{
 use knackmesh_protocol::linking::Linker;
 use serde::Serialize;
 
-use crate::api::{Exit, Refusal};
+use crate::api::{Error, Exit};
 
 /// How many of those found count.
 const FIRST: usize = 10;
@@ -49,7 +49,7 @@ pub struct FileRow {
 ///
 /// # Errors
 /// When there is none, or one cannot be read.
-pub fn measure(folder: &Path) -> Result<SkillsReport, Refusal> {
+pub fn measure(folder: &Path) -> Result<SkillsReport, Error> {
     let mut linker = Linker::new();
     let (mut files, mut times) = (Vec::new(), Vec::new());
     for file in tables(folder)? {
@@ -81,13 +81,9 @@ pub fn measure(folder: &Path) -> Result<SkillsReport, Refusal> {
     Ok(SkillsReport { model: linker.version(), files, median_ms: at(50), p90_ms: at(90) })
 }
 
-fn tables(folder: &Path) -> Result<Vec<std::path::PathBuf>, Refusal> {
+fn tables(folder: &Path) -> Result<Vec<std::path::PathBuf>, Error> {
     let refuse = |reason: String| {
-        Refusal::new(
-            Exit::Usage,
-            reason,
-            "name a folder with tables that have the columns sentence and label",
-        )
+        Error::new(Exit::Usage, reason, "name a folder with tables that have the columns sentence and label")
     };
     let entries = std::fs::read_dir(folder).map_err(|e| refuse(format!("{}: {e}", folder.display())))?;
     let paths = entries.filter_map(|entry| Some(entry.ok()?.path()));
@@ -98,10 +94,10 @@ fn tables(folder: &Path) -> Result<Vec<std::path::PathBuf>, Refusal> {
 
 /// Sentences with the labels of their skills in lower case. What people marked without finding a skill for it has a label in
 /// capitals.
-fn sentences(file: &Path) -> Result<BTreeMap<String, BTreeSet<String>>, Refusal> {
+fn sentences(file: &Path) -> Result<BTreeMap<String, BTreeSet<String>>, Error> {
     let refuse = |reason: String| {
         let message = format!("{}: {reason}", file.display());
-        Refusal::new(Exit::Usage, message, "the table needs the columns sentence and label")
+        Error::new(Exit::Usage, message, "the table needs the columns sentence and label")
     };
     let mut table = csv::Reader::from_path(file).map_err(|e| refuse(e.to_string()))?;
     let headers = table.headers().map_err(|e| refuse(e.to_string()))?.clone();

@@ -15,7 +15,7 @@ use knackmesh_protocol::{
 
 use super::{Actor, broken};
 use crate::{
-    api::{IssueOrder, LogOrder, LogReply, LogRow, LogState, Refusal, Reply, Request},
+    api::{Error, IssueOrder, LogOrder, LogReply, LogRow, LogState, Reply, Request},
     clock::now,
 };
 
@@ -23,14 +23,14 @@ use crate::{
 const STATED: &str = "2019-06-30T00:00:00Z";
 
 impl Actor {
-    async fn log(&self, order: LogOrder) -> Result<LogReply, Refusal> {
+    async fn log(&self, order: LogOrder) -> Result<LogReply, Error> {
         match self.named(self.client.request(Request::Log(order)).await)? {
             Reply::Log(reply) => Ok(reply),
             _ => Err(broken(&self.name, "answered another question")),
         }
     }
 
-    async fn log_state(&self, order: LogOrder) -> Result<LogState, Refusal> {
+    async fn log_state(&self, order: LogOrder) -> Result<LogState, Error> {
         match self.log(order).await? {
             LogReply::State(state) => Ok(*state),
             _ => Err(broken(&self.name, "answered another question")),
@@ -39,7 +39,7 @@ impl Actor {
 }
 
 /// The academy issues a degree with an old date; two others cosign its log; and a verifier who trusts them looks at the proof.
-pub(super) async fn found(academy: &Actor, cosigners: &[Actor], holder: &Did) -> Result<LogRow, Refusal> {
+pub(super) async fn found(academy: &Actor, cosigners: &[Actor], holder: &Did) -> Result<LogRow, Error> {
     let failed = |what: &str| broken(&academy.name, what);
     let mut keys: Vec<(VerifierKey, Option<String>)> = Vec::new();
     for cosigner in cosigners {
@@ -95,7 +95,7 @@ async fn cosigned(
     cosigners: &[Actor],
     order: LogOrder,
     old: u64,
-) -> Result<(SignedCheckpoint, Tree), Refusal> {
+) -> Result<(SignedCheckpoint, Tree), Error> {
     let failed = |what: &str| broken(&academy.name, what);
     let signed =
         |state: LogState| SignedCheckpoint::parse(&state.checkpoint).map_err(|e| failed(&e.to_string()));

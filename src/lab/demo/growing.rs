@@ -20,7 +20,7 @@ use super::{
     question,
 };
 use crate::{
-    api::{ImportOrder, InquiryState, IssueOrder, QueryReport, Refusal},
+    api::{Error, ImportOrder, InquiryState, IssueOrder, QueryReport},
     client::{
         inquiry::Accept,
         jobs::{PathReport, inputs::holding, report::readiness},
@@ -60,7 +60,7 @@ pub struct GrowthRow {
 }
 
 /// The employer announces a job and the school a course. The person sees both at home, takes the course, and is asked.
-pub(super) async fn hired(employer: &Actor, school: &Actor, person: &Actor) -> Result<GrowthRow, Refusal> {
+pub(super) async fn hired(employer: &Actor, school: &Actor, person: &Actor) -> Result<GrowthRow, Error> {
     let failed = |e: &dyn std::fmt::Display| broken(JOB, &e.to_string());
     let vocabulary = Vocabulary::standard();
     let level = Level::try_from(LEVEL).map_err(|e| failed(&e))?;
@@ -118,16 +118,16 @@ pub(super) async fn hired(employer: &Actor, school: &Actor, person: &Actor) -> R
     })
 }
 
-async fn announce(actor: &Actor, content: Announced) -> Result<(), Refusal> {
+async fn announce(actor: &Actor, content: Announced) -> Result<(), Error> {
     actor.named(actor.client.jobs().post(vec![content], DAY_MS).await).map(drop)
 }
 
-async fn held(person: &Actor) -> Result<Vec<Holding>, Refusal> {
+async fn held(person: &Actor) -> Result<Vec<Holding>, Error> {
     Ok(person.named(person.client.jobs().holdings().await)?.0)
 }
 
 /// The role and the offer, once the person's node knows them.
-async fn seen(person: &Actor) -> Result<(Role, Offer), Refusal> {
+async fn seen(person: &Actor) -> Result<(Role, Offer), Error> {
     let until = Instant::now() + PATIENCE;
     while Instant::now() < until {
         let rows = person.named(person.client.jobs().postings(0, 10).await)?;
@@ -147,7 +147,7 @@ async fn seen(person: &Actor) -> Result<(Role, Offer), Refusal> {
 }
 
 /// The rank at which a query by the role finds the person, verified.
-async fn found(employer: &Actor, person: &Actor, role: &Role) -> Result<usize, Refusal> {
+async fn found(employer: &Actor, person: &Actor, role: &Role) -> Result<usize, Error> {
     let query = role.query().map_err(|e| broken(JOB, &e.to_string()))?.to_string();
     let until = Instant::now() + PATIENCE;
     while Instant::now() < until {
@@ -162,7 +162,7 @@ async fn found(employer: &Actor, person: &Actor, role: &Role) -> Result<usize, R
 }
 
 /// What the person answers, as the employer reads it.
-async fn agreed(employer: &Actor, person: &Actor) -> Result<String, Refusal> {
+async fn agreed(employer: &Actor, person: &Actor) -> Result<String, Error> {
     let text = "Yes. When do I start?".to_owned();
     let number = numbered(person, false).await?;
     let contact = "ben@example.org".to_owned();
@@ -173,7 +173,7 @@ async fn agreed(employer: &Actor, person: &Actor) -> Result<String, Refusal> {
 }
 
 /// The number that the inquiry about the job has in somebody's home.
-async fn numbered(actor: &Actor, sent: bool) -> Result<u64, Refusal> {
+async fn numbered(actor: &Actor, sent: bool) -> Result<u64, Error> {
     let until = Instant::now() + PATIENCE;
     while Instant::now() < until {
         let rows = actor.named(actor.client.inquiry().list(sent).await)?;

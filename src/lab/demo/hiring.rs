@@ -13,7 +13,7 @@ use serde::Serialize;
 
 use super::{Actor, broken, inquiries, offline::retrying, question};
 use crate::{
-    api::{ChecksRow, Exit, InquiryState, ProfileOrder, QueryOrder, Refusal},
+    api::{ChecksRow, Error, Exit, InquiryState, ProfileOrder, QueryOrder},
     client::{
         inquiry::Accept,
         issuer::Certificate,
@@ -92,7 +92,7 @@ pub(super) async fn search(
     employer: &Actor,
     dir: &Path,
     bootstrap: &[String],
-) -> Result<AdvertSearch, Refusal> {
+) -> Result<AdvertSearch, Error> {
     let (vocabulary, mut linker) = (Vocabulary::standard(), Linker::new());
     let known = employer.status().await?.index.summaries;
     let cast = [CVS[0], (RIVAL, CVS[0].1), CVS[1], CVS[2]];
@@ -137,7 +137,7 @@ async fn collect_licence(
     nurse: &Actor,
     dir: &Path,
     bootstrap: &[String],
-) -> Result<(), Refusal> {
+) -> Result<(), Error> {
     let board = Actor::start(dir, BOARD, bootstrap).await?;
     employer.trust(&board, BOARD).await?;
     let mut certificate = Certificate::new(&nurse.name, "", LICENCE);
@@ -151,19 +151,19 @@ async fn collect_licence(
         let has_copies = offered.is_ok_and(|offered| !offered.proof_offers.is_empty());
         has_copies
             .then_some(())
-            .ok_or_else(|| Refusal::new(Exit::Network, "the licence was not collected", "try again"))
+            .ok_or_else(|| Error::new(Exit::Network, "the licence was not collected", "try again"))
     })
     .await?;
     Ok(board.node.stop().await?)
 }
 
 /// The employer contacts the first result, who presents her licence.
-async fn present_licence(employer: &Actor, nurse: &Actor) -> Result<Presented, Refusal> {
+async fn present_licence(employer: &Actor, nurse: &Actor) -> Result<Presented, Error> {
     retrying(|| async {
         let is_connected = nurse.status().await?.peers > 0;
         is_connected
             .then_some(())
-            .ok_or_else(|| Refusal::new(Exit::Network, "no node is connected", "try again"))
+            .ok_or_else(|| Error::new(Exit::Network, "no node is connected", "try again"))
     })
     .await?;
     let sent = employer

@@ -7,7 +7,7 @@ use tokio::time::Instant;
 
 use super::{Actor, PATIENCE, broken};
 use crate::{
-    api::{InquiryReport, InquiryState, InviteOrder, QueryReport, Refusal},
+    api::{Error, InquiryReport, InquiryState, InviteOrder, QueryReport},
     client::inquiry::Accept,
 };
 
@@ -32,7 +32,7 @@ pub(super) async fn asked(
     employer: &Actor,
     professionals: &[Actor],
     query: &QueryReport,
-) -> Result<InquiriesRow, Refusal> {
+) -> Result<InquiriesRow, Error> {
     let mut found = query.results.iter().take(3).filter_map(|row| {
         professionals.iter().find(|actor| actor.view == row.view).map(|actor| (row.rank, actor))
     });
@@ -84,7 +84,7 @@ pub(super) fn invitation(ranks: Vec<usize>, role: &str) -> InviteOrder {
 }
 
 /// The number of the inquiry once it is in somebody's inbox.
-pub(super) async fn arrived(actor: &Actor) -> Result<u64, Refusal> {
+pub(super) async fn arrived(actor: &Actor) -> Result<u64, Error> {
     let until = Instant::now() + PATIENCE;
     while Instant::now() < until {
         let rows = actor.named(actor.client.inquiry().list(false).await)?;
@@ -101,7 +101,7 @@ pub(super) async fn settled(
     employer: &Actor,
     number: u64,
     state: InquiryState,
-) -> Result<InquiryReport, Refusal> {
+) -> Result<InquiryReport, Error> {
     let until = Instant::now() + PATIENCE;
     while Instant::now() < until {
         let report = employer.named(employer.client.inquiry().show(number, false).await)?;

@@ -8,7 +8,7 @@ use tokio::time::Instant;
 
 use super::{Actor, PATIENCE, broken, inquiries, question};
 use crate::{
-    api::{Exit, InquiryState, ProfileOrder, Refusal},
+    api::{Error, Exit, InquiryState, ProfileOrder},
     client::{hub::UseHub, inquiry::Accept},
     hub_settings::HubSettings,
 };
@@ -30,7 +30,7 @@ pub(super) async fn answered(
     employer: &Actor,
     dir: &Path,
     bootstrap: &[String],
-) -> Result<OfflineAnswer, Refusal> {
+) -> Result<OfflineAnswer, Error> {
     let known = employer.status().await?.index.summaries;
     let hub = Actor::start(dir, "Hub", bootstrap).await?;
     hub.named(hub.client.hub().serve(&HubSettings::default()).await)?;
@@ -78,9 +78,9 @@ pub(super) async fn answered(
 }
 
 /// Repeats a request that failed in the network. On a busy machine the hub can answer after the timeout.
-pub async fn retrying<T, F>(request: impl Fn() -> F) -> Result<T, Refusal>
+pub async fn retrying<T, F>(request: impl Fn() -> F) -> Result<T, Error>
 where
-    F: Future<Output = Result<T, Refusal>>,
+    F: Future<Output = Result<T, Error>>,
 {
     let until = Instant::now() + PATIENCE;
     loop {
@@ -93,7 +93,7 @@ where
 }
 
 /// Does `work` while the actor sends and fetches messages, as `knack up` would.
-async fn exchanging<T>(actor: &Actor, work: impl Future<Output = Result<T, Refusal>>) -> Result<T, Refusal> {
+async fn exchanging<T>(actor: &Actor, work: impl Future<Output = Result<T, Error>>) -> Result<T, Error> {
     tokio::select! {
         result = work => result,
         () = actor.client.hub().exchange_messages() => Err(broken(&actor.name, "stopped fetching messages")),

@@ -19,7 +19,7 @@ use tokio::time::Instant;
 use super::{Actor, PATIENCE, Progress, Steps, broken, start_all};
 use crate::{
     api::{
-        ContractReport, Exit, ImportOrder, Invitation, IssueOrder, Proposal, QueryOrder, QueryReport, Refusal,
+        ContractReport, Error, Exit, ImportOrder, Invitation, IssueOrder, Proposal, QueryOrder, QueryReport,
     },
     clock::now,
     node::skill_named,
@@ -66,10 +66,9 @@ pub struct TeamReport {
 ///
 /// # Errors
 /// When a node fails, or the outcome is not what it must be.
-pub async fn run(say: impl Fn(Progress<'_>)) -> Result<TeamReport, Refusal> {
-    let dir = TempDir::with_prefix("knack-demo-").map_err(|e| {
-        Refusal::new(Exit::Failed, format!("no temporary folder: {e}"), "free some disk space")
-    })?;
+pub async fn run(say: impl Fn(Progress<'_>)) -> Result<TeamReport, Error> {
+    let dir = TempDir::with_prefix("knack-demo-")
+        .map_err(|e| Error::new(Exit::Failed, format!("no temporary folder: {e}"), "free some disk space"))?;
     let mut steps = Steps::new(&say);
     let names = ["City College", "Mill", "Forge", "Ada", "Ben", UNPROVEN];
     steps.begin("nodes start", names.len());
@@ -92,7 +91,7 @@ pub async fn run(say: impl Fn(Progress<'_>)) -> Result<TeamReport, Refusal> {
 
     steps.begin("Mill proposes a contract", 1);
     let vocabulary = Vocabulary::standard();
-    let skill = |name: &str| -> Result<SkillId, Refusal> { skill_named(name, &vocabulary) };
+    let skill = |name: &str| -> Result<SkillId, Error> { skill_named(name, &vocabulary) };
     let mut seats = Vec::new();
     for Place { name, needs: (needs, at), gains: (gains, to), .. } in SEATS {
         let need = Need::new(skill(needs)?, Vec::new(), level(at)?, Tier::Claimed);
@@ -190,7 +189,7 @@ pub async fn run(say: impl Fn(Progress<'_>)) -> Result<TeamReport, Refusal> {
     Ok(report)
 }
 
-fn find<'a>(members: &'a [Actor], name: &str) -> Result<&'a Actor, Refusal> {
+fn find<'a>(members: &'a [Actor], name: &str) -> Result<&'a Actor, Error> {
     members.iter().find(|actor| actor.name == name).ok_or_else(|| broken(name, "is not in the cast"))
 }
 
@@ -199,7 +198,7 @@ async fn seen(
     actor: &Actor,
     contract: &str,
     is_so: impl Fn(&ContractReport) -> bool,
-) -> Result<ContractReport, Refusal> {
+) -> Result<ContractReport, Error> {
     let until = Instant::now() + PATIENCE;
     while Instant::now() < until {
         if let Some(report) = actor.named(actor.client.team().get(contract).await)?

@@ -14,7 +14,7 @@ use super::{
     record::{Manifest, RUN_FORMAT, Record, SWEEP_FORMAT, Sweep},
     statistics::mean,
 };
-use crate::api::{Exit, Refusal, error::as_refusal};
+use crate::api::{Error, Exit};
 
 /// The first columns of `runs.csv`.
 pub(super) const RUN_COLUMNS: [&str; 4] = ["folder", "seed", "partial", "trace_hash"];
@@ -76,13 +76,11 @@ impl FolderError {
     }
 }
 
-impl From<FolderError> for Refusal {
+impl From<FolderError> for Error {
     fn from(error: FolderError) -> Self {
-        Refusal::new(Exit::Failed, error.to_string(), error.advice())
+        Error::new(Exit::Failed, error.to_string(), error.advice())
     }
 }
-
-as_refusal!(FolderError);
 
 /// A plot of a folder: `plots/NAME.svg` and `plots/NAME.png`.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]

@@ -13,7 +13,7 @@ use super::{
     inputs,
     metrics::{METRICS, added_metrics},
 };
-use crate::api::{Exit, Refusal, error::as_refusal};
+use crate::api::{Error, Exit};
 
 /// A text that was found, and what it is called.
 #[derive(Clone, Debug)]
@@ -95,18 +95,16 @@ impl ScenarioError {
     }
 }
 
-impl From<ScenarioError> for Refusal {
+impl From<ScenarioError> for Error {
     fn from(error: ScenarioError) -> Self {
         let exit = match error {
             // What was written is wrong, like any argument.
             ScenarioError::Missing { .. } | ScenarioError::Refused { .. } => Exit::Usage,
             _ => Exit::Failed,
         };
-        Refusal::new(exit, error.to_string(), error.advice())
+        Error::new(exit, error.to_string(), error.advice())
     }
 }
-
-as_refusal!(ScenarioError);
 
 /// The text behind a file's path or a shipped scenario's name.
 ///

@@ -11,7 +11,7 @@ use serde::{Deserialize, Serialize};
 pub use self::turned_away::GetTurnedAway;
 pub(crate) use self::turned_away::{Reason, TurnedAway};
 use crate::{
-    api::{Code, Error, Exit, Refusal, method::methods, rfc3339, schemas},
+    api::{Code, Error, Exit, method::methods, rfc3339, schemas},
     settings::SettingError,
 };
 
@@ -155,12 +155,6 @@ impl From<SettingError> for Error {
             )
             .with_code(Code::INVALID_SETTINGS),
         }
-    }
-}
-
-impl From<SettingError> for Refusal {
-    fn from(e: SettingError) -> Self {
-        Error::from(e).into()
     }
 }
 

@@ -27,43 +27,6 @@ pub enum Exit {
     Network = 6,
 }
 
-/// Why a command failed, and what to try.
-#[derive(Clone, Debug, Serialize, Deserialize, thiserror::Error)]
-#[error("{message}")]
-pub struct Refusal {
-    /// The exit code.
-    pub exit: Exit,
-    /// What failed.
-    pub message: String,
-    /// What to try.
-    pub hint: String,
-}
-
-impl Refusal {
-    /// A refusal.
-    pub fn new(exit: Exit, message: impl Into<String>, hint: impl Into<String>) -> Self {
-        Refusal { exit, message: message.into(), hint: hint.into() }
-    }
-}
-
-impl From<HomeError> for Refusal {
-    fn from(e: HomeError) -> Self {
-        Refusal::new(Exit::Failed, e.to_string(), e.hint())
-    }
-}
-
-impl From<TaxonomyError> for Refusal {
-    fn from(e: TaxonomyError) -> Self {
-        Refusal::new(Exit::Usage, e.message, e.hint)
-    }
-}
-
-impl From<StoreError> for Refusal {
-    fn from(e: StoreError) -> Self {
-        Refusal::new(Exit::Failed, e.to_string(), e.hint())
-    }
-}
-
 /// The stable name of an error, such as `node_stopped`. Programs match on it, and the web UI words its own advice by it.
 ///
 /// An error without a name of its own has that of its exit code. A later version may give it a more specific one.
@@ -119,11 +82,10 @@ impl fmt::Display for Code {
     }
 }
 
-/// Why an operation failed: a [`Refusal`] with a stable [`Code`].
+/// Why an operation failed, and what to try.
 #[derive(Clone, Debug, Serialize, Deserialize, JsonSchema, thiserror::Error)]
 #[error("{message}")]
-#[serde(from = "Received")]
-#[schemars(rename = "Refusal", description = "Why an operation failed, and what to try.", !from)]
+#[schemars(rename = "Refusal")]
 pub struct Error {
     /// The exit code of a command that fails so.
     pub exit: Exit,
@@ -167,14 +129,6 @@ impl From<MailError> for Error {
     }
 }
 
-/// An error on the control socket. Nodes of earlier releases send no code.
-#[derive(Deserialize)]
-struct Received {
-    #[serde(flatten)]
-    refusal: Refusal,
-    code: Option<Code>,
-}
-
 impl Error {
     /// Says which side must upgrade. `who` names the other.
     #[doc(hidden)]
@@ -206,53 +160,20 @@ impl Error {
     }
 }
 
-impl From<Received> for Error {
-    fn from(Received { refusal, code }: Received) -> Self {
-        let code = code.unwrap_or_else(|| refusal.exit.into());
-        Error::from(refusal).with_code(code)
+impl From<HomeError> for Error {
+    fn from(e: HomeError) -> Self {
+        Error::new(Exit::Failed, e.to_string(), e.hint())
     }
 }
 
-impl From<Refusal> for Error {
-    fn from(Refusal { exit, message, hint }: Refusal) -> Self {
-        Error::new(exit, message, hint)
+impl From<TaxonomyError> for Error {
+    fn from(e: TaxonomyError) -> Self {
+        Error::new(Exit::Usage, e.message, e.hint)
     }
 }
 
-impl From<Error> for Refusal {
-    fn from(Error { exit, message, hint, .. }: Error) -> Self {
-        Refusal { exit, message, hint }
-    }
-}
-
-/// Converts errors to [`Error`] as they convert to [`Refusal`].
-#[macro_export]
-macro_rules! as_refusal {
-    ($($source:ty),*) => {$(
-        impl From<$source> for $crate::api::Error {
-            fn from(source: $source) -> Self {
-                $crate::api::Refusal::from(source).into()
-            }
-        }
-    )*};
-}
-pub use as_refusal;
-
-as_refusal!(HomeError, StoreError, TaxonomyError);
-
-#[cfg(test)]
-mod tests {
-    #![allow(clippy::unwrap_used)]
-
-    use super::*;
-
-    #[test]
-    fn errors_cross_the_socket_between_versions() {
-        let old = serde_json::to_string(&Refusal::new(Exit::NoConsent, "m", "h")).unwrap();
-        assert_eq!(serde_json::from_str::<Error>(&old).unwrap().code.as_str(), "no_consent");
-        let new =
-            serde_json::to_string(&Error::new(Exit::Failed, "m", "h").with_code(Code::NODE_STOPPED)).unwrap();
-        assert_eq!(serde_json::from_str::<Error>(&new).unwrap().code, Code::NODE_STOPPED);
-        assert_eq!(serde_json::from_str::<Refusal>(&new).unwrap().message, "m");
+impl From<StoreError> for Error {
+    fn from(e: StoreError) -> Self {
+        Error::new(Exit::Failed, e.to_string(), e.hint())
     }
 }

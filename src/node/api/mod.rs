@@ -48,7 +48,7 @@ pub use self::{
             NetworkReport, PeerRow, ReachabilityRow, State,
         },
     },
-    error::{Code, Error, Exit, Refusal},
+    error::{Code, Error, Exit},
     inquiry::{
         InquiryOrder, InquiryReply, InquiryReport, InquiryRow, InquiryState, InviteOrder, LetterRow,
         PresentedReport, Promises, RulesReport, ShowableRow,

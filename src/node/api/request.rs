@@ -9,10 +9,10 @@ use serde::{Deserialize, Serialize};
 
 use crate::api::{
     AttestOrder, ClaimsOrder, ClockRow, ConditionReport, ConsentOrder, ConsentReply, ContractOrder,
-    ContractReply, CredentialRow, DisclosedCredential, DisclosedRow, FollowReport, ImportOrder, ImportedRow,
-    InquiryOrder, InquiryReply, IssueOrder, Issued, IssuedPage, IssuedRow, ListedRow, LogOrder, LogReply,
-    NoticeRow, PeerRow, PresentOrder, PreviewReport, ProfileOrder, ProfileReport, PromiseOrder, ProofsOrder,
-    PublishedList, QueryOrder, QueryReport, RecordReport, Refusal, ResultRow, ScoreFile, ShortlistOrder,
+    ContractReply, CredentialRow, DisclosedCredential, DisclosedRow, Error, FollowReport, ImportOrder,
+    ImportedRow, InquiryOrder, InquiryReply, IssueOrder, Issued, IssuedPage, IssuedRow, ListedRow, LogOrder,
+    LogReply, NoticeRow, PeerRow, PresentOrder, PreviewReport, ProfileOrder, ProfileReport, PromiseOrder,
+    ProofsOrder, PublishedList, QueryOrder, QueryReport, RecordReport, ResultRow, ScoreFile, ShortlistOrder,
     ShowOrder, ShownRow, SignOrder, StatusListRow, StatusOrder, StatusReport, SurveyOrder, SurveyReply,
     TrustOrder, TrustReport,
 };
@@ -256,7 +256,7 @@ pub enum Reply {
     /// To `Disclosures`, newest first.
     Disclosures(Vec<DisclosedRow>),
     /// To `IssueMany`: for each order what it came to.
-    IssuedMany(Vec<Result<Issued, Refusal>>),
+    IssuedMany(Vec<Result<Issued, Error>>),
     /// To `Issued`.
     IssuedList(IssuedPage),
     /// To `SetStatus`: what it changed, and the credential as it stands now.
@@ -375,5 +375,5 @@ pub enum Answer {
     /// Done.
     Ok(Reply),
     /// Not done.
-    Err(Refusal),
+    Err(Error),
 }

@@ -2,7 +2,7 @@
 
 use super::ShelfError;
 use crate::{
-    api::{Exit, Refusal, error::as_refusal},
+    api::{Error, Exit},
     home::HomeError,
     network::NetworkError,
     service::open_home::OpenError,
@@ -49,10 +49,10 @@ impl From<OpenError> for NodeError {
     }
 }
 
-impl From<NodeError> for Refusal {
+impl From<NodeError> for Error {
     fn from(e: NodeError) -> Self {
         let hint = match &e {
-            NodeError::Home(e) => return Refusal::new(Exit::Failed, e.to_string(), e.hint()),
+            NodeError::Home(e) => return Error::new(Exit::Failed, e.to_string(), e.hint()),
             NodeError::Shelf(ShelfError::Store(e)) => e.hint().to_owned(),
             NodeError::Shelf(ShelfError::Index(_)) => {
                 "stop the node, then `knack node index rebuild`: the index is derived from the store"
@@ -66,8 +66,6 @@ impl From<NodeError> for Refusal {
             NodeError::Network(_) => Exit::Network,
             _ => Exit::Failed,
         };
-        Refusal::new(exit, e.to_string(), hint)
+        Error::new(exit, e.to_string(), hint)
     }
 }
-
-as_refusal!(NodeError);

@@ -74,7 +74,7 @@ pub use self::{
 };
 // Released under these paths.
 use crate::{
-    api::{self, Error, Exit, IndexReport, Refusal, Request, admin::Stop, method::Erased},
+    api::{self, Error, Exit, IndexReport,  Request, admin::Stop, method::Erased},
     home::{Config, Home, HomeError},
     network::{self, Network, NetworkError, Trial},
     service::{OpenHome, jobs::index::PostingIndex},
@@ -249,7 +249,7 @@ impl Node {
     ///
     /// # Errors
     /// What the node refuses.
-    pub async fn execute(&mut self, request: Request) -> Result<api::Reply, Refusal> {
+    pub async fn execute(&mut self, request: Request) -> Result<api::Reply, Error> {
         Ok(self.answer(request).await?)
     }
 

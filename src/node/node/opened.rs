@@ -5,7 +5,7 @@ use tokio::sync::oneshot;
 use super::{Node, NodeError, methods, recovery::Extent};
 use crate::{
     api::{
-        Error, Exit, Refusal, Reply, Request,
+        Error, Exit, Reply, Request,
         hub::series::GetDuties,
         method::{Call, Erased, Flag},
     },
@@ -77,7 +77,7 @@ impl Opened {
     ///
     /// # Errors
     /// What the home or the node refuses.
-    pub async fn execute(&mut self, request: Request) -> Result<Reply, Refusal> {
+    pub async fn execute(&mut self, request: Request) -> Result<Reply, Error> {
         Ok(self.answer(&request).await?)
     }
 

@@ -19,7 +19,7 @@ use super::{Node, NodeError};
 use crate::{
     api::{
         ConsentOrder, Error, Exit, FetchedRow, IndexRow, LogOrder, PlacementRow, ProtocolsRow, QueryOrder,
-        QueryReport, RecordReport, Refusal, Reply, Request, StatusReport,
+        QueryReport, RecordReport, Reply, Request, StatusReport,
         hub::search::{HubAnswers, HubSearch},
         jobs::Advert,
         method::not_understood,
@@ -527,11 +527,11 @@ impl Node {
 ///
 /// # Errors
 /// When it cannot be read: what is wrong, where, and what to try.
-pub fn read_query(text: &str, vocabulary: &Vocabulary) -> Result<Parsed, Refusal> {
+pub fn read_query(text: &str, vocabulary: &Vocabulary) -> Result<Parsed, Error> {
     query::parse(text, vocabulary, now()).map_err(|mut e| {
         // Without its hint, the error is rendered without the line of advice.
         let hint = std::mem::take(&mut e.hint);
         let hint = if hint.is_empty() { "see `knack query --help`".to_owned() } else { hint };
-        Refusal::new(Exit::Usage, e.render(text).trim_end(), hint)
+        Error::new(Exit::Usage, e.render(text).trim_end(), hint)
     })
 }

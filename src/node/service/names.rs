@@ -11,7 +11,7 @@ use knackmesh_protocol::{
     vocabulary::{Framework, Meaning, Relation, Skill, Vocabulary, licence},
 };
 
-use crate::api::{Exit, Refusal};
+use crate::api::{Error, Exit};
 
 /// The overlap with a known job title, in thousandths, from which a claim is read as that title.
 const TITLE_OVERLAP_MIN: u32 = 500;
@@ -20,8 +20,8 @@ const TITLE_OVERLAP_MIN: u32 = 500;
 /// Where it means several, or something else, the answer says what to claim instead.
 ///
 /// # Errors
-/// [`Refusal`] where no skill is called so, or more than one.
-pub fn resolve(name: &str, vocabulary: &Vocabulary) -> Result<SkillId, Refusal> {
+/// [`Error`] where no skill is called so, or more than one.
+pub fn resolve(name: &str, vocabulary: &Vocabulary) -> Result<SkillId, Error> {
     /// Skills that are offered instead.
     const OFFERED: usize = 6;
     let offered = |skills: &mut dyn Iterator<Item = &Skill>| {
@@ -37,7 +37,7 @@ pub fn resolve(name: &str, vocabulary: &Vocabulary) -> Result<SkillId, Refusal> 
         Some(Meaning::Skill(skill)) => return Ok(skill.id.clone()),
         Some(Meaning::OneOf(skills)) => {
             let message = format!("`{name}` means several skills: {}", offered(&mut skills.into_iter()));
-            return Err(Refusal::new(Exit::Usage, message, "name one of them"));
+            return Err(Error::new(Exit::Usage, message, "name one of them"));
         }
         Some(Meaning::Occupation(occupation)) => Some(occupation),
         Some(Meaning::Occupations(occupations)) => occupations.first().copied(),
@@ -46,7 +46,7 @@ pub fn resolve(name: &str, vocabulary: &Vocabulary) -> Result<SkillId, Refusal> 
     if let Some(occupation) = occupation {
         let mut skills: Vec<&Skill> = vocabulary.essential(occupation).collect();
         skills.sort_by_key(|skill| std::cmp::Reverse(skill.idf));
-        return Err(Refusal::new(
+        return Err(Error::new(
             Exit::Usage,
             format!("`{name}` is an occupation, not a skill: name its skills"),
             format!(
@@ -63,24 +63,24 @@ pub fn resolve(name: &str, vocabulary: &Vocabulary) -> Result<SkillId, Refusal> 
         "" => "use other words, or find a name: `knack skill search WORDS`".to_owned(),
         near => format!("did you mean {near}? `knack skill search WORDS` finds others"),
     };
-    Err(Refusal::new(Exit::Usage, format!("no skill is called `{name}`"), hint))
+    Err(Error::new(Exit::Usage, format!("no skill is called `{name}`"), hint))
 }
 
 /// As [`resolve`], or the occupation with exactly this name.
-pub fn concept(name: &str, vocabulary: &Vocabulary) -> Result<SkillId, Refusal> {
+pub fn concept(name: &str, vocabulary: &Vocabulary) -> Result<SkillId, Error> {
     resolve(name, vocabulary).or_else(|refusal| match vocabulary.meaning(name) {
         Some(Meaning::Occupation(occupation)) => Ok(occupation.id.clone()),
         Some(Meaning::Occupations(several)) => {
             let labels: Vec<&str> = several.iter().map(|one| one.label.as_str()).collect();
             let message = format!("`{name}` means several occupations: {}", labels.join(", "));
-            Err(Refusal::new(Exit::Usage, message, "name one of them"))
+            Err(Error::new(Exit::Usage, message, "name one of them"))
         }
         _ => Err(refusal),
     })
 }
 
 /// What a holder claims by `name`: its everyday meaning, the exact concept, else a named credential, the nearest occupation or the linker's skill.
-pub fn claim(name: &str, vocabulary: &Vocabulary) -> Result<SkillId, Refusal> {
+pub fn claim(name: &str, vocabulary: &Vocabulary) -> Result<SkillId, Error> {
     if let Some(id) = everyday(name, vocabulary) {
         return Ok(id);
     }
@@ -162,7 +162,7 @@ pub fn without_level(name: &str, id: SkillId) -> Option<(SkillId, Level)> {
 
 /// The claims that meet a role's or a seat's need for `name`, the named one first. An unknown name is a credential only if
 /// it is written like one and resembles no skill.
-pub fn requirement(name: &str, vocabulary: &Vocabulary) -> Result<Vec<SkillId>, Refusal> {
+pub fn requirement(name: &str, vocabulary: &Vocabulary) -> Result<Vec<SkillId>, Error> {
     let certificate = licence::named(name).map(|licence| licence.id.clone());
     // Whoever claims the same words must meet the need.
     let (exact, claimed) = (concept(name, vocabulary), everyday(name, vocabulary));
@@ -177,7 +177,7 @@ pub fn requirement(name: &str, vocabulary: &Vocabulary) -> Result<Vec<SkillId>, 
                 return Ok(vec![title.id]);
             }
             let hint = format!("{}; for a credential with this name, write `credential:NAME`", refusal.hint);
-            return Err(Refusal::new(Exit::Usage, refusal.message, hint));
+            return Err(Error::new(Exit::Usage, refusal.message, hint));
         }
     })
 }
@@ -186,10 +186,10 @@ fn is_misspelled_skill(name: &str, vocabulary: &Vocabulary) -> bool {
     matches!(vocabulary.misspelled(name), Some(Meaning::Skill(_) | Meaning::OneOf(_)))
 }
 
-fn credential(name: &str) -> Result<SkillId, Refusal> {
+fn credential(name: &str) -> Result<SkillId, Error> {
     licence::credential_id(name).ok_or_else(|| {
         let message = format!("`{}` is not a credential's name", shown(name));
-        Refusal::new(Exit::Usage, message, "write a name such as `credential:Senior Project Lead`")
+        Error::new(Exit::Usage, message, "write a name such as `credential:Senior Project Lead`")
     })
 }
 

@@ -14,7 +14,7 @@ use knackmesh_protocol::{
 
 use super::{Asker, unread_badge};
 use crate::{
-    api::{ChecksRow, Exit, Refusal},
+    api::{ChecksRow, Error, Exit},
     fetch::{FetchError, Kind},
 };
 
@@ -35,14 +35,14 @@ impl Badge {
     /// The badge that `form` is, in a file with this text.
     ///
     /// # Errors
-    /// [`Refusal`] when it comes in another way than it says, is not served, or is of another standard.
-    pub async fn open(form: &Form, text: &str, asker: &Asker<'_>) -> Result<Self, Refusal> {
+    /// [`Error`] when it comes in another way than it says, is not served, or is of another standard.
+    pub async fn open(form: &Form, text: &str, asker: &Asker<'_>) -> Result<Self, Error> {
         let (dossier, token) = match form {
             Form::Assertion(assertion) => (Dossier::hosted((**assertion).clone()), None),
             Form::SignedAssertion(signed) => (Dossier::signed(signed), Some(text.to_owned())),
             Form::HostedAt(url) => {
                 let served = asker.get(&over_tls(url), Kind::Badge, 0).await.map_err(|e| {
-                    Refusal::new(
+                    Error::new(
                         Exit::NotVerified,
                         format!("the image contains only the URL of its badge: {e}"),
                         e.hint(),

@@ -12,7 +12,7 @@ use knackmesh_protocol::{
 };
 
 use super::{Asker, Badge, gather, needs_of};
-use crate::api::{ChecksRow, Exit, Refusal};
+use crate::api::{ChecksRow, Error, Exit};
 
 /// An award of another's, with what was found out about it.
 #[derive(Clone, Debug)]
@@ -31,12 +31,8 @@ impl Award {
     /// Verifies the award that was opened.
     ///
     /// # Errors
-    /// [`Refusal`] when it is none. Whether it is verified, its checks say.
-    pub async fn verify(
-        opened: &Opened,
-        verifier: &Verifier<'_>,
-        asker: &Asker<'_>,
-    ) -> Result<Self, Refusal> {
+    /// [`Error`] when it is none. Whether it is verified, its checks say.
+    pub async fn verify(opened: &Opened, verifier: &Verifier<'_>, asker: &Asker<'_>) -> Result<Self, Error> {
         match &opened.form {
             Form::Credential(credential) => {
                 let credentials = [(**credential).clone()];
@@ -83,8 +79,8 @@ impl Award {
     }
 }
 
-fn no_award(why: &str) -> Refusal {
-    Refusal::new(
+fn no_award(why: &str) -> Error {
+    Error::new(
         Exit::NotVerified,
         format!("there is nothing to reissue: {why}"),
         "name one badge that was awarded",

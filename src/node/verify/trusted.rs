@@ -14,20 +14,20 @@ use knackmesh_protocol::{
 };
 
 use super::{Asker, gather, needs_of};
-use crate::api::{Exit, Refusal, TrustRow, VoucherRow};
+use crate::api::{Error, Exit, TrustRow, VoucherRow};
 
 /// The list in a text. A signed one counts only when it is verified; whether to follow its keeper, who names it decides.
 ///
 /// # Errors
-/// [`Refusal`] when it is no list, or does not verify.
-pub async fn trust_list(text: &str, now: Timestamp, asker: &Asker<'_>) -> Result<Vec<TrustRow>, Refusal> {
+/// [`Error`] when it is no list, or does not verify.
+pub async fn trust_list(text: &str, now: Timestamp, asker: &Asker<'_>) -> Result<Vec<TrustRow>, Error> {
     if let Ok(Form::Credential(credential)) = import::form(text) {
         return signed(*credential, now, asker).await;
     }
     let rows = json::parse(text, IMPORT_BYTES_MAX).ok();
     let rows: Option<Vec<TrustRow>> = rows.and_then(|value| serde_json::from_value(value).ok());
     let rows = rows.ok_or_else(|| {
-        Refusal::new(
+        Error::new(
             Exit::Failed,
             "--trust: not a trust list",
             "name a list that `knack trust export` signed, or the output of `knack trust list --json`",
@@ -44,12 +44,12 @@ pub async fn trust_list(text: &str, now: Timestamp, asker: &Asker<'_>) -> Result
 /// The list that rows state.
 ///
 /// # Errors
-/// [`Refusal`] when they are too many.
-pub fn listed(rows: Vec<TrustRow>) -> Result<TrustList, Refusal> {
+/// [`Error`] when they are too many.
+pub fn listed(rows: Vec<TrustRow>) -> Result<TrustList, Error> {
     let mut trust = TrustList::default();
     for TrustRow { issuer, name, distrusted, skills, .. } in rows {
         trust.add(issuer, TrustEntry { name, distrusted, skills }).map_err(|e| {
-            Refusal::new(Exit::Refused, e.to_string(), "remove issuers that you no longer need")
+            Error::new(Exit::Refused, e.to_string(), "remove issuers that you no longer need")
         })?;
     }
     Ok(trust)
@@ -77,21 +77,21 @@ pub fn why_unverified(checks: &Checks) -> String {
     reasons.map(|(_, reason)| reason.text.as_str()).collect::<Vec<_>>().join("; ")
 }
 
-async fn signed(credential: Credential, now: Timestamp, asker: &Asker<'_>) -> Result<Vec<TrustRow>, Refusal> {
+async fn signed(credential: Credential, now: Timestamp, asker: &Asker<'_>) -> Result<Vec<TrustRow>, Error> {
     let nobody = TrustList::default();
     let verifier = Verifier::new(now, &nobody);
     let credentials = [credential];
     let known = gather(&needs_of(&credentials), &verifier, asker).await;
     let [credential] = credentials;
     let verified = credential.verified(&verifier.knowing(&known)).map_err(|checks| {
-        Refusal::new(
+        Error::new(
             Exit::NotVerified,
             format!("--trust: the list is not verified: {}", why_unverified(&checks)),
             "ask its signer for the original list; `knack verify FILE` shows every check",
         )
     })?;
     let list = FollowedList::of(&verified, now).map_err(|e| {
-        Refusal::new(Exit::Failed, format!("--trust: {e}"), "name a trust list, not another credential")
+        Error::new(Exit::Failed, format!("--trust: {e}"), "name a trust list, not another credential")
     })?;
     let row = |(issuer, entry): (&Did, &TrustEntry)| {
         let TrustEntry { name, distrusted, skills } = entry.clone();

@@ -17,7 +17,7 @@ use knackmesh_lab::{
     sim::{Folder, Kind, Seeds, jobs, scenario, sweep, validating::Verdict},
 };
 use knackmesh_node::{
-    api::{Exit, Refusal},
+    api::{Error, Exit},
     clock::now,
     home::Home,
 };
@@ -99,7 +99,7 @@ fn bm25_follows_its_formula() {
 
 #[tokio::test]
 async fn only_a_network_failure_is_retried() {
-    let failure = |exit| Err(Refusal::new(exit, "failed", "try again"));
+    let failure = |exit| Err(Error::new(exit, "failed", "try again"));
     let answers = RefCell::new([failure(Exit::Network), Ok(1), failure(Exit::Refused), Ok(2)].into_iter());
     let request = || async { answers.borrow_mut().next().unwrap() };
     assert_eq!(retrying(request).await.ok(), Some(1));

@@ -6,7 +6,7 @@ use knackmesh_protocol::{linking::Linker, vocabulary::Vocabulary};
 
 use super::Reading;
 use crate::{
-    api::{Exit, Refusal, jobs::Advert},
+    api::{Error, Exit, jobs::Advert},
     jobs::inputs::Input,
     readers::job_file::{nothing_in, reviewed},
 };
@@ -21,7 +21,7 @@ pub struct JobQuery {
 
 impl JobQuery {
     /// Reads a role file or an advert, of which the `top` heaviest skills count.
-    pub fn of(input: &Input, top: usize, vocabulary: &Vocabulary) -> Result<JobQuery, Refusal> {
+    pub fn of(input: &Input, top: usize, vocabulary: &Vocabulary) -> Result<JobQuery, Error> {
         let Reading { mut advert, mut notes, .. } = Reading::of(input, &mut Linker::new(), vocabulary)?;
         let asked =
             Vec::from_iter(advert.required.iter().chain(&advert.preferred).map(|need| need.skill().clone()));
@@ -41,7 +41,7 @@ impl JobQuery {
     }
 
     /// The query for people who meet all that a role or an advert requires, and fit its terms.
-    pub fn exact(input: &Input, vocabulary: &Vocabulary) -> Result<JobQuery, Refusal> {
+    pub fn exact(input: &Input, vocabulary: &Vocabulary) -> Result<JobQuery, Error> {
         // Few profiles state a region or a mode, so those that an advert mentions in passing must exclude nobody.
         let anywhere = |advert: &mut Advert| {
             (advert.town, advert.modes) = (None, Vec::new());
@@ -49,7 +49,7 @@ impl JobQuery {
         };
         let query = reviewed(input, vocabulary, &anywhere)?.0.role.role(vocabulary)?.query();
         let query = query
-            .map_err(|e| Refusal::new(Exit::Usage, e.to_string(), "remove some requirements from the job"))?;
+            .map_err(|e| Error::new(Exit::Usage, e.to_string(), "remove some requirements from the job"))?;
         Ok(JobQuery { advert: None, query: query.to_string(), notes: Vec::new() })
     }
 }

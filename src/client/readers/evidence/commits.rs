@@ -25,7 +25,7 @@ use super::{
     repository::Repository,
 };
 use crate::{
-    api::{Exit, Refusal},
+    api::{Error, Exit},
     node::skill_named,
 };
 
@@ -68,7 +68,7 @@ pub(super) fn read(
     vocabulary: &Vocabulary,
     today: u32,
     findings: &mut Findings,
-) -> Result<Authorship, Refusal> {
+) -> Result<Authorship, Error> {
     let (authorship, hashes) = authorship(repository, author, &mut findings.notes)?;
     let mut commits = history::commits(repository, &hashes)?;
     let boundary = repository.shallow_boundary();
@@ -102,7 +102,7 @@ fn authorship(
     repository: &Repository,
     address: &str,
     notes: &mut Vec<String>,
-) -> Result<(Authorship, Vec<String>), Refusal> {
+) -> Result<(Authorship, Vec<String>), Error> {
     let (top, folder) = (&repository.location.top, &repository.location.folder);
     let (mut authors, mut newest) = (BTreeMap::<String, Author>::new(), (None, String::new()));
     history::entries(repository, |entry| {
@@ -135,12 +135,12 @@ fn authorship(
     Ok((Authorship { author, newest: newest.1 }, hashes))
 }
 
-fn unknown_author(top: &Path, authors: &BTreeMap<String, Author>) -> Refusal {
+fn unknown_author(top: &Path, authors: &BTreeMap<String, Author>) -> Error {
     let mut known: Vec<_> = authors.iter().collect();
     known.sort_by_key(|(_, author)| std::cmp::Reverse(author.hashes.len()));
     let names: Vec<String> = known.iter().take(5).map(|(name, _)| shown(name)).collect();
     let hint = format!("name the author: --author ADDRESS; most of it is by {}", names.join(", "));
-    Refusal::new(
+    Error::new(
         Exit::Usage,
         format!("{}: the repository has no commit by you or by --author", top.display()),
         hint,
@@ -202,7 +202,7 @@ impl Reader<'_> {
         repository: &Repository,
         commits: &'c [Commit],
         notes: &mut Vec<String>,
-    ) -> Result<Contents<'c>, Refusal> {
+    ) -> Result<Contents<'c>, Error> {
         // In the order of the history, in which Git unpacks them fastest.
         let (mut wanted, mut known) = (Vec::new(), BTreeSet::new());
         for change in

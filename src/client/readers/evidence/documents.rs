@@ -25,7 +25,7 @@ use super::{
     work::{Shown, Work, other_kind},
 };
 use crate::{
-    api::{Exit, Refusal},
+    api::{Error, Exit},
     drafting::{self, Drafted, Genre, Model},
     files::{
         date::Order,
@@ -54,10 +54,10 @@ pub(super) fn read(
     vocabulary: &Vocabulary,
     today: u32,
     findings: [&mut Findings; 2],
-) -> Result<(), Refusal> {
+) -> Result<(), Error> {
     let mut reader = Reader { top, ..Reader::new(rules, selection, vocabulary, today, findings) };
     reader.folder(top, 0).map(|()| reader.finish()).map_err(|e| {
-        Refusal::new(
+        Error::new(
             Exit::Usage,
             format!("{}: {e}", top.display()),
             "name a folder with documents, or a repository",

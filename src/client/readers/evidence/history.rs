@@ -5,7 +5,7 @@ use std::io::{self, BufRead, Read};
 use knackmesh_protocol::limits::EVIDENCE_SOURCE_BYTES_MAX;
 
 use super::repository::Repository;
-use crate::api::Refusal;
+use crate::api::Error;
 
 /// Git stores a stash and notes as commits, but nobody committed them.
 const LOG: [&str; 8] = [
@@ -76,7 +76,7 @@ impl Date {
 }
 
 /// Every commit but merges. No file is read for this.
-pub(super) fn entries(repository: &Repository, mut each: impl FnMut(Entry)) -> Result<(), Refusal> {
+pub(super) fn entries(repository: &Repository, mut each: impl FnMut(Entry)) -> Result<(), Error> {
     repository.stream(&LOG, "", |log| {
         fields(log).try_for_each(|field| {
             let field = field?;
@@ -90,7 +90,7 @@ pub(super) fn entries(repository: &Repository, mut each: impl FnMut(Entry)) -> R
 }
 
 /// The changes of these commits, of which there must be at least one.
-pub(super) fn commits(repository: &Repository, hashes: &[String]) -> Result<Vec<Commit>, Refusal> {
+pub(super) fn commits(repository: &Repository, hashes: &[String]) -> Result<Vec<Commit>, Error> {
     let mut commits = Vec::new();
     repository.stream(&DIFFS, &(hashes.join("\n") + "\n"), |log| parse(log, &mut commits))?;
     Ok(commits)
@@ -101,7 +101,7 @@ pub(super) fn blobs(
     repository: &Repository,
     ids: &[&str],
     mut each: impl FnMut(usize, &str, bool),
-) -> Result<(), Refusal> {
+) -> Result<(), Error> {
     let input: String = ids.iter().flat_map(|id| [*id, "\n"]).collect();
     repository.stream(&["cat-file", "--batch", "--buffer"], &input, |output| {
         let (mut header, mut start) = (String::new(), Vec::new());

@@ -16,7 +16,7 @@ use knackmesh_protocol::text::shown;
 use tempfile::TempDir;
 
 use crate::{
-    api::{Exit, Refusal},
+    api::{Error, Exit},
     system,
 };
 
@@ -58,12 +58,8 @@ impl Location {
         Ok((own, common))
     }
 
-    fn unreadable(&self, why: impl Display, hint: &str) -> Refusal {
-        Refusal::new(
-            Exit::Failed,
-            format!("the repository {} cannot be read: {why}", self.top.display()),
-            hint,
-        )
+    fn unreadable(&self, why: impl Display, hint: &str) -> Error {
+        Error::new(Exit::Failed, format!("the repository {} cannot be read: {why}", self.top.display()), hint)
     }
 }
 
@@ -81,7 +77,7 @@ pub(super) struct Repository {
 }
 
 impl Repository {
-    pub fn open(location: Location) -> Result<Self, Refusal> {
+    pub fn open(location: Location) -> Result<Self, Error> {
         let view =
             tempfile::tempdir().map_err(|e| location.unreadable(e, "set TMPDIR to a writable folder"))?;
         let repository = Repository { location, view };
@@ -164,7 +160,7 @@ impl Repository {
         arguments: &[&str],
         input: &str,
         read: impl FnOnce(&mut dyn BufRead) -> io::Result<()>,
-    ) -> Result<(), Refusal> {
+    ) -> Result<(), Error> {
         let failed =
             |e: io::Error| self.location.unreadable(e, "install git, and name a repository of yours");
         let errors = self.view.path().join("errors");

@@ -14,7 +14,7 @@ use serde::{Deserialize, Serialize};
 
 use super::{PassMark, findings::Tally};
 use crate::{
-    api::{Exit, Refusal},
+    api::{Error, Exit},
     batch::outcome,
 };
 
@@ -84,14 +84,14 @@ impl From<Policy> for Rules {
 
 impl Rules {
     /// The rules in a file; without one, the built-in policy.
-    pub fn read(file: Option<&Path>) -> Result<Self, Refusal> {
+    pub fn read(file: Option<&Path>) -> Result<Self, Error> {
         let Some(file) = file else { return Ok(Rules::default()) };
         let name = file.display().to_string();
         Self::parse(&fs::read_to_string(file).map_err(|e| refusal(&name, &e.to_string()))?, &name)
     }
 
     /// The rules in a text that is called `name`.
-    pub fn parse(text: &str, name: &str) -> Result<Self, Refusal> {
+    pub fn parse(text: &str, name: &str) -> Result<Self, Error> {
         let refuse = |why: &str| refusal(name, &format!("{} (policy-malformed)", why.trim_end()));
         if text.len() > POLICY_BYTES_MAX {
             return Err(refuse("too long for a policy"));
@@ -156,7 +156,7 @@ impl Rules {
     }
 
     /// The policy alone, unless a threshold would be lost.
-    pub(super) fn into_policy(self, name: &str) -> Result<Policy, Refusal> {
+    pub(super) fn into_policy(self, name: &str) -> Result<Policy, Error> {
         if self.maxima.is_empty() && self.links.is_empty() && self.pass_percent.is_none() {
             return Ok(self.policy);
         }
@@ -237,8 +237,8 @@ pub(super) fn is_same(a: &str, b: &str) -> bool {
     start.eq(other) && shown(a).to_lowercase() == shown(b).to_lowercase()
 }
 
-fn refusal(name: &str, why: &str) -> Refusal {
-    Refusal::new(
+fn refusal(name: &str, why: &str) -> Error {
+    Error::new(
         Exit::Usage,
         format!("{name}: {why}"),
         "`knack issuer evidence policy` prints a starting point",

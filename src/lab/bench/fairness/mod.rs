@@ -11,7 +11,7 @@ use serde::Serialize;
 use self::changes::{ATTRIBUTES, Original};
 use super::applicant;
 use crate::{
-    api::{Exit, Refusal},
+    api::{Error, Exit},
     clock::now,
     files::document,
     node::read_query,
@@ -82,14 +82,10 @@ pub struct Skipped {
 }
 
 /// Audits every file in `folder`. `on_progress` is told how many of them are done.
-pub fn audit(
-    folder: &Path,
-    seed: u64,
-    on_progress: &dyn Fn(usize, usize),
-) -> Result<FairnessReport, Refusal> {
+pub fn audit(folder: &Path, seed: u64, on_progress: &dyn Fn(usize, usize)) -> Result<FairnessReport, Error> {
     let unusable = |cause: String| {
         let message = format!("{} cannot be audited: {cause}", folder.display());
-        Refusal::new(Exit::Usage, message, "name a folder with one CV in each file")
+        Error::new(Exit::Usage, message, "name a folder with one CV in each file")
     };
     let entries = fs::read_dir(folder).and_then(|entries| entries.map(|entry| Ok(entry?.path())).collect());
     let mut files: Vec<std::path::PathBuf> = entries.map_err(|e| unusable(e.to_string()))?;

@@ -26,7 +26,7 @@ use tokio::{
 
 use super::{Mode, Progress, Settings, Started, failed, questions};
 use crate::{
-    api::Refusal,
+    api::Error,
     clock::now,
     network::{Command, Event, Network, NetworkConfig, Reach as NetworkReach},
     sim::streams::{bytes, stream},
@@ -98,7 +98,7 @@ pub async fn measure(
     settings: &Settings,
     vocabulary: &Vocabulary,
     progress: &Progress<'_>,
-) -> Result<Crowd, Refusal> {
+) -> Result<Crowd, Error> {
     let skill = &started.skills.crowded;
     let begun = tokio::time::Instant::now();
     let carried = match settings.mode {
@@ -185,7 +185,7 @@ pub(super) async fn carrier(
     settings: &Settings,
     vocabulary: &Vocabulary,
     Load { who, number, listen, skill, people }: Load<'_>,
-) -> Result<Carrier, Refusal> {
+) -> Result<Carrier, Error> {
     let number = u32::try_from(number).unwrap_or(u32::MAX);
     let key = SecretKey::from_seed(bytes(&mut stream(settings.seed, number, who)));
     let config = NetworkConfig {
@@ -201,7 +201,7 @@ pub(super) async fn carrier(
         while network.snapshot().await.map_err(|e| failed(&e))?.peers.len() < started.entrances.len().min(4) {
             let _ = timeout(Duration::from_millis(50), events.recv()).await;
         }
-        Ok::<_, Refusal>(())
+        Ok::<_, Error>(())
     };
     timeout(PATIENCE, joined).await.map_err(|_| failed(&"a carrier of the crowd finds nobody"))??;
     let mut summaries = Vec::new();
@@ -219,7 +219,7 @@ fn summary(
     node: NodeId,
     skill: &SkillId,
     vocabulary: &Vocabulary,
-) -> Result<Signed<Summary>, Refusal> {
+) -> Result<Signed<Summary>, Error> {
     let bare = [(skill.clone(), Level::MAX)];
     let (content, _) =
         Content::draft(&[], &bare, Terms::default(), vocabulary, view).map_err(|e| failed(&e))?;
@@ -227,11 +227,7 @@ fn summary(
 }
 
 /// The summary of somebody who decides on each inquiry.
-pub(super) fn summary_of(
-    view: &SecretKey,
-    node: NodeId,
-    content: Content,
-) -> Result<Signed<Summary>, Refusal> {
+pub(super) fn summary_of(view: &SecretKey, node: NodeId, content: Content) -> Result<Signed<Summary>, Error> {
     let now = now();
     let consent = Consent::give(view.public(), content, Present::Ask, now, LEASE_MS);
     let consent = Signed::sign(consent.map_err(|e| failed(&e))?, view);
@@ -245,7 +241,7 @@ async fn announce(
     carrier: &mut Carrier,
     before: usize,
     sent: &mut usize,
-) -> Result<(), Refusal> {
+) -> Result<(), Error> {
     for summary in &carrier.summaries {
         let item = Item::Summary(summary.clone());
         let command = Command::Gossip { topic: item.topic(), bytes: item.encode() };
@@ -264,7 +260,7 @@ async fn announce(
 }
 
 /// By requests to the nodes nearest to both halves of the cell.
-async fn place(carrier: &mut Carrier, skill: &SkillId) -> Result<(), Refusal> {
+async fn place(carrier: &mut Carrier, skill: &SkillId) -> Result<(), Error> {
     for half in Half::BOTH {
         let cell = Cell { skill: skill.clone(), path: Path::ALL, half, epoch: Epoch::of(now()) };
         let nodes = carrier.closest(&cell).await?;
@@ -284,7 +280,7 @@ async fn place(carrier: &mut Carrier, skill: &SkillId) -> Result<(), Refusal> {
 
 impl Carrier {
     /// The nodes nearest to a cell, as the network knows them.
-    pub(super) async fn closest(&mut self, cell: &Cell) -> Result<Vec<Contact>, Refusal> {
+    pub(super) async fn closest(&mut self, cell: &Cell) -> Result<Vec<Contact>, Error> {
         let closest = Command::Closest { token: 0, key: cell.key().0.to_vec(), network: true };
         self.network.send(closest).await.map_err(|e| failed(&e))?;
         self.until(|event| match event {
@@ -295,7 +291,7 @@ impl Carrier {
     }
 
     /// Has one node keep everybody; false when it does not.
-    async fn all_kept(&mut self, contact: &Contact, cell: &Cell) -> Result<bool, Refusal> {
+    async fn all_kept(&mut self, contact: &Contact, cell: &Cell) -> Result<bool, Error> {
         let items: Vec<Item> = self.summaries.iter().cloned().map(Item::Summary).collect();
         let some = items.chunks(STORE_ITEMS_MAX);
         let requests = some.map(|items| (contact.node.clone(), cell.clone(), items.to_vec())).collect();
@@ -308,7 +304,7 @@ impl Carrier {
     pub(super) async fn store(
         &mut self,
         requests: Vec<(NodeId, Cell, Vec<Item>)>,
-    ) -> Result<Vec<Option<Response>>, Refusal> {
+    ) -> Result<Vec<Option<Response>>, Error> {
         let store = |(node, cell, items)| (node, Vec::new(), Request::Store { cells: vec![cell], items });
         self.exchange(requests.into_iter().map(store).collect()).await
     }
@@ -317,7 +313,7 @@ impl Carrier {
     pub(super) async fn exchange(
         &mut self,
         requests: Vec<(NodeId, Vec<String>, Request)>,
-    ) -> Result<Vec<Option<Response>>, Refusal> {
+    ) -> Result<Vec<Option<Response>>, Error> {
         let mut waiting = BTreeSet::new();
         for (token, (peer, addresses, request)) in (1_u64..).zip(requests) {
             let request = Command::Request { token, peer, addresses, bytes: request.encode() };
@@ -339,7 +335,7 @@ impl Carrier {
         Ok(responses)
     }
 
-    async fn until<T>(&mut self, mut wanted: impl FnMut(Event) -> Option<T>) -> Result<T, Refusal> {
+    async fn until<T>(&mut self, mut wanted: impl FnMut(Event) -> Option<T>) -> Result<T, Error> {
         let found = async {
             while let Some(event) = self.events.recv().await {
                 if let Some(found) = wanted(event) {

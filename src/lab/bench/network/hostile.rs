@@ -33,7 +33,7 @@ use super::{
     stages,
 };
 use crate::{
-    api::Refusal,
+    api::Error,
     clock::now,
     home::Home,
     network::Command,
@@ -138,13 +138,13 @@ impl Settings {
         number: usize,
         home: &Home,
         begun: &Arc<AtomicBool>,
-    ) -> Result<Option<Turned>, Refusal> {
+    ) -> Result<Option<Turned>, Error> {
         let turned = || turned(Attack::Censor, home, self.mode, begun);
         self.withholds(number).then(turned).transpose()
     }
 }
 
-pub fn turned(attack: Attack, home: &Home, mode: Mode, begun: &Arc<AtomicBool>) -> Result<Turned, Refusal> {
+pub fn turned(attack: Attack, home: &Home, mode: Mode, begun: &Arc<AtomicBool>) -> Result<Turned, Error> {
     let keys = home.keys()?;
     let node_id = NodeId::of(&keys.node.public());
     let identity = Identity { root: keys.root, view: keys.view, node: keys.node, node_id };
@@ -160,7 +160,7 @@ pub async fn measure(
     idle: &Idle,
     vocabulary: &Vocabulary,
     progress: &Progress<'_>,
-) -> Result<Attacked, Refusal> {
+) -> Result<Attacked, Error> {
     let skill = started.sought();
     let (everybody_before, per_everybody_before) =
         stages::ask_everybody(started, settings, idle, false, vocabulary).await?;
@@ -218,7 +218,7 @@ async fn flood(
     skill: &SkillId,
     vocabulary: &Vocabulary,
     progress: &Progress<'_>,
-) -> Result<(), Refusal> {
+) -> Result<(), Error> {
     let each = INVENTED / FLOODERS;
     for number in 0..FLOODERS {
         let people = number * each..(number + 1) * each;
@@ -237,7 +237,7 @@ async fn flood(
 }
 
 /// By gossip, whether it is heard or not.
-async fn announce(carrier: &mut Carrier) -> Result<(), Refusal> {
+async fn announce(carrier: &mut Carrier) -> Result<(), Error> {
     let begun = Instant::now();
     for (sent, summary) in (0_u64..).zip(std::mem::take(&mut carrier.summaries)) {
         let item = Item::Summary(summary);
@@ -255,7 +255,7 @@ async fn announce(carrier: &mut Carrier) -> Result<(), Refusal> {
 }
 
 /// By requests to the nodes nearest to both halves of the cell, as fast as they answer, whatever they do.
-async fn store(carrier: &mut Carrier, skill: &SkillId) -> Result<(), Refusal> {
+async fn store(carrier: &mut Carrier, skill: &SkillId) -> Result<(), Error> {
     let mut keeping: Vec<(Cell, Vec<Contact>)> = Vec::new();
     for half in Half::BOTH {
         let cell = Cell { skill: skill.clone(), path: Path::ALL, half, epoch: Epoch::of(now()) };
@@ -278,7 +278,7 @@ async fn gather(
     settings: &Settings,
     skill: &SkillId,
     progress: &Progress<'_>,
-) -> Result<Vec<Running>, Refusal> {
+) -> Result<Vec<Running>, Error> {
     let begun = Arc::new(AtomicBool::new(true));
     let spacing = u64::MAX / started.people.len() as u64;
     let mut crowd = Vec::new();

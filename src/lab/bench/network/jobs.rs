@@ -30,7 +30,7 @@ use super::{
     stages, start,
 };
 use crate::{
-    api::{Exit, Refusal},
+    api::{Error, Exit},
     bench::process::Taken,
     clock::now,
     sim::{
@@ -86,10 +86,10 @@ pub async fn measure_jobs(
     settings: &Settings,
     people: usize,
     progress: &Progress<'_>,
-) -> Result<JobsReport, Refusal> {
+) -> Result<JobsReport, Error> {
     if settings.mode != Mode::Cells || settings.nodes <= CELL_REPLICAS {
         let message = format!("--jobs measures a sharded index on more than {CELL_REPLICAS} nodes");
-        return Err(Refusal::new(Exit::Usage, message, "add --mode cells, and name enough with --nodes"));
+        return Err(Error::new(Exit::Usage, message, "add --mode cells, and name enough with --nodes"));
     }
     let (vocabulary, empty, begun) = (Vocabulary::standard(), Taken::now(), Instant::now());
     let Workload { summaries, queries } = Workload::draw(settings, people)?;
@@ -133,7 +133,7 @@ async fn await_repair(started: &Started) {
 }
 
 impl Workload {
-    fn draw(settings: &Settings, people: usize) -> Result<Workload, Refusal> {
+    fn draw(settings: &Settings, people: usize) -> Result<Workload, Error> {
         let professionals = u32::try_from(people).map_err(|e| failed(&e))?;
         let scenario =
             Scenario { seed: settings.seed, employers: 0, professionals, skills: 500, ..Scenario::default() };
@@ -161,7 +161,7 @@ async fn place(
     number: usize,
     summaries: &[Signed<Summary>],
     vocabulary: &Vocabulary,
-) -> Result<(), Refusal> {
+) -> Result<(), Error> {
     let running = started.people.iter().filter_map(|person| person.node.as_ref());
     let addresses: BTreeMap<&NodeId, &Vec<String>> =
         running.filter_map(|node| Some((node.network.as_ref()?.node_id(), &node.listen))).collect();
@@ -206,7 +206,7 @@ async fn search(
     first: usize,
     summaries: &[Signed<Summary>],
     vocabulary: &Vocabulary,
-) -> Result<Searches, Refusal> {
+) -> Result<Searches, Error> {
     let retrieved = || started.watch.log().received().get(&Kind::Search).map_or(0, |count| count.bytes);
     let (before, taken) = (started.traffic().await?, Taken::now());
     let (mut shards, mut bytes, mut ms, mut hits, mut places) = (Vec::new(), Vec::new(), Vec::new(), 0, 0);

@@ -38,7 +38,7 @@ use self::{
 };
 use super::process::{Memory, Taken};
 use crate::{
-    api::{Exit, Refusal},
+    api::{Error, Exit},
     home::{Config, Home, ReplicaSetting},
     node::Node,
     sim::{Count, Kind, machine, validating::counters},
@@ -170,15 +170,15 @@ pub struct Started {
 ///
 /// # Errors
 /// When a node fails or the nodes do not find each other; what is found or missed is no error.
-pub async fn run(settings: &Settings, progress: &Progress<'_>) -> Result<Report, Refusal> {
+pub async fn run(settings: &Settings, progress: &Progress<'_>) -> Result<Report, Error> {
     if settings.nodes < 2 {
-        return Err(Refusal::new(Exit::Usage, "a network has two nodes at least", "name more with --nodes"));
+        return Err(Error::new(Exit::Usage, "a network has two nodes at least", "name more with --nodes"));
     }
     if settings.hostile == Some(Hostile::Withhold)
         && !(0..settings.nodes).any(|node| settings.withholds(node))
     {
         let message = format!("of {} nodes none would withhold: one in five does", settings.nodes);
-        return Err(Refusal::new(Exit::Usage, message, "name five at least with --nodes"));
+        return Err(Error::new(Exit::Usage, message, "name five at least with --nodes"));
     }
     let vocabulary = Vocabulary::sample();
     let machine = Memory::this();
@@ -239,10 +239,9 @@ async fn start(
     settings: &Settings,
     vocabulary: &Vocabulary,
     progress: &Progress<'_>,
-) -> Result<Started, Refusal> {
-    let dir = TempDir::with_prefix("knack-bench-").map_err(|e| {
-        Refusal::new(Exit::Failed, format!("no temporary folder: {e}"), "free some disk space")
-    })?;
+) -> Result<Started, Error> {
+    let dir = TempDir::with_prefix("knack-bench-")
+        .map_err(|e| Error::new(Exit::Failed, format!("no temporary folder: {e}"), "free some disk space"))?;
     let skills = Skills::of(vocabulary)?;
     let academy = Home::find(Some(dir.path().join("academy")))?;
     academy.init()?;
@@ -281,7 +280,7 @@ struct Traffic {
 }
 
 impl Started {
-    async fn stop(self) -> Result<(), Refusal> {
+    async fn stop(self) -> Result<(), Error> {
         let stopping = self.people.into_iter().filter_map(|person| person.node).map(|node| node.stop());
         for stopped in futures::future::join_all(stopping).await {
             stopped?;
@@ -290,7 +289,7 @@ impl Started {
     }
 
     /// The home of one more node.
-    fn home(&self, name: &str) -> Result<Home, Refusal> {
+    fn home(&self, name: &str) -> Result<Home, Error> {
         Ok(Home::find(Some(self.dir.path().join(name)))?)
     }
 
@@ -301,7 +300,7 @@ impl Started {
         all
     }
 
-    async fn traffic(&self) -> Result<Traffic, Refusal> {
+    async fn traffic(&self) -> Result<Traffic, Error> {
         let mut traffic = Traffic { received: self.watch.log().received(), ..Traffic::default() };
         for network in self.people.iter().filter_map(|person| person.node.as_ref()?.network.as_ref()) {
             let text = network.snapshot().await.map_err(|e| failed(&e))?.counters;
@@ -315,7 +314,7 @@ impl Started {
     }
 
     /// Connected nodes of each node.
-    async fn connected(&self) -> Result<Vec<f64>, Refusal> {
+    async fn connected(&self) -> Result<Vec<f64>, Error> {
         let mut all = Vec::new();
         for network in self.people.iter().filter_map(|person| person.node.as_ref()?.network.as_ref()) {
             all.push(network.snapshot().await.map_err(|e| failed(&e))?.peers.len() as f64);
@@ -341,8 +340,8 @@ impl Started {
 }
 
 /// A measurement that came to no end.
-fn failed(what: &dyn Display) -> Refusal {
+fn failed(what: &dyn Display) -> Error {
     let hint =
         "fewer nodes with --nodes, or a machine that has less to do; RUST_LOG=info shows what a node says";
-    Refusal::new(Exit::Failed, what.to_string(), hint)
+    Error::new(Exit::Failed, what.to_string(), hint)
 }

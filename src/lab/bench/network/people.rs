@@ -12,7 +12,7 @@ use knackmesh_protocol::{
 
 use super::{Settings, failed};
 use crate::{
-    api::{ImportOrder, IssueOrder, ProfileOrder, Refusal, Reply, Request},
+    api::{Error, ImportOrder, IssueOrder, ProfileOrder, Reply, Request},
     client::{Client, publication::Publish},
     home::{Config, Home},
     network::Trial,
@@ -35,7 +35,7 @@ pub struct Skills {
 
 impl Skills {
     /// Of the embedded vocabulary.
-    pub fn of(vocabulary: &Vocabulary) -> Result<Self, Refusal> {
+    pub fn of(vocabulary: &Vocabulary) -> Result<Self, Error> {
         let mut skills: Vec<_> = vocabulary.skills().iter().map(|s| (s.idf, s.id.clone())).collect();
         skills.sort();
         let mut skills: Vec<SkillId> = skills.into_iter().map(|(_, id)| id).take(SKILLS + 1).collect();
@@ -75,7 +75,7 @@ pub async fn prepare(
     settings: &Settings,
     skills: &Skills,
     issuer: &mut Node,
-) -> Result<Prepared, Refusal> {
+) -> Result<Prepared, Error> {
     let rng = &mut stream(settings.seed, number, "person");
     let mut own: Vec<SkillId> = Vec::new();
     while own.len() < SKILLS_EACH.min(skills.common.len()) {
@@ -118,7 +118,7 @@ impl Person {
     }
 
     /// Publishes, for the time that a measurement may take.
-    pub async fn publish(&self) -> Result<(), Refusal> {
+    pub async fn publish(&self) -> Result<(), Error> {
         const LEASE_MS: u64 = 24 * 3600 * 1000;
         let publish = Publish { lease_ms: LEASE_MS, present: Some(Present::Anyone), ..Publish::default() };
         self.client().publication().announce(publish).await?;

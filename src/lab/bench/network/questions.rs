@@ -13,7 +13,7 @@ use super::{
     watch::Watch,
 };
 use crate::{
-    api::{Exit, QueryOrder, QueryReport, Refusal},
+    api::{Error, Exit, QueryOrder, QueryReport},
     clock::now,
 };
 
@@ -119,9 +119,9 @@ pub async fn asked(
     deadline_ms: u64,
     watch: &Watch,
     vocabulary: &Vocabulary,
-) -> Result<Answer, Refusal> {
+) -> Result<Answer, Error> {
     let parsed = query::parse(text, vocabulary, now())
-        .map_err(|e| Refusal::new(Exit::Failed, format!("{text}: {e}"), "report this"))?;
+        .map_err(|e| Error::new(Exit::Failed, format!("{text}: {e}"), "report this"))?;
     let trust = TrustList::default();
     let relevant = watch.log().holders(|summary| {
         ranking::matches(&parsed.query, summary, &ranking::stated(summary, &trust), vocabulary)

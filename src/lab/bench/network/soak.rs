@@ -14,7 +14,7 @@ use super::{
     stages,
 };
 use crate::{
-    api::Refusal,
+    api::Error,
     bench::process::{Memory, Taken, resident_bytes},
     node::Node,
     sim::{
@@ -106,7 +106,7 @@ impl Soak {
 ///
 /// # Errors
 /// When a node fails.
-pub async fn run(settings: &Settings, time: Duration, progress: &Progress<'_>) -> Result<Soak, Refusal> {
+pub async fn run(settings: &Settings, time: Duration, progress: &Progress<'_>) -> Result<Soak, Error> {
     let (vocabulary, machine, empty, begun) =
         (Vocabulary::sample(), Memory::this(), Taken::now(), Instant::now());
     let mut started = super::start(settings, &vocabulary, progress).await?;
@@ -164,7 +164,7 @@ async fn live(
     soak: &mut Soak,
     until: Instant,
     progress: &Progress<'_>,
-) -> Result<Vec<f64>, Refusal> {
+) -> Result<Vec<f64>, Error> {
     let rng = &mut stream(settings.seed, 0, "soak");
     let (mut down, mut samples): (Vec<usize>, Vec<f64>) = (Vec::new(), Vec::new());
     let mut told = Instant::now();
@@ -227,7 +227,7 @@ async fn live(
 }
 
 /// Starts a node that was stopped, from its home, on another port.
-async fn restart(started: &mut Started, settings: &Settings, number: usize) -> Result<(), Refusal> {
+async fn restart(started: &mut Started, settings: &Settings, number: usize) -> Result<(), Error> {
     let entrance = started.people[0].node.as_ref().map(|node| node.listen.clone());
     let bootstrap = entrance.ok_or_else(|| failed(&"the first node has stopped"))?;
     let person = &mut started.people[number];
@@ -240,7 +240,7 @@ async fn restart(started: &mut Started, settings: &Settings, number: usize) -> R
 }
 
 /// How many summaries are missing where all are up and had [`SETTLED_MAX`], or as soon as none is.
-async fn lost(started: &Started, settings: &Settings, vocabulary: &Vocabulary) -> Result<usize, Refusal> {
+async fn lost(started: &Started, settings: &Settings, vocabulary: &Vocabulary) -> Result<usize, Error> {
     let until = Instant::now() + SETTLED_MAX;
     loop {
         let lost = match settings.mode {
@@ -254,7 +254,7 @@ async fn lost(started: &Started, settings: &Settings, vocabulary: &Vocabulary) -
     }
 }
 
-async fn missed(started: &Started, settings: &Settings, vocabulary: &Vocabulary) -> Result<usize, Refusal> {
+async fn missed(started: &Started, settings: &Settings, vocabulary: &Vocabulary) -> Result<usize, Error> {
     let mut missed = 0;
     for (number, skill) in started.skills.common.iter().enumerate() {
         let asker = &started.people[number % started.people.len()];

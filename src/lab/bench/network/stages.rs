@@ -13,7 +13,7 @@ use super::{
     questions::{self, Answer},
 };
 use crate::{
-    api::Refusal,
+    api::Error,
     bench::process::{Taken, cpu_percent},
     sim::{
         statistics::mean,
@@ -36,14 +36,14 @@ pub(super) async fn converge(
     begun: Instant,
     empty: &Taken,
     progress: &Progress<'_>,
-) -> Result<(Start, Taken), Refusal> {
+) -> Result<(Start, Taken), Error> {
     let enough = CONNECTED_MIN.min(started.people.len() - 1) as f64;
     let converged = async {
         loop {
             let connected = started.connected().await?;
             let lacking = connected.iter().filter(|count| **count < enough).count();
             if lacking == 0 {
-                return Ok::<_, Refusal>(connected);
+                return Ok::<_, Error>(connected);
             }
             progress(&format!("{lacking} nodes have fewer than {enough} others"));
             sleep(Duration::from_millis(500)).await;
@@ -71,7 +71,7 @@ pub(super) async fn leave_alone(
     empty: &Taken,
     before: Taken,
     progress: &Progress<'_>,
-) -> Result<Idle, Refusal> {
+) -> Result<Idle, Error> {
     progress("left alone");
     sleep(Duration::from_millis(settings.idle_ms)).await;
     let after = Taken::now();
@@ -97,7 +97,7 @@ pub(super) async fn publish(
     idle: &Idle,
     vocabulary: &Vocabulary,
     progress: &Progress<'_>,
-) -> Result<Publishing, Refusal> {
+) -> Result<Publishing, Error> {
     let people = &started.people;
     // Where searches show when somebody is found, they are not among what a publication costs.
     let alone = match settings.mode {
@@ -167,7 +167,7 @@ pub(super) async fn publish_again(
     started: &Started,
     settings: &Settings,
     progress: &Progress<'_>,
-) -> Result<usize, Refusal> {
+) -> Result<usize, Error> {
     let every = between_publications(settings, started.people.len());
     for (number, person) in started.people.iter().enumerate() {
         let next = Instant::now() + every;
@@ -186,7 +186,7 @@ async fn searched_for(
     person: &Person,
     observer: &Person,
     vocabulary: &Vocabulary,
-) -> Result<Option<f64>, Refusal> {
+) -> Result<Option<f64>, Error> {
     let skills: Vec<String> = person.skills.iter().map(|skill| format!("<{skill}>")).collect();
     let (text, top) = (skills.join(" AND "), started.people.len());
     let since = Instant::now();
@@ -197,7 +197,7 @@ async fn searched_for(
                 questions::asked(observer, &text, top, DEADLINE_MS, &started.watch, vocabulary).await?;
             let view = person.view.did().to_string();
             if answer.report.results.iter().any(|row| row.view == view) {
-                return Ok::<_, Refusal>(since.elapsed().as_secs_f64() * 1000.0);
+                return Ok::<_, Error>(since.elapsed().as_secs_f64() * 1000.0);
             }
         }
     };
@@ -205,7 +205,7 @@ async fn searched_for(
 }
 
 /// Waits until nobody's summary is on its way into cells; how many people are kept by too few nodes.
-async fn placed(started: &Started) -> Result<usize, Refusal> {
+async fn placed(started: &Started) -> Result<usize, Error> {
     let until = Instant::now() + FOUND_MAX;
     loop {
         let (mut under_way, mut short) = (0, 0);
@@ -233,7 +233,7 @@ pub(super) async fn ask(
     is_after: bool,
     vocabulary: &Vocabulary,
     progress: &Progress<'_>,
-) -> Result<(Vec<Asked>, PerDeed), Refusal> {
+) -> Result<(Vec<Asked>, PerDeed), Error> {
     let people = &started.people;
     let (before, taken) = (started.traffic().await?, Taken::now());
     let rng = &mut stream(settings.seed, 0, "questions");
@@ -271,7 +271,7 @@ pub(super) async fn ask_everybody(
     idle: &Idle,
     is_after: bool,
     vocabulary: &Vocabulary,
-) -> Result<(Asked, PerDeed), Refusal> {
+) -> Result<(Asked, PerDeed), Error> {
     let skill = started.sought();
     let people = &started.people;
     let (before, taken) = (started.traffic().await?, Taken::now());

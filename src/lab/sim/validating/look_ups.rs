@@ -18,7 +18,7 @@ use tokio::{
 
 use super::{failed, measured::Measured};
 use crate::{
-    api::{Exit, Refusal},
+    api::{Error, Exit},
     network::{Command, Effort, Event, Lag, Network, NetworkConfig, Trial},
 };
 
@@ -30,8 +30,8 @@ const BETWEEN_DIALS: Duration = Duration::from_millis(8);
 const PATIENCE: Duration = Duration::from_secs(90);
 
 /// Lets the model do the look-ups.
-pub fn model(settings: &Settings, seed: u64) -> Result<Measured, Refusal> {
-    let refused = |e: &dyn std::fmt::Display| Refusal::new(Exit::Usage, e.to_string(), "change the setting");
+pub fn model(settings: &Settings, seed: u64) -> Result<Measured, Error> {
+    let refused = |e: &dyn std::fmt::Display| Error::new(Exit::Usage, e.to_string(), "change the setting");
     let mut run = Run::new(settings, seed).map_err(|e| refused(&e))?;
     run.step_until(u64::MAX);
     let outcome = run.outcome();
@@ -55,7 +55,7 @@ struct Node {
 ///
 /// # Errors
 /// When one fails.
-pub async fn networks(settings: &Settings, seed: u64) -> Result<Measured, Refusal> {
+pub async fn networks(settings: &Settings, seed: u64) -> Result<Measured, Error> {
     let nodes = start(settings, seed).await?;
     let rng = &mut stream(seed, 0, "look-ups of real networks");
     let count = nodes.len();
@@ -107,7 +107,7 @@ pub async fn networks(settings: &Settings, seed: u64) -> Result<Measured, Refusa
 }
 
 /// Starts them, each connected with all that started before it.
-async fn start(settings: &Settings, seed: u64) -> Result<Vec<Node>, Refusal> {
+async fn start(settings: &Settings, seed: u64) -> Result<Vec<Node>, Error> {
     let Latency::Uniform { max_ms, .. } = settings.latency else {
         return Err(failed(&"the latencies are not of one length"));
     };
@@ -153,12 +153,12 @@ async fn start(settings: &Settings, seed: u64) -> Result<Vec<Node>, Refusal> {
                 sleep(EVERY).await;
             }
         }
-        Ok::<_, Refusal>(())
+        Ok::<_, Error>(())
     };
     timeout(PATIENCE, connected).await.map_err(|_| failed(&"the nodes do not all find each other"))??;
     Ok(nodes)
 }
 
-fn count(n: u32) -> Result<std::num::NonZeroUsize, Refusal> {
+fn count(n: u32) -> Result<std::num::NonZeroUsize, Error> {
     std::num::NonZeroUsize::new(n as usize).ok_or_else(|| failed(&"a setting is 0"))
 }

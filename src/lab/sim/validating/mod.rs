@@ -21,7 +21,7 @@ use super::{
     plots::{Chart, overlaid},
 };
 use crate::{
-    api::{Exit, Refusal},
+    api::{Error, Exit},
     clock::now,
 };
 
@@ -78,9 +78,9 @@ impl Validation {
 ///
 /// # Errors
 /// What they cannot do.
-pub fn can_be_validated(name: &str, plan: &Plan) -> Result<(), Refusal> {
+pub fn can_be_validated(name: &str, plan: &Plan) -> Result<(), Error> {
     fitness::check(&plan.file).map_err(|unfit| {
-        Refusal::new(Exit::Usage, format!("{name}: {unfit}"), "begin with `knack sim new validation`")
+        Error::new(Exit::Usage, format!("{name}: {unfit}"), "begin with `knack sim new validation`")
     })
 }
 
@@ -93,7 +93,7 @@ pub async fn validate(
     plan: &Plan,
     seeds: &[u64],
     mut tell: impl FnMut(u64),
-) -> Result<Part, Refusal> {
+) -> Result<Part, Error> {
     can_be_validated(name, plan)?;
     let (mut model, mut real) = (Vec::new(), Vec::new());
     for seed in seeds {
@@ -102,7 +102,7 @@ pub async fn validate(
             File::Full(file) => {
                 model.push(measured::model(file, *seed, now()).map_err(|violation| {
                     let hint = format!("knack sim run {name} --seed {seed}");
-                    Refusal::new(Exit::Failed, violation.to_string(), hint)
+                    Error::new(Exit::Failed, violation.to_string(), hint)
                 })?);
                 real.push(people::people(file, *seed).await?);
             }
@@ -138,7 +138,7 @@ impl Part {
 }
 
 /// A run of real nodes that came to no end.
-fn failed(what: &dyn std::fmt::Display) -> Refusal {
+fn failed(what: &dyn std::fmt::Display) -> Error {
     let hint = "run it again when the machine has less to do; RUST_LOG=info shows what a node says";
-    Refusal::new(Exit::Failed, what.to_string(), hint)
+    Error::new(Exit::Failed, what.to_string(), hint)
 }

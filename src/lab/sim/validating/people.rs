@@ -43,7 +43,7 @@ use super::{
     measured::{Measured, SETTLED_MS},
 };
 use crate::{
-    api::{ClaimsOrder, Exit, ImportOrder, ProfileOrder, QueryOrder, Refusal, Reply, Request, TrustOrder},
+    api::{ClaimsOrder, Error, Exit, ImportOrder, ProfileOrder, QueryOrder, Reply, Request, TrustOrder},
     clock::now,
     home::{Config, Home},
     network::{Lag, Trial},
@@ -158,12 +158,11 @@ impl Witness for Onlooker {
 ///
 /// # Errors
 /// When a node fails.
-pub async fn people(plan: &Full, seed: u64) -> Result<Measured, Refusal> {
+pub async fn people(plan: &Full, seed: u64) -> Result<Measured, Error> {
     let scenario = plan.scenario(seed);
     let population = Population::new(&scenario);
-    let dir = TempDir::with_prefix("knack-validate-").map_err(|e| {
-        Refusal::new(Exit::Failed, format!("no temporary folder: {e}"), "free some disk space")
-    })?;
+    let dir = TempDir::with_prefix("knack-validate-")
+        .map_err(|e| Error::new(Exit::Failed, format!("no temporary folder: {e}"), "free some disk space"))?;
     let log = Arc::new(Mutex::new(Log::default()));
     let persons: Vec<Person> =
         (0..scenario.nodes()).map(|node| population.person(&scenario, node, now())).collect();
@@ -248,7 +247,7 @@ pub async fn people(plan: &Full, seed: u64) -> Result<Measured, Refusal> {
         }
     }
     for node in nodes {
-        node.stop().await.map_err(Refusal::from)?;
+        node.stop().await?;
     }
     let observers = scenario.employers.min(plan.metrics.observers);
     let log = log.lock().unwrap_or_else(PoisonError::into_inner);
@@ -270,7 +269,7 @@ fn phase_starts(deeds: &[(u64, Deed)]) -> BTreeSet<usize> {
 }
 
 /// Waits for the commands under way and for the messages that they cause, so that a slow machine does not mix two phases.
-async fn end_phase(doing: &mut JoinSet<Done>, log: &Mutex<Log>, nodes: usize) -> Result<Vec<Done>, Refusal> {
+async fn end_phase(doing: &mut JoinSet<Done>, log: &Mutex<Log>, nodes: usize) -> Result<Vec<Done>, Error> {
     let mut done = Vec::new();
     while let Some(outcome) = doing.join_next().await {
         done.push(outcome.map_err(|e| failed(&e))?);
@@ -284,7 +283,7 @@ async fn end_phase(doing: &mut JoinSet<Done>, log: &Mutex<Log>, nodes: usize) ->
 }
 
 /// A home with the person's keys and credentials, whose node has not joined the network.
-async fn prepare(dir: &Path, person: &Person) -> Result<(Node, Config), Refusal> {
+async fn prepare(dir: &Path, person: &Person) -> Result<(Node, Config), Error> {
     let home = Home::find(Some(dir.to_path_buf()))?;
     let keys = dir.join("keys");
     let write = |name: &str, seed: [u8; 32]| {
@@ -322,7 +321,7 @@ async fn start(
     persons: &[Person],
     scenario: &Scenario,
     log: &Arc<Mutex<Log>>,
-) -> Result<Vec<Running>, Refusal> {
+) -> Result<Vec<Running>, Error> {
     // Nodes by the ports that they listen on.
     let ports: Arc<Mutex<BTreeMap<String, u32>>> = Arc::default();
     let mut nodes: Vec<Running> = Vec::new();
@@ -345,7 +344,7 @@ async fn start(
         let trial = Trial { lag: Some(lag), counters: true, ..Trial::default() };
         let bootstrap = nodes.first().map(|first| first.listen.clone()).unwrap_or_default();
         let node = node.measured(trial, Box::new(witness));
-        let running = node.start(&Config { bootstrap, ..config }).await.map_err(Refusal::from)?;
+        let running = node.start(&Config { bootstrap, ..config }).await?;
         let listens = running.listen.iter().map(|address| (port(address), number));
         ports.lock().unwrap_or_else(PoisonError::into_inner).extend(listens);
         nodes.push(running);
@@ -359,7 +358,7 @@ fn port(address: &str) -> String {
     address.split('/').nth(4).unwrap_or_default().to_owned()
 }
 
-type Done = Result<(Reply, Option<BTreeSet<PublicKey>>), Refusal>;
+type Done = Result<(Reply, Option<BTreeSet<PublicKey>>), Error>;
 
 fn ask(doing: &mut JoinSet<Done>, node: &Running, request: Request, relevant: Option<BTreeSet<PublicKey>>) {
     let handle = node.handle.clone();
@@ -383,7 +382,7 @@ fn of(counts: &Counts, kind: Kind) -> (Count, i64) {
     counts.get(&kind).copied().unwrap_or_default()
 }
 
-async fn counted(nodes: &[Running], log: &Arc<Mutex<Log>>) -> Result<Counts, Refusal> {
+async fn counted(nodes: &[Running], log: &Arc<Mutex<Log>>) -> Result<Counts, Error> {
     let mut counts: Counts = BTreeMap::new();
     for (kind, count) in &log.lock().unwrap_or_else(PoisonError::into_inner).received {
         counts.entry(*kind).or_default().0 += *count;
@@ -400,7 +399,7 @@ async fn counted(nodes: &[Running], log: &Arc<Mutex<Log>>) -> Result<Counts, Ref
     Ok(counts)
 }
 
-async fn connections(nodes: &[Running]) -> Result<f64, Refusal> {
+async fn connections(nodes: &[Running]) -> Result<f64, Error> {
     let mut sum = 0;
     for node in nodes {
         let Some(network) = &node.network else { continue };

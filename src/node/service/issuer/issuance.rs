@@ -25,7 +25,7 @@ use serde_json::{Map, Value, json};
 use super::register::{PURPOSES, name_of};
 use crate::{
     api::{
-        Code, Error, Exit, IssueOrder, Issued, Refusal, Reply, SignOrder,
+        Code, Error, Exit, IssueOrder, Issued, Reply, SignOrder,
         issuer::{batch::Rejection, token_purpose},
         share::{REFERENCE_TYPE, WorkEvidence},
     },
@@ -98,8 +98,7 @@ impl OpenHome {
     }
 
     pub(crate) fn issue_many(&mut self, orders: &[IssueOrder], dry: bool) -> Answer {
-        let issued = self.issue_each(orders, dry)?;
-        Ok(Reply::IssuedMany(issued.into_iter().map(|one| one.map_err(Refusal::from)).collect()))
+        Ok(Reply::IssuedMany(self.issue_each(orders, dry)?))
     }
 
     pub(crate) fn check_badges(
@@ -560,7 +559,7 @@ pub fn signer(
     settings: &IssuerSettings,
     issuer: Option<&Did>,
     algorithm: Algorithm,
-) -> Result<Signer, Refusal> {
+) -> Result<Signer, Error> {
     let (key, fragment) = match algorithm {
         Algorithm::Es256 => (SigningKey::p256_beside(root), &settings.p256_key),
         _ => (SigningKey::from(root.clone()), &settings.key),
@@ -573,7 +572,7 @@ pub fn signer(
             let fragment = fragment.clone().or_else(|| key.public().multikey()).unwrap_or_default();
             Ok(Signer::of_document(did.clone(), &fragment, key))
         }
-        Some(did) => Err(Refusal::new(
+        Some(did) => Err(Error::new(
             Exit::Failed,
             format!("config.toml: [issuer] did = \"{did}\" is not this home's"),
             "name a did:web whose document lists this home's keys, or leave `did` out",

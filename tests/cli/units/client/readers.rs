@@ -172,12 +172,12 @@ mod contract {
     use std::path::Path;
 
     use knackmesh_client::readers::contract::parse;
-    use knackmesh_node::api::{Proposal, Refusal, TrustRow};
+    use knackmesh_node::api::{Error, Proposal, TrustRow};
     use knackmesh_protocol::{time::Timestamp, vocabulary::Vocabulary};
 
     const NOW: Timestamp = Timestamp::from_unix_ms(1_800_000_000_000);
 
-    fn read(text: &str) -> Result<Proposal, Refusal> {
+    fn read(text: &str) -> Result<Proposal, Error> {
         let school = TrustRow {
             issuer: "did:key:z6MkiTBz1ymuepAQ4HEHYSF1H8quG5GLVVQR3djdX3mDooWp".parse().unwrap(),
             name: Some("City College".to_owned()),
