@@ -6,7 +6,7 @@ use std::time::{Duration, Instant};
 
 use futures::future::join_all;
 use knackmesh::{
-    control::{ProfileOrder, Request},
+    api::{ProfileOrder, Request},
     home::{Config, Home},
     node::{Node, Running},
 };

@@ -10,7 +10,7 @@ use std::time::{Duration, Instant};
 
 use futures::future::join_all;
 use knackmesh::{
-    control::{Reply, Request},
+    api::{Reply, Request},
     home::{Config, Home},
     node::{Node, Running},
 };

@@ -2,7 +2,7 @@
 //!
 //! This crate is internal and promises nothing. The stable API is what `knackmesh` re-exports.
 
-#![allow(missing_docs, reason = "`.ci/run docs` demands them of the re-exported items")]
+#![allow(missing_docs, reason = "only the re-exported items need them")]
 
 /// Prints a line of data on stdout; see [`screen::write_line`].
 macro_rules! data {

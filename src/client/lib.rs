@@ -4,9 +4,7 @@
 //!
 //! This crate is internal and promises nothing. The stable API is what `knackmesh` re-exports.
 
-#![allow(missing_docs, reason = "`.ci/run docs` demands them of the re-exported items")]
-// `Store::setting` and `Store::set` take undeclared keys. A newer compiler must still build a release.
-#![cfg_attr(debug_assertions, deny(deprecated))]
+#![allow(missing_docs, reason = "only the re-exported items need them")]
 
 /// Sends a request, and takes its result from the reply that belongs to it.
 macro_rules! reply {
@@ -47,7 +45,6 @@ pub mod privacy;
 pub mod profiles;
 pub mod publication;
 pub mod readers;
-pub mod released;
 pub mod search;
 pub mod share;
 #[doc(hidden)]

@@ -60,6 +60,13 @@ pub mod issuer {
         reissue::{Reissue, ReissuePlan},
     };
 
+    /// What a repository, documents or tables show of skills. [`Minting`] makes credentials of it.
+    pub mod evidence {
+        pub use knackmesh_client::readers::evidence::{
+            EvidenceReport, EvidenceRow, NAMED_IN, read_policy, scan,
+        };
+    }
+
     /// The issuer's DIDs, and the documents of a `did:web`.
     pub mod did {
         pub use knackmesh_client::issuer::did::{Identifiers, Place, Web};

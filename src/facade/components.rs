@@ -100,8 +100,8 @@ pub mod batch {
         RowKind, SkippedRow, TableChoices, TableKind, TableReading, Topic,
     };
     pub use knackmesh_node::batch::{
-        Batch, Fault, OrderedRow, Row, Table, TableFault, Template, TemplateError, is_same_achievement, rows,
-        template_text, valid_for_ms,
+        Batch, Fault, Row, Table, TableFault, Template, TemplateError, is_same_achievement, template_text,
+        valid_for_ms,
     };
 }
 

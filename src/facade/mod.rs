@@ -1,15 +1,12 @@
-//! The public API, by name. The private crates promise nothing; what is listed here keeps working in every later release.
-
-#![allow(deprecated, reason = "deprecated items keep their paths")]
+//! The public API, by name. The private crates promise nothing; `docs/library.md` says what keeps working.
 
 pub mod api;
 pub mod client;
-mod compat;
 mod components;
 mod lab;
 mod servers;
 
-pub use self::{compat::*, components::*, lab::*, servers::*};
+pub use self::{components::*, lab::*, servers::*};
 
 /// The command line.
 pub mod cli {

@@ -247,12 +247,6 @@ impl Home {
         self.dir.join("store")
     }
 
-    /// The store's folder in a home of format 1.
-    #[deprecated(note = "`Store::open` takes the home; `Home::former` is this folder")]
-    pub fn store(&self) -> PathBuf {
-        self.former()
-    }
-
     /// The folder of what other nodes publish.
     pub fn network(&self) -> PathBuf {
         self.dir.join("network")

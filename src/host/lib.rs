@@ -2,7 +2,7 @@
 //!
 //! This crate is internal and promises nothing. The stable API is what `knackmesh` re-exports.
 
-#![allow(missing_docs, reason = "`.ci/run docs` demands them of the re-exported items")]
+#![allow(missing_docs, reason = "only the re-exported items need them")]
 
 // Modules are in order of dependency: a blank line is a layer, and code uses only layers above its own.
 pub mod simulation;

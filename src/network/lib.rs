@@ -13,7 +13,7 @@
 //!
 //! This crate is internal and promises nothing. The stable API is what `knackmesh` re-exports.
 
-#![allow(missing_docs, reason = "`.ci/run docs` demands them of the re-exported items")]
+#![allow(missing_docs, reason = "only the re-exported items need them")]
 #![cfg_attr(target_os = "wasi", allow(dead_code, reason = "a browser dials nobody"))]
 
 mod address;

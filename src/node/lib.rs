@@ -2,9 +2,7 @@
 //!
 //! This crate is internal and promises nothing. The stable API is what `knackmesh` re-exports.
 
-#![allow(missing_docs, reason = "`.ci/run docs` demands them of the re-exported items")]
-// `Store::setting` and `Store::set` take undeclared keys. A newer compiler must still build a release.
-#![cfg_attr(debug_assertions, deny(deprecated))]
+#![allow(missing_docs, reason = "only the re-exported items need them")]
 
 pub use knackmesh_files as files;
 pub use knackmesh_host::{

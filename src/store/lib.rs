@@ -7,10 +7,7 @@
 //!
 //! This crate is internal and promises nothing. The stable API is what `knackmesh` re-exports.
 
-#![allow(missing_docs, reason = "`.ci/run docs` demands them of the re-exported items")]
-// `Store::setting` and `Store::set` take undeclared keys. A newer compiler must still build a release.
-#![cfg_attr(all(debug_assertions, not(test)), deny(deprecated))]
-#![cfg_attr(test, allow(deprecated, reason = "tests write the rows of earlier releases"))]
+#![allow(missing_docs, reason = "only the re-exported items need them")]
 
 mod adverts;
 mod applications;

@@ -68,32 +68,24 @@ impl Store {
         self.database.remove_between(&[prefix.name(), from].concat(), &[prefix.name(), to].concat())
     }
 
-    /// A setting by name.
-    ///
-    /// # Errors
-    /// When it is damaged.
-    #[deprecated(note = "names and types of settings are internal; use the typed methods, or `Client`")]
-    pub fn setting<T: DeserializeOwned>(&self, name: &str) -> Result<Option<T>, StoreError> {
-        self.database.decoded(name)
-    }
-
-    /// Sets a setting.
-    ///
-    /// # Errors
-    /// When the disk refuses.
-    #[deprecated(
-        note = "erasure, export and restore know only declared settings; use the typed methods, or `Client`"
-    )]
-    pub fn set<T: Serialize>(&self, name: &str, value: &T) -> Result<(), StoreError> {
-        self.database.put(name, &wire::encode(value))
-    }
-
     /// Copies a setting into another store, if it is set.
     ///
     /// # Errors
     /// When the disk refuses.
     pub fn copy_setting(&self, name: &str, to: &Store) -> Result<(), StoreError> {
         self.database.value(name)?.map_or(Ok(()), |value| to.database.put(name, &value))
+    }
+}
+
+/// Tests read and write settings that are not declared, such as the rows of earlier formats.
+#[cfg(test)]
+impl Store {
+    pub(crate) fn setting<T: DeserializeOwned>(&self, name: &str) -> Result<Option<T>, StoreError> {
+        self.database.decoded(name)
+    }
+
+    pub(crate) fn set<T: Serialize>(&self, name: &str, value: &T) -> Result<(), StoreError> {
+        self.database.put(name, &wire::encode(value))
     }
 }
 

@@ -7,7 +7,7 @@
 //!
 //! This crate is internal and promises nothing. The stable API is what `knackmesh` re-exports.
 
-#![allow(missing_docs, reason = "`.ci/run docs` demands them of the re-exported items")]
+#![allow(missing_docs, reason = "only the re-exported items need them")]
 
 pub mod german;
 pub mod german_pack;

@@ -2,7 +2,7 @@
 
 use std::{fs, io::Write, path::Path, process::Command};
 
-use knackmesh::{Error, growth::scan};
+use knackmesh::{Error, client::issuer::evidence::scan};
 use knackmesh_protocol::{evidence::Policy, id::Id, vocabulary::Vocabulary};
 use serde_json::{Value, json};
 

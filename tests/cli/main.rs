@@ -25,6 +25,7 @@ mod homes;
 mod importing;
 mod issuing;
 mod joining;
+mod library;
 mod logging;
 mod model;
 mod offers;

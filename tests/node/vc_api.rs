@@ -8,7 +8,8 @@ use std::{
     sync::mpsc,
 };
 
-use knackmesh::control::{self, Reply, Request, StatusOrder};
+use knackmesh::api::{Reply, Request, StatusOrder};
+use knackmesh_node::socket;
 use knackmesh_protocol::{
     credential::status::Purpose,
     limits::{API_BODY_BYTES_MAX, API_CONNECTIONS_MAX},
@@ -263,7 +264,7 @@ async fn a_status_is_published_and_counts() {
     assert_eq!(api.verify(&issued, json!({})).with(200)["checks"]["unrevoked"], "PASS");
     let order = StatusOrder { id: id.into(), purpose: Purpose::Revocation, set: true, reason: None };
     let socket = home.home().join("control.sock");
-    let reply = control::ask(&socket, &Request::SetStatus(order)).await.expect("the server keeps the home");
+    let reply = socket::ask(&socket, &Request::SetStatus(order)).await.expect("the server keeps the home");
     assert!(matches!(reply, Ok(Reply::StatusSet { changed: true, .. })), "{reply:?}");
     let body = api.verify(&issued, json!({})).problem(400, "revoked");
     assert_eq!(body["checks"]["unrevoked"], "FAIL");

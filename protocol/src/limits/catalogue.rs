@@ -31,26 +31,7 @@ const TOPICS: &[&[(&str, u64)]] = &[
     super::indexing::DECLARED,
 ];
 
-const fn count(topics: &[&[(&str, u64)]]) -> usize {
-    match topics {
-        [] => 0,
-        [first, rest @ ..] => first.len() + count(rest),
-    }
-}
-
 /// Name and value of every bound.
 pub fn table() -> impl Iterator<Item = (&'static str, u64)> {
     TOPICS.iter().copied().flatten().copied()
 }
-
-/// Name and value of every bound.
-#[deprecated(note = "use `limits::table`")]
-pub const TABLE: &[(&str, u64)] = &{
-    let mut all = [("", 0); count(TOPICS)];
-    let (mut topics, mut at) = (TOPICS, 0);
-    while let [first, rest @ ..] = topics {
-        all.split_at_mut(at).1.split_at_mut(first.len()).0.copy_from_slice(first);
-        (topics, at) = (rest, at + first.len());
-    }
-    all
-};

@@ -235,12 +235,6 @@ impl Vocabulary {
         }
     }
 
-    /// The vocabulary of about 500 skills.
-    #[deprecated(note = "use `Vocabulary::sample`, or `Vocabulary::standard` for all of ESCO")]
-    pub fn embedded() -> Vocabulary {
-        Vocabulary::sample()
-    }
-
     /// The embedded vocabulary of this digest.
     pub fn of_digest(digest: &Id) -> Option<Vocabulary> {
         [Vocabulary::standard, Vocabulary::sample].iter().map(|v| v()).find(|v| v.digest() == *digest)

@@ -97,14 +97,6 @@ pub fn read_policy(file: Option<&Path>) -> Result<Policy, Error> {
     Rules::read(file)?.into_policy(&file.unwrap_or(Path::new("")).display().to_string())
 }
 
-/// The policy in a text that is called `name`.
-///
-/// # Errors
-/// When it is none, or gives more than it may.
-pub fn policy_in(text: &str, name: &str) -> Result<Policy, Error> {
-    Rules::parse(text, name)?.into_policy(name)
-}
-
 /// What a folder shows of skills: a repository of `author`, or documents and tables.
 ///
 /// # Errors

@@ -320,11 +320,6 @@ pub(crate) fn is_role_json(text: &str) -> bool {
 ///
 /// # Errors
 /// [`Error`] where `name` is no job title.
-pub fn usual_role(name: &str, vocabulary: &Vocabulary) -> Result<RoleFile, Error> {
-    Ok(titled_role(name, vocabulary)?.role)
-}
-
-/// [`usual_role`], with notes for the user.
 pub(crate) fn titled_role(title: &str, vocabulary: &Vocabulary) -> Result<Noted, Error> {
     let (occupation, guess) = occupation(title, vocabulary)?;
     let draft = Draft::from_occupation(occupation, vocabulary);

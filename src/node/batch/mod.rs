@@ -4,7 +4,6 @@
 //! a person gets an achievement of a batch once, whatever a spreadsheet made of the table and in whatever order the rows stand.
 
 mod cell;
-mod compat;
 mod condition;
 mod expiry;
 pub mod import;
@@ -27,8 +26,6 @@ use schemars::JsonSchema;
 use serde::Serialize;
 
 pub use self::cell::{flaw, is_date, unquoted};
-#[allow(deprecated)]
-pub use self::compat::{OrderedRow, rows};
 pub use self::{
     row::{Batch, Row, is_same_achievement, valid_for_ms},
     table::Table,

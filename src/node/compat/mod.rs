@@ -9,24 +9,10 @@ use knackmesh_protocol::time::Timestamp;
 
 pub(crate) use self::results::last_query;
 pub use self::results::score_lines;
-use crate::{
-    api::{
-        ReasonRow,
-        inquiry::details::{NO_CREDENTIAL, SHOWN_CV, SHOWN_NAME},
-    },
-    batch::{Batch, Fault, Row},
+use crate::api::{
+    ReasonRow,
+    inquiry::details::{NO_CREDENTIAL, SHOWN_CV, SHOWN_NAME},
 };
-
-fn quotes(message: &str, text: &str) -> bool {
-    message.contains(&format!("`{text}`"))
-}
-
-impl Batch {
-    /// What the node says of a row, as a fault of the cell that it names.
-    pub fn fault(&self, row: &Row, message: &str) -> Fault {
-        self.fault_of_entry(row, message, |entry| quotes(message, entry))
-    }
-}
 
 impl ReasonRow {
     /// The time that the reason names. The released types of a check have no field for it.

@@ -102,21 +102,6 @@ impl AgreementKey {
         gcm(Direction::Decrypt, &key, &iv, Payload { msg: &sealed, aad: protected.as_bytes() })
     }
 
-    /// Encrypts with this key as the [`EphemeralKey`].
-    ///
-    /// # Errors
-    /// As [`EphemeralKey::encrypt`].
-    #[deprecated(note = "use `EphemeralKey`, which cannot be cloned and used twice")]
-    pub fn encrypt(
-        self,
-        plaintext: &[u8],
-        recipient: (&VerifyingKey, Option<&str>),
-        encryption: &str,
-        party_info: [&[u8]; 2],
-    ) -> Result<String, JweError> {
-        EphemeralKey(self).encrypt(plaintext, recipient, encryption, party_info)
-    }
-
     /// The Concat KDF of RFC 7518 section 4.6.2. One round suffices for keys of up to 256 bits.
     fn content_key(
         &self,
@@ -243,12 +228,12 @@ mod tests {
     }
 
     #[test]
-    #[allow(deprecated)]
     fn a_key_that_is_used_twice_does_not_repeat_its_iv() {
-        let [sender, recipient] = [1, 2].map(|seed| AgreementKey::from_seed([seed; 32]));
+        let recipient = AgreementKey::from_seed([2; 32]);
         let [first, second] = [b"one", b"two"].map(|text| {
-            let token =
-                sender.clone().encrypt(text, (&recipient.public(), None), "A128GCM", [b"", b""]).unwrap();
+            let token = EphemeralKey::from_seed([1; 32])
+                .encrypt(text, (&recipient.public(), None), "A128GCM", [b"", b""])
+                .unwrap();
             assert_eq!(recipient.decrypt(&token).unwrap(), text);
             token.split('.').nth(2).unwrap().to_owned()
         });
