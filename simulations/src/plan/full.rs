@@ -17,16 +17,23 @@ pub use self::network::{
 };
 use self::{
     extensions::Extensions,
-    written::{Stated, Written},
+    headcount::Headcount,
+    hubs::{Hubs, IndexHubs},
+    written::Written,
 };
 use super::{
+    churn_rate::ChurnRate,
     exponent::Exponent,
     file::{Lifetime, Setting},
     lent::{Attached, Stays},
     units::{Duration, Rate, Share},
     who::{Kind, Who},
 };
-use crate::{attacks::Attack, churn, scenario::Scenario};
+use crate::{
+    attacks::Attack,
+    churn,
+    scenario::{Profiles, Scenario},
+};
 
 /// The program's own peers, unchanged, over a modelled network; every promise is checked.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
@@ -40,6 +47,10 @@ pub struct Full {
     pub duration: Duration,
     /// Who is there.
     pub population: Population,
+    /// Hubs that end, and members who move.
+    pub(super) hubs: Option<Hubs>,
+    /// Index hubs that fail, omit people or are flooded.
+    pub(super) index_hubs: Option<IndexHubs>,
     /// How they are connected.
     pub network: Network,
     /// How much each node keeps of what is published.
@@ -68,6 +79,8 @@ pub struct Full {
     pub partitions: Vec<Partition>,
     /// What is measured.
     pub metrics: Metrics,
+    /// What extensions add.
+    pub(super) extensions: Extensions,
     /// Which keys `knack sim sweep` varies, and over which values: each with each.
     pub sweep: BTreeMap<String, Vec<Setting>>,
 }
@@ -86,13 +99,20 @@ pub enum FullName {
 }
 
 /// Who is there.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
-#[serde(deny_unknown_fields, default)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Population {
     /// Nodes whose people only search.
     pub employers: u32,
     /// Nodes whose people hold credentials.
     pub professionals: u32,
+    /// The numbers as the file states them; `None` where those of employers and professionals say it all.
+    pub(super) headcount: Option<Headcount>,
+    /// Hubs, over which the professionals are spread evenly.
+    pub hubs: Option<u32>,
+    /// Index hubs.
+    pub index_hubs: Option<u32>,
+    /// What people publish.
+    pub profiles: Profiles,
     /// Signers of credentials; employers recognise all of them but the last.
     pub issuers: u32,
     /// How many skills are in use: the commonest of the embedded vocabulary, by Zipf's law.
@@ -101,10 +121,8 @@ pub struct Population {
     pub zipf: Exponent,
     /// How many credentials are of level 1, 2, 3, 4 and 5, in steps of 0.1 %, together all of them; without it as many of one
     /// level as of another.
-    #[serde(skip_serializing_if = "Option::is_none")]
     pub levels: Option<[Share; 5]>,
     /// People whose skills go together; all others have theirs by Zipf's law.
-    #[serde(skip_serializing_if = "Vec::is_empty")]
     pub occupations: Vec<Occupation>,
     /// Every so many professionals decide on each inquiry themselves, the others present to anyone; 0 is none.
     pub ask_every: u32,
@@ -114,8 +132,20 @@ impl Default for Population {
     fn default() -> Self {
         let Scenario { employers, professionals, issuers, skills, ask_every, .. } = Scenario::default();
         let skills = u32::try_from(skills).unwrap_or(u32::MAX);
-        let (zipf, levels, occupations) = (Exponent::default(), None, Vec::new());
-        Population { employers, professionals, issuers, skills, zipf, levels, occupations, ask_every }
+        Population {
+            employers,
+            professionals,
+            headcount: None,
+            hubs: None,
+            index_hubs: None,
+            profiles: Profiles::default(),
+            issuers,
+            skills,
+            zipf: Exponent::default(),
+            levels: None,
+            occupations: Vec::new(),
+            ask_every,
+        }
     }
 }
 
@@ -152,12 +182,6 @@ pub struct Keeping {
     /// How much later they answer; without it 1500 ms.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub slow_by: Option<Duration>,
-    /// It travels here since other crates cannot name this struct, which can therefore gain fields.
-    #[serde(skip)]
-    pub(super) stated: Stated,
-    /// Likewise.
-    #[serde(skip)]
-    pub(super) extensions: Extensions,
 }
 
 impl Default for Keeping {
@@ -172,8 +196,6 @@ impl Default for Keeping {
             replication_factor: None,
             slow: None,
             slow_by: None,
-            stated: Stated::default(),
-            extensions: Extensions::default(),
         }
     }
 }
@@ -201,6 +223,9 @@ pub struct Churn {
     /// seconds or have their unit; no `stop` is to the end. A node that occurs runs in its stays only; the others stay.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub trace: Option<Attached<Stays>>,
+    /// The share of the running nodes that leave within a unit of time, instead of `session`. Sessions are then exponential.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub(super) rate: Option<ChurnRate>,
     /// How long a node stays; without it as measured in IPFS, Weibull with shape 0.61 and scale 3.7 h.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub session: Option<Lifetime>,
@@ -220,16 +245,16 @@ pub struct Churn {
 impl Default for Churn {
     fn default() -> Self {
         let crashes = Share(churn::Renewal::default().crash_permille * 1000);
-        Churn { trace: None, session: None, gap: None, share: None, crashes, from: None }
+        Churn { trace: None, rate: None, session: None, gap: None, share: None, crashes, from: None }
     }
 }
 
 impl Churn {
     /// Writes down what is not said, if chance decides.
-    fn fill_in(&mut self, has_rate: bool) {
+    fn fill_in(&mut self) {
         if self.trace.is_none() {
             let renewal = churn::Renewal::default();
-            if !has_rate {
+            if self.rate.is_none() {
                 self.session.get_or_insert(Lifetime::IPFS);
             }
             self.gap.get_or_insert(Lifetime::of(renewal.gap));
@@ -433,33 +458,23 @@ impl Full {
 
     /// The names of the extensions that it uses.
     pub fn extension_names(&self) -> Vec<&str> {
-        self.extensions().named().map(|(_, name, _)| name).collect()
+        self.extensions.named().map(|(_, name, _)| name).collect()
     }
 
     /// The names of the metrics that extensions add.
     pub fn added_metrics(&self) -> &[String] {
-        &self.extensions().metrics
-    }
-
-    pub(super) fn extensions(&self) -> &Extensions {
-        &self.keeping.extensions
+        &self.extensions.metrics
     }
 
     /// `[adversaries]` as the file has it: built-in attacks and extensions.
     pub(super) fn attackers(&self) -> BTreeMap<String, Amount> {
         let built_in = self.adversaries.iter().map(|(attack, amount)| (attack.name(), *amount));
-        built_in.chain(self.extensions().attacks.clone()).collect()
-    }
-
-    /// The keys of the file for which it has no field of its own.
-    pub(super) fn stated(&self) -> Stated {
-        self.keeping.stated
+        built_in.chain(self.extensions.attacks.clone()).collect()
     }
 
     /// Writes down the defaults that depend on what else is said.
     pub(super) fn fill_in(&mut self) {
-        let has_rate = self.stated().churn_rate.is_some();
-        self.churn.iter_mut().for_each(|churn| churn.fill_in(has_rate));
+        self.churn.iter_mut().for_each(Churn::fill_in);
         for partition in &mut self.partitions {
             if partition.regions.is_empty() {
                 partition.sides.get_or_insert(2);

@@ -120,7 +120,7 @@ impl Full {
 
     /// The metrics that extensions add.
     pub(crate) fn measure(&self, world: &World, searches: &[Search]) -> Vec<(&'static str, Option<f64>)> {
-        let metrics = self.extensions().resolved(extension::Kind::Metric).into_iter();
+        let metrics = self.extensions.resolved(extension::Kind::Metric).into_iter();
         let measured = metrics.filter_map(|(metric, values)| {
             let Hook::Metric { of, .. } = metric.hook else { return None };
             let value = of(&Finished { world, searches, values: &values });

@@ -38,12 +38,12 @@ pub(super) fn scenario(file: &Full, seed: u64) -> Scenario {
         Latency::Line(line) => line.regions,
         Latency::Uniform(_) | Latency::Regions(_) | Latency::Matrix(_) | Latency::Gml(_) => 1,
     };
-    let total = file.stated().headcount.and_then(|headcount| headcount.nodes);
+    let total = file.population.headcount.and_then(|headcount| headcount.nodes);
     let placement = |name: &str| match extension::find(Kind::Attack, name).map(|attack| attack.hook) {
         Some(Hook::Attack { placed_like, .. }) => placed_like,
         _ => extension::ORDINARY_PLACEMENT,
     };
-    let added = file.extensions().attacks.iter().map(|(name, amount)| (placement(name), amount));
+    let added = file.extensions.attacks.iter().map(|(name, amount)| (placement(name), amount));
     let mut scenario = Scenario {
         seed,
         start: START,
@@ -108,24 +108,23 @@ pub(super) fn scenario(file: &Full, seed: u64) -> Scenario {
 
 /// The crowds of extensions follow those of the built-in attacks.
 pub(super) fn world(file: &Full, seed: u64, start: Timestamp) -> World {
-    let attacks = file.extensions().resolved(Kind::Attack);
+    let attacks = file.extensions.resolved(Kind::Attack);
     let added = |crowd: usize| {
         let (attack, values) = attacks.get(crowd.checked_sub(file.adversaries.len())?)?;
         let Hook::Attack { behaviour, .. } = attack.hook else { return None };
         Some((attack.name, behaviour(values)))
     };
-    let model =
-        file.extensions().resolved(Kind::Latency).pop().and_then(|(model, values)| match model.hook {
-            Hook::Latency(model) => Some(model(&values)),
-            _ => None,
-        });
+    let model = file.extensions.resolved(Kind::Latency).pop().and_then(|(model, values)| match model.hook {
+        Hook::Latency(model) => Some(model(&values)),
+        _ => None,
+    });
     World::extended(Scenario { start, ..scenario(file, seed) }, &parameters(file), added, model)
 }
 
 pub(super) fn parameters(file: &Full) -> Parameters {
     let full::Keeping { replication_factor, slow, slow_by, .. } = file.keeping;
     Parameters {
-        profiles: file.stated().profiles,
+        profiles: file.population.profiles,
         replication_factor: replication_factor.and_then(|factor| NonZeroUsize::new(factor as usize)),
         slow_permille: slow.map_or(0, permille),
         slow_ms: slow.map_or(0, |_| slow_by.unwrap_or(SLOW_BY).0),
@@ -173,7 +172,7 @@ fn churn(file: &Full) -> Churn {
         let stays = trace.content().0.iter().map(|(_, stay)| *stay).collect();
         return Churn::Trace { stays, crash_permille };
     }
-    let session = match file.stated().churn_rate.map(ChurnRate::session) {
+    let session = match churn.rate.map(ChurnRate::session) {
         Some(None) => return Churn::None,
         Some(by_rate) => by_rate,
         None => churn.session,

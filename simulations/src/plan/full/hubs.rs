@@ -59,11 +59,11 @@ impl Default for IndexHubs {
 
 impl Full {
     pub(crate) fn hub_count(&self) -> u32 {
-        self.stated().hub_count.unwrap_or(1)
+        self.population.hubs.unwrap_or(1)
     }
 
     pub(crate) fn hub_failure(&self) -> Failure {
-        let Hubs { ending, end_at, moving, move_after } = self.stated().hubs.unwrap_or_default();
+        let Hubs { ending, end_at, moving, move_after } = self.hubs.unwrap_or_default();
         Failure {
             hubs: ending.of_total(self.hub_count()),
             at_ms: end_at.map_or(self.duration.0 / 2, |at| at.0),
@@ -74,8 +74,8 @@ impl Full {
 
     /// What [`crate::index_hubs::Run`] takes. The first minute of `duration` is the warm-up.
     pub fn index_hub_settings(&self, seed: u64) -> Settings {
-        let IndexHubs { down, omitting, flooding_hubs, quota } = self.stated().index_hubs.unwrap_or_default();
-        let count = self.stated().index_hub_count.unwrap_or(2);
+        let IndexHubs { down, omitting, flooding_hubs, quota } = self.index_hubs.unwrap_or_default();
+        let count = self.population.index_hubs.unwrap_or(2);
         let calm = Settings::new(self.population.professionals, self.hub_count(), count);
         Settings {
             seed,

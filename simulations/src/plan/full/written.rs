@@ -1,7 +1,7 @@
 //! A scenario as its file has it, which serde and the schema read.
 //!
-//! [`Full`], [`Population`](super::Population) and [`Churn`](super::Churn) are built by struct literals in other crates, so they
-//! cannot gain fields. Their further keys are declared here, and travel in [`Stated`].
+//! It differs from [`Full`] in two ways: the numbers of nodes may follow from a total, and `[adversaries]` holds the attacks of
+//! extensions beside the built-in ones.
 
 use std::{borrow::Cow, collections::BTreeMap};
 
@@ -9,7 +9,7 @@ use schemars::{JsonSchema, Schema, SchemaGenerator};
 use serde::{Deserialize, Serialize};
 
 use super::{
-    Aims, Amount, Arrival, Full, FullName, Keeping, Line, Metrics, Nat, Network, Occupation, Outage,
+    Aims, Amount, Arrival, Churn, Full, FullName, Keeping, Line, Metrics, Nat, Network, Occupation, Outage,
     Partition, Publications, Queries, Withdrawals,
     extensions::Extensions,
     headcount::{Headcount, Professionals},
@@ -18,27 +18,12 @@ use super::{
 use crate::{
     attacks::Attack,
     plan::{
-        churn_rate::ChurnRate,
         exponent::Exponent,
-        file::{Lifetime, Setting},
-        lent::{Attached, Stays},
+        file::Setting,
         units::{Duration, Share},
     },
     scenario::Profiles,
 };
-
-/// The keys of a file for which the public structs have no field.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub(in crate::plan) struct Stated {
-    /// `None` where the numbers of employers and professionals say it all.
-    pub headcount: Option<Headcount>,
-    pub profiles: Profiles,
-    pub churn_rate: Option<ChurnRate>,
-    pub hub_count: Option<u32>,
-    pub index_hub_count: Option<u32>,
-    pub hubs: Option<Hubs>,
-    pub index_hubs: Option<IndexHubs>,
-}
 
 /// The program's own peers, unchanged, over a modelled network; every promise is checked.
 #[derive(Serialize, Deserialize, JsonSchema)]
@@ -150,141 +135,66 @@ struct Population {
     ask_every: u32,
 }
 
-/// How nodes come and go by themselves: by chance, or as a trace says.
-#[derive(Serialize, Deserialize, JsonSchema)]
-#[serde(deny_unknown_fields, default)]
-struct Churn {
-    /// A file of stays, comma-separated under the header `node,start,stop`: a node is its number, employers first, and times are
-    /// seconds or have their unit; no `stop` is to the end. A node that occurs runs in its stays only; the others stay.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    trace: Option<Attached<Stays>>,
-    /// The share of the running nodes that leave within a unit of time, instead of `session`. Sessions are then exponential.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    rate: Option<ChurnRate>,
-    /// How long a node stays; without it as measured in IPFS, Weibull with shape 0.61 and scale 3.7 h.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    session: Option<Lifetime>,
-    /// How long it stays away; without it an hour on average.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    gap: Option<Lifetime>,
-    /// Honest nodes that come and go at all, in steps of 0.1 %; without it all.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    share: Option<Share>,
-    /// Departures that are crashes, which neighbours notice by silence; the others say goodbye.
-    crashes: Share,
-    /// Nobody leaves earlier.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    from: Option<Duration>,
-}
-
 fn is_sample(profiles: &Profiles) -> bool {
     *profiles == Profiles::Sample
 }
 
 impl Population {
-    fn of(population: super::Population, stated: Stated) -> Self {
-        let super::Population {
-            employers,
-            professionals,
-            issuers,
-            skills,
-            zipf,
-            levels,
-            occupations,
-            ask_every,
-        } = population;
-        let Headcount { nodes, employers, professionals } = stated.headcount.unwrap_or(Headcount {
+    fn of(population: super::Population) -> Self {
+        let Headcount { nodes, employers, professionals } = population.headcount.unwrap_or(Headcount {
             nodes: None,
-            employers: Some(employers),
-            professionals: Some(Professionals::Number(professionals)),
+            employers: Some(population.employers),
+            professionals: Some(Professionals::Number(population.professionals)),
         });
-        let profiles = stated.profiles;
         Population {
             nodes,
             employers,
             professionals,
-            hubs: stated.hub_count,
-            index_hubs: stated.index_hub_count,
-            profiles,
-            issuers,
-            skills,
-            zipf,
-            levels,
-            occupations,
-            ask_every,
+            hubs: population.hubs,
+            index_hubs: population.index_hubs,
+            profiles: population.profiles,
+            issuers: population.issuers,
+            skills: population.skills,
+            zipf: population.zipf,
+            levels: population.levels,
+            occupations: population.occupations,
+            ask_every: population.ask_every,
         }
     }
 
-    fn split(self, adversaries: &BTreeMap<String, Amount>) -> (super::Population, Stated) {
-        let Population {
-            nodes,
-            employers,
-            professionals,
-            hubs: hub_count,
-            index_hubs: index_hub_count,
-            profiles,
-            issuers,
-            skills,
-            zipf,
-            levels,
-            occupations,
-            ask_every,
-        } = self;
-        let headcount = Headcount { nodes, employers, professionals };
+    fn counted(self, adversaries: &BTreeMap<String, Amount>) -> super::Population {
+        let headcount =
+            Headcount { nodes: self.nodes, employers: self.employers, professionals: self.professionals };
         // A plan refuses a contradiction, with its place in the file.
         let resolved = headcount.resolve(adversaries.values()).ok();
-        let headcount = (nodes.is_some() || resolved.is_none()).then_some(headcount);
+        let headcount = (self.nodes.is_some() || resolved.is_none()).then_some(headcount);
         let (employers, professionals) = resolved.unwrap_or_default();
-        (
-            super::Population {
-                employers,
-                professionals,
-                issuers,
-                skills,
-                zipf,
-                levels,
-                occupations,
-                ask_every,
-            },
-            Stated { headcount, profiles, hub_count, index_hub_count, ..Stated::default() },
-        )
+        super::Population {
+            employers,
+            professionals,
+            headcount,
+            hubs: self.hubs,
+            index_hubs: self.index_hubs,
+            profiles: self.profiles,
+            issuers: self.issuers,
+            skills: self.skills,
+            zipf: self.zipf,
+            levels: self.levels,
+            occupations: self.occupations,
+            ask_every: self.ask_every,
+        }
     }
 }
 
 impl Default for Population {
     fn default() -> Self {
-        let usual = Population::of(super::Population::default(), Stated::default());
-        Population { employers: None, professionals: None, ..usual }
-    }
-}
-
-impl Churn {
-    fn of(churn: super::Churn, rate: Option<ChurnRate>) -> Self {
-        let super::Churn { trace, session, gap, share, crashes, from } = churn;
-        Churn { trace, rate, session, gap, share, crashes, from }
-    }
-
-    fn without_rate(self) -> super::Churn {
-        let Churn { trace, rate: _, session, gap, share, crashes, from } = self;
-        super::Churn { trace, session, gap, share, crashes, from }
-    }
-}
-
-impl Default for Churn {
-    fn default() -> Self {
-        Churn::of(super::Churn::default(), None)
+        Population { employers: None, professionals: None, ..Population::of(super::Population::default()) }
     }
 }
 
 impl From<Written> for Full {
     fn from(file: Written) -> Self {
-        let (population, stated) = file.population.split(&file.adversaries);
-        let stated = Stated {
-            churn_rate: file.churn.as_ref().and_then(|churn| churn.rate),
-            hubs: file.hubs,
-            index_hubs: file.index_hubs,
-            ..stated
-        };
+        let population = file.population.counted(&file.adversaries);
         let (mut adversaries, mut extensions) = (BTreeMap::new(), file.extensions);
         for (name, amount) in file.adversaries {
             match Attack::named(&name) {
@@ -297,11 +207,13 @@ impl From<Written> for Full {
             fidelity: file.fidelity,
             duration: file.duration,
             population,
+            hubs: file.hubs,
+            index_hubs: file.index_hubs,
             network: file.network,
-            keeping: Keeping { stated, extensions, ..file.keeping },
+            keeping: file.keeping,
             nat: file.nat,
             lines: file.lines,
-            churn: file.churn.map(Churn::without_rate),
+            churn: file.churn,
             adversaries,
             aims: file.aims,
             arrivals: file.arrivals,
@@ -311,6 +223,7 @@ impl From<Written> for Full {
             outages: file.outages,
             partitions: file.partitions,
             metrics: file.metrics,
+            extensions,
             sweep: file.sweep,
         }
     }
@@ -318,21 +231,20 @@ impl From<Written> for Full {
 
 impl From<Full> for Written {
     fn from(file: Full) -> Self {
-        let (stated, adversaries, extensions) = (file.stated(), file.attackers(), file.extensions().clone());
+        let adversaries = file.attackers();
         Written {
             title: file.title,
             fidelity: file.fidelity,
             duration: file.duration,
-            population: Population::of(file.population, stated),
-            hubs: stated.hubs,
-            index_hubs: stated.index_hubs,
+            population: Population::of(file.population),
+            hubs: file.hubs,
+            index_hubs: file.index_hubs,
             network: file.network,
             keeping: file.keeping,
             nat: file.nat,
             lines: file.lines,
-            churn: file.churn.map(|churn| Churn::of(churn, stated.churn_rate)),
+            churn: file.churn,
             adversaries,
-            extensions,
             aims: file.aims,
             arrivals: file.arrivals,
             publications: file.publications,
@@ -341,6 +253,7 @@ impl From<Full> for Written {
             outages: file.outages,
             partitions: file.partitions,
             metrics: file.metrics,
+            extensions: file.extensions,
             sweep: file.sweep,
         }
     }

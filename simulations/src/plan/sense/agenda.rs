@@ -86,7 +86,7 @@ impl Agenda<'_> {
 
     /// Whether it is a query once its gaps are filled. Any filling does.
     fn query(&self, asked: &Ask, sample: &Vocabulary) -> Result<(), String> {
-        let parsed = match (self.file.stated().profiles, asked.job_gap(), sample.skills().first()) {
+        let parsed = match (self.file.population.profiles, asked.job_gap(), sample.skills().first()) {
             (Profiles::Esco | Profiles::Members, ..) => {
                 let population = Population::with(self.scenario, Profiles::Esco);
                 parse(&asked.draw(&population, &mut entry(0, "queries", 0)), &population.vocabulary, START)

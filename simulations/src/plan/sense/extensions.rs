@@ -8,7 +8,7 @@ use crate::{
 };
 
 pub(super) fn check(file: &Full) -> Result<(), Refused> {
-    let extensions = file.extensions();
+    let extensions = &file.extensions;
     let mut declared: Vec<String> = Vec::new();
     for (kind, name, key) in extensions.named() {
         let Some(extension) = extension::find(kind, name) else {

@@ -55,7 +55,7 @@ pub(super) fn check(file: &Full) -> Result<(), Refused> {
         within("aims.sybils_a_half", file.aims.sybils_a_half.unwrap_or(NODES_MAX), 1, SYBILS_APART_MAX)?;
     }
     within("aims.flood_per_second", file.aims.flood_per_second, 0, 1000)?;
-    if let Some(headcount) = file.stated().headcount {
+    if let Some(headcount) = file.population.headcount {
         headcount.nodes.map_or(Ok(()), |nodes| within("population.nodes", nodes, 2, NODES_MAX))?;
         headcount
             .resolve(file.attackers().values())
@@ -150,7 +150,7 @@ fn network(file: &Full) -> Result<(), Senseless> {
 
 fn churn(file: &Full) -> Result<(), Senseless> {
     let Some(churn) = &file.churn else { return Ok(()) };
-    let full::Churn { trace, session, gap, share, crashes, from } = churn;
+    let full::Churn { trace, rate, session, gap, share, crashes, from } = churn;
     permille("churn.share", share.unwrap_or(Share::WHOLE))?;
     permille("churn.crashes", *crashes)?;
     for (key, lifetime) in [("churn.session", session), ("churn.gap", gap)] {
@@ -158,12 +158,11 @@ fn churn(file: &Full) -> Result<(), Senseless> {
             return Err(Senseless::new(key, fault));
         }
     }
-    let has_rate = file.stated().churn_rate.is_some();
-    if has_rate && session.is_some() {
+    if rate.is_some() && session.is_some() {
         return Err(super::rate_and_session());
     }
     let by_chance = [
-        ("rate", has_rate),
+        ("rate", rate.is_some()),
         ("session", session.is_some()),
         ("gap", gap.is_some()),
         ("share", share.is_some()),

@@ -18,12 +18,12 @@ const FLOODING_HUBS_MAX: u32 = 100;
 const INDEX_MINUTES_MAX: u64 = 24 * 60;
 
 pub(super) fn check(file: &Full) -> Result<(), Senseless> {
-    let (stated, is_hubs, is_index) = (file.stated(), file.is_about_hubs(), file.is_about_index_hubs());
+    let (is_hubs, is_index) = (file.is_about_hubs(), file.is_about_index_hubs());
     let misplaced = [
-        ("population.hubs", stated.hub_count.is_some() && !is_hubs && !is_index, "hubs"),
-        ("hubs", stated.hubs.is_some() && !is_hubs, "hubs"),
-        ("population.index_hubs", stated.index_hub_count.is_some() && !is_index, "index_hubs"),
-        ("index_hubs", stated.index_hubs.is_some() && !is_index, "index_hubs"),
+        ("population.hubs", file.population.hubs.is_some() && !is_hubs && !is_index, "hubs"),
+        ("hubs", file.hubs.is_some() && !is_hubs, "hubs"),
+        ("population.index_hubs", file.population.index_hubs.is_some() && !is_index, "index_hubs"),
+        ("index_hubs", file.index_hubs.is_some() && !is_index, "index_hubs"),
     ];
     if let Some((key, _, fidelity)) = misplaced.into_iter().find(|(_, is_misplaced, _)| *is_misplaced) {
         let scenario = fidelity.replace('_', "-");
@@ -65,20 +65,29 @@ fn index_hubs(file: &Full) -> Result<(), Senseless> {
     within("index_hubs.omitting", settings.liars, 0, settings.index_hubs)?;
     within("index_hubs.flooding_hubs", settings.flooders, 0, FLOODING_HUBS_MAX)?;
     within("index_hubs.quota", settings.quota, 1, u32::MAX)?;
-    permille("index_hubs.down", file.stated().index_hubs.unwrap_or_default().down)
+    permille("index_hubs.down", file.index_hubs.unwrap_or_default().down)
 }
 
 /// A key of the file that neither of the two fidelities reads.
 fn unused_key(file: &Full) -> Option<&'static str> {
-    let Population { employers, professionals, .. } = file.population;
+    let Population { employers, professionals, headcount, hubs, index_hubs, profiles, .. } = file.population;
+    let counts = Population {
+        employers,
+        professionals,
+        headcount,
+        hubs,
+        index_hubs,
+        profiles,
+        ..Population::default()
+    };
     let is_by_chance = |churn: &Churn| churn.trace.is_none() || churn.crashes != Churn::default().crashes;
     let unused = [
-        ("population", file.population != Population { employers, professionals, ..Population::default() }),
-        ("population.profiles", file.stated().profiles != Profiles::Sample),
+        ("population", file.population != counts),
+        ("population.profiles", file.population.profiles != Profiles::Sample),
         ("network", file.network != Network::default()),
         ("adversaries", !file.attackers().is_empty()),
-        ("extensions", !file.extensions().is_empty()),
-        ("keeping", file.keeping != Keeping { stated: file.stated(), ..Keeping::default() }),
+        ("extensions", !file.extensions.is_empty()),
+        ("keeping", file.keeping != Keeping::default()),
         ("nat", file.nat != Nat::default()),
         ("lines", !file.lines.is_empty()),
         ("churn", file.churn.as_ref().is_some_and(is_by_chance)),

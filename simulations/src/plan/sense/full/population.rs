@@ -21,7 +21,7 @@ const SKILLS_MAX: usize = 100;
 
 pub(super) fn check(file: &Full) -> Result<(), Senseless> {
     levels(file)?;
-    if file.stated().profiles.are_of_esco() && !file.population.occupations.is_empty() {
+    if file.population.profiles.are_of_esco() && !file.population.occupations.is_empty() {
         let message = "with `profiles = \"esco\"` people have ESCO's occupations: leave one of the two out";
         return Err(Senseless::new("population.occupations", message));
     }
