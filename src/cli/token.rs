@@ -89,14 +89,14 @@ impl Args {
         home.keys()?;
         match self.action {
             Action::New { name, may } => {
-                let made = Made { token: tokens::grant(home, &name, &may)?, name };
+                let made = Made { token: tokens::make(home, &name, &may)?, name };
                 screen.show(&made, || data!("{}", made.token));
                 screen.say("it is not shown again; send it as `Authorization: Bearer TOKEN`");
             }
             Action::List => {
                 let row = |token: tokens::Token| Row {
-                    may: token.permissions(),
                     last_used: tokens::last_use(home, &token).map(instant),
+                    may: token.may,
                     name: token.name,
                     since: instant(token.since),
                 };

@@ -20,7 +20,7 @@ pub mod http {
 
         /// Tokens by which scripts use the API: each has a name, and what it may do. The home keeps their hashes alone.
         pub mod tokens {
-            pub use knackmesh_http::page::tokens::{May, Token, all, make, remove};
+            pub use knackmesh_http::page::tokens::{Permission, Token, all, make, remove};
         }
     }
 

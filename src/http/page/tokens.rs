@@ -11,53 +11,27 @@ use crate::{
     home::{Home, HomeError, write_new},
 };
 
-/// What a script may do.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[serde(rename_all = "snake_case")]
-pub enum May {
-    /// Read what the home has: its state, credentials, profile, disclosures.
-    Read,
-    /// Ask the network for people, in its owner's name.
-    Query,
-    /// Publish the home's summary and withdraw it, and answer those who ask.
-    Publish,
-    /// Ask people whom a query found, write with them, and end it.
-    Inquire,
-}
-
-impl May {
-    /// Every permission.
-    pub const ALL: [May; 4] = [May::Read, May::Query, May::Publish, May::Inquire];
-
-    /// Its name.
-    pub const fn name(self) -> &'static str {
-        match self {
-            May::Read => "read",
-            May::Query => "query",
-            May::Publish => "publish",
-            May::Inquire => "inquire",
-        }
-    }
-}
-
 /// Declares the permissions with their names and what each allows.
 macro_rules! permissions {
     ($($variant:ident $name:literal $allows:literal,)*) => {
-        /// Every permission. [`May`] is released and cannot gain those that came later.
+        /// What a script may do.
         ///
         /// A new kind of power gets a new permission, so that existing tokens never gain it.
-        #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+        #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
         pub enum Permission {
-            $(#[serde(rename = $name)] $variant,)*
+            $(#[doc = $allows] #[serde(rename = $name)] $variant,)*
         }
 
         impl Permission {
+            /// Every permission.
             pub const ALL: &[Self] = &[$(Self::$variant),*];
 
+            /// Its name in commands and in JSON.
             pub fn name(self) -> &'static str {
                 match self { $(Self::$variant => $name,)* }
             }
 
+            /// What it allows, in English.
             pub fn allows(self) -> &'static str {
                 match self { $(Self::$variant => $allows,)* }
             }
@@ -85,42 +59,26 @@ permissions! {
 }
 
 impl Permission {
+    /// The permission with this name.
     pub fn named(name: &str) -> Option<Self> {
         Self::ALL.iter().copied().find(|permission| permission.name() == name)
-    }
-
-    fn released(self) -> Option<May> {
-        May::ALL.into_iter().find(|may| Self::of(*may) == self)
-    }
-
-    const fn of(may: May) -> Self {
-        match may {
-            May::Read => Self::Read,
-            May::Query => Self::Query,
-            May::Publish => Self::Publish,
-            May::Inquire => Self::Inquire,
-        }
     }
 }
 
 /// A token, without its secret.
 #[derive(Clone, Debug, Serialize, Deserialize)]
+#[serde(from = "Stored")]
 pub struct Token {
     /// What it was made for.
     pub name: String,
     /// What it may do.
-    pub may: Vec<May>,
+    pub may: Vec<Permission>,
     /// Since when.
     #[serde(with = "rfc3339")]
     pub since: Timestamp,
     hash: String,
-    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
-    may_issue: bool,
-    /// The other permissions, by name. An earlier release ignores them, and this one those of later releases.
-    #[serde(default, skip_serializing_if = "Vec::is_empty")]
-    may_also: Vec<String>,
     /// The account of a workspace that it acts as. Such a token works only there.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[serde(skip_serializing_if = "Option::is_none")]
     maker: Option<u64>,
 }
 
@@ -128,16 +86,28 @@ impl Token {
     pub(super) fn maker(&self) -> Option<u64> {
         self.maker
     }
+}
 
-    #[doc(hidden)]
-    pub fn permissions(&self) -> Vec<Permission> {
-        self.may
-            .iter()
-            .copied()
-            .map(Permission::of)
-            .chain(self.may_issue.then_some(Permission::Issue))
-            .chain(self.may_also.iter().filter_map(|name| Permission::named(name)))
-            .collect()
+/// A token in its file. Up to home format 10, `may` had only four of the permissions.
+#[derive(Deserialize)]
+struct Stored {
+    name: String,
+    may: Vec<Permission>,
+    #[serde(default)]
+    may_issue: bool,
+    #[serde(default)]
+    may_also: Vec<String>,
+    #[serde(with = "rfc3339")]
+    since: Timestamp,
+    hash: String,
+    maker: Option<u64>,
+}
+
+impl From<Stored> for Token {
+    fn from(Stored { name, mut may, may_issue, may_also, since, hash, maker }: Stored) -> Self {
+        may.extend(may_issue.then_some(Permission::Issue));
+        may.extend(may_also.iter().filter_map(|name| Permission::named(name)));
+        Token { name, may, since, hash, maker }
     }
 }
 
@@ -159,21 +129,16 @@ pub fn all(home: &Home) -> Result<Vec<Token>, HomeError> {
 ///
 /// # Errors
 /// When the system gives no random numbers, or the file cannot be written.
-pub fn make(home: &Home, name: &str, may: &[May]) -> Result<String, HomeError> {
-    grant(home, name, &may.iter().copied().map(Permission::of).collect::<Vec<_>>())
+pub fn make(home: &Home, name: &str, may: &[Permission]) -> Result<String, HomeError> {
+    make_as(home, None, name, may)
 }
 
-/// As [`make`], with any permission.
-pub fn grant(home: &Home, name: &str, permissions: &[Permission]) -> Result<String, HomeError> {
-    grant_as(home, None, name, permissions)
-}
-
-/// As [`grant`], for an account and the id of its workspace.
-pub(super) fn grant_as(
+/// As [`make`], for an account and the id of its workspace.
+pub(super) fn make_as(
     home: &Home,
     maker: Option<(u64, &str)>,
     name: &str,
-    permissions: &[Permission],
+    may: &[Permission],
 ) -> Result<String, HomeError> {
     let mut bytes = [0; 32];
     crate::system::random::fill(&mut bytes).map_err(HomeError::Random)?;
@@ -181,12 +146,9 @@ pub(super) fn grant_as(
     let text = format!("knack_{}{}", workspace.unwrap_or_default(), hex(&bytes));
     let mut tokens = all(home)?;
     tokens.retain(|token| token.name != name || token.maker != maker);
-    let later = permissions.iter().filter(|one| one.released().is_none() && **one != Permission::Issue);
     tokens.push(Token {
         name: name.to_owned(),
-        may: permissions.iter().filter_map(|one| one.released()).collect(),
-        may_issue: permissions.contains(&Permission::Issue),
-        may_also: later.map(|one| one.name().to_owned()).collect(),
+        may: may.to_vec(),
         since: now(),
         maker,
         hash: hash(&text).to_hex().to_string(),
@@ -215,7 +177,7 @@ pub(super) fn remove_of(home: &Home, maker: Option<u64>, name: &str) -> Result<b
 
 /// What whoever brings this text may do; nothing when it is no token of the home.
 pub fn permissions(home: &Home, text: &str) -> Option<Vec<Permission>> {
-    find(home, text).filter(|token| token.maker.is_none()).map(|token| token.permissions())
+    find(home, text).filter(|token| token.maker.is_none()).map(|token| token.may)
 }
 
 pub(super) fn find(home: &Home, text: &str) -> Option<Token> {

@@ -226,9 +226,9 @@ fn a_token_does_what_it_may_until_it_is_removed() {
     let dir = tempfile::tempdir().unwrap();
     let home = Home::find(Some(dir.path().to_owned())).unwrap();
     assert_eq!(permissions(&home, ""), None);
-    let first = make(&home, "report", &[May::Read]).unwrap();
+    let first = make(&home, "report", &[Permission::Read]).unwrap();
     assert_eq!(permissions(&home, &first), Some(vec![Permission::Read]));
-    let second = make(&home, "report", &[May::Query]).unwrap();
+    let second = make(&home, "report", &[Permission::Query]).unwrap();
     assert_eq!(
         (permissions(&home, &first), permissions(&home, &second)),
         (None, Some(vec![Permission::Query]))
@@ -251,12 +251,11 @@ fn a_stored_token_has_exactly_the_permissions_that_it_was_given() {
     later["may_also"] = ["trust", "unknown"].as_slice().into();
     fs::write(file(&home), serde_json::to_vec(&[earlier, later]).unwrap()).unwrap();
     for permission in Permission::ALL {
-        let text = grant(&home, "new", &[*permission]).unwrap();
+        let text = make(&home, "new", &[*permission]).unwrap();
         assert_eq!(permissions(&home, &text), Some(vec![*permission]));
     }
     assert_eq!(permissions(&home, "earlier"), Some(vec![Permission::Publish, Permission::Issue]));
     assert_eq!(permissions(&home, "later"), Some(vec![Permission::Publish, Permission::Trust]));
-    assert!(fs::read_to_string(file(&home)).unwrap().contains("unknown"));
 }
 
 #[test]

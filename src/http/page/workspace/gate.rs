@@ -317,7 +317,7 @@ pub(in crate::page) async fn caller(
         .filter(|maker| matches!(maker.state, AccountState::Active { since } if since <= token.since))
         .cloned();
     let place = Place { server: server.clone(), workspace, session: None };
-    Ok(maker.map(|maker| (place.seated(team, maker), token.permissions())))
+    Ok(maker.map(|maker| (place.seated(team, maker), token.may)))
 }
 
 /// One event, after which the browser asks again.

@@ -50,7 +50,7 @@ pub(super) fn show(site: &Site, form: &Form, made: Option<&str>) -> Outcome {
                             h2 { (token.name) }
                             button.slim.grave name="remove" value=(token.name) { (language.say("remove")) span.quiet { ": " (token.name) } }
                         }
-                        p.soft { (token.permissions().iter().map(|may| may.name()).collect::<Vec<_>>().join(", ")) " · " (dates::day(language, token.since)) }
+                        p.soft { (token.may.iter().map(|may| may.name()).collect::<Vec<_>>().join(", ")) " · " (dates::day(language, token.since)) }
                         @if let Some(at) = tokens::last_use(site.home(), token) {
                             p.soft { (language.with("tokens-used", [("day", language.day(at).into())])) }
                         } @else { p.soft { (language.say("tokens-unused")) } }
@@ -92,6 +92,6 @@ pub(super) fn change(site: &Site, mut form: Form) -> Outcome {
     if form.has_faults() {
         return show(site, &form, None);
     }
-    let text = tokens::grant_as(site.home(), maker.zip(Some(seat.place.workspace.id.as_str())), &name, &may)?;
+    let text = tokens::make_as(site.home(), maker.zip(Some(seat.place.workspace.id.as_str())), &name, &may)?;
     show(site, &Form::new(form.language), Some(&text))
 }
