@@ -51,7 +51,7 @@ pub use crate::{
         report::{ExportedList, IssuedRow, Standing, StatusChange},
     },
     api::openid4vci::WalletLinks,
-    batch::{Fault, TableFault, Template},
+    batch::{TableFault, Template},
 };
 
 /// Issuing and revoking credentials.

@@ -50,10 +50,9 @@ pub mod inquiry {
 pub mod issuer {
     pub use knackmesh_client::issuer::{
         Badge, BatchOptions, BatchPlan, BatchReport, BatchRow, Certificate, Collection, CollectionState,
-        ExportedList, Fault, Filter, FolderPlan, IssuedRow, Issuer, MailDelivery, MailState, PaperLanguage,
-        Papers, Pickup, PickupFilter, PickupPage, PickupPlan, PickupRow, PickupState, Prepared, Roster,
-        SkipReason, Skipped, Standing, StatusChange, StatusExport, TableFault, Template, Verdict,
-        WalletLinks,
+        ExportedList, Filter, FolderPlan, IssuedRow, Issuer, MailDelivery, MailState, PaperLanguage, Papers,
+        Pickup, PickupFilter, PickupPage, PickupPlan, PickupRow, PickupState, Prepared, Roster, SkipReason,
+        Skipped, Standing, StatusChange, StatusExport, TableFault, Template, Verdict, WalletLinks,
     };
     pub use knackmesh_client::issuer::{
         minting::{Minted, MintedFile, Minting, Repeat},

@@ -100,7 +100,7 @@ pub mod batch {
         RowKind, SkippedRow, TableChoices, TableKind, TableReading, Topic,
     };
     pub use knackmesh_node::batch::{
-        Batch, Fault, Row, Table, TableFault, Template, TemplateError, is_same_achievement, template_text,
+        Batch, Row, Table, TableFault, Template, TemplateError, is_same_achievement, template_text,
         valid_for_ms,
     };
 }

@@ -22,7 +22,7 @@ use super::{
 };
 use crate::{
     api::{Code, Error, Exit, table::TableReading},
-    batch::{Fault, TableFault, Template},
+    batch::{TableFault, Template},
     client::issuer::{
         BatchOptions, BatchReport, Certificate, MANIFEST, PaperLanguage, Pickup, Prepared, Roster, Skipped,
         Verdict,
@@ -199,12 +199,12 @@ impl Args {
         let plan = client.issuer().check_pickups(rows, self.award_revoked).await?;
         let fault = |(line, one): (&u64, &Result<Prepared, Error>)| {
             one.as_ref().err().map(|error| {
-                Fault::of_line(*line, format!("{error} ({})", error.hint)).with_code(error.code.clone())
+                TableFault::of_line(error.code.clone(), *line, format!("{error} ({})", error.hint))
             })
         };
         faults.extend(lines.iter().zip(plan.checked()).filter_map(fault));
         if !faults.is_empty() {
-            faults.sort_by(|a, b| a.fault.cmp(&b.fault));
+            faults.sort();
             faults.truncate(CSV_FAULTS_MAX);
             return Ok(self.faulty(&faults, Some(roster), screen));
         }
@@ -304,7 +304,7 @@ impl Args {
         };
         let error = Error::new(Exit::Failed, message, hint);
         screen.show(&Faulty { error: &error, faults, reading: roster.map(Roster::reading) }, || {});
-        for Fault { line, column, message } in faults.iter().map(|coded| &coded.fault) {
+        for TableFault { line, column, message, .. } in faults {
             let column = column.as_ref().map_or_else(String::new, |column| format!("{column}: "));
             match line {
                 Some(line) => {

@@ -20,7 +20,7 @@ use self::register::Register;
 use super::{Issuer, SkipReason, Skipped};
 use crate::{
     api::{Code, Error, Exit, IssueOrder, Issued, Standing, StatusOrder, issuer::batch::Rejection},
-    batch::{Batch, Fault, Row, TableFault},
+    batch::{Batch, Row, TableFault},
 };
 
 /// Badges of one award, of which all but the last were revoked or replaced.
@@ -264,7 +264,7 @@ fn faults(batch: &Batch, rows: &[Row], refusals: &[(usize, Rejection)]) -> Vec<T
                 && first.column.is_none()
                 && others.iter().all(|other| other.column.is_none() && other.message == first.message) =>
         {
-            vec![Fault::of_all(&first.message).with_code(first.code.clone())]
+            vec![TableFault::of_all(first.code.clone(), &first.message)]
         }
         _ => faults,
     }

@@ -23,10 +23,10 @@ use super::{
 };
 use crate::{
     api::{
-        Code, Error, Exit, IssueOrder,
+        Error, Exit, IssueOrder,
         table::{TableChoices, TableReading},
     },
-    batch::{Batch, Fault, Row, Table, TableFault, Template, import::Refused},
+    batch::{Batch, Row, Table, TableFault, Template, import::Refused},
     clock::now,
     writing::absolute,
 };
@@ -92,24 +92,11 @@ impl Issuer<'_> {
         let (awards, mut faults) = Awards::look(*self, batch, rows, repeat, progress).await?;
         faults.extend(roster.faults.iter().cloned());
         if !faults.is_empty() {
-            faults.sort_by(|a, b| a.fault.cmp(&b.fault));
+            faults.sort();
             faults.truncate(CSV_FAULTS_MAX);
             return Ok(Err(faults));
         }
         Ok(Ok(BatchPlan { batch: batch.clone(), awards, digest: *digest, options: *options }))
-    }
-
-    /// As [`Issuer::check_table`], without the faults' codes.
-    ///
-    /// # Errors
-    /// As [`Issuer::check_table`].
-    pub async fn check_batch(
-        &self,
-        roster: &Roster,
-        progress: impl Fn(u64),
-    ) -> Result<Result<BatchPlan, Vec<Fault>>, Error> {
-        let checked = self.check_table(roster, progress).await?;
-        Ok(checked.map_err(|faults| faults.into_iter().map(|coded| coded.fault).collect()))
     }
 
     /// Issues the badges of a plan, and revokes those that they replace. Returns a unique file name and the text of each.
@@ -195,8 +182,8 @@ impl Roster {
     ///
     /// # Errors
     /// When the bytes are no table. Faults of single rows are reported by [`Issuer::check_table`].
-    pub fn read(template: Template, bytes: &[u8], options: BatchOptions) -> Result<Self, Fault> {
-        Self::read_with(template, bytes, options, &TableChoices::default()).map_err(|coded| coded.fault)
+    pub fn read(template: Template, bytes: &[u8], options: BatchOptions) -> Result<Self, TableFault> {
+        Self::read_with(template, bytes, options, &TableChoices::default())
     }
 
     /// The same, with the owner's choices of columns and rows.
@@ -211,14 +198,7 @@ impl Roster {
     ) -> Result<Self, TableFault> {
         let kind = (options.by_email, options.for_pickup);
         let read = Batch::of_file((bytes, options.encoding), template, kind, choices, now());
-        let (batch, rows, faults) = read.map_err(|refused| {
-            let is_choice = matches!(refused, Refused::Choice(_));
-            refused.into_fault().with_code(if is_choice {
-                Code::TABLE_CHOICE_INVALID
-            } else {
-                Code::TABLE_UNREADABLE
-            })
-        })?;
+        let (batch, rows, faults) = read.map_err(Refused::into_fault)?;
         Ok(Roster { batch: Arc::new(batch), rows, faults, digest: Id::of(bytes), options })
     }
 

@@ -30,7 +30,7 @@ pub enum Exit {
 /// The stable name of an error, such as `node_stopped`. Programs match on it, and the web UI words its own advice by it.
 ///
 /// An error without a name of its own has that of its exit code. A later version may give it a more specific one.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, JsonSchema)]
 pub struct Code(Cow<'static, str>);
 
 impl Code {

@@ -17,7 +17,7 @@ use knackmesh_protocol::{
 use unicode_normalization::UnicodeNormalization;
 
 use super::{
-    Fault, Table, number, structure,
+    Table, TableFault, number, structure,
     table::{Unread, plain},
 };
 use crate::{
@@ -79,10 +79,12 @@ impl Refused {
         Error::new(Exit::Usage, fault.message, hint).with_code(code)
     }
 
-    pub fn into_fault(self) -> Fault {
+    pub fn into_fault(self) -> TableFault {
         match self {
             Refused::Unread(unread) => unread.fault,
-            Refused::Choice(error) => Fault::of_all(format!("{error}; {}", error.hint)),
+            Refused::Choice(error) => {
+                TableFault::of_all(Code::TABLE_CHOICE_INVALID, format!("{error}; {}", error.hint))
+            }
         }
     }
 }

@@ -20,8 +20,6 @@ mod table;
 mod template;
 pub mod wording;
 
-use std::ops::Deref;
-
 use schemars::JsonSchema;
 use serde::Serialize;
 
@@ -35,21 +33,13 @@ use crate::api::Code;
 
 /// What is wrong with a table, and where.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, JsonSchema)]
-pub struct Fault {
+pub struct TableFault {
     /// The line of the file, from 1; nothing when it is no line's fault but the template's, or the home's.
     pub line: Option<u64>,
     /// The column, when it is one cell's fault.
     pub column: Option<String>,
     /// What is wrong.
     pub message: String,
-}
-
-/// A [`Fault`] with its stable name.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, JsonSchema)]
-pub struct TableFault {
-    /// Where it is, and what is wrong in words.
-    #[serde(flatten)]
-    pub fault: Fault,
     /// Its kind: a code that begins with `table_`, or that of the error with which the home refused the row.
     pub code: Code,
 }
@@ -73,32 +63,27 @@ impl Code {
     pub const TABLE_SKILL_UNKNOWN: Code = Code::new("table_skill_unknown");
 }
 
-impl Deref for TableFault {
-    type Target = Fault;
-
-    fn deref(&self) -> &Fault {
-        &self.fault
-    }
-}
-
-impl Fault {
-    /// This fault with its stable name.
-    pub fn with_code(self, code: Code) -> TableFault {
-        TableFault { fault: self, code }
+impl TableFault {
+    /// This fault as one of another kind.
+    pub fn with_code(self, code: Code) -> Self {
+        TableFault { code, ..self }
     }
 
-    /// A fault of a cell.
+    /// An invalid cell.
     fn at(line: u64, column: &str, message: impl Into<String>) -> Self {
-        Fault { line: Some(line), column: Some(column.to_owned()), message: message.into() }
+        TableFault {
+            column: Some(column.to_owned()),
+            ..Self::of_line(Code::TABLE_CELL_INVALID, line, message)
+        }
     }
 
     /// A fault of a line.
-    pub fn of_line(line: u64, message: impl Into<String>) -> Self {
-        Fault { line: Some(line), column: None, message: message.into() }
+    pub fn of_line(code: Code, line: u64, message: impl Into<String>) -> Self {
+        TableFault { line: Some(line), ..Self::of_all(code, message) }
     }
 
     /// A fault that has nothing to do with any line.
-    pub fn of_all(message: impl Into<String>) -> Self {
-        Fault { line: None, column: None, message: message.into() }
+    pub fn of_all(code: Code, message: impl Into<String>) -> Self {
+        TableFault { line: None, column: None, message: message.into(), code }
     }
 }

@@ -6,7 +6,7 @@ use encoding_rs::Encoding;
 use knackmesh_protocol::{text::shown, time::Timestamp};
 
 use super::{
-    Fault, Table, cell, expiry,
+    Table, TableFault, cell, expiry,
     import::{Import, Refused},
     members, number, outcome, questions,
     row::awarded_at,
@@ -16,7 +16,7 @@ use super::{
 };
 use crate::{
     api::{
-        Error,
+        Code, Error,
         table::{ColumnRole, NameOrder, RowKind, TableChoices, TableKind},
     },
     files::date::{self, Order},
@@ -108,7 +108,8 @@ pub fn read(
 ) -> Result<Import, Refused> {
     let mut list = Import::read(bytes, purpose.kind, encoding, &|row| fits(row, purpose), choices)?;
     if purpose.is_by_name && list.columns().iter().any(|heading| is_email(heading)) {
-        let fault = Fault::of_line(list.head(), "the first row must name the columns");
+        let fault =
+            TableFault::of_line(Code::TABLE_UNREADABLE, list.head(), "the first row must name the columns");
         return Err(Refused::Unread(table::Unread { fault, cause: None }));
     }
     classify(&mut list, purpose, choices)?;

@@ -18,7 +18,7 @@ use serde_json::json;
 use unicode_normalization::UnicodeNormalization;
 
 use super::{
-    Fault, Table, TableFault, Template, cell, expiry,
+    Table, TableFault, Template, cell, expiry,
     import::{Import, Refused, option},
     people::{self, Columns, Purpose},
     table::Missing,
@@ -86,7 +86,7 @@ impl Batch {
         template: Template,
         by_email: bool,
         now: Timestamp,
-    ) -> (Self, Vec<Row>, Vec<Fault>) {
+    ) -> (Self, Vec<Row>, Vec<TableFault>) {
         let quoted: Vec<&str> = template.columns().into_iter().collect();
         let table = people::of_table(
             table,
@@ -98,11 +98,10 @@ impl Batch {
                 ..Purpose::BY_NAME
             },
         );
-        let (batch, rows, faults) = Self::of(table, template, by_email, None, now);
-        (batch, rows, faults.into_iter().map(|coded| coded.fault).collect())
+        Self::of(table, template, by_email, None, now)
     }
 
-    /// The same from a file, with a code on each fault. In a batch `for_pickup` everybody is known by name and an optional
+    /// The same from a file. In a batch `for_pickup` everybody is known by name and an optional
     /// address, and a column `did` is not read.
     #[doc(hidden)]
     pub fn of_file(
@@ -157,12 +156,14 @@ impl Batch {
         people: Option<Columns>,
         now: Timestamp,
     ) -> (Self, Vec<Row>, Vec<TableFault>) {
+        let head = table.head();
+        let missing = |message: String| TableFault::of_line(Code::TABLE_COLUMN_MISSING, head, message);
         let mut faults = Vec::new();
         let mut columns = BTreeMap::new();
         for name in template.columns() {
             match table.column(name) {
                 Ok(at) => drop(columns.insert(name.to_owned(), (at, table.order(at)))),
-                Err(why) => faults.push(Fault::of_line(table.head(), table.lacks(name, why))),
+                Err(why) => faults.push(missing(table.lacks(name, why))),
             }
         }
         let email = table.first(ColumnRole::Email);
@@ -170,7 +171,7 @@ impl Batch {
             && table.column(EMAIL) == Err(Missing::Repeated)
             && !email.is_some_and(|at| table.is_chosen(at))
         {
-            faults.push(Fault::of_line(table.head(), table.lacks(EMAIL, Missing::Repeated)));
+            faults.push(missing(table.lacks(EMAIL, Missing::Repeated)));
         }
         let did =
             table.first(ColumnRole::Did).ok_or_else(|| table.column(DID).err().unwrap_or(Missing::Absent));
@@ -179,16 +180,13 @@ impl Batch {
                 if people.as_ref().is_some_and(|people| !people.has_names()) {
                     let (lacks, choice) =
                         (table.lacks(NAME, Missing::Absent), option("column", "HEADING=name"));
-                    faults.push(Fault::of_line(
-                        table.head(),
-                        format!("{lacks}: say which has the names, with {choice}"),
-                    ));
+                    faults.push(missing(format!("{lacks}: say which has the names, with {choice}")));
                 }
             }
             (Ok(_), _) => {}
             (Err(Missing::Absent), Some(_)) if by_email => {}
             (Err(why @ Missing::Repeated), _) => {
-                faults.push(Fault::of_line(table.head(), table.lacks(DID, why)));
+                faults.push(missing(table.lacks(DID, why)));
             }
             (Err(why), email) => {
                 let ask = "ask everybody for theirs, which `knack init` prints";
@@ -197,7 +195,7 @@ impl Batch {
                 } else {
                     ""
                 };
-                faults.push(Fault::of_line(table.head(), format!("{}: {ask}{hint}", table.lacks(DID, why))));
+                faults.push(missing(format!("{}: {ask}{hint}", table.lacks(DID, why))));
             }
         }
         let (did, name) = (did.ok().filter(|_| people.is_none()), table.first(ColumnRole::Name));
@@ -206,8 +204,7 @@ impl Batch {
         let batch =
             Batch { table, template, now, columns, did, email, name, people, awarded, expires, by_email };
         if !faults.is_empty() {
-            let faults = faults.into_iter().map(|fault| fault.with_code(Code::TABLE_COLUMN_MISSING));
-            return (batch, Vec::new(), faults.collect());
+            return (batch, Vec::new(), faults);
         }
         let fault = |question: &ListQuestion| {
             let message = format!(
@@ -216,7 +213,7 @@ impl Batch {
                 question.options
             );
             let column = question.columns.first().cloned();
-            Fault { line: Some(batch.table.head()), column, message }.with_code(Code::TABLE_OUTCOME_OPEN)
+            TableFault { line: Some(head), column, message, code: Code::TABLE_OUTCOME_OPEN }
         };
         let open: Vec<TableFault> = batch.table.open_questions().into_iter().map(fault).collect();
         if !open.is_empty() {
@@ -251,16 +248,14 @@ impl Batch {
                     if let Some(first) = lines.insert(self.award(at, &order, true), line) {
                         let message = format!("the same credential as on line {first}");
                         faults.push(
-                            Fault::at(line, self.person_column(), message)
+                            TableFault::at(line, self.person_column(), message)
                                 .with_code(Code::TABLE_ROW_REPEATED),
                         );
                     }
                     let whole = order.to.as_ref().map(Did::as_str).unwrap_or_default();
                     rows.push(Row { line, stem: stem(whole, self.cell(at, self.email)), at });
                 }
-                Err(found) => {
-                    faults.extend(found.into_iter().map(|fault| fault.with_code(Code::TABLE_CELL_INVALID)))
-                }
+                Err(found) => faults.extend(found),
             }
             if faults.len() >= CSV_FAULTS_MAX {
                 faults.truncate(CSV_FAULTS_MAX);
@@ -268,8 +263,8 @@ impl Batch {
             }
         }
         if rows.is_empty() && faults.is_empty() {
-            let fault = Fault::of_line(self.table.head(), "there are no rows below the header");
-            faults.push(fault.with_code(Code::TABLE_EMPTY));
+            let message = "there are no rows below the header";
+            faults.push(TableFault::of_line(Code::TABLE_EMPTY, self.table.head(), message));
         }
         (rows, faults)
     }
@@ -303,17 +298,17 @@ impl Batch {
 
     /// A fault of the cell that lists an entry which `is_meant`, or else of the row.
     #[doc(hidden)]
-    pub fn fault_of_entry(&self, row: &Row, message: &str, is_meant: impl Fn(&str) -> bool) -> Fault {
+    pub fn fault_of_entry(&self, row: &Row, message: &str, is_meant: impl Fn(&str) -> bool) -> TableFault {
         let named = |(_, (column, _)): &(&String, &(usize, _))| {
             let cell = self.table.cell(row.at, *column);
             !cell.is_empty() && cell.split(';').any(|entry| is_meant(entry.trim()))
         };
         match self.columns.iter().find(named) {
             Some((column, (at, _))) if self.table.cell(row.at, *at).contains([',', '/']) => {
-                Fault::at(row.line, column, format!("{message}; several are separated by semicolons"))
+                TableFault::at(row.line, column, format!("{message}; several are separated by semicolons"))
             }
-            Some((column, _)) => Fault::at(row.line, column, message),
-            None => Fault::of_line(row.line, message),
+            Some((column, _)) => TableFault::at(row.line, column, message),
+            None => TableFault::of_line(Code::TABLE_CELL_INVALID, row.line, message),
         }
     }
 
@@ -342,13 +337,13 @@ impl Batch {
         let faults = [level, awarded.and_then(Result::err), expires].into_iter().flatten();
         faults
             .map(|message| {
-                Fault::of_all(format!("the template: {message}")).with_code(Code::TABLE_TEMPLATE_INVALID)
+                TableFault::of_all(Code::TABLE_TEMPLATE_INVALID, format!("the template: {message}"))
             })
             .collect()
     }
 
     /// What a row asks for. Faults of the template alone are not among those that it has: they are told once.
-    fn read(&self, at: usize) -> Result<IssueOrder, Vec<Fault>> {
+    fn read(&self, at: usize) -> Result<IssueOrder, Vec<TableFault>> {
         let line = self.table.line(at);
         let mut faults = Vec::new();
         if let Some(beyond) = self.table.beyond(at) {
@@ -356,7 +351,7 @@ impl Batch {
                 "`{}` is in no column; put cells that hold a separator in quotation marks",
                 shown(beyond)
             );
-            return Err(vec![Fault::of_line(line, message)]);
+            return Err(vec![TableFault::of_line(Code::TABLE_CELL_INVALID, line, message)]);
         }
         let needed = self.template.needed();
         for (name, (column, _)) in &self.columns {
@@ -366,9 +361,9 @@ impl Batch {
                     "empty, but the template requires it; to allow empty cells, write {{{}?}}",
                     shown(name)
                 );
-                faults.push(Fault::at(line, name, message));
+                faults.push(TableFault::at(line, name, message));
             } else if let Some(flaw) = flaw(cell) {
-                faults.push(Fault::at(line, name, flaw));
+                faults.push(TableFault::at(line, name, flaw));
             }
         }
         let person = self.person(at).map_err(|fault| faults.push(fault));
@@ -378,7 +373,7 @@ impl Batch {
             pattern.columns().next().and_then(|name| self.columns.get(name)?.1.or(self.table.stated_order()))
         };
         let of = |pattern: &Pattern, message: &str| {
-            pattern.columns().next().map(|column| Fault::at(line, column, message))
+            pattern.columns().next().map(|column| TableFault::at(line, column, message))
         };
         let Template { level, awarded, expires, .. } = &self.template;
         let stated_level = cell::level(&fill(level));
@@ -400,7 +395,7 @@ impl Batch {
         {
             begins = awarded_at(self.table.date(at, column), order, self.now).map(Some);
             faults.extend(
-                begins.as_ref().err().map(|message| Fault::at(line, self.table.key(column), message)),
+                begins.as_ref().err().map(|message| TableFault::at(line, self.table.key(column), message)),
             );
         }
         let from = begins.clone().ok().flatten().unwrap_or(self.now);
@@ -409,7 +404,7 @@ impl Batch {
             let end = expiry::last_second(day);
             let has_passed = end.is_some_and(|end| end <= self.now);
             faults.extend(
-                has_passed.then(|| Fault::at(line, self.table.key(column), format!("{day} has passed"))),
+                has_passed.then(|| TableFault::at(line, self.table.key(column), format!("{day} has passed"))),
             );
             ends = Ok(end);
         }
@@ -465,7 +460,7 @@ impl Batch {
     }
 
     /// Whom a row is for.
-    fn person(&self, at: usize) -> Result<Person, Fault> {
+    fn person(&self, at: usize) -> Result<Person, TableFault> {
         let line = self.table.line(at);
         let [did, email] = self.person_cells(at);
         if did.is_empty() {
@@ -474,10 +469,12 @@ impl Batch {
             return match (self.by_email, is_address || (email.is_empty() && self.people.is_some())) {
                 (true, true) => Ok(Person::Address(email.to_lowercase())),
                 (true, false) => {
-                    Err(Fault::at(line, EMAIL, format!("`{}` is not an e-mail address", shown(email))))
+                    Err(TableFault::at(line, EMAIL, format!("`{}` is not an e-mail address", shown(email))))
                 }
-                (false, true) => Err(Fault::at(line, DID, "empty; --by-email issues to the address instead")),
-                (false, false) => Err(Fault::at(line, DID, "empty")),
+                (false, true) => {
+                    Err(TableFault::at(line, DID, "empty; --by-email issues to the address instead"))
+                }
+                (false, false) => Err(TableFault::at(line, DID, "empty")),
             };
         }
         // Copied texts bring signs along that nobody sees.
@@ -487,7 +484,7 @@ impl Batch {
             did::check(&did).map_err(|e| e.to_string())?;
             Ok(did)
         };
-        read().map(Person::Holder).map_err(|message| Fault::at(line, DID, message))
+        read().map(Person::Holder).map_err(|message| TableFault::at(line, DID, message))
     }
 
     /// By what an award is known again: the batch, the person, the skills, and what the row itself says of the achievement. A word of

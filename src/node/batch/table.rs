@@ -10,12 +10,15 @@ use knackmesh_protocol::{
 };
 
 use super::{
-    Fault, cell, number,
+    TableFault, cell, number,
     template::{DID, EMAIL},
     wording::entries,
 };
 use crate::{
-    api::table::{RowKind, TableChoices},
+    api::{
+        Code,
+        table::{RowKind, TableChoices},
+    },
     files::{
         date::{self, Order},
         table::{ABOVE_MAX, Fits, Grid, TableError},
@@ -63,7 +66,7 @@ pub struct Table {
 /// Why bytes are no table.
 #[derive(Debug)]
 pub struct Unread {
-    pub fault: Fault,
+    pub fault: TableFault,
     /// The table reader's error, if it had one.
     pub cause: Option<TableError>,
 }
@@ -79,8 +82,8 @@ impl Table {
     /// Reads a table for a template that fills its places from `wanted`, in the encoding that is named or that it shows.
     ///
     /// # Errors
-    /// [`Fault`] when there is no table, or too much of it.
-    pub fn read(bytes: &[u8], wanted: &[&str], named: Option<&'static Encoding>) -> Result<Self, Fault> {
+    /// [`TableFault`] when there is no table, or too much of it.
+    pub fn read(bytes: &[u8], wanted: &[&str], named: Option<&'static Encoding>) -> Result<Self, TableFault> {
         Self::read_by(bytes, named, &|row| fits(row, wanted), &TableChoices::default())
             .map_err(|unread| unread.fault)
     }
@@ -93,13 +96,16 @@ impl Table {
         choices: &TableChoices,
     ) -> Result<Self, Unread> {
         if bytes.len() > CSV_BYTES_MAX {
-            let fault = Fault::of_all(format!(
-                "the file has over {} MiB: export fewer columns, or split it",
-                CSV_BYTES_MAX >> 20
-            ));
+            let fault = TableFault::of_all(
+                Code::TABLE_UNREADABLE,
+                format!("the file has over {} MiB: export fewer columns, or split it", CSV_BYTES_MAX >> 20),
+            );
             return Err(Unread { fault, cause: Some(TableError::TooLarge) });
         }
-        let refuse = |e: TableError| Unread { fault: Fault::of_all(e.to_string()), cause: Some(e) };
+        let refuse = |e: TableError| Unread {
+            fault: TableFault::of_all(Code::TABLE_UNREADABLE, e.to_string()),
+            cause: Some(e),
+        };
         let mut grid =
             Grid::read_sheet(bytes, named, fits, choices.sheet.as_deref(), CSV_ROWS_MAX + ABOVE_MAX)
                 .map_err(refuse)?;
@@ -110,7 +116,7 @@ impl Table {
         if head + 1 >= grid.len() {
             grid.notes.insert(0, "a header row and at least one data row are expected".to_owned());
             return Err(Unread {
-                fault: Fault::of_line(grid.line(head), grid.notes.join("; ")),
+                fault: TableFault::of_line(Code::TABLE_UNREADABLE, grid.line(head), grid.notes.join("; ")),
                 cause: None,
             });
         }
@@ -356,7 +362,7 @@ mod tests {
 
     use super::*;
 
-    fn table(text: &str) -> Result<Table, Fault> {
+    fn table(text: &str) -> Result<Table, TableFault> {
         Table::read(text.as_bytes(), &["name", "Course no."], None)
     }
 

@@ -288,7 +288,7 @@ async fn plan(
     let roster = site.work(move |_| Roster::read_with(template, &bytes, options, &chosen)).await;
     let roster = roster.map_err(|error| mark(form, error))?.map_err(|fault| {
         form.fault("table", language.say("certs-list-unread"));
-        mark(form, Error::new(Exit::Usage, fault.fault.message, ""))
+        mark(form, Error::new(Exit::Usage, fault.message, ""))
     })?;
     let (reading, _) = read.insert((roster.reading(), choices));
     site.client().remember_columns(reading).await.map_err(|error| mark(form, error))?;

@@ -6,7 +6,7 @@ const NOW: Timestamp = Timestamp::from_unix_ms(1_790_000_000_000);
 const TEMPLATE: &str =
     "achievement = \"{course}\"\nskills = [\"{skills}\"]\nlevel = \"{level}\"\nexpires = \"{end}\"\n";
 
-fn with(template: &str, table: &str, by_email: bool) -> Result<Vec<IssueOrder>, Vec<Fault>> {
+fn with(template: &str, table: &str, by_email: bool) -> Result<Vec<IssueOrder>, Vec<TableFault>> {
     let template = Template::read(template).unwrap();
     let wanted: Vec<String> = template.columns().into_iter().map(str::to_owned).collect();
     let wanted: Vec<&str> = wanted.iter().map(String::as_str).collect();
@@ -16,7 +16,7 @@ fn with(template: &str, table: &str, by_email: bool) -> Result<Vec<IssueOrder>, 
     if faults.is_empty() { Ok(orders) } else { Err(faults) }
 }
 
-fn read(table: &str) -> Result<Vec<IssueOrder>, Vec<Fault>> {
+fn read(table: &str) -> Result<Vec<IssueOrder>, Vec<TableFault>> {
     with(TEMPLATE, table, false)
 }
 
