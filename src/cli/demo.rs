@@ -144,7 +144,7 @@ fn print_details(WholeReport { report, by_advert, through_hub, .. }: &WholeRepor
     by_advert.advert.lines().for_each(|line| data!("  | {line}"));
     by_advert.found.understood.iter().for_each(|note| data!("read as {note}"));
     print_query(&by_advert.found.clone(), &Screen::VERBOSE);
-    by_advert.found.results.iter().take(1).for_each(|first| print_why(first));
+    by_advert.found.results.iter().take(1).for_each(print_why);
 }
 
 fn print_team(report: &TeamReport) {

@@ -19,7 +19,7 @@ use serde::Serialize;
 use super::terminal::{Terminal, append};
 use crate::client::hiring::{ClaimProof, Verification};
 use crate::{
-    api::{ChecksRow, CoverageRow, Error, FetchedRow, LogFound, PlacementRow, ResultRow, grouped},
+    api::{ChecksRow, CoverageRow, Error, FetchedRow, LogFound, PlacementRow, grouped},
     client::{
         hub::{HubOutcome, HubSearch},
         search::{Candidate, SearchReport},
@@ -573,7 +573,7 @@ pub fn proof_lines<'a>(proofs: impl Iterator<Item = (&'a ClaimProof, &'a str)>) 
 }
 
 /// The explanation of a result.
-pub fn print_why(result: &ResultRow) {
+pub fn print_why(result: &Candidate) {
     data!("{STRONG}#{} {}{STRONG:#}", result.rank, result.holder);
     for term in &result.explanation {
         data!("  {:>10}  {}", grouped(term.points), term.term);

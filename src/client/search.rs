@@ -20,7 +20,7 @@ pub use crate::api::search::{
 };
 use crate::{
     api::{
-        Error, QueryOrder, QueryReport, RecordReport, Reply, Request,
+        Error, QueryOrder, RecordReport, Reply, Request,
         hub::search::Subject,
         search::{candidate::RunSearch, feedback::GiveFeedback},
     },
@@ -137,17 +137,6 @@ impl Search<'_> {
     /// When the query cannot be read, or a setting is out of bounds. Reaching no other node is not an error: see the report's coverage.
     pub async fn search(&self, query: Query) -> Result<SearchReport, Error> {
         let (order, notes) = query.into_order();
-        let mut report = self.report(order).await?;
-        report.understood.extend(notes);
-        Ok(report)
-    }
-
-    /// As [`Search::search`], with area, hours and reasons only as lines of text.
-    ///
-    /// # Errors
-    /// As [`Search::search`].
-    pub async fn query(&self, query: Query) -> Result<QueryReport, Error> {
-        let (order, notes) = query.into_order();
         let mut report = self.run(order).await?;
         report.understood.extend(notes);
         Ok(report)
@@ -155,11 +144,7 @@ impl Search<'_> {
 
     /// Runs a query with every setting given.
     #[doc(hidden)]
-    pub async fn run(&self, order: QueryOrder) -> Result<QueryReport, Error> {
-        self.report(order).await.map(QueryReport::from)
-    }
-
-    async fn report(&self, order: QueryOrder) -> Result<SearchReport, Error> {
+    pub async fn run(&self, order: QueryOrder) -> Result<SearchReport, Error> {
         let hubs = self.client.hub().search(Subject::Query(order.clone())).await?;
         self.client.call(&RunSearch { order, hubs }).await
     }

@@ -29,7 +29,8 @@ use tokio::time::Instant;
 pub use self::{growing::GrowthRow, inquiries::InquiriesRow};
 use crate::{
     api::{
-        Error, Exit, ImportOrder, IssueOrder, LogRow, ProfileOrder, QueryOrder, QueryReport, StatusReport,
+        Error, Exit, ImportOrder, IssueOrder, LogRow, ProfileOrder, QueryOrder, StatusReport,
+        search::candidate::SearchReport,
     },
     client::{
         Client,
@@ -133,7 +134,7 @@ const fn role(
 pub struct Report {
     /// The employer's query and its results.
     #[serde(flatten, serialize_with = "without_withheld")]
-    pub query: QueryReport,
+    pub query: SearchReport,
     /// Who took part.
     pub network: NetworkRow,
     /// The cast by view or DID, which only the demonstration knows.
@@ -152,7 +153,7 @@ pub struct Report {
 }
 
 /// The demonstration's own list of who was not shown says more than the query's.
-fn without_withheld<S: serde::Serializer>(query: &QueryReport, s: S) -> Result<S::Ok, S::Error> {
+fn without_withheld<S: serde::Serializer>(query: &SearchReport, s: S) -> Result<S::Ok, S::Error> {
     let mut value = serde_json::to_value(query).map_err(serde::ser::Error::custom)?;
     if let Some(object) = value.as_object_mut() {
         object.remove("withheld");
@@ -228,7 +229,7 @@ impl Actor {
         self.named(self.client.admin().status().await)
     }
 
-    async fn query(&self, order: QueryOrder) -> Result<QueryReport, Error> {
+    async fn query(&self, order: QueryOrder) -> Result<SearchReport, Error> {
         self.named(self.client.search().run(order).await)
     }
 
@@ -549,7 +550,7 @@ fn raise(text: &str) -> Option<String> {
 
 /// Compares what came out with what had to.
 fn conclude(
-    query: QueryReport,
+    query: SearchReport,
     professionals: &[Actor],
     (inquiries, backdated, growth): (InquiriesRow, LogRow, GrowthRow),
     timings_ms: serde_json::Map<String, serde_json::Value>,

@@ -11,7 +11,6 @@ use std::{
 };
 
 use knackmesh::{
-    api::QueryReport,
     client::search::{Reason, ScoreLine, SearchReport},
     home::Home,
     http::{Keeper, page::Page},
@@ -145,8 +144,12 @@ fn a_result_has_its_data_as_fields_and_the_lines_of_earlier_releases_yield_the_s
     let score = Score::from(candidate.score_lines.as_slice());
     assert!(candidate.area.is_some() && candidate.explanation.starts_with(&score.terms));
     assert_eq!(score.points, candidate.score);
-    let mut released = QueryReport::from(report);
-    assert_eq!(json!(SearchReport::from(released.clone())), printed);
+    let mut stored = printed.clone();
+    for later in ["area", "distance", "hours", "confirmed", "score_lines"] {
+        stored["results"][0].as_object_mut().and_then(|result| result.shift_remove(later)).expect(later);
+    }
+    let read = |stored: &Value| knackmesh_node::compat::last_query(&stored.to_string()).expect("a report");
+    assert_eq!(json!(read(&stored)), printed);
 
     let signals = [
         Reason::Level { level: Level::MAX, asked: None },
@@ -175,8 +178,8 @@ fn a_result_has_its_data_as_fields_and_the_lines_of_earlier_releases_yield_the_s
         of_job.signals = signals.to_vec();
         lines.push(of_job);
     }
-    released.results[0].explanation = Score::from(lines.as_slice()).terms;
-    assert_eq!(SearchReport::from(released).results[0].score_lines, lines);
+    stored["results"][0]["explanation"] = json!(Score::from(lines.as_slice()).terms);
+    assert_eq!(read(&stored).results[0].score_lines, lines);
 }
 
 #[test]

@@ -5,7 +5,7 @@ use knackmesh_lab::demo::WholeReport;
 use knackmesh_protocol::{credential::Check, vocabulary::licence::is_exact};
 
 use crate::{
-    api::{ChecksRow, ResultRow},
+    api::{ChecksRow, search::candidate::Candidate},
     screen::{BAD, GOOD, STRONG, WEAK, WIDTH_MIN, counted},
 };
 
@@ -36,7 +36,7 @@ pub(super) fn print_hiring(whole: &WholeReport) {
     people.sort_by_key(|(row, _)| row.map_or(usize::MAX, |row| row.rank));
     let header = ["#", "who", "match", "meets", "licence", "matched on"].map(str::to_owned);
     let first = search.found.results.first().map(|row| matched_on(row));
-    let matched = |row: &ResultRow| match matched_on(row) {
+    let matched = |row: &Candidate| match matched_on(row) {
         skills if row.rank > 1 && Some(&skills) == first.as_ref() => "the same".to_owned(),
         skills => skills,
     };
@@ -61,7 +61,7 @@ pub(super) fn print_hiring(whole: &WholeReport) {
     print_verdicts(&presented.checks);
 }
 
-fn licence(row: &ResultRow, issuer: &str) -> String {
+fn licence(row: &Candidate, issuer: &str) -> String {
     match row.claims.iter().find(|claim| is_exact(&claim.skill)) {
         Some(claim) if claim.proven => format!("verified by {issuer}"),
         Some(_) => "self-declared".to_owned(),
@@ -69,7 +69,7 @@ fn licence(row: &ResultRow, issuer: &str) -> String {
     }
 }
 
-fn matched_on(row: &ResultRow) -> String {
+fn matched_on(row: &Candidate) -> String {
     let mut claims: Vec<_> = row.claims.iter().filter(|claim| !is_exact(&claim.skill)).collect();
     claims.sort_by_key(|claim| !claim.skill.is_occupation());
     let more = (claims.len() > CLAIMS_SHOWN).then(|| format!("{} more", claims.len() - CLAIMS_SHOWN));

@@ -20,7 +20,7 @@ use super::{
     question,
 };
 use crate::{
-    api::{Error, ImportOrder, InquiryState, IssueOrder, QueryReport},
+    api::{Error, ImportOrder, InquiryState, IssueOrder, search::candidate::SearchReport},
     client::{
         inquiry::Accept,
         jobs::{PathReport, inputs::holding, report::readiness},
@@ -152,7 +152,7 @@ async fn found(employer: &Actor, person: &Actor, role: &Role) -> Result<usize, E
     let until = Instant::now() + PATIENCE;
     while Instant::now() < until {
         let report = employer.query(question(query.clone())).await?;
-        let QueryReport { results, .. } = report;
+        let SearchReport { results, .. } = report;
         if let Some(row) = results.iter().find(|row| row.view == person.view && row.verified) {
             return Ok(row.rank);
         }

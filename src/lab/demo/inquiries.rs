@@ -7,7 +7,7 @@ use tokio::time::Instant;
 
 use super::{Actor, PATIENCE, broken};
 use crate::{
-    api::{Error, InquiryReport, InquiryState, InviteOrder, QueryReport},
+    api::{Error, InquiryReport, InquiryState, InviteOrder, search::candidate::SearchReport},
     client::inquiry::Accept,
 };
 
@@ -31,7 +31,7 @@ pub struct InquiriesRow {
 pub(super) async fn asked(
     employer: &Actor,
     professionals: &[Actor],
-    query: &QueryReport,
+    query: &SearchReport,
 ) -> Result<InquiriesRow, Error> {
     let mut found = query.results.iter().take(3).filter_map(|row| {
         professionals.iter().find(|actor| actor.view == row.view).map(|actor| (row.rank, actor))

@@ -19,7 +19,8 @@ use tokio::time::Instant;
 use super::{Actor, PATIENCE, Progress, Steps, broken, start_all};
 use crate::{
     api::{
-        ContractReport, Error, Exit, ImportOrder, Invitation, IssueOrder, Proposal, QueryOrder, QueryReport,
+        ContractReport, Error, Exit, ImportOrder, Invitation, IssueOrder, Proposal, QueryOrder,
+        search::candidate::SearchReport,
     },
     clock::now,
     node::skill_named,
@@ -55,7 +56,7 @@ pub struct TeamReport {
     /// Who was refused, and why.
     pub refused: BTreeMap<&'static str, String>,
     /// What another employer's query found.
-    pub query: QueryReport,
+    pub query: SearchReport,
     /// The cast by view or DID, which only the demonstration knows.
     pub names: BTreeMap<String, String>,
     /// How long each step took, in milliseconds, in order.

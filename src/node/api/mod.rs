@@ -68,7 +68,7 @@ pub use self::{
     request::{Answer, Reply, Request},
     search::{
         QueryOrder, RecordReport,
-        report::{CellsRow, ClaimRow, CoverageRow, QueryReport, ResultRow, WithheldRow, grouped},
+        report::{CellsRow, ClaimRow, CoverageRow, WithheldRow, grouped},
         shortlist::{FoundRow, ListedRow, ScoreFile, ShortlistOrder},
     },
     skills::{ConceptReport, ConceptRow, LinkedReport, LinkedRow, NamedRow},

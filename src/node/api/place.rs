@@ -125,7 +125,7 @@ impl AreaAndHours {
         AreaAndHours { area: content.area(), hours: content.hours() }
     }
 
-    /// The lines without points that end a [`ResultRow`](super::ResultRow)'s explanation. Released programs parse them.
+    /// The lines without points that end a result's explanation.
     #[doc(hidden)]
     pub fn lines(self, from: Option<Town>) -> impl Iterator<Item = Term> {
         let distance =

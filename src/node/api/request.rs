@@ -12,9 +12,9 @@ use crate::api::{
     ContractReply, CredentialRow, DisclosedCredential, DisclosedRow, Error, FollowReport, ImportOrder,
     ImportedRow, InquiryOrder, InquiryReply, IssueOrder, Issued, IssuedPage, IssuedRow, ListedRow, LogOrder,
     LogReply, NoticeRow, PeerRow, PresentOrder, PreviewReport, ProfileOrder, ProfileReport, PromiseOrder,
-    ProofsOrder, PublishedList, QueryOrder, QueryReport, RecordReport, ResultRow, ScoreFile, ShortlistOrder,
-    ShowOrder, ShownRow, SignOrder, StatusListRow, StatusOrder, StatusReport, SurveyOrder, SurveyReply,
-    TrustOrder, TrustReport,
+    ProofsOrder, PublishedList, QueryOrder, RecordReport, ScoreFile, ShortlistOrder, ShowOrder, ShownRow,
+    SignOrder, StatusListRow, StatusOrder, StatusReport, SurveyOrder, SurveyReply, TrustOrder, TrustReport,
+    search::candidate::Candidate, search::candidate::SearchReport,
 };
 
 /// What a command asks of a node.
@@ -334,13 +334,13 @@ pub enum Reply {
         announced: bool,
     },
     /// To `Query`.
-    Found(Box<QueryReport>),
+    Found(Box<SearchReport>),
     /// To `Why`.
     Why {
         /// The query.
         query: String,
         /// The result.
-        result: Box<ResultRow>,
+        result: Box<Candidate>,
     },
     /// To `Trust`, unless it exports, which issues, or follows a list.
     Trust(TrustReport),

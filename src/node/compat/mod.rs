@@ -7,8 +7,7 @@ mod results;
 
 use knackmesh_protocol::time::Timestamp;
 
-pub(crate) use self::results::last_query;
-pub use self::results::score_lines;
+pub use self::results::{last_query, score_lines};
 use crate::api::{
     ReasonRow,
     inquiry::details::{NO_CREDENTIAL, SHOWN_CV, SHOWN_NAME},

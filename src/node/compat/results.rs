@@ -5,65 +5,45 @@ use knackmesh_protocol::{
     skill::Level,
     time::Timestamp,
 };
+use serde_json::Value;
 
 use crate::api::{
-    FoundRow, QueryReport, ResultRow,
+    FoundRow,
     place::AreaAndHours,
     search::candidate::{Candidate, Distance, SearchReport},
 };
 
-/// The stored last query, of this release or an earlier one.
-pub(crate) fn last_query(json: &str) -> Option<SearchReport> {
-    let earlier = |_| serde_json::from_str::<QueryReport>(json).map(SearchReport::from);
-    serde_json::from_str(json).or_else(earlier).ok()
-}
-
-impl From<QueryReport> for SearchReport {
-    /// Recovers the data from the explanations' text. A line that is not known gets [`Reason::Other`].
-    fn from(mut report: QueryReport) -> SearchReport {
-        let results = report.results.drain(..).map(candidate).collect();
-        SearchReport::with_results(report, results)
+/// The last query as one stored value. Before 0.4.0 its results had no fields for what their explanations say.
+pub fn last_query(json: &str) -> Option<SearchReport> {
+    let mut stored: Value = serde_json::from_str(json).ok()?;
+    let mut has_only_text = false;
+    for result in stored.get_mut("results")?.as_array_mut()? {
+        result.as_object_mut()?.entry("score_lines").or_insert_with(|| {
+            has_only_text = true;
+            Value::Array(Vec::new())
+        });
     }
+    let mut report: SearchReport = serde_json::from_value(stored).ok()?;
+    if has_only_text {
+        report.results.iter_mut().for_each(read_explanation);
+    }
+    Some(report)
 }
 
-fn candidate(row: ResultRow) -> Candidate {
-    let AreaAndHours { area, hours } = row.area_and_hours();
-    let distance = fact(&row.explanation, "distance: about ").and_then(|text| {
+/// Recovers the data from the text. A line that is not known gets [`Reason::Other`].
+fn read_explanation(result: &mut Candidate) {
+    let explanation = &result.explanation;
+    AreaAndHours { area: result.area, hours: result.hours } = area_and_hours(explanation);
+    result.distance = fact(explanation, "distance: about ").and_then(|text| {
         let (km, from) = text.split_once(" km from ")?;
         Some(Distance { km: km.parse().ok()?, miles: None, from: from.to_owned() })
     });
-    let mut score_lines = score_lines(&row.explanation);
-    for line in &mut score_lines {
+    result.confirmed = fact(explanation, "confirmed ")
+        .and_then(|text| Timestamp::nearest(text.strip_suffix(')')?.split_once(" (")?.1));
+    result.score_lines = score_lines(explanation);
+    for line in &mut result.score_lines {
         line.skill =
-            row.claims.iter().find(|claim| claim.label == line.label).map(|claim| claim.skill.clone());
-    }
-    Candidate {
-        near: None,
-        proofs: Vec::new(),
-        own_words: Default::default(),
-        introduction: Default::default(),
-        weak_match: false,
-        is_further: false,
-        closeness: None,
-        area,
-        distance,
-        hours,
-        confirmed: row.confirmed(),
-        score_lines,
-        row,
-    }
-}
-
-impl ResultRow {
-    /// The area and the hours that the person published. [`Candidate`] has them as fields.
-    pub fn area_and_hours(&self) -> AreaAndHours {
-        area_and_hours(&self.explanation)
-    }
-
-    /// When the person last confirmed the summary, if a hub announces it for them. [`Candidate`] has it as a field.
-    pub fn confirmed(&self) -> Option<Timestamp> {
-        let (_, at) = fact(&self.explanation, "confirmed ")?.strip_suffix(')')?.split_once(" (")?;
-        Timestamp::nearest(at)
+            result.claims.iter().find(|claim| claim.label == line.label).map(|claim| claim.skill.clone());
     }
 }
 

@@ -19,7 +19,7 @@ use super::{Node, NodeError};
 use crate::{
     api::{
         ConsentOrder, Error, Exit, FetchedRow, IndexRow, LogOrder, PlacementRow, ProtocolsRow, QueryOrder,
-        QueryReport, RecordReport, Reply, Request, StatusReport,
+        RecordReport, Reply, Request, StatusReport,
         hub::search::{HubAnswers, HubSearch},
         jobs::Advert,
         method::not_understood,
@@ -97,7 +97,7 @@ impl Searcher {
         // A client that hung up does not want the answer.
         match self {
             Searcher::Rows(sender) => {
-                drop(sender.send(result.map(|report| Reply::Found(Box::new(report.into())))))
+                drop(sender.send(result.map(|report| Reply::Found(Box::new(report)))))
             }
             Searcher::Candidates(sender) => _ = sender.send(result),
             // A search that ends well sends its listing itself.
@@ -368,11 +368,11 @@ impl Node {
                         outcome.elapsed_ms = outcome.elapsed_ms.saturating_add(waited_ms);
                         // A member asks its hubs and no shards.
                         outcome.coverage.cells.take_if(|_| self.is_hub_member());
-                        let report = QueryReport {
+                        let report = SearchReport {
                             fetched,
                             retention_days: Some(retention_days),
                             clock: self.wrong_clock(),
-                            ..QueryReport::new(&text, understood, &outcome, &self.own.vocabulary)
+                            ..SearchReport::new(&text, understood, &outcome, &self.own.vocabulary)
                         };
                         let mut report = self.own.search_report(report, &outcome);
                         (report.partial, report.hubs) = (self.is_partial(&hubs, &outcome.coverage), hubs);

@@ -121,7 +121,7 @@ impl Knowledge {
     /// Adds the findings to that report.
     pub fn with_findings(&self, mut report: SearchReport) -> SearchReport {
         let findings = self.findings.lock().unwrap_or_else(PoisonError::into_inner);
-        for result in report.results.iter_mut().map(|candidate| &mut candidate.row) {
+        for result in &mut report.results {
             for row in &mut result.checks {
                 row.log = findings.get(&(result.view.clone(), row.id.clone())).cloned();
             }

@@ -15,7 +15,7 @@ use super::{
 };
 use crate::{
     api::search::proof::Verification,
-    api::{CoverageRow, ResultRow},
+    api::{CoverageRow, search::candidate::Candidate},
     client::{
         hiring::{
             CandidateProfile,
@@ -226,7 +226,7 @@ fn again(search: &Search, field: &str, value: &str, label: &str) -> Markup {
 
 fn result(
     cards: Cards<'_>,
-    row: &ResultRow,
+    row: &Candidate,
     profile: &CandidateProfile,
     names: &Names,
     is_checked: bool,

@@ -13,7 +13,7 @@ use super::{
     watch::Watch,
 };
 use crate::{
-    api::{Error, Exit, QueryOrder, QueryReport},
+    api::{Error, Exit, QueryOrder, search::candidate::SearchReport},
     clock::now,
 };
 
@@ -101,7 +101,7 @@ pub struct Answer {
     /// Who was found and should not have been.
     pub surplus: usize,
     /// What the node said.
-    pub report: QueryReport,
+    pub report: SearchReport,
 }
 
 impl Answer {

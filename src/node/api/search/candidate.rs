@@ -1,25 +1,28 @@
-//! The results of a search as data. [`QueryReport`] and [`ResultRow`] cannot gain a field, so these open types hold them.
+//! The results of a search.
 
-use std::{fmt, ops::Deref};
+use std::fmt;
 
 use knackmesh_protocol::{
+    credential::Shown,
     keywords::OwnWords,
-    peer::{Found, Outcome},
+    peer::{Found, Outcome, Proof, Withheld},
     place::{Area, Hours, Town},
-    ranking::{Closeness, Ranker, Reason, ScoreLine},
-    summary::Introduction,
+    ranking::{Closeness, Ranker, Reason, ScoreLine, Term},
+    summary::{Introduction, Terms},
     time::Timestamp,
     vocabulary::Vocabulary,
+    wire,
 };
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use super::{QueryOrder, confirmation};
+use super::{QueryOrder, confirmation, report};
 use crate::api::{
-    ClockRow, CoverageRow, FetchedRow, QueryReport, ResultRow, WithheldRow,
+    ChecksRow, ClaimRow, ClockRow, CoverageRow, FetchedRow, WithheldRow,
     hub::search::{HubAnswers, HubSearch},
     method::methods,
-    place, rfc3339, schemas,
+    place::{self, AreaAndHours},
+    rfc3339, schemas,
 };
 
 /// How like the job an occupation, a title, or the skills of somebody without an occupation must be, in per cent.
@@ -70,9 +73,40 @@ pub struct SearchReport {
 #[derive(Clone, Debug, Serialize, Deserialize, JsonSchema)]
 #[schemars(rename = "Result")]
 pub struct Candidate {
-    /// Rank, score, claims and checks.
-    #[serde(flatten)]
-    pub row: ResultRow,
+    /// 1 is best.
+    pub rank: usize,
+    /// The holder's DID when a presentation proved it, else the view's pseudonym.
+    pub holder: String,
+    /// The view's pseudonym.
+    pub view: String,
+    /// The score, the sum of the explanation.
+    pub score: i64,
+    /// Every skill that earned points was proven by a verified credential.
+    pub verified: bool,
+    /// Verified, and every issuer is on the seeker's trust list.
+    pub recognised: bool,
+    /// How the request for a presentation ended.
+    pub presentation: String,
+    /// Whether the holder decides on each inquiry, and names issuers for what is asked: `knack inquiry send` asks.
+    #[serde(default)]
+    pub can_be_asked: bool,
+    /// Claims as they count.
+    pub claims: Vec<ClaimRow>,
+    /// The six checks of each credential presented.
+    pub checks: Vec<ChecksRow>,
+    /// Terms that sum to the score. The last ones, without points, state the area, the distance, the hours, and when
+    /// a hub's member last confirmed the summary.
+    #[schemars(with = "Vec<schemas::Points>")]
+    pub explanation: Vec<Term>,
+    /// On which terms the holder can be engaged.
+    #[schemars(with = "schemas::Terms")]
+    pub terms: Terms,
+    /// When the lease ends.
+    #[serde(with = "rfc3339")]
+    #[schemars(with = "schemas::DateTime")]
+    pub expires: Timestamp,
+    /// The signed score statement, hexadecimal CBOR, for the candidate.
+    pub statement: String,
     /// The coarse area in which they live.
     #[schemars(with = "Option<String>")]
     pub area: Option<Area>,
@@ -132,14 +166,6 @@ methods! {
         => |node, p, sender| node.run_search(p, sender);
 }
 
-impl Deref for Candidate {
-    type Target = ResultRow;
-
-    fn deref(&self) -> &ResultRow {
-        &self.row
-    }
-}
-
 /// Whether a line of a score shows that somebody does the work, or meets another part of the query.
 fn shows_fit(line: &ScoreLine) -> bool {
     match line.reason {
@@ -158,68 +184,32 @@ impl SearchReport {
         !self.results.is_empty() && self.results.iter().all(|result| result.weak_match)
     }
 
-    /// Adds the data of `outcome` to its report, whose rows are in the order of its results.
+    /// Reports an outcome.
     #[doc(hidden)]
-    pub fn new(mut report: QueryReport, outcome: &Outcome, vocabulary: &Vocabulary) -> Self {
-        let town = outcome.query.within().map(|within| within.town);
-        // All results were scored at one time.
-        let at = outcome.results.first().map(|found| found.statement.body().time);
-        let ranker = at.map(|at| Ranker::new(&outcome.query, vocabulary, at));
-        let names_occupation = outcome.query.skills().iter().any(|id| id.is_occupation());
-        let candidate = |(row, found): (ResultRow, &Found)| {
-            let summary = found.summary.body();
-            let area = summary.content().area();
-            let score_lines: Vec<ScoreLine> =
-                ranker.iter().flat_map(|ranker| ranker.lines(summary, &found.standing)).collect();
-            Candidate {
-                own_words: summary.content().own_words(),
-                introduction: summary.content().introduction(),
-                weak_match: names_occupation && !score_lines.iter().any(shows_fit),
-                closeness: ranker.as_ref().and_then(|ranker| ranker.closeness(summary)),
-                is_further: false,
-                proofs: Vec::new(),
-                row,
-                area,
-                near: area
-                    .filter(|_| town.is_none())
-                    .and_then(Area::town)
-                    .map(|town| town.name(false).to_string()),
-                distance: area.zip(town).map(|(area, town)| Distance::between(area, town)),
-                hours: summary.content().hours(),
-                confirmed: confirmation::of(summary),
-                score_lines,
-            }
+    pub fn new(query: &str, understood: Vec<String>, outcome: &Outcome, vocabulary: &Vocabulary) -> Self {
+        // Those who can be asked are numbered after the results.
+        let mut last = outcome.results.len();
+        let withheld = |w: &Withheld| WithheldRow {
+            view: w.view.to_string(),
+            reason: w.reason.clone(),
+            rank: w.can_be_asked.as_ref().map(|_| {
+                last += 1;
+                last
+            }),
         };
-        let results = report.results.drain(..).zip(&outcome.results).map(candidate).collect();
-        SearchReport::with_results(report, results)
-    }
-
-    /// `report` with `results` in place of its rows.
-    pub(crate) fn with_results(report: QueryReport, results: Vec<Candidate>) -> Self {
-        let QueryReport {
-            query,
-            understood,
-            results: _,
-            withheld,
-            coverage,
-            elapsed_ms,
-            retention_days,
-            fetched,
-            clock,
-        } = report;
         SearchReport {
-            query,
+            query: query.to_owned(),
             understood,
-            results,
-            withheld,
-            coverage,
+            results: candidates(outcome, vocabulary),
+            withheld: outcome.withheld.iter().map(withheld).collect(),
+            coverage: CoverageRow::new(&outcome.coverage),
             partial: false,
             hubs: Vec::new(),
+            elapsed_ms: outcome.elapsed_ms,
+            retention_days: None,
+            fetched: Vec::new(),
             status_as_of: None,
-            elapsed_ms,
-            retention_days,
-            fetched,
-            clock,
+            clock: None,
         }
     }
 
@@ -233,33 +223,58 @@ impl SearchReport {
     }
 }
 
-impl From<SearchReport> for QueryReport {
-    fn from(report: SearchReport) -> QueryReport {
-        let SearchReport {
-            query,
-            understood,
-            results,
-            withheld,
-            coverage,
-            elapsed_ms,
-            retention_days,
-            fetched,
-            clock,
-            ..
-        } = report;
-        let results = results.into_iter().map(|candidate| candidate.row).collect();
-        QueryReport {
-            query,
-            understood,
-            results,
-            withheld,
-            coverage,
-            elapsed_ms,
-            retention_days,
-            fetched,
-            clock,
+fn candidates(outcome: &Outcome, vocabulary: &Vocabulary) -> Vec<Candidate> {
+    // All results were scored at one time.
+    let Some(at) = outcome.results.first().map(|found| found.statement.body().time) else {
+        return Vec::new();
+    };
+    let ranker = Ranker::new(&outcome.query, vocabulary, at);
+    let town = outcome.query.within().map(|within| within.town);
+    let names_occupation = outcome.query.skills().iter().any(|id| id.is_occupation());
+    let candidate = |(rank, found): (usize, &Found)| {
+        let summary = found.summary.body();
+        let (view, content) = (summary.view().to_string(), summary.content());
+        let (area, confirmed) = (content.area(), confirmation::of(summary));
+        let score_lines: Vec<ScoreLine> = ranker.lines(summary, &found.standing);
+        let facts = AreaAndHours::of(content).lines(town).chain(confirmed.map(confirmation::line));
+        Candidate {
+            rank,
+            holder: found.holder.as_ref().map_or_else(|| view.clone(), ToString::to_string),
+            view,
+            score: found.score.points,
+            verified: found.verified,
+            recognised: found.recognised,
+            presentation: report::presentation(&found.proof),
+            can_be_asked: !found.verified && report::can_be_asked(found, summary),
+            claims: report::claims(found, summary, vocabulary),
+            checks: checks(&found.proof),
+            explanation: found.score.terms.iter().cloned().chain(facts).collect(),
+            terms: content.terms().clone(),
+            expires: summary.expires(),
+            statement: wire::hex(&found.statement.encode()),
+            area,
+            near: area
+                .filter(|_| town.is_none())
+                .and_then(Area::town)
+                .map(|town| town.name(false).to_string()),
+            distance: area.zip(town).map(|(area, town)| Distance::between(area, town)),
+            hours: content.hours(),
+            confirmed,
+            closeness: ranker.closeness(summary),
+            weak_match: names_occupation && !score_lines.iter().any(shows_fit),
+            score_lines,
+            own_words: content.own_words(),
+            introduction: content.introduction(),
+            is_further: false,
+            proofs: Vec::new(),
         }
-    }
+    };
+    (1..).zip(&outcome.results).map(candidate).collect()
+}
+
+fn checks(proof: &Proof) -> Vec<ChecksRow> {
+    let Proof::Presented(proven) = proof else { return Vec::new() };
+    proven.credentials.iter().map(|(one, checks)| ChecksRow::new(one, checks, Shown::Presentation)).collect()
 }
 
 impl Distance {

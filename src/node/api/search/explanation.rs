@@ -6,7 +6,7 @@ use knackmesh_protocol::{
 };
 use serde::Serialize;
 
-use crate::api::{ResultRow, rfc3339};
+use crate::api::{rfc3339, search::candidate::Candidate};
 
 /// How a query is read.
 #[derive(Clone, Debug, Serialize)]
@@ -25,7 +25,7 @@ pub struct WhyReport {
     /// The query's text.
     pub query: String,
     /// The result, with the terms of its score.
-    pub result: ResultRow,
+    pub result: Candidate,
 }
 
 /// A signed score, and the score that is computed from the same inputs.

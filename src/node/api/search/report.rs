@@ -1,93 +1,19 @@
-//! The results of a search.
+//! The parts of a search's report: claims, withheld candidates and coverage.
 
 use knackmesh_protocol::{
     cell::Path,
     consent::Present,
-    credential::Shown,
     message::Replica,
-    peer::{CellCoverage, Coverage, Found, Outcome, Proof, Withheld},
-    place::Town,
+    peer::{CellCoverage, Coverage, Found, Proof},
     published::{ProofState, PublishedClaim},
-    ranking::Term,
     skill::{Level, SkillId, Tier},
-    summary::{Summary, Terms},
-    time::Timestamp,
+    summary::Summary,
     vocabulary::Vocabulary,
-    wire,
 };
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use super::confirmation;
-use crate::api::{
-    ChecksRow, ClockRow, FetchedRow, place::AreaAndHours, publication::certified::title_among, rfc3339,
-    schemas,
-};
-
-/// The outcome of a query.
-#[derive(Clone, Debug, Serialize, Deserialize, JsonSchema)]
-pub struct QueryReport {
-    /// The query as the seeker wrote it.
-    pub query: String,
-    /// How each of its terms was understood.
-    pub understood: Vec<String>,
-    /// Candidates, best first.
-    pub results: Vec<ResultRow>,
-    /// Candidates who matched as stated but not as proven, and why they are not among the results.
-    pub withheld: Vec<WithheldRow>,
-    /// What was reached.
-    pub coverage: CoverageRow,
-    /// From command to end, in milliseconds.
-    pub elapsed_ms: u64,
-    /// For how many days the seeker keeps what was presented.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub retention_days: Option<u32>,
-    /// What verifications needed of others: what was fetched, now or earlier, and what was not had.
-    #[serde(default)]
-    pub fetched: Vec<FetchedRow>,
-    /// How far this machine's clock is from those of others, where that keeps people from being found.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub clock: Option<ClockRow>,
-}
-
-/// One candidate.
-#[derive(Clone, Debug, Serialize, Deserialize, JsonSchema)]
-pub struct ResultRow {
-    /// 1 is best.
-    pub rank: usize,
-    /// The holder's DID when a presentation proved it, else the view's pseudonym.
-    pub holder: String,
-    /// The view's pseudonym.
-    pub view: String,
-    /// The score, the sum of the explanation.
-    pub score: i64,
-    /// Every skill that earned points was proven by a verified credential.
-    pub verified: bool,
-    /// Verified, and every issuer is on the seeker's trust list.
-    pub recognised: bool,
-    /// How the request for a presentation ended.
-    pub presentation: String,
-    /// Whether the holder decides on each inquiry, and names issuers for what is asked: `knack inquiry send` asks.
-    #[serde(default)]
-    pub can_be_asked: bool,
-    /// Claims as they count.
-    pub claims: Vec<ClaimRow>,
-    /// The six checks of each credential presented.
-    pub checks: Vec<ChecksRow>,
-    /// Terms that sum to the score. The last ones, without points, state the area, the distance, the hours, and when
-    /// a hub's member last confirmed the summary.
-    #[schemars(with = "Vec<schemas::Points>")]
-    pub explanation: Vec<Term>,
-    /// On which terms the holder can be engaged.
-    #[schemars(with = "schemas::Terms")]
-    pub terms: Terms,
-    /// When the lease ends.
-    #[serde(with = "rfc3339")]
-    #[schemars(with = "schemas::DateTime")]
-    pub expires: Timestamp,
-    /// The signed score statement, hexadecimal CBOR, for the candidate.
-    pub statement: String,
-}
+use crate::api::{publication::certified::title_among, schemas};
 
 /// A claim.
 #[derive(Clone, Debug, Serialize, Deserialize, JsonSchema)]
@@ -194,73 +120,6 @@ pub struct CellsRow {
     pub missing_estimate: Option<usize>,
 }
 
-impl QueryReport {
-    /// Reports an outcome.
-    pub fn new(query: &str, understood: Vec<String>, outcome: &Outcome, vocabulary: &Vocabulary) -> Self {
-        let results = outcome.results.iter().enumerate();
-        let from = outcome.query.within().map(|within| within.town);
-        // Those who can be asked are numbered after the results.
-        let mut last = outcome.results.len();
-        let withheld = |w: &Withheld| WithheldRow {
-            view: w.view.to_string(),
-            reason: w.reason.clone(),
-            rank: w.can_be_asked.as_ref().map(|_| {
-                last += 1;
-                last
-            }),
-        };
-        QueryReport {
-            query: query.to_owned(),
-            understood,
-            results: results.map(|(at, found)| ResultRow::new(at + 1, found, from, vocabulary)).collect(),
-            withheld: outcome.withheld.iter().map(withheld).collect(),
-            coverage: CoverageRow::new(&outcome.coverage),
-            elapsed_ms: outcome.elapsed_ms,
-            fetched: Vec::new(),
-            retention_days: None,
-            clock: None,
-        }
-    }
-}
-
-impl ResultRow {
-    fn new(rank: usize, found: &Found, from: Option<Town>, vocabulary: &Vocabulary) -> Self {
-        let summary = found.summary.body();
-        let view = summary.view().to_string();
-        let checks = match &found.proof {
-            Proof::Presented(proven) => proven
-                .credentials
-                .iter()
-                .map(|(c, checks)| ChecksRow::new(c, checks, Shown::Presentation))
-                .collect(),
-            _ => Vec::new(),
-        };
-        ResultRow {
-            rank,
-            holder: found.holder.as_ref().map_or_else(|| view.clone(), ToString::to_string),
-            view,
-            score: found.score.points,
-            verified: found.verified,
-            recognised: found.recognised,
-            presentation: presentation(&found.proof),
-            can_be_asked: !found.verified && can_be_asked(found, summary),
-            claims: claims(found, summary, vocabulary),
-            checks,
-            explanation: found
-                .score
-                .terms
-                .iter()
-                .cloned()
-                .chain(AreaAndHours::of(summary.content()).lines(from))
-                .chain(confirmation::of(summary).map(confirmation::line))
-                .collect(),
-            terms: summary.content().terms().clone(),
-            expires: summary.expires(),
-            statement: wire::hex(&found.statement.encode()),
-        }
-    }
-}
-
 /// How the request for a presentation ended.
 pub(crate) fn presentation(proof: &Proof) -> String {
     match proof {
@@ -272,7 +131,7 @@ pub(crate) fn presentation(proof: &Proof) -> String {
 }
 
 /// Whether an inquiry can bring the proof that is lacking.
-fn can_be_asked(found: &Found, summary: &Summary) -> bool {
+pub(super) fn can_be_asked(found: &Found, summary: &Summary) -> bool {
     let is_backed = |s: &knackmesh_protocol::ranking::Standing| {
         let is_void = |claim: &PublishedClaim| claim.skill == s.skill && claim.state == ProofState::Failed;
         summary.content().claim(&s.skill).is_some_and(|claim| claim.backing().is_some())
@@ -281,7 +140,7 @@ fn can_be_asked(found: &Found, summary: &Summary) -> bool {
     summary.present() != Present::Anyone && found.standing.iter().any(is_backed)
 }
 
-fn claims(found: &Found, summary: &Summary, vocabulary: &Vocabulary) -> Vec<ClaimRow> {
+pub(super) fn claims(found: &Found, summary: &Summary, vocabulary: &Vocabulary) -> Vec<ClaimRow> {
     let stated = |skill: &SkillId| summary.content().claim(skill).map_or(Tier::Claimed, |c| c.tier());
     let published = |skill: &SkillId| {
         let claim = found.published.claims().iter().find(|claim| claim.skill == *skill)?;
@@ -321,7 +180,7 @@ fn claims(found: &Found, summary: &Summary, vocabulary: &Vocabulary) -> Vec<Clai
 }
 
 impl CoverageRow {
-    fn new(c: &Coverage) -> Self {
+    pub(super) fn new(c: &Coverage) -> Self {
         CoverageRow {
             asked: c.asked,
             answered: c.answered,

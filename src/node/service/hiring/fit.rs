@@ -17,7 +17,7 @@ use knackmesh_protocol::{
 };
 
 use crate::api::{
-    ClaimRow, ResultRow,
+    ClaimRow,
     hiring::{CandidateClaim, RequirementFit, is_skill},
     jobs::Advert,
     search::{candidate::Candidate, proof::ClaimProof},
@@ -268,7 +268,7 @@ pub fn holdings(summary: &Summary) -> Vec<Holding> {
 }
 
 /// The same of a query's result.
-pub fn result_holdings(row: &ResultRow) -> Vec<Holding> {
+pub fn result_holdings(row: &Candidate) -> Vec<Holding> {
     let holding = |claim: &ClaimRow| Holding {
         skill: claim.skill.clone(),
         level: claim.level,

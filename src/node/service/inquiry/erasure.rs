@@ -22,7 +22,7 @@ use tracing::warn;
 
 use crate::{
     api::{
-        Error, ResultRow, inquiry::retention::Retention, privacy::ErasedMember,
+        Error, inquiry::retention::Retention, privacy::ErasedMember, search::candidate::Candidate,
         search::candidate::SearchReport,
     },
     clock::now,
@@ -298,7 +298,7 @@ impl OpenHome {
     fn erase_results(
         &self,
         erasure: &mut Erasure,
-        is_meant: impl Fn(&ResultRow) -> bool,
+        is_meant: impl Fn(&Candidate) -> bool,
     ) -> Result<(), StoreError> {
         self.erase_query_results(&mut erasure.views, |row| {
             view_of(row).filter(|_| is_personal(row) && is_meant(row))
@@ -307,14 +307,14 @@ impl OpenHome {
 }
 
 /// Whether a result holds a DID or credentials.
-fn is_personal(row: &ResultRow) -> bool {
+fn is_personal(row: &Candidate) -> bool {
     row.holder != row.view || !row.checks.is_empty()
 }
 
-fn is_of(row: &ResultRow, did: &Did) -> bool {
+fn is_of(row: &Candidate, did: &Did) -> bool {
     row.holder == did.as_str() || row.view == did.as_str()
 }
 
-fn view_of(row: &ResultRow) -> Option<PublicKey> {
+fn view_of(row: &Candidate) -> Option<PublicKey> {
     row.view.parse::<Did>().ok()?.public_key()
 }

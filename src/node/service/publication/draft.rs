@@ -436,7 +436,7 @@ impl OpenHome {
         let found = report.results.len();
         let query = report.wording();
         match report.results.into_iter().find(|r| r.rank == rank) {
-            Some(result) => Ok(Reply::Why { query, result: Box::new(result.row) }),
+            Some(result) => Ok(Reply::Why { query, result: Box::new(result) }),
             None => Err(Error::new(
                 Exit::Usage,
                 format!("the last query found {found}; there is no rank {rank}"),

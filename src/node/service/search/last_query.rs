@@ -22,7 +22,7 @@ use tracing::debug;
 use super::{listing::Unexplained, shortlist::RETENTION_DAYS, verdicts::Presented};
 use crate::{
     api::{
-        Error, Exit, ResultRow,
+        Error, Exit,
         jobs::Advert,
         search::candidate::{Candidate, SearchReport},
     },
@@ -81,18 +81,18 @@ impl Row {
     }
 
     fn set_result(&mut self, result: &mut Candidate, quote: &str) {
-        let statement = std::mem::take(&mut result.row.statement);
+        let statement = std::mem::take(&mut result.statement);
         let at = quote.get(..32).and_then(|beginning| statement.find(beginning));
         let parts = at.and_then(|at| Some((&statement[..at], statement[at..].strip_prefix(quote)?)));
-        result.row.statement = parts.map_or(&*statement, |(beginning, _)| beginning).to_owned();
+        result.statement = parts.map_or(&*statement, |(beginning, _)| beginning).to_owned();
         (self.result, self.statement_end) =
             (serde_json::to_string(result).ok(), parts.map(|(_, end)| end.to_owned()));
-        result.row.statement = statement;
+        result.statement = statement;
     }
 
     fn result(&self, quote: &str) -> Option<Candidate> {
         let mut result: Candidate = serde_json::from_str(self.result.as_ref()?).ok()?;
-        result.row.statement.extend(self.statement_end.iter().flat_map(|end| [quote, end]));
+        result.statement.extend(self.statement_end.iter().flat_map(|end| [quote, end]));
         Some(result)
     }
 }
@@ -311,7 +311,7 @@ impl OpenHome {
     pub(crate) fn erase_query_results(
         &self,
         views: &mut BTreeSet<PublicKey>,
-        erased: impl Fn(&ResultRow) -> Option<PublicKey>,
+        erased: impl Fn(&Candidate) -> Option<PublicKey>,
     ) -> Result<(), StoreError> {
         if let Some((mut report, rows)) = self.earlier_query()? {
             let asked = self.asked_at(&report)?;

@@ -18,7 +18,7 @@ use super::{
 };
 use crate::{
     api::{
-        Error, QueryReport,
+        Error,
         hub::exchange::Encoded,
         jobs::Advert,
         search::{
@@ -68,8 +68,8 @@ impl OpenHome {
     }
 
     /// The report of an outcome, with what this home knows of the credentials and their issuers.
-    pub(crate) fn search_report(&self, report: QueryReport, outcome: &Outcome) -> SearchReport {
-        let mut report = self.knowledge.with_findings(SearchReport::new(report, outcome, &self.vocabulary));
+    pub(crate) fn search_report(&self, report: SearchReport, outcome: &Outcome) -> SearchReport {
+        let mut report = self.knowledge.with_findings(report);
         let mut reader = self.status_reader();
         for (result, found) in report.results.iter_mut().zip(&outcome.results) {
             result.proofs = self.result_proofs(&found.standing, &found.published, &found.proof);
@@ -89,10 +89,10 @@ impl OpenHome {
         let results: Vec<Found> = scoring.explain(ranked, &self.vocabulary, &self.identity.root);
         let (query, coverage) = (scoring.query.clone(), Coverage::default());
         let outcome = Outcome { query, results, withheld: Vec::new(), coverage, elapsed_ms: 0 };
-        let report = QueryReport::new("", Vec::new(), &outcome, &self.vocabulary);
+        let report = SearchReport::new("", Vec::new(), &outcome, &self.vocabulary);
         let mut candidates = self.search_report(report, &outcome).results;
         for (candidate, place) in candidates.iter_mut().zip(places) {
-            (candidate.row.rank, candidate.row.presentation) = place;
+            (candidate.rank, candidate.presentation) = place;
         }
         candidates
     }
@@ -199,6 +199,6 @@ fn decoded(entries: &[Entry]) -> Vec<Unexplained> {
 }
 
 fn without_statement(mut candidate: Candidate) -> Candidate {
-    candidate.row.statement = String::new();
+    candidate.statement = String::new();
     candidate
 }

@@ -5,8 +5,8 @@ use knackmesh_protocol::{application, signed::Signed, skill::Tier, summary::Summ
 use super::verdicts::Grounds;
 use crate::{
     api::{
-        Code, Error, Exit, FoundRow, InquiryState, PresentedReport, Reply, ResultRow, ScoreFile,
-        ShortlistOrder, SkillRow,
+        Code, Error, Exit, FoundRow, InquiryState, PresentedReport, Reply, ScoreFile, ShortlistOrder,
+        SkillRow, search::candidate::Candidate,
     },
     clock::now,
     service::{Answer, OpenHome},
@@ -104,8 +104,7 @@ impl OpenHome {
         let (report, summary) = self.found_at(rank)?;
         let sought = report.wording();
         let until = self.query_retention_end(&report)?;
-        let row =
-            report.results.into_iter().map(|one| one.row).find(|row| row.rank == rank && has_proof(row));
+        let row = report.results.into_iter().find(|row| row.rank == rank && has_proof(row));
         let Some(row) = row else {
             let message = format!("number {rank} has not proven anything to you");
             let hint = format!(
@@ -223,7 +222,7 @@ impl OpenHome {
             let message = format!("number {rank} has no score: nothing was proven");
             Error::new(Exit::Usage, message, "name a rank of the results")
         })?;
-        Ok(Reply::Score(ScoreFile { statement: found.row.statement, summary: wire::hex(&summary.encode()) }))
+        Ok(Reply::Score(ScoreFile { statement: found.statement, summary: wire::hex(&summary.encode()) }))
     }
 }
 
@@ -232,12 +231,12 @@ fn given(note: &str) -> Option<String> {
 }
 
 /// Whether anything is proven, if only as of an old status list.
-fn has_proof(row: &ResultRow) -> bool {
+fn has_proof(row: &Candidate) -> bool {
     row.claims.iter().any(|claim| claim.proven)
         || row.checks.iter().any(|row| row.unrevoked_as_of().is_some())
 }
 
-fn found_of(row: &ResultRow) -> FoundRow {
+fn found_of(row: &Candidate) -> FoundRow {
     let proven = row.claims.iter().filter(|claim| claim.proven);
     let skill = |claim: &crate::api::ClaimRow| SkillRow {
         skill: claim.skill.clone(),

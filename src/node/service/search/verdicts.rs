@@ -201,14 +201,14 @@ impl OpenHome {
         if result.claims.iter().all(|claim| !claim.proven || holds(&claim.skill)) {
             return Ok(());
         }
-        for claim in result.row.claims.iter_mut().filter(|claim| claim.proven && !holds(&claim.skill)) {
+        for claim in result.claims.iter_mut().filter(|claim| claim.proven && !holds(&claim.skill)) {
             (claim.proven, claim.tier, claim.issuer, claim.awarded) = (false, Tier::Claimed, None, None);
             let state = published.claims().iter().find(|one| one.skill == claim.skill);
             claim.published = state.map(|one| one.state.text().to_owned());
         }
-        (result.row.verified, result.row.recognised) = (false, false);
+        (result.verified, result.recognised) = (false, false);
         if let (Proof::Presented(proven), Some(presented)) = (&proof, presented) {
-            result.row.checks = self.checks_of(proven, presented)?;
+            result.checks = self.checks_of(proven, presented)?;
         }
         result.proofs = self.result_proofs(&standing, &published, &proof);
         Ok(())
