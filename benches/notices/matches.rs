@@ -249,9 +249,11 @@ impl<'v> Market<'v> {
             SecretKey::from_seed(Id::of(format!("employer {employer}").as_bytes()).0),
             self.needs(occupation)?,
         );
-        let mut details = Details::default();
-        details.organisation = Some(format!("Employer {employer} GmbH"));
-        details.contact = Some(format!("jobs@employer-{employer}.example"));
+        let mut details = Details {
+            organisation: Some(format!("Employer {employer} GmbH")),
+            contact: Some(format!("jobs@employer-{employer}.example")),
+            ..Details::default()
+        };
         (details.town, details.hours) = (Some(self.towns[town]), Some(Hours::PartTime));
         details.posted = Some(now().minus_ms(60_000 * self.below(40_000) as u64));
         details.closes = Some(Availability::from_now(now().plus_ms(4 * LEASE_MAX_MS)));

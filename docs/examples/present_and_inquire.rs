@@ -23,8 +23,7 @@ pub async fn main() -> Result<(), Box<dyn Error>> {
 
     // A real verifier draws a random challenge each time, so that nobody can replay the presentation.
     let (challenge, domain) = ("4f1c9a27d3b85e60".to_owned(), "works.example".to_owned());
-    let mut options = Verify::default();
-    options.binding = Some((challenge.clone(), domain.clone()));
+    let options = Verify { binding: Some((challenge.clone(), domain.clone())), ..Verify::default() };
     let order =
         ShowOrder { dcql: None, skills: Vec::new(), challenge, domain, format: Format::Jcs, preview: false };
     let (shown, _left_out) = holder.wallet().show(order).await?;

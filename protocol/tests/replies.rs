@@ -67,8 +67,7 @@ proptest! {
 
     #[test]
     fn typed_text_neither_forges_nor_breaks_a_header(employer in prop::option::of(TYPED), message in TYPED) {
-        let mut headers = Headers::default();
-        headers.employer = employer.unwrap_or_default();
+        let mut headers = Headers { employer: employer.unwrap_or_default(), ..Headers::default() };
         let text = headers.write(&message).unwrap();
         headers.employer = shown(&headers.employer);
         prop_assert_eq!(Headers::read(&text), (headers, message.as_str()));

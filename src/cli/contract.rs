@@ -242,8 +242,7 @@ impl Args {
                 team.finish(&contract.unwrap_or_default()).await?
             }
             Action::Finish { contract, result, level } => {
-                let mut order = ResultOrder::default();
-                order.text = result.unwrap_or_default();
+                let mut order = ResultOrder { text: result.unwrap_or_default(), ..ResultOrder::default() };
                 for (seat, level) in level {
                     match seat {
                         Some(seat) => order.seats.push((seat, level)),

@@ -24,7 +24,6 @@ pub(super) fn fact(fact: &Fact) -> String {
         Fact::CareerStage => "your career stage".to_owned(),
         Fact::Area => "your area".to_owned(),
         Fact::Available => "the day from which you are available".to_owned(),
-        other => format!("{other:?}"),
     }
 }
 

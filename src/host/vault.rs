@@ -160,8 +160,7 @@ impl Vault {
 
     /// `None` if a part is gone, as after another device's save.
     fn take(&mut self, state: State) -> Result<Option<Loaded>, VaultError> {
-        let mut sealed = Sealed::default();
-        sealed.head = state.head;
+        let mut sealed = Sealed { head: state.head, ..Sealed::default() };
         let (remote, seen) = (self.describe(&sealed)?, self.version());
         if remote.version < seen && !state.restored {
             return Err(VaultError::Outdated);

@@ -46,8 +46,8 @@ async fn a_presentation_verifies_for_its_challenge_alone() {
         ShowOrder { dcql: None, skills: vec![], challenge, domain, format: Format::Jcs, preview: false };
     let (shown, _) = holder.wallet().show(order.clone()).await.unwrap();
     for (challenge, is_verified) in [(order.challenge.as_str(), true), ("another challenge", false)] {
-        let mut options = Verify::default();
-        options.binding = Some((challenge.to_owned(), order.domain.clone()));
+        let options =
+            Verify { binding: Some((challenge.to_owned(), order.domain.clone())), ..Verify::default() };
         let file = File::new("presentation.json", shown[0].presentation.clone());
         assert_eq!(school.trust().verify(vec![file], options).await.unwrap().is_verified(), is_verified);
     }

@@ -64,10 +64,11 @@ fn an_export_has_a_waiting_application_the_saved_reply_and_preferences() {
     fs::write(&cv, CV).expect("written");
     nurse.json(&[&APPLY[..], &["--cv", &cv]].concat());
     nurse.json(&["publish"]);
-    let mut reply = knackmesh::client::inquiry::Acceptance::default();
-    reply.contact = "other@example.org".to_owned();
-    reply.cv =
-        Some(knackmesh::client::inquiry::Attachment::new("new.txt".to_owned(), "A newer CV".to_owned()));
+    let reply = knackmesh::client::inquiry::Acceptance {
+        contact: "other@example.org".to_owned(),
+        cv: Some(knackmesh::client::inquiry::Attachment::new("new.txt".to_owned(), "A newer CV".to_owned())),
+        ..knackmesh::client::inquiry::Acceptance::default()
+    };
     run(client(&nurse).inquiry().keep_reply(reply));
 
     let export = run(client(&nurse).privacy().export());

@@ -228,8 +228,7 @@ impl<'a> Network<'a> {
             (Conduct::Baits(_), Some(_)) => {
                 let entries: Vec<_> =
                     self.bait.iter().map(|summary| (summary.id(), u32::MAX, true)).collect();
-                let mut ranking = Ranking::default();
-                ranking.best = super::recoded(&entries);
+                let ranking = Ranking { best: super::recoded(&entries), ..Ranking::default() };
                 extension::response::<Rank>(Ok(ranking))
             }
             (Conduct::Baits(Delivery::Never), None) => return None,

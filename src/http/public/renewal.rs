@@ -106,11 +106,6 @@ impl Renewal {
                 };
                 Ok((renewal, Some(resolver)))
             }
-            _ => Err(Error::new(
-                Exit::Failed,
-                "this source of certificates is not supported",
-                "choose another in hub.toml",
-            )),
         }
     }
 

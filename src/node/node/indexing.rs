@@ -46,19 +46,16 @@ impl Node {
     /// Tells the peer its part. A member leaves searches to its hubs, and a members-only hub shows nobody.
     pub(super) fn set_index_role(&mut self) {
         let index = self.index_settings().cloned().unwrap_or_default();
-        let mut role = IndexRole::default();
-        role.is_hub = self.hub_server.is_some();
-        role.chosen = index.hubs.iter().filter_map(|address| node_at(address)).collect();
-        role.service = self.hub_server.as_ref().filter(|_| index.serve).map(|server| {
-            let mut service = IndexService::default();
-            let settings = server.settings();
-            service.name =
-                settings.domain().filter(|_| settings.name.is_empty()).unwrap_or(&settings.name).to_owned();
-            service.quota = index.quota;
-            service.quotas =
-                index.quotas.iter().filter_map(|(hub, quota)| Some((hub.parse().ok()?, *quota))).collect();
-            service
-        });
+        let role = IndexRole {
+            is_hub: self.hub_server.is_some(),
+            chosen: index.hubs.iter().filter_map(|address| node_at(address)).collect(),
+            service: self.hub_server.as_ref().filter(|_| index.serve).map(|server| {
+                let settings = server.settings();
+                let name = settings.domain().filter(|_| settings.name.is_empty()).unwrap_or(&settings.name);
+                let quotas = index.quotas.iter().filter_map(|(hub, quota)| Some((hub.parse().ok()?, *quota)));
+                IndexService { name: name.to_owned(), quota: index.quota, quotas: quotas.collect() }
+            }),
+        };
         self.peer.set_footing(role.is_hub, !self.mode.config.bootstrap.is_empty() || !role.chosen.is_empty());
         let takes_part =
             !(is_browser() || self.is_hosted || self.is_hub_member() || self.peer.is_members_only());

@@ -346,8 +346,7 @@ async fn everything_arrives(column: Column) -> Result<(), Error> {
         .wallet()
         .profile(ProfileOrder { terms: None, claim: vec![("rust".to_owned(), level)], drop: Vec::new() })
         .await?;
-    let mut edit = ProfileEdit::default();
-    edit.introduction = Some(INTRODUCTION.to_owned());
+    let edit = ProfileEdit { introduction: Some(INTRODUCTION.to_owned()), ..ProfileEdit::default() };
     person.wallet().edit_profile(edit, &|_| {}).await?;
     person.publication().publish(Publish::default()).await?;
     arrives!(
@@ -529,8 +528,7 @@ async fn everything_arrives(column: Column) -> Result<(), Error> {
         "signed deletion",
         person.publication().deletions().await?.confirmed.iter().any(|row| is_theirs(&row.to))
     );
-    let mut publish = Publish::default();
-    publish.proofs_from = Some(vec!["all".to_owned()]);
+    let publish = Publish { proofs_from: Some(vec!["all".to_owned()]), ..Publish::default() };
     let has_copies = |preview: knackmesh::api::PreviewReport| preview.content.proofs().len() == 2;
     arrives!(
         story,

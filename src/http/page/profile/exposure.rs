@@ -33,7 +33,6 @@ fn fact(language: Language, fact: &Fact) -> String {
         Fact::CareerStage => language.say("fact-career"),
         Fact::Area => language.say("fact-area"),
         Fact::Available => language.say("fact-available"),
-        other => format!("{other:?}"),
     }
 }
 

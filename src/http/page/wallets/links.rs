@@ -23,9 +23,6 @@ pub(crate) async fn open(site: &Site, language: Language, text: &str) -> Outcome
     match site.client().wallet().open_link(text).await {
         Ok(Opened::Offer(offering)) => offer(&Form::new(language), &offering),
         Ok(Opened::Presentation(request)) => consent(site, &Form::new(language), &request).await,
-        Ok(_) => {
-            refused(site, language, text, &crate::openid::malformed("the link is of an unknown kind")).await
-        }
         Err(error) => refused(site, language, text, &error).await,
     }
 }

@@ -165,8 +165,7 @@ impl OpenHome {
         held: &Held,
         holder: &Did,
     ) -> Result<Update, Error> {
-        let mut update = Update::default();
-        update.credential = Some(current.text().to_owned());
+        let mut update = Update { credential: Some(current.text().to_owned()), ..Update::default() };
         if let Some(key) = held.key
             && let Copies::Issued(texts) = self.copies_for(&GetCopies::new(key, original), holder)?
         {

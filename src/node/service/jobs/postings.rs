@@ -201,9 +201,11 @@ impl OpenHome {
         (posted, retention_days): (Timestamp, u32),
     ) -> Result<Announced, Error> {
         let stated = |text: &String| Some(text.clone()).filter(|text| !text.is_empty());
-        let mut details = Details::default();
-        details.organisation = organisation.and_then(|own| stated(&own.name));
-        details.contact = stated(&self.signed_contact(organisation.map_or("", |own| &own.contact))?);
+        let mut details = Details {
+            organisation: organisation.and_then(|own| stated(&own.name)),
+            contact: stated(&self.signed_contact(organisation.map_or("", |own| &own.contact))?),
+            ..Details::default()
+        };
         (details.town, details.hours, details.closes) = (options.town, options.hours, options.closes);
         (details.posted, details.hub_node) = (Some(posted), self.posting_hub()?);
         details.applies_outside = options.apply_url.is_some();
@@ -298,8 +300,10 @@ mod tests {
     fn a_posting_is_renewed_until_its_closing_date_and_no_longer() {
         let day = |days: u64| Timestamp::from_unix_ms((20_000 + days) * DAY_MS);
         let posting = |closes: Option<u64>| {
-            let mut details = Details::default();
-            details.closes = closes.map(|closes| Availability::from_now(day(closes)));
+            let details = Details {
+                closes: closes.map(|closes| Availability::from_now(day(closes))),
+                ..Details::default()
+            };
             let (must, apply) = (vec![Need::of("urn:a".parse().unwrap())], Some(details.join(NO_PAGE)));
             let role =
                 Role::try_from(RoleDraft { title: "Nurse".into(), must, apply, ..RoleDraft::default() });

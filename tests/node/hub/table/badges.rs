@@ -65,9 +65,8 @@ async fn badges_arrive(column: Column) -> Result<(), Error> {
         ROWS[1],
         person.wallet().collections().await?.iter().any(|one| one.state == CollectionState::Collected)
     );
-    let mut publish = Publish::default();
-    publish.lease_ms = 7 * 86_400_000;
-    publish.proofs_from = Some(vec!["all".to_owned()]);
+    let publish =
+        Publish { lease_ms: 7 * 86_400_000, proofs_from: Some(vec!["all".to_owned()]), ..Publish::default() };
     person.publication().publish(publish).await?;
     for (invitation, refusal) in invitations.iter().zip([Some(Code::SEAT_UNPROVEN), None]) {
         person.team().fetch(invitation, || {}).await?;

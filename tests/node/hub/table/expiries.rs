@@ -35,8 +35,7 @@ async fn expiries_arrive(column: Column) -> Result<(), Error> {
     person.wallet().import(vec![File::new("badge", badge.as_str())], Import::default()).await?;
     let claim = vec![("rust".to_owned(), own)];
     person.wallet().profile(ProfileOrder { terms: None, claim, drop: Vec::new() }).await?;
-    let mut publish = Publish::default();
-    publish.lease_ms = 90 * DAY_MS;
+    let publish = Publish { lease_ms: 90 * DAY_MS, ..Publish::default() };
     person.publication().publish(publish).await?;
     let expiring = person.publication().state().await?.expiring;
     assert_eq!(expiring.len(), 1, "the warning comes while the person is there");

@@ -122,9 +122,11 @@ impl Hosted {
 
     async fn save_job(&self) -> Result<SavedJob, Error> {
         sleep(MINUTE).await;
-        let mut advert = Advert::default();
-        advert.title = "Driver".to_owned();
-        advert.required = skills().map(Advert::need).collect();
+        let mut advert = Advert {
+            title: "Driver".to_owned(),
+            required: skills().map(Advert::need).collect(),
+            ..Advert::default()
+        };
         advert.preferred = advert.required.split_off(1);
         self.workspace.hiring().save(JobDraft::new(advert)).await
     }
@@ -232,8 +234,7 @@ fn a_revocation_has_only_those_with_proofs_scored_again() {
         let (pickup, person) = (workspace.issuer().create_pickup(certificate).await?, party.client());
         person.wallet().collect(&pickup.code.expect("a code")).await?;
         sleep(5 * MINUTE).await;
-        let mut publish = Publish::default();
-        publish.proofs_from = Some(vec!["all".to_owned()]);
+        let publish = Publish { proofs_from: Some(vec!["all".to_owned()]), ..Publish::default() };
         assert_eq!(person.publication().publish(publish).await?.proofs, 1);
         hosted.publish(0, 3).await?;
         assert_eq!(hosted.save_job().await?.counts.matches, 2);

@@ -70,9 +70,11 @@ pub(super) async fn links_arrive(column: Column) -> Result<(), Error> {
 
     let person = story.begin(PERSON).await;
     person.wallet().import(vec![File::new("badge", badge.as_str())], Import::default()).await?;
-    let mut draft = PortfolioDraft::default();
-    draft.name = "Sample Person".to_owned();
-    draft.credentials = vec![person.wallet().credentials().await?.remove(0).checks.id];
+    let draft = PortfolioDraft {
+        name: "Sample Person".to_owned(),
+        credentials: vec![person.wallet().credentials().await?.remove(0).checks.id],
+        ..PortfolioDraft::default()
+    };
     let portfolio = person.shares().create_portfolio(draft).await?;
     let shared = portfolio.link.expect("a link").url;
     story.end(PERSON, person).await;
@@ -129,8 +131,7 @@ async fn what_the_holder_issued_or_borrowed_is_never_confirmed() -> Result<(), E
     let (client, level) = (person.client(), 5.try_into().expect("a level"));
     let [own, other] =
         [&person, &friend].map(|party| party.client().home().expect("a home").keys().expect("keys").root);
-    let mut draft = PortfolioDraft::default();
-    draft.name = "Sample Person".to_owned();
+    let draft = PortfolioDraft { name: "Sample Person".to_owned(), ..PortfolioDraft::default() };
     let id = client.shares().create_portfolio(draft).await?.id;
     let mut all =
         presentation::credentials(&client.shares().portfolio_text(&id).await?).expect("a presentation");

@@ -45,8 +45,8 @@ impl Party {
 
     pub async fn hub_with(bootstrap: Option<String>, has_replica: bool) -> Party {
         let mut hub = Party::new();
-        let mut settings = HubSettings::default();
-        settings.without = knackmesh::client::hub::Safeguard::ALL.into();
+        let settings =
+            HubSettings { without: knackmesh::client::hub::Safeguard::ALL.into(), ..HubSettings::default() };
         hub.client().hub().serve(&settings).await.expect("a hub");
         if has_replica {
             let [file, folder] = ["home/hub.toml", "replica"].map(|name| hub.dir.path().join(name));

@@ -25,8 +25,7 @@ pub(super) async fn proof_of(client: &Client, skill: &str) -> Result<Option<Veri
 }
 
 async fn proven(client: &Client) -> Result<usize, Error> {
-    let mut publish = Publish::default();
-    publish.proofs_from = Some(vec!["all".to_owned()]);
+    let publish = Publish { proofs_from: Some(vec!["all".to_owned()]), ..Publish::default() };
     Ok(client.publication().preview(publish).await?.content.proofs().len())
 }
 
@@ -64,8 +63,7 @@ pub(super) async fn proofs_arrive(column: Column) -> Result<(), Error> {
     assert_eq!(person.publication().publish(Publish::default()).await?.proofs, 0, "nobody was chosen");
     person.wallet().import(vec![File::new("badge", badge.as_str())], Import::default()).await?;
     person.trust().add(did.parse().expect("a DID"), Entry::default()).await?;
-    let mut publish = Publish::default();
-    publish.proofs_from = Some(vec!["Sample Works".to_owned()]);
+    let publish = Publish { proofs_from: Some(vec!["Sample Works".to_owned()]), ..Publish::default() };
     assert_eq!(person.publication().publish(publish).await?.proofs, 1);
     person.wallet().fetch_copies().await?;
     story.end(PERSON, person).await;

@@ -59,8 +59,7 @@ pub(super) async fn renewals_arrive(column: Column) -> Result<(), Error> {
 
     let person = story.begin(PERSON).await;
     until!("the certificate", person.wallet().collections().await?.remove(0).credential);
-    let mut publish = Publish::default();
-    publish.proofs_from = Some(vec!["all".to_owned()]);
+    let publish = Publish { proofs_from: Some(vec!["all".to_owned()]), ..Publish::default() };
     person.publication().publish(publish).await?;
     let first = person.publication().state().await?.published.expect("published");
     story.end(PERSON, person).await;

@@ -81,8 +81,7 @@ async fn certify(story: &mut Story) -> Result<String, Error> {
 
     let person = story.begin(PERSON).await;
     until!("the certificate", person.wallet().collections().await?.remove(0).credential);
-    let mut publish = Publish::default();
-    publish.proofs_from = Some(vec!["all".to_owned()]);
+    let publish = Publish { proofs_from: Some(vec!["all".to_owned()]), ..Publish::default() };
     person.publication().publish(publish).await?;
     story.end(PERSON, person).await;
     Ok(pickup.row.check.expect("a link").url)

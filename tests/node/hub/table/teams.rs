@@ -130,8 +130,7 @@ async fn results_arrive(column: Column) -> Result<(), Error> {
     let kept = person.team().status("").await?.awarded[0].to_string();
     assert!(person.wallet().export(&kept).await?.contains(RESULT));
     assert_eq!(completion(&person).await?.awards[0].gains, ["Kubernetes 3"]);
-    let mut publish = Publish::default();
-    publish.proofs_from = Some(vec!["all".to_owned()]);
+    let publish = Publish { proofs_from: Some(vec!["all".to_owned()]), ..Publish::default() };
     person.publication().publish(publish).await?;
     person.wallet().fetch_copies().await?;
     story.end(PERSON, person).await;

@@ -38,11 +38,9 @@ async fn life(story: &mut Story, client: &Client, role: &str) -> Result<BTreeSet
     let heard = story.hubs[0].heard.clone();
     let take = || std::mem::take(&mut *heard.lock().expect("no panic"));
     take();
-    let mut publish = Publish::default();
-    publish.lease_ms = client.publication().default_lease_ms().await?;
+    let publish = Publish { lease_ms: client.publication().default_lease_ms().await?, ..Publish::default() };
     client.publication().publish(publish).await?;
-    let mut draft = PortfolioDraft::default();
-    draft.name = "Sample Person".to_owned();
+    let draft = PortfolioDraft { name: "Sample Person".to_owned(), ..PortfolioDraft::default() };
     assert!(client.shares().create_portfolio(draft).await?.link.is_some());
     let mut bodies = take();
 

@@ -90,8 +90,7 @@ pub(super) fn form(sent: &Form, ContractDetails { report, completion, .. }: &Con
 
 /// What that form says; `None` after a fault was added to it.
 pub(super) fn read(form: &mut Form) -> Option<ResultOrder> {
-    let mut order = ResultOrder::default();
-    order.text = form.sent.get("result").to_owned();
+    let mut order = ResultOrder { text: form.sent.get("result").to_owned(), ..ResultOrder::default() };
     if order.text.len() > SHOWN_TEXT_BYTES_MAX {
         form.fault("result", form.language.say("project-fault-result"));
         return None;
