@@ -35,7 +35,7 @@ pub use self::{
 };
 use super::{Client, mismatch};
 use crate::api::{
-    AttestOrder, Error, IssueOrder, Issued, IssuedPage, PresentOrder, PublishedList,  Reply, Request,
+    AttestOrder, Error, IssueOrder, Issued, IssuedPage, PresentOrder, PublishedList, Reply, Request,
     SignOrder, StatusListRow, StatusOrder,
     issuer::batch::{CheckBadges, Rejection},
     openid4vci::ListTokenStatusLists,

@@ -25,7 +25,7 @@ use tokio::{
 
 use crate::{
     api::{
-        Code, Error, Exit,  Reply, Request,
+        Code, Error, Exit, Reply, Request,
         admin::Stop,
         hub::exchange::Signals,
         method::{Call, Erased, ErasedSender, Method, decode, encode, for_each_method, not_understood},

@@ -74,7 +74,7 @@ pub use self::{
 };
 // Released under these paths.
 use crate::{
-    api::{self, Error, Exit, IndexReport,  Request, admin::Stop, method::Erased},
+    api::{self, Error, Exit, IndexReport, Request, admin::Stop, method::Erased},
     home::{Config, Home, HomeError},
     network::{self, Network, NetworkError, Trial},
     service::{OpenHome, jobs::index::PostingIndex},

@@ -96,9 +96,7 @@ impl Searcher {
     fn answer(self, result: Result<SearchReport, Error>) {
         // A client that hung up does not want the answer.
         match self {
-            Searcher::Rows(sender) => {
-                drop(sender.send(result.map(|report| Reply::Found(Box::new(report)))))
-            }
+            Searcher::Rows(sender) => drop(sender.send(result.map(|report| Reply::Found(Box::new(report))))),
             Searcher::Candidates(sender) => _ = sender.send(result),
             // A search that ends well sends its listing itself.
             Searcher::Listing(sender, _) => _ = result.map_err(|error| sender.send(Err(error))),
